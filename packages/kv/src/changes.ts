@@ -1,4 +1,5 @@
 /** What a transaction has changed in one map. */
+import { ascending } from "./key-id.js";
 
 /** Undefined removes the key. */
 export type Change = Uint8Array | undefined;
@@ -37,7 +38,7 @@ export class Changes {
 
   /** All changed ids, in ascending order. */
   get ids(): readonly string[] {
-    this.#order ??= [...this.#values.keys()].sort(); // by UTF-16 unit, and each unit is one byte
+    this.#order ??= ascending(this.#values.keys());
     return this.#order;
   }
 

@@ -31,6 +31,11 @@ export class Indexes {
     this.#maps = new Map(indexedMaps.map((handle) => [handle.name, new IndexesOfMap(handle)]));
   }
 
+  /** Whether the store keeps indexes of this map. */
+  has(map: string): boolean {
+    return this.#maps.has(map);
+  }
+
   /** The name of the map that holds an index. @throws {KvError} `no-index` */
   nameOf(map: string, index: string): string {
     const name = map + SEPARATOR + index;

@@ -28,3 +28,15 @@ export function compareKeys(a: Uint8Array, b: Uint8Array): number {
   }
   return a.length - b.length;
 }
+
+/**
+ * Returns ids or names in ascending order. Most transactions write a few that are in order already,
+ * and `sort` takes long even for those.
+ */
+export function ascending(texts: Iterable<string>): string[] {
+  const list = Array.from(texts);
+  for (let index = 1; index < list.length; index += 1) {
+    if ((list[index - 1] ?? "") > (list[index] ?? "")) return list.sort(); // by UTF-16 unit
+  }
+  return list;
+}

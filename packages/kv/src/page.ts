@@ -117,6 +117,19 @@ export function valueAt(page: Uint8Array, index: number): Uint8Array {
   return page.subarray(payloadOf(page, index) + WRITE_BYTES, positionOf(page, index + 1));
 }
 
+/**
+ * Replaces a value by one of the same length, if both are short enough for the page.
+ * @returns false if that is not possible.
+ */
+export function overwriteValue(page: Uint8Array, index: number, txId: TxId, value: Uint8Array): boolean {
+  const start = payloadOf(page, index);
+  if (positionOf(page, index + 1) - start !== WRITE_BYTES + value.length) return false;
+  if (valuePageAt(page, index) !== undefined) return false;
+  putTxId(page, start, txId);
+  page.set(value, start + WRITE_BYTES);
+  return true;
+}
+
 /** Whether a value needs a page of its own. */
 export function isLongValue(value: Uint8Array): boolean {
   return value.length > INLINE_VALUE_BYTES_MAX;
@@ -127,12 +140,10 @@ export class EntryWriter {
   readonly #bytes = new Uint8Array(ENTRY_BYTES_MAX);
 
   /** @param value - The value, or the page that holds it. */
-  leaf(key: Uint8Array, { view, seqno }: TxId, value: Uint8Array | number): Uint8Array {
+  leaf(key: Uint8Array, txId: TxId, value: Uint8Array | number): Uint8Array {
     const isApart = typeof value === "number";
     const start = this.#key(key, isApart ? IS_APART : 0);
-    putU32(this.#bytes, start, seqno % TWO_POW_32);
-    putU16(this.#bytes, start + 4, Math.floor(seqno / TWO_POW_32));
-    putU32(this.#bytes, start + 6, view);
+    putTxId(this.#bytes, start, txId);
     if (isApart) putU32(this.#bytes, start + WRITE_BYTES, value);
     else this.#bytes.set(value, start + WRITE_BYTES);
     return this.#bytes.subarray(0, start + WRITE_BYTES + (isApart ? 4 : value.length));
@@ -171,14 +182,6 @@ export function removeEntry(page: Uint8Array, index: number): void {
   for (let moved = index + 1; moved <= count; moved++)
     setPosition(page, moved - 1, positionOf(page, moved) - (next - start));
   putU16(page, 0, count - 1);
-}
-
-/** Replaces an entry by one of the same length. @returns false if their lengths differ. */
-export function overwriteEntry(page: Uint8Array, index: number, entry: Uint8Array): boolean {
-  const start = positionOf(page, index);
-  if (positionOf(page, index + 1) - start !== entry.length) return false;
-  page.set(entry, start);
-  return true;
 }
 
 /** Copies the entries `from` to `to` (exclusive) behind those of another page with enough room. */
@@ -240,6 +243,12 @@ function u16(page: Uint8Array, at: number): number {
 
 function u32(page: Uint8Array, at: number): number {
   return (u16(page, at) | (u16(page, at + 2) << 16)) >>> 0;
+}
+
+function putTxId(page: Uint8Array, at: number, { view, seqno }: TxId): void {
+  putU32(page, at, seqno >>> 0);
+  putU16(page, at + 4, Math.floor(seqno / TWO_POW_32));
+  putU32(page, at + 6, view);
 }
 
 function putU16(page: Uint8Array, at: number, value: number): void {

@@ -1,9 +1,9 @@
 /**
- * The memory of a store: numbered pages. A page never changes once the entry that wrote it is
- * applied. A later entry writes a copy instead. So every version of the state stays complete, as
- * long as the pages that its successors replaced are kept.
+ * The memory of a store: numbered pages. A page never changes once the group of entries that wrote
+ * it has ended. A later group writes a copy instead. So every version of the state stays complete,
+ * as long as the pages that its successors replaced are kept.
  *
- * A replaced page is used again when no version that holds it can be read any more: the entry that
+ * A replaced page is used again when no version that holds it can be read any more: the group that
  * replaced it is committed, and nobody has pinned an older version.
  */
 import { assert } from "./errors.js";
@@ -23,14 +23,14 @@ const SPARE_PART = 8;
  * A snapshot of a large state ends with tens of thousands of pages that nobody needs any more. To
  * free them all at once would take longer than a write should wait.
  */
-const FREED_WITH_COMMIT = 64;
+const FREED_WITH_COMMIT = 512;
 const NOTHING = new Uint8Array(0);
 
 /**
- * What one entry of the ledger did to the pages. A page that it created and replaced is in both.
+ * What one group of entries did to the pages. A page that it created and replaced is in both.
  */
 export interface PageChanges {
-  /** The seqno of the entry. */
+  /** The seqno of its first entry. */
   readonly at: number;
   readonly created: number[];
   readonly replaced: number[];
@@ -38,7 +38,7 @@ export interface PageChanges {
 
 export class Pages {
   readonly #pages: Uint8Array[] = [];
-  /** For each page, the seqno of the entry that created it. */
+  /** For each page, the first seqno of the group that created it. */
   readonly #createdAt: number[] = [];
   /** Free pages. */
   readonly #spare: number[] = [];
@@ -73,7 +73,7 @@ export class Pages {
     return this.#pages[page] ?? NOTHING;
   }
 
-  /** All changes from now on belong to the entry at this seqno. */
+  /** All changes from now on belong to the group that begins at this seqno. */
   begin(at: number): PageChanges {
     this.#changes = { at, created: [], replaced: [] };
     return this.#changes;
@@ -90,7 +90,7 @@ export class Pages {
     return this.#created(this.#take(new Uint8Array(value)));
   }
 
-  /** @returns the page if the current entry has created it, and a copy otherwise. */
+  /** @returns the page if the current group has created it, and a copy otherwise. */
   writable(page: number): number {
     if (this.#createdAt[page] === this.#changes.at) return page;
     const copy = this.#spare.pop() ?? this.#take(new Uint8Array(PAGE_BYTES));
@@ -104,13 +104,13 @@ export class Pages {
     if (page !== EMPTY) this.#changes.replaced.push(page);
   }
 
-  /** Undoes the changes of the newest entry. */
+  /** Undoes the changes of the newest group. */
   undo({ created }: PageChanges): void {
     for (const page of created) this.#free(page);
     this.#changes = { at: Number.NaN, created: [], replaced: [] }; // the pages of this seqno are gone
   }
 
-  /** The entry is committed, so nobody can return to the version before it. */
+  /** The group is committed, so nobody can return to the version before it. */
   commit({ replaced }: PageChanges): void {
     for (const page of replaced) {
       if (this.#pins > 0 && (this.#createdAt[page] ?? 0) <= this.#pinnedTo) this.#held.push(page);

@@ -7,7 +7,8 @@
  */
 import { seqno as brandSeqno, type MapWrites, type Seqno, type TxId, type View, type WriteSet } from "@sealane/wire";
 import { checkKey, checkMapName, checkValue, checkWriteSet } from "./check.js";
-import { assert, KvError } from "./errors.js";
+import { Copies } from "./copies.js";
+import { KvError } from "./errors.js";
 import { Indexes, isIndex } from "./indexes.js";
 import type { IndexedMap } from "./map-handle.js";
 import { EMPTY, type PageChanges, Pages } from "./pages.js";
@@ -19,26 +20,27 @@ import { type Place, Tree } from "./tree.js";
 const KEY_OVERHEAD_BYTES = 32;
 const NO_KEYS: MapVersion = { root: EMPTY, size: 0, bytes: 0, changedAt: 0 };
 
-/** What an entry changed. */
-interface Applied {
+/** One or more entries that are committed or undone together, and what they changed. */
+interface Group {
+  /** The seqno of its last entry. */
+  last: Seqno;
+  /** Whether the next entry belongs to it too. */
+  isOpen: boolean;
   readonly pages: PageChanges;
   /** The maps that it changed, before and after. Undefined for a map without keys. */
-  readonly maps: readonly {
-    readonly name: string;
-    readonly before: MapVersion | undefined;
-    readonly after: MapVersion | undefined;
-  }[];
+  readonly maps: Map<string, { readonly before: MapVersion | undefined; after: MapVersion | undefined }>;
 }
 
 export class Store {
   readonly #indexes: Indexes;
+  readonly #copies = new Copies();
   readonly #pages = new Pages();
   readonly #tree = new Tree(this.#pages);
   /** Maps without keys are not in these. */
   readonly #latest = new Map<string, MapVersion>();
   readonly #committed = new Map<string, MapVersion>();
-  /** By seqno: the entries after `#committedSeqno`, up to `#lastSeqno`. */
-  readonly #uncommitted = new Map<number, Applied>();
+  /** In order: the entries after `#committedSeqno`, up to `#lastSeqno`. */
+  readonly #uncommitted: Group[] = [];
   #lastSeqno = brandSeqno(0);
   #committedSeqno = brandSeqno(0);
   /** Counts changes of the latest state, so that a transaction notices them. */
@@ -91,7 +93,7 @@ export class Store {
    */
   begin(): Transaction {
     const beganAt = this.#changes;
-    return new Transaction(this.#readers.latest, () => this.#changes === beganAt);
+    return new Transaction(this.#readers.latest, this.#copies, () => this.#changes === beganAt);
   }
 
   /** Reads the latest or the committed state. The reader always sees the current one. */
@@ -103,41 +105,48 @@ export class Store {
    * Applies the changes of an entry, from a transaction of this node or from another node.
    * @param writeSet - As `Transaction.writeSet` returns it. Everything is copied.
    * @param txId - Its seqno must be `lastSeqno + 1`.
+   * @param endsGroup - If false, this entry can only be committed or undone together with the next
+   * one. That is faster, because all entries of a group share their copies of pages.
    * @throws {KvError} `bad-seqno`, `bad-write-set`, `bad-map-name`, `key-too-large`,
    * `value-too-large`. Nothing has changed then.
    */
-  apply(writeSet: WriteSet, txId: TxId): void {
+  apply(writeSet: WriteSet, txId: TxId, endsGroup = true): void {
     if (txId.seqno !== this.#lastSeqno + 1) {
       throw new KvError("bad-seqno", `expected seqno ${this.#lastSeqno + 1}, got ${txId.seqno}`);
     }
     checkWriteSet(writeSet);
-    const pages = this.#pages.begin(txId.seqno);
-    const maps = writeSet
-      .flatMap((changes) => [changes, ...this.#indexChanges(changes)])
-      .map((changes) => {
-        const before = this.#latest.get(changes.name);
-        const after = this.#changed(before ?? NO_KEYS, changes, txId);
-        set(this.#latest, changes.name, after);
-        return { name: changes.name, before, after };
-      });
-    this.#uncommitted.set(txId.seqno, { pages, maps });
+    const group = this.#groupFor(txId.seqno);
+    for (const changes of writeSet) {
+      for (const index of this.#indexChanges(changes)) this.#applyToMap(group, index, txId);
+      this.#applyToMap(group, changes, txId);
+    }
+    group.last = txId.seqno;
+    group.isOpen = !endsGroup;
     this.#lastSeqno = txId.seqno;
     this.#changes += 1;
     this.#moves += 1;
   }
 
   /**
+   * The last seqno up to `limit` that is not inside a group. `rollback` and `compact` can go there.
+   * @param limit - At least the committed seqno.
+   */
+  groupEnd(limit: Seqno): Seqno {
+    return this.#uncommitted.findLast(({ last }) => last <= limit)?.last ?? this.#committedSeqno;
+  }
+
+  /**
    * Undoes every entry after `to`. The time grows with the number of changes in them.
-   * @throws {KvError} `out-of-range` below the committed seqno or above the last one.
+   * @throws {KvError} `out-of-range` below the committed seqno, above the last one, or inside a
+   * group.
    */
   rollback(to: Seqno): void {
     if (to < this.#committedSeqno || to > this.#lastSeqno) {
       throw new KvError("out-of-range", `cannot roll back to ${to}: only ${this.#range()} is possible`);
     }
     if (to === this.#lastSeqno) return;
-    for (let at: number = this.#lastSeqno; at > to; at--) {
-      const { pages, maps } = this.#takeUncommitted(at);
-      for (const { name, before } of maps) set(this.#latest, name, before);
+    for (const { pages, maps } of this.#uncommitted.splice(this.#groupsUpTo(to)).reverse()) {
+      for (const [name, { before }] of maps) set(this.#latest, name, before);
       this.#pages.undo(pages);
     }
     this.#lastSeqno = to;
@@ -148,16 +157,15 @@ export class Store {
   /**
    * Commits all entries up to `upTo`, and forgets older values. The time grows with the number of
    * changes that are committed. If the seqno is committed already, nothing happens.
-   * @throws {KvError} `out-of-range` above the last seqno.
+   * @throws {KvError} `out-of-range` above the last seqno, or inside a group.
    */
   compact(upTo: Seqno): void {
     if (upTo > this.#lastSeqno) {
       throw new KvError("out-of-range", `cannot commit ${upTo}: only ${this.#range()} is possible`);
     }
     if (upTo <= this.#committedSeqno) return;
-    for (let at = this.#committedSeqno + 1; at <= upTo; at++) {
-      const { pages, maps } = this.#takeUncommitted(at);
-      for (const { name, after } of maps) set(this.#committed, name, after);
+    for (const { pages, maps } of this.#uncommitted.splice(0, this.#groupsUpTo(upTo))) {
+      for (const [name, { after }] of maps) set(this.#committed, name, after);
       this.#pages.commit(pages);
     }
     this.#committedSeqno = upTo;
@@ -241,6 +249,7 @@ export class Store {
 
   /** The changes of a map's indexes, before the map itself changes. */
   #indexChanges(changes: MapWrites): readonly MapWrites[] {
+    if (!this.#indexes.has(changes.name)) return [];
     return this.#indexes.follow(changes, (key) => {
       const place = this.#tree.find(this.#latest.get(changes.name)?.root ?? EMPTY, key);
       return place === undefined ? undefined : this.#tree.valueAt(place);
@@ -282,11 +291,29 @@ export class Store {
     };
   }
 
-  #takeUncommitted(at: number): Applied {
-    const applied = this.#uncommitted.get(at);
-    assert(applied !== undefined, "every uncommitted entry is known");
-    this.#uncommitted.delete(at);
-    return applied;
+  #groupFor(at: Seqno): Group {
+    const newest = this.#uncommitted.at(-1);
+    if (newest?.isOpen) return newest;
+    const group: Group = { last: at, isOpen: true, pages: this.#pages.begin(at), maps: new Map() };
+    this.#uncommitted.push(group);
+    return group;
+  }
+
+  #applyToMap({ maps }: Group, changes: MapWrites, txId: TxId): void {
+    const before = this.#latest.get(changes.name);
+    const after = this.#changed(before ?? NO_KEYS, changes, txId);
+    set(this.#latest, changes.name, after);
+    const known = maps.get(changes.name);
+    if (known === undefined) maps.set(changes.name, { before, after });
+    else known.after = after;
+  }
+
+  /** Counts the uncommitted groups up to the one that ends at this seqno. */
+  #groupsUpTo(end: Seqno): number {
+    if (end === this.#committedSeqno) return 0;
+    const index = this.#uncommitted.findIndex(({ last }) => last === end);
+    if (index >= 0) return index + 1;
+    throw new KvError("out-of-range", `entry ${end} is inside a group: use the seqno that groupEnd returns`);
   }
 
   #range(): string {

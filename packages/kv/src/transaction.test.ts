@@ -1,5 +1,6 @@
 import { fromUtf8, seqno, utf8, view } from "@sealane/wire";
 import { expect, test, vi } from "vitest";
+import { Copies } from "./copies.js";
 import {
   KEY_BYTES_MAX,
   MAP_KEYS_MAX,
@@ -204,7 +205,7 @@ test("a full map takes no new keys, but existing ones can be changed and removed
   const writeSet = (size: number, change: (tx: Transaction) => void) => {
     const base = storeWith(A, B).read("latest");
     vi.spyOn(base, "size").mockReturnValue(size);
-    const tx = new Transaction(base, () => true);
+    const tx = new Transaction(base, new Copies(), () => true);
     change(tx);
     return tx.writeSet();
   };

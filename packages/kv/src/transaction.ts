@@ -5,9 +5,10 @@
 import { type MapWrites, PUBLIC_PREFIX, type TxId, type WriteSet } from "@sealane/wire";
 import { Changes } from "./changes.js";
 import { checkKey, checkMapName, checkValue } from "./check.js";
+import type { Copies } from "./copies.js";
 import { KvError } from "./errors.js";
 import type { Indexes } from "./indexes.js";
-import { idOfKey, keyOfId } from "./key-id.js";
+import { ascending, idOfKey, keyOfId } from "./key-id.js";
 import {
   BLOB_OVERHEAD_BYTES,
   KEY_BYTES_MAX,
@@ -23,18 +24,20 @@ import { Reader, TypedReader } from "./reader.js";
 
 export class Transaction extends Reader {
   readonly #base: Reader;
+  readonly #copies: Copies;
   readonly #isCurrent: () => boolean;
   readonly #pending = new Map<string, Changes>();
   /** What the changes do to indexes. The write set does not contain this. */
-  readonly #pendingIndexes = new Map<string, Changes>();
+  #pendingIndexes: Map<string, Changes> | undefined;
   /** How many bytes the changes take in the ledger. Invariant: at most `TRANSACTION_BYTES_MAX`. */
   #bytes = 0;
   /** Invariant: the number of changes in `#pending`, at most `TRANSACTION_CHANGES_MAX`. */
   #count = 0;
 
   /** @internal Use `Store.begin`. */
-  constructor(base: Reader, isCurrent: () => boolean) {
+  constructor(base: Reader, copies: Copies, isCurrent: () => boolean) {
     super();
+    this.#copies = copies;
     this.#base = base;
     this.#isCurrent = isCurrent;
   }
@@ -56,8 +59,8 @@ export class Transaction extends Reader {
     checkMapName(map);
     checkKey(key);
     checkValue(value);
-    const indexed = this.#indexChanges({ name: map, writes: [[key, value]], removes: [] });
-    this.#change(map, idOfKey(key), new Uint8Array(value));
+    const indexed = this.indexes.has(map) ? this.#indexChanges({ name: map, writes: [[key, value]], removes: [] }) : [];
+    this.#change(map, idOfKey(key), this.#copies.of(value));
     this.#changeIndexes(indexed);
   }
 
@@ -145,7 +148,7 @@ export class Transaction extends Reader {
    */
   writeSet(): WriteSet {
     this.#requireCurrent();
-    const names = [...this.#pending.keys()].sort();
+    const names = ascending(this.#pending.keys());
     for (const name of names) this.#requireRoom(name);
     return names.map((name) => inLedgerOrder(name, this.#pending.get(name) ?? new Changes()));
   }
@@ -163,7 +166,7 @@ export class Transaction extends Reader {
     for (let left = limit; left > 0; ) {
       this.#requireCurrent();
       const storedId = next.done === true ? undefined : idOfKey(next.value[0]);
-      const changes = this.#pending.get(map) ?? this.#pendingIndexes.get(map);
+      const changes = this.#pending.get(map) ?? this.#pendingIndexes?.get(map);
       const changedId = changes?.next(from, before, reverse);
       const id = firstOf(storedId, changedId, reverse);
       if (id === undefined) return;
@@ -213,6 +216,7 @@ export class Transaction extends Reader {
 
   #changeIndexes(indexes: readonly MapWrites[]): void {
     for (const { name, writes, removes } of indexes) {
+      this.#pendingIndexes ??= new Map();
       const changes = this.#pendingIndexes.get(name) ?? new Changes();
       this.#pendingIndexes.set(name, changes);
       for (const place of removes) changes.set(idOfKey(place), undefined);

@@ -17,7 +17,7 @@ import {
   keyAt,
   levelOf,
   middleOf,
-  overwriteEntry,
+  overwriteValue,
   PAGE_BYTES,
   PAGE_ENTRIES_MAX,
   removeEntry,
@@ -141,8 +141,7 @@ export class Tree {
   /** Sets the value of a key. Key and value are copied. */
   put(root: number, key: Uint8Array, value: Uint8Array, txId: TxId): Written {
     this.#replacedBytes = undefined;
-    const stored = isLongValue(value) ? this.#pages.createValue(value) : value;
-    const page = this.#put(root, key, this.#entries.leaf(key, txId, stored), true);
+    const page = this.#put(root, key, value, txId, true);
     const replacedBytes = this.#replacedBytes;
     const split = this.#takeSplit();
     if (split === undefined) return { root: page, replacedBytes };
@@ -166,25 +165,27 @@ export class Tree {
   }
 
   /** @param isLast - Whether this page has the greatest keys of its level. */
-  #put(number: number, key: Uint8Array, entry: Uint8Array, isLast: boolean): number {
+  #put(number: number, key: Uint8Array, value: Uint8Array, txId: TxId, isLast: boolean): number {
     const own = this.#pages.writable(number);
     const page = this.#pages.at(own);
     const found = search(page, key);
     if (levelOf(page) === 0) {
-      if (found < 0) {
-        this.#add(page, ~found, entry, isLast);
+      if (found >= 0 && overwriteValue(page, found, txId, value)) {
+        this.#replacedBytes = value.length;
         return own;
       }
-      this.#replacedBytes = this.#valueIn(page, found).length;
-      this.#dropValue(page, found);
-      if (overwriteEntry(page, found, entry)) return own;
-      removeEntry(page, found);
-      this.#add(page, found, entry, isLast);
+      if (found >= 0) {
+        this.#replacedBytes = this.#valueIn(page, found).length;
+        this.#dropValue(page, found);
+        removeEntry(page, found);
+      }
+      const stored = isLongValue(value) ? this.#pages.createValue(value) : value;
+      this.#add(page, found < 0 ? ~found : found, this.#entries.leaf(key, txId, stored), isLast);
       return own;
     }
     const index = childIndex(found);
     const isLastChild = isLast && index + 1 === countOf(page);
-    setChild(page, index, this.#put(childAt(page, index), key, entry, isLastChild));
+    setChild(page, index, this.#put(childAt(page, index), key, value, txId, isLastChild));
     const split = this.#takeSplit();
     if (split !== undefined) this.#add(page, index + 1, this.#entries.inner(split.key, split.page), isLastChild);
     return own;

@@ -16,7 +16,7 @@ const key = fc.oneof(
 );
 /** Some lengths on both sides of what fits into a page. */
 const value = fc
-  .record({ length: fc.constantFrom(0, 1, 900, 960, 961, 4_096), fill: fc.nat(255) })
+  .record({ length: fc.constantFrom(0, 1, 4, 900, 960, 961, 4_096), fill: fc.nat(255) })
   .map(({ length, fill }) => new Uint8Array(length).fill(fill));
 const change = fc.record({
   map: fc.constantFrom(...MAPS),
@@ -36,7 +36,11 @@ const part = fc.nat(8).map((eighths) => eighths / 8);
 const step = fc.oneof(
   {
     weight: 8,
-    arbitrary: fc.record({ type: fc.constant("apply" as const), changes: fc.array(change, { maxLength: 12 }) }),
+    arbitrary: fc.record({
+      type: fc.constant("apply" as const),
+      changes: fc.array(change, { maxLength: 12 }),
+      endsGroup: fc.boolean(),
+    }),
   },
   { weight: 2, arbitrary: fc.record({ type: fc.constant("rollback" as const), part }) },
   { weight: 4, arbitrary: fc.record({ type: fc.constant("compact" as const), part }) },
@@ -57,14 +61,23 @@ test("after any sequence of operations, a store equals a simple list of copies",
       const reference = new Snapshots();
       const kept: { readonly state: KeptState; readonly cells: readonly Cell[] }[] = [];
       let currentView = 2;
+      let groupEnds: number[] = [];
       for (const next of steps) {
         const open = reference.lastSeqno - reference.committedSeqno;
-        const target = "part" in next ? reference.committedSeqno + Math.round(open * next.part) : 0;
+        const wanted = "part" in next ? reference.committedSeqno + Math.round(open * next.part) : reference.lastSeqno;
+        const ends = [reference.committedSeqno, ...groupEnds, reference.lastSeqno];
+        const target = Math.max(...ends.filter((end) => end <= wanted));
+        expect(store.groupEnd(seqno(wanted))).toBe(target);
+        if ("part" in next && target !== wanted) {
+          expect(() => store[next.type](seqno(wanted))).toThrow(expect.objectContaining({ code: "out-of-range" }));
+        }
         if (next.type === "apply") {
-          applyBoth(store, reference, next.changes, currentView, someRange);
+          applyBoth(store, reference, next, currentView, someRange);
+          if (next.endsGroup) groupEnds.push(reference.lastSeqno);
         } else if (next.type === "rollback") {
           store.rollback(seqno(target));
           reference.rollback(target);
+          groupEnds = groupEnds.filter((end) => end <= target);
           currentView += 1; // a seqno is used again only in a later view
         } else if (next.type === "compact") {
           store.compact(seqno(target));
@@ -87,7 +100,7 @@ test("after any sequence of operations, a store equals a simple list of copies",
 function applyBoth(
   store: Store,
   reference: Snapshots,
-  changes: readonly Change[],
+  { changes, endsGroup }: { readonly changes: readonly Change[]; readonly endsGroup: boolean },
   currentView: number,
   someRange: Range<Uint8Array>,
 ): void {
@@ -101,7 +114,7 @@ function applyBoth(
   reference.apply(changes, currentView);
   // Before `apply`, the transaction must already see the state that everyone sees afterwards.
   expectEntries(tx, reference.cells("latest"), someRange);
-  store.apply(tx.writeSet(), { view: view(currentView), seqno: seqno(store.lastSeqno + 1) });
+  store.apply(tx.writeSet(), { view: view(currentView), seqno: seqno(store.lastSeqno + 1) }, endsGroup);
 }
 
 function expectSame(reader: Reader, cells: readonly Cell[], someRange: Range<Uint8Array>): void {
