@@ -57,8 +57,8 @@ export const NODE_FAULTS: readonly Fault[] = [
     "execute twice",
     "a write that a client sends again is executed again",
     "requests/execution",
-    "if (write !== undefined) this.#requireNew(write);",
-    'if (write?.id === "") this.#requireNew(write);',
+    "if (write !== undefined) this.#requireNew(write, callerId);",
+    'if (write?.id === "") this.#requireNew(write, callerId);',
   ),
   fault(
     "acknowledge before persist",

@@ -15,6 +15,7 @@ import {
   type KeyHistory,
   type MapHistory,
   type ReadEndpoint,
+  type ReplyDetails,
   type RoutedRequest,
   type WriteEndpoint,
   withDetails,
@@ -22,7 +23,7 @@ import {
 import { conflict, failureText, overloaded, RequestError, toRequestError, undecided } from "../app/errors.js";
 import { ApplicationFit, type Fit } from "../app/migrations.js";
 import { Random } from "../app/random.js";
-import { type Answer, type Answering, guard, jsonAnswer, refusal } from "../app/request.js";
+import { type Answering, guard, jsonAnswer, refusal } from "../app/request.js";
 import { nameOf } from "../app/routing.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { NodeEvent } from "../peers/node-event.js";
@@ -99,13 +100,14 @@ export class Execution {
     nowMs: number,
   ): void {
     const write = writeIn(request.headers);
-    if (write !== undefined) this.#requireNew(write);
+    const callerId = () => this.#callerId(route, request, nowMs);
+    if (write !== undefined) this.#requireNew(write, callerId);
     try {
       this.#execute(route, request, write, listener, nowMs);
     } catch (error) {
       const isRefusal = error instanceof RequestError && REFUSALS.has(error.code);
       if (write?.after === undefined || !isRefusal) throw error;
-      this.#refuseForGood(write, error, listener.answer, nowMs);
+      this.#refuseForGood(write, callerId(), error, listener.answer, nowMs);
     }
   }
 
@@ -124,27 +126,20 @@ export class Execution {
     if (log.disk !== "ok" && route.right.sender === "user") {
       throw overloaded("The disk of the primary is nearly full, and another node has to take over.");
     }
-    const { answerWith, details, writeSet } = this.#orExplain(route, nowMs, () => {
+    const { body, details, writeSet } = this.#orExplain(route, nowMs, () => {
       const tx = log.store.begin();
       const { caller, returned } = this.#run(route, tx, request, nowMs);
       const { body, details } = withDetails(returned);
-      const answerWith = (status: string, txId: string): Answer =>
-        jsonAnswer(details.status ?? 200, { status, ...body, txId });
       // This throws if JSON has no form for the reply, as for a BigInt. Later, the write could no
       // longer be refused.
-      if (body !== undefined) answerWith("", "");
-      if (caller !== undefined && tx.hasChanges) tx.map(callerOfEntry).put(SINGLE, caller.id);
+      if (body !== undefined) JSON.stringify(writeReply("", body, ""));
       // An earlier attempt may still arrive. So a repeated write is recorded even without changes.
       if (write !== undefined && (tx.hasChanges || write.after !== undefined)) recordWrite(tx, write, "executed");
-      return { answerWith, details, writeSet: tx.writeSet() };
+      if (caller !== undefined && tx.hasChanges) tx.map(callerOfEntry).put(SINGLE, caller.id);
+      return { body, details, writeSet: tx.writeSet() };
     });
     const seen = writeSet.length > 0 ? log.append(writeSet, nowMs, details.claimsDigest) : log.lastTxId;
-    const txId = formatTxId(details.txId ?? seen);
-    const finish = (outcome: CommitOutcome | "pending"): void => {
-      if (outcome === "committed" || outcome === "pending") {
-        answer(answerWith(outcome, txId));
-      } else answer(refusal(writeSet.length > 0 ? this.#failure(outcome, seen) : NOTHING_WRITTEN));
-    };
+    const finish = this.#finishing(answer, body, details, seen, writeSet.length > 0);
     const deadlineMs = nowMs + this.#config.timing.commitTimeoutMs;
     const isCommitted = seen.seqno <= log.replica.commitSeqno;
     if (request.query.commit === "async") finish(isCommitted ? "committed" : "pending");
@@ -155,17 +150,47 @@ export class Execution {
     else this.#whenCommittedAndNewest({ txId: seen, deadlineMs, finish }, answer, nowMs);
   }
 
+  /** The result waits for the commit. It must not keep the request or its changes in memory. */
+  #finishing(
+    answer: Answering,
+    body: object | undefined,
+    { status = 200, txId }: ReplyDetails,
+    seen: TxId,
+    hasWritten: boolean,
+  ): (outcome: CommitOutcome | "pending") => void {
+    return (outcome) => {
+      if (outcome === "committed" || outcome === "pending") {
+        answer(jsonAnswer(status, writeReply(outcome, body, formatTxId(txId ?? seen))));
+      } else answer(refusal(hasWritten ? this.#failure(outcome, seen) : NOTHING_WRITTEN));
+    };
+  }
+
+  /** @returns undefined if the request does not prove who sends it. */
+  #callerId(route: GuardedRoute, request: RoutedRequest, nowMs: number): string | undefined {
+    if (route.right.sender !== "user") return undefined;
+    try {
+      return this.#identify(this.#parts.log.store.read("latest"), request, nowMs)?.id;
+    } catch {
+      return undefined; // If the write is executed, `#run` reports this error.
+    }
+  }
+
+  #identify(state: Reader, request: RoutedRequest, nowMs: number): Caller | undefined {
+    const { app, suite, tokens } = this.#config;
+    return identify(app.authenticate, request, { state, now: this.#parts.log.timeOfDay.at(nowMs), suite, tokens });
+  }
+
   /**
    * @throws RequestError `undecided` when a write was executed before, or may have been; `conflict`
    * when it was refused.
    */
-  #requireNew({ id, after }: NamedWrite): void {
+  #requireNew(write: NamedWrite, callerId: () => string | undefined): void {
     const { replica, state } = this.#parts.log;
-    const fate = state.writeIds.find(id);
+    const fate = state.writeIds.find(write, callerId);
     if (fate === "refused") throw conflict("This write was refused before. Read the data that it depends on.");
     if (fate !== undefined)
       throw undecided("This write was executed before.", { view: replica.viewAt(fate), seqno: fate });
-    if (after && !state.writeIds.knowsAllAfter(after))
+    if (write.after && !state.writeIds.knowsAllAfter(write.after))
       throw undecided("This node cannot tell whether this write was executed before.", undefined);
   }
 
@@ -173,10 +198,17 @@ export class Execution {
    * Refuses a repeated write. An earlier attempt may still arrive, and must not succeed once the
    * client has heard of the refusal. So the answer waits until the refusal is committed.
    */
-  #refuseForGood(write: NamedWrite, error: RequestError, answer: Answering, nowMs: number): void {
+  #refuseForGood(
+    write: NamedWrite,
+    callerId: string | undefined,
+    error: RequestError,
+    answer: Answering,
+    nowMs: number,
+  ): void {
     const { commits, log } = this.#parts;
     const tx = log.store.begin();
     recordWrite(tx, write, "refused");
+    if (callerId !== undefined) tx.map(callerOfEntry).put(SINGLE, callerId);
     commits.add({
       txId: log.append(tx.writeSet(), nowMs),
       deadlineMs: nowMs + this.#config.timing.commitTimeoutMs,
@@ -187,11 +219,8 @@ export class Execution {
 
   /** @throws RequestError `unauthenticated`, `forbidden`. */
   requireCaller(rule: Rule, request: RoutedRequest, nowMs: number): void {
-    const { app, suite, tokens } = this.#config;
-    const { log } = this.#parts;
-    const state = log.store.read("latest");
-    const caller = identify(app.authenticate, request, { state, now: log.timeOfDay.at(nowMs), suite, tokens });
-    requireAllowed(rule, state, caller, request.params);
+    const state = this.#parts.log.store.read("latest");
+    requireAllowed(rule, state, this.#identify(state, request, nowMs), request.params);
   }
 
   /** Runs a handler for the caller of the request. */
@@ -201,12 +230,11 @@ export class Execution {
     request: RoutedRequest,
     nowMs: number,
   ): { readonly caller: Caller | undefined; readonly returned: Result } {
-    const { app, suite, tokens } = this.#config;
+    const { suite } = this.#config;
     const now = this.#parts.log.timeOfDay.at(nowMs);
     const fit = route.right.sender === "user" ? this.#fit.in(state) : "fits";
     if (fit !== "fits") throw unfit(fit);
-    const context = { state, now, suite, tokens };
-    const caller = route.right.sender === "user" ? identify(app.authenticate, request, context) : undefined;
+    const caller = route.right.sender === "user" ? this.#identify(state, request, nowMs) : undefined;
     const returned = route.run(state, request, { caller, now, random: this.#random, suite });
     return { caller, returned };
   }
@@ -268,6 +296,10 @@ export class Execution {
 
 /** An endpoint refuses a write with these codes because of the data. */
 const REFUSALS: ReadonlySet<string> = new Set(["conflict", "not-found"]);
+
+function writeReply(status: string, body: object | undefined, txId: string): object {
+  return { status, ...body, txId };
+}
 
 function unfit(fit: Fit): RequestError {
   const what =

@@ -1,6 +1,6 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { Store } from "@sealane/kv";
-import { type NodeId, type Seqno, seqno, view } from "@sealane/wire";
+import { type NodeId, type Seqno, seqno, utf8, view } from "@sealane/wire";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { nodeIdOf } from "./identity.js";
@@ -51,7 +51,7 @@ it("the nodes are always those on record, after any changes, rollbacks and commi
         if ("change" in next) {
           const writeSet = writeSetOf(next.change);
           state.apply(ledger.append({ view: view(inView), writeSet }), writeSet);
-        } else if ("commit" in next) state.compact(at(next.commit));
+        } else if ("commit" in next) state.compact(store.groupEnd(at(next.commit)));
         else {
           state.rollback(at(next.rollback));
           inView += 1; // no view uses a seqno twice
@@ -63,4 +63,24 @@ it("the nodes are always those on record, after any changes, rollbacks and commi
     // Few random runs commit the last step of a removal.
     { examples: [[[{ change: TRUSTED }, { change: GONE }, { commit: 1 }]]] },
   );
+});
+
+it.each([0, 1, 2, 3, 4, 5, 6])("a rollback to entry %i restores its state, with or without a signature", (to) => {
+  const state = new LogState({ suite, id, ledgerSecrets });
+  const { store, ledger } = state;
+  const signer = { view: view(2), nodeId: id, keyPair: suite.generateKeyPair("P-256"), certificatePem: "" };
+  const seen = () => {
+    const latest = store.read("latest");
+    return [store.lastSeqno, latest.maps(), [...latest.entries("ships")], latest.versionOf("ships", utf8("1"))];
+  };
+  const states = [seen()];
+  for (let at = 1; at <= 6; at++) {
+    const writeSet = [{ name: "ships", writes: [[utf8(`${at % 3}`), utf8(`${at}`)] as const], removes: [] }];
+    const entry =
+      at === 3 ? ledger.appendSignature(signer) : { ...ledger.append({ view: view(2), writeSet }), writeSet };
+    state.apply(entry, entry.writeSet);
+    states.push(seen());
+  }
+  state.rollback(seqno(to));
+  expect(seen()).toEqual(states[to]);
 });

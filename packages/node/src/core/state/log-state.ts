@@ -6,7 +6,7 @@ import type { Entry } from "@sealane/consensus";
 import type { CryptoSuite } from "@sealane/crypto";
 import { Store } from "@sealane/kv";
 import { type BuiltReceipt, type DecodedEntry, LedgerError, type LedgerSecret, receiptOf } from "@sealane/ledger";
-import { Ledger, type LedgerEntry, type ServiceSigner } from "@sealane/ledger/append";
+import { Ledger, type LedgerEntry, type ServiceSigner, splitEntries } from "@sealane/ledger/append";
 import type { SnapshotInput } from "@sealane/ledger/snapshot";
 import { formatTxId, type NodeId, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import type { App } from "../app/app.js";
@@ -72,8 +72,8 @@ export class LogState {
     this.store = snapshot?.store ?? new Store(app?.indexedMaps);
     assertKnown(release, this.store.read("latest").map(serviceFormats).get(SINGLE));
     this.#spacing = new SnapshotSpacing(this.store.latestBytes);
-    this.writeIds = new WriteIds(snapshot?.base.seqno ?? seqno(0));
     this.secrets = new KnownSecrets(suite, ledgerSecrets, { id, key: encryption });
+    this.writeIds = new WriteIds(suite, this.secrets.latest.key, snapshot?.base.seqno ?? seqno(0));
     this.ledger = new Ledger({
       suite,
       secrets: this.secrets.current,
@@ -139,10 +139,11 @@ export class LogState {
    * @throws LedgerError `no-secret`.
    * @throws FaultError `release-too-old`.
    */
-  apply({ view, seqno }: LedgerEntry, writeSet: WriteSet): boolean {
+  apply({ view, seqno, isSignature }: LedgerEntry, writeSet: WriteSet): boolean {
     assertKnown(this.#release, formatsWrittenIn(writeSet));
     if (provesSnapshot(writeSet)) this.#spacing.handleEvidence(seqno, this.ledger.totalBytes, this.store.latestBytes);
-    this.store.apply(writeSet, { view, seqno });
+    // Only a signature can be the last committed entry, so the entries up to one form a group.
+    this.store.apply(writeSet, { view, seqno }, isSignature);
     if (changesNodes(writeSet)) this.#handleNodes(seqno);
     this.writeIds.handleAppend(writeSet, seqno);
     return this.secrets.handleAppend(writeSet, seqno);
@@ -151,7 +152,7 @@ export class LogState {
   /** @returns whether a ledger secret was rolled back too. */
   rollback(to: Seqno): boolean {
     this.ledger.rollback(to);
-    this.store.rollback(to);
+    this.#rollBackStore(to);
     if (this.#nodesChangedAt > to) this.#handleNodes(to);
     this.#spacing.handleRollback(to);
     this.writeIds.handleRollback(to);
@@ -168,13 +169,31 @@ export class LogState {
     return { seqno, leaf: ledger.leaf(seqno), viewHistory: ledger.viewHistory(seqno), ...store.keepCommitted() };
   }
 
-  /** Forgets what a rollback of the entries up to `upTo` would need. They are committed. */
+  /**
+   * Forgets what a rollback of the entries up to `upTo` would need. They are committed.
+   * @param upTo - The seqno of a signature.
+   */
   compact(upTo: Seqno): void {
     // The list also says which changes are committed.
     if (this.#nodesChangedAt > this.store.committedSeqno) this.#nodes = undefined;
     this.store.compact(upTo);
     this.ledger.compact(upTo);
     this.#spacing.handleCommit(upTo);
+  }
+
+  /**
+   * The store can only return to a signature. If entries after that one stay, it gets them again.
+   * They are not committed, so the ledger has them in memory.
+   */
+  #rollBackStore(to: Seqno): void {
+    const { store } = this;
+    store.rollback(store.groupEnd(to));
+    for (const piece of this.ledger.range(seqno(store.lastSeqno + 1), to) ?? []) {
+      for (const bytes of splitEntries(piece)) {
+        const entry = this.secrets.decode(bytes);
+        store.apply(entry.writeSet, entry, false);
+      }
+    }
   }
 
   #handleNodes(changedAt: Seqno): void {

@@ -1,11 +1,22 @@
+import { nativeSuite } from "@sealane/crypto/native";
 import { Store } from "@sealane/kv";
 import { fromUtf8, seqno, utf8 } from "@sealane/wire";
 import { expect, it } from "vitest";
 
 import { LoneCore } from "../../../test/lone-core.js";
-import { recordWrite, WRITE_IDS_MAX, WriteIds } from "./write-ids.js";
+import type { Authenticator } from "../app/callers.js";
+import { RequestError } from "../app/errors.js";
+import { recordsApp } from "../app/records-app.js";
+import { RECENT_WRITES_MAX } from "./recent-writes.js";
+import { recordWrite, WriteIds } from "./write-ids.js";
 
-const lone = new LoneCore();
+const byName: Authenticator = {
+  identify({ headers: { user } }) {
+    if (user === "expired") throw new RequestError("unauthenticated", "The token has expired.");
+    return user === undefined ? undefined : { id: user, roles: [] };
+  },
+};
+const lone = new LoneCore({}, undefined, undefined, { app: { ...recordsApp, authenticate: [byName] } });
 lone.settle();
 
 /** @returns the value, or the code of the error. */
@@ -38,6 +49,33 @@ it("an attempt that comes late has no effect, whatever the client has heard in t
   expect(ask("GET", "/records/port")).toBe("not-found");
 });
 
+it("each caller has ids of their own", () => {
+  const callers = [{ user: "ada" }, { user: "bob" }, {}];
+  const all = () => callers.map((caller, value) => ask("PUT", "/records/dock", { ...caller, "write-id": "1" }, value));
+  expect(all()).toEqual(["committed", "committed", "committed"]);
+  expect(all()).toEqual(["undecided", "undecided", "undecided"]);
+});
+
+it("a repeated write that changes nothing, or is refused, still belongs to its caller", () => {
+  const [same, refused] = [
+    { user: "ada", "write-id": "2" },
+    { user: "ada", "write-id": "3" },
+  ];
+  ask("PUT", "/records/quay", {}, 1);
+  ask("PUT", "/records/quay", { ...same, "write-after": "2" }, 1);
+  ask("PUT", "/records/quay?if=absent", { ...refused, "write-after": "2" }, 2);
+  ask("DELETE", "/records/quay");
+  expect(ask("PUT", "/records/quay", same, 1)).toBe("undecided");
+  expect(ask("PUT", "/records/quay?if=absent", refused, 2)).toBe("conflict");
+});
+
+it("a caller whose credentials have expired still learns that the first attempt was executed", () => {
+  ask("PUT", "/records/buoy", { user: "ada", "write-id": "4" }, 1);
+  const again = { user: "expired", "write-after": "2" };
+  expect(ask("PUT", "/records/buoy", { ...again, "write-id": "4" }, 1)).toBe("undecided");
+  expect(ask("PUT", "/records/buoy", { ...again, "write-id": "5" }, 1)).toBe("unauthenticated");
+});
+
 it("a first attempt leaves no entry if it changes nothing", () => {
   ask("PUT", "/records/pier", {}, 1);
   const committed = () => ask("GET", "/node/state");
@@ -55,7 +93,8 @@ it.each([{ "write-id": "" }, { "write-id": "x".repeat(65) }, { "write-id": "f", 
 );
 
 it("knows the latest ids, and from where on it knows them all", () => {
-  const ids = new WriteIds(seqno(10));
+  const ids = new WriteIds(nativeSuite, new Uint8Array(32), seqno(10));
+  const find = (at: number) => ids.find({ id: `${at}`, after: undefined }, () => undefined);
   const tx = new Store().begin();
   const append = (at: number): void => {
     recordWrite(tx, { id: `${at}`, after: undefined }, "executed");
@@ -63,10 +102,16 @@ it("knows the latest ids, and from where on it knows them all", () => {
   };
   append(11);
   expect([ids.knowsAllAfter(9), ids.knowsAllAfter(10)]).toEqual([false, true]);
-  for (let at = 12; at <= 10 + 2 * WRITE_IDS_MAX; at += 1) append(at);
-  const oldest = 10 + WRITE_IDS_MAX + 1;
-  expect([ids.find(`${oldest - 1}`), ids.find(`${oldest}`)]).toEqual([undefined, oldest]);
+  const oldest = 1_000;
+  const kept = Array.from({ length: RECENT_WRITES_MAX }, (_, index) => oldest + index);
+  for (let at = 12; at < oldest + RECENT_WRITES_MAX; at += 1) append(at);
+  expect(kept.find((at) => find(at) !== at)).toBeUndefined();
+  expect(find(oldest - 1)).toBeUndefined();
   expect([ids.knowsAllAfter(oldest - 2), ids.knowsAllAfter(oldest - 1)]).toEqual([false, true]);
-  ids.handleRollback(seqno(oldest));
-  expect([ids.find(`${oldest}`), ids.find(`${oldest + 1}`)]).toEqual([oldest, undefined]);
+  ids.handleRollback(seqno(50_000));
+  // These take the places of writes that were rolled back.
+  for (let at = 60_001; at <= 70_000; at += 1) append(at);
+  const isKnown = (at: number) => at <= 50_000 || (at > 60_000 && at <= 70_000);
+  expect(kept.find((at) => find(at) !== (isKnown(at) ? at : undefined))).toBeUndefined();
+  expect([find(oldest - 1), ids.knowsAllAfter(oldest - 2)]).toEqual([undefined, false]);
 });

@@ -3,10 +3,13 @@
  * again with the same id, and the write must not be executed twice. Each entry holds the id of its
  * write. So the next primary knows it too.
  */
+import type { CryptoSuite } from "@sealane/crypto";
 import { map, type Transaction, u64, utf8Text } from "@sealane/kv";
-import { type Seqno, seqno, type WriteSet } from "@sealane/wire";
+import { type Seqno, utf8, type WriteSet } from "@sealane/wire";
 import { type Headers, WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
+import { callerOfEntry } from "../app/callers.js";
 import { malformed } from "../app/errors.js";
+import { type Fingerprint, RecentWrites } from "./recent-writes.js";
 
 /** The id of the write that caused an entry. The client has chosen it. */
 const idOfEntry = map("sealane.write", { key: u64, value: utf8Text });
@@ -15,8 +18,10 @@ const [EXECUTED, REFUSED] = [0, 1];
 
 const ID_CHARS_MAX = 64;
 const SEQNO = /^\d{1,15}$/;
-/** The ids are in two lists of this length. When one is full, it replaces the older one. */
-export const WRITE_IDS_MAX = 65_536;
+const SALT_LABEL = utf8("sealane write ids");
+const SALT_BYTES = 16;
+/** Stands for a caller who has not said who they are. */
+const NOBODY = -1;
 
 /** What a client says about a write that it may send several times. */
 export interface NamedWrite {
@@ -42,46 +47,65 @@ export function recordWrite(tx: Transaction, { id }: NamedWrite, fate: "executed
 }
 
 export class WriteIds {
-  /** The ids of all entries after this seqno are known. */
-  #knownAfter: Seqno;
-  /** The seqno of each write. That of a refused write is negative. */
-  #earlier = new Map<string, number>();
-  #recent = new Map<string, number>();
-  /** The last entry in `#earlier`, or before it. */
-  #earlierTo: Seqno;
+  readonly #suite: Pick<CryptoSuite, "sha256">;
+  readonly #salt: Uint8Array;
+  readonly #from: Seqno;
+  readonly #recent = new RecentWrites();
 
-  /** @param from - The last entry that this node does not read. */
-  constructor(from: Seqno) {
-    this.#knownAfter = from;
-    this.#earlierTo = from;
+  /**
+   * @param secret - Bytes that no client knows. So no client can choose ids with the same
+   * fingerprint, or ids that make a search long. Borrowed for the call.
+   * @param from - The last entry that this node does not read.
+   */
+  constructor(suite: Pick<CryptoSuite, "sha256" | "hmacSha256">, secret: Uint8Array, from: Seqno) {
+    this.#suite = suite;
+    this.#salt = suite.hmacSha256(secret, SALT_LABEL).slice(0, SALT_BYTES);
+    this.#from = from;
   }
 
-  /** @returns the seqno at which a write was executed, or that it was refused. */
-  find(id: string): Seqno | "refused" | undefined {
-    const known = this.#recent.get(id) ?? this.#earlier.get(id);
-    if (known === undefined) return undefined;
-    return known < 0 ? "refused" : seqno(known);
+  /**
+   * Looks for an earlier attempt of a write. Each caller has ids of their own.
+   * @param callerId - Says who sends the write. It is called only if the id is known.
+   * @returns the seqno at which the write was executed, or that it was refused.
+   */
+  find({ id, after }: NamedWrite, callerId: () => string | undefined): Seqno | "refused" | undefined {
+    let own: number | undefined;
+    return this.#recent.find(this.#fingerprint(utf8(id)), (caller) => {
+      if (own === undefined) {
+        const name = callerId();
+        own = name === undefined ? NOBODY : this.#fingerprint(utf8(name)).high;
+      }
+      // Credentials can expire between two attempts. Then a refusal would hide that the first
+      // attempt was executed.
+      return caller === own || (own === NOBODY && after !== undefined);
+    });
   }
 
   /** Whether `find` knows every write in the entries after this seqno. */
   knowsAllAfter(at: number): boolean {
-    return at >= this.#knownAfter;
+    return at >= Math.max(this.#from, this.#recent.forgottenSeqno);
   }
 
   handleAppend(writeSet: WriteSet, at: Seqno): void {
-    const [write] = writeSet.find(({ name }) => name === idOfEntry.name)?.writes ?? [];
+    const write = writeSet.find(({ name }) => name === idOfEntry.name)?.writes[0];
     if (write === undefined) return;
-    const wasRefused = idOfEntry.key.decode(write[0]) === REFUSED;
-    this.#recent.set(idOfEntry.value.decode(write[1]), wasRefused ? -at : at);
-    if (this.#recent.size < WRITE_IDS_MAX) return;
-    this.#knownAfter = this.#earlierTo;
-    [this.#earlier, this.#earlierTo] = [this.#recent, at];
-    this.#recent = new Map();
+    const callerId = writeSet.find(({ name }) => name === callerOfEntry.name)?.writes[0]?.[1];
+    const caller = callerId === undefined ? NOBODY : this.#fingerprint(callerId).high;
+    this.#recent.add(this.#fingerprint(write[1]), caller, at, idOfEntry.key.decode(write[0]) === REFUSED);
   }
 
   handleRollback(to: Seqno): void {
-    for (const ids of [this.#earlier, this.#recent]) {
-      for (const [id, at] of ids) if (Math.abs(at) > to) ids.delete(id);
-    }
+    this.#recent.rollback(to);
   }
+
+  #fingerprint(text: Uint8Array): Fingerprint {
+    const digest = this.#suite.sha256(this.#salt, text);
+    return { high: u48(digest, 0), low: u48(digest, 6) };
+  }
+}
+
+function u48(bytes: Uint8Array, start: number): number {
+  let value = 0;
+  for (let index = start; index < start + 6; index++) value = value * 256 + (bytes[index] ?? 0);
+  return value;
 }

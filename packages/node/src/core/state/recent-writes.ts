@@ -1,0 +1,85 @@
+/**
+ * The latest writes, in a hash table of plain numbers. A `Map` with a string for each write takes
+ * three times the memory, and the garbage collector copies each string twice.
+ *
+ * Writes are numbered from 1 and lie in a ring, so a new one replaces the oldest. Each bucket names
+ * its newest write, and each write names the one before it in its bucket. A search ends at the
+ * first number that has left the ring. zlib finds earlier strings in the same way.
+ */
+import { type Seqno, seqno } from "@sealane/wire";
+
+/** So many writes take 5 MiB. */
+export const RECENT_WRITES_MAX = 131_072;
+const BUCKETS = RECENT_WRITES_MAX / 2;
+/** The fields of a write. The seqno of a refused write is negative. */
+const [HIGH, LOW, CALLER, SEQNO, PREVIOUS] = [0, 1, 2, 3, 4];
+const FIELDS = 5;
+
+/** 96 bits of a hash, in two halves. Senders must not be able to predict it. */
+export interface Fingerprint {
+  readonly high: number;
+  readonly low: number;
+}
+
+export class RecentWrites {
+  readonly #buckets = new Float64Array(BUCKETS);
+  /** It doubles until it has its full size. */
+  #ring = new Float64Array(256 * FIELDS);
+  /** Invariant: the ring holds the writes after `#forgotten`, up to `#newest`. */
+  #forgotten = 0;
+  #newest = 0;
+  #forgottenSeqno = 0;
+
+  /** The seqno of the last write that has left the ring, or 0. */
+  get forgottenSeqno(): number {
+    return this.#forgottenSeqno;
+  }
+
+  /** @param at - Greater than the seqnos of all writes before. */
+  add({ high, low }: Fingerprint, caller: number, at: Seqno, wasRefused: boolean): void {
+    if (this.#newest - this.#forgotten === RECENT_WRITES_MAX) {
+      this.#forgottenSeqno = Math.abs(this.#field(++this.#forgotten, SEQNO));
+    }
+    const start = startOf(++this.#newest);
+    if (start === this.#ring.length) {
+      const full = this.#ring;
+      this.#ring = new Float64Array(2 * full.length);
+      this.#ring.set(full);
+    }
+    this.#ring[start + HIGH] = high;
+    this.#ring[start + LOW] = low;
+    this.#ring[start + CALLER] = caller;
+    this.#ring[start + SEQNO] = wasRefused ? -at : at;
+    this.#ring[start + PREVIOUS] = this.#buckets[bucketOf(low)] ?? 0;
+    this.#buckets[bucketOf(low)] = this.#newest;
+  }
+
+  /** Finds the newest write with this fingerprint whose caller fits. */
+  find({ high, low }: Fingerprint, fits: (caller: number) => boolean): Seqno | "refused" | undefined {
+    for (let write = this.#buckets[bucketOf(low)] ?? 0; write > this.#forgotten; write = this.#field(write, PREVIOUS)) {
+      if (this.#field(write, HIGH) !== high || this.#field(write, LOW) !== low) continue;
+      const at = this.#field(write, SEQNO);
+      if (fits(this.#field(write, CALLER))) return at < 0 ? "refused" : seqno(at);
+    }
+    return undefined;
+  }
+
+  /** Removes the writes after this seqno. */
+  rollback(to: Seqno): void {
+    for (; this.#newest > this.#forgotten && Math.abs(this.#field(this.#newest, SEQNO)) > to; this.#newest--) {
+      this.#buckets[bucketOf(this.#field(this.#newest, LOW))] = this.#field(this.#newest, PREVIOUS);
+    }
+  }
+
+  #field(write: number, field: number): number {
+    return this.#ring[startOf(write) + field] ?? 0;
+  }
+}
+
+function startOf(write: number): number {
+  return (write % RECENT_WRITES_MAX) * FIELDS;
+}
+
+function bucketOf(low: number): number {
+  return low & (BUCKETS - 1);
+}
