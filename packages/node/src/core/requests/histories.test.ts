@@ -114,6 +114,17 @@ describe("the history of a key", () => {
     expect(world.histories.waitUntilMs).toBe(Number.POSITIVE_INFINITY);
   });
 
+  it("ends at its own deadline, even if a question before it has a later one", () => {
+    const world = new HistoryWorld({ commitSeqno: 50 });
+    world.ask(historyOf(1, { from: "51", to: "60" }), 900);
+    const id = world.ask(historyOf(1, { from: "51", to: "60" }), 500);
+    world.run();
+    expect(world.histories.waitUntilMs).toBe(500);
+    world.histories.handleTick(500);
+    world.run();
+    expect([world.answerOf(id), world.answers.size, world.histories.waitUntilMs]).toEqual(["timeout", 1, 900]);
+  });
+
   it("is an internal error if the application cannot show a value, and the answer does not reveal it", () => {
     const broken = {
       map: "records",

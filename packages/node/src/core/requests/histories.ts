@@ -64,12 +64,14 @@ export class Histories {
   readonly #log: HistoryLog;
   readonly #entryReads: EntryReads;
   /**
-   * By request id, in order. Deadlines nearly ascend: a question that has waited for the primary
-   * can have an earlier deadline than those before it. It ends with them at the latest.
+   * By request id, in order. Deadlines do not always ascend, because some questions have waited for
+   * the primary before they came here.
    */
   readonly #pending = new Map<number, Pending>();
   /** The ids in `#pending`. A question whose scan has begun keeps its place. */
   readonly #places = new FairPlaces<number>(HISTORIES_MAX, (id) => this.#pending.get(id)?.scan !== undefined);
+  /** Invariant: no deadline in `#pending` is earlier. */
+  #dueMs = Number.POSITIVE_INFINITY;
   #hasWork = false;
   /** By seqno, the oldest first. All are committed. */
   readonly #kept = new Map<Seqno, DecodedEntry>();
@@ -85,8 +87,7 @@ export class Histories {
 
   get waitUntilMs(): number {
     if (this.#hasWork) return 0; // the next turn continues
-    for (const { deadlineMs } of this.#pending.values()) return deadlineMs;
-    return Number.POSITIVE_INFINITY;
+    return this.#pending.size === 0 ? Number.POSITIVE_INFINITY : this.#dueMs;
   }
 
   /**
@@ -103,6 +104,7 @@ export class Histories {
     remoteAddress: string | undefined,
   ): void {
     query.range(this.#log.replica); // throws if the transaction was rolled back
+    this.#dueMs = this.#pending.size === 0 ? deadlineMs : Math.min(this.#dueMs, deadlineMs);
     this.#pending.set(id, { query, answer, deadlineMs, scan: undefined, isReading: false });
     this.#hasWork = true;
     const loser = this.#places.take(id, remoteAddress);
@@ -140,8 +142,13 @@ export class Histories {
   }
 
   handleTick(nowMs: number): void {
+    if (nowMs < this.#dueMs) return;
+    this.#dueMs = Number.POSITIVE_INFINITY;
     for (const [id, pending] of this.#pending) {
-      if (pending.deadlineMs > nowMs) break;
+      if (pending.deadlineMs > nowMs) {
+        this.#dueMs = Math.min(this.#dueMs, pending.deadlineMs);
+        continue;
+      }
       const { query, scan } = pending;
       if (scan === undefined && query.watchedFrom !== undefined) {
         const at = query.watchedFrom;
