@@ -16,14 +16,17 @@ function clientError(code: "unreachable" | "no-quorum" | "undecided", cause?: un
 
 test.each<[unknown, string]>([
   [new CliError("do this"), "do this."],
-  [clientError("undecided"), "undecided: the write may still commit. Run the same command again."],
+  [
+    clientError("undecided"),
+    "undecided: the write may still commit. Check whether it did before you run the command again.",
+  ],
   [
     clientError("no-quorum"),
     "the service has no quorum, because too few of its nodes are connected. `sealane status` shows them.",
   ],
   [
     new ClientError("undecided", "Ask.", { retryable: true, txId: "4.27" }),
-    "undecided: 4.27 may still commit. Run the same command again.",
+    "undecided: 4.27 may still commit. Check whether it did before you run the command again.",
   ],
   [new ClientError("not-found", "No record has the key k.", { retryable: false }), "no record has the key k."],
   [new ClientError("conflict", "A node runs there.", { retryable: false }), "a node runs there."],

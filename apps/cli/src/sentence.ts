@@ -60,7 +60,8 @@ const SERVICE_REASONS: Readonly<Record<string, string>> = {
 };
 
 function describeClient({ code, message, status, txId }: Facts, chain: readonly Facts[]): string {
-  if (code === "undecided") return `undecided: ${txId ?? "the write"} may still commit. Run the same command again`;
+  if (code === "undecided")
+    return `undecided: ${txId ?? "the write"} may still commit. Check whether it did before you run the command again`;
   if (code === "unreachable") return withReason(message, reasonOf(chain));
   if (code === "timeout" && status === undefined && txId === undefined)
     return `${message}. Check --url, or wait longer with --timeout. A node does not answer before it is trusted`;
