@@ -1,15 +1,17 @@
 import { expect, test } from "vitest";
 import { inBatches } from "./batches.js";
+import type { JsonLine } from "./lines.js";
 import type { KeyedRecord } from "./pipeline.js";
 
 const BOUNDS = { recordsMax: 3, bytesMax: 100 };
 
-function record(line: number, bytes = 10): KeyedRecord {
-  return { line, key: `k-${line}`, value: line, bytes };
+/** @param bytes - With its key and the characters around both. */
+function record(line: number, bytes = 10): JsonLine {
+  return { line, value: line, bytes: bytes - '["k-1",],'.length };
 }
 
-async function* records(...all: readonly KeyedRecord[]): AsyncGenerator<KeyedRecord, void, undefined> {
-  yield* all;
+async function* group(lines: Iterable<JsonLine>): AsyncGenerator<Iterable<JsonLine>, void, undefined> {
+  yield lines;
 }
 
 async function linesOf(batches: AsyncIterable<readonly KeyedRecord[]>): Promise<number[][]> {
@@ -20,22 +22,22 @@ async function linesOf(batches: AsyncIterable<readonly KeyedRecord[]>): Promise<
 
 test("a batch ends at its bounds, and the first record goes alone", async () => {
   const all = [1, 2, 3, 4, 5, 6].map((line) => record(line));
-  expect(await linesOf(inBatches(records(...all), BOUNDS))).toEqual([[1], [2, 3, 4], [5, 6]]);
-  const sizes = [10, 60, 40, 1, 500, 7].map((bytes, index) => record(index + 1, bytes));
-  expect(await linesOf(inBatches(records(...sizes), BOUNDS))).toEqual([[1], [2, 3], [4], [5], [6]]);
-  expect(await linesOf(inBatches(records(), BOUNDS))).toEqual([]);
+  expect(await linesOf(inBatches(group(all), "k", BOUNDS))).toEqual([[1], [2, 3, 4], [5, 6]]);
+  const sizes = [10, 60, 40, 10, 500, 17].map((bytes, index) => record(index + 1, bytes));
+  expect(await linesOf(inBatches(group(sizes), "k", BOUNDS))).toEqual([[1], [2, 3], [4], [5], [6]]);
+  expect(await linesOf(inBatches(group([]), "k", BOUNDS))).toEqual([]);
 });
 
 test("records do not wait for an idle input", async () => {
   let wake = (): void => {};
-  async function* slow(): AsyncGenerator<KeyedRecord, void, undefined> {
-    yield* [1, 2, 3].map((line) => record(line));
+  async function* slow(): AsyncGenerator<JsonLine[], void, undefined> {
+    yield [1, 2, 3].map((line) => record(line));
     await new Promise<void>((resolve) => {
       wake = resolve;
     });
-    yield* [4, 5].map((line) => record(line));
+    yield [4, 5].map((line) => record(line));
   }
-  const batches = inBatches(slow(), BOUNDS);
+  const batches = inBatches(slow(), "k", BOUNDS);
   const next = async (): Promise<unknown> => (await batches.next()).value?.map(({ line }) => line);
   expect([await next(), await next()]).toEqual([[1], [2, 3]]);
   wake();
@@ -43,11 +45,11 @@ test("records do not wait for an idle input", async () => {
 });
 
 test("when the input fails, the records before that come first", async () => {
-  async function* broken(): AsyncGenerator<KeyedRecord, void, undefined> {
+  function* broken(): Generator<JsonLine, void, undefined> {
     yield* [1, 2, 3].map((line) => record(line));
     throw new Error("line 4 is not JSON");
   }
-  const batches = inBatches(broken(), BOUNDS);
+  const batches = inBatches(group(broken()), "k", BOUNDS);
   expect([(await batches.next()).value?.length, (await batches.next()).value?.length]).toEqual([1, 2]);
   await expect(batches.next()).rejects.toThrow("line 4 is not JSON");
 });

@@ -1,4 +1,6 @@
 /** Gathers records into batches, each for one request. */
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { JsonLine } from "./lines.js";
 import type { KeyedRecord } from "./pipeline.js";
 
 export interface BatchBounds {
@@ -8,43 +10,45 @@ export interface BatchBounds {
   readonly bytesMax: number;
 }
 
-type Next = { readonly record: KeyedRecord } | { readonly error: unknown } | "end";
+/** `["",],`, around each record of a batch. */
+const PAIR_BYTES = 6;
 
 /**
- * Yields a batch when it is full, and also when no record comes within one turn of the event loop.
- * So a record never waits for an idle input. The first batch has only one record.
- * @throws what `records` throws, after it has yielded the records before that.
+ * Gives each line a key. Yields a batch when it is full, and also when no line comes within one
+ * turn of the event loop. So a record never waits for an idle input. The first batch has only one
+ * record.
+ * @throws what the input throws, after it has yielded the records before that.
  */
 export async function* inBatches(
-  records: AsyncIterable<KeyedRecord>,
+  groups: AsyncIterable<Iterable<JsonLine>>,
+  prefix: string,
   { recordsMax, bytesMax }: BatchBounds,
 ): AsyncGenerator<readonly KeyedRecord[], void, undefined> {
-  const source = records[Symbol.asyncIterator]();
-  // It never rejects, because nobody may wait for it when the input fails.
-  const read = (): Promise<Next> =>
-    source.next().then(
-      (next) => (next.done === true ? "end" : { record: next.value }),
-      (error: unknown) => ({ error }),
-    );
-  let reading = read();
-  for (let countMax = 1; ; countMax = recordsMax) {
-    const batch: KeyedRecord[] = [];
-    let bytes = 0;
-    let idle: Promise<undefined> | undefined;
-    while (batch.length < countMax) {
-      const next = await (idle === undefined ? reading : Promise.race([reading, idle]));
-      if (next === undefined) break;
-      if (next === "end" || "error" in next) {
-        if (batch.length > 0) yield batch;
-        if (next === "end") return;
-        throw next.error;
+  let batch: KeyedRecord[] = [];
+  let batchBytes = 0;
+  let countMax = 1;
+  const take = (): readonly KeyedRecord[] => {
+    const full = batch;
+    [batch, batchBytes, countMax] = [[], 0, recordsMax];
+    return full;
+  };
+  const source = groups[Symbol.asyncIterator]();
+  try {
+    for (;;) {
+      const reading = source.next();
+      if (batch.length > 0 && (await Promise.race([reading, nextTurn("idle")])) === "idle") yield take();
+      const next = await reading;
+      if (next.done === true) return;
+      for (const { line, value, bytes } of next.value) {
+        const key = `${prefix}-${line}`;
+        const pairBytes = key.length + bytes + PAIR_BYTES;
+        if (batch.length > 0 && batchBytes + pairBytes > bytesMax) yield take();
+        batch.push({ line, key, value });
+        batchBytes += pairBytes;
+        if (batch.length === countMax) yield take();
       }
-      bytes += next.record.bytes;
-      if (batch.length > 0 && bytes > bytesMax) break;
-      batch.push(next.record);
-      reading = read();
-      idle ??= new Promise((resolve) => setImmediate(resolve, undefined));
     }
-    yield batch;
+  } finally {
+    if (batch.length > 0) yield take();
   }
 }

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { chunksOf } from "../../test/fake-io.js";
-import { type JsonLine, LINE_BYTES_MAX, parseLines, splitLines } from "./lines.js";
+import { type JsonLine, LINE_BYTES_MAX, readLines } from "./lines.js";
 
 async function read(...chunks: (string | Uint8Array)[]): Promise<JsonLine[]> {
   const lines: JsonLine[] = [];
-  for await (const line of parseLines(splitLines(chunksOf(...chunks)))) lines.push(line);
+  for await (const group of readLines(chunksOf(...chunks))) lines.push(...group);
   return lines;
 }
 
@@ -43,9 +43,9 @@ test.each([
   ["9007199254740993", "line 3 cannot be stored exactly: a whole number"],
 ])("the error names the invalid line: %o", async (bad, message) => {
   const seen: number[] = [];
-  const source = parseLines(splitLines(chunksOf("1\n2\n", bad, "\n4\n")));
+  const source = readLines(chunksOf("1\n2\n", bad, "\n4\n"));
   const reading = (async () => {
-    for await (const { line } of source) seen.push(line);
+    for await (const group of source) for (const { line } of group) seen.push(line);
   })();
   await expect(reading).rejects.toThrow(message);
   expect(seen).toEqual([1, 2]);

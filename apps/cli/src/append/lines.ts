@@ -10,12 +10,6 @@ const NEWLINE = 0x0a;
 const BYTE_ORDER_MARK = "\ufeff";
 const BLANK = /^[ \t\r]*$/;
 
-export interface Line {
-  /** The first line has number 1. */
-  readonly number: number;
-  readonly bytes: Uint8Array;
-}
-
 export interface JsonLine {
   readonly line: number;
   readonly value: unknown;
@@ -24,41 +18,39 @@ export interface JsonLine {
 }
 
 /**
- * Splits a stream into lines. The last one may lack its newline. Holds at most one line and one
- * chunk in memory.
- * @throws {CliError} as soon as a line is longer than `LINE_BYTES_MAX`.
+ * Yields the lines that each chunk completes. The last line may lack its newline. Holds at most one
+ * line and one chunk in memory. Lines come in groups, because it takes longer to await a line than
+ * to parse it.
+ * @returns Read each group to its end before you ask for the next one. A group throws `CliError` at
+ * the first line that is longer than `LINE_BYTES_MAX`, is not JSON, or that JavaScript would
+ * change.
  */
-export async function* splitLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Line, void, undefined> {
-  let number = 1;
+export async function* readLines(
+  chunks: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Iterable<JsonLine>, void, undefined> {
+  let line = 1;
   let begun: Uint8Array[] = [];
-  let begunBytes = 0;
-  const requireShort = (bytes: number): void => {
-    if (bytes > LINE_BYTES_MAX) throw new CliError(`line ${number} is longer than ${LINE_BYTES_MAX} bytes`);
+  let bytes = 0;
+  const add = (part: Uint8Array): void => {
+    begun.push(part);
+    bytes += part.length;
+    if (bytes > LINE_BYTES_MAX) throw new CliError(`line ${line} is longer than ${LINE_BYTES_MAX} bytes`);
   };
-  for await (const chunk of chunks) {
+  function* linesIn(chunk: Uint8Array): Generator<JsonLine, void, undefined> {
     let start = 0;
     for (let end = chunk.indexOf(NEWLINE); end >= 0; end = chunk.indexOf(NEWLINE, start)) {
-      requireShort(begunBytes + end - start);
-      yield { number, bytes: joined([...begun, chunk.subarray(start, end)]) };
+      add(chunk.subarray(start, end));
+      const text = textOf(line, joined(begun));
+      if (!BLANK.test(text)) yield { line, value: exactJson(text, `line ${line}`), bytes };
       begun = [];
-      begunBytes = 0;
-      number += 1;
+      bytes = 0;
+      line += 1;
       start = end + 1;
     }
-    if (start === chunk.length) continue;
-    begun.push(chunk.subarray(start));
-    begunBytes += chunk.length - start;
-    requireShort(begunBytes);
+    if (start < chunk.length) add(chunk.subarray(start));
   }
-  if (begunBytes > 0) yield { number, bytes: joined(begun) };
-}
-
-/** @throws {CliError} at the first line that is not JSON, or that JavaScript would change. */
-export async function* parseLines(lines: AsyncIterable<Line>): AsyncGenerator<JsonLine, void, undefined> {
-  for await (const { number, bytes } of lines) {
-    const text = textOf(number, bytes);
-    if (!BLANK.test(text)) yield { line: number, value: exactJson(text, `line ${number}`), bytes: bytes.length };
-  }
+  for await (const chunk of chunks) yield linesIn(chunk);
+  yield linesIn(Uint8Array.of(NEWLINE));
 }
 
 function textOf(number: number, bytes: Uint8Array): string {

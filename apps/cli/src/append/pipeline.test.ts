@@ -4,7 +4,7 @@ import { appendInOrder, type Fate, type KeyedRecord, type Outcome, type Pipeline
 type Batches = AsyncGenerator<readonly KeyedRecord[], void, undefined>;
 
 function record(line: number): KeyedRecord {
-  return { line, key: `k-${line}`, value: line, bytes: 10 };
+  return { line, key: `k-${line}`, value: line };
 }
 
 /** Batches of one record each. */

@@ -9,8 +9,6 @@ export interface KeyedRecord {
   readonly line: number;
   readonly key: string;
   readonly value: unknown;
-  /** The length of key and value in a request, within a few bytes. */
-  readonly bytes: number;
 }
 
 /** What became of one record: the transaction that wrote it, or why it was not written. */

@@ -6,6 +6,8 @@ import type { Io } from "../io.js";
 
 /** 64 bits in hex, so that two different files never get the same prefix by chance. */
 const PREFIX_DIGITS = 16;
+/** A batch does not wait for the next read. So one read should fill many batches. */
+const CHUNK_BYTES = 1024 * 1024;
 
 export interface Source {
   readonly chunks: AsyncIterable<Uint8Array>;
@@ -33,7 +35,7 @@ export async function openSource(path: string, io: Io): Promise<Source> {
     const close = handle.close.bind(handle);
     // A named pipe, such as a shell's <(…), can be read only once.
     if (!stats.isFile()) return { ...streamSource(handle.createReadStream({ autoClose: false })), name, close };
-    const fromStart = { autoClose: false, start: 0 };
+    const fromStart = { autoClose: false, start: 0, highWaterMark: CHUNK_BYTES };
     const { digest, lines } = await survey(handle.createReadStream(fromStart));
     const chunks = handle.createReadStream(fromStart);
     return { chunks, name, prefix: digest.slice(0, PREFIX_DIGITS), linesTotal: lines, close };

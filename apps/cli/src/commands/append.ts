@@ -2,7 +2,7 @@
 import { BATCH_RECORDS_MAX } from "@sealane/wire/api";
 import type { Command } from "commander";
 import { inBatches } from "../append/batches.js";
-import { type JsonLine, parseLines, splitLines } from "../append/lines.js";
+import { readLines } from "../append/lines.js";
 import { appendInOrder, type KeyedRecord, type Outcome, type Pipeline } from "../append/pipeline.js";
 import { progress } from "../append/progress.js";
 import { putBatch } from "../append/put-batch.js";
@@ -26,8 +26,6 @@ const IN_FLIGHT_MAX = 1024;
  * also gives more room to requests that are not longer.
  */
 const BATCH_BOUNDS = { recordsMax: BATCH_RECORDS_MAX, bytesMax: 65_000 };
-/** `["",],`, around each record of a batch. */
-const PAIR_BYTES = 6;
 
 export function addAppend(program: Command, io: Io): void {
   const command = program
@@ -91,8 +89,7 @@ export interface AppendTask {
 export async function appendSource(io: Io, source: Source, task: AppendTask): Promise<Outcome> {
   const bar = progress(io, source.linesTotal);
   try {
-    const records = keyed(parseLines(splitLines(source.chunks)), task.prefix);
-    return await appendInOrder(inBatches(records, BATCH_BOUNDS), {
+    return await appendInOrder(inBatches(readLines(source.chunks), task.prefix, BATCH_BOUNDS), {
       ...task,
       put: firstAlone(task.put),
       async emit(committed) {
@@ -121,13 +118,6 @@ function firstAlone(put: AppendTask["put"]): AppendTask["put"] {
     const [fate] = await first;
     return fate !== undefined && "error" in fate ? [fate] : put(batch);
   };
-}
-
-async function* keyed(lines: AsyncIterable<JsonLine>, prefix: string): AsyncGenerator<KeyedRecord, void, undefined> {
-  for await (const { line, value, bytes } of lines) {
-    const key = `${prefix}-${line}`;
-    yield { line, key, value, bytes: bytes + key.length + PAIR_BYTES };
-  }
 }
 
 function throwFailure({ failed, inputError, committed }: Outcome, { name }: Source, prefix: string): void {
