@@ -90,14 +90,12 @@ export async function* benchOperations(effort: OperationsEffort, { only, profile
   const field = await Field.open(Math.max(...LEVELS.map(({ inFlight }) => inFlight)));
   try {
     await field.fill(effort.smallKeys);
-    const warmUp = {
-      operation: "put",
-      inFlight: 64,
-      ms: 0,
-      keys: effort.smallKeys,
-      operations: effort.warmUp,
-    } as const;
-    for (const name of field.names) await field.run(name, warmUp);
+    const warmUp = { operation: "put", ms: 0, keys: effort.smallKeys } as const;
+    for (const name of field.names) {
+      await field.run(name, { ...warmUp, inFlight: 64, operations: effort.warmUp });
+      // Some code runs only once for each commit, and the writes above have needed few commits.
+      await field.run(name, { ...warmUp, inFlight: 1, operations: effort.warmUp / 5 });
+    }
     for (const { state, keys, levels } of lines) {
       if (levels.length === 0) continue;
       await field.fill(keys);
