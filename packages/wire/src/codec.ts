@@ -5,6 +5,9 @@
  * A `Reader` never allocates memory for a length that the input only claims. u64 fields are
  * JavaScript numbers. Every u64 of these protocols counts something, and no counter will reach
  * 2^53. A greater value is refused, not rounded.
+ *
+ * Neither class uses a DataView. V8 keeps a short array inside its heap, and a view would make it
+ * allocate other memory for that array. This takes longer than to read a whole message.
  */
 import { WireError } from "./errors.js";
 import { type Seqno, VIEW_MAX, type View } from "./ids.js";
@@ -19,14 +22,12 @@ const SAFE_HIGH_MAX = 0x1f_ffff;
  */
 export class Reader {
   readonly #bytes: Uint8Array;
-  readonly #data: DataView;
   // Invariant: 0 <= #offset <= #bytes.length.
   #offset = 0;
 
   /** @param bytes - Borrowed. Byte strings that the reader returns share its memory. */
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
-    this.#data = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   }
 
   /** How many bytes have been read. */
@@ -40,19 +41,19 @@ export class Reader {
   }
 
   u8(field = "u8"): number {
-    return this.#data.getUint8(this.#take(1, field));
+    return this.#bytes[this.#take(1, field)] ?? 0;
   }
 
   u32(field = "u32"): number {
-    return this.#data.getUint32(this.#take(4, field), true);
+    return getU32(this.#bytes, this.#take(4, field));
   }
 
   /** @throws {WireError} `out-of-range` above 2^53 − 1. */
   u64(field = "u64"): number {
     const start = this.#take(8, field);
-    const high = this.#data.getUint32(start + 4, true);
+    const high = getU32(this.#bytes, start + 4);
     if (high > SAFE_HIGH_MAX) throw new WireError("out-of-range", `${field} is above 2^53 - 1`);
-    return high * TWO_POW_32 + this.#data.getUint32(start, true);
+    return high * TWO_POW_32 + getU32(this.#bytes, start);
   }
 
   /** Reads a u64 that is a seqno. @throws {WireError} `out-of-range` above 2^53 − 1. */
@@ -123,13 +124,11 @@ export class Reader {
  */
 export class Writer {
   #bytes: Uint8Array;
-  #data: DataView;
   #length = 0;
 
   /** @param capacity - Bytes to reserve. If it is exact, `done` needs no copy. */
   constructor(capacity = 256) {
     this.#bytes = new Uint8Array(capacity);
-    this.#data = new DataView(this.#bytes.buffer);
   }
 
   /** How many bytes have been written. */
@@ -139,15 +138,15 @@ export class Writer {
 
   u8(value: number): this {
     checkUint(value, 0xff);
-    const start = this.#grow(1); // before #data is used, because #grow may replace it
-    this.#data.setUint8(start, value);
+    const start = this.#grow(1); // before #bytes is used, because #grow may replace it
+    this.#bytes[start] = value;
     return this;
   }
 
   u32(value: number): this {
     checkUint(value, 0xffff_ffff);
     const start = this.#grow(4);
-    this.#data.setUint32(start, value, true);
+    setU32(this.#bytes, start, value);
     return this;
   }
 
@@ -155,8 +154,8 @@ export class Writer {
   u64(value: number): this {
     checkUint(value, Number.MAX_SAFE_INTEGER);
     const start = this.#grow(8);
-    this.#data.setUint32(start, value % TWO_POW_32, true);
-    this.#data.setUint32(start + 4, Math.floor(value / TWO_POW_32), true);
+    setU32(this.#bytes, start, value >>> 0);
+    setU32(this.#bytes, start + 4, Math.floor(value / TWO_POW_32));
     return this;
   }
 
@@ -195,11 +194,23 @@ export class Writer {
       const bytes = new Uint8Array(Math.max(end, 2 * this.#bytes.length));
       bytes.set(this.#bytes);
       this.#bytes = bytes;
-      this.#data = new DataView(bytes.buffer);
     }
     this.#length = end;
     return start;
   }
+}
+
+/** The four bytes are within bounds. `?? 0` only satisfies the type checker. */
+function getU32(bytes: Uint8Array, at: number): number {
+  const low = (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16);
+  return low + (bytes[at + 3] ?? 0) * 0x100_0000;
+}
+
+function setU32(bytes: Uint8Array, at: number, value: number): void {
+  bytes[at] = value;
+  bytes[at + 1] = value >>> 8;
+  bytes[at + 2] = value >>> 16;
+  bytes[at + 3] = value >>> 24;
 }
 
 function checkUint(value: number, max: number): void {

@@ -126,8 +126,8 @@ export const nativeSuite: CryptoSuite = {
 const JOINED_BYTES_MAX = 1_024;
 
 function hash(algorithm: string, parts: readonly Uint8Array[]): Uint8Array {
-  const [only, second] = parts;
-  if (only !== undefined && second === undefined) return bytesOf(hashOnce(algorithm, only, "binary"));
+  const only = parts[0];
+  if (only !== undefined && parts.length === 1) return bytesOf(hashOnce(algorithm, only, "binary"));
   const length = parts.reduce((sum, part) => sum + part.length, 0);
   if (length <= JOINED_BYTES_MAX) return bytesOf(hashOnce(algorithm, concat(parts), "binary"));
   const state = createHash(algorithm);

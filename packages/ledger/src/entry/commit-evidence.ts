@@ -69,7 +69,8 @@ export class EvidenceMaker {
     const nonce = this.#suite.sha256(this.#outer);
     let end = PREFIX.length + id.length;
     evidence[end++] = COLON;
-    for (const byte of nonce) {
+    for (let index = 0; index < DIGEST_BYTES; index++) {
+      const byte = nonce[index] ?? 0;
       evidence[end++] = HEX_DIGITS[byte >> 4] ?? 0; // the index is below 16
       evidence[end++] = HEX_DIGITS[byte & 15] ?? 0;
     }

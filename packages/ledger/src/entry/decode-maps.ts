@@ -73,7 +73,7 @@ function walkMaps(span: Span, domain: Domain, sink: MapWrites[] | undefined): nu
     if (changes > CHANGES_MAX || maps >= MAPS_MAX)
       throw new LedgerError("too-large", "the entry has too many maps or changes");
     if (writeCount + removeCount === 0) throw refusal(bytes, name, nameEnd, "has no changes");
-    if (hasCommonKey(span, firstWrite, writeCount, firstRemove, removeCount))
+    if (removeCount > 0 && hasCommonKey(span, firstWrite, writeCount, firstRemove, removeCount))
       throw refusal(bytes, name, nameEnd, "writes and removes the same key");
     if (text !== undefined && writes !== undefined && removes !== undefined)
       sink?.push({ name: text, writes, removes });
@@ -84,7 +84,8 @@ function walkMaps(span: Span, domain: Domain, sink: MapWrites[] | undefined): nu
 /** @returns false when the keys do not ascend. */
 function walkWrites(span: Span, count: number, writes: Write[] | undefined): boolean {
   const { bytes } = span;
-  let [previous, previousEnd] = [0, 0];
+  let previous = 0;
+  let previousEnd = 0;
   for (let index = 0; index < count; index++) {
     const key = span.skipBlob("key");
     const keyEnd = span.offset;
@@ -100,7 +101,8 @@ function walkWrites(span: Span, count: number, writes: Write[] | undefined): boo
 /** @returns false when the keys do not ascend. */
 function walkRemoves(span: Span, count: number, removes: Uint8Array[] | undefined): boolean {
   const { bytes } = span;
-  let [previous, previousEnd] = [0, 0];
+  let previous = 0;
+  let previousEnd = 0;
   for (let index = 0; index < count; index++) {
     const key = span.skipBlob("removed key");
     const keyEnd = span.offset;

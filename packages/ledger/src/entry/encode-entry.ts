@@ -219,7 +219,8 @@ function checkKey(name: string, previous: Uint8Array | undefined, key: Uint8Arra
 /** Writes the maps of one domain. */
 function putMaps(put: FieldWriter, writeSet: WriteSet, names: readonly Uint8Array[], isPublic: boolean): void {
   for (let index = 0; index < writeSet.length; index++) {
-    const [map, name] = [writeSet[index], names[index]];
+    const map = writeSet[index];
+    const name = names[index];
     assert(map !== undefined && name !== undefined, "each map has an encoded name");
     if (isPublicMap(map.name) === isPublic) putMap(put, map, name);
   }

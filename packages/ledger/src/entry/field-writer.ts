@@ -36,7 +36,7 @@ export class FieldWriter {
   }
 
   u48(value: number): void {
-    this.u32(value % TWO_POW_32);
+    this.u32(value >>> 0);
     this.#data.setUint16(this.offset, Math.floor(value / TWO_POW_32), true);
     this.offset += 2;
   }
@@ -44,7 +44,7 @@ export class FieldWriter {
   /** @throws {RangeError} unless `value` is an integer from 0 to 2^53 − 1. */
   u64(value: number): void {
     if (!Number.isSafeInteger(value) || value < 0) throw new RangeError(`expected a seqno or length, not ${value}`);
-    this.u32(value % TWO_POW_32);
+    this.u32(value >>> 0);
     this.u32(Math.floor(value / TWO_POW_32));
   }
 

@@ -145,7 +145,7 @@ function signatureJson(
   commitView: number,
 ): string {
   return JSON.stringify({
-    ...(cert === undefined ? {} : { cert }),
+    cert, // JSON leaves it out if it is undefined
     commit_seqno: commitSeqno,
     commit_view: commitView,
     hashed_nonce: hashedNonce,
@@ -195,7 +195,7 @@ function flagsIn(nonce: string): number | undefined {
 
 function asFields(value: unknown): Readonly<Record<string, unknown>> {
   if (typeof value !== "object" || value === null) throw new TypeError("expected an object");
-  return { ...value };
+  return value as Record<string, unknown>; // every property of an object is `unknown`
 }
 
 function asText(value: unknown): string {

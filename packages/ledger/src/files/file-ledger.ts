@@ -254,7 +254,7 @@ export class FileLedger implements LedgerStorage {
     for (const operation of group) {
       switch (operation.type) {
         case "append":
-          for (const entry of operation.entries) await this.#appendOne(entry);
+          await this.#appendAll(operation.entries);
           break;
         case "truncate":
           await this.#truncateTo(operation.seqno);
@@ -280,18 +280,20 @@ export class FileLedger implements LedgerStorage {
     if (group.some((operation) => operation.type === "wait" && operation.durable)) await chunk?.sync();
   }
 
-  async #appendOne({ seqno, flags, bytes }: StoredEntry): Promise<void> {
+  async #appendAll(entries: readonly StoredEntry[]): Promise<void> {
     let chunk = this.#chunks.at(-1);
-    // The flags in the entries decide where chunks end, so all nodes have the same files
-    // (docs/spec/ledger.md §1.3).
-    if (chunk !== undefined && !chunk.finished && (flags & FLAG_CHUNK_ENDS_BEFORE) !== 0) await chunk.finish();
-    if (chunk === undefined || chunk.finished) {
-      chunk = await Chunk.create(this.#context, seqno);
-      this.#chunks.push(chunk);
-      this.#directoryDirty = true;
+    for (const { seqno, flags, bytes } of entries) {
+      // The flags in the entries decide where chunks end, so all nodes have the same files
+      // (docs/spec/ledger.md §1.3).
+      if (chunk !== undefined && !chunk.finished && (flags & FLAG_CHUNK_ENDS_BEFORE) !== 0) await chunk.finish();
+      if (chunk === undefined || chunk.finished) {
+        chunk = await Chunk.create(this.#context, seqno);
+        this.#chunks.push(chunk);
+        this.#directoryDirty = true;
+      }
+      chunk.add(bytes);
+      if ((flags & FLAG_CHUNK_ENDS_AFTER) !== 0) await chunk.finish();
     }
-    chunk.add(bytes);
-    if ((flags & FLAG_CHUNK_ENDS_AFTER) !== 0) await chunk.finish();
   }
 
   /**
@@ -315,8 +317,8 @@ export class FileLedger implements LedgerStorage {
   }
 
   async #commitTo(to: number): Promise<void> {
-    for (const chunk of [...this.#chunks]) {
-      if (chunk.committed) continue;
+    // A long ledger has thousands of committed chunks, so the search begins at the end.
+    for (const chunk of this.#chunks.slice(this.#chunks.findLastIndex(({ committed }) => committed) + 1)) {
       if (!chunk.finished || chunk.last > to) break;
       this.#changes++;
       await chunk.commit();

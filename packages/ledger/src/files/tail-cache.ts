@@ -23,6 +23,7 @@ export class TailCache {
   }
 
   push(seqno: number, bytes: Uint8Array): void {
+    if (this.#bytesMax === 0) return;
     if (seqno !== this.#end) this.clear(seqno);
     this.#entries.push(bytes);
     this.#bytes += bytes.length;

@@ -24,7 +24,7 @@ import { ChunkPolicy } from "./chunk-policy.js";
 import { Slabs } from "./slabs.js";
 
 /** Memory for committed entries, so that backups that lag a little need no file access. */
-const RETAIN_BYTES_DEFAULT = 16 * 1024 * 1024;
+const RETAIN_BYTES_DEFAULT = 8 * 1024 * 1024;
 
 export interface LedgerOptions {
   readonly suite: CryptoSuite;
@@ -44,7 +44,7 @@ export interface LedgerOptions {
    * default 5 MiB.
    */
   readonly chunkBytes?: number;
-  /** Memory for committed entries, in bytes. Default 16 MiB. `Infinity` keeps all entries. */
+  /** Memory for committed entries, in bytes. Default 8 MiB. `Infinity` keeps all entries. */
   readonly retainBytes?: number;
   /** The snapshot to continue from. Default: the ledger starts empty. */
   readonly base?: LedgerBase;

@@ -25,6 +25,13 @@ export type TreeSuite = Pick<CryptoSuite, "sha256">;
 /** One step of a path from a leaf to the root: the sibling, and on which side it is. */
 export type ProofStep = { readonly left: Uint8Array } | { readonly right: Uint8Array };
 
+/** The top of a tree with `size` leaves. */
+interface Edge {
+  readonly size: number;
+  readonly root: Uint8Array;
+  readonly preimage: Uint8Array | undefined;
+}
+
 const COUNTS_BYTES = 8 + 8;
 
 export class MerkleTree {
@@ -34,6 +41,8 @@ export class MerkleTree {
   readonly #rows: HashColumn[] = [];
   #size = 0;
   #first = 0;
+  /** The last result of `#foldEdge`. A signature needs both the root and its children. */
+  #edge: Edge | undefined;
 
   /** Creates a tree with leaf 0 only. */
   constructor(suite: TreeSuite) {
@@ -92,7 +101,7 @@ export class MerkleTree {
   rootPreimage(size = this.#size): Uint8Array {
     const { preimage } = this.#foldEdge(size);
     if (preimage === undefined) throw new RangeError("a tree with one leaf has no children");
-    return preimage;
+    return preimage.slice();
   }
 
   /**
@@ -133,6 +142,7 @@ export class MerkleTree {
       complete = Math.floor(complete / 2);
     }
     this.#size = size;
+    this.#edge = undefined;
   }
 
   /**
@@ -224,8 +234,9 @@ export class MerkleTree {
    * Computes the incomplete nodes at the right edge of a tree with `size` leaves, from the bottom
    * up.
    */
-  #foldEdge(size: number): { root: Uint8Array; preimage: Uint8Array | undefined } {
+  #foldEdge(size: number): Edge {
     this.#checkSize(size);
+    if (this.#edge?.size === size) return this.#edge;
     let root: Uint8Array | undefined;
     let preimage: Uint8Array | undefined;
     for (let level = 0, complete = size; complete > 0; level++, complete = Math.floor(complete / 2)) {
@@ -244,7 +255,8 @@ export class MerkleTree {
       }
     }
     assert(root !== undefined, "a tree has at least one leaf");
-    return { root, preimage };
+    this.#edge = { size, root: root.slice(), preimage };
+    return this.#edge;
   }
 
   #overEdge(node: Uint8Array, edge: Uint8Array | undefined): Uint8Array {

@@ -17,7 +17,6 @@ import { genesisOf } from "./governance/genesis.js";
 import type { Input } from "./input.js";
 import { EntryReads } from "./log/entry-reads.js";
 import type { LogOutput } from "./log/log-output.js";
-import { outputsOf } from "./log/outputs-of.js";
 import { ReplicatedLog } from "./log/replicated-log.js";
 import type { Role } from "./log/standing.js";
 import type { Output } from "./output.js";
@@ -280,12 +279,12 @@ export class NodeCore {
     this.#takePeerOutputs();
     for (let moved = true; moved; ) {
       moved = false;
-      for (const output of outputsOf(this.#log)) {
+      for (let output = this.#log.pollOutput(); output; output = this.#log.pollOutput()) {
         moved = true;
         this.#handleLogOutput(output, nowMs);
         this.#takePeerOutputs();
       }
-      for (const output of outputsOf(this.#requests)) {
+      for (let output = this.#requests.pollOutput(); output; output = this.#requests.pollOutput()) {
         moved = true;
         if (output.type === "respond") {
           this.#observe?.({ type: "answered", id: output.id, status: output.status, atMs: nowMs });
@@ -293,8 +292,9 @@ export class NodeCore {
         if (output.type === "respond" && output.id < NO_CLIENT) this.#sessions.handleAnswer(output, nowMs);
         else this.#outputs.push(output);
       }
-      for (const output of outputsOf(this.#entryReads)) this.#outputs.push(output);
-      for (const output of outputsOf(this.#releases)) {
+      for (let output = this.#entryReads.pollOutput(); output; output = this.#entryReads.pollOutput())
+        this.#outputs.push(output);
+      for (let output = this.#releases.pollOutput(); output; output = this.#releases.pollOutput()) {
         if (output.type === "bind") this.#outputs.push(output);
         else this.#observe?.({ ...output, atMs: nowMs });
       }
@@ -306,7 +306,7 @@ export class NodeCore {
    * exchange must leave before any record that is sealed with the new keys.
    */
   #takePeerOutputs(): void {
-    for (const output of outputsOf(this.#peers)) {
+    for (let output = this.#peers.pollOutput(); output; output = this.#peers.pollOutput()) {
       if (output.type === "sealed-header") this.#sender.sendSealed(output.to, output.header, output.trailer);
       else this.#outputs.push(output);
     }

@@ -61,7 +61,7 @@ export class ServiceEntry {
   /** Starts with an empty ledger. */
   async begin(membership: Membership, start: Exclude<Start, { type: "resume" }>): Promise<void> {
     const { dataDir } = this.#node.setup;
-    const { storage } = await openLedger(dataDir.ledgerPath, { disk: diskWith(dataDir.room) });
+    const { storage } = await openLedger(dataDir.ledgerPath, { disk: diskWith(dataDir.room), tailBytesMax: 0 });
     const snapshots = await SnapshotStore.open(dataDir.snapshotsPath);
     await this.#takePart(membership, start, { ledger: storage, snapshots });
   }

@@ -7,9 +7,9 @@ import { type Seqno, seqno, type TxId, utf8, view } from "@sealane/wire";
 import { parseJson, parseKeyHistoryPage } from "@sealane/wire/api";
 import type { Answer } from "../../src/core/app/request.js";
 import { EntryReads } from "../../src/core/log/entry-reads.js";
-import { outputsOf } from "../../src/core/log/outputs-of.js";
 import { Histories } from "../../src/core/requests/histories.js";
 import { changesQuery, type HistoryQuery } from "../../src/core/requests/history-query.js";
+import { outputsOf } from "../outputs-of.js";
 
 export const V2 = view(2);
 export const LAST = 200;

@@ -106,11 +106,12 @@ function survey(text: string): Survey {
  * @returns the index of the closing quote. It is after the end of the text if the quote is missing.
  */
 function endOfString(text: string, start: number): number {
-  let index = start + 1;
-  for (let code = text.charCodeAt(index); code !== 0x22 && index < text.length; code = text.charCodeAt(index)) {
-    index += code === 0x5c ? 2 : 1; // a backslash escapes the next character
+  for (let quote = text.indexOf('"', start + 1); quote >= 0; quote = text.indexOf('"', quote + 1)) {
+    let backslashes = 0;
+    while (text.charCodeAt(quote - 1 - backslashes) === 0x5c) backslashes += 1;
+    if (backslashes % 2 === 0) return quote; // otherwise the last one escapes the quote
   }
-  return index;
+  return text.length;
 }
 
 function requireExact(text: string): void {

@@ -187,8 +187,16 @@ function readMessage(reader: Reader, version: 1 | 2): ConsensusMessage {
       const [commitSeqno, viewOfSeqno] = [reader.seqno("commitSeqno"), reader.view("viewOfSeqno")];
       if (seqno < prevSeqno) throw new WireError("out-of-range", "append-entries ends before it starts");
       if (reader.u8() !== 0) throw new WireError("out-of-range", "the unused byte of append-entries is not 0");
-      const covered = { seqno, prevSeqno, view, prevView, commitSeqno, viewOfSeqno };
-      return { type: "append-entries", ...covered, ...readRound(reader, version) };
+      return {
+        type: "append-entries",
+        seqno,
+        prevSeqno,
+        view,
+        prevView,
+        commitSeqno,
+        viewOfSeqno,
+        ...readRound(reader, version),
+      };
     }
     case KINDS["append-entries-response"]: {
       const [view, lastSeqno] = [reader.view("view"), reader.seqno("lastSeqno")];

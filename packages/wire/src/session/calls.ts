@@ -196,15 +196,16 @@ function readHeaders(reader: Reader): Headers {
   const count = reader.u32("count of headers");
   if (count === 0) return NO_HEADERS;
   const start = reader.offset;
-  const headers = new Map<string, string>();
+  // A name begins with a letter, so it cannot be `__proto__`.
+  const headers: Record<string, string> = {};
   for (let index = 0; index < count; index += 1) {
     const name = fromUtf8(reader.blob32(CALL_HEADERS_BYTES_MAX, "header name"));
     const value = fromUtf8(reader.blob32(CALL_HEADERS_BYTES_MAX, "header value"));
     if (reader.offset - start > CALL_HEADERS_BYTES_MAX) throw new WireError("too-large", HEADERS_TOO_LARGE);
-    if (!isHeader(name, value) || headers.has(name)) throw new WireError("malformed", INVALID_HEADER);
-    headers.set(name, value);
+    if (!isHeader(name, value) || Object.hasOwn(headers, name)) throw new WireError("malformed", INVALID_HEADER);
+    headers[name] = value;
   }
-  return Object.fromEntries(headers);
+  return headers;
 }
 
 const NO_HEADERS: Headers = {};
@@ -231,7 +232,7 @@ function isStatus(status: number): boolean {
 }
 
 /** How many bytes a list takes, if its texts are ASCII. */
-function capacityOf(items: readonly (Call | Reply)[]): number {
+export function capacityOf(items: readonly (Call | Reply)[]): number {
   let bytes = COUNT_BYTES;
   for (const item of items) bytes += bytesOf(item);
   return bytes;

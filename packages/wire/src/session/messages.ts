@@ -11,7 +11,16 @@
  */
 import { Reader, Writer } from "../codec.js";
 import { WireError } from "../errors.js";
-import { type Call, decodeCalls, decodeReplies, encodeCalls, encodeReplies, type Reply, readList } from "./calls.js";
+import {
+  type Call,
+  capacityOf,
+  decodeCalls,
+  decodeReplies,
+  encodeCalls,
+  encodeReplies,
+  type Reply,
+  readList,
+} from "./calls.js";
 
 /** Where a node accepts sessions: `wss://host:port/node/session`. */
 export const SESSION_PATH = "/node/session";
@@ -59,7 +68,7 @@ export type ClientMessage =
 export function encodeClientMessage(message: ClientMessage): Uint8Array {
   const count = message.type === "calls" ? message.calls.length : message.ids.length;
   if (count > SESSION_CALLS_MAX) throw new RangeError(`a message has at most ${SESSION_CALLS_MAX} items`);
-  if (message.type === "calls") return encodeCalls(message.calls, new Writer(4_096).u8(LIST));
+  if (message.type === "calls") return encodeCalls(message.calls, new Writer(1 + capacityOf(message.calls)).u8(LIST));
   const writer = new Writer(5 + ID_BYTES * message.ids.length).u8(message.type === "cancel" ? CANCEL : TAKEN);
   writer.u32(message.ids.length);
   for (const id of message.ids) writer.u64(id);
@@ -78,7 +87,7 @@ export function decodeClientMessage(bytes: Uint8Array): ClientMessage {
 
 /** @throws {RangeError} like `encodeReplies`. */
 export function encodeNodeMessage(replies: readonly Reply[]): Uint8Array {
-  return encodeReplies(replies, new Writer(4_096).u8(LIST));
+  return encodeReplies(replies, new Writer(1 + capacityOf(replies)).u8(LIST));
 }
 
 /** @throws {WireError} `unknown-kind`, and like `decodeReplies`. */

@@ -150,7 +150,8 @@ export class ApplicationFit {
   }
 
   in(state: Reader): Fit {
-    const version = state.map(progress).versionOf(SINGLE);
+    // Each request asks, and most services have never run a migration.
+    const version = state.size(progress.name) === 0 ? undefined : state.map(progress).versionOf(SINGLE);
     if (version === undefined) return this.#migrations.length === 0 ? "fits" : "ahead";
     const at = `${version.view}.${version.seqno}`;
     if (this.#known?.at !== at) this.#known = { at, fit: fitOf(migrationProgress(state), this.#migrations) };

@@ -133,7 +133,7 @@ function store(
     throw new RequestError("too-large", "A record holds at most 1 MiB of JSON. Split the value.");
   const keyBytes = records.key.encode(key);
   const before = tx.get(records.name, keyBytes);
-  const txId = tx.versionOf(records.name, keyBytes);
+  const txId = before && tx.versionOf(records.name, keyBytes);
   if (before !== undefined && txId !== undefined && equalBytes(before, encoded)) return txId;
   if (!fits(txId, condition)) return "conflict";
   tx.put(records.name, keyBytes, encoded);

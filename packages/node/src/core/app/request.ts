@@ -65,7 +65,8 @@ export type RespondOutput = { readonly type: "respond"; readonly id: number } & 
 export type Answering = (answer: Answer) => void;
 
 export function jsonAnswer(status: number, body: unknown, location?: string): Answer {
-  return { status, body: utf8(JSON.stringify(body)), ...(location === undefined ? {} : { location }) };
+  const bytes = utf8(JSON.stringify(body));
+  return location === undefined ? { status, body: bytes } : { status, body: bytes, location };
 }
 
 export function refusal({ status, answer }: RequestError): Answer {

@@ -67,8 +67,8 @@ export class Migrator {
   take(store: Store, now: number): WriteSet {
     const latest = store.read("latest");
     this.isBusy = this.#fit.in(latest) === "ahead" && this.canRun(latest);
-    const next = this.#migrations[migrationProgress(latest).done.length];
-    if (!this.isBusy || next === undefined) return [];
+    const next = this.isBusy ? this.#migrations[migrationProgress(latest).done.length] : undefined;
+    if (next === undefined) return [];
     const tx = store.begin();
     try {
       migrateOn(tx, next, { now, random: this.#random });

@@ -32,7 +32,6 @@ import { LogChanges } from "./log-changes.js";
 import type { LogOutput } from "./log-output.js";
 import { Migrator } from "./migrator.js";
 import { openReplica } from "./open-replica.js";
-import { outputsOf } from "./outputs-of.js";
 import { PendingAppends } from "./pending-appends.js";
 import { SigningPolicy } from "./signing-policy.js";
 import { Snapshots } from "./snapshots.js";
@@ -360,7 +359,8 @@ export class ReplicatedLog {
   }
 
   #drain(nowMs: number): void {
-    for (const output of outputsOf(this.replica)) this.#carryOut(output, nowMs);
+    for (let output = this.replica.pollOutput(); output; output = this.replica.pollOutput())
+      this.#carryOut(output, nowMs);
   }
 
   #carryOut(output: ReplicaOutput<LogEntry>, nowMs: number): void {

@@ -5,7 +5,7 @@ import { FLAG_CHUNK_ENDS_AFTER, type LedgerEntry } from "@sealane/ledger/append"
 import { snapshotEvidence } from "@sealane/ledger/snapshot";
 import { concatBytes, type Seqno, seqno, utf8, view, type WriteSet } from "@sealane/wire";
 import { expect, it } from "vitest";
-import { outputsOf } from "./outputs-of.js";
+import { outputsOf } from "../../../test/outputs-of.js";
 import { Snapshots } from "./snapshots.js";
 
 const V2 = view(2);

@@ -236,11 +236,10 @@ export class Peers {
   }
 
   get waitUntilMs(): number {
-    return Math.min(
-      ...[...this.#peers.values()].map(({ waitUntilMs, leavesMs = Number.POSITIVE_INFINITY }) =>
-        Math.min(waitUntilMs, leavesMs),
-      ),
-    );
+    let untilMs = Number.POSITIVE_INFINITY;
+    for (const { waitUntilMs, leavesMs } of this.#peers.values())
+      untilMs = Math.min(untilMs, waitUntilMs, leavesMs ?? untilMs);
+    return untilMs;
   }
 
   states(nowMs: number): PeerState[] {

@@ -78,10 +78,8 @@ export class CommitWaiters {
   }
 
   get waitUntilMs(): number {
-    const deadlines = [this.#waiters[0], this.#doubtful[0]].map(
-      (waiter) => waiter?.deadlineMs ?? Number.POSITIVE_INFINITY,
-    );
-    return Math.min(...deadlines);
+    const never = Number.POSITIVE_INFINITY;
+    return Math.min(this.#waiters[0]?.deadlineMs ?? never, this.#doubtful[0]?.deadlineMs ?? never);
   }
 }
 

@@ -182,6 +182,7 @@ export class Forwarder {
 
   /** On the primary: sends the replies that have come up so far. */
   sendReplies(nowMs: number): void {
+    if (this.#replies.size === 0) return; // `clear` would allocate a new table in each turn
     for (const [to, replies] of this.#replies) {
       for (const list of listsOf(replies, RECORD_BYTES_MAX)) {
         this.#send(to, "replies", list.length, encodeReplies(list), nowMs);

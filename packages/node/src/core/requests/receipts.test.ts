@@ -4,10 +4,10 @@ import type { Ledger } from "@sealane/ledger/append";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
 import { fromUtf8, parseNodeId, type Seqno, seqno, type TxId, utf8, view } from "@sealane/wire";
 import { beforeAll, describe, expect, it } from "vitest";
+import { outputsOf } from "../../../test/outputs-of.js";
 import { RequestError } from "../app/errors.js";
 import type { Answer } from "../app/request.js";
 import { EntryReads } from "../log/entry-reads.js";
-import { outputsOf } from "../log/outputs-of.js";
 import { LogState } from "../state/log-state.js";
 import { MADE_PER_TURN_MAX, RECEIPTS_MAX, type ReceiptLog, Receipts } from "./receipts.js";
 

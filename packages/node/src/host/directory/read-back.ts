@@ -97,6 +97,7 @@ async function openAll(
   const newest = await snapshots.newestName();
   const opened = await openLedger(dataDir.ledgerPath, {
     disk: diskWith(dataDir.room),
+    tailBytesMax: 0, // the core has the latest entries in memory
     durable: replay.hardState.commitSeqno,
     isIntact: (entry) => replay.isIntact(entry),
     // This matters only for an empty ledger. The snapshot is verified later.
