@@ -188,10 +188,9 @@ export class Execution {
     const { replica, state } = this.#parts.log;
     const fate = state.writeIds.find(write, callerId);
     if (fate === "refused") throw conflict("This write was refused before. Read the data that it depends on.");
+    if (fate === "unknown") throw undecided("This node cannot tell whether this write was executed before.", undefined);
     if (fate !== undefined)
       throw undecided("This write was executed before.", { view: replica.viewAt(fate), seqno: fate });
-    if (write.after && !state.writeIds.knowsAllAfter(write.after))
-      throw undecided("This node cannot tell whether this write was executed before.", undefined);
   }
 
   /**

@@ -66,24 +66,23 @@ export class WriteIds {
   /**
    * Looks for an earlier attempt of a write. Each caller has ids of their own.
    * @param callerId - Says who sends the write. It is called only if the id is known.
-   * @returns the seqno at which the write was executed, or that it was refused.
+   * @returns the seqno at which the write was executed, or that it was refused, or that this node
+   * cannot tell. Undefined for a new write.
    */
-  find({ id, after }: NamedWrite, callerId: () => string | undefined): Seqno | "refused" | undefined {
+  find({ id, after }: NamedWrite, callerId: () => string | undefined): Seqno | "refused" | "unknown" | undefined {
     let own: number | undefined;
-    return this.#recent.find(this.#fingerprint(utf8(id)), (caller) => {
+    const fate = this.#recent.find(this.#fingerprint(utf8(id)), (caller) => {
       if (own === undefined) {
         const name = callerId();
         own = name === undefined ? NOBODY : this.#fingerprint(utf8(name)).high;
       }
-      // Credentials can expire between two attempts. Then a refusal would hide that the first
-      // attempt was executed.
-      return caller === own || (own === NOBODY && after !== undefined);
+      return caller === own;
     });
-  }
-
-  /** Whether `find` knows every write in the entries after this seqno. */
-  knowsAllAfter(at: number): boolean {
-    return at >= Math.max(this.#from, this.#recent.forgottenSeqno);
+    if (fate !== undefined || after === undefined) return fate;
+    // A user has sent this id, and this request proves no caller. It may come from that user, whose
+    // credentials have expired since. It may also come from a stranger.
+    if (own === NOBODY) return "unknown";
+    return after > 0 && after < Math.max(this.#from, this.#recent.forgottenSeqno) ? "unknown" : undefined;
   }
 
   handleAppend(writeSet: WriteSet, at: Seqno): void {
