@@ -10,6 +10,7 @@ import { SIGNING_DEFAULTS, type SigningLimits } from "../src/core/state/config.j
 import { ALWAYS, newServiceKeys, nodeIdOf, type ServiceKeys } from "../src/core/state/identity.js";
 
 export class LoneCore {
+  readonly config: CoreConfig;
   readonly core: NodeCore;
   readonly id: NodeId;
   readonly keyPair: KeyPair = suite.generateKeyPair("P-384");
@@ -35,20 +36,18 @@ export class LoneCore {
       ...{ publicKey, name: this.id, hosts: ["127.0.0.1"] },
       ...times,
     });
-    this.core = new NodeCore(
-      {
-        ...{ suite, app: recordsApp, id: this.id, keyPair: this.keyPair, certificate, service: this.service },
-        ledgerSecrets: [{ from: seqno(1), key: suite.randomBytes(32) }],
-        nodeAddress: "127.0.0.1:1",
-        apiAddress: "127.0.0.1:2",
-        start,
-        timing: { electionTimeoutMs: 5_000, heartbeatMs: 100, commitTimeoutMs: 3_000 },
-        signing: { ...SIGNING_DEFAULTS, ...signing },
-        observe: false,
-        ...more,
-      },
-      0,
-    );
+    this.config = {
+      ...{ suite, app: recordsApp, id: this.id, keyPair: this.keyPair, certificate, service: this.service },
+      ledgerSecrets: [{ from: seqno(1), key: suite.randomBytes(32) }],
+      nodeAddress: "127.0.0.1:1",
+      apiAddress: "127.0.0.1:2",
+      start,
+      timing: { electionTimeoutMs: 5_000, heartbeatMs: 100, commitTimeoutMs: 3_000 },
+      signing: { ...SIGNING_DEFAULTS, ...signing },
+      observe: false,
+      ...more,
+    };
+    this.core = new NodeCore(this.config, 0);
   }
 
   /** @returns the id of the request, which comes back with its answer. */

@@ -1,5 +1,7 @@
+import { seqno } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { LoneCore } from "../../../test/lone-core.js";
+import { ReplicatedLog } from "./replicated-log.js";
 
 class World extends LoneCore {
   #puts = 0;
@@ -61,4 +63,13 @@ it("a commit says whether it brings a configuration into force", () => {
   expect(commits()).toEqual([true]); // the first transaction names the first node
   world.put();
   expect(commits()).toEqual([false]);
+});
+
+it("a node that was removed in the middle of a snapshot asks for no more turns", () => {
+  const log = new ReplicatedLog(new LoneCore().config, 0);
+  const state = { seqno: seqno(1), leaf: new Uint8Array(32), viewHistory: [1], maps: [] };
+  log.snapshots.capture(log.state.secrets.current, state);
+  expect(log.waitUntilMs).toBe(0);
+  log.handleRemoved();
+  expect(log.waitUntilMs).toBe(Number.POSITIVE_INFINITY);
 });

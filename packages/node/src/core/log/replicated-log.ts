@@ -103,13 +103,14 @@ export class ReplicatedLog {
   }
 
   get waitUntilMs(): number {
-    if (this.snapshots.isEncoding) return 0; // the next turn encodes the next piece
-    if (!this.#leads) return this.#waitUntilMs;
+    if (this.standing.wasRemoved) return Number.POSITIVE_INFINITY;
+    const dueMs = Math.min(this.#waitUntilMs, this.snapshots.dueMs);
+    if (!this.#leads) return dueMs;
     // the next turn checks the next certificate
     if ((!this.#renewals.isDone || this.migrator.isBusy) && !this.refusesWrites) return 0;
     const waits = this.refusesWrites || !this.timeOfDay.isRight;
     const scheduledMs = waits ? Number.POSITIVE_INFINITY : this.timeOfDay.timerAt(this.#schedule.dueMs);
-    return Math.min(this.#waitUntilMs, this.#signing.dueMs, scheduledMs);
+    return Math.min(dueMs, this.#signing.dueMs, scheduledMs);
   }
 
   get store(): Store {
@@ -216,7 +217,6 @@ export class ReplicatedLog {
   /** Other nodes say that the service has removed this node. From now on it sends nothing. */
   handleRemoved(): void {
     this.standing.handleRemoved();
-    this.#waitUntilMs = Number.POSITIVE_INFINITY;
   }
 
   handleTick(nowMs: number): void {
@@ -312,12 +312,12 @@ export class ReplicatedLog {
    * (docs/spec/ledger.md §10.3).
    */
   #workOnSnapshot(nowMs: number): void {
-    this.snapshots.handleTurn(this.replica.commitSeqno);
+    this.snapshots.handleTurn(this.replica.commitSeqno, nowMs);
     const snapshot = this.snapshots.wantsEvidence;
     if (snapshot === undefined || !this.#leads || this.refusesWrites) return;
     const { writeSet, claimsDigest } = snapshotEvidence(snapshot);
     this.append(writeSet, nowMs, claimsDigest);
-    this.snapshots.handleTurn(this.replica.commitSeqno);
+    this.snapshots.handleTurn(this.replica.commitSeqno, nowMs);
   }
 
   #signatureIsDue(nowMs: number): boolean {

@@ -6,7 +6,7 @@ import { snapshotEvidence } from "@sealane/ledger/snapshot";
 import { concatBytes, type Seqno, seqno, utf8, view, type WriteSet } from "@sealane/wire";
 import { expect, it } from "vitest";
 import { outputsOf } from "../../../test/outputs-of.js";
-import { Snapshots } from "./snapshots.js";
+import { QUICK_STEPS, SNAPSHOT_STEP_MS, Snapshots } from "./snapshots.js";
 
 const V2 = view(2);
 const secrets = new LedgerSecrets([{ from: seqno(1), key: suite.randomBytes(32) }]);
@@ -25,6 +25,7 @@ class World {
   viewHistory: readonly number[] = [1, 1];
   readonly chunkEnds: number[] = [];
   readonly outputs: object[] = [];
+  nowMs = 0;
 
   append(writeSet?: WriteSet): Seqno {
     const at = seqno(this.store.lastSeqno + 1);
@@ -58,9 +59,9 @@ class World {
 
   turns(): void {
     do {
-      this.snapshots.handleTurn(this.store.committedSeqno);
+      this.snapshots.handleTurn(this.store.committedSeqno, this.nowMs);
       this.#carryOut();
-    } while (this.snapshots.isEncoding);
+    } while (this.snapshots.dueMs <= this.nowMs);
   }
 
   #carryOut(): void {
@@ -70,7 +71,7 @@ class World {
         if (this.diskFailure === undefined) {
           this.files.set(at, concatBytes(this.files.get(at) ?? new Uint8Array(), bytes));
         } else this.files.delete(at);
-        expect(this.snapshots.isEncoding).toBe(false); // one piece at a time
+        expect(this.snapshots.dueMs).toBe(Number.POSITIVE_INFINITY); // one piece at a time
         this.snapshots.handleStored(at, this.diskFailure);
       } else this.outputs.push(output);
     }
@@ -117,6 +118,23 @@ it("a snapshot is stored piece by piece, and proven when its evidence is committ
   world.snapshots.handleStored(seqno(8), undefined);
   expect(world.snapshots.health).toEqual({ last: 8, problem: null });
   expect(world.snapshots.isDue(seqno(100))).toBe(true);
+});
+
+it("a large snapshot leaves time between its steps, however many turns there are", () => {
+  const world = new World();
+  const value = new Uint8Array(64 * 1024);
+  const writes = Array.from({ length: QUICK_STEPS }, (_, key) => [Uint8Array.of(key), value] as const);
+  world.append([{ name: "large", writes, removes: [] }]);
+  while (world.store.lastSeqno < 8) world.append();
+  world.commit(8);
+  for (let turn = 0; turn < 1_000; turn++) world.turns();
+  expect(world.snapshots.wantsEvidence).toBeUndefined();
+  while (world.snapshots.wantsEvidence === undefined) {
+    world.nowMs += SNAPSHOT_STEP_MS;
+    expect(world.snapshots.dueMs).toBe(world.nowMs);
+    world.turns();
+  }
+  expect(suite.sha256(world.files.get(8) ?? new Uint8Array())).toEqual(world.snapshots.wantsEvidence.digest);
 });
 
 it("a snapshot stays when its evidence is rolled back, and later evidence proves it", () => {

@@ -8,7 +8,7 @@
  * snapshot if it has the same digest, and drops it otherwise.
  *
  * A node works on one snapshot at a time. It captures the state when the signature commits, encodes
- * one piece in each turn, and gives the pieces to the host. It waits until the host has written a
+ * one piece at a time, and gives the pieces to the host. It waits until the host has written a
  * piece before it makes the next one, so a slow disk costs no memory. When the evidence is
  * committed, the host completes the file.
  *
@@ -62,6 +62,15 @@ type Phase =
 
 const IDLE: Phase = { type: "idle" };
 
+/**
+ * The time from one step of a snapshot to the next, at least. A step takes about 1 ms. All nodes
+ * encode at the same time, and a write needs several turns on each. With a step in every turn, each
+ * write would wait for many steps. A longer time costs memory (decision 0040).
+ */
+export const SNAPSHOT_STEP_MS = 4;
+/** So many first steps do not wait. They are enough for a state of about 1 MB. */
+export const QUICK_STEPS = 64;
+
 export class Snapshots {
   readonly #suite: CryptoSuite;
   readonly #state: Pick<LogState, "store" | "isWorthSnapshot">;
@@ -69,6 +78,9 @@ export class Snapshots {
   readonly #every: number;
   readonly #outputs: SnapshotOutput[] = [];
   #phase: Phase = IDLE;
+  /** The steps of the current snapshot so far, and when the next one may begin. */
+  #stepCount = 0;
+  #nextStepMs = 0;
   /** Whether the host is writing a piece. */
   #isStoring = false;
   /** Whether the host failed to write the file. The node then still computes the digest. */
@@ -107,9 +119,9 @@ export class Snapshots {
     return { last: this.#last, problem: this.#problem ?? null };
   }
 
-  /** Whether the next turn has a piece to encode. */
-  get isEncoding(): boolean {
-    return this.#phase.type === "encoding" && !this.#isStoring;
+  /** When there is a piece to encode; `Infinity` if time alone does not bring one. */
+  get dueMs(): number {
+    return this.#phase.type === "encoding" && !this.#isStoring ? this.#nextStepMs : Number.POSITIVE_INFINITY;
   }
 
   /** A complete snapshot whose evidence the primary must write; undefined when there is none. */
@@ -164,13 +176,17 @@ export class Snapshots {
   capture(secrets: LedgerSecrets, input: SnapshotInput): void {
     this.#isStoring = false;
     this.#isLost = false;
+    this.#stepCount = 0;
     this.#phase = { type: "encoding", seqno: input.seqno, steps: snapshotSteps(this.#suite, secrets, input) };
     this.#step();
   }
 
   /** Does the work of one turn. @param committed - The commit seqno. */
-  handleTurn(committed: Seqno): void {
-    if (this.isEncoding) this.#step();
+  handleTurn(committed: Seqno, nowMs: number): void {
+    if (this.dueMs <= nowMs) {
+      this.#nextStepMs = ++this.#stepCount < QUICK_STEPS ? 0 : nowMs + SNAPSHOT_STEP_MS;
+      this.#step();
+    }
     if (this.#phase.type === "encoded") this.#lookForEvidence(this.#phase);
     if (this.#phase.type !== "evident" || this.#phase.evidence.seqno > committed) return;
     const { seqno: at, evidence } = this.#phase;
