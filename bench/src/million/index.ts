@@ -5,6 +5,7 @@
 import { join } from "node:path";
 import type { LoadResult } from "../load/load-process.js";
 import { withDirectory } from "../measure/directory.js";
+import type { Pauses } from "../measure/pauses.js";
 import { etcdVersion, startEtcd } from "../servers/etcd.js";
 import { NODES, startGenerator } from "../servers/field.js";
 import { startSealane } from "../servers/sealane.js";
@@ -36,15 +37,14 @@ export interface Sample {
   readonly descriptors: number;
 }
 
-export interface Life {
+/** The pauses are those of the primary's main thread. etcd has no such thread. */
+export interface Life extends Partial<Pauses> {
   readonly name: string;
   readonly loadS: number;
   readonly restartS: number;
   readonly joinS: number;
   readonly operations: number;
   readonly failures: number;
-  /** The longest time for which the primary's main thread was busy. etcd has no such thread. */
-  readonly longestPauseMs?: number;
   /** Snapshots that the primary wrote under mixed load. */
   readonly snapshots?: number;
   readonly samples: readonly Sample[];
@@ -90,7 +90,7 @@ function live(
       const joinS = await timed("joining", () => servers.join());
       await generator.call("watch", servers.pids);
       const primary = sealane?.nodes[0]?.worker;
-      await primary?.call("longestDelayMs");
+      await primary?.call("watchPauses");
 
       const samples: Sample[] = [];
       const snapshots = new Set<number>();
@@ -114,7 +114,7 @@ function live(
       const times = { loadS, restartS, joinS };
       const life = { name, ...times, operations, failures, samples };
       if (primary === undefined) return life;
-      return { ...life, longestPauseMs: await primary.call("longestDelayMs"), snapshots: snapshots.size - 1 };
+      return { ...life, ...(await primary.call("endPauses")), snapshots: snapshots.size - 1 };
     } finally {
       await servers.stop();
     }

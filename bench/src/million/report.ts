@@ -8,6 +8,7 @@ type Of = (sample: Sample) => number;
 
 export function lifeTable({ keys, minutes, perSecond, lives }: MillionFigures): string[] {
   const seconds = (of: (life: Life) => number) => (life: Life) => `${of(life).toFixed(1)} s`;
+  const millis = (ms: number | undefined) => (ms === undefined ? "–" : `${ms.toFixed(0)} ms`);
   const spread = (unit: string, of: Of) => (life: Life) =>
     `${formatSpread(spreadOf(life.samples.map(of)))} ${unit}`.trimEnd();
   const rows: readonly (readonly [what: string, of: (life: Life) => string])[] = [
@@ -24,7 +25,8 @@ export function lifeTable({ keys, minutes, perSecond, lives }: MillionFigures): 
     ["memory of a node", spread("MB", ({ memoryMb }) => memoryMb)],
     ["open files and connections", spread("", ({ descriptors }) => descriptors)],
     ["snapshots by the primary", ({ snapshots }) => String(snapshots ?? "–")],
-    ["longest pause of the primary", ({ longestPauseMs: ms }) => (ms === undefined ? "–" : `${ms.toFixed(0)} ms`)],
+    ["longest pause of the primary", ({ longestPauseMs }) => millis(longestPauseMs)],
+    ["most processor time in one pause", ({ longestWorkMs }) => millis(longestWorkMs)],
   ];
   const names = lives.map(({ name }) => name);
   return table(

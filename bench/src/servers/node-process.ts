@@ -1,22 +1,19 @@
 /** One Sealane node in a process of its own. */
 import { writeFile } from "node:fs/promises";
 import { Session } from "node:inspector/promises";
-import { monitorEventLoopDelay } from "node:perf_hooks";
 import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
 import { collectGarbage } from "../measure/collect.js";
+import { type Pauses, watchPauses } from "../measure/pauses.js";
 import { serve } from "../measure/worker.js";
 import { type Cost, costsOf } from "./costs.js";
 
-const NS_PER_MS = 1e6;
-
 let node: RunningNode | undefined;
-const delays = monitorEventLoopDelay({ resolution: 5 });
+let endPauses: (() => Pauses) | undefined;
 const inspector = new Session();
 
 const functions = {
   async start(options: Pick<NodeOptions, "dataDir" | "service">) {
     node = await startNode(options);
-    delays.enable();
     const { nodeId, apiUrl, serviceCertificate = "" } = node;
     return { nodeId, apiUrl, serviceCertificate };
   },
@@ -27,12 +24,10 @@ const functions = {
     const { lastSeqno = 0, snapshots } = node?.state() ?? {};
     return { lastSeqno, lastSnapshot: snapshots?.last ?? 0 };
   },
-  /** @returns the longest delay of the event loop since the last call. */
-  longestDelayMs(): number {
-    const longestMs = delays.max / NS_PER_MS;
-    delays.reset();
-    return longestMs;
+  watchPauses(): void {
+    endPauses = watchPauses();
   },
+  endPauses: () => endPauses?.(),
   /** @returns the bytes that are in use, without garbage. */
   async memoryInUse(): Promise<number> {
     // Memory outside the heap is freed only after the object that held it.
