@@ -143,7 +143,8 @@ export class Transaction extends Reader {
 
   /**
    * Returns the changes in the order of the ledger: maps by name, and keys by their bytes. An empty
-   * write set needs no entry in the ledger.
+   * write set needs no entry in the ledger. Short values share their `buffer` with those of other
+   * transactions. So copy a value before you keep it for long, or post it to another thread.
    * @throws {KvError} `stale-transaction`, `map-full`
    */
   writeSet(): WriteSet {

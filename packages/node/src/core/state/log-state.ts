@@ -188,7 +188,9 @@ export class LogState {
   #rollBackStore(to: Seqno): void {
     const { store } = this;
     store.rollback(store.groupEnd(to));
-    for (const piece of this.ledger.range(seqno(store.lastSeqno + 1), to) ?? []) {
+    const pieces = this.ledger.range(seqno(store.lastSeqno + 1), to);
+    if (pieces === undefined) throw new RangeError(`the uncommitted entries up to ${to} are not in memory`);
+    for (const piece of pieces) {
       for (const bytes of splitEntries(piece)) {
         const entry = this.secrets.decode(bytes);
         store.apply(entry.writeSet, entry, false);
