@@ -138,7 +138,7 @@ function majority(cluster: Cluster, random: SeededRandom): readonly SimulatedNod
 }
 
 /** The node with the highest commit seqno. */
-function newest(cluster: Cluster): SimulatedNode | undefined {
+export function newest(cluster: Cluster): SimulatedNode | undefined {
   const up = cluster.places.filter(({ replication }) => (replication?.commitSeqno ?? 0) > 0);
   return up.sort((a, b) => (b.replication?.commitSeqno ?? 0) - (a.replication?.commitSeqno ?? 0))[0];
 }

@@ -19,7 +19,7 @@ import { Client, type ClientPolicy, type Service, type ServiceNode } from "../wo
 import { Sessions } from "../workload/sessions.js";
 import type { Call, Reply, Workload } from "../workload/workload.js";
 import { ClusterChecks, type StateInvariant } from "./cluster-checks.js";
-import { checkProgress, checkUpgrade } from "./progress.js";
+import { checkProgress, checkUpgrade, newest } from "./progress.js";
 import { StatusProbe } from "./status-probe.js";
 
 /** The application to test, with its clients and checks. */
@@ -280,7 +280,8 @@ class Simulation<Input, Output> {
 
   #judge(): void {
     checkStatuses(this.#probe?.answers ?? []);
-    const node = this.#cluster.nodes.find(({ id }) => this.#checks.committedOf(id) !== undefined);
+    // The members agree by now, but a spare may still be catching up.
+    const node = newest(this.#cluster);
     const committed = node === undefined ? undefined : this.#checks.committedOf(node.id);
     if (committed === undefined) throw new ViolationError("no-progress", "no node is up at the end");
     this.#options.subject.judge?.(committed, this.#history.operations);

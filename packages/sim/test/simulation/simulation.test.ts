@@ -23,6 +23,12 @@ it.each(seeds(6))("no operation is lost or done twice when sessions break: seed 
   expect(report.operations.ok).toBeGreaterThan(200);
 });
 
+it("a write does not count as lost because a spare does not have it yet", () => {
+  // The first node is replaced, and returns as a spare.
+  const plan = [{ atMs: 0, fault: { kind: "partition", side: [0], forMs: 8_000 } }] as const;
+  expect(simulate({ ...SETTINGS, seed: 1, spares: 1, replaceAfterMs: 1_500, plan }).violation).toBeUndefined();
+});
+
 it("an application that throws fails the simulation, even if its clients take that for a refusal", () => {
   const handler = () => {
     throw new TypeError("a typo");
