@@ -131,7 +131,6 @@ function* encodedSteps(
   }
   for (const piece of privatePart.pieces()) {
     sealing.update(piece);
-    suite.wipe(piece);
     yield undefined;
   }
   const tag = sealing.finish();
@@ -144,11 +143,10 @@ function* encodedSteps(
   for (const piece of publicPart.pieces()) {
     again.authenticate(piece);
     hash.update(piece);
-    yield piece;
+    yield piece.slice();
   }
   for (const piece of privatePart.pieces()) {
     const ciphertext = again.update(piece);
-    suite.wipe(piece);
     hash.update(ciphertext);
     yield ciphertext;
   }
@@ -248,11 +246,16 @@ class Domain {
     this.bytes += MAP_HEADER_BYTES + nameBytes.length + stateBytes;
   }
 
-  /** @returns New arrays of at most `SNAPSHOT_PIECE_BYTES`. */
+  /**
+   * @returns Pieces of at most `SNAPSHOT_PIECE_BYTES`. Each one is borrowed until the next one. New
+   * memory for each piece would make V8 collect its whole heap more often.
+   */
   *pieces(): Generator<Uint8Array, void, undefined> {
     for (const part of this.#parts()) {
       for (let start = 0; start < part.length; start += SNAPSHOT_PIECE_BYTES)
         yield part.subarray(start, start + SNAPSHOT_PIECE_BYTES);
+      // This wipes the plaintext. It also makes the padding of the next part.
+      part.fill(0);
     }
   }
 
@@ -261,44 +264,31 @@ class Domain {
    * part.
    */
   *#parts(): Generator<Uint8Array, void, undefined> {
-    if (this.#header.length > 0) yield this.#header.slice();
-    const parts = new Parts(this.bytes - this.#header.length);
+    yield this.#header.slice();
+    const memory = new Uint8Array(Math.min(this.bytes, SNAPSHOT_PIECE_BYTES));
+    const partFor = (bytes: number) => new FieldWriter(bytes > memory.length ? new Uint8Array(bytes) : memory);
+    let put = partFor(0);
     for (const { map, stateBytes } of this.#maps) {
       const { entries, nameBytes, changedAt } = map;
-      const full = parts.reserve(MAP_HEADER_BYTES + nameBytes.length);
-      if (full !== undefined) yield full;
-      parts.put.blob(nameBytes);
-      parts.put.u64(changedAt);
-      parts.put.u64(stateBytes);
+      const headerBytes = MAP_HEADER_BYTES + nameBytes.length;
+      if (headerBytes > put.room) {
+        yield put.written;
+        put = partFor(headerBytes);
+      }
+      put.blob(nameBytes);
+      put.u64(changedAt);
+      put.u64(stateBytes);
       for (let place = 0; place < entries.length; place++) {
         const { key, value, writtenAt } = entries.at(place);
-        const full = parts.reserve(entryBytes(key, value));
-        if (full !== undefined) yield full;
-        putEntry(parts.put, key, value, writtenAt);
+        const bytes = entryBytes(key, value);
+        if (bytes > put.room) {
+          yield put.written;
+          put = partFor(bytes);
+        }
+        putEntry(put, key, value, writtenAt);
       }
     }
-    if (parts.put.offset > 0) yield parts.put.written;
-  }
-}
-
-/** Allocates memory for one part after another. */
-class Parts {
-  /** How many bytes the caller does not have yet, including those in `put`. */
-  #left: number;
-  put: FieldWriter;
-
-  constructor(bytes: number) {
-    this.#left = bytes;
-    this.put = new FieldWriter(new Uint8Array(Math.min(bytes, SNAPSHOT_PIECE_BYTES)));
-  }
-
-  /** Makes room for a field. @returns the previous part if it is full. */
-  reserve(bytes: number): Uint8Array | undefined {
-    if (bytes <= this.put.room) return undefined;
-    const { written } = this.put;
-    this.#left -= written.length;
-    this.put = new FieldWriter(new Uint8Array(Math.max(bytes, Math.min(this.#left, SNAPSHOT_PIECE_BYTES))));
-    return written.length > 0 ? written : undefined;
+    yield put.written;
   }
 }
 
