@@ -1,6 +1,6 @@
 /** Generates load from a process of its own, and reads what it costs the servers. */
 import { serve } from "../measure/worker.js";
-import { cpuMs, diskBytes, residentBytes, type Target } from "../servers/servers.js";
+import { cpuMs, diskBytes, type Target, watchResidentBytes } from "../servers/servers.js";
 import { CLIENTS, type ClientName, type LoadClient } from "./clients.js";
 
 /** Every answer starts the next operation, so the number in flight is constant. */
@@ -30,7 +30,7 @@ export interface LoadResult {
   readonly clientUs: number;
   /** Bytes that one server writes to its disk for each operation. */
   readonly diskBytes: number;
-  /** The memory of one server at the end. */
+  /** The most memory that one server has used. */
   readonly residentMb: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
@@ -105,6 +105,7 @@ const functions = {
       await wait(LEAD_MS);
       latencies.length = 0;
     }
+    const residentBytes = watchResidentBytes(servers);
     const before = usage();
     await wait(ms);
     while (latencies.length < least) await wait(LEAD_MS);
@@ -119,7 +120,7 @@ const functions = {
       serverUs: (1000 * (after.serverMs - before.serverMs)) / operations,
       clientUs: (1000 * (after.clientMs - before.clientMs)) / operations,
       diskBytes: (after.diskBytes - before.diskBytes) / operations / servers.length,
-      residentMb: residentBytes(servers) / servers.length / 1e6,
+      residentMb: residentBytes() / servers.length / 1e6,
       p50Ms: at(0.5),
       p99Ms: at(0.99),
       worstMs: at(1),

@@ -29,6 +29,13 @@ export class Rounds<Name extends string, Result = number> {
     return all;
   }
 
+  /** Takes the results of a single round. */
+  static of<Name extends string, Result>(results: ReadonlyMap<Name, Result>): Rounds<Name, Result> {
+    const all = new Rounds<Name, Result>([...results.keys()]);
+    for (const [name, result] of results) all.#results.get(name)?.push(result);
+    return all;
+  }
+
   get names(): readonly Name[] {
     return [...this.#results.keys()];
   }

@@ -12,7 +12,7 @@ import { Worker } from "../measure/worker.js";
 import type { Cost } from "./costs.js";
 import { etcdVersion, startEtcd } from "./etcd.js";
 import { type SealaneServers, startSealane } from "./sealane.js";
-import type { Servers } from "./servers.js";
+import { type Servers, untilIdle } from "./servers.js";
 
 export const NODES = 3;
 const COSTS_SHOWN = 40;
@@ -78,6 +78,31 @@ export class Field {
     // The last contestant uses the same service as the one before it.
     for (const name of [...OURS, "etcd"] as const) await this.#generators.get(name)?.call("fill", this.#keys, keys);
     this.#keys = keys;
+    await this.#untilIdle();
+  }
+
+  /**
+   * Lets each contestant work once and without a break. Each Sealane service does at least
+   * `load.operations`, and etcd works for as long as the slower one.
+   * @throws {Error} if a Sealane service has completed no snapshot meanwhile.
+   */
+  async runThroughSnapshot(load: Load): Promise<ReadonlyMap<ContestantName, LoadResult>> {
+    const results = new Map<ContestantName, LoadResult>();
+    let ms = 0;
+    for (const [name, { nodes }] of this.#ours) {
+      const lastSnapshot = async () => (await nodes[0]?.worker.call("progress"))?.lastSnapshot;
+      await this.#untilIdle();
+      const before = await lastSnapshot();
+      const result = await this.run(name, load);
+      if ((await lastSnapshot()) === before) throw new Error(`${name} has completed no snapshot: write more`);
+      results.set(name, result);
+      ms = Math.max(ms, (1000 * result.operations) / result.perSecond);
+    }
+    for (const name of this.#etcd === undefined ? [] : THEIRS) {
+      await this.#untilIdle();
+      results.set(name, await this.run(name, { ...load, ms, operations: 1 }));
+    }
+    return results;
   }
 
   /**
@@ -103,6 +128,11 @@ export class Field {
     await Promise.all([...this.#generators.values()].map((generator) => generator.stop()));
     await Promise.all([...this.#ours.values(), this.#etcd].map((servers) => servers?.stop()));
     await rm(this.#dir, { recursive: true, force: true });
+  }
+
+  /** A service that still writes a snapshot would take processor time from the next contestant. */
+  async #untilIdle(): Promise<void> {
+    await Promise.all([...this.#ours.values(), this.#etcd].map((servers) => servers && untilIdle(servers.pids)));
   }
 
   #generator(name: ContestantName): Generator {

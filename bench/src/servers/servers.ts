@@ -1,5 +1,5 @@
 /** A replicated service on this machine, and what Linux says about its processes. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 
@@ -33,6 +33,9 @@ export interface Target {
 /** How often `poll` asks. */
 const PAUSE_MS = 50;
 const POLL_MS_MAX = 300_000;
+/** A server is idle if it uses less than this share of a processor for so long. */
+const IDLE_SHARE_MAX = 0.05;
+const IDLE_MS = 1_000;
 /** The clock ticks of `/proc`. Every Linux that Node.js runs on has 100 in a second. */
 const MS_PER_TICK = 10;
 const BYTES_PER_KB = 1024;
@@ -65,9 +68,20 @@ export function diskBytes(pids: readonly number[]): number {
   return sum(pids, (pid) => numberIn(`/proc/${pid}/io`, /^write_bytes: (\d+)$/m));
 }
 
-/** @returns the resident memory of all processes together. */
-export function residentBytes(pids: readonly number[]): number {
-  return sum(pids, (pid) => numberIn(`/proc/${pid}/status`, /^VmRSS:\s*(\d+) kB$/m) * BYTES_PER_KB);
+/** @returns a function that adds up the most resident memory of each process since this call. */
+export function watchResidentBytes(pids: readonly number[]): () => number {
+  // proc(5): this sets the highest value of a process back to its current one.
+  for (const pid of pids) writeFileSync(`/proc/${pid}/clear_refs`, "5");
+  return () => sum(pids, (pid) => numberIn(`/proc/${pid}/status`, /^VmHWM:\s*(\d+) kB$/m) * BYTES_PER_KB);
+}
+
+/** Waits until the processes hardly work, for example because their snapshots are complete. */
+export async function untilIdle(pids: readonly number[]): Promise<void> {
+  await poll("idle servers", async () => {
+    const beforeMs = cpuMs(pids);
+    await new Promise((resolve) => setTimeout(resolve, IDLE_MS));
+    return cpuMs(pids) - beforeMs < IDLE_SHARE_MAX * IDLE_MS * pids.length ? true : undefined;
+  });
 }
 
 /** @returns how many files and connections the processes have open. */

@@ -14,5 +14,5 @@ export async function* benchTable(quick: boolean, choice: Choice): AsyncGenerato
   if ("append".includes(choice.only)) {
     yield benchAppend(quick ? { rounds: 1, lines: 10_000 } : { rounds: 3, lines: 100_000 });
   }
-  if ("memory".includes(choice.only) && !quick) yield benchMemory({ warmUp: 200_000, writes: 200_000 });
+  if ("memory".includes(choice.only) && !quick) yield benchMemory({ warmUp: 300_000, writes: 1_200_000 });
 }

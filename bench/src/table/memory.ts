@@ -12,7 +12,9 @@ const KEYS = 1_000;
 const GOAL = 1.05;
 
 export interface MemoryEffort {
+  /** These writes fill the lists that have a bound, such as the ids of the latest writes. */
   readonly warmUp: number;
+  /** There must be so many that a few bytes for each one would miss the goal. */
   readonly writes: number;
 }
 

@@ -19,12 +19,18 @@ const METRICS: Readonly<Record<Metric, readonly [name: string, unit: string]>> =
 interface Level {
   readonly operation: "put" | "get";
   readonly inFlight: number;
+  /**
+   * A large state gets a snapshot only after hundreds of thousands of writes, so short rounds miss
+   * it. This level is one long round.
+   */
+  readonly throughSnapshot?: true;
 }
 
 const LEVELS: readonly Level[] = [
   ...[1, 16, 64, 256].map((inFlight): Level => ({ operation: "put", inFlight })),
   ...[1, 64].map((inFlight): Level => ({ operation: "get", inFlight })),
 ];
+const LARGE_LEVELS: readonly Level[] = [...LEVELS, { operation: "put", inFlight: 256, throughSnapshot: true }];
 
 /** What is wanted of a metric, as a multiple of etcd's over gRPC. */
 interface Goal extends Level, Readonly<Record<OurName, Aim>> {
@@ -72,9 +78,6 @@ export interface Choice {
   readonly profile?: string | undefined;
 }
 
-/** The longest measurement is this many times as long, so that snapshots fall into it. */
-const LONG = 6;
-
 export async function* benchOperations(effort: OperationsEffort, { only, profile }: Choice): AsyncGenerator<Section> {
   const states = [
     { state: "small", keys: effort.smallKeys },
@@ -83,7 +86,9 @@ export async function* benchOperations(effort: OperationsEffort, { only, profile
   const lines = states.map(({ state, keys }) => ({
     state,
     keys,
-    levels: LEVELS.map((level) => ({ ...level, name: nameOf(level, keys) })).filter(({ name }) => name.includes(only)),
+    levels: (state === "large" ? LARGE_LEVELS : LEVELS)
+      .map((level) => ({ ...level, name: nameOf(level, keys) }))
+      .filter(({ name }) => name.includes(only)),
   }));
   if (lines.every(({ levels }) => levels.length === 0)) return;
 
@@ -101,10 +106,12 @@ export async function* benchOperations(effort: OperationsEffort, { only, profile
       await field.fill(keys);
       const measures: Measure[] = [];
       const verdicts: Verdict[] = [];
-      for (const { operation, inFlight, name } of levels) {
-        const isLong = state === "large" && operation === "put" && inFlight === large.inFlight;
-        const load: Load = { operation, inFlight, ms: effort.ms * (isLong ? LONG : 1), keys };
-        const rounds = await Rounds.run(field.names, effort.rounds, (contestant) => field.run(contestant, load));
+      for (const { operation, inFlight, throughSnapshot, name } of levels) {
+        const load: Load = { operation, inFlight, ms: effort.ms, keys };
+        // With one write for each key, the ledger grows by three times the size of the state.
+        const rounds = throughSnapshot
+          ? Rounds.of(await field.runThroughSnapshot({ ...load, operations: keys }))
+          : await Rounds.run(field.names, effort.rounds, (contestant) => field.run(contestant, load));
         measures.push(...measuresOf(name, rounds));
         const isMeant = (goal: Goal) =>
           goal.state === state && goal.operation === operation && goal.inFlight === inFlight;
@@ -119,9 +126,9 @@ export async function* benchOperations(effort: OperationsEffort, { only, profile
   }
 }
 
-function nameOf({ operation, inFlight }: Level, keys: number): string {
+function nameOf({ operation, inFlight, throughSnapshot }: Level, keys: number): string {
   const state = keys < 100_000 ? "" : `, ${keys.toLocaleString("en")} keys`;
-  return `${operation === "put" ? "write" : "read"}, ${inFlight} in flight${state}`;
+  return `${operation === "put" ? "write" : "read"}, ${inFlight} in flight${state}${throughSnapshot ? ", long" : ""}`;
 }
 
 function measuresOf(name: string, rounds: Rounds<ContestantName, LoadResult>): Measure[] {
