@@ -93,3 +93,19 @@ test("a second node joins, and without it the service says that it has no quorum
   expect(await first.stop()).toBe(0);
   expect(await command(["ledger", "verify", join(dir, "n1"), ...service])).toMatchObject({ code: 0, err: "" });
 });
+
+test("with --read-lease, the primary answers a read without asking the other node", async () => {
+  const lease = ["--read-lease", "1"];
+  const first = await startNode("start", "--data-dir", join(dir, "lease0"), ...lease);
+  const service = ["--service-cert", join(dir, "lease0", "service.pem")];
+  const at = ["--url", first.apiUrl, ...service];
+  const second = await startNode("join", ...at, "--data-dir", join(dir, "lease1"), ...lease);
+  await eventually(["trust", second.nodeId, "--member-key", first.memberKey, ...at], ({ code }) => code === 0);
+  await eventually(["status", "--url", second.apiUrl, ...service], ({ out }) => out[0] === "service:     can commit");
+  expect(await command(["put", "ship", '"Vega"', ...at])).toMatchObject({ code: 0 });
+  // This read asks the other node, and so begins a lease of almost half the election timeout.
+  expect(await command(["get", "ship", ...at])).toMatchObject({ code: 0 });
+
+  await second.stop();
+  expect(await command(["get", "ship", "--timeout", "10000", ...at])).toMatchObject({ code: 0, out: ['"Vega"'] });
+});

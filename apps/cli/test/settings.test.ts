@@ -25,6 +25,7 @@ test("the example has every setting, and is valid once its comments are taken aw
     "<host:port>": "127.0.0.1:1",
     "<ms>": "5",
     "<n>": "5",
+    "<percent>": "5",
     "<url>": "https://a:1",
     "<origin>": "https://a",
     "<level>": "info",

@@ -18,6 +18,7 @@ export interface NodeFlags {
   readonly publishedApi?: string;
   readonly electionTimeout?: number;
   readonly heartbeat?: number;
+  readonly readLease?: number;
   readonly snapshotEvery?: number;
   readonly upgradeAfter?: number;
   readonly replaceAfter?: number;
@@ -39,6 +40,8 @@ const API_DEFAULT: ListenAddress = { host: "127.0.0.1", port: 8001 };
 /** A node that listens on every address must be told which one others should use. */
 const WILDCARDS = new Set(["0.0.0.0", "::"]);
 const TIME_MS_MAX = 3_600_000;
+/** With a greater drift, a lease would be too short to help. */
+const DRIFT_PERCENT_MAX = 50;
 const YEAR_MS = 365 * 24 * 3_600_000;
 
 export function addNodeOptions(command: Command): Command {
@@ -57,6 +60,12 @@ export function addNodeOptions(command: Command): Command {
       wholeNumber(1, TIME_MS_MAX),
     )
     .option("--heartbeat <ms>", "how often a primary sends heartbeats (default: 100)", wholeNumber(1, TIME_MS_MAX))
+    .option(
+      "--read-lease <percent>",
+      "answer reads without asking other nodes, if no clock runs this much too fast or too slow. " +
+        "Give all nodes this option and the same election timeout, or reads may be old (default: off)",
+      wholeNumber(1, DRIFT_PERCENT_MAX),
+    )
     .option(
       "--snapshot-every <n>",
       "take a snapshot after this many entries or more; use the same number on all nodes (default: 10000)",
@@ -211,6 +220,7 @@ function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOptions, "ser
     ...(api && { api: withPublished(api, flags.publishedApi) }),
     ...(flags.electionTimeout !== undefined && { electionTimeoutMs: flags.electionTimeout }),
     ...(flags.heartbeat !== undefined && { heartbeatMs: flags.heartbeat }),
+    ...(flags.readLease !== undefined && { readLease: { clockDriftMax: flags.readLease / 100 } }),
     ...(flags.snapshotEvery !== undefined && { snapshotEvery: flags.snapshotEvery }),
     ...(flags.upgradeAfter !== undefined && { upgradeAfterMs: flags.upgradeAfter }),
     ...(flags.replaceAfter !== undefined && { replaceAfterMs: flags.replaceAfter }),
