@@ -260,6 +260,7 @@ export class LocalNode implements RunningNode {
   }
 
   async handOver(): Promise<void> {
+    if (this.setup.voting.readLease !== undefined) return; // the other nodes would refuse to vote
     const state = this.state();
     const others = state.nodes.filter((node) => countsForMajorities(node) && node.id !== this.nodeId);
     if (others.length === 0 || !standingOf(state).canCommit) return; // nobody could take over
