@@ -62,7 +62,7 @@ export function addNodeOptions(command: Command): Command {
     .option("--heartbeat <ms>", "how often a primary sends heartbeats (default: 100)", wholeNumber(1, TIME_MS_MAX))
     .option(
       "--read-lease <percent>",
-      "answer reads without asking other nodes, if no clock runs this much too fast or too slow. " +
+      "answer reads without asking other nodes. The number is the most that a clock may run fast or slow. " +
         "Give all nodes this option and the same election timeout, or reads may be old (default: off)",
       wholeNumber(1, DRIFT_PERCENT_MAX),
     )

@@ -254,7 +254,7 @@ class Domain {
     for (const part of this.#parts()) {
       for (let start = 0; start < part.length; start += SNAPSHOT_PIECE_BYTES)
         yield part.subarray(start, start + SNAPSHOT_PIECE_BYTES);
-      // This wipes the plaintext. It also makes the padding of the next part.
+      // This wipes the plaintext. The next part also needs these zeros, because it skips padding.
       part.fill(0);
     }
   }
