@@ -82,6 +82,9 @@ async function print(sections: AsyncIterable<Section>, { quick, json }: Options)
     all.push(section);
     process.stdout.write(`${formatSection(section)}\n`);
   }
+  if (all.length === 0) {
+    program.error("No line has this text in its name. bench/README.md has the names, such as 'write, 64'.");
+  }
   if (json !== undefined) await writeFigures(json, { conditions, sections: all });
 }
 
