@@ -49,7 +49,6 @@ export class Pair {
 
   /** @returns CPU seconds of all sides for each GB delivered. */
   async stream(shape: StreamShape): Promise<number> {
-    await this.#source.call("prepare", shape);
     for (const sink of this.#sinks) await sink.call("take", shape);
     const spentUs = (await this.#source.call("stream", shape)) + (await this.#sinkCpu());
     const { batches, batchBytes } = planOf(shape);

@@ -35,10 +35,6 @@ const functions = {
     sink.expect(shape);
     cpu = startCpu();
   },
-  /** The source prepares the bytes that it will send. */
-  prepare(shape: StreamShape): void {
-    for (const source of sources) source.prepare(shape);
-  },
   /** @returns the CPU time until every sink has credited everything. */
   async stream(shape: StreamShape): Promise<number> {
     const spent = startCpu();

@@ -30,7 +30,7 @@ type Streamer = (typeof STREAMERS)[number];
 /** The size and the number of the rounds. */
 export interface Effort {
   readonly rounds: number;
-  /** The length of each stream in MB. */
+  /** The length of a stream over TLS in MB. `SHARES` has the factors for the others. */
   readonly megabytes: number;
   readonly roundTrips: number;
 }
@@ -41,7 +41,10 @@ export async function benchStreams(identities: readonly Identity[], effort: Effo
     for (const name of STREAMERS) pairs.set(name, await warmPair(name, identities.slice(0, 2)));
     const measures: Measure[] = [];
     const verdicts: Verdict[] = [];
-    for (const goal of streamGoals(effort.megabytes)) {
+    const goals = streamGoals(effort.megabytes);
+    // V8 still compiles during the first ten thousand large frames, so these rounds do not count.
+    for (const goal of goals.slice(0, 1)) await runStreams(pairs, goal, effort.rounds);
+    for (const goal of goals) {
       const rounds = await runStreams(pairs, goal, effort.rounds);
       measures.push(...measuresOf(goal.what, "CPU-s/GB", rounds));
       for (const [peer, atMost] of goal.against) {
@@ -129,8 +132,18 @@ function streamGoals(megabytes: number): StreamGoal[] {
   ];
 }
 
-/** Slow contestants get this share of the work, so that a run ends in time. */
-const SHARES: Partial<Record<Streamer, number>> = { "TLS, simple": 0.1, "secret-stream": 0.4, "libp2p-noise": 0.1 };
+/**
+ * The share of the work that a contestant gets. A fast one gets more, so that a short disturbance
+ * does not decide its round. A slow one gets less, so that a run ends in time.
+ */
+const SHARES: Readonly<Record<Streamer, number>> = {
+  sealane: 4,
+  TCP: 4,
+  TLS: 1,
+  "TLS, simple": 0.1,
+  "secret-stream": 0.4,
+  "libp2p-noise": 0.1,
+};
 
 function runStreams(
   pairs: ReadonlyMap<Streamer, Pair>,
@@ -139,7 +152,7 @@ function runStreams(
 ): Promise<Rounds<Streamer>> {
   const names = STREAMERS.filter((name) => name !== "TLS, simple" || shape.submit === "single");
   return Rounds.run(names, rounds, (name) =>
-    pairOf(pairs, name).stream({ ...shape, totalBytes: shape.totalBytes * (SHARES[name] ?? 1) }),
+    pairOf(pairs, name).stream({ ...shape, totalBytes: shape.totalBytes * SHARES[name] }),
   );
 }
 

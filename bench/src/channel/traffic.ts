@@ -1,4 +1,5 @@
 /** The work that both sides of a connection do. It is the same for every contestant. */
+import { isDeepStrictEqual } from "node:util";
 import { type Handlers, type Link, PREFIX_BYTES } from "../contestants/contestant.js";
 import { makeItems } from "../contestants/items.js";
 
@@ -81,6 +82,7 @@ export class Sink {
  * from memory, as the entries of a ledger do, and not from a cache.
  */
 interface Supply {
+  readonly shape: StreamShape;
   readonly units: readonly Uint8Array[];
   readonly unitBytes: number;
 }
@@ -92,7 +94,7 @@ function supplyOf(shape: StreamShape): Supply {
   const units = Array.from({ length: slab.length / unitBytes }, (_, unit) =>
     slab.subarray(unit * unitBytes, (unit + 1) * unitBytes),
   );
-  return { units, unitBytes };
+  return { shape, units, unitBytes };
 }
 
 /** Sends a stream to one sink. */
@@ -100,11 +102,6 @@ export class Source {
   #pump = (): void => undefined;
   #credits = 0;
   #supply: Supply | undefined;
-
-  /** Prepares the bytes to send. This is not measured. */
-  prepare(shape: StreamShape): void {
-    this.#supply = supplyOf(shape);
-  }
 
   handleCredit(): void {
     this.#credits++;
@@ -114,7 +111,10 @@ export class Source {
   /** Resolves when the sink has credited everything. */
   send(link: Link, shape: StreamShape): Promise<void> {
     const { batchBytes, batches, credits } = planOf(shape);
-    const { units, unitBytes } = this.#supply ?? supplyOf(shape);
+    // Only the round that warms up makes a supply. A new one for each round would start full
+    // garbage collections, and each of them costs about as much as 60 MB over TCP.
+    if (this.#supply === undefined || !isDeepStrictEqual(this.#supply.shape, shape)) this.#supply = supplyOf(shape);
+    const { units, unitBytes } = this.#supply;
     const totalBytes = batches * batchBytes;
     let sentBytes = 0;
     this.#credits = 0;
