@@ -14,7 +14,11 @@ const FRAME_256K = 256 * 1024;
  */
 const FRAME_64K = 63 * 1024;
 const RECEIVERS = 4;
-/** Thousands of small frames let V8 compile the code before the measurement begins. */
+/**
+ * Thousands of small frames let V8 compile the code before the measurement begins. They also prove
+ * the connection that the receiver has made, as the heartbeats of a node do. Without a small frame,
+ * large ones stay on the other connection, where they cost up to three times as much.
+ */
 const WARM_UP: StreamShape = { submit: "batch", itemBytes: 256, batchBytes: 4096, totalBytes: 16 * MB };
 
 const STREAMERS = [
