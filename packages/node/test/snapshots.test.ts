@@ -58,6 +58,7 @@ it("a node refuses snapshots of another service, and changes nothing when it can
   const dir = await copyOf(stoppedNode());
   const stranger = await found(OPTIONS);
   for (let value = 0; (await committedIn(stranger.dir)).length === 0; value++) await put(stranger, "k", value);
+  await stranger.node.stop(); // it may be writing its next snapshot, and would rename that file
   await rm(join(dir, "snapshots"), { recursive: true });
   await cp(join(stranger.dir, "snapshots"), join(dir, "snapshots"), { recursive: true });
   const chunks = await readdir(join(dir, "ledger"));
