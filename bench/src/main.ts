@@ -83,7 +83,7 @@ async function print(sections: AsyncIterable<Section>, { quick, json }: Options)
     process.stdout.write(`${formatSection(section)}\n`);
   }
   if (all.length === 0) {
-    program.error("No line has this text in its name. bench/README.md has the names, such as 'write, 64'.");
+    program.error("--only matches no line. bench/README.md has their names. Try --only 'write, 64'.");
   }
   if (json !== undefined) await writeFigures(json, { conditions, sections: all });
 }
