@@ -1,3 +1,4 @@
+export * from "./deprecated.js";
 export type {
   Configuration,
   Durability,

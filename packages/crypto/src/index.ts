@@ -23,6 +23,7 @@ export { DerReader } from "./certificates/der-reader.js";
 export { type EndorsementOptions, verifyEndorsement } from "./certificates/endorsement.js";
 export { EndorsementCache, type VerifiedPair } from "./certificates/endorsement-cache.js";
 export { type CertificateFields, readCertificate } from "./certificates/read-certificate.js";
+export * from "./deprecated.js";
 export { pemDecode, pemEncode } from "./encoding/pem.js";
 export { signatureFromDer, signatureToDer } from "./encoding/signature-encoding.js";
 export { spkiHash } from "./encoding/spki-hash.js";

@@ -1,4 +1,5 @@
 export { type Codec, json, rawBytes, u64, utf8Text } from "./codecs.js";
+export * from "./deprecated.js";
 export { KvError, type KvErrorCode } from "./errors.js";
 export {
   JSON_DEPTH_MAX,

@@ -14,6 +14,7 @@ export {
 } from "./chunks/historical-queries.js";
 export { type LedgerFile, type LedgerSource, memorySource } from "./chunks/ledger-source.js";
 export type { EntryReader } from "./chunks/ledger-storage.js";
+export * from "./deprecated/exports.js";
 export { type DecodedEntry, decodeEntry } from "./entry/decode-entry.js";
 export { type LedgerSecret, LedgerSecrets } from "./entry/ledger-secrets.js";
 export { type Shown, type ShownMap, shownMaps } from "./entry/shown-maps.js";

@@ -1,4 +1,6 @@
 /** Entry point `@sealane/sim`: tests an application on a simulated service, with faults. */
+
+export * from "./deprecated/exports.js";
 export type { FaultKind, TimedFault } from "./faults/fault.js";
 export type { Operation, Outcome } from "./history/history.js";
 export type { Model } from "./history/linearizability.js";

@@ -8,7 +8,11 @@ import { test } from "vitest";
 import { saveFailure } from "./files.js";
 import { type FailureSearch, findFailure } from "./simulation/find-failure.js";
 
-export type { FailureSearch } from "./simulation/find-failure.js";
+export type {
+  FailureSearch,
+  /** @deprecated Use `FailureSearch`. */
+  FailureSearch as KitOptions,
+} from "./simulation/find-failure.js";
 
 export interface SimulationTestOptions<Input, Output, State = unknown> extends FailureSearch<Input, Output, State> {
   /** The real time that the whole test may take. Default 600,000. */

@@ -98,6 +98,10 @@ test("finds an index with a star export", () => {
   ]);
 });
 
+test("lets an index export all deprecated names with a star", () => {
+  expect(checkIndexes(repository({ "packages/wire/src/index.ts": 'export * from "./deprecated.js";' }))).toEqual([]);
+});
+
 test("finds a cycle of type imports", () => {
   const changed = repository({
     "packages/wire/src/a.ts": 'import type { B } from "./b.js"; export type A = B;',

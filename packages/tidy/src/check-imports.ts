@@ -81,7 +81,10 @@ export function checkIndexes(repository: Repository): readonly Violation[] {
     }
     if (!file.endsWith("/index.ts")) continue;
     walk(parse(file, repository.get(file) ?? ""), (node) => {
-      if (node.type === "ExportAllDeclaration") violations.push(`${file}: export each name instead of "*"`);
+      if (node.type !== "ExportAllDeclaration") return;
+      // The deprecated names have a list of their own.
+      if (/"value":"\.\/deprecated[./]/.test(JSON.stringify(node.source))) return;
+      violations.push(`${file}: export each name instead of "*"`);
     });
   }
   return violations;

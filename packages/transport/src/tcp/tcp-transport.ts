@@ -266,3 +266,6 @@ function parsePeerAddress(address: string): Address {
     throw new TransportError("bad-address", message, { cause });
   }
 }
+
+/** @deprecated Call `tcp`. As a value, this name only serves `instanceof`. */
+export const TcpTransport: abstract new (...parts: never) => TcpTransport = Links;
