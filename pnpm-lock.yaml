@@ -193,6 +193,9 @@ catalogs:
     typescript:
       specifier: 6.0.3
       version: 6.0.3
+    typescript-api:
+      specifier: npm:typescript@6.0.3
+      version: 6.0.3
 
 importers:
 
@@ -1186,6 +1189,76 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
+  tools/releases:
+    dependencies:
+      commander:
+        specifier: 'catalog:'
+        version: 14.0.3
+      typescript-api:
+        specifier: catalog:typedoc
+        version: typescript@6.0.3
+    devDependencies:
+      '@opentelemetry/api':
+        specifier: 'catalog:'
+        version: 1.10.0
+      '@peculiar/asn1-x509':
+        specifier: 'catalog:'
+        version: 2.11.1
+      '@sealane/channel':
+        specifier: workspace:*
+        version: link:../../packages/channel
+      '@sealane/client':
+        specifier: workspace:*
+        version: link:../../packages/client
+      '@sealane/consensus':
+        specifier: workspace:*
+        version: link:../../packages/consensus
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../../packages/crypto
+      '@sealane/kv':
+        specifier: workspace:*
+        version: link:../../packages/kv
+      '@sealane/ledger':
+        specifier: workspace:*
+        version: link:../../packages/ledger
+      '@sealane/monitor':
+        specifier: workspace:*
+        version: link:../../packages/monitor
+      '@sealane/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@sealane/receipt':
+        specifier: workspace:*
+        version: link:../../packages/receipt
+      '@sealane/sim':
+        specifier: workspace:*
+        version: link:../../packages/sim
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../../packages/tidy
+      '@sealane/transport':
+        specifier: workspace:*
+        version: link:../../packages/transport
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../../packages/wire
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      typescript:
+        specifier: 'catalog:'
+        version: 7.0.2
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   tools/runtimes:
     dependencies:

@@ -81,7 +81,8 @@ catalog:
   yaml: 2.9.1
   zod: 4.6.7
 
-# The reference is made with the last TypeScript that has an API for such tools.
+# The reference and the guard of releases need the last TypeScript that has an API for such tools.
 catalogs:
   typedoc:
     typescript: 6.0.3
+    typescript-api: npm:typescript@6.0.3

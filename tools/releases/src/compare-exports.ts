@@ -1,0 +1,63 @@
+/** Compares the exports that a release recorded with today's, name by name. */
+import ts from "typescript-api";
+import { plainName, type Role, TypeComparison } from "./compare-types.js";
+import { exportsOf, exportsOfFile, isValue, resolved } from "./compiler.js";
+import type { Break } from "./release.js";
+
+/**
+ * @param recorded - The declaration file of the release.
+ * @param sources - Today's file for each entry point. The program holds these files and the other.
+ */
+export function compareExports(
+  program: ts.Program,
+  recorded: string,
+  sources: ReadonlyMap<string, string>,
+): readonly Break[] {
+  const checker = program.getTypeChecker();
+  const comparison = new TypeComparison(checker);
+  const entries = [...exportsOfFile(program, recorded)].map(([entry, all]) => ({
+    entry,
+    exports: exportsOf(checker, all),
+  }));
+  // A difference is reported once, at the type that has it, however many functions use that type.
+  const homes = new Map<ts.Symbol, string>();
+  for (const { entry, exports } of entries.toReversed()) {
+    for (const [name, symbol] of exports) homes.set(resolved(checker, symbol), `${entry} ${name}`);
+  }
+
+  const breaks: Break[] = [];
+  for (const { entry, exports } of entries) {
+    const source = sources.get(entry);
+    if (source === undefined) continue; // The comparison of lists reports this.
+    const today = exportsOfFile(program, source);
+    for (const [name, oldExport] of exports) {
+      const place = `${entry} ${name}`;
+      const nowExport = today.get(name);
+      if (nowExport === undefined) {
+        breaks.push({ place, what: "is gone" });
+        continue;
+      }
+      const [old, now] = [resolved(checker, oldExport), resolved(checker, nowExport)];
+      const compare = (typeOf: (symbol: ts.Symbol) => ts.Type, role: Role): void => {
+        for (const { owner, path, what } of comparison.compare(typeOf(old), typeOf(now), role)) {
+          const home = owner === undefined ? place : (homes.get(owner) ?? `unexported ${plainName(owner)}`);
+          breaks.push({ place: home + path, what });
+        }
+      };
+      if (isValue(checker, oldExport)) {
+        if (isValue(checker, nowExport)) compare((symbol) => valueType(checker, symbol), "result");
+        else breaks.push({ place, what: "is only a type" });
+      }
+      if (old.flags & ts.SymbolFlags.Type) {
+        if (now.flags & ts.SymbolFlags.Type) compare((symbol) => checker.getDeclaredTypeOfSymbol(symbol), "either");
+        else breaks.push({ place, what: "is no longer a type" });
+      }
+    }
+  }
+  return breaks;
+}
+
+/** The type of a constant is its value. A limit may change, so only the kind of value counts. */
+function valueType(checker: ts.TypeChecker, symbol: ts.Symbol): ts.Type {
+  return checker.getBaseTypeOfLiteralType(checker.getTypeOfSymbol(symbol));
+}

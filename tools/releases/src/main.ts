@@ -1,0 +1,43 @@
+/** Records a release, or prints what today's code breaks. README.md shows both commands. */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, realpathSync, writeFileSync } from "node:fs";
+import { program } from "commander";
+import { findBreaks } from "./find-breaks.js";
+import { formatLists, readLists } from "./lists.js";
+import { recordTypes } from "./record-types.js";
+import { REPOSITORY, readExceptions, recordPath } from "./release.js";
+
+program
+  .command("record")
+  .description("write down what a release offers")
+  .argument("<version>", "such as 0.3.0")
+  .argument("<checkout>", "a built checkout of that release")
+  .action((version: string, checkout: string) => record(version, realpathSync(checkout)));
+program
+  .command("breaks")
+  .description("print each break that has no exception")
+  .argument("[text]", "only breaks whose line has this text, such as @sealane/kv")
+  .action(printBreaks);
+await program.parseAsync();
+
+async function record(version: string, root: string): Promise<void> {
+  const files = {
+    "commit.txt": execFileSync("git", ["rev-parse", "HEAD"], { cwd: root, encoding: "utf8" }),
+    "exports.d.ts": recordTypes(root),
+    "lists.txt": formatLists(await readLists({ root, modules: "dist" })),
+  };
+  mkdirSync(recordPath(version, ""), { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(recordPath(version, name), text);
+}
+
+async function printBreaks(text = ""): Promise<void> {
+  for (const [version, breaks] of await findBreaks({ root: REPOSITORY, modules: "dist" })) {
+    const allowed = new Set(Object.values(readExceptions(version)).flat());
+    for (const { place, what } of breaks) {
+      const line = `${version}: ${place} ${what}\n`;
+      if (allowed.has(place) || !line.includes(text)) continue;
+      process.stdout.write(line);
+      process.exitCode = 1;
+    }
+  }
+}
