@@ -43,7 +43,7 @@ const USAGE_ERRORS: [string[], string][] = [
   [["put", "k", "9007199254740993", ...SERVICE], "the value cannot be stored exactly"],
   [["get", ...SERVICE], "key"],
   [["get", "a b", ...SERVICE], "key"],
-  [["get", "..", ...SERVICE], "key"],
+  [["put", "..", "1", ...SERVICE], "key"],
   [["get", "k", ...SERVICE, "--bogus"], "--bogus"],
   [["ledger", "verify"], "dir"],
   [["ledger", "verify", ".", "--bogus"], "--bogus"],

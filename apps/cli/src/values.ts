@@ -4,6 +4,7 @@
  */
 import { isRecordKey } from "@sealane/client";
 import { formatAddress, NodeId, parseAddress, parseTxId, type TxId, WireError } from "@sealane/wire";
+import { isStoredKey } from "@sealane/wire/api";
 import { InvalidArgumentError } from "commander";
 
 /** Where a server listens; port 0 lets the system choose one. */
@@ -89,6 +90,11 @@ export function txId(text: string): TxId {
     if (error instanceof WireError) throw new InvalidArgumentError("Expected a transaction id, such as 2.17.");
     throw error;
   }
+}
+
+/** Also takes "." and "..", which release 0.1.0 could store. */
+export function storedKey(text: string): string {
+  return isStoredKey(text) ? text : recordKey(text);
 }
 
 export function recordKey(text: string): string {

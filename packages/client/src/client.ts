@@ -128,7 +128,7 @@ export class ServiceClient implements Client {
   async put(key: string, value: unknown, options: PutOptions = {}): Promise<PutAnswer> {
     const deadline = this.#deadline(options);
     const query = [...(options.commit === "async" ? ["commit=async"] : []), ...conditionOf(options.if)].join("&");
-    const path = recordPath(key) + (query === "" ? "" : `?${query}`);
+    const path = recordPath(recordKey(key)) + (query === "" ? "" : `?${query}`);
     const question = write("PUT", path, `{"value":${jsonText(value)}}`, readPutAnswer);
     return { created: false, ...(await this.#write(question, deadline, options.commit)) };
   }
@@ -370,7 +370,8 @@ function conditionOf(condition: string | undefined): readonly string[] {
 }
 
 function recordPath(key: string): string {
-  return `/records/${recordKey(key)}`;
+  // Release 0.1.0 could store these two keys. A URL keeps them only if they are escaped twice.
+  return `/records/${key === "." || key === ".." ? "%252E".repeat(key.length) : recordKey(key)}`;
 }
 
 function recordKey(key: string): string {

@@ -29,6 +29,7 @@ export type { CallOptions } from "./call-options.js";
 export type { Fetch, FetchAnswer, FetchInit } from "./carriers/platform.js";
 export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT, URLS_MAX } from "./client.js";
 export type { Clock } from "./clock.js";
+export { BACKOFF_MS_MAX, BACKOFF_MS_MIN, type ClientOptions, createClient } from "./deprecated.js";
 export { ClientError, type ClientErrorCode, type ClientErrorDetails } from "./errors.js";
 export type { ChangesOptions, RangeOptions, RecordChange, RecordsChange } from "./history.js";
 export type {

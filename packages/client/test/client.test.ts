@@ -400,7 +400,8 @@ test("the client rejects invalid arguments before it sends anything", async () =
   const loop: unknown[] = [];
   loop.push(loop);
   const calls = [
-    ...["", ".", "..", "a/b", "ä", "x".repeat(257)].map((key) => () => client.get(key)),
+    ...["", "a/b", "ä", "x".repeat(257)].map((key) => () => client.get(key)),
+    ...[".", ".."].map((key) => () => client.put(key, 1)),
     ...[undefined, 1n, loop, () => 1].map((value) => () => client.put("k", value)),
     ...["", "2", "2.x", "-1.2", "2.1/../x"].map((txId) => () => client.status(txId)),
     () => client.get("k", { timeoutMs: 0 }),

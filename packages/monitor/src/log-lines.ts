@@ -47,6 +47,13 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
         "If it is true, stop this node for good.";
       return { level: "warn", message, fields: { event: type, by } };
     }
+    case "rejected": {
+      if (event.code !== "release-0.1.0") return undefined;
+      const message =
+        `Node ${event.peer} runs Sealane 0.1.0, which cannot work together with later releases. ` +
+        "Stop all nodes, upgrade all of them, and start them again.";
+      return { level: "error", message, fields: { event: "old-release", node: event.peer } };
+    }
     case "formats": {
       const { formats } = event;
       const text = `The service uses formats ${formats} now. Nodes can no longer go back to a release without them.`;

@@ -8,6 +8,7 @@ export {
   type ErrorAnswer,
   type ErrorCode,
   isRecordKey,
+  isStoredKey,
   parseBatchAnswer,
   parseErrorAnswer,
   parseRecordAnswer,

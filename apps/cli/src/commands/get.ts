@@ -1,7 +1,7 @@
 /** `sealane get`: reads one record. */
 import type { Command } from "commander";
 import type { Io } from "../io.js";
-import { recordKey } from "../values.js";
+import { storedKey } from "../values.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface GetOptions extends ServiceOptions {
@@ -14,7 +14,7 @@ export function addGet(program: Command, io: Io): void {
     .command("get")
     .summary("read a record")
     .description("Read one record and print its value as JSON.")
-    .argument("<key>", "the record's key", recordKey)
+    .argument("<key>", "the record's key", storedKey)
     .option("--serializable", "read from one node, even without a quorum; the value may be outdated")
     .option("--json", "print key, value and transaction id as one JSON line");
   addServiceOptions(command)

@@ -4,7 +4,7 @@ import { formatTxId, type TxId } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
-import { recordKey, txId, wholeNumber } from "../values.js";
+import { storedKey, txId, wholeNumber } from "../values.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface RangeFlags extends ServiceOptions {
@@ -35,7 +35,7 @@ export function addHistory(program: Command, io: Io): void {
     .command("key", { isDefault: true })
     .summary("print the changes of a record")
     .description("Print every committed change of one record: the transaction and the value as JSON.")
-    .argument("<key>", "the record's key", recordKey);
+    .argument("<key>", "the record's key", storedKey);
   addServiceOptions(addRangeOptions(key))
     .addHelpText(
       "after",

@@ -22,6 +22,7 @@ export interface NodeFlags {
   readonly snapshotEvery?: number;
   readonly upgradeAfter?: number;
   readonly replaceAfter?: number;
+  readonly oldClients?: boolean;
   readonly json?: boolean;
   readonly web?: ListenAddress;
   readonly webCert?: string;
@@ -81,6 +82,7 @@ export function addNodeOptions(command: Command): Command {
       "let a spare take the place of a node that has been silent for this time (default: 300000)",
       wholeNumber(1, YEAR_MS),
     )
+    .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")
     .option(
       "--app <file>",
       "a module that exports your application as its default; use the same one on all nodes (default: records)",
@@ -224,6 +226,7 @@ function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOptions, "ser
     ...(flags.snapshotEvery !== undefined && { snapshotEvery: flags.snapshotEvery }),
     ...(flags.upgradeAfter !== undefined && { upgradeAfterMs: flags.upgradeAfter }),
     ...(flags.replaceAfter !== undefined && { replaceAfterMs: flags.replaceAfter }),
+    ...(flags.oldClients === true && { oldClients: true }),
   };
 }
 

@@ -12,6 +12,7 @@
  * 6. `requests`: clients' requests, from their route to their answer.
  * 7. `sessions`: connections on which a client has many requests under way.
  */
+export type { FrameVerdict } from "@sealane/channel";
 export type { HistoryRange, KeyChanges, MapChanges } from "@sealane/wire/api";
 export { type App, defineApp } from "./app/app.js";
 export {
@@ -27,6 +28,15 @@ export {
   type Rule,
   role,
 } from "./app/callers.js";
+export {
+  type EndpointReply,
+  type HistoryHandler,
+  type KeyHistory,
+  keyHistory,
+  type ReadHandler,
+  validity,
+  type WriteEndpoint,
+} from "./app/deprecated.js";
 export {
   changes,
   DetailedReply,

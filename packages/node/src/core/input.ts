@@ -39,7 +39,7 @@ export type Input =
    * One node's answer to an `inquire` output: the `nodes` of its `GET /node/network`. `from` is the
    * id of the node whose key TLS has proven, if the host knows it.
    */
-  | { readonly type: "network"; readonly from: NodeId | undefined; readonly nodes: readonly NetworkNode[] }
+  | { readonly type: "network"; readonly from?: NodeId | undefined; readonly nodes: readonly NetworkNode[] }
   /**
    * The host has carried out the last `snapshot-piece` or `snapshot-committed` output for this
    * snapshot. If that failed, the host has removed the file, and `failure` says why.

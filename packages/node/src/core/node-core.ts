@@ -207,6 +207,11 @@ export class NodeCore {
     return this.#log.pendingAppends;
   }
 
+  /** @deprecated Use `pendingAppends`. */
+  get unstored(): readonly LedgerEntry[] {
+    return this.pendingAppends;
+  }
+
   /**
    * Whether this node counts for majorities, or is ready to do so as a spare. Its configuration
    * must be committed: until then the service still needs a majority of the nodes before it. When

@@ -17,6 +17,7 @@ import type { Start } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import type { Vitals } from "../core/state/vitals.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
+import { forOldClient } from "./api/deprecated.js";
 import { hostRouteOf } from "./api/host-routes.js";
 import type { SessionOpener } from "./api/session-server.js";
 import { NOTHING_YET } from "./directory/data-dir.js";
@@ -24,7 +25,8 @@ import { NodeRecord } from "./directory/node-record.js";
 import type { SnapshotStore } from "./directory/snapshot-store.js";
 import { Storage } from "./directory/storage.js";
 import { followIssuer } from "./issuer-keys.js";
-import { askNetwork } from "./joining/ask-network.js";
+import { type AskedNetwork, askNetwork } from "./joining/ask-network.js";
+import { runsFirstRelease } from "./joining/first-release.js";
 import { NodeHost } from "./node-host.js";
 import type { NodeSetup, WebOptions } from "./node-setup.js";
 import { Ports } from "./ports.js";
@@ -33,7 +35,13 @@ import { nowMs } from "./shared/clock.js";
 import { deadline } from "./shared/deadline.js";
 import { Deferred } from "./shared/deferred.js";
 import { asNodeError, messageOf, NodeError } from "./shared/errors.js";
-import { type Membership, renewedMembership, type TlsIdentity, tlsIdentity } from "./shared/membership.js";
+import {
+  type Membership,
+  type NodeKeys,
+  renewedMembership,
+  type TlsIdentity,
+  tlsIdentity,
+} from "./shared/membership.js";
 import { RELEASE } from "./shared/release.js";
 import { readWebCertificate, watchWebCertificate } from "./web-certificate.js";
 
@@ -59,6 +67,8 @@ export class LocalNode implements RunningNode {
   readonly #stopping = new AbortController();
   readonly #startedMs = nowMs();
   readonly #ports: Ports;
+  /** The nodes of release 0.1.0 of which the observer has heard. */
+  readonly #oldPeers = new Set<NodeId>();
   readonly setup: NodeSetup;
   readonly record: NodeRecord;
   readonly nodeId: NodeId;
@@ -104,11 +114,18 @@ export class LocalNode implements RunningNode {
     let node: LocalNode | undefined;
     const ports = await Ports.open(setup, {
       handleFrame: (frame) => node?.handleFrame(frame) ?? "unproven",
-      handleRequest: async (request, gone) => node?.handleRequest(request, gone) ?? notTrusted(),
+      handleRequest: async (request, gone) => {
+        const answer = (await node?.handleRequest(request, gone)) ?? notTrusted();
+        return "pieces" in answer ? answer : forOldClient(request, answer, setup.oldClients);
+      },
       openSession: (caller, link) => node?.openSession(caller, link),
     });
     node = new LocalNode(setup, ports);
     return node;
+  }
+
+  get keys(): NodeKeys {
+    return this.setup.keys;
   }
 
   get unendorsedHost(): string | undefined {
@@ -168,7 +185,7 @@ export class LocalNode implements RunningNode {
         snapshots,
         room: dataDir.room,
         observer,
-        askNetwork: (address) => askNetwork(address, this.serviceCertificate ?? "", this.#identity, this.stopping),
+        askNetwork: (address) => this.#askNetwork(address),
         showsSnapshots: typeof this.setup.app.inspect !== "function",
         onReady: () => this.#ready.resolve(),
         onRetired: () => void this.#noteRetired(),
@@ -177,6 +194,22 @@ export class LocalNode implements RunningNode {
       },
       (handlers) => new Storage(ledger, dataDir, hardState, nowMs, handlers),
     );
+  }
+
+  /** Asks another node for its network. Tells the observer if that node runs release 0.1.0. */
+  async #askNetwork(address: string): Promise<AskedNetwork | undefined> {
+    const { serviceCertificate = "", stopping } = this;
+    const asked = await askNetwork(address, serviceCertificate, this.#identity, stopping);
+    // No such node can take part in a service with later formats.
+    if (asked?.from === undefined || this.upgrade?.formats !== 1) return asked;
+    const peer = asked.from;
+    if (!(await runsFirstRelease(`https://${address}`, serviceCertificate, this.#identity, stopping))) {
+      this.#oldPeers.delete(peer);
+    } else if (!this.#oldPeers.has(peer)) {
+      this.#oldPeers.add(peer);
+      this.setup.observer?.({ type: "rejected", peer, code: "release-0.1.0", atMs: nowMs() });
+    }
+    return asked;
   }
 
   /** Proves in TLS that this node asks. */

@@ -47,6 +47,7 @@ export interface NodeSetup {
   readonly replaceAfterMs: number | undefined;
   readonly voting: Voting;
   readonly development: boolean;
+  readonly oldClients: boolean;
   readonly observer: ((event: NodeEvent) => void) | undefined;
   readonly signal: AbortSignal | undefined;
 }

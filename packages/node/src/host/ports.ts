@@ -10,7 +10,7 @@ import type { Whereabouts } from "./directory/node-record.js";
 import type { ListenOptions, NodeSetup } from "./node-setup.js";
 import type { CertificateName } from "./running-node.js";
 import { NodeError } from "./shared/errors.js";
-import { type Membership, type TlsIdentity, tlsIdentity } from "./shared/membership.js";
+import { joinerIdentity, type Membership, type TlsIdentity, tlsIdentity } from "./shared/membership.js";
 import { readWebCertificate } from "./web-certificate.js";
 
 /** Requests that are not finished when a node stops have this many ms left. */
@@ -54,7 +54,8 @@ export class Ports {
     );
     let api: ApiServer | undefined;
     try {
-      const identity = certificate && tlsIdentity(suite, keys, certificate);
+      const waiting = () => (setup.oldClients ? joinerIdentity(suite, keys, setup.api.host) : undefined);
+      const identity = certificate === undefined ? waiting() : tlsIdentity(suite, keys, certificate);
       api = await ApiServer.listen(setup.api, identity, handlers);
       const webApi = web && (await ApiServer.listen({ ...web, pages }, undefined, handlers));
       const ports = new Ports(setup, transport, api, webApi);

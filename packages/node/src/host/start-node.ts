@@ -19,7 +19,7 @@ import type { ListenOptions, NodeSetup, WebOptions } from "./node-setup.js";
 import type { RunningNode } from "./running-node.js";
 import { type RestoreService, ServiceEntry } from "./service-entry.js";
 import { asNodeError, NodeError, retiredError } from "./shared/errors.js";
-import { foundService, newNodeKeys } from "./shared/membership.js";
+import { foundService, type NodeKeys, newNodeKeys } from "./shared/membership.js";
 
 /** Starts a new service. */
 export interface NewService {
@@ -124,12 +124,23 @@ export interface NodeOptions extends Voting {
    */
   readonly development?: boolean;
   /**
+   * Answers `state()` of clients of release 0.1.0, and opens the port for clients before the node
+   * is trusted. Then `state()` fails in later clients that do not use sessions. Default false.
+   * @deprecated Upgrade those clients.
+   */
+  readonly oldClients?: boolean;
+  /**
    * Called for each thing that the node does. The node waits for this function, so it must be fast.
    * Use `startMonitor` of `@sealane/monitor` to get log lines and metrics from it.
    */
   readonly observer?: (event: NodeEvent) => void;
   /** Stops the node when it is aborted. */
   readonly signal?: AbortSignal;
+}
+
+interface StartedNode extends RunningNode {
+  /** @deprecated Use `nodeId`. A program does not need the private keys of its node. */
+  readonly keys: NodeKeys;
 }
 
 const LOOPBACK: ListenOptions = { host: "127.0.0.1", port: 0 };
@@ -145,7 +156,7 @@ const SNAPSHOT_EVERY_DEFAULT = 10_000;
  * console.log(node.apiUrl);
  * await node.stop();
  */
-export async function startNode(options: NodeOptions): Promise<RunningNode> {
+export async function startNode(options: NodeOptions): Promise<StartedNode> {
   const dataDir = new DataDir(options.dataDir);
   await entryInto(dataDir, options); // Before anything is made there.
   await dataDir.claim();
@@ -219,6 +230,7 @@ async function setUp(options: NodeOptions, dataDir: DataDir): Promise<NodeSetup>
     replaceAfterMs: options.replaceAfterMs,
     voting: votingOf(options),
     development: options.development ?? false,
+    oldClients: options.oldClients ?? false,
     observer,
     signal,
   };

@@ -19,11 +19,16 @@ export const ERROR_MESSAGE_CHARS_MAX = 1_000;
 const RECORD_KEY = /^[A-Za-z0-9._~-]{1,256}$/;
 
 /**
- * Whether a text is a valid key of a record. "." and ".." have a special meaning in URLs, so nobody
- * could read such a record.
+ * Whether a text is a valid key for a write. "." and ".." are not, because they have a special
+ * meaning in URLs.
  */
 export function isRecordKey(text: string): boolean {
   return RECORD_KEY.test(text) && text !== "." && text !== "..";
+}
+
+/** Whether a record with this key may exist. Release 0.1.0 also stored "." and "..". */
+export function isStoredKey(text: string): boolean {
+  return RECORD_KEY.test(text);
 }
 
 const TxStatus = oneOf("unknown", "pending", "committed", "invalid");
@@ -40,8 +45,8 @@ export type TxStatusResponse = TypeOf<typeof TxStatusResponse>;
 const WriteAnswer = openObject({ txId: TxIdText, status: oneOf("committed", "pending") });
 export type WriteAnswer = TypeOf<typeof WriteAnswer>;
 
-const KEY_EXPECTED = 'expected 1 to 256 characters of A-Z a-z 0-9 . _ ~ -, but not "." or ".."';
-const RecordAnswer = object({ key: text(256, isRecordKey, KEY_EXPECTED), value: json, txId: TxIdText });
+const KEY_EXPECTED = "expected 1 to 256 characters of A-Z a-z 0-9 . _ ~ -";
+const RecordAnswer = object({ key: text(256, isStoredKey, KEY_EXPECTED), value: json, txId: TxIdText });
 /** `GET /records/:key`. `txId` names the transaction that wrote the value. */
 export type RecordAnswer = TypeOf<typeof RecordAnswer>;
 

@@ -6,6 +6,7 @@ import type { IndexedMap } from "@sealane/kv";
 import type { ApplicationTypes } from "@sealane/wire/api";
 import { WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
 import { type Authenticator, type Everyone, everyone, type Rule } from "./callers.js";
+import { endpointsOf, type HandlersByKind } from "./deprecated.js";
 import type { Endpoint, HistoryEndpoint, ReadEndpoint, WriteEndpoint } from "./endpoint.js";
 import { IDEMPOTENCY_KEY } from "./first-answers.js";
 import { checkMigrations, type Migration } from "./migrations.js";
@@ -42,6 +43,44 @@ export type ReadRoute = ReadEndpoint & GuardedRoute;
 export type WriteRoute = WriteEndpoint & GuardedRoute;
 export type HistoryRoute = HistoryEndpoint & GuardedRoute;
 
+/** What an application consists of. */
+interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
+  readonly name: string;
+  /**
+   * How callers can prove who they are. The node tries these in order, and takes the first proof
+   * that a request contains.
+   */
+  readonly authenticate?: readonly Authenticator[];
+  /**
+   * Who may see what nodes say about the service and its past: their state, `GET /tx`, the entries,
+   * the members, the users, and snapshots. Default: everyone if the application has no callers, and
+   * otherwise nobody but members and nodes. A client can always ask for the status and the receipt
+   * of a transaction that it knows. Only nodes can get snapshots that are not for everyone.
+   */
+  readonly inspect?: Rule | Everyone;
+  /** What clients can ask for, by `"METHOD /path/:param"`. */
+  readonly endpoints?: { readonly [Path in keyof Endpoints]: Endpoint<Path, Endpoints[Path]> };
+  /** Transactions that run by themselves, each time on the node that leads. */
+  readonly scheduled?: Readonly<Record<string, Scheduled>>;
+  /**
+   * All maps that declare indexes. Every node derives the indexes from its state, so the ledger
+   * does not contain them. Default: none.
+   */
+  readonly indexedMaps?: readonly IndexedMap[];
+  /**
+   * Changes the data when a new version of the application needs another form of it. Each runs
+   * once, in this order. Add new ones at the end, and keep the earlier ones: a new service runs
+   * them all.
+   */
+  readonly migrations?: readonly Migration[];
+  /**
+   * Private maps that every client may read with `GET /tx` and `GET /tx/:txId/entry`: all keys and
+   * all past values. Do not list maps that your handlers show only to some clients. Public maps can
+   * always be read. Default: none.
+   */
+  readonly shownMaps?: readonly { readonly name: string }[];
+}
+
 /**
  * Defines an application. Each endpoint has a key of the form `"METHOD /path/:param"`.
  * @throws {TypeError} when a key has another form, when two endpoints would take the same requests,
@@ -65,43 +104,11 @@ export type HistoryRoute = HistoryEndpoint & GuardedRoute;
  *   },
  * });
  */
-export function defineApp<Endpoints extends Readonly<Record<string, unknown>>>(definition: {
-  readonly name: string;
-  /**
-   * How callers can prove who they are. The node tries these in order, and takes the first proof
-   * that a request contains.
-   */
-  readonly authenticate?: readonly Authenticator[];
-  /**
-   * Who may see what nodes say about the service and its past: their state, `GET /tx`, the entries,
-   * the members, the users, and snapshots. Default: everyone if the application has no callers, and
-   * otherwise nobody but members and nodes. A client can always ask for the status and the receipt
-   * of a transaction that it knows. Only nodes can get snapshots that are not for everyone.
-   */
-  readonly inspect?: Rule | Everyone;
-  /** What clients can ask for, by `"METHOD /path/:param"`. */
-  readonly endpoints: { readonly [Path in keyof Endpoints]: Endpoint<Path, Endpoints[Path]> };
-  /** Transactions that run by themselves, each time on the node that leads. */
-  readonly scheduled?: Readonly<Record<string, Scheduled>>;
-  /**
-   * All maps that declare indexes. Every node derives the indexes from its state, so the ledger
-   * does not contain them. Default: none.
-   */
-  readonly indexedMaps?: readonly IndexedMap[];
-  /**
-   * Changes the data when a new version of the application needs another form of it. Each runs
-   * once, in this order. Add new ones at the end, and keep the earlier ones: a new service runs
-   * them all.
-   */
-  readonly migrations?: readonly Migration[];
-  /**
-   * Private maps that every client may read with `GET /tx` and `GET /tx/:txId/entry`: all keys and
-   * all past values. Do not list maps that your handlers show only to some clients. Public maps can
-   * always be read. Default: none.
-   */
-  readonly shownMaps?: readonly { readonly name: string }[];
-}): App<Endpoints> {
-  const { name, authenticate = [], endpoints, scheduled = {}, migrations = [] } = definition;
+export function defineApp<Endpoints extends Readonly<Record<string, unknown>>, Bodies = Endpoints>(
+  definition: AppDefinition<Endpoints, Bodies>,
+): App<Endpoints> {
+  const endpoints = { ...endpointsOf(definition), ...definition.endpoints };
+  const { name, authenticate = [], scheduled = {}, migrations = [] } = definition;
   const { indexedMaps = [], shownMaps = [] } = definition;
   checkMigrations(migrations);
   for (const [key, { everyMs }] of Object.entries(scheduled)) {

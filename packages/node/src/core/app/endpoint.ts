@@ -399,7 +399,7 @@ export function detailed<Body>(body: Body, details: ReplyDetails): DetailedReply
   return new DetailedReply(body, details);
 }
 
-/** Splits what the handler of a write has returned. */
+/** Splits what a handler has returned. */
 export function withDetails(returned: unknown): { readonly body: object | undefined; readonly details: ReplyDetails } {
   // The type of `write` lets handlers return only objects, or nothing.
   return returned instanceof DetailedReply ? returned : { body: returned as object | undefined, details: {} };

@@ -1,7 +1,7 @@
 /** The default application of a node. It stores JSON values by key, in a private map. */
 import { json, map, type Transaction, utf8Text } from "@sealane/kv";
 import { equalBytes, formatTxId, parseTxId, type TxId, utf8 } from "@sealane/wire";
-import { BATCH_RECORDS_MAX, type BatchResult, isRecordKey, type RecordAnswer } from "@sealane/wire/api";
+import { BATCH_RECORDS_MAX, type BatchResult, isRecordKey, isStoredKey, type RecordAnswer } from "@sealane/wire/api";
 import { z } from "zod";
 import { defineApp } from "./app.js";
 import { everyone } from "./callers.js";
@@ -52,7 +52,7 @@ export const recordsApp = defineApp({
     "GET /records/:key": read({
       allow: everyone,
       handler(state, { params }) {
-        const key = recordKey(params.key);
+        const key = storedKey(params.key);
         const record = state.map(records);
         const txId = record.versionOf(key);
         if (txId === undefined) throw new RequestError("not-found", `No record has the key ${key}.`);
@@ -62,7 +62,7 @@ export const recordsApp = defineApp({
     "GET /records/:key/history": history({
       allow: everyone,
       map: records,
-      key: ({ params }) => recordKey(params.key),
+      key: ({ params }) => storedKey(params.key),
     }),
     /**
      * A client may repeat a write. If the key already has this value, nothing is written, and the
@@ -84,7 +84,7 @@ export const recordsApp = defineApp({
     "DELETE /records/:key": write({
       allow: everyone,
       handler(tx, { params, query }) {
-        const key = recordKey(params.key);
+        const key = storedKey(params.key);
         const isWanted = fits(tx.map(records).versionOf(key), conditionOf(query.if));
         if (!isWanted) throw changed(key, query.if);
         return { removed: tx.map(records).delete(key) };
@@ -181,6 +181,15 @@ function isDescending(order = "ascending"): boolean {
 function pairOf(item: unknown, index: number): readonly [key: string, value: unknown] {
   if (Array.isArray(item) && item.length === 2 && typeof item[0] === "string") return [recordKey(item[0]), item[1]];
   throw malformed(`The field "records.${index}" is invalid: expected [key, value].`);
+}
+
+/**
+ * The key of a record that may exist. Most clients remove "." and ".." from a path, also when they
+ * are written with `%2E`. So a path may escape the dots twice, as `%252E`.
+ */
+function storedKey(text: string): string {
+  const key = text.replace(/^(%2E){1,2}$/i, decodeURIComponent);
+  return isStoredKey(key) ? key : recordKey(text);
 }
 
 function recordKey(text: string): string {

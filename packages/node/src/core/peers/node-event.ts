@@ -35,6 +35,10 @@ export type NodeEvent = { readonly atMs: number } & (
       readonly bytes: number;
     }
   | { readonly type: "channel"; readonly peer: NodeId; readonly state: string; readonly open: boolean }
+  /**
+   * This node has refused a message. With the code `release-0.1.0`, it can read none of this peer's
+   * messages until the peer is upgraded.
+   */
   | { readonly type: "rejected"; readonly peer: NodeId; readonly code: string }
   | { readonly type: "role"; readonly role: Role; readonly view: View }
   /** The node has no snapshot at `seqno`. It will take another one after more entries. */

@@ -23,7 +23,7 @@ import {
 import { conflict, failureText, overloaded, RequestError, toRequestError, undecided } from "../app/errors.js";
 import { ApplicationFit, type Fit } from "../app/migrations.js";
 import { Random } from "../app/random.js";
-import { type Answering, guard, jsonAnswer, refusal } from "../app/request.js";
+import { type Answer, type Answering, guard, jsonAnswer, refusal } from "../app/request.js";
 import { nameOf } from "../app/routing.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { NodeEvent } from "../peers/node-event.js";
@@ -69,7 +69,11 @@ export class Execution {
     nowMs: number,
   ): void {
     const state = this.#parts.log.store.read("committed");
-    answer(this.#orExplain(route, nowMs, () => jsonAnswer(200, this.#run(route, state, request, nowMs).returned)));
+    const run = (): Answer => {
+      const { body, details } = withDetails(this.#run(route, state, request, nowMs).returned);
+      return jsonAnswer(details.status ?? 200, body);
+    };
+    answer(this.#orExplain(route, nowMs, run));
   }
 
   /** Reads on the primary. The read sees every write that was answered before it began. */

@@ -27,7 +27,7 @@ it("a joiner of an earlier release is refused, and the answer says which one to 
   const keyPair = suite.generateKeyPair("P-384");
   const certificate = createSelfSigned(suite, keyPair, { name: "joiner", hosts: [], ...ALWAYS });
   const body = { publicKey: base64(keyPair.publicKey.spki), nodeAddress: "joiner:1", apiAddress: "joiner:2" };
-  for (const path of ["/node/join", "/node/join?formats=2", "/node/join?formats=x"]) {
+  for (const path of ["/node/join?formats=1", "/node/join?formats=2", "/node/join?formats=x"]) {
     world.request("POST", path, body, certificate);
     const answer = world.settle().find((output) => output.type === "respond");
     expect([answer?.status, fromUtf8(answer?.body ?? new Uint8Array())]).toEqual([

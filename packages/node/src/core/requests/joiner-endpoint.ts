@@ -65,10 +65,15 @@ export class JoinerEndpoint {
   }
 
   /**
-   * @param known - The newest formats that the joiner knows. Earlier releases do not say it, and
-   *   know only the first.
+   * @param known - The newest formats that the joiner knows. Only release 0.1.0 does not say it.
    */
-  #requireFormats(known = "1"): void {
+  #requireFormats(known: string | undefined): void {
+    if (known === undefined) {
+      throw conflict(
+        "The joining node runs Sealane 0.1.0, which cannot work together with later releases. " +
+          "Stop all nodes that run it, upgrade them, and start them again.",
+      );
+    }
     const needs = this.#parts.log.store.read("latest").map(serviceFormats).get(SINGLE);
     if (needs === undefined || Number(known) >= needs.formats) return;
     throw conflict(

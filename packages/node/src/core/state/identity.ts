@@ -60,14 +60,24 @@ export function nodeCurves(curve: Curve): readonly Curve[] {
   return curve === "P-384" ? ["P-384"] : ["P-384", curve];
 }
 
+interface ServiceKeyOptions {
+  readonly curve?: Curve;
+  readonly former?: number;
+}
+
 /**
  * @param options.former - How many identities the service had before. The new certificate allows a
  * chain through all of them.
  */
+export function newServiceKeys(suite: CryptoSuite, options?: ServiceKeyOptions): ServiceKeys;
+/** @deprecated Leave out `nowMs`. The certificate is valid at any time. */
+export function newServiceKeys(suite: CryptoSuite, nowMs: number, options?: ServiceKeyOptions): ServiceKeys;
 export function newServiceKeys(
   suite: CryptoSuite,
-  { curve = "P-384", former = 0 }: { readonly curve?: Curve; readonly former?: number } = {},
+  second: ServiceKeyOptions | number = {},
+  third: ServiceKeyOptions = {},
 ): ServiceKeys {
+  const { curve = "P-384", former = 0 } = typeof second === "number" ? third : second;
   const identity = createServiceIdentity(suite, {
     name: "Sealane service",
     curve,
@@ -84,11 +94,13 @@ export function serviceKeys(suite: CryptoSuite, keyPair: KeyPair, certificate: U
 /**
  * Makes the certificate of a node.
  * @param node.hosts - The names and addresses under which clients reach the node's API.
+ * @param _nowMs - Deprecated and ignored. The certificate is valid at any time.
  */
 export function endorseNode(
   suite: CryptoSuite,
   service: ServiceKeys,
   node: { readonly id: NodeId; readonly publicKey: PublicKey; readonly hosts: readonly string[] },
+  _nowMs?: number,
 ): Uint8Array {
   return endorse(suite, service, {
     publicKey: node.publicKey,

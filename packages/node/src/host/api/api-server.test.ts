@@ -132,7 +132,10 @@ it("accepts JSON from programs, but no writes from web pages of other sites", as
     expect(await ask(server, { headers })).toEqual([200, undefined]);
   }
   for (const value of ["text/plain", "application/x-www-form-urlencoded", "application/jsonp", ""]) {
-    expect(await ask(server, { headers: type(value) })).toEqual([400, "malformed"]);
+    expect(await ask(server, { headers: type(value) })).toEqual([200, undefined]);
+    for (const page of [{ origin: `https://127.0.0.1:${server.port}` }, { "sec-fetch-site": "same-origin" }]) {
+      expect(await ask(server, { headers: { ...type(value), ...page } })).toEqual([400, "malformed"]);
+    }
   }
   const own = `https://127.0.0.1:${server.port}`;
   for (const [headers, status] of [

@@ -223,7 +223,7 @@ function goneSignal(response: ServerResponse): AbortSignal {
 /**
  * Requests that only read are harmless, because a page of another site does not see the answer.
  * Before a browser sends JSON to another site, it asks that site (CORS). Only the port for web
- * pages allows it, and only to some sites.
+ * pages allows it, and only to some sites. A program may name any type, as `curl -d` does.
  * @throws RequestError `forbidden`, `malformed`.
  */
 function checkOrigin(incoming: IncomingMessage, pages: WebPages | undefined): void {
@@ -231,9 +231,9 @@ function checkOrigin(incoming: IncomingMessage, pages: WebPages | undefined): vo
   if (method !== "GET" && method !== "HEAD") refuseForeignPage(incoming, pages);
   const hasBody = headers["transfer-encoding"] !== undefined || Number(headers["content-length"] ?? 0) > 0;
   const type = headers["content-type"];
-  if (hasBody && type !== undefined && !Json.test(type)) {
-    const what = 'The body must be JSON. Add the header "content-type: application/json"';
-    throw new RequestError("malformed", `${what} (with curl: -H 'content-type: application/json').`);
+  const isFromPage = headers.origin !== undefined || headers["sec-fetch-site"] !== undefined;
+  if (isFromPage && hasBody && type !== undefined && !Json.test(type)) {
+    throw new RequestError("malformed", 'The body must be JSON. Add the header "content-type: application/json".');
   }
 }
 

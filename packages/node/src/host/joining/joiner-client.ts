@@ -6,6 +6,7 @@ import { deadline } from "../shared/deadline.js";
 import { codeOf, NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/membership.js";
 import { RELEASE } from "../shared/release.js";
+import { runsFirstRelease } from "./first-release.js";
 
 /** While the answer is "pending", the node asks again after this many ms. */
 const POLL_MS = 250;
@@ -41,7 +42,10 @@ export async function joinService(options: JoinOptions): Promise<JoinedNetwork> 
     maxResponseSize: ANSWER_BYTES_MAX,
   });
   try {
+    let isOld: boolean | undefined;
     for (let retryMs = POLL_MS; ; ) {
+      isOld ??= await runsFirstRelease(options.url, serviceCertificate, identity, signal);
+      if (isOld) throw oldService(options.url);
       const answer = await ask(options, dispatcher);
       if (typeof answer === "object") return answer;
       retryMs = answer === "pending" ? POLL_MS : Math.min(retryMs * 2, RETRY_MS_MAX);
@@ -80,6 +84,13 @@ async function ask(options: JoinOptions, dispatcher: Agent): Promise<JoinedNetwo
     if (WRONG_CERTIFICATE.test(code)) throw wrongService(options.url, code);
     return "unreachable";
   }
+}
+
+function oldService(url: string): NodeError {
+  const message =
+    `${url} runs Sealane 0.1.0, which cannot work together with later releases. ` +
+    "Stop all nodes of the service, upgrade all of them, and start them again. Then start this node again.";
+  return new NodeError("join-refused", message);
 }
 
 /** The error codes of certificates that are not valid at the current time. */
