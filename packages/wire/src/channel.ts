@@ -22,3 +22,12 @@ export {
   RECORD_TRAILER_BYTES,
   type RecordTrailer,
 } from "./channel/handshake.js";
+export {
+  type ChannelFinalV1,
+  type ChannelInitV1,
+  type ChannelResponseV1,
+  decodeHandshakeV1,
+  encodeHandshakeV1,
+  type HandshakeMessageV1,
+  V1_FIELD_BYTES_MAX,
+} from "./channel/handshake-v1.js";

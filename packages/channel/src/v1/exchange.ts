@@ -14,6 +14,7 @@
  * 4. The initiator cannot know that its final was lost. So the responder starts a new exchange.
  */
 
+import type { ChannelFinalV1, ChannelInitV1, ChannelResponseV1 } from "@sealane/wire/channel";
 import { HandshakeError } from "../errors.js";
 import { Exchange } from "../exchange/exchange.js";
 import type { Attempt } from "../exchange/handshake.js";
@@ -29,7 +30,6 @@ import {
   verifyFinalV1,
   verifyInitV1,
 } from "./handshake.js";
-import type { ChannelFinalV1, ChannelInitV1, ChannelResponseV1 } from "./messages.js";
 import type { RecordLayerV1 } from "./record-layer.js";
 
 /**

@@ -18,7 +18,15 @@ import {
   spkiHash,
 } from "@sealane/crypto";
 import { concatBytes, equalBytes, fromUtf8, hex, utf8, WireError } from "@sealane/wire";
-import { HANDSHAKE_ID_BYTES } from "@sealane/wire/channel";
+import {
+  type ChannelFinalV1,
+  type ChannelInitV1,
+  type ChannelResponseV1,
+  decodeHandshakeV1,
+  encodeHandshakeV1,
+  HANDSHAKE_ID_BYTES,
+  type HandshakeMessageV1,
+} from "@sealane/wire/channel";
 import { HandshakeError } from "../errors.js";
 import {
   type Attempt,
@@ -34,14 +42,6 @@ import { ReceiveKey } from "../records/receive-key.js";
 import type { SessionKeys } from "../records/record-layer.js";
 import { SendKey } from "../records/send-key.js";
 import { deriveKeysV1 } from "./key-schedule.js";
-import {
-  type ChannelFinalV1,
-  type ChannelInitV1,
-  type ChannelResponseV1,
-  decodeHandshakeV1,
-  encodeHandshakeV1,
-  type HandshakeMessageV1,
-} from "./messages.js";
 import { RECORD_FORMAT_V1 } from "./record-format.js";
 
 const NODE_CURVES: readonly Curve[] = ["P-384", "P-256"];

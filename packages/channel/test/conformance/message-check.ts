@@ -5,8 +5,8 @@
 import { parseCertificate, pemDecode, signatureFromDer } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { concatBytes, fromHex, hex } from "@sealane/wire";
+import { decodeHandshakeV1 } from "@sealane/wire/channel";
 import { FRAME_CHANNEL, type FrameType } from "@sealane/wire/messages";
-import { decodeHandshakeV1 } from "../../src/v1/messages.js";
 import type { Message } from "./vectors.js";
 
 export interface Sent {

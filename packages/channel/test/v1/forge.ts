@@ -5,7 +5,7 @@
 import { type KeyPair, pemEncode, signatureToDer } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { concatBytes, utf8 } from "@sealane/wire";
-import { encodeHandshakeV1 } from "../../src/v1/messages.js";
+import { encodeHandshakeV1 } from "@sealane/wire/channel";
 import type { Side, World } from "../harness.js";
 
 export interface FieldsV1 {

@@ -4,9 +4,9 @@
  */
 import { nativeSuite } from "@sealane/crypto/native";
 import { concatBytes, equalBytes, hex, utf8 } from "@sealane/wire";
+import { decodeHandshakeV1 } from "@sealane/wire/channel";
 import { FRAME_CHANNEL } from "@sealane/wire/messages";
 import { describe, expect, it } from "vitest";
-import { decodeHandshakeV1 } from "../../src/v1/messages.js";
 import { ChannelV1 } from "../../src/v1.js";
 import {
   establishedPair,

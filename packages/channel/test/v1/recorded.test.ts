@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { fromHex, hex, WireError } from "@sealane/wire";
+import { decodeHandshakeV1, encodeHandshakeV1 } from "@sealane/wire/channel";
 import {
   consensusHeaderBytes,
   decodeConsensus,
@@ -16,7 +17,6 @@ import {
   parseFrameHead,
 } from "@sealane/wire/messages";
 import { expect, test } from "vitest";
-import { decodeHandshakeV1, encodeHandshakeV1 } from "../../src/v1/messages.js";
 
 interface Message {
   readonly id: string;

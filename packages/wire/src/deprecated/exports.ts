@@ -95,21 +95,31 @@ export {
   /** @deprecated Import it from `@sealane/wire/channel`. */
   type ChannelFinal,
   /** @deprecated Import it from `@sealane/wire/channel`. */
+  type ChannelFinalV1,
+  /** @deprecated Import it from `@sealane/wire/channel`. */
   type ChannelInit,
   /** @deprecated Import it from `@sealane/wire/channel`. */
   type ChannelInitFields,
+  /** @deprecated Import it from `@sealane/wire/channel`. */
+  type ChannelInitV1,
   /** @deprecated Import it from `@sealane/wire/channel`. */
   type ChannelResponse,
   /** @deprecated Import it from `@sealane/wire/channel`. */
   type ChannelResponseFields,
   /** @deprecated Import it from `@sealane/wire/channel`. */
+  type ChannelResponseV1,
+  /** @deprecated Import it from `@sealane/wire/channel`. */
   decodeHandshake,
+  /** @deprecated Import it from `@sealane/wire/channel`. */
+  decodeHandshakeV1,
   /** @deprecated Import it from `@sealane/wire/channel`. */
   decodeRecordTrailer,
   /** @deprecated Import it from `@sealane/wire/channel`. */
   encodeConfirm,
   /** @deprecated Import it from `@sealane/wire/channel`. */
   encodeFinalUnsigned,
+  /** @deprecated Import it from `@sealane/wire/channel`. */
+  encodeHandshakeV1,
   /** @deprecated Import it from `@sealane/wire/channel`. */
   encodeInitUnsigned,
   /** @deprecated Import it from `@sealane/wire/channel`. */
@@ -123,9 +133,13 @@ export {
   /** @deprecated Import it from `@sealane/wire/channel`. */
   type HandshakeMessage,
   /** @deprecated Import it from `@sealane/wire/channel`. */
+  type HandshakeMessageV1,
+  /** @deprecated Import it from `@sealane/wire/channel`. */
   RECORD_TRAILER_BYTES,
   /** @deprecated Import it from `@sealane/wire/channel`. */
   type RecordTrailer,
+  /** @deprecated Import it from `@sealane/wire/channel`. */
+  V1_FIELD_BYTES_MAX,
 } from "../channel.js";
 export {
   /** @deprecated Import it from `@sealane/wire/codec`. */

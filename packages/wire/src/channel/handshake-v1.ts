@@ -7,10 +7,11 @@
  *     final     u64 2 | blob signature | anything
  *
  * This codec accepts what CCF accepts: a field may have any length above 0, and bytes after a final
- * are ignored. Only the limit on the length of a field is new. `handshake.ts` is stricter.
+ * are ignored. Only the limit on the length of a field is new. The channel is stricter.
  */
-import { WireError } from "@sealane/wire";
-import { Reader, Writer } from "@sealane/wire/codec";
+
+import { Reader, Writer } from "../codec.js";
+import { WireError } from "../errors.js";
 
 const VERSION = 1;
 const INIT = 0;

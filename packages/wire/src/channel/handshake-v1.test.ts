@@ -1,6 +1,6 @@
-import { hex } from "@sealane/wire";
 import { expect, test } from "vitest";
-import { decodeHandshakeV1, encodeHandshakeV1, type HandshakeMessageV1, V1_FIELD_BYTES_MAX } from "./messages.js";
+import { hex } from "../index.js";
+import { decodeHandshakeV1, encodeHandshakeV1, type HandshakeMessageV1, V1_FIELD_BYTES_MAX } from "./handshake-v1.js";
 
 const share = Uint8Array.of(0x61, 0x04);
 const signature = Uint8Array.of(0x30);
