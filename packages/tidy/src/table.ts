@@ -124,7 +124,11 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     { ...ledger, entry: "src/testing.ts" },
     beside(ledger, "src/files.ts", { node: "all" }),
   ],
-  "packages/transport": [transport, beside(transport, "src/tcp.ts", { node: "all" })],
+  "packages/transport": [
+    transport,
+    beside(transport, "src/tcp.ts", { node: "all" }),
+    beside(transport, "src/deprecated/testing.ts", { npm: ["vitest"] }),
+  ],
   "packages/node": [
     ...["index", "testing"].map((entry) => ({
       entry: `src/${entry}.ts`,

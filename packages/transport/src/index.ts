@@ -1,4 +1,4 @@
-export * from "./deprecated.js";
+export * from "./deprecated/exports.js";
 export { TransportError, type TransportErrorCode } from "./errors.js";
 export type { InMemoryTransportOptions } from "./memory/endpoint.js";
 export {

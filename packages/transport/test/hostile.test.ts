@@ -6,7 +6,7 @@ import { concatBytes, utf8 } from "@sealane/wire";
 import { encodeFrameHeader, FRAME_CHANNEL } from "@sealane/wire/messages";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type TestNode, testId } from "./support/conformance.js";
+import { type TestNode, testId } from "../src/testing/conformance.js";
 import { frameBytes, type RawPeer, TcpWorld, until } from "./support/tcp-world.js";
 
 const [ALICE, BOB, CAROL] = [testId("a"), testId("b"), testId("c")];

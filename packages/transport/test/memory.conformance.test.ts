@@ -1,5 +1,5 @@
 import { inMemoryNetwork } from "../src/memory/network.js";
-import { transportConformance } from "./support/conformance.js";
+import { transportConformance } from "../src/testing/conformance.js";
 
 transportConformance({
   name: "in-memory network",

@@ -1,6 +1,6 @@
 import { formatAddress, parseAddress } from "@sealane/wire";
 import { tcp } from "../src/tcp/tcp-transport.js";
-import { transportConformance } from "./support/conformance.js";
+import { transportConformance } from "../src/testing/conformance.js";
 
 transportConformance({
   name: "TCP",

@@ -8,4 +8,4 @@ export {
   FRAME_BYTES_MAX,
   /** @deprecated Use its value, 64 KiB. */
   UNPROVEN_FRAME_BYTES_MAX,
-} from "./limits.js";
+} from "../limits.js";

@@ -2,7 +2,7 @@
  * A node for tests, which records what its transport delivers and reports.
  */
 import { NodeId } from "@sealane/wire";
-import type { Frame, FrameHandler, LinkEvent, LinkState, Transport } from "../../src/transport.js";
+import type { Frame, FrameHandler, LinkEvent, LinkState, Transport } from "../transport.js";
 
 export interface TransportUnderTest {
   readonly transport: Transport;
