@@ -1,7 +1,7 @@
 /** What the simulation command prints and saves, and its exit codes. */
 import { expect, it } from "vitest";
-import { type SimulationHost, simulationCommand } from "../src/campaign/command.js";
-import { type RunSettings, runSettings, type Summary, shrinkSettings } from "../src/campaign/settings.js";
+import { type SimulationHost, simulationCommand } from "../../src/campaign/command.js";
+import { type RunSettings, runSettings, type Summary, shrinkSettings } from "../../src/campaign/settings.js";
 
 class Host implements SimulationHost {
   readonly workers = 1;

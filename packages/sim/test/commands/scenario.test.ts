@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { parseScenario } from "../src/scenario/parse.js";
-import { runScenario } from "../src/scenario/run.js";
-import { expectedTranscript, Transcript } from "../src/scenario/transcript.js";
+import { parseScenario } from "../../src/scenario/parse.js";
+import { runScenario } from "../../src/scenario/run.js";
+import { expectedTranscript, Transcript } from "../../src/scenario/transcript.js";
 
-const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../shared", import.meta.url));
-const OWN = fileURLToPath(new URL("../../../packages/consensus/scenarios", import.meta.url));
+const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../../shared", import.meta.url));
+const OWN = fileURLToPath(new URL("../../../consensus/scenarios", import.meta.url));
 
 describe.each([
   ["public", join(shared, "raft-scenarios")],

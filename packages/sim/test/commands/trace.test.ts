@@ -6,13 +6,13 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { runScenario } from "../src/scenario/run.js";
-import { Trace, type TraceLine } from "../src/scenario/trace.js";
+import { runScenario } from "../../src/scenario/run.js";
+import { Trace, type TraceLine } from "../../src/scenario/trace.js";
 
-const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../shared", import.meta.url));
+const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../../shared", import.meta.url));
 const folders = [
   join(shared, "raft-scenarios"),
-  fileURLToPath(new URL("../../../packages/consensus/scenarios", import.meta.url)),
+  fileURLToPath(new URL("../../../consensus/scenarios", import.meta.url)),
 ];
 const files = folders.filter(existsSync).flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
 const scenarios = files.filter((file) => !file.endsWith(".md"));
