@@ -1032,6 +1032,9 @@ importers:
       preact:
         specifier: 'catalog:'
         version: 11.2.0
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
@@ -1280,37 +1283,6 @@ importers:
       sealane:
         specifier: workspace:*
         version: link:../../apps/cli
-    devDependencies:
-      '@sealane/tidy':
-        specifier: workspace:*
-        version: link:../../packages/tidy
-      '@types/node':
-        specifier: 'catalog:'
-        version: 20.19.43
-      vitest:
-        specifier: 'catalog:'
-        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
-
-  tools/sim:
-    dependencies:
-      '@sealane/consensus':
-        specifier: workspace:*
-        version: link:../../packages/consensus
-      '@sealane/crypto':
-        specifier: workspace:*
-        version: link:../../packages/crypto
-      '@sealane/node':
-        specifier: workspace:*
-        version: link:../../packages/node
-      '@sealane/sim':
-        specifier: workspace:*
-        version: link:../../packages/sim
-      '@sealane/wire':
-        specifier: workspace:*
-        version: link:../../packages/wire
-      zod:
-        specifier: 'catalog:'
-        version: 4.6.7
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*

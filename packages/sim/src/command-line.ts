@@ -1,7 +1,4 @@
-/** What the two commands share: files, output, exit codes and options. */
-import { readFileSync, writeFileSync } from "node:fs";
-import { resolve } from "node:path";
-import { type ParseArgsConfig, parseArgs } from "node:util";
+/** What the two commands share: exit codes and options. It also runs in a browser. */
 
 /** The files and the terminal that a command works with. Tests pass their own. */
 export interface CommandHost {
@@ -16,32 +13,60 @@ export const EXIT_OK = 0;
 export const EXIT_FAILED = 1;
 export const EXIT_USAGE = 2;
 
-/** pnpm starts scripts in the root folder; users mean paths from the folder they are in. */
-const folder = process.env.INIT_CWD ?? process.cwd();
-
-export const terminal: CommandHost = {
-  readText: (file) => readFileSync(resolve(folder, file), "utf8"),
-  writeText: (file, text) => writeFileSync(resolve(folder, file), text),
-  print: (line) => void process.stdout.write(`${line}\n`),
-  printError: (line) => void process.stderr.write(`${line}\n`),
-};
-
 /** The arguments are wrong, or a file cannot be read or written. The message is for the user. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }
 
-type Options = NonNullable<ParseArgsConfig["options"]>;
-export type Parsed<T extends Options> = ReturnType<typeof parseArgs<{ options: T; allowPositionals: true }>>;
+interface Option {
+  readonly type: "string" | "boolean";
+  readonly short?: string;
+}
+type Options = Readonly<Record<string, Option>>;
 
-/** @throws {UsageError} for an unknown option, and for a missing or unexpected value. */
+export interface Parsed<T extends Options> {
+  readonly values: { readonly [Name in keyof T]?: T[Name]["type"] extends "string" ? string : true };
+  readonly positionals: readonly string[];
+}
+
+/**
+ * Reads `--name`, `--name value` and `--name=value`. Everything after `--` is positional.
+ * @throws {UsageError} for an unknown option, and for a missing or unexpected value.
+ */
 export function parseOptions<T extends Options>(argv: readonly string[], options: T): Parsed<T> {
-  try {
-    return parseArgs({ args: [...argv], options, allowPositionals: true });
-  } catch (error) {
-    const [sentence = ""] = reasonOf(error).split(/\.\s/);
-    throw new UsageError(`${sentence.replace(/\.$/, "")}. Try --help.`);
+  const values: Record<string, string | true> = {};
+  const positionals: string[] = [];
+  const words = [...argv];
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    if (word === "--") positionals.push(...words.splice(0));
+    else if (!/^-./.test(word)) positionals.push(word);
+    else {
+      const [flag, inline] = word.split(/=(.*)/s);
+      const found = Object.entries(options).find(
+        ([name, { short }]) => flag === `--${name}` || (short && flag === `-${short}`),
+      );
+      if (found === undefined) throw new UsageError(`Unknown option '${flag}'. Try --help.`);
+      values[found[0]] = optionValue(...found, inline, words);
+    }
   }
+  return { values: values as Parsed<T>["values"], positionals }; // each value has its option's type
+}
+
+/** @param words - The remaining arguments. A value that stands alone is removed from them. */
+function optionValue(
+  name: string,
+  { type, short }: Option,
+  inline: string | undefined,
+  words: string[],
+): string | true {
+  const flags = short === undefined ? `--${name}` : `-${short}, --${name}`;
+  if (type === "boolean") {
+    if (inline === undefined) return true;
+    throw new UsageError(`Option '${flags}' does not take an argument. Try --help.`);
+  }
+  const value = inline ?? (/^-./.test(words[0] ?? "") ? undefined : words.shift());
+  if (value === undefined) throw new UsageError(`Option '${flags} <value>' argument missing. Try --help.`);
+  return value;
 }
 
 /** Prints a usage error and returns its exit code. Throws every other error again. */

@@ -82,13 +82,16 @@ const ledger = pure(["@sealane/crypto", ...WIRE], ["cborg"]);
 const channel = pure(["@sealane/crypto", ...WIRE]);
 const transport = pure(WIRE);
 const client = pure(["@sealane/crypto", "@sealane/ledger", "@sealane/ledger/receipt", ...WIRE]);
-const sim = pure([
-  ...PURE_PACKAGES,
-  "@sealane/crypto/simulated",
-  "@sealane/ledger/testing",
-  "@sealane/node/core",
-  "@sealane/transport",
-]);
+const sim = pure(
+  [
+    ...PURE_PACKAGES,
+    "@sealane/crypto/simulated",
+    "@sealane/ledger/testing",
+    "@sealane/node/core",
+    "@sealane/transport",
+  ],
+  ["zod"],
+);
 const demo: Part = {
   entry: "src/main.ts",
   // It serves the page of the simulator, and imports none of its code.
@@ -165,6 +168,8 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     { ...sim, entry: "src/registers.ts" },
     { ...sim, entry: "src/recording.ts" },
     beside(sim, "src/files.ts", { node: "all" }),
+    beside(sim, "src/campaign/main.ts", { node: "all", workspace: [...sim.workspace, "@sealane/crypto/native"] }),
+    beside(sim, "src/scenario/main.ts", { node: "all" }),
     beside(sim, "src/vitest.ts", { node: "all", npm: ["vitest"] }),
     beside(sim, "src/page/main.tsx", { npm: ["@preact/signals", "preact"] }),
     beside(sim, "src/page/worker.ts", {}),

@@ -2,8 +2,7 @@
  * The simulation command: its options, what it prints, and its exit code. The host decides in which
  * thread a run takes place.
  */
-import { FAULT_KINDS, type FaultKind } from "@sealane/sim/cluster";
-import { fragmentOf } from "@sealane/sim/recording";
+
 import {
   attempt,
   type CommandHost,
@@ -14,6 +13,9 @@ import {
   parseOptions,
   UsageError,
 } from "../command-line.js";
+import type { FaultKind } from "../faults/fault.js";
+import { FAULT_KINDS } from "../faults/plan.js";
+import { fragmentOf } from "../recording/link.js";
 import {
   campaignSettings,
   parseSettings,
@@ -31,12 +33,12 @@ export interface SimulationHost extends CommandHost {
   /** Runs `shrinkSettings`. */
   shrink(settings: RunSettings): Promise<Summary | undefined>;
   /** The address of the simulator's page; undefined before it is built. */
-  readonly page: string | undefined;
+  readonly page?: string | undefined;
   /** Milliseconds of a clock that never goes back. */
   nowMs(): number;
 }
 
-const SUITE_NAMES = Object.keys(SUITES);
+const SUITE_NAMES: readonly string[] = SUITES;
 
 const USAGE = `Runs whole clusters in virtual time, with faults, and checks them. One seed decides everything in a run.
 

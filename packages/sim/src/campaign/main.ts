@@ -1,8 +1,10 @@
+#!/usr/bin/env node
 /** `pnpm sim`: runs the simulation command, with a worker thread for each concurrent run. */
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { isMainThread, parentPort, Worker } from "node:worker_threads";
-import { terminal } from "../command-line.js";
+import { nativeSuite } from "@sealane/crypto/native";
+import { terminal } from "../terminal.js";
 import { simulationCommand } from "./command.js";
 import { type RunSettings, runSettings, type Summary, shrinkSettings } from "./settings.js";
 
@@ -35,10 +37,10 @@ async function main(): Promise<void> {
       worker.postMessage(task);
     });
   };
-  const page = import.meta.resolve("@sealane/sim/simulator.html");
+  const page = new URL("../simulator.html", import.meta.url);
   process.exitCode = await simulationCommand(process.argv.slice(2), {
     ...terminal,
-    page: existsSync(new URL(page)) ? page : undefined,
+    page: existsSync(page) ? page.href : undefined,
     workers: Math.min(WORKERS_MAX, availableParallelism()),
     async run(settings) {
       const summary = await ask({ type: "run", settings });
@@ -53,6 +55,7 @@ async function main(): Promise<void> {
 
 function serve(): void {
   parentPort?.on("message", ({ type, settings }: Task) => {
-    parentPort?.postMessage(type === "run" ? runSettings(settings) : shrinkSettings(settings));
+    const work = type === "run" ? runSettings : shrinkSettings;
+    parentPort?.postMessage(work(settings, { native: nativeSuite }));
   });
 }

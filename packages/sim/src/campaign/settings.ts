@@ -2,19 +2,27 @@
  * The settings of a run as plain data, so that a run can be sent to a worker, saved in a file and
  * repeated.
  */
-import { nobleSuite } from "@sealane/crypto";
-import { nativeSuite } from "@sealane/crypto/native";
-import { type ClientPolicy, type Report, SeededRandom, type SimulationOptions, shrink, simulate } from "@sealane/sim";
-import { FAULT_KINDS } from "@sealane/sim/cluster";
-import { type RegisterInput, type RegisterOutput, registersSubject } from "@sealane/sim/registers";
+import { type CryptoSuite, nobleSuite } from "@sealane/crypto";
 import { z } from "zod";
+import { FAULT_KINDS } from "../faults/plan.js";
+import { SeededRandom } from "../random.js";
+import { registersSubject } from "../simulation/registers-subject.js";
+import { shrink } from "../simulation/shrink.js";
+import { type Report, type SimulationOptions, simulate } from "../simulation/simulate.js";
+import type { ClientPolicy } from "../workload/client.js";
+import type { RegisterInput, RegisterOutput } from "../workload/registers.js";
 
 /**
  * The default suite of the simulation costs no time, but protects nothing. `noble` does real
  * cryptography and repeats exactly. `native` is faster, but its signatures differ from run to run.
  */
-export const SUITES = { simulated: undefined, noble: nobleSuite, native: nativeSuite };
-export type SuiteName = keyof typeof SUITES;
+export const SUITES = ["simulated", "noble", "native"] as const;
+export type SuiteName = (typeof SUITES)[number];
+
+/** The suites that need Node, so the caller brings them. */
+export interface MoreSuites {
+  readonly native: CryptoSuite;
+}
 
 export interface RunSettings extends Omit<SimulationOptions<never, never>, "subject" | "suite" | "policy"> {
   readonly suite?: SuiteName;
@@ -29,16 +37,16 @@ export interface Summary
   readonly violation?: { readonly code: string; readonly message: string; readonly atMs: number };
 }
 
-export function runSettings(settings: RunSettings): Summary {
-  return summaryOf(settings, simulate(optionsOf(settings)));
+export function runSettings(settings: RunSettings, suites?: MoreSuites): Summary {
+  return summaryOf(settings, simulate(optionsOf(settings, suites)));
 }
 
 /**
  * Repeats a run that fails, and looks for a smaller one that fails in the same way.
  * @returns undefined when the run passes.
  */
-export function shrinkSettings(settings: RunSettings): Summary | undefined {
-  const options = optionsOf(settings);
+export function shrinkSettings(settings: RunSettings, suites?: MoreSuites): Summary | undefined {
+  const options = optionsOf(settings, suites);
   const failed = simulate(options);
   if (failed.violation === undefined) return undefined;
   const { options: smaller, report } = shrink(options, failed);
@@ -61,9 +69,10 @@ export function policyOf({ seed, thinkMs }: RunSettings): ClientPolicy {
   return { inDoubt: seed % 2 === 0 ? "give-up" : "repeat-by-id", ...(thinkMs !== undefined && { thinkMs }) };
 }
 
-function optionsOf(settings: RunSettings) {
+function optionsOf(settings: RunSettings, suites: MoreSuites | undefined) {
   const { suite: name = "simulated", thinkMs, ...rest } = settings;
-  const suite = SUITES[name];
+  const suite = { simulated: undefined, noble: nobleSuite, native: suites?.native }[name];
+  if (name === "native" && suite === undefined) throw new TypeError("pass the native suite as the second argument");
   const options: SimulationOptions<RegisterInput, RegisterOutput> = {
     ...rest,
     subject: registersSubject(),

@@ -1,4 +1,23 @@
 /** What `@sealane/sim` exported in 0.1.0, and keeps for programs of that release. */
+
+export {
+  /** @deprecated Run the program `sealane-sim`. */
+  type SimulationHost,
+  /** @deprecated Run the program `sealane-sim`. */
+  simulationCommand,
+} from "../campaign/command.js";
+export {
+  /** @deprecated Use `simulate` and `shrink`. */
+  type RunSettings,
+  /** @deprecated Use `simulate` and `shrink`. */
+  runSettings,
+  /** @deprecated Use `simulate` and `shrink`. */
+  type SuiteName,
+  /** @deprecated Use `simulate` and `shrink`. */
+  type Summary,
+  /** @deprecated Use `simulate` and `shrink`. */
+  shrinkSettings,
+} from "../campaign/settings.js";
 export {
   /** @deprecated Import it from `@sealane/sim/checks`. */
   checkLinearizable,
@@ -83,6 +102,16 @@ export {
   /** @deprecated Import it from `@sealane/sim/cluster`. */
   type SimulatedRequest,
 } from "../cluster.js";
+export {
+  /** @deprecated Run the program `sealane-sim`. */
+  type CommandHost,
+  /** @deprecated Run the program `sealane-sim`. */
+  EXIT_FAILED,
+  /** @deprecated Run the program `sealane-sim`. */
+  EXIT_OK,
+  /** @deprecated Run the program `sealane-sim`. */
+  EXIT_USAGE,
+} from "../command-line.js";
 export type {
   /** @deprecated Use `Fault` from `@sealane/sim/cluster`. */
   ClockFault,
@@ -117,10 +146,6 @@ export {
   /** @deprecated Use `Invariants` from `@sealane/sim/checks`. */
   remember,
 } from "../invariants/step-properties.js";
-export type {
-  /** @deprecated Import it from `@sealane/sim/recording`. */
-  RunSettings,
-} from "../recording.js";
 export {
   /** @deprecated Import it from `@sealane/sim/registers`. */
   type ReadLevel,
@@ -141,6 +166,54 @@ export {
   /** @deprecated Import it from `@sealane/sim/registers`. */
   registersWorkload,
 } from "../registers.js";
+export {
+  /** @deprecated Run the program `sealane-scenario`. */
+  scenarioCommand,
+} from "../scenario/command.js";
+export {
+  /** @deprecated Run the program `sealane-scenario`. */
+  type Command,
+  /** @deprecated Run the program `sealane-scenario`. */
+  parseScenario,
+  /** @deprecated Run the program `sealane-scenario`. */
+  ScenarioError,
+} from "../scenario/parse.js";
+export {
+  /** @deprecated Run the program `sealane-scenario`. */
+  runScenario,
+  /** @deprecated Run the program `sealane-scenario`. */
+  type ScenarioOptions,
+} from "../scenario/run.js";
+export type {
+  /** @deprecated Run the program `sealane-scenario`. */
+  ScenarioObserver,
+} from "../scenario/scenario.js";
+export {
+  /** @deprecated Run `sealane-scenario --trace`. */
+  Trace,
+  /** @deprecated Run `sealane-scenario --trace`. */
+  type TraceLine,
+} from "../scenario/trace.js";
+export {
+  /** @deprecated Run `sealane-scenario --expect`. */
+  expectedTranscript,
+  /** @deprecated Run `sealane-scenario --expect`. */
+  Transcript,
+  /** @deprecated Run `sealane-scenario --expect`. */
+  withTranscript,
+} from "../scenario/transcript.js";
+export {
+  /** @deprecated Run the program `sealane-scenario`. */
+  type Before,
+  /** @deprecated Run the program `sealane-scenario`. */
+  type Queued,
+  /** @deprecated Run the program `sealane-scenario`. */
+  ScenarioNode,
+  /** @deprecated Run the program `sealane-scenario`. */
+  World,
+  /** @deprecated Run the program `sealane-scenario`. */
+  type WorldObserver,
+} from "../scenario/world.js";
 export {
   /** @deprecated Use `simulate`, which runs these checks. */
   ClusterChecks,

@@ -32,7 +32,7 @@ const OPTIONS = {
   expect: { type: "boolean" },
   rewrite: { type: "boolean" },
   trace: { type: "string" },
-  seed: { type: "string", default: "1" },
+  seed: { type: "string" },
   help: { type: "boolean", short: "h" },
 } as const;
 type Values = Parsed<typeof OPTIONS>["values"];
@@ -53,7 +53,7 @@ export function scenarioCommand(argv: readonly string[], host: CommandHost): num
   }
 }
 
-function checkUsage(files: readonly string[], { expect, rewrite, trace, seed }: Values): void {
+function checkUsage(files: readonly string[], { expect, rewrite, trace, seed = "1" }: Values): void {
   if (files.length === 0) throw new UsageError("Name at least one scenario file. Try --help.");
   if (expect === true && rewrite === true) throw new UsageError("Use only one of --expect and --rewrite.");
   if (trace !== undefined && files.length > 1) {
@@ -62,7 +62,7 @@ function checkUsage(files: readonly string[], { expect, rewrite, trace, seed }: 
   if (!/^\d{1,9}$/.test(seed)) throw new UsageError(`--seed needs a whole number below 10^9, not "${seed}".`);
 }
 
-function runFile(file: string, { expect, rewrite, trace: traceFile, seed }: Values, host: CommandHost): number {
+function runFile(file: string, { expect, rewrite, trace: traceFile, seed = "1" }: Values, host: CommandHost): number {
   const text = attempt(`Cannot read ${file}`, () => host.readText(file));
   const transcript = new Transcript();
   const trace = new Trace();

@@ -1,5 +1,5 @@
 /** Runs a scenario file against the real consensus core. */
-import { SeededRandom } from "@sealane/sim";
+import { SeededRandom } from "../random.js";
 import { COMMANDS, type FieldCount } from "./command-table.js";
 import { type Command, commandText, parseScenario, ScenarioError } from "./parse.js";
 import { Scenario, type ScenarioObserver } from "./scenario.js";

@@ -1,9 +1,11 @@
 /**
  * A scenario while it runs: what its commands do to the world, and what holds after each command.
  */
-import type { SeededRandom } from "@sealane/sim";
-import { checkRead, sameEntry } from "@sealane/sim/checks";
+
 import { base64, type NodeId, seqno, utf8, view } from "@sealane/wire";
+import { checkRead } from "../invariants/reads.js";
+import { sameEntry } from "../invariants/stored-entry.js";
+import type { SeededRandom } from "../random.js";
 import { stateLine } from "./describe.js";
 import type { Command } from "./parse.js";
 import { HEARTBEAT_MS, type ScenarioNode, type World, type WorldObserver } from "./world.js";

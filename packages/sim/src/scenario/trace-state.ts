@@ -3,7 +3,7 @@
  * so it can show states that the replica passes through within one input.
  */
 import type { Configuration, RetirementPhase, Role } from "@sealane/consensus";
-import type { StoredEntry } from "@sealane/sim/checks";
+import type { StoredEntry } from "../invariants/stored-entry.js";
 import { PHASE_NAMES, ROLE_NAMES } from "./describe.js";
 import type { ScenarioNode } from "./world.js";
 

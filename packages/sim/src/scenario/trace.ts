@@ -7,9 +7,9 @@
  * When they differ, there is no trace.
  */
 import type { Input, Output } from "@sealane/consensus";
-import type { StoredEntry } from "@sealane/sim/checks";
 import type { NodeId } from "@sealane/wire";
 import { type AppendEntries, ELECTION_PRE_VOTE } from "@sealane/wire/messages";
+import type { StoredEntry } from "../invariants/stored-entry.js";
 import { type Command, commandText } from "./parse.js";
 import type { ScenarioObserver } from "./scenario.js";
 import { configurationJson, packetOf } from "./trace-packet.js";

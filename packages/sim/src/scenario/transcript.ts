@@ -4,8 +4,8 @@
  * scenario file keeps its expected transcript after a line of `====`.
  */
 import type { Input, Output } from "@sealane/consensus";
-import type { StoredEntry } from "@sealane/sim/checks";
 import { type ConsensusMessage, ELECTION_PRE_VOTE } from "@sealane/wire/messages";
+import type { StoredEntry } from "../invariants/stored-entry.js";
 import { type Command, commandText } from "./parse.js";
 import type { ScenarioObserver } from "./scenario.js";
 import type { Before, ScenarioNode } from "./world.js";

@@ -12,9 +12,12 @@ import {
   type RestoredState,
   type TransferOutcome,
 } from "@sealane/consensus";
-import { checkRoleChange, Invariants, ObservedLog, type StoredEntry } from "@sealane/sim/checks";
 import { type NodeId, seqno, type View, view } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
+import { Invariants } from "../invariants/invariants.js";
+import { ObservedLog } from "../invariants/observed-log.js";
+import { checkRoleChange } from "../invariants/step-properties.js";
+import type { StoredEntry } from "../invariants/stored-entry.js";
 
 export const HEARTBEAT_MS = 10;
 const ELECTION_TIMEOUT_MS = 100;

@@ -5,9 +5,9 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { InvariantError } from "../../src/invariants/observed.js";
 import { runScenario } from "../../src/scenario/run.js";
 import { expectedTranscript, Transcript } from "../../src/scenario/transcript.js";
-import { InvariantError } from "../../src/invariants/observed.js";
 import { Cluster, type ClusterOptions } from "../replicas/cluster.js";
 
 declare module "vitest" {
