@@ -23,7 +23,6 @@ catalog:
   "@aws-sdk/lib-storage": 3.1193.0
   "@biomejs/biome": 2.6.8
   "@chainsafe/libp2p-noise": 17.0.0
-  "@changesets/cli": 2.31.1
   "@electric-sql/pglite": 0.6.3
   "@grpc/grpc-js": 1.14.7
   "@grpc/proto-loader": 0.8.1
@@ -74,7 +73,6 @@ catalog:
   turbo: 2.11.11
   typescript: 7.0.2
   undici: 7.30.2
-  verdaccio: 6.8.0
   vite: 8.3.8
   vitest: 4.1.12
   ws: 8.23.0

@@ -2,7 +2,7 @@
 import { stat } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import type { App } from "@sealane/node";
 import { CliError, errorCode } from "./cli-error.js";
 
@@ -39,7 +39,9 @@ function faultOf(cause: unknown): string {
     case "ERR_UNKNOWN_FILE_EXTENSION":
       return `${why}. Node.js loads TypeScript from version 22.18 on`;
     case "ERR_MODULE_NOT_FOUND":
-      return `${why}. Install the packages that it imports`;
+      return /'@?sealane[/']/.test(why)
+        ? `${why}. Put the file into a project that "sealane init" has made, and import from "sealane/…"`
+        : `${why}. Install the packages that it imports`;
     default:
       return why;
   }
@@ -49,18 +51,30 @@ function faultOf(cause: unknown): string {
  * Imports an entry point of one of our packages as the application does. A command that is
  * installed for all projects has another copy of this package, which does not know the rules and
  * errors of the application.
+ * @param name - The entry point, such as `node/testing`.
  * @param own - Imports the copy of this command.
  */
-export async function importLike<Entry>(app: string, name: string, own: () => Promise<Entry>): Promise<Entry> {
-  const [ours, theirs] = [import.meta.url, pathToFileURL(resolve(app))].map((file) => find(name, file));
+export async function importLike<Entry>(file: string, name: string, own: () => Promise<Entry>): Promise<Entry> {
+  const theirs = find(`${await prefixOf(file)}/${name}`, file);
   // Both have the same entry points. Their versions may differ, as between two nodes.
-  return theirs === undefined || theirs === ours ? own() : ((await import(pathToFileURL(theirs).href)) as Entry);
+  if (theirs === undefined || theirs === find(`@sealane/${name}`, fileURLToPath(import.meta.url))) return own();
+  return (await import(pathToFileURL(theirs).href)) as Entry;
+}
+
+/** A project may have the one package `sealane`, the single packages, or both. */
+async function prefixOf(file: string): Promise<"sealane" | "@sealane"> {
+  const inOne = find("sealane/node", file);
+  if (inOne === undefined) return "@sealane";
+  if (find("@sealane/node", file) === undefined) return "sealane";
+  const { isOwnApp }: typeof import("@sealane/node") = await import(pathToFileURL(inOne).href);
+  const exported = await importDefault<App & { readonly app: App }>(file); // a simulation has an `app`
+  return isOwnApp(exported?.app ?? exported) ? "sealane" : "@sealane";
 }
 
 /** Returns the file of an entry point, as a module sees it. */
-function find(name: string, from: string | URL): string | undefined {
+function find(name: string, from: string): string | undefined {
   try {
-    return createRequire(from).resolve(name);
+    return createRequire(resolve(from)).resolve(name);
   } catch {
     return undefined; // The application was bundled with the package.
   }

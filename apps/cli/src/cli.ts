@@ -14,6 +14,7 @@ import { addConfig } from "./commands/config.js";
 import { addDev } from "./commands/dev.js";
 import { addGet } from "./commands/get.js";
 import { addHistory } from "./commands/history.js";
+import { addInit } from "./commands/init.js";
 import { addJoin } from "./commands/join.js";
 import { addLedger } from "./commands/ledger.js";
 import { addMember } from "./commands/member.js";
@@ -36,7 +37,7 @@ const COMMANDS: readonly (readonly [heading: string, additions: readonly ((progr
   ["Write and read records:", [addPut, addGet, addAppend, addHistory]],
   ["Prove what was written:", [addReceipt, addLedger]],
   ["Keep a copy:", [addBackup, addRestore]],
-  ["Write your own application:", [addDev, addSim]],
+  ["Write your own application:", [addInit, addDev, addSim]],
   [
     "Decide as a member:",
     [addTrust, addRemove, addTransfer, addRotateSecret, addRotateServiceKey, addMember, addBallot, addUser],

@@ -20,6 +20,7 @@ afterAll(() => rm(dir, { recursive: true }));
 
 const NODE = "0a".repeat(32);
 const COMMANDS = [
+  "init",
   "dev",
   "sim",
   "start",

@@ -1,11 +1,11 @@
-/** The command line of `npm create sealane`: reads the name, makes the project, says what next. */
+/** The command line of `create-sealane`: reads the name, makes the project, says what next. */
 import { parseArgs } from "node:util";
-import { makeProject, ProjectError } from "./project.js";
+import { makeProject, nextSteps, ProjectError } from "./project.js";
 
 export interface Io {
   readonly version: string;
-  /** The versions of all packages that the project uses. They were tested together. */
-  readonly versions: Readonly<Record<string, string>>;
+  /** The folder of the package `sealane`. Without it, the project needs a registry. */
+  readonly sealane: string | undefined;
   /** The program that runs this one, such as `npm` or `pnpm`. */
   readonly packageManager: string;
   /** Asks the user. Missing without a terminal. */
@@ -17,7 +17,7 @@ export interface Io {
 const FOLDER_DEFAULT = "my-app";
 const HELP = `Makes a project with an application for Sealane, its tests, and a page.
 
-Usage: npm create sealane FOLDER
+Usage: create-sealane FOLDER
 
 FOLDER is new or empty. "." stands for the current folder.`;
 
@@ -41,20 +41,17 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     folder = (await io.ask(`Name of the new folder (${FOLDER_DEFAULT}): `)).trim() || FOLDER_DEFAULT;
   }
   try {
-    await makeProject(folder, io.versions);
+    await makeProject(folder, io.sealane);
   } catch (error) {
     if (!(error instanceof ProjectError)) throw error;
     io.warn(`create-sealane: ${error.message}`);
     return 1;
   }
-  const manager = io.packageManager;
-  const steps = [`${manager} install`, `${manager} run dev`];
-  if (folder !== ".") steps.unshift(`cd ${/^[\w./~-]+$/.test(folder) ? folder : JSON.stringify(folder)}`);
-  io.print(`The project is ready. Now run:\n\n${steps.map((step) => `  ${step}`).join("\n")}\n`);
+  io.print(nextSteps(folder, io.packageManager));
   return 0;
 }
 
 function refuse(io: Io, message: string): number {
-  io.warn(`create-sealane: ${message} Run: npm create sealane ${FOLDER_DEFAULT}`);
+  io.warn(`create-sealane: ${message} Run: create-sealane ${FOLDER_DEFAULT}`);
   return 2;
 }

@@ -1,15 +1,16 @@
 #!/usr/bin/env node
-/** Runs `npm create sealane` as a process. */
+/** Runs `create-sealane` as a process. */
 import { readFileSync } from "node:fs";
 import process from "node:process";
 import { createInterface } from "node:readline/promises";
 import { run } from "./create.js";
+import { findSealane } from "./vendor.js";
 
-const { version, devDependencies } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
+const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
 
 process.exitCode = await run(process.argv.slice(2), {
   version,
-  versions: devDependencies,
+  sealane: findSealane(),
   // Such as "pnpm/12.0.0 npm/? node/v24.1.0".
   packageManager: process.env.npm_config_user_agent?.split("/")[0] ?? "npm",
   ...(process.stdin.isTTY && { ask }),

@@ -1,33 +1,48 @@
-/** Copies the template into a new folder, with the name and the versions of the project. */
+/** Copies the template into a new folder, with the name of the project and a copy of Sealane. */
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { packSealane } from "./vendor.js";
+
+export { findSealane } from "./vendor.js";
 
 const TEMPLATE = fileURLToPath(new URL("../template", import.meta.url));
 /** What may already be in the folder. */
 const HARMLESS = new Set([".git", ".DS_Store"]);
 
 /**
- * @param versions - The version of each package.
+ * @param sealane - The folder of the package `sealane`. The project gets it as a file in `vendor`.
+ * Without it, the project names a version of a registry.
  * @throws {ProjectError} when the folder contains something, or cannot be written.
  */
-export async function makeProject(folder: string, versions: Readonly<Record<string, string>>): Promise<void> {
+export async function makeProject(folder: string, sealane: string | undefined): Promise<void> {
   const path = resolve(folder);
-  const files = await filesOf(basename(path), versions);
   try {
     const [other] = (await namesIn(path)).filter((name) => !HARMLESS.has(name));
     if (other !== undefined) {
       throw new ProjectError(`The folder ${folder} is not empty: it has ${other}. Choose another name.`);
     }
-    for (const [name, text] of files) {
+    for (const [name, content] of await filesOf(basename(path), sealane)) {
       const file = join(path, name);
       await mkdir(dirname(file), { recursive: true });
-      await writeFile(file, text, { flag: "wx" });
+      await writeFile(file, content, { flag: "wx" });
     }
   } catch (cause) {
     if (cause instanceof ProjectError) throw cause;
     throw new ProjectError(`The project cannot be written. ${(cause as Error).message}.`, { cause });
   }
+}
+
+/** Says what to type after `makeProject`. */
+export function nextSteps(folder: string, packageManager: string): string {
+  const steps = [`${packageManager} install`, `${packageManager} run dev`];
+  if (folder !== ".") steps.unshift(`cd ${/^[\w./~-]+$/.test(folder) ? folder : quoted(folder)}`);
+  return `The project is ready. Now run:\n\n${steps.map((step) => `  ${step}`).join("\n")}\n`;
+}
+
+/** All shells know double quotes, but most of them still expand some characters there. */
+function quoted(text: string): string {
+  return /["$`!]/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
 }
 
 async function namesIn(path: string): Promise<readonly string[]> {
@@ -42,17 +57,21 @@ async function namesIn(path: string): Promise<readonly string[]> {
 /** Returns the files of the project, by their paths. */
 async function filesOf(
   folderName: string,
-  versions: Readonly<Record<string, string>>,
-): Promise<ReadonlyMap<string, string>> {
+  sealane: string | undefined,
+): Promise<ReadonlyMap<string, string | Uint8Array>> {
   const name = nameOf(folderName);
-  const files = new Map<string, string>();
+  const files = new Map<string, string | Uint8Array>();
+  const packed = sealane === undefined ? undefined : await packSealane(sealane);
+  if (packed !== undefined) files.set(`vendor/${packed.name}`, packed.bytes);
   for (const item of await readdir(TEMPLATE, { recursive: true, withFileTypes: true })) {
     if (!item.isFile()) continue;
     const path = relative(TEMPLATE, join(item.parentPath, item.name));
-    const text = (await readFile(join(TEMPLATE, path), "utf8")).replaceAll("my-app", name);
+    let text = (await readFile(join(TEMPLATE, path), "utf8")).replaceAll("my-app", name);
+    if (path === "package.json" && packed !== undefined) {
+      text = text.replace(/"sealane": "[^"]+"/, `"sealane": "file:vendor/${packed.name}"`);
+    }
     // npm does not publish files with the name ".gitignore".
-    if (path === "gitignore") files.set(".gitignore", text);
-    else files.set(path, path === "package.json" ? withVersions(text, versions) : text);
+    files.set(path === "gitignore" ? ".gitignore" : path, text);
   }
   return files;
 }
@@ -61,14 +80,6 @@ async function filesOf(
 function nameOf(folderName: string): string {
   const words = folderName.toLowerCase().match(/[a-z0-9]+/g);
   return words?.join("-") ?? "my-app";
-}
-
-/** Replaces the versions of this repository with ranges for the registry. */
-function withVersions(manifest: string, versions: Readonly<Record<string, string>>): string {
-  return manifest.replace(
-    /"([^"]+)": "(?:workspace:\*|catalog:)"/g,
-    (_, name: string) => `"${name}": "^${versions[name]}"`,
-  );
 }
 
 /** The project cannot be made. The message says why, and what to do. */

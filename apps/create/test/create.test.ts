@@ -1,6 +1,7 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { beforeEach, expect, test } from "vitest";
 import { type Io, run } from "../src/create.js";
 
@@ -12,8 +13,7 @@ beforeEach(async () => {
 
 async function create(args: readonly string[], more: Partial<Io> = {}) {
   const [printed, warned]: [string[], string[]] = [[], []];
-  const versions = new Proxy({}, { get: () => "1.2.3" });
-  const io = { version: "0.1.0", versions, packageManager: "npm", ...more };
+  const io = { version: "0.1.0", sealane: undefined, packageManager: "npm", ...more };
   const code = await run(args, { ...io, print: (text) => printed.push(text), warn: (text) => warned.push(text) });
   return { code, printed: printed.join("\n"), warned: warned.join("\n") };
 }
@@ -25,8 +25,25 @@ test("makes a project with the name of its folder", async () => {
   expect(printed).toContain(`  cd "${folder}"\n  pnpm install\n  pnpm run dev\n`);
   expect(await readdir(folder)).toEqual(expect.arrayContaining([".gitignore", "README.md", "index.html", "src"]));
   const manifest = JSON.parse(await readFile(join(folder, "package.json"), "utf8"));
-  expect(manifest).toMatchObject({ name: "our-lunch", dependencies: { sealane: "^1.2.3", zod: "^1.2.3" } });
+  expect(manifest).toMatchObject({ name: "our-lunch", dependencies: { sealane: expect.stringMatching(/^\^\d/) } });
   expect(await readFile(join(folder, "README.md"), "utf8")).toMatch(/^# our-lunch\n/);
+});
+
+test("gives the project the installed Sealane as a file", async () => {
+  const sealane = join(dir, "installed");
+  await mkdir(join(sealane, "dist"), { recursive: true });
+  const manifest = { name: "sealane", version: "1.2.3", files: ["dist"], scripts: { prepare: "exit 1" } };
+  await writeFile(join(sealane, "package.json"), JSON.stringify(manifest));
+  for (const name of ["README.md", "LICENSE", "dist/main.js"]) await writeFile(join(sealane, name), "");
+  const folder = join(dir, "$HOME's");
+  const { code, printed } = await create([folder], { sealane });
+  expect(code).toBe(0);
+  expect(printed).toContain(`cd '${dir}/$HOME'\\''s'`);
+  const { dependencies } = JSON.parse(await readFile(join(folder, "package.json"), "utf8"));
+  expect(dependencies.sealane).toBe("file:vendor/sealane-1.2.3.tgz");
+  expect(String(gunzipSync(await readFile(join(folder, "vendor/sealane-1.2.3.tgz"))))).toContain(
+    "package/dist/main.js",
+  );
 });
 
 test("asks for the name in a terminal", async () => {
@@ -70,13 +87,13 @@ test.each([
   const { code, warned } = await create(args);
   expect(code).toBe(2);
   expect(warned).toContain(`create-sealane: ${message}`);
-  expect(warned).toMatch(/Run: npm create sealane my-app$/);
+  expect(warned).toMatch(/Run: create-sealane my-app$/);
 });
 
 test("explains itself", async () => {
   expect(await create(["--help"])).toMatchObject({
     code: 0,
-    printed: expect.stringContaining("npm create sealane FOLDER"),
+    printed: expect.stringContaining("create-sealane FOLDER"),
   });
   expect(await create(["--version"])).toEqual({ code: 0, printed: "0.1.0", warned: "" });
 });

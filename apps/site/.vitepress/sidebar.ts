@@ -11,6 +11,7 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
     items: files.map((file) => ({ text: titleOf(file), link: `/${pageOf(file).replace(/(index)?\.md$/, "")}` })),
   });
   const guides = [
+    "install",
     "applications",
     "operations",
     "runtimes",

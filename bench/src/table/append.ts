@@ -12,7 +12,7 @@ import { type SealaneServers, startSealane } from "../servers/sealane.js";
 
 const GOAL = 20_000;
 const CURVES = ["P-384", "P-256"] as const;
-const COMMAND = join(dirname(createRequire(import.meta.url).resolve("sealane/package.json")), "dist", "main.js");
+const COMMAND = join(dirname(createRequire(import.meta.url).resolve("@sealane/cli/package.json")), "dist", "main.js");
 
 export interface AppendEffort {
   readonly rounds: number;

@@ -58,6 +58,7 @@ export { backupSource, lastBackup, noteBackup } from "./host/directory/backup-so
 export { makeDirectory } from "./host/directory/make-directory.js";
 export type { MemberOptions } from "./host/members.js";
 export type { ListenOptions, WebOptions } from "./host/node-setup.js";
+export { isOwnApp } from "./host/own-app.js";
 export type { CertificateName, RunningNode } from "./host/running-node.js";
 export type { RestoreService } from "./host/service-entry.js";
 export { NodeError, type NodeErrorCode } from "./host/shared/errors.js";

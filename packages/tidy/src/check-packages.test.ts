@@ -5,7 +5,6 @@ import { tsBlocks } from "./ts-blocks.js";
 test.each(["1.2.3", "^1.2.3", "*", "workspace:*"])("finds version %s of an npm package", (version) => {
   const manifest = JSON.stringify({ dependencies: { zod: version } });
   expect(checkVersions(new Map([["packages/wire/package.json", manifest]]))).toHaveLength(1);
-  expect(checkVersions(new Map([["package.json", manifest]]))).toHaveLength(1);
 });
 
 test.each(["dependencies", "devDependencies", "optionalDependencies"])("checks %s", (field) => {

@@ -13,26 +13,26 @@ interface Manifest {
 }
 
 function manifestOf(repository: Repository, folder: string): Manifest {
-  const file = folder === "" ? "package.json" : `${folder}/package.json`;
   // pnpm checked this file when it installed the packages.
-  return JSON.parse(repository.get(file) ?? "{}") as Manifest;
+  return JSON.parse(repository.get(`${folder}/package.json`) ?? "{}") as Manifest;
 }
 
 /**
  * Finds versions that do not come from the catalog. Peer dependencies must be ranges instead,
- * because users bring their own version.
+ * because users bring their own version. npm reads the package.json at the root and knows no
+ * catalog, so tools/pack checks that one.
  */
 export function checkVersions(repository: Repository): readonly Violation[] {
   const violations: Violation[] = [];
-  for (const folder of ["", ...packageFolders(repository)]) {
+  for (const folder of packageFolders(repository)) {
     const manifest = manifestOf(repository, folder);
     for (const field of ["dependencies", "devDependencies", "peerDependencies", "optionalDependencies"] as const) {
       for (const [name, version] of Object.entries(manifest[field] ?? {})) {
-        const expected = name.startsWith("@sealane/") || name === "sealane" ? "workspace:*" : "catalog:";
+        const expected = name.startsWith("@sealane/") || name === "create-sealane" ? "workspace:*" : "catalog:";
         const isRight = field === "peerDependencies" ? /^(\^|>=)\d/.test(version) : version.startsWith(expected);
         if (isRight) continue;
         const what = field === "peerDependencies" ? 'a range such as ">=3"' : `"${expected}"`;
-        violations.push(`${folder === "" ? "." : folder}/package.json: ${name} is "${version}", not ${what}`);
+        violations.push(`${folder}/package.json: ${name} is "${version}", not ${what}`);
       }
     }
   }

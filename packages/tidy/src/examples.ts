@@ -25,8 +25,10 @@ export function writeExamples(folder: string, blocks: readonly string[]): readon
   return blocks.map((block, index) => {
     const name = /^\/\/ ([a-z-]+)\.ts\n/.exec(block)?.[1] ?? `example-${index + 1}`;
     const file = path.join(folder, `${name}.ts`);
+    // `sealane/kv` is `@sealane/kv`, as people install it.
+    const code = block.replaceAll('from "sealane/', 'from "@sealane/');
     // Without an import or export, the file would be a script, which cannot use `await`.
-    writeFileSync(file, `${block}\nexport {};\n`);
+    writeFileSync(file, `${code}\nexport {};\n`);
     return file;
   });
 }

@@ -41,7 +41,8 @@ const normally = {
 const underMutation = { setupFiles: [here("./stryker-setup.ts")], sequence: { sequencer: QuickFirst } };
 
 export default defineConfig({
-  resolve: { conditions },
+  // A new project imports the packages through the one package `sealane`.
+  resolve: { conditions, alias: [{ find: /^sealane\//, replacement: "@sealane/" }] },
   ssr: { resolve: { conditions } },
   test: {
     include: ["src/**/*.test.ts", "test/**/*.test.ts"],

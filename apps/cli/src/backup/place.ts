@@ -1,11 +1,21 @@
 /** Opens the place of a backup that the user named: a directory, or `s3://BUCKET/PREFIX`. */
 import { type BackupContents, type BackupPlace, backupContents } from "@sealane/ledger/backup";
 import { backupDirectory } from "@sealane/ledger/files";
+import { CliError, errorCode } from "../cli-error.js";
 
-/** @throws {CliError} for an invalid address. */
+/** The versions that the tests use. */
+const S3_PACKAGES = "@aws-sdk/client-s3@3.1193.0 @aws-sdk/lib-storage@3.1193.0";
+
+/** @throws {CliError} for an invalid address, or when the S3 client is needed but not installed. */
 export async function openPlace(target: string): Promise<BackupPlace> {
   if (!target.startsWith("s3:")) return backupDirectory(target);
-  const { s3Place } = await import("./s3-place.js"); // its client takes a while to load
+  const { s3Place } = await import("./s3-place.js").catch((cause: unknown) => {
+    if (errorCode(cause) !== "ERR_MODULE_NOT_FOUND") throw cause;
+    throw new CliError(
+      `${target} needs the S3 client, which is optional. Run "npm install ${S3_PACKAGES}" where you installed Sealane, with -g if you did so then`,
+      { cause },
+    );
+  });
   return s3Place(target);
 }
 

@@ -57,7 +57,7 @@ async function watch(io: Io, file: string, { nodes, dir }: DevOptions): Promise<
 
 async function runNodes(io: Io, file: string, { nodes, dir }: DevOptions): Promise<void> {
   const stopped = new Promise<void>((stop) => io.onStopSignal(() => stop()));
-  const { startCluster } = await importLike(file, "@sealane/node/testing", () => import("@sealane/node/testing"));
+  const { startCluster } = await importLike(file, "node/testing", () => import("@sealane/node/testing"));
   const app = await readApp(file);
   const cluster = await startCluster({ app, nodes, development: true, ...(dir !== undefined && { dir }) });
   for (const [index, url] of cluster.urls.entries()) await io.printLine(`node ${index}: ${url}`);

@@ -137,9 +137,7 @@ export async function runNode(
   try {
     // This takes a while to load, and other commands do not need it.
     const own = () => import("@sealane/node");
-    const { holdsNode, startNode } = await (flags.app === undefined
-      ? own()
-      : importLike(flags.app, "@sealane/node", own));
+    const { holdsNode, startNode } = await (flags.app === undefined ? own() : importLike(flags.app, "node", own));
     const resumed = await holdsNode(flags.dataDir);
     const logger = await makeLogger(io, flags.logLevel ?? "warn", flags.logJson === true);
     const app = flags.app === undefined ? undefined : await readApp(flags.app);

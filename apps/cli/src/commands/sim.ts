@@ -30,14 +30,14 @@ export function addSim(program: Command, io: Io): void {
 
 async function run(io: Io, file: string, [first, last]: Seeds): Promise<void> {
   const simulation = await readSimulation(file);
-  const { findFailure } = await importLike(file, "@sealane/sim", () => import("@sealane/sim"));
+  const { findFailure } = await importLike(file, "sim", () => import("@sealane/sim"));
   for (let seed = first; seed <= last; seed++) {
     const failure = findFailure({ ...simulation, firstSeed: seed, seeds: 1 });
     if (failure === undefined) {
       await io.printLine(`seed ${seed} passed`);
       continue;
     }
-    const { saveFailure } = await importLike(file, "@sealane/sim/files", () => import("@sealane/sim/files"));
+    const { saveFailure } = await importLike(file, "sim/files", () => import("@sealane/sim/files"));
     const { page } = saveFailure(simulation, failure);
     await io.printLine(failure.message);
     if (page !== undefined) await io.printLine(`Watch it step by step: ${page}`);

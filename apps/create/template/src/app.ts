@@ -1,6 +1,6 @@
 /** A vote about lunch. Each endpoint is a function of the maps, and of what the client sends. */
-import { map, u64, utf8Text } from "@sealane/kv";
-import { defineApp, everyone, read, write } from "@sealane/node";
+import { map, u64, utf8Text } from "sealane/kv";
+import { defineApp, everyone, read, write } from "sealane/node";
 import { z } from "zod";
 
 export const DISHES = ["curry", "pizza", "soup"] as const;

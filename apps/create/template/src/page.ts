@@ -1,5 +1,5 @@
 /** The page. The compiler checks its calls, because it knows the type of the application. */
-import { connect } from "@sealane/client";
+import { connect } from "sealane/client";
 import type app from "./app.ts";
 
 const api = connect<typeof app>({ urls: [location.origin] });

@@ -1,6 +1,6 @@
 /** Calls the application on a real node, as any program can. */
-import { connect } from "@sealane/client";
-import { startCluster } from "@sealane/node/testing";
+import { connect } from "sealane/client";
+import { startCluster } from "sealane/node/testing";
 import { expect, onTestFinished, test } from "vitest";
 import app from "../src/app.ts";
 

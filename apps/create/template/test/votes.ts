@@ -2,7 +2,7 @@
  * What simulated clients do, and what must hold on simulated nodes, which crash, lose messages and
  * break their disks. `npx sealane sim test/votes.ts --seeds 1..100` tries many seeds.
  */
-import { defineSimulation, type Workload } from "@sealane/sim";
+import { defineSimulation, type Workload } from "sealane/sim";
 import app, { DISHES, votes } from "../src/app.ts";
 
 const voters: Workload<string, void> = {

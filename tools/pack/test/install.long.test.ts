@@ -1,0 +1,229 @@
+/** Installs Sealane in each way of docs/install.md, and uses it as a new user would. */
+import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
+import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { chromium } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { readManifest } from "../src/layout.js";
+import { makeRepository, ownNpm, ROOT, reachesRegistry, type Shell, sh, start } from "./machine.js";
+
+/** Downloads can take long, and so does everything on a busy machine. */
+const TIMEOUT_MS = 1_200_000;
+/** How long the browser waits for something on the page. */
+const WAIT = { timeout: 300_000 };
+const ANY_PORT = "--node 127.0.0.1:0 --api 127.0.0.1:0";
+const { version, exports = {}, bin = {} } = readManifest(ROOT);
+const launch = chromiumLaunch();
+
+describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry)", { timeout: TIMEOUT_MS }, () => {
+  let dir = "";
+  let gitUrl = "";
+  /** The file system of the container. Its build also makes the packed file. */
+  let image: Image;
+  let packed = "";
+
+  beforeAll(async () => {
+    dir = await mkdtemp(join(tmpdir(), "sealane-install-"));
+    await chmod(dir, 0o755);
+    await makeRepository(join(dir, "repository"));
+    gitUrl = `git+file://${dir}/repository`;
+    image = await buildImage(join(dir, "repository"), join(dir, "image"));
+    packed = join(dir, "image/build/source", `sealane-${version}.tgz`);
+  }, TIMEOUT_MS);
+
+  afterAll(() => rm(dir, { recursive: true, force: true }));
+
+  /** An empty folder, and an npm that has nothing installed for all projects. */
+  async function newUser(name: string): Promise<Shell> {
+    await mkdir(join(dir, name));
+    return { cwd: join(dir, name), env: await ownNpm(join(dir, `${name}-npm`)) };
+  }
+
+  test("the README's first commands work from a git URL", async () => {
+    await followReadme(await newUser("git"), gitUrl);
+  });
+
+  describe("from the packed file", () => {
+    let user: Shell;
+    let project: Shell;
+
+    test("the README's first commands work", async () => {
+      user = await newUser("file");
+      project = { ...user, cwd: join(user.cwd, "my-app") };
+      await followReadme(user, packed);
+    });
+
+    test("a new project has one copy of Sealane, and passes its own checks", async () => {
+      expect(await readdir(join(project.cwd, "node_modules"))).not.toContain("@sealane");
+      await sh("npm run check", project);
+      // Older versions of Node.js cannot load TypeScript.
+      await sh("npx vite build --ssr test/votes.ts --outDir simulation", project);
+      expect(await sh("sealane sim simulation/votes.js --seeds 4..5", project)).toBe("seed 4 passed\nseed 5 passed\n");
+    });
+
+    test("every entry point and program loads", async () => {
+      // These need a page or a running test, and their files are enough.
+      const onlyFound = /\.(html|js|json)$|^\.\/(receipt|sim\/vitest|(crypto|transport)\/testing)$/;
+      const lines = Object.keys(exports).map((path) =>
+        onlyFound.test(path)
+          ? `fs.statSync(new URL(import.meta.resolve("sealane${path.slice(1)}")));`
+          : `await import("sealane${path.slice(1)}");`,
+      );
+      await writeFile(join(project.cwd, "all.js"), ['import fs from "node:fs";', ...lines].join("\n"));
+      await sh("node all.js", project);
+      for (const name of Object.keys(bin)) expect(await sh(`${name} --help`, user)).toMatch(/usage/i);
+    });
+
+    test("the command for all projects runs the application of one", async () => {
+      await sh("npx vite build --ssr src/app.ts", project);
+      await vote(user, "my-app/dist/app.js");
+      const told = start("sealane dev my-app/dist/app.js --nodes 1", user);
+      await told(/lunch runs/);
+    });
+
+    test.skipIf(launch === undefined)("the page of a new project counts votes", async () => {
+      const [, url = ""] = await start("npm run dev", project)(/Local: +(http:\S+)\//);
+      const browser = await chromium.launch(launch);
+      onTestFinished(() => browser.close());
+      const [page, other] = [await browser.newPage(), await browser.newPage()];
+      await Promise.all([page.goto(url), other.goto(url)]);
+      await page.getByRole("button", { name: "soup 0" }).click(WAIT);
+      await page.getByText("Your vote is transaction").waitFor(WAIT);
+      await other.getByRole("button", { name: "soup 1" }).waitFor(WAIT);
+    });
+
+    test("S3 is missing, and the message says how to add it", async () => {
+      // This address is refused before anything connects.
+      const backup = "sealane backup s3: --data-dir node0 2>&1 || true";
+      const [, install] = /Run "(npm install [^"]+)"/.exec(await sh(backup, user)) ?? [];
+      await sh(`${install} -g`, user);
+      expect(await sh(backup, user)).toContain("is not s3://BUCKET/PREFIX");
+    });
+
+    test("single packages install, and an application uses them or `sealane` beside them", async () => {
+      await sh(`npx -y pnpm@12 pack:all && mv packs ${dir}`, { cwd: join(dir, "image/build/source") });
+      const alone = await newUser("channel");
+      await sh(
+        `npm init -y && npm install ${["channel", "crypto", "wire"].map((n) => `../packs/sealane-${n}-*.tgz`).join(" ")}`,
+        alone,
+      );
+      await sh(`node -e 'import("@sealane/channel").then(({ Channel }) => Channel.name)'`, alone);
+
+      await sh(`npm install $(ls ${dir}/packs/*.tgz | grep -v sealane-cli)`, project);
+      const app = await readFile(join(project.cwd, "dist/app.js"), "utf8");
+      await writeFile(join(project.cwd, "dist/scoped.js"), app.replaceAll('"sealane/', '"@sealane/'));
+      await vote(user, "my-app/dist/app.js");
+      await vote(user, "my-app/dist/scoped.js");
+
+      await sh("npx create-sealane ../other", project);
+      expect(await readdir(join(user.cwd, "other/vendor"))).toEqual([`sealane-${version}.tgz`]);
+    });
+  });
+
+  test("a project installs it from a git URL", async () => {
+    const user = await newUser("project");
+    await sh(`npm init -y && npm install ${gitUrl}`, user);
+    expect(await sh("node_modules/.bin/sealane --version", user)).toBe(`${version}\n`);
+    expect(await sh(`node -e 'import("sealane/node").then((m) => console.log(m.defineApp.name))'`, user)).toBe(
+      "defineApp\n",
+    );
+  });
+
+  test("npx runs it from a git URL", async () => {
+    expect(await sh(`npx ${gitUrl} --version`, await newUser("npx"))).toBe(`${version}\n`);
+  });
+
+  test("the Containerfile's commands give a node that runs without root", async () => {
+    const { root, entryPoint, user } = image;
+    const PATH = [join(root, "usr/local/bin"), dirname(process.execPath), "/bin"].join(delimiter);
+    const told = start(`${entryPoint} start --data-dir ${root}/data/node ${ANY_PORT}`, {
+      cwd: root,
+      env: { PATH },
+      ...user,
+    });
+    await told(/sealane get/);
+    expect((await stat(join(root, "data/node/service.pem"))).uid).not.toBe(0);
+  });
+});
+
+/** Runs the first block of the README. Only what it writes in capitals and the ports differ. */
+async function followReadme(user: Shell, from: string): Promise<void> {
+  const [, block = ""] = /```sh\n(.*?)```/s.exec(await readFile(join(ROOT, "README.md"), "utf8")) ?? [];
+  const values = new Map([["git+URL", from]]);
+  const shell = { ...user, env: { ...user.env } };
+  const printed: string[] = [];
+  let joined: (() => Promise<unknown>) | undefined;
+  for (const written of block.split("\n").filter((line) => line !== "")) {
+    let line = written.replace(/ +#.*/, "");
+    for (const [name, value] of values) line = line.replace(name, value);
+    const [, name, value] = /^export (\w+)=(\S+)$/.exec(line) ?? [];
+    if (name !== undefined) {
+      shell.env[name] = value;
+    } else if (line.endsWith("&")) {
+      const told = start(`${line.slice(0, -1)} ${ANY_PORT}`, shell);
+      const isFirst = !values.has("localhost:8001");
+      values.set(`localhost:${isFirst ? 8001 : 8002}`, `localhost:${(await told(/clients: +\S+:(\d+)/))[1]}`);
+      if (isFirst) {
+        shell.env.SEALANE_URL = `https://${values.get("localhost:8001")}`;
+      } else {
+        values.set("NODE_ID", (await told(/sealane trust (\w+)/))[1] ?? "");
+        joined = () => told(/takes part/);
+      }
+    } else {
+      printed.push(await sh(line, shell));
+      if (line.startsWith("sealane trust")) await joined?.();
+      if (line.startsWith("sealane put")) values.set("TXID", printed.at(-1)?.split(" ")[0] ?? "");
+    }
+  }
+  expect(printed).toContain('{"name":"Vega"}\n');
+  expect(printed.at(-2)).toContain(`${values.get("TXID")}`);
+  expect(printed.at(-1)).toMatch(/Tests +2 passed/);
+}
+
+/** Starts the application of a new project. A wrong copy of the framework would refuse the vote. */
+async function vote(user: Shell, app: string): Promise<void> {
+  const data = await mkdtemp(join(user.cwd, "data-"));
+  const [, url] = await start(`sealane start --data-dir ${data} ${ANY_PORT} --app ${app}`, user)(/clients: +(\S+)/);
+  const options = { method: "POST", headers: { "content-type": "application/json" }, body: '{"dish":"soup"}' };
+  const script = `fetch("${url}/votes", ${JSON.stringify(options)}).then((r) => r.text()).then(console.log)`;
+  const answer = await sh(`node -e '${script}'`, { ...user, env: { NODE_EXTRA_CA_CERTS: join(data, "service.pem") } });
+  expect(JSON.parse(answer)).toMatchObject({ status: "committed", count: 1 });
+}
+
+interface Image {
+  readonly root: string;
+  readonly entryPoint: string;
+  readonly user: Pick<Shell, "uid" | "gid">;
+}
+
+/** Follows the Containerfile without a container engine. Each stage has a folder as its root. */
+async function buildImage(context: string, dir: string): Promise<Image> {
+  const text = await readFile(join(context, "deploy/container/Containerfile"), "utf8");
+  const isRoot = process.getuid?.() === 0; // Only root can give files away, and run as somebody else.
+  let image: Image = { root: "", entryPoint: "", user: {} };
+  let cwd = "";
+  for (const [, word, rest = ""] of text.replaceAll("\\\n", "").matchAll(/^([A-Z]+) (.*)$/gm)) {
+    const [first = "", second = "", third = ""] = rest.split(" ");
+    if (word === "FROM") {
+      image = { ...image, root: join(dir, third || "last") };
+      await mkdir(join(image.root, "usr/local/bin"), { recursive: true });
+      cwd = image.root;
+    } else if (word === "WORKDIR") {
+      cwd = join(image.root, first);
+    } else if (word === "COPY" && first.startsWith("--from=")) {
+      await cp(join(dir, first.slice(7), second), join(image.root, third), { recursive: true, verbatimSymlinks: true });
+    } else if (word === "COPY") {
+      await cp(join(context, first), join(cwd, second), { recursive: true });
+    } else if (word === "RUN") {
+      await sh((isRoot ? "" : "chown() { :; }; ") + rest.replaceAll(" /", ` ${image.root}/`), { cwd });
+    } else if (word === "USER" && isRoot) {
+      const [uid, gid] = first.split(":").map(Number);
+      image = { ...image, user: { uid, gid } };
+    } else if (word === "ENTRYPOINT") {
+      image = { ...image, entryPoint: JSON.parse(rest).join(" ") };
+    }
+  }
+  await rm(join(dir, "build/opt"), { recursive: true }); // the last stage must not depend on it
+  return image;
+}

@@ -1,0 +1,67 @@
+/** npm reads some files that know no catalog. These tests keep them equal to the workspace. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { entryPoints, readManifest, readParts, withRelativeImports } from "../src/layout.js";
+
+const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
+const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
+const { catalog } = parse(read("pnpm-workspace.yaml"));
+const sealane = readManifest(ROOT);
+const parts = readParts(ROOT);
+
+function pinned(names: readonly string[], prefix = "") {
+  return Object.fromEntries(names.map((name) => [name, prefix + catalog[name]]));
+}
+
+test("the package.json at the root has the entry points and programs of all public packages", () => {
+  expect({ exports: sealane.exports, bin: sealane.bin }).toEqual(entryPoints(parts));
+});
+
+test("the package.json at the root has their dependencies, in the versions of the catalog", () => {
+  const needed = parts.flatMap(({ manifest }) => Object.entries(manifest.dependencies ?? {}));
+  expect(sealane.dependencies).toEqual(pinned(needed.flatMap(([name, from]) => (from === "catalog:" ? name : []))));
+  expect(sealane.devDependencies).toEqual(pinned(Object.keys(sealane.devDependencies ?? {})));
+  expect(sealane.peerDependencies).toEqual(Object.assign({}, ...parts.map((part) => part.manifest.peerDependencies)));
+  expect(Object.keys(sealane.peerDependenciesMeta)).toEqual(Object.keys(sealane.peerDependencies));
+});
+
+test("all packages have one version, and the changelog begins with it", () => {
+  expect(new Set(parts.map(({ manifest }) => manifest.version))).toEqual(new Set([sealane.version]));
+  expect(/^## (\S+)/m.exec(read("CHANGELOG.md"))?.[1]).toBe(sealane.version);
+});
+
+test("a new project asks for the versions that the tests use", () => {
+  const { dependencies, devDependencies } = readManifest(join(ROOT, "apps/create/template"));
+  const { sealane: range, ...others } = { ...dependencies, ...devDependencies };
+  expect(range).toBe(`^${sealane.version}`);
+  expect(others).toEqual(pinned(Object.keys(others), "^"));
+});
+
+test.each(["apps/cli/src/backup/place.ts", "deploy/container/Containerfile", "docs/install.md"])(
+  "%s names the S3 client that the tests use",
+  (file) => {
+    for (const name of ["@aws-sdk/client-s3", "@aws-sdk/lib-storage"]) {
+      expect(read(file)).toContain(`${name}@${catalog[name]}`);
+    }
+  },
+);
+
+test("imports of other packages become relative, and other mentions do not", () => {
+  const code = [
+    'import { a } from "@sealane/wire/api";',
+    'import "@sealane/receipt";',
+    'const b = await import("@sealane/client"), name = "@sealane/node";',
+    ' * import { map } from "@sealane/kv";',
+    "//# sourceMappingURL=a.js.map",
+  ];
+  expect(withRelativeImports(code.join("\n"), "dist/cli/dist/a.js", parts).split("\n")).toEqual([
+    'import { a } from "../../wire/dist/api.js";',
+    'import "../../receipt/dist/index.js";',
+    'const b = await import("../../client/dist/index.js"), name = "@sealane/node";',
+    ' * import { map } from "sealane/kv";',
+  ]);
+  expect(() => withRelativeImports('import "@sealane/tidy/readme";', "dist/a.js", parts)).toThrow("is not public");
+});
