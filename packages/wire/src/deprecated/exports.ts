@@ -167,8 +167,6 @@ export {
   /** @deprecated Import it from `@sealane/wire/messages`. */
   decodeConsensus,
   /** @deprecated Import it from `@sealane/wire/messages`. */
-  decodeForwardedHeader,
-  /** @deprecated Import it from `@sealane/wire/messages`. */
   ELECTION_PRE_VOTE,
   /** @deprecated Import it from `@sealane/wire/messages`. */
   ELECTION_REGULAR,
@@ -179,11 +177,7 @@ export {
   /** @deprecated Import it from `@sealane/wire/messages`. */
   encodeConsensus,
   /** @deprecated Import it from `@sealane/wire/messages`. */
-  encodeForwardedHeader,
-  /** @deprecated Import it from `@sealane/wire/messages`. */
   encodeFrameHeader,
-  /** @deprecated Import it from `@sealane/wire/messages`. */
-  type ForwardedHeader,
   /** @deprecated Import it from `@sealane/wire/messages`. */
   FRAME_CHANNEL,
   /** @deprecated Import it from `@sealane/wire/messages`. */
@@ -207,10 +201,6 @@ export {
   /** @deprecated Import it from `@sealane/wire/messages`. */
   type RequestVoteResponse,
 } from "../messages.js";
-export {
-  /** @deprecated Use its value, 8 KiB. */
-  CALL_PATH_BYTES_MAX as FORWARDED_PATH_BYTES_MAX,
-} from "../session/calls.js";
 
 /** @deprecated Use `GovernanceAction` from `@sealane/wire/api`. */
 export type NodeAction = Extract<GovernanceAction, { readonly type: "trust-node" | "remove-node" }>;
