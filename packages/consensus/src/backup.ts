@@ -2,8 +2,10 @@
  * How a replica receives append-entries and answers them (docs/spec/consensus.md §8.1 to §8.6). It
  * also accepts them from an unknown sender, because a new node learns this way who its primary is.
  */
+
 import { type NodeId, type Seqno, seqno, type View } from "@sealane/wire";
 import type { AppendEntries } from "@sealane/wire/messages";
+import { isSignature } from "./deprecated/entry.js";
 import type { Entry } from "./interface.js";
 import type { Membership } from "./membership.js";
 import type { ReplicaState } from "./replica-state.js";
@@ -77,7 +79,7 @@ export class Backup<E extends Entry> {
       }
       this.#membership.append(entry);
       state.outputs.append(entry);
-      if (entry.isSignature) this.#commitIfPossible(message);
+      if (isSignature(entry)) this.#commitIfPossible(message);
     }
     this.#commitIfPossible(message);
     this.#ack(from, message.seqno, message.round);

@@ -1,4 +1,4 @@
-export * from "./deprecated.js";
+export * from "./deprecated/exports.js";
 export type {
   Configuration,
   Durability,

@@ -6,6 +6,7 @@
 import { type NodeId, type Seqno, seqno, type TxId, type View, view } from "@sealane/wire";
 import type { TxStatus } from "@sealane/wire/api";
 import { assert } from "../assert.js";
+import { isSignature } from "../deprecated/entry.js";
 import type { Configuration, Entry, HardState, RestoredState, RetirementPhase, ViewStart } from "../interface.js";
 import { CommittableSeqnos } from "./committable-seqnos.js";
 import { Configurations } from "./configurations.js";
@@ -130,7 +131,7 @@ export class Log {
     this.sizes.append(entry.bytes);
     const { retired = [], spares = [] } = entry;
     if (retired.length + spares.length > 0) this.removedNodes.mark({ seqno: entry.seqno, retired, spares });
-    if (!entry.isSignature) return;
+    if (!isSignature(entry)) return;
     this.committable.push(entry.seqno);
     if (this.configurations.newest?.nodes.includes(this.id) === true) this.#ticking = true;
   }

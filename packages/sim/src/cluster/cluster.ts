@@ -251,8 +251,19 @@ export class Cluster {
     this.#consortium.follow(this.#networkOf(via).serviceCertificate);
   }
 
+  /** @deprecated Use `rotate`. */
+  rotateSecret(via: SimulatedNode): void {
+    this.rotate(via);
+  }
+
   /** @param network - The current secret and key, as a node shows them. */
-  rotationOf({ ledgerSecretSeqno, serviceCertificate }: NetworkState, what: Rotation): SimulatedRequest {
+  rotationOf(network: NetworkState, what: Rotation): SimulatedRequest;
+  /** @deprecated Pass the state of the network and `"rotate-ledger-secret"`. */
+  rotationOf(current: Seqno): SimulatedRequest;
+  rotationOf(network: NetworkState | Seqno, what: Rotation = "rotate-ledger-secret"): SimulatedRequest {
+    if (typeof network === "number")
+      return this.#consortium.ballot({ type: "rotate-ledger-secret", current: network }, this.#nowMs);
+    const { ledgerSecretSeqno, serviceCertificate } = network;
     this.#consortium.follow(serviceCertificate);
     if (what === "rotate-service-key") return this.#consortium.serviceBallot(this.#nowMs);
     return this.#consortium.ballot({ type: what, current: ledgerSecretSeqno }, this.#nowMs);

@@ -9,6 +9,8 @@ export class RunTrace {
   readonly #hash = new Hash();
   /** Each node's id as a 32-bit number, computed once for speed. */
   readonly #words = new Map<NodeId, number>();
+  /** @deprecated Count the frames in an observer of your own. */
+  frames = 0;
 
   get hash(): string {
     return this.#hash.hex;
@@ -16,6 +18,7 @@ export class RunTrace {
 
   /** A node sends a frame. */
   handleFrame(atMs: number, from: NodeId, to: NodeId, type: FrameType, parts: readonly Uint8Array[]): void {
+    this.frames += 1;
     this.#hash.add(atMs).add(this.#wordOf(from)).add(this.#wordOf(to)).add(type);
     for (const part of parts) this.#hash.addBytes(part);
   }

@@ -1,4 +1,5 @@
 /** The invariants of docs/spec/consensus.md §15.1 that concern a single node. */
+import { isSignature } from "../deprecated/entry.js";
 import { fail, type Observed } from "./observed.js";
 
 export function checkNode(node: Observed): void {
@@ -42,7 +43,7 @@ function checkMonoLog({ id, replica, log }: Observed): void {
 
 /** SignatureInv, CommitCommittableIndices. */
 function checkCommit({ id, replica: { commitSeqno, lastCommittableSeqno }, log }: Observed): void {
-  if (commitSeqno > 0 && log.at(commitSeqno)?.isSignature !== true) fail("SignatureInv", `${id} at ${commitSeqno}`);
+  if (commitSeqno > 0 && !isSignature(log.at(commitSeqno) ?? {})) fail("SignatureInv", `${id} at ${commitSeqno}`);
   if (lastCommittableSeqno !== log.lastSignature) {
     fail("CommitCommittableIndices", `${id} says ${lastCommittableSeqno}, its log has ${log.lastSignature}`);
   }

@@ -2,7 +2,9 @@
  * A log for the checks. It keeps an index of signatures, configurations and views, so that checks
  * do not become slower as the log grows.
  */
+
 import type { NodeId, View } from "@sealane/wire";
+import { isSignature } from "../deprecated/entry.js";
 import { Hash } from "../hash.js";
 import type { StoredEntry } from "./stored-entry.js";
 
@@ -40,6 +42,11 @@ export class ObservedLog {
 
   at(seqno: number): StoredEntry | undefined {
     return this.#entries[seqno - 1];
+  }
+
+  /** @deprecated Use `holdsPrefix` to compare two logs. */
+  prefix(length: number): number | undefined {
+    return this.#prefixes[length];
   }
 
   /** The view of the entry at a seqno; 0 when there is no entry. */
@@ -110,9 +117,9 @@ export class ObservedLog {
       this.#prefixes.push(chained(this.#prefixes[seqno - 1] ?? 0, entry));
       if (before?.view !== entry.view) {
         this.#runs.push({ view: entry.view, firstSeqno: seqno });
-        if (before !== undefined && (before.view > entry.view || !before.isSignature)) this.#misplaced.push(seqno);
+        if (before !== undefined && (before.view > entry.view || !isSignature(before))) this.#misplaced.push(seqno);
       }
-      if (entry.isSignature) this.#signatures.push(seqno);
+      if (isSignature(entry)) this.#signatures.push(seqno);
       if (entry.configuration !== undefined) this.#configurations.push(entry);
       if (entry.retired !== undefined || entry.spares !== undefined) this.#retirements.push(entry);
     }
@@ -137,7 +144,8 @@ function dropAbove<T>(list: T[], isAbove: (item: T) => boolean): void {
   for (let last = list.at(-1); last !== undefined && isAbove(last); last = list.at(-1)) list.pop();
 }
 
-function chained(prefix: number, { view, seqno, isSignature, data }: StoredEntry): number {
+function chained(prefix: number, entry: StoredEntry): number {
+  const { view, seqno, data } = entry;
   const hash = new Hash(prefix / 2 ** 26, prefix % 2 ** 26).add(view).add(seqno);
-  return hash.add(isSignature ? 1 : 0).addText(data).number;
+  return hash.add(isSignature(entry) ? 1 : 0).addText(data).number;
 }

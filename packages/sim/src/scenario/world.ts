@@ -3,6 +3,7 @@
  * and the links between them. Nothing happens without a command. All loops visit nodes in the order
  * of their ids.
  */
+
 import {
   type Configuration,
   type Input,
@@ -14,6 +15,7 @@ import {
 } from "@sealane/consensus";
 import { type NodeId, seqno, type View, view } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
+import { isSignature } from "../deprecated/entry.js";
 import { Invariants } from "../invariants/invariants.js";
 import { ObservedLog } from "../invariants/observed-log.js";
 import { checkRoleChange } from "../invariants/step-properties.js";
@@ -122,7 +124,8 @@ export class ScenarioNode {
    */
   replicate(entry: Omit<StoredEntry, "seqno" | "view" | "bytes">): void {
     const { view } = this.replica;
-    const stored = { ...entry, view, seqno: seqno(this.ledger.length + 1), bytes: entry.data.length };
+    const names = { isSignature: isSignature(entry), signature: isSignature(entry) };
+    const stored = { ...entry, view, seqno: seqno(this.ledger.length + 1), bytes: entry.data.length, ...names };
     this.log.append(stored);
     this.handle({ type: "replicate", view, entries: [stored] });
   }

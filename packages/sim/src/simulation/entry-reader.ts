@@ -37,6 +37,7 @@ export class EntryReader {
       seqno,
       view,
       isSignature,
+      signature: isSignature,
       bytes: bytes.length,
       data,
       ...(configuration !== undefined && { configuration }),

@@ -1,6 +1,6 @@
 /** What `@sealane/consensus` exported in 0.1.0, and keeps for programs of that release. */
 import type { Seqno } from "@sealane/wire";
-import type { RetirementPhase } from "./interface.js";
+import type { RetirementPhase } from "../interface.js";
 
 export type {
   /** @deprecated Import it from `@sealane/wire/api`. */
@@ -9,7 +9,7 @@ export type {
 export type {
   /** @deprecated Use `Replica["peers"][number]`. */
   PeerState,
-} from "./replica.js";
+} from "../replica.js";
 
 /** @deprecated Use `RestoredState.isRetired`. */
 export interface OwnRetirement {
