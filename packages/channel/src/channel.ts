@@ -10,13 +10,16 @@ import { type CryptoSuite, EndorsementCache, spkiHash } from "@sealane/crypto";
 import type { NodeId } from "@sealane/wire";
 import type { ChannelState } from "@sealane/wire/api";
 import { FRAME_CHANNEL, FRAME_CONSENSUS, FRAME_FORWARDED, type FrameType } from "@sealane/wire/messages";
+import { withBooleanVerdict } from "./deprecated/verdict.js";
 import { type ChannelErrorCode, HandshakeError, isForgery } from "./errors.js";
 import { Exchange } from "./exchange/exchange.js";
-import { type ChannelLimits, resolveLimits } from "./limits.js";
+import { type ChannelLimits, RECORDS_MAX, resolveLimits } from "./limits.js";
 import { type ChannelOutput, OutputQueue } from "./output.js";
 import type { ChannelSelf, ChannelTrust } from "./party.js";
 import { RecordLayer } from "./records/record-layer.js";
 import { SendQueue } from "./records/send-queue.js";
+import { ExchangeV1 } from "./v1/exchange.js";
+import { RecordLayerV1 } from "./v1/record-layer.js";
 
 export interface ChannelOptions {
   readonly suite: CryptoSuite;
@@ -27,6 +30,11 @@ export interface ChannelOptions {
   readonly limits?: Partial<ChannelLimits>;
   /** Remembers verified certificates. Give all channels of a node the same one. */
   readonly cache?: EndorsementCache;
+  /**
+   * @deprecated Leave it out, and use `ChannelV1` from `@sealane/channel/v1` for version 1. With
+   * this option, `handleFrame` returns a boolean, as in 0.1.0: true in place of "authentic".
+   */
+  readonly version?: 1 | 2;
 }
 
 /** A record that was opened. */
@@ -59,6 +67,7 @@ export interface ChannelParts {
   readonly RecordLayer: new (limits: ChannelLimits) => RecordLayer;
 }
 
+const PARTS: ChannelParts = { Exchange, RecordLayer };
 const EMPTY = new Uint8Array(0);
 
 /**
@@ -91,7 +100,7 @@ export class Channel {
   #nextTimerMs = Number.POSITIVE_INFINITY;
 
   /** @throws {RangeError} for limits out of bounds, and for wrong ids. */
-  constructor(options: ChannelOptions, parts: ChannelParts = { Exchange, RecordLayer }) {
+  constructor(options: ChannelOptions, parts: ChannelParts = PARTS) {
     const { suite, self, peer, trust, cache = new EndorsementCache() } = options;
     if (spkiHash(suite, self.keyPair.publicKey.spki) !== self.id)
       throw new RangeError("self.id is not the id of its key");
@@ -102,6 +111,10 @@ export class Channel {
     this.records = new parts.RecordLayer(this.#limits);
     const party = { suite, self, peer, trust, cache };
     this.exchange = new parts.Exchange(party, this.#limits, this.records, this.#outputs);
+    if (options.version === undefined || parts !== PARTS) return;
+    if (options.version === 1 && new.target !== Channel) throw new RangeError("for version 1, extend ChannelV1");
+    // biome-ignore lint/correctness/noConstructorReturn: the deprecated option chooses the class
+    return withBooleanVerdict(options.version === 1 ? new ChannelV1(options) : this);
   }
 
   /** During a rekey this is the state of the exchange. `isOpen` says whether keys are in use. */
@@ -329,5 +342,50 @@ export class Channel {
     // start an exchange this way, but only without keys in use, and the back-off limits how often.
     if (!this.isOpen && code === "no-keys") this.#request(nowMs);
     if (code === "bad-tag") this.requestIfDue(nowMs);
+  }
+}
+
+/**
+ * A channel that existing CCF nodes understand (docs/spec/channel-v1.md). Use it only to talk to
+ * them, because much in its messages is not signed. It also accepts node keys on P-256.
+ */
+export class ChannelV1 extends Channel {
+  override readonly version = 1;
+  // The constructor gives `Channel` these two classes.
+  declare protected readonly exchange: ExchangeV1;
+  declare protected readonly records: RecordLayerV1;
+
+  constructor(options: ChannelOptions) {
+    // Both ends start a new exchange at half of the message limit (docs/spec/channel-v1.md §6).
+    const rekeyAtRecords = Math.floor((options.limits?.recordsMax ?? RECORDS_MAX) / 2);
+    const limits = { rekeyAtRecords, ...options.limits };
+    super({ ...options, limits }, { Exchange: ExchangeV1, RecordLayer: RecordLayerV1 });
+  }
+
+  /**
+   * Never returns "forged". A message does not name its exchange, so a late message looks like a
+   * forged one.
+   */
+  override handleFrame(payload: Uint8Array, nowMs: number, stranger?: string): FrameVerdict {
+    const verdict = super.handleFrame(payload, nowMs, stranger);
+    return verdict === "forged" ? "unproven" : verdict;
+  }
+
+  override open(frameType: 1 | 2, headerBytes: number, payload: Uint8Array, nowMs: number): OpenedRecord | undefined {
+    const opened = super.open(frameType, headerBytes, payload, nowMs);
+    // Received records count towards the limit too.
+    if (opened !== undefined) this.requestIfDue(nowMs);
+    else if (this.lastError === "bad-tag") this.exchange.handleDoubt(nowMs);
+    this.arm();
+    return opened;
+  }
+
+  /** Also sends the records that waited for a final, once they no longer have to wait. */
+  override pollOutput(): ReturnType<Channel["pollOutput"]> {
+    if (!this.exchange.holdsRecords) {
+      this.records.isHeld = false;
+      this.sendQueued();
+    }
+    return super.pollOutput();
   }
 }

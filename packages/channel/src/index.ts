@@ -6,7 +6,7 @@ export {
   type FrameVerdict,
   type OpenedRecord,
 } from "./channel.js";
-export * from "./deprecated.js";
+export * from "./deprecated/exports.js";
 export type { ChannelErrorCode, HandshakeErrorCode, RecordErrorCode, TimeoutCode } from "./errors.js";
 export { type ChannelLimits, DEFAULT_LIMITS, FAILED_OPENS_MAX, RECORDS_MAX } from "./limits.js";
 export type { ChannelOutput, ExchangeStep } from "./output.js";

@@ -1,2 +1,2 @@
 /** Entry point `@sealane/channel/v1`: the channel protocol of existing CCF nodes. */
-export { ChannelV1 } from "./v1/channel.js";
+export { ChannelV1 } from "./channel.js";
