@@ -1,5 +1,5 @@
 export { type Codec, json, rawBytes, u64, utf8Text } from "./codecs.js";
-export * from "./deprecated.js";
+export * from "./deprecated/exports.js";
 export { KvError, type KvErrorCode } from "./errors.js";
 export {
   JSON_DEPTH_MAX,

@@ -8,6 +8,7 @@
 import { seqno as brandSeqno, type MapWrites, type Seqno, type TxId, type View, type WriteSet } from "@sealane/wire";
 import { checkKey, checkMapName, checkValue, checkWriteSet } from "./check.js";
 import { Copies } from "./copies.js";
+import { copiedMaps, type IterableMap, installMaps, type WholeMap } from "./deprecated/whole-maps.js";
 import { KvError } from "./errors.js";
 import { Indexes, isIndex } from "./indexes.js";
 import type { IndexedMap } from "./map-handle.js";
@@ -19,6 +20,8 @@ import { type Place, Tree } from "./tree.js";
 /** What a snapshot adds to a key and its value: two lengths, a seqno, and padding. */
 const KEY_OVERHEAD_BYTES = 32;
 const NO_KEYS: MapVersion = { root: EMPTY, size: 0, bytes: 0, changedAt: 0 };
+
+type ViewAt = (seqno: Seqno) => View;
 
 /** One or more entries that are committed or undone together, and what they changed. */
 interface Group {
@@ -204,7 +207,24 @@ export class Store {
    * `bad-seqno` when the seqnos do not fit, and `bad-map-name`, `key-too-large`, `value-too-large`,
    * `bad-write-set`.
    */
-  install(at: TxId, viewAt: (seqno: Seqno) => View): Installation {
+  install(at: TxId, viewAt: (seqno: Seqno) => View): Installation;
+  /** @deprecated Use `install(at, viewAt)`, which takes one key at a time. */
+  install(maps: Iterable<IterableMap>, at: TxId, viewAt: ViewAt): void;
+  install(...args: [TxId, ViewAt] | [Iterable<IterableMap>, TxId, ViewAt]): Installation | undefined {
+    if (args.length === 2) return this.#install(...args);
+    const [maps, at, viewAt] = args;
+    return void installMaps(
+      maps,
+      [new Store(), this].map((store) => () => store.#install(at, viewAt)),
+    );
+  }
+
+  /** @deprecated Use `keepCommitted`, which copies nothing. */
+  *committedMaps(): Generator<WholeMap, void, undefined> {
+    yield* copiedMaps(this.keepCommitted());
+  }
+
+  #install(at: TxId, viewAt: ViewAt): Installation {
     if (this.#lastSeqno !== 0)
       throw new KvError("bad-seqno", `a snapshot needs an empty store, but this one is at seqno ${this.#lastSeqno}`);
     this.#pages.begin(at.seqno);

@@ -5,7 +5,7 @@
 import { type MapWrites, PUBLIC_PREFIX, type TxId, type WriteSet } from "@sealane/wire";
 import { Changes } from "./changes.js";
 import { checkKey, checkMapName, checkValue } from "./check.js";
-import type { Copies } from "./copies.js";
+import { Copies } from "./copies.js";
 import { KvError } from "./errors.js";
 import type { Indexes } from "./indexes.js";
 import { ascending, idOfKey, keyOfId } from "./key-id.js";
@@ -35,11 +35,14 @@ export class Transaction extends Reader {
   #count = 0;
 
   /** @internal Use `Store.begin`. */
-  constructor(base: Reader, copies: Copies, isCurrent: () => boolean) {
+  constructor(base: Reader, copies: Copies, isCurrent: () => boolean);
+  /** @deprecated Use `Store.begin`. */
+  constructor(base: Reader, isCurrent: () => boolean);
+  constructor(base: Reader, copies: Copies | (() => boolean), isCurrent?: () => boolean) {
     super();
-    this.#copies = copies;
+    this.#copies = typeof copies === "function" ? new Copies() : copies;
     this.#base = base;
-    this.#isCurrent = isCurrent;
+    this.#isCurrent = isCurrent ?? (copies as () => boolean); // the overloads leave no other case
   }
 
   /** @internal */

@@ -2,4 +2,4 @@
 export {
   /** @deprecated Use the codec `json`. */
   canonicalJson,
-} from "./json.js";
+} from "../json.js";
