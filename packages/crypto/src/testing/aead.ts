@@ -63,7 +63,8 @@ export function aead(suite: CryptoSuite, reference: CryptoSuite): void {
     expect(suite.aead(suite.randomBytes(32)).open(nonce, aad, ciphertext, tag)).toBeUndefined();
   });
 
-  test("pieces of any length give the same result as the whole message", () => {
+  // A suite that was written for 0.1.0 has no streams.
+  test.runIf("sealingStream" in suite)("pieces of any length give the same result as the whole message", () => {
     const key = suite.randomBytes(32);
     const nonce = suite.randomBytes(12);
     const [aad, plaintext] = [suite.randomBytes(100), suite.randomBytes(1_000)];
@@ -87,7 +88,7 @@ export function aead(suite: CryptoSuite, reference: CryptoSuite): void {
     expect(nothing.finish()).toEqual(reference.aead(key).seal(nonce, ascii(""), ascii("")).tag);
   });
 
-  test("a change anywhere does not open in pieces either", () => {
+  test.runIf("openingStream" in suite)("a change anywhere does not open in pieces either", () => {
     const key = suite.randomBytes(32);
     const nonce = suite.randomBytes(12);
     const { ciphertext, tag } = suite.aead(key).seal(nonce, ascii("header"), ascii("text"));

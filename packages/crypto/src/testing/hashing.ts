@@ -39,7 +39,8 @@ export function hashing(suite: CryptoSuite, reference: CryptoSuite): void {
     }
   });
 
-  test("a stream hashes pieces like the joined bytes", () => {
+  // A suite that was written for 0.1.0 has no streams.
+  test.runIf("sha256Stream" in suite)("a stream hashes pieces like the joined bytes", () => {
     const stream = suite.sha256Stream();
     for (const piece of ["a", "", "bc"]) stream.update(ascii(piece));
     const digest = stream.digest();

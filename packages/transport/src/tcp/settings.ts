@@ -40,9 +40,9 @@ export interface TcpOptions {
   readonly closeTimeoutMs?: number;
   /**
    * Limits the accepted connections that have proven nothing. Default: 64 in total, 16 from one
-   * remote address, and 4 for one claimed id.
+   * remote address, and 4 for one claimed id. Without `perNetwork`, one address may use all.
    */
-  readonly unprovenConnections?: LobbyLimits;
+  readonly unprovenConnections?: LobbyLimits | Omit<LobbyLimits, "perNetwork">;
 }
 
 /**
@@ -66,6 +66,7 @@ const DEFAULTS = {
 } satisfies Partial<TcpOptions>;
 
 export interface TcpSettings extends Required<Omit<TcpOptions, "listen" | "keepaliveMs">> {
+  readonly unprovenConnections: LobbyLimits;
   readonly linkFrames: boolean;
   readonly tickMs: number;
 }
@@ -91,6 +92,7 @@ export function tcpSettings(options: TcpOptions): TcpSettings {
   }
   return {
     ...given,
+    unprovenConnections: { perNetwork: unprovenConnections.total, ...unprovenConnections },
     unprovenFrameBytesMax: Math.min(unprovenFrameBytesMax, frameBytesMax),
     linkFrames: keepaliveMs > 0,
     tickMs: keepaliveMs > 0 ? keepaliveMs : DEFAULTS.keepaliveMs,
