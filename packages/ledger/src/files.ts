@@ -4,6 +4,7 @@
  */
 
 export type { StorageStats, StoredEntry } from "./chunks/ledger-storage.js";
+export * from "./deprecated/files.js";
 export { type Archived, type ArchiveOptions, archiveBelow } from "./files/archive.js";
 export { backupDirectory } from "./files/backup-directory.js";
 export type { Disk, DiskFile } from "./files/disk.js";

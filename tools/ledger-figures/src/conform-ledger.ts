@@ -6,13 +6,17 @@ import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { buildReceipt, LedgerSecrets, type LedgerSource } from "@sealane/ledger";
+import {
+  buildReceipt,
+  LedgerSecrets,
+  type LedgerSource,
+  ledgerFigures,
+  type TransactionFigures,
+} from "@sealane/ledger";
 import { ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
 import { base64, fromBase64, fromHex, hex, parseTxId, type Seqno, seqno } from "@sealane/wire";
 import { type Comparison, compareJson, sum } from "./differences.js";
-import { ledgerFigures } from "./ledger-figures.js";
-import type { TransactionFigures } from "./transaction-figures.js";
 
 /** The figures of one ledger in `expected.json`. */
 export interface ExpectedLedger {
@@ -62,9 +66,14 @@ export async function conformLedger(directory: string, expected: ExpectedLedger)
   const source = ledgerDirectory(join(directory, "ledger"));
   const snapshots = join(directory, "snapshots");
   const options = { suite, secrets, ...(existsSync(snapshots) ? { snapshots: snapshotDirectory(snapshots) } : {}) };
-  const found = await ledgerFigures(source, options, services);
-  const { figures } = found;
-  const transactions = await compareTransactions(directory, found.transactions);
+  const found: TransactionFigures[] = [];
+  const steps = ledgerFigures(source, options);
+  let step = await steps.next();
+  for (; step.done !== true; step = await steps.next()) found.push(step.value);
+  const result = step.value;
+  if (!result.ok) throw new Error(`${result.at.file}: entry ${result.at.seqno}: ${result.code}: ${result.message}`);
+  const { figures } = result;
+  const transactions = await compareTransactions(directory, found);
   const expectedReceipts: ExpectedReceipt[] = JSON.parse(await readFile(join(directory, "receipts.json"), "utf8"));
   const receipts = await compareReceipts(source, secrets, services, seqno(expected.transactions), expectedReceipts);
   return {
@@ -73,7 +82,7 @@ export async function conformLedger(directory: string, expected: ExpectedLedger)
     transactions,
     receipts,
     counts: {
-      transactions: found.transactions.length,
+      transactions: found.length,
       signatures: figures.signatures,
       coseSignatures: figures.cose_signatures,
       receipts: expectedReceipts.length,

@@ -11,6 +11,8 @@ export interface StoredEntry {
   readonly flags: number;
   /** Only a signature entry may have the flag "chunk ends after me". */
   readonly isSignature: boolean;
+  /** @deprecated Use `isSignature`. */
+  readonly committable?: boolean;
   /**
    * Must never change. The storage writes these bytes without a copy and may keep them for readers.
    */

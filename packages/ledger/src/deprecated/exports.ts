@@ -122,6 +122,10 @@ export {
   provisionalSnapshotName,
 } from "../snapshot/snapshot-name.js";
 export {
+  /** @deprecated Use `Ledger.viewHistory`. */
+  ViewStarts as ViewHistory,
+} from "../snapshot/view-starts.js";
+export {
   /** @deprecated Import it from `@sealane/ledger/snapshot`. */
   type DecodedSnapshot,
   /** @deprecated Import it from `@sealane/ledger/snapshot`. */
@@ -169,3 +173,27 @@ export type {
   /** @deprecated Use `CryptoSuite`. */
   TreeSuite,
 } from "../tree/merkle-tree.js";
+export {
+  /** @deprecated Compute the figures that you need from `verifiedEntries`. */
+  type FiguresOptions,
+  /** @deprecated Compute the figures that you need from `verifiedEntries`. */
+  type FiguresResult,
+  /** @deprecated Compute the figures that you need from `verifiedEntries`. */
+  type LedgerFigures,
+  /** @deprecated Compute the figures that you need from `verifiedEntries`. */
+  ledgerFigures,
+} from "./figures/ledger-figures.js";
+export type {
+  /** @deprecated Compute the figures that you need from `verifiedEntries`. */
+  SnapshotFigures,
+} from "./figures/snapshot-figures.js";
+export type {
+  /** @deprecated Compute the figures that you need from `verifiedEntries`. */
+  FileFigures,
+  /** @deprecated Compute the figures that you need from `verifiedEntries`. */
+  SignatureFigures,
+} from "./figures/tally.js";
+export type {
+  /** @deprecated Compute the figures that you need from `verifiedEntries`. */
+  TransactionFigures,
+} from "./figures/transaction-figures.js";

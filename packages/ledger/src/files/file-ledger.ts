@@ -120,7 +120,7 @@ export class FileLedger implements LedgerStorage {
     for (const entry of entries) {
       next++;
       if (entry.seqno !== next) throw new RangeError(`entry ${entry.seqno} does not follow ${next - 1}`);
-      if ((entry.flags & FLAG_CHUNK_ENDS_AFTER) !== 0 && !entry.isSignature) {
+      if ((entry.flags & FLAG_CHUNK_ENDS_AFTER) !== 0 && !(entry.isSignature ?? entry.committable)) {
         throw new RangeError(`entry ${entry.seqno} cannot end a chunk, because it is not a signature`);
       }
       bytes += entry.bytes.length;

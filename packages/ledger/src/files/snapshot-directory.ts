@@ -5,8 +5,10 @@
  * files, which `open` removes. A disk can still damage a file later. `newest` skips such files and
  * reports them.
  */
+
 import { type Seqno, seqno } from "@sealane/wire";
 import type { LedgerFile } from "../chunks/ledger-source.js";
+import { commitProvisional, readWhole, storeWhole, writeProvisional } from "../deprecated/whole-files.js";
 import { LedgerError } from "../errors.js";
 import { committedSnapshotName, parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
 import type { Disk, DiskFile } from "./disk.js";
@@ -172,6 +174,29 @@ export class SnapshotDirectory {
     ]);
     for (const { name } of old) await this.remove(name);
     return [...old].map(({ name }) => name);
+  }
+
+  /** @deprecated Use `create` and `append`. Keep the file open until you have its receipt. */
+  write(
+    { seqno: at, bytes }: { readonly seqno: Seqno; readonly bytes: Uint8Array },
+    evidenceSeqno: Seqno,
+  ): Promise<void> {
+    return guarded("write a snapshot", () => writeProvisional(this.#disk, this.#directory, at, evidenceSeqno, bytes));
+  }
+
+  /** @deprecated Append the receipt to the file that `create` returned, and call `keep`. */
+  commit(at: Seqno, evidenceSeqno: Seqno, receipt: Uint8Array): Promise<string> {
+    return commitProvisional(this, at, evidenceSeqno, receipt);
+  }
+
+  /** @deprecated Use `create`, `append` and `keep`. */
+  store(at: Seqno, evidenceSeqno: Seqno, file: Uint8Array): Promise<string> {
+    return storeWhole(this, at, evidenceSeqno, [file]);
+  }
+
+  /** @deprecated Use `pieces`. */
+  read(name: string): Promise<Uint8Array> {
+    return readWhole(this, name);
   }
 
   async #file(name: string): Promise<LedgerFile> {

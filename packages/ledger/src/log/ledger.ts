@@ -62,6 +62,8 @@ export interface LedgerEntry {
   /** The leaf in the Merkle tree, 32 bytes. */
   readonly leaf: Uint8Array;
   readonly isSignature: boolean;
+  /** @deprecated Use `isSignature`. */
+  readonly committable?: boolean;
 }
 
 /** A signature entry that this node has made. */
@@ -333,6 +335,6 @@ export class Ledger {
     this.#views.append(seqno, view);
     this.#chunks.append(seqno, bytes.length, flags);
     assert(this.#tree.size === seqno + 1, "the tree has one leaf per entry, and leaf 0");
-    return { seqno, view, flags, bytes, digest, leaf, isSignature };
+    return { seqno, view, flags, bytes, digest, leaf, isSignature, committable: isSignature };
   }
 }

@@ -6,9 +6,11 @@
  * This reader does not prove that a snapshot is true. `verifySnapshot` does, by the receipt: the
  * SHA-256 of the entry must be the claims digest of a committed transaction.
  */
+
 import type { CryptoSuite, HashStream, OpeningStream } from "@sealane/crypto";
 import { concatBytes, type Seqno, seqno, WireError } from "@sealane/wire";
 import type { LedgerFile } from "../chunks/ledger-source.js";
+import { streamsOf } from "../deprecated/streams.js";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { ENDORSED_CERTIFICATES_TABLE, NODES_INFO_TABLE, SERVICE_INFO_TABLE } from "../entry/service-tables.js";
@@ -152,7 +154,7 @@ class SnapshotReader {
     this.#secrets = secrets;
     this.#fileBytes = fileBytes;
     this.#take = take;
-    this.#hash = suite.sha256Stream();
+    this.#hash = streamsOf(suite).sha256Stream();
   }
 
   /** Takes the next bytes of the file. Do not change them afterwards. */
@@ -213,7 +215,11 @@ class SnapshotReader {
     this.#hash.update(head);
     const publicDomain = new DomainReader(publicBytes, (domain) => this.#readPublic(domain, ivSeqno));
     const sealed = this.#secrets && {
-      opening: this.#suite.openingStream(this.#secrets.keyFor(ivSeqno).key, iv, head.slice(TAG_OFFSET, IV_OFFSET)),
+      opening: streamsOf(this.#suite).openingStream(
+        this.#secrets.keyFor(ivSeqno).key,
+        iv,
+        head.slice(TAG_OFFSET, IV_OFFSET),
+      ),
       domain: new DomainReader(entryEnd - publicEnd, (domain) =>
         readMaps(domain, "private", this.#mapsInto("private")),
       ),

@@ -10,8 +10,11 @@
  * twice: first to compute the tag, then to produce the output. This reveals nothing, because the
  * same bytes are encrypted with the same nonce.
  */
+
 import type { CryptoSuite } from "@sealane/crypto";
 import { concatBytes, equalBytes, type Seqno, utf8 } from "@sealane/wire";
+import { streamsOf } from "../deprecated/streams.js";
+import { type IterableMaps, indexedMaps, type WithBytes, withBytes } from "../deprecated/whole-snapshot.js";
 import { FieldWriter } from "../entry/field-writer.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { compareBytes, isPublicMap } from "../entry/order.js";
@@ -73,7 +76,11 @@ export interface EncodedSnapshot extends SnapshotDigest {
  * const [leaf, viewHistory] = [ledger.leaf(seqno), ledger.viewHistory(seqno)];
  * const { bytes } = encodeSnapshot(suite, secrets, { seqno, leaf, viewHistory, maps });
  */
-export function encodeSnapshot(suite: CryptoSuite, secrets: LedgerSecrets, input: SnapshotInput): EncodedSnapshot {
+export function encodeSnapshot(
+  suite: CryptoSuite,
+  secrets: LedgerSecrets,
+  input: SnapshotInput | IterableMaps<SnapshotInput>,
+): EncodedSnapshot {
   const steps = snapshotSteps(suite, secrets, input);
   const pieces: Uint8Array[] = [];
   for (;;) {
@@ -93,10 +100,16 @@ export function encodeSnapshot(suite: CryptoSuite, secrets: LedgerSecrets, input
 export function* snapshotSteps(
   suite: CryptoSuite,
   secrets: LedgerSecrets,
-  input: SnapshotInput,
-): Generator<Uint8Array | undefined, SnapshotDigest, undefined> {
+  input: SnapshotInput | IterableMaps<SnapshotInput>,
+): Generator<Uint8Array | undefined, SnapshotDigest & WithBytes, undefined> {
   try {
-    return yield* encodedSteps(suite, secrets, input);
+    const read = {
+      seqno: input.seqno,
+      leaf: input.leaf,
+      viewHistory: input.viewHistory,
+      maps: indexedMaps(input.maps),
+    };
+    return withBytes(yield* encodedSteps(suite, secrets, read), input, () => encodeSnapshot(suite, secrets, read));
   } finally {
     input.release?.();
   }
@@ -124,7 +137,8 @@ function* encodedSteps(
   const iv = new FieldWriter(new Uint8Array(IV_BYTES));
   iv.u64(seqno);
   iv.u32(SNAPSHOT_IV_VIEW);
-  const sealing = suite.sealingStream(key, iv.target);
+  const streams = streamsOf(suite);
+  const sealing = streams.sealingStream(key, iv.target);
   for (const piece of publicPart.pieces()) {
     sealing.authenticate(piece);
     yield undefined;
@@ -135,8 +149,8 @@ function* encodedSteps(
   }
   const tag = sealing.finish();
 
-  const hash = suite.sha256Stream();
-  const again = suite.sealingStream(key, iv.target);
+  const hash = streams.sha256Stream();
+  const again = streams.sealingStream(key, iv.target);
   const start = entryStart(total, tag, iv.target, publicPart.bytes);
   hash.update(start);
   yield start;

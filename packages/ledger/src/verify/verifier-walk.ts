@@ -2,11 +2,13 @@
  * The state of the verifier during its walk: who may sign, the Merkle tree, and the current
  * position.
  */
+
 import type { CryptoSuite } from "@sealane/crypto";
 import { base64, equalBytes, fromBase64, type Seqno, seqno, type TxId, view } from "@sealane/wire";
 import { ChunkEntries } from "../chunks/chunk-entries.js";
 import { type ChunkFile, entriesFrom } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
+import type { SnapshotObserver } from "../deprecated/walk-hooks.js";
 import type { SignatureChecker } from "../entry/check-signature.js";
 import { checkEntry, decodeEntry, type FollowedEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
@@ -103,7 +105,7 @@ export class VerifierWalk {
   }
 
   /** Starts with the snapshot that replaces the entries before `first`. */
-  async start(source: LedgerSource, first: number): Promise<void> {
+  async start(source: LedgerSource, first: number, onBase?: SnapshotObserver): Promise<void> {
     this.#locateAt(first, "", 0);
     const file = this.#audit.files.find(({ seqno: at }) => at >= first - 1);
     if (file === undefined) {
@@ -113,7 +115,8 @@ export class VerifierWalk {
       );
     }
     this.#locateAt(first, file.name, 0);
-    const { snapshot, base } = await this.#audit.checkBase(file);
+    const verified = await this.#audit.checkBase(file);
+    const { snapshot, base } = verified;
     this.#trust.install(snapshot.publicMaps);
     const tree = baseTree(this.#suite, base);
     this.#base = { seqno: base.seqno, file: file.name, root: tree.root(), maps: snapshot.publicMaps };
@@ -123,6 +126,7 @@ export class VerifierWalk {
     this.#lastSeqno = first - 1;
     this.#lastView = ViewStarts.of(base.viewHistory).viewAt(seqno(first - 1));
     this.#tree = first - 1 === base.seqno ? tree : await this.#treeBefore(source, first);
+    await onBase?.(file, verified);
   }
 
   /**
@@ -146,7 +150,7 @@ export class VerifierWalk {
   }
 
   /** Checks the snapshots against the ledger, one at a time. */
-  async checkSnapshots(): Promise<void> {
+  async checkSnapshots(onSnapshot?: SnapshotObserver): Promise<void> {
     const after = this.#lastSeqno + 1;
     if (this.#base !== undefined && this.#lastSeqno < this.#base.seqno) {
       this.#locateAt(after, this.#base.file, 0);
@@ -163,8 +167,11 @@ export class VerifierWalk {
       // An older identity of the service may have signed a snapshot from before the first entry.
       // Only the snapshot itself names that identity.
       const isOlder = file.seqno < this.#firstSeqno - 1;
-      if (isOlder) this.#requireSameService((await this.#audit.checkBase(file)).snapshot.publicMaps);
-      else await this.#audit.check(file, this.#trust.serviceCertificates);
+      const verified = await (isOlder
+        ? this.#audit.checkBase(file)
+        : this.#audit.check(file, this.#trust.serviceCertificates));
+      if (isOlder) this.#requireSameService(verified.snapshot.publicMaps);
+      await onSnapshot?.(file, verified);
     }
   }
 

@@ -22,6 +22,7 @@
 
 import { orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerSource } from "../chunks/ledger-source.js";
+import { readHooks, type WalkHooks } from "../deprecated/walk-hooks.js";
 import { SignatureChecker } from "../entry/check-signature.js";
 import { LedgerError, type VerifyErrorCode } from "../errors.js";
 import { SnapshotAudit } from "./snapshot-audit.js";
@@ -40,7 +41,7 @@ import { VerifierWalk } from "./verifier-walk.js";
 export async function verifyLedger(
   source: LedgerSource,
   options: VerifyOptions,
-  checker = new SignatureChecker(options.suite),
+  checker: SignatureChecker | WalkHooks = new SignatureChecker(options.suite),
 ): Promise<VerifyResult> {
   const walk = walkLedger(source, options, checker, false);
   for (;;) {
@@ -59,7 +60,7 @@ export async function verifyLedger(
 export function verifiedEntries(
   source: LedgerSource,
   options: VerifyOptions,
-  checker = new SignatureChecker(options.suite),
+  checker: SignatureChecker | WalkHooks = new SignatureChecker(options.suite),
 ): AsyncGenerator<VerifiedEntry, VerifyResult, undefined> {
   return walkLedger(source, options, checker, true);
 }
@@ -67,9 +68,10 @@ export function verifiedEntries(
 async function* walkLedger(
   source: LedgerSource,
   options: VerifyOptions,
-  checker: SignatureChecker,
+  third: SignatureChecker | WalkHooks,
   yieldsEntries: boolean,
 ): AsyncGenerator<VerifiedEntry, VerifyResult, undefined> {
+  const { checker, onBase, onSnapshot } = readHooks(third, options);
   const files = await source.files();
   const audit = await SnapshotAudit.of(options.snapshots, options);
   const walk = new VerifierWalk(options, audit, checker);
@@ -78,14 +80,14 @@ async function* walkLedger(
     if (after !== undefined) walk.resume(after);
     const chunks = orderChunks(files).filter(({ first }) => first > (after?.seqno ?? 0));
     const first = chunks[0]?.first ?? 1;
-    if (after === undefined && first > 1) await walk.start(source, first);
+    if (after === undefined && first > 1) await walk.start(source, first, onBase);
     for (const [index, chunk] of chunks.entries()) {
       const next = chunks[index + 1];
       if (yieldsEntries) yield* walk.checkedEntries(chunk, next);
       else await walk.checkChunk(chunk, next);
       if (chunk.committed && next?.committed !== true) walk.handleCommittedEnd();
     }
-    await walk.checkSnapshots();
+    await walk.checkSnapshots(onSnapshot);
     return walk.finish();
   } catch (error) {
     if (!(error instanceof LedgerError)) throw error;

@@ -2,11 +2,15 @@
  * Computes figures for each entry of a ledger and for the whole ledger. Every correct reader must
  * find the same figures. This also verifies the ledger, so a bad ledger gets no figures.
  */
-import { type LedgerSource, type VerifyOptions, verifiedEntries } from "@sealane/ledger";
-import { parseSnapshotName, verifySnapshotFile } from "@sealane/ledger/snapshot";
+
 import { formatTxId, hex } from "@sealane/wire";
+import type { LedgerFile, LedgerSource } from "../../chunks/ledger-source.js";
+import type { LedgerRefused, VerifyOptions } from "../../verify/verification.js";
+import { verifiedEntries } from "../../verify/verify-ledger.js";
+import { hashFile } from "../file-digest.js";
+import { streamsOf } from "../streams.js";
 import { type SnapshotFigures, snapshotFigures } from "./snapshot-figures.js";
-import { type FileFigures, fileDigest, type SignatureFigures, Tally } from "./tally.js";
+import { type FileFigures, type SignatureFigures, Tally } from "./tally.js";
 import { type TransactionFigures, transactionFigures } from "./transaction-figures.js";
 
 /** The names are those of `expected.json`, which CCF's tools wrote. */
@@ -27,46 +31,52 @@ export interface LedgerFigures {
   readonly distinct_public_tables: number;
   readonly public_state_entries: number;
   readonly public_state_digest: string;
-  readonly distinct_private_tables: readonly string[];
-  readonly private_state_entries: number;
-  readonly private_state_digest: string;
+  /** These three are null without the secrets. */
+  readonly distinct_private_tables: readonly string[] | null;
+  readonly private_state_entries: number | null;
+  readonly private_state_digest: string | null;
   readonly public_state: Readonly<Record<string, number>>;
   readonly service_identities: number;
   readonly signature_roots: readonly SignatureFigures[];
   /** Ascending by name. */
   readonly snapshots: readonly SnapshotFigures[];
+  /** The snapshot that replaces the first entries, if they were archived. */
+  readonly base?: { readonly seqno: number; readonly file: string };
 }
 
+export interface FiguresOptions extends VerifyOptions {
+  /** Computes the SHA-256 of a file. Default: with the suite. */
+  readonly digestOf?: (file: LedgerFile) => Promise<Uint8Array>;
+}
+
+export type FiguresResult = { readonly ok: true; readonly figures: LedgerFigures } | LedgerRefused;
+
 /**
- * Reads a ledger that starts with entry 1 and has not been archived.
- * @param services - PEM certificates of all identities the service has had.
- * @throws {Error} when the ledger does not verify; the message names the entry.
+ * Yields the figures of each transaction, and returns those of the whole ledger. It keeps the whole
+ * state in memory.
+ * @throws The errors of `verifyLedger`.
  */
-export async function ledgerFigures(
+export async function* ledgerFigures(
   source: LedgerSource,
-  options: Required<Pick<VerifyOptions, "suite" | "secrets">> & Pick<VerifyOptions, "snapshots">,
-  services: readonly string[],
-): Promise<{ readonly transactions: readonly TransactionFigures[]; readonly figures: LedgerFigures }> {
-  const { suite, secrets, snapshots } = options;
+  options: FiguresOptions,
+): AsyncGenerator<TransactionFigures, FiguresResult, undefined> {
+  const { suite, secrets, digestOf = (file) => hashFile(streamsOf(suite).sha256Stream(), file) } = options;
   const tally = new Tally();
-  const transactions: TransactionFigures[] = [];
-  const entries = verifiedEntries(source, options);
+  const snapshotsFound: SnapshotFigures[] = [];
+  const entries = verifiedEntries(source, options, {
+    onBase: ({ snapshot }) => tally.install(snapshot),
+    onSnapshot: (name, bytes, verified) =>
+      snapshotsFound.push(snapshotFigures({ name, size: bytes.length }, suite.sha256(bytes), verified)),
+  });
   let step = await entries.next();
   for (; step.done !== true; step = await entries.next()) {
     tally.add(step.value);
-    transactions.push(transactionFigures(suite, secrets, step.value));
+    yield transactionFigures(suite, secrets, step.value);
   }
   const result = step.value;
-  if (!result.ok) throw new Error(`${result.at.file}: entry ${result.at.seqno}: ${result.code}: ${result.message}`);
+  if (!result.ok) return result;
 
-  const files = await tally.files(suite, source);
-  const snapshotsFound: SnapshotFigures[] = [];
-  for (const file of (await snapshots?.files()) ?? []) {
-    const name = parseSnapshotName(file.name);
-    if (name?.committed !== true) continue;
-    const verified = await verifySnapshotFile(name, file, { suite, secrets, serviceCertificates: services });
-    snapshotsFound.push(snapshotFigures(file, await fileDigest(suite, file), verified));
-  }
+  const files = await tally.files(source, digestOf);
   const { publicState, privateState } = tally;
   const figures: LedgerFigures = {
     files,
@@ -83,13 +93,14 @@ export async function ledgerFigures(
     distinct_public_tables: publicState.names.length,
     public_state_entries: publicState.entries,
     public_state_digest: hex(publicState.digest(suite)),
-    distinct_private_tables: privateState.names,
-    private_state_entries: privateState.entries,
-    private_state_digest: hex(privateState.digest(suite)),
+    distinct_private_tables: secrets === undefined ? null : privateState.names,
+    private_state_entries: secrets === undefined ? null : privateState.entries,
+    private_state_digest: secrets === undefined ? null : hex(privateState.digest(suite)),
     public_state: publicState.sizes,
     service_identities: result.serviceIdentities,
     signature_roots: tally.signatures,
     snapshots: snapshotsFound.toSorted((a, b) => (a.name < b.name ? -1 : 1)),
+    ...(result.base !== undefined && { base: result.base }),
   };
-  return { transactions, figures };
+  return { ok: true, figures };
 }

@@ -1,7 +1,8 @@
 /** Computes the figures of one verified snapshot. */
-import type { LedgerFile } from "@sealane/ledger";
-import type { VerifiedSnapshot } from "@sealane/ledger/snapshot";
+
 import { fromUtf8, hex } from "@sealane/wire";
+import type { LedgerFile } from "../../chunks/ledger-source.js";
+import type { VerifiedSnapshot } from "../../snapshot/verify-snapshot.js";
 
 export interface SnapshotFigures {
   readonly name: string;
@@ -27,7 +28,7 @@ export interface SnapshotFigures {
 
 /** @param sha256 - The hash of the whole file. */
 export function snapshotFigures(
-  { name, size }: LedgerFile,
+  { name, size }: Pick<LedgerFile, "name" | "size">,
   sha256: Uint8Array,
   { snapshot, evidence, receipt }: VerifiedSnapshot,
 ): SnapshotFigures {

@@ -1,7 +1,11 @@
 /** Adds up the figures of all entries of a ledger. */
-import type { CryptoSuite } from "@sealane/crypto";
-import type { LedgerFile, LedgerSource, SignatureRecord, VerifiedEntry } from "@sealane/ledger";
-import { hex } from "@sealane/wire";
+
+import { hex, type MapWrites } from "@sealane/wire";
+import type { LedgerFile, LedgerSource } from "../../chunks/ledger-source.js";
+import type { SignatureRecord } from "../../entry/signature-record.js";
+import type { DecodedSnapshot } from "../../snapshot/decode-snapshot.js";
+import type { SnapshotMap } from "../../snapshot/layout.js";
+import type { VerifiedEntry } from "../../verify/verification.js";
 import { TableState } from "./table-state.js";
 
 export interface FileFigures {
@@ -29,7 +33,7 @@ export interface SignatureFigures {
   readonly tree_extra_hashes: number;
 }
 
-/** Takes all entries in order, from entry 1 on. */
+/** Takes all entries in order, from entry 1 on or after `install`. */
 export class Tally {
   readonly publicState = new TableState();
   readonly privateState = new TableState();
@@ -39,6 +43,15 @@ export class Tally {
   withPrivateWrites = 0;
   /** The first and last entry of each file, by file name. */
   readonly #files = new Map<string, { first: number; last: number; isSignature: boolean }>();
+  /** The state already has the entries up to here. */
+  #stateSeqno = 0;
+
+  /** Starts with the state of a snapshot. */
+  install({ seqno, publicMaps, privateMaps }: DecodedSnapshot): void {
+    this.#stateSeqno = seqno;
+    this.publicState.apply(publicMaps.map(writesOf));
+    this.privateState.apply(privateMaps?.map(writesOf) ?? []);
+  }
 
   add({ entry, file }: VerifiedEntry): void {
     const { signature, entryType, view, publicMaps, privateMaps, seqno, isSignature } = entry;
@@ -47,11 +60,15 @@ export class Tally {
     if (entry.privateBytes > 0) this.withPrivateWrites++;
     if (this.views.at(-1)?.view !== view) this.views.push({ view, first_seqno: seqno });
     if (signature !== undefined) this.signatures.push(signatureFigures(signature));
+    if (seqno <= this.#stateSeqno) return;
     this.publicState.apply(publicMaps);
     this.privateState.apply(privateMaps ?? []);
   }
 
-  async files(suite: CryptoSuite, source: LedgerSource): Promise<readonly FileFigures[]> {
+  async files(
+    source: LedgerSource,
+    digestOf: (file: LedgerFile) => Promise<Uint8Array>,
+  ): Promise<readonly FileFigures[]> {
     const figures: FileFigures[] = [];
     for (const file of await source.files()) {
       const entries = this.#files.get(file.name);
@@ -60,7 +77,7 @@ export class Tally {
       figures.push({
         name: file.name,
         size: file.size,
-        sha256: hex(await fileDigest(suite, file)),
+        sha256: hex(await digestOf(file)),
         first_seqno: entries.first,
         last_seqno: entries.last,
         complete: table !== 0,
@@ -73,13 +90,8 @@ export class Tally {
   }
 }
 
-const PIECE_BYTES = 1024 * 1024;
-
-/** SHA-256 of a file, read piece by piece. */
-export async function fileDigest(suite: CryptoSuite, file: LedgerFile): Promise<Uint8Array> {
-  const hash = suite.sha256Stream();
-  for (let offset = 0; offset < file.size; offset += PIECE_BYTES) hash.update(await file.read(offset, PIECE_BYTES));
-  return hash.digest();
+function writesOf({ name, entries }: SnapshotMap): MapWrites {
+  return { name, writes: entries.map(({ key, value }) => [key, value]), removes: [] };
 }
 
 function signatureFigures({ seqno, view, root, node, cose, tree }: SignatureRecord): SignatureFigures {
