@@ -31,7 +31,7 @@ export function signatureToDer(raw: Uint8Array): Uint8Array {
 export function signatureFromDer(der: Uint8Array, curve: Curve): Uint8Array {
   const { noble } = curveFacts(curve);
   try {
-    // This library accepts only minimal DER. The Wycheproof vectors check that.
+    // This library accepts only minimal DER.
     return noble.Signature.fromBytes(der, "der").toBytes("compact");
   } catch {
     throw new CryptoError("bad-signature", "signature");

@@ -54,6 +54,15 @@ export function hashing(suite: CryptoSuite, reference: CryptoSuite): void {
     expectPlain(mac);
   });
 
+  test("RFC 4231 §4.7: HMAC with a key that is longer than a block", () => {
+    const [key, text] = [bytes("aa".repeat(131)), ascii("Test Using Larger Than Block-Size Key - Hash Key First")];
+    expect(hex(suite.hmacSha256(key, text))).toBe("60e431591ee0b67f0d8a26aacbf5b77f8e0bc6213728c5140546040f0ee37f54");
+    // HKDF-Extract is HMAC with the salt as its key. RFC 5869 has no case with SHA-384.
+    expect(hex(suite.hkdfExtract("SHA-384", key, text))).toBe(
+      "4ece084485813e9088d2c63a041bc5b44f9ef1012a2b588f3cd11f05033ac4c60c2ef6ab4030fe8296248df163f44952",
+    );
+  });
+
   test.each(RFC_5869)("RFC 5869 $section: HKDF-SHA-256", ({ ikm, salt, info, prk, okm }) => {
     const extracted = suite.hkdfExtract("SHA-256", bytes(salt), bytes(ikm));
     expect(hex(extracted)).toBe(prk);

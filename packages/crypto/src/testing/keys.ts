@@ -1,10 +1,11 @@
 /** Tests keys, signatures and key agreement. */
 
 import { expect, test } from "vitest";
+import { encodePkcs8 } from "../encoding/key-encoding.js";
 import type { CryptoSuite, Curve, HashName } from "../suite.js";
 import { ascii, bytes, flipped, hex } from "./bytes.js";
 import { expectPlain, expectRefusal } from "./expect.js";
-import { RFC_6979 } from "./vectors.js";
+import { RFC_5903, RFC_6979 } from "./vectors.js";
 
 const FIELD_BYTES: Readonly<Record<Curve, number>> = { "P-384": 48, "P-256": 32 };
 const HASHES: readonly HashName[] = ["SHA-256", "SHA-384"];
@@ -140,15 +141,19 @@ export function signatures(suite: CryptoSuite, reference: CryptoSuite, curve: Cu
     expect(suite.verify(pair.publicKey, message, negatedS(signature, curve))).toBe(true);
   });
 
-  if (curve === "P-384") {
-    test("RFC 6979 §A.2.6: the signature of sample verifies", () => {
-      const key = suite.importPoint(curve, bytes(`04${RFC_6979.x}${RFC_6979.y}`));
-      expect(suite.verify(key, ascii("sample"), bytes(RFC_6979.r + RFC_6979.s))).toBe(true);
-    });
-  }
+  test("RFC 6979: the signature of sample verifies", () => {
+    const { x, y, r, s } = RFC_6979[curve];
+    expect(suite.verify(suite.importPoint(curve, bytes(`04${x}${y}`)), ascii("sample"), bytes(r + s))).toBe(true);
+  });
 }
 
 export function agreement(suite: CryptoSuite, reference: CryptoSuite, curve: Curve): void {
+  test("RFC 5903: the shared secret", () => {
+    const { i, grx, gry, girx } = RFC_5903[curve];
+    const { privateKey } = suite.importPrivateKey(encodePkcs8(curve, bytes(i)));
+    expect(hex(suite.agree(privateKey, suite.importPoint(curve, bytes(`04${grx}${gry}`))))).toBe(girx);
+  });
+
   test("both ends get the same secret, also with different suites", () => {
     const a = suite.generateKeyPair(curve);
     const b = reference.generateKeyPair(curve);
