@@ -24,7 +24,8 @@ if (script !== "prepare") {
  * a link to the temporary clone, and npm would report success but leave a dead link.
  *
  * Dependencies that npm unpacks meanwhile would be lost with the folder. That is why `sealane`
- * bundles one dependency: npm unpacks a package with a bundle before anything else.
+ * bundles one dependency: npm unpacks a package with a bundle before anything else. npm can lose
+ * a bundle too, if its cache is behind a link. So it is one that only the built pages use.
  */
 function undoGlobalLink() {
   const { npm_config_global_prefix: prefix } = process.env;
