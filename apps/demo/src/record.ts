@@ -10,7 +10,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
+import { parseArgs, promisify } from "node:util";
 import { chromiumLaunch } from "@sealane/tidy/chromium";
 import { chromium, type Page } from "playwright-core";
 import { Cluster } from "./cluster/cluster.js";
@@ -57,6 +57,10 @@ interface Picture {
   readonly forMs: number;
 }
 
+if (parseArgs({ options: { help: { type: "boolean", short: "h" } } }).values.help === true) {
+  process.stdout.write("Usage: pnpm record\n\nTakes the tour in Chromium, and writes the pictures of the README.\n");
+  process.exit(0);
+}
 const launch = chromiumLaunch();
 if (launch === undefined) throw new Error("no Chromium found: install it, or set CHROMIUM_PATH");
 const { path: dataDir, temporary } = await dataDirectory(undefined);

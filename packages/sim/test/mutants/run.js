@@ -6,6 +6,10 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { startVitest } from "vitest/node";
 
+if (process.argv.includes("--help")) {
+  process.stdout.write("Usage: pnpm test:mutants\n\nPlants each known fault, and prints which checks find it.\n");
+  process.exit(0);
+}
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const started = Date.now();
 const vitest = await startVitest("test", [], {
