@@ -37,8 +37,9 @@ export function writeExamples(folder: string, blocks: readonly string[]): readon
  * Returns the type errors in the examples. It ignores errors in the sources that they import. When
  * the compiler itself fails, for example because of a wrong option, it returns the compiler's
  * output.
+ * @param own - Matches the errors that count.
  */
-export async function typeErrors(folder: string): Promise<readonly string[]> {
+export async function typeErrors(folder: string, own = /^[\w-]+\.ts\(/): Promise<readonly string[]> {
   const tsc = path.join(path.dirname(createRequire(import.meta.url).resolve("typescript/package.json")), "bin", "tsc");
   const { failed, output } = await new Promise<{ failed: boolean; output: string }>((resolve) => {
     execFile(
@@ -50,7 +51,7 @@ export async function typeErrors(folder: string): Promise<readonly string[]> {
   });
   if (!failed) return [];
   const lines = output.split("\n");
-  const errors = lines.filter((line) => /^[\w-]+\.ts\(/.test(line));
+  const errors = lines.filter((line) => own.test(line));
   const aboutFiles = lines.some((line) => /^\S+\.ts\(\d+,\d+\): error /.test(line));
   return errors.length > 0 || aboutFiles ? errors : [output];
 }
