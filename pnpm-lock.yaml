@@ -271,6 +271,9 @@ importers:
 
   apps/cli:
     dependencies:
+      '@sealane/channel':
+        specifier: workspace:*
+        version: link:../../packages/channel
       '@sealane/client':
         specifier: workspace:*
         version: link:../../packages/client
@@ -1191,9 +1194,9 @@ importers:
 
   tools/channel-peer:
     dependencies:
-      '@sealane/channel':
+      '@sealane/cli':
         specifier: workspace:*
-        version: link:../../packages/channel
+        version: link:../../apps/cli
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../../packages/crypto

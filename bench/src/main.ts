@@ -59,6 +59,18 @@ program
     await publish();
   });
 program
+  .command("commit", { hidden: true })
+  .description("deprecated: use pnpm bench --only write")
+  .option("--full", "measure exactly", false)
+  .option("--json", "print the figures as JSON", false)
+  .action(async ({ full, json }: { readonly full: boolean; readonly json: boolean }) => {
+    const sections = benchTable(!full, { only: "write" });
+    if (!json) return print(sections, { quick: !full });
+    const all: Section[] = [];
+    for await (const section of sections) all.push(section);
+    process.stdout.write(`${JSON.stringify(all, undefined, 2)}\n`);
+  });
+program
   .command("docs")
   .description("fill the tables and charts of the documentation from docs/performance/*.json")
   .action(publish);

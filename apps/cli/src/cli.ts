@@ -27,6 +27,7 @@ import { addStart } from "./commands/start.js";
 import { addStatus } from "./commands/status.js";
 import { addUser } from "./commands/user.js";
 import { addRemove, addRotateSecret, addRotateServiceKey, addTransfer, addTrust } from "./commands/vote.js";
+import { addDeprecated } from "./deprecated/commands.js";
 import type { Io } from "./io.js";
 import { sentenceOf } from "./sentence.js";
 import { applySettings } from "./settings.js";
@@ -85,6 +86,7 @@ function createProgram(argv: readonly string[], io: Io): Command {
   for (const group of [program, ...program.commands]) {
     group.hook("preSubcommand", (_group, command) => applySettings(command, argv, io.env));
   }
+  addDeprecated(program, argv, io);
   return program;
 }
 

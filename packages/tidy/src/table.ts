@@ -196,6 +196,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       workspace: [
         ...APP_WORKSPACE,
         "@sealane/channel",
+        "@sealane/channel/v1",
         "@sealane/monitor",
         "@sealane/node/testing",
         "@sealane/sim",
