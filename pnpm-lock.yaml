@@ -1263,6 +1263,12 @@ importers:
         specifier: catalog:typedoc
         version: typescript@6.0.3
     devDependencies:
+      '@electric-sql/pglite':
+        specifier: 'catalog:'
+        version: 0.6.3
+      '@hono/node-server':
+        specifier: 'catalog:'
+        version: 2.1.8(hono@4.13.19)
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.10.0
@@ -1311,15 +1317,27 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      '@types/ws':
+        specifier: 'catalog:'
+        version: 8.18.2
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.19
       typescript:
         specifier: 'catalog:'
         version: 7.0.2
+      undici:
+        specifier: 'catalog:'
+        version: 7.30.2
       vite:
         specifier: 'catalog:'
         version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+      ws:
+        specifier: 'catalog:'
+        version: 8.23.0
       zod:
         specifier: 'catalog:'
         version: 4.6.7

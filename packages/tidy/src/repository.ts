@@ -9,6 +9,8 @@ export type Repository = ReadonlyMap<string, string>;
 export type Violation = string;
 
 const SKIPPED = new Set(["node_modules", "dist", "coverage", "reference"]);
+/** A folder such as `0.1.0` keeps files of that release, which nobody may change. */
+const RELEASE = /^\d+\.\d+\.\d+$/;
 const READ = /\.(tsx?|md|json)$/;
 
 /** Reads all TypeScript, Markdown and JSON files, except in hidden, built and installed folders. */
@@ -16,7 +18,7 @@ export function readRepository(root: string): Repository {
   const files = new Map<string, string>();
   const visit = (folder: string): void => {
     for (const item of readdirSync(path.join(root, folder), { withFileTypes: true })) {
-      if (SKIPPED.has(item.name) || item.name.startsWith(".")) continue;
+      if (SKIPPED.has(item.name) || RELEASE.test(item.name) || item.name.startsWith(".")) continue;
       const name = folder === "" ? item.name : `${folder}/${item.name}`;
       if (item.isDirectory()) visit(name);
       else if (READ.test(item.name)) files.set(name, readFileSync(path.join(root, name), "utf8"));

@@ -5,11 +5,11 @@ import { type Checkout, entryPoints } from "./checkout.js";
 import { compareExports } from "./compare-exports.js";
 import { openProgram } from "./compiler.js";
 import { compareLists, parseLists, readLists } from "./lists.js";
-import { type Break, recordedVersions, recordPath } from "./release.js";
+import { type Break, recordPath, versionsWith } from "./release.js";
 
 /** @returns the breaks of each version, the allowed ones too, with one for each place. */
 export async function findBreaks(checkout: Checkout): Promise<ReadonlyMap<string, readonly Break[]>> {
-  const versions = recordedVersions();
+  const versions = versionsWith("commit.txt");
   const lists = await readLists(checkout);
   const sources = new Map(entryPoints(checkout.root).flatMap(({ name, source }) => (source ? [[name, source]] : [])));
   const typesOf = (version: string): string => recordPath(version, "exports.d.ts");

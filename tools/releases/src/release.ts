@@ -19,9 +19,10 @@ export type Exceptions = Partial<Record<(typeof KINDS)[number], readonly string[
 const FOLDER = fileURLToPath(new URL("..", import.meta.url));
 export const REPOSITORY = path.resolve(FOLDER, "../..");
 
-export function recordedVersions(): readonly string[] {
+/** The versions whose record has this file or folder, the oldest first. */
+export function versionsWith(file: string): readonly string[] {
   return readdirSync(FOLDER)
-    .filter((name) => /^\d+\.\d+\.\d+$/.test(name))
+    .filter((name) => /^\d+\.\d+\.\d+$/.test(name) && existsSync(recordPath(name, file)))
     .sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
 }
 
