@@ -21,9 +21,10 @@ const SPECIAL: Record<string, readonly [string, RegExp]> = {
   "pack:all": ["", /sealane-wire-.*\.tgz/],
   runtimes: ["", /^\| runtime /m],
   "test:mutants": ["-- --help", /usage/i],
+  "--filter @sealane/channel-peer start": ["", /^Usage/m],
   "--filter @sealane/example-audit-log start": ["", /Starting a database/],
   "--filter @sealane/example-browser-channel start": ["0", /in a browser/],
-  "--filter @sealane/example-browser-channel... build": ["", /built in/],
+  "--filter @sealane/example-browser-channel... build": ["", /browser-channel build: Done/],
   "--filter @sealane/example-greetings start": ["", /The service runs|greetings: .*8443/],
 };
 
