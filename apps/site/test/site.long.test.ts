@@ -40,6 +40,15 @@ test("all links lead somewhere, and no page needs another server", () => {
   expect(text.get("/reference/@sealane/client.html")).toContain("connect");
 });
 
+test("the reference has no deprecated names, and has moved ones in their current place", () => {
+  const reference = [...text].filter(([page]) => page.startsWith("/reference/"));
+  expect(
+    reference.filter(([, html]) => /id="deprecated|createClient|KitOptions/.test(html)).map(([page]) => page),
+  ).toEqual([]);
+  expect(text.get("/reference/@sealane/ledger.html")).not.toContain('id="encodesnapshot"');
+  expect(text.get("/reference/@sealane/ledger/snapshot.html")).toContain('id="encodesnapshot"');
+});
+
 /** Puts a line before another one in the application. */
 const insert = (line: string, before: string) => async (frame: FrameLocator) => {
   const application = frame.getByRole("textbox", { name: "Application" });
