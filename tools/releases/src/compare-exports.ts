@@ -4,6 +4,8 @@ import { plainName, type Role, TypeComparison } from "./compare-types.js";
 import { exportsOf, exportsOfFile, isValue, resolved } from "./compiler.js";
 import type { Break } from "./release.js";
 
+const TYPE_CHARS_MAX = 70;
+
 /**
  * @param recorded - The declaration file of the release.
  * @param sources - Today's file for each entry point. The program holds these files and the other.
@@ -41,7 +43,9 @@ export function compareExports(
       const compare = (typeOf: (symbol: ts.Symbol) => ts.Type, role: Role): void => {
         for (const { owner, path, what } of comparison.compare(typeOf(old), typeOf(now), role)) {
           const home = owner === undefined ? place : (homes.get(owner) ?? `unexported ${plainName(owner)}`);
-          breaks.push({ place: home + path, what });
+          const text =
+            typeof what === "string" ? what : `was ${show(checker, what.old)}, and is ${show(checker, what.now)}`;
+          breaks.push({ place: home + path, what: text });
         }
       };
       if (isValue(checker, oldExport)) {
@@ -54,7 +58,12 @@ export function compareExports(
       }
     }
   }
-  return breaks;
+  return [...new Map(breaks.map((each) => [each.place, each])).values()];
+}
+
+function show(checker: ts.TypeChecker, type: ts.Type): string {
+  const text = checker.typeToString(type).replace(/\$\d+/g, "");
+  return text.length > TYPE_CHARS_MAX ? `${text.slice(0, TYPE_CHARS_MAX)}…` : text;
 }
 
 /** The type of a constant is its value. A limit may change, so only the kind of value counts. */

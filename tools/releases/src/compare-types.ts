@@ -20,14 +20,15 @@ export interface Difference {
   readonly owner?: ts.Symbol;
   /** The way from the owner, or from the compared type, such as `.install(at)`. */
   readonly path: string;
-  readonly what: string;
+  /** Two types stand for "was the one, and is the other". Printing them all would take long. */
+  readonly what: string | { readonly old: ts.Type; readonly now: ts.Type };
 }
 type Differences = readonly Difference[];
 
 const OPPOSITE: Readonly<Record<Role, Role>> = { result: "argument", argument: "result", either: "either" };
 /** A generic type can unfold without end. No type that a person writes is nested this deeply. */
 const DEPTH_MAX = 60;
-const TYPE_CHARS_MAX = 70;
+const GONE: Differences = [{ path: "", what: "is gone" }];
 
 export class TypeComparison {
   readonly #checker: ts.TypeChecker;
@@ -55,20 +56,42 @@ export class TypeComparison {
   }
 
   #compareAnew(old: ts.Type, now: ts.Type, role: Role): Differences {
+    // A name that the compiler cannot find has the type `any`, which would hide every break.
+    if ((old.flags | now.flags) & ts.TypeFlags.Any) return [changed(old, now)];
+    if (old.isTypeParameter() && now.isTypeParameter()) {
+      return this.compare(this.#boundOf(old), this.#boundOf(now), "argument");
+    }
     if (old.isUnion() || now.isUnion()) return this.#compareUnions(old, now, role);
     const [oldParts, nowParts] = [this.#partsOf(old), this.#partsOf(now)];
     if (oldParts !== undefined && nowParts !== undefined && oldParts.form === nowParts.form) {
       return oldParts.types.flatMap((part, index) => {
         const other = nowParts.types[index];
-        return other === undefined ? [this.#changed(old, now)] : below(oldParts.path, this.compare(part, other, role));
+        return other === undefined ? [changed(old, now)] : below(oldParts.path, this.compare(part, other, role));
       });
     }
     // A function may become generic.
-    if (now.isTypeParameter()) return this.compare(old, now.getConstraint() ?? this.#checker.getUnknownType(), role);
+    if (now.isTypeParameter()) return this.compare(old, this.#boundOf(now), role);
     if (isOurObject(old) && isOurObject(now)) return this.#compareObjects(old, now, role);
-    const isTaken = role !== "result" && this.#checker.isTypeAssignableTo(old, now);
-    const isGiven = role !== "argument" && this.#checker.isTypeAssignableTo(now, old);
-    return isTaken || isGiven ? [] : [this.#changed(old, now)];
+    const isTaken = role !== "result" && this.#fits(old, now);
+    const isGiven = role !== "argument" && this.#fits(now, old);
+    return isTaken || isGiven ? [] : [changed(old, now)];
+  }
+
+  #boundOf(parameter: ts.Type): ts.Type {
+    return this.#checker.getBaseConstraintOfType(parameter) ?? this.#checker.getUnknownType();
+  }
+
+  /**
+   * For the compiler, the `T` of a release is unrelated to today's `T`. So for a type such as
+   * `Array<T>`, only the names of the members count.
+   */
+  #fits(source: ts.Type, target: ts.Type): boolean {
+    if (this.#checker.isTypeAssignableTo(source, target)) return true;
+    const isGeneric =
+      objectFlags(source) !== 0 && this.#partsOf(source)?.types.some((part) => part.flags & ts.TypeFlags.TypeVariable);
+    if (isGeneric !== true || objectFlags(target) === 0) return false;
+    const members = membersOf(source);
+    return [...membersOf(target)].every(([name, member]) => members.has(name) || isOptional(member));
   }
 
   /** Takes apart a type that is made of other types, and has no members of ours. */
@@ -76,9 +99,6 @@ export class TypeComparison {
     const checker = this.#checker;
     const parts = (form: unknown, types: readonly ts.Type[], path = "") => ({ form, path, types });
     // Each cast follows the test of the flag that the compiler sets for that kind of type.
-    if (type.flags & ts.TypeFlags.TypeParameter) {
-      return parts("parameter", [checker.getBaseConstraintOfType(type) ?? checker.getUnknownType()]);
-    }
     if (type.flags & ts.TypeFlags.Index) return parts("keyof", [(type as ts.IndexType).type]);
     if (type.flags & ts.TypeFlags.Substitution) return parts("narrowed", [(type as ts.SubstitutionType).baseType]);
     if (type.flags & ts.TypeFlags.IndexedAccess) {
@@ -89,6 +109,10 @@ export class TypeComparison {
       const { checkType, extendsType, root } = type as ts.ConditionalType;
       const branches = [root.node.trueType, root.node.falseType].map((node) => checker.getTypeFromTypeNode(node));
       return parts("conditional", [checkType, extendsType, ...branches]);
+    }
+    const mapped = type.getSymbol()?.declarations?.find(ts.isMappedTypeNode);
+    if (mapped?.type !== undefined && !isForeign(mapped) && type.getProperties().length === 0) {
+      return parts("mapped", [checker.getTypeFromTypeNode(mapped.type)], "[]");
     }
     if (type.isIntersection() && !isOurObject(type)) return parts(`all of ${type.types.length}`, type.types);
     if (!(objectFlags(type) & ts.ObjectFlags.Reference) || isOurObject(type)) return undefined;
@@ -116,7 +140,7 @@ export class TypeComparison {
       const value = tag?.value ?? (oldCase.isLiteral() ? String(oldCase.value) : undefined);
       if (value !== undefined) return [{ path: `<${value}>`, what: "is gone" }];
       // A result may stop being undefined, for example. It must not lose all its cases.
-      return role === "result" ? [] : [this.#changed(old, now)];
+      return role === "result" ? [] : [changed(old, now)];
     });
     if (role !== "result") return found;
     // A result may have a new code or a new kind of event, but no value of a whole new sort.
@@ -128,7 +152,7 @@ export class TypeComparison {
           (this.#tagOf(oldCase) !== undefined && hasManyObjects && isOurObject(nowCase)) ||
           this.compare(oldCase, nowCase, role).every(({ owner }) => owner !== undefined),
       );
-    return nowCases.every(isExpected) ? found : [...found, this.#changed(old, now)];
+    return nowCases.every(isExpected) ? found : [...found, changed(old, now)];
   }
 
   /** The field that tells an object from the other cases of its union, such as `type: "send"`. */
@@ -152,26 +176,18 @@ export class TypeComparison {
     const role = old.getSymbol()?.flags === ts.SymbolFlags.Class ? "result" : given;
     const [oldMembers, nowMembers] = [membersOf(old), membersOf(now)];
     const isUnrelated = oldMembers.size > 1 && ![...oldMembers.keys()].some((name) => nowMembers.has(name));
-    if (isUnrelated) return [this.#changed(old, now)];
+    if (isUnrelated) return [changed(old, now)];
     const found: Difference[] = [];
     for (const [name, member] of oldMembers) {
-      const path = `.${name}`;
       const other = nowMembers.get(name);
-      if (other === undefined) found.push({ path, what: "is gone" });
-      else if (role === "result" && isOptional(other) && !isOptional(member))
-        found.push({ path, what: "may be missing" });
-      else if (role === "argument" && isOptional(member) && !isOptional(other))
-        found.push({ path, what: "is required" });
-      else if (!isInherited(member) || !isInherited(other)) {
-        found.push(...below(path, this.compare(this.#typeOf(member), this.#typeOf(other), role)));
-      }
+      found.push(...below(`.${name}`, other ? this.#compareMembers(member, other, role) : GONE));
     }
     for (const [name, member] of role === "argument" ? nowMembers : []) {
       if (!oldMembers.has(name) && !isOptional(member)) found.push({ path: `.${name}`, what: "is new and required" });
     }
     for (const { keyType, type } of checker.getIndexInfosOfType(old)) {
       const other = checker.getIndexInfosOfType(now).find((info) => checker.isTypeAssignableTo(keyType, info.keyType));
-      found.push(...below("[]", other ? this.compare(type, other.type, role) : [{ path: "", what: "is gone" }]));
+      found.push(...below("[]", other ? this.compare(type, other.type, role) : GONE));
     }
     for (const kind of [ts.SignatureKind.Call, ts.SignatureKind.Construct]) {
       const overloads = signaturesOf(checker, now, kind);
@@ -183,12 +199,12 @@ export class TypeComparison {
     return found;
   }
 
-  /** The type of a member when it is there. */
-  #typeOf(member: ts.Symbol): ts.Type {
-    const type = this.#checker.getTypeOfSymbol(member);
-    return isOptional(member) && !casesOf(type).some(({ flags }) => flags & (ts.TypeFlags.Null | ts.TypeFlags.Unknown))
-      ? type.getNonNullableType()
-      : type;
+  #compareMembers(old: ts.Symbol, now: ts.Symbol, role: Role): Differences {
+    if (role === "result" && isOptional(now) && !isOptional(old)) return [{ path: "", what: "may be missing" }];
+    if (role === "argument" && isOptional(old) && !isOptional(now)) return [{ path: "", what: "is required" }];
+    if (isInherited(old) && isInherited(now)) return [];
+    const [was, is] = [this.#checker.getTypeOfSymbol(old), this.#checker.getTypeOfSymbol(now)];
+    return this.compare(isOptional(old) && !isOptional(now) ? was.getNonNullableType() : was, is, role);
   }
 
   /** In the role of an `argument` the function is a callback: the library calls it. */
@@ -226,14 +242,6 @@ export class TypeComparison {
     if (declaration === undefined || !ts.isParameter(declaration)) return false;
     return declaration.dotDotDotToken !== undefined || this.#checker.isOptionalParameter(declaration);
   }
-
-  #changed(old: ts.Type, now: ts.Type): Difference {
-    const [was, is] = [old, now].map((type) => {
-      const text = this.#checker.typeToString(type).replace(/\$\d+/g, "");
-      return text.length > TYPE_CHARS_MAX ? `${text.slice(0, TYPE_CHARS_MAX)}…` : text;
-    });
-    return { path: "", what: `was ${was}, and is ${is}` };
-  }
 }
 
 interface Tag {
@@ -269,6 +277,10 @@ function closest<Candidate>(
 /** Whether the compared types differ as a whole. */
 function isMismatch({ owner, path }: Difference): boolean {
   return owner === undefined && path === "";
+}
+
+function changed(old: ts.Type, now: ts.Type): Difference {
+  return { path: "", what: { old, now } };
 }
 
 function below(step: string, differences: Differences): Differences {

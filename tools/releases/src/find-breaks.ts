@@ -1,13 +1,12 @@
 /** Compares a checkout with every recorded release. */
 import { readFileSync } from "node:fs";
-import ts from "typescript-api";
 import { type Checkout, entryPoints } from "./checkout.js";
 import { compareExports } from "./compare-exports.js";
 import { openProgram } from "./compiler.js";
 import { compareLists, parseLists, readLists } from "./lists.js";
 import { type Break, recordPath, versionsWith } from "./release.js";
 
-/** @returns the breaks of each version, the allowed ones too, with one for each place. */
+/** @returns the breaks of each version, the allowed ones too. */
 export async function findBreaks(checkout: Checkout): Promise<ReadonlyMap<string, readonly Break[]>> {
   const versions = versionsWith("commit.txt");
   const lists = await readLists(checkout);
@@ -16,20 +15,11 @@ export async function findBreaks(checkout: Checkout): Promise<ReadonlyMap<string
   const program = openProgram([...sources.values(), ...versions.map(typesOf)], ["source"]);
   return new Map(
     versions.map((version) => {
-      requireResolved(program, typesOf(version));
       const breaks = [
         ...compareLists(parseLists(readFileSync(recordPath(version, "lists.txt"), "utf8")), lists),
         ...compareExports(program, typesOf(version), sources),
       ];
-      const byPlace = new Map(breaks.map((each) => [each.place, each]));
-      return [version, [...byPlace.values()].sort((a, b) => (a.place < b.place ? -1 : 1))];
+      return [version, breaks.sort((a, b) => (a.place < b.place ? -1 : 1))];
     }),
   );
-}
-
-/** A name that the compiler cannot find has the type `any`, which would hide every break. */
-function requireResolved(program: ts.Program, file: string): void {
-  const errors = program.getSemanticDiagnostics(program.getSourceFile(file));
-  if (errors.length === 0) return;
-  throw new Error(ts.formatDiagnostics(errors, ts.createCompilerHost({})));
 }
