@@ -1254,6 +1254,39 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
 
+  tools/release-data:
+    devDependencies:
+      '@sealane/client':
+        specifier: workspace:*
+        version: link:../../packages/client
+      '@sealane/kv':
+        specifier: workspace:*
+        version: link:../../packages/kv
+      '@sealane/ledger':
+        specifier: workspace:*
+        version: link:../../packages/ledger
+      '@sealane/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../../packages/tidy
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      undici:
+        specifier: 'catalog:'
+        version: 7.30.2
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+
   tools/releases:
     dependencies:
       commander:

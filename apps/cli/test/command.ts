@@ -40,15 +40,13 @@ export interface RunOptions {
 /**
  * Starts the command.
  * @param within - A program that runs it, with its arguments.
- * @param main - The main file of another release.
  */
 export function launch(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
   within: readonly string[] = [],
-  main = MAIN,
 ): ChildProcess {
-  const [program = process.execPath, ...rest] = [...within, process.execPath, main, ...args];
+  const [program = process.execPath, ...rest] = [...within, process.execPath, MAIN, ...args];
   return spawn(program, rest, { env: { ...INHERITED, ...env } });
 }
 

@@ -2,12 +2,20 @@
  * A node in this process, from the opening of its ports until it stops. `ServiceEntry` gives it its
  * `Membership`. While the node takes part in its service, `NodeHost` runs its core.
  */
+import { setTimeout as delay } from "node:timers/promises";
 import { pemEncode } from "@sealane/crypto";
 import { nativeTokenSignatures as tokens } from "@sealane/crypto/native";
 import type { FileLedger } from "@sealane/ledger/files";
 import type { Frame, FrameVerdict } from "@sealane/transport";
 import { type NodeId, parseAddress, seqno, utf8, view } from "@sealane/wire";
-import { countsForMajorities, type IssuerKeys, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
+import {
+  countsForMajorities,
+  type IssuerKeys,
+  type NetworkNode,
+  type NodeState,
+  standingOf,
+  type UpgradeState,
+} from "@sealane/wire/api";
 import type { Headers } from "@sealane/wire/session";
 import { RequestError } from "../core/app/errors.js";
 import { type Answer, refusal } from "../core/app/request.js";
@@ -25,7 +33,7 @@ import { NodeRecord } from "./directory/node-record.js";
 import type { SnapshotStore } from "./directory/snapshot-store.js";
 import { Storage } from "./directory/storage.js";
 import { followIssuer } from "./issuer-keys.js";
-import { type AskedNetwork, askNetwork } from "./joining/ask-network.js";
+import { askNetwork } from "./joining/ask-network.js";
 import { runsFirstRelease } from "./joining/first-release.js";
 import { NodeHost } from "./node-host.js";
 import type { NodeSetup, WebOptions } from "./node-setup.js";
@@ -45,6 +53,8 @@ import {
 import { RELEASE } from "./shared/release.js";
 import { readWebCertificate, watchWebCertificate } from "./web-certificate.js";
 
+/** A service that is upgraded from 0.1.0 uses its formats for about an hour. */
+const FIRST_RELEASE_EVERY_MS = 10_000;
 const HEALTHY = utf8('{"status":"ok"}');
 const NO_SESSION = refusal(
   new RequestError("malformed", "This path only opens sessions. Use a WebSocket, or @sealane/client."),
@@ -67,8 +77,6 @@ export class LocalNode implements RunningNode {
   readonly #stopping = new AbortController();
   readonly #startedMs = nowMs();
   readonly #ports: Ports;
-  /** The nodes of release 0.1.0 of which the observer has heard. */
-  readonly #oldPeers = new Set<NodeId>();
   readonly setup: NodeSetup;
   readonly record: NodeRecord;
   readonly nodeId: NodeId;
@@ -185,7 +193,7 @@ export class LocalNode implements RunningNode {
         snapshots,
         room: dataDir.room,
         observer,
-        askNetwork: (address) => this.#askNetwork(address),
+        askNetwork: (address) => askNetwork(address, this.serviceCertificate ?? "", this.#identity, this.stopping),
         showsSnapshots: typeof this.setup.app.inspect !== "function",
         onReady: () => this.#ready.resolve(),
         onRetired: () => void this.#noteRetired(),
@@ -194,22 +202,24 @@ export class LocalNode implements RunningNode {
       },
       (handlers) => new Storage(ledger, dataDir, hardState, nowMs, handlers),
     );
+    this.#watchForFirstRelease().catch((cause: unknown) => this.fail(cause));
   }
 
-  /** Asks another node for its network. Tells the observer if that node runs release 0.1.0. */
-  async #askNetwork(address: string): Promise<AskedNetwork | undefined> {
-    const { serviceCertificate = "", stopping } = this;
-    const asked = await askNetwork(address, serviceCertificate, this.#identity, stopping);
-    // No such node can take part in a service with later formats.
-    if (asked?.from === undefined || this.upgrade?.formats !== 1) return asked;
-    const peer = asked.from;
-    if (!(await runsFirstRelease(`https://${address}`, serviceCertificate, this.#identity, stopping))) {
-      this.#oldPeers.delete(peer);
-    } else if (!this.#oldPeers.has(peer)) {
-      this.#oldPeers.add(peer);
-      this.setup.observer?.({ type: "rejected", peer, code: "release-0.1.0", atMs: nowMs() });
+  /** Tells the observer about each peer that runs release 0.1.0, while there can be one. */
+  async #watchForFirstRelease(): Promise<void> {
+    const { stopping, setup } = this;
+    const reported = new Set<NodeId>();
+    const look = async ({ id, status, apiAddress }: NetworkNode): Promise<void> => {
+      if (id === this.nodeId || status !== "trusted" || reported.has(id)) return;
+      const { serviceCertificate = "" } = this;
+      if (!(await runsFirstRelease(`https://${apiAddress}`, serviceCertificate, this.#identity, stopping))) return;
+      reported.add(id);
+      setup.observer?.({ type: "rejected", peer: id, code: "release-0.1.0", atMs: nowMs() });
+    };
+    while (!stopping.aborted && this.upgrade?.formats === 1) {
+      await Promise.all(this.state().nodes.map(look));
+      await delay(FIRST_RELEASE_EVERY_MS, undefined, { signal: stopping, ref: false }).catch(() => {});
     }
-    return asked;
   }
 
   /** Proves in TLS that this node asks. */

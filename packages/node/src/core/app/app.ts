@@ -104,9 +104,10 @@ interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
  *   },
  * });
  */
-export function defineApp<Endpoints extends Readonly<Record<string, unknown>>, Bodies = Endpoints>(
-  definition: AppDefinition<Endpoints, Bodies>,
-): App<Endpoints> {
+export function defineApp<
+  Endpoints extends Readonly<Record<string, unknown>>,
+  Bodies extends Readonly<Record<string, unknown>> = Endpoints,
+>(definition: AppDefinition<Endpoints, Bodies>): App<Endpoints> {
   const endpoints = { ...endpointsOf(definition), ...definition.endpoints };
   const { name, authenticate = [], scheduled = {}, migrations = [] } = definition;
   const { indexedMaps = [], shownMaps = [] } = definition;

@@ -1,6 +1,6 @@
 /** What `@sealane/node/core` offered in release 0.1.0, on top of today's endpoints. */
 import type { MapHandle, Reader, Transaction } from "@sealane/kv";
-import type { Schema } from "@sealane/wire/api";
+import type { z } from "zod";
 import { atOnce } from "./at-once.js";
 import { everyone } from "./callers.js";
 import {
@@ -33,7 +33,7 @@ export type ReadHandler = (reader: Reader, request: PlainRequest<undefined>) => 
 
 /** @deprecated Use `write`. */
 export interface WriteEndpoint<Body> {
-  readonly body?: Schema<unknown, Body>;
+  readonly body?: z.ZodType<Body>;
   handler(tx: Transaction, request: PlainRequest<Body>): EndpointReply;
 }
 

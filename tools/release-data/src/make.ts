@@ -1,0 +1,39 @@
+/** Adds the programs and the data of a release to this package. The README has the steps. */
+import { execFileSync } from "node:child_process";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { pack } from "./archive.js";
+import { bundle } from "./bundle.js";
+import { makeNotes } from "./make-notes.js";
+import { makeRecords } from "./make-records.js";
+import { loadPrograms } from "./programs.js";
+import type { Report } from "./report.js";
+
+const [release, checkout] = process.argv.slice(2);
+if (release === undefined || checkout === undefined) throw new Error("usage: make.js VERSION BUILT_CHECKOUT");
+const git = (...args: string[]): string => execFileSync("git", ["-C", checkout, ...args], { encoding: "utf8" }).trim();
+if (git("status", "--porcelain") !== "") throw new Error(`${checkout} has changes. Use a clean checkout.`);
+const commit = git("rev-parse", "HEAD");
+
+const work = await mkdtemp(join(tmpdir(), "sealane-release-"));
+const [programsDir, dataDir] = [join(work, "programs"), join(work, "data")];
+try {
+  for (const dir of [programsDir, dataDir]) await mkdir(dir);
+  await bundle(resolve(checkout), programsDir);
+  const programs = await loadPrograms(release, programsDir);
+  // With relative paths, nothing that the release writes or prints names this machine's folders.
+  process.chdir(dataDir);
+  const [records, notes] = [await makeRecords(programs), await makeNotes(programs)];
+  const report: Report = { release, commit, madeAtMs: Date.now(), records, notes };
+  await writeFile("report.json", JSON.stringify(report));
+
+  const target = fileURLToPath(new URL(`../${release}`, import.meta.url));
+  await mkdir(target); // fails for a release that is there, because its files must never change
+  await pack(programsDir, join(target, "programs.json.br"));
+  await pack(dataDir, join(target, "data.json.br"));
+  await writeFile(join(target, "commit.txt"), `${commit}\n`);
+} finally {
+  await rm(work, { recursive: true, force: true });
+}

@@ -1,0 +1,67 @@
+/** What a release has said about its own data. Today's code must say the same. */
+import { type Answer, ask, contentAt, type Server, seqnoOf } from "./ask.js";
+
+/** The file `report.json`, beside the directories that it describes. */
+export interface Report {
+  readonly release: string;
+  readonly commit: string;
+  /** The time of day when the data was complete. */
+  readonly madeAtMs: number;
+  readonly records: RecordsReport;
+  readonly notes: NotesReport;
+}
+
+export interface ServiceReport {
+  /** `contentAt` each path, with `headers`. */
+  readonly contents: Readonly<Record<string, unknown>>;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly receipts: readonly StoredReceipt[];
+}
+
+export interface StoredReceipt {
+  readonly txId: string;
+  /** PEM: what the service had when it gave the receipt. */
+  readonly serviceCertificate: string;
+  readonly json: unknown;
+  /** Base64. */
+  readonly cose: string;
+  readonly claims?: string;
+}
+
+export interface RecordsReport extends ServiceReport {
+  /** The transaction of each key whose write was confirmed shortly before the nodes were killed. */
+  readonly confirmed: Readonly<Record<string, string>>;
+  /** What the command printed for these arguments, without `--json`. Paths are relative. */
+  readonly printed: readonly { readonly args: readonly string[]; readonly lines: readonly unknown[] }[];
+}
+
+export interface NotesReport extends ServiceReport {
+  /** The answer to `POST /sessions` with `IDEMPOTENT`. */
+  readonly firstAnswer?: Answer;
+}
+
+export const IDEMPOTENT = { "idempotency-key": "only-once" };
+
+/** Asks for each of these paths, for their histories, and for all entries through `lastTxId`. */
+export async function contentsOf(
+  server: Server,
+  paths: readonly string[],
+  lastTxId: string,
+  headers: ServiceReport["headers"] = {},
+): Promise<Record<string, unknown>> {
+  const range = `?to=${seqnoOf(lastTxId)}`;
+  const contents: Record<string, unknown> = {};
+  for (const path of [...paths, ...paths.map((each) => `${each}/history${range}`), `/tx${range}`]) {
+    const content = await contentAt(server, path, headers);
+    if (Object(content).error !== undefined) throw new Error(`GET ${path} failed: ${JSON.stringify(content)}`);
+    contents[path] = content;
+  }
+  return contents;
+}
+
+export async function receiptOf(server: Server, txId: string): Promise<StoredReceipt> {
+  const json = await ask(server, "GET", `/tx/${txId}/receipt`);
+  const cose = await ask(server, "GET", `/tx/${txId}/receipt?form=cose`);
+  if (json.status !== 200 || cose.status !== 200) throw new Error(`there is no receipt for ${txId}`);
+  return { txId, serviceCertificate: server.serviceCertificate ?? "", json: json.body, cose: String(cose.body) };
+}

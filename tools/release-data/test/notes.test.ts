@@ -1,0 +1,57 @@
+/** Today's library continues the application that each release has stored. */
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
+import * as kv from "@sealane/kv";
+import * as library from "@sealane/node";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { ask, commit, contentAt } from "../src/ask.js";
+import { notesApp, SESSION_MS } from "../src/notes-app.js";
+import { untilActive } from "../src/programs.js";
+import { IDEMPOTENT } from "../src/report.js";
+import { dataOf, expectWhole, RELEASES } from "./support.js";
+
+/** With port 0, a node would listen where it did before. That port may be taken by now. */
+async function freeAddress(): Promise<library.ListenOptions> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { address: host, port } = server.address() as AddressInfo; // it listens on TCP
+  await once(server.close(), "close");
+  return { host, port };
+}
+
+test("no release is missing", () => {
+  expect(RELEASES).toEqual(expect.arrayContaining(["0.1.0", "0.2.0"]));
+});
+
+test.each(RELEASES)("an application's data of %s opens whole", async (release) => {
+  const { dir, report } = await dataOf(release);
+  const { headers, firstAnswer } = report.notes;
+  // Entries that expire are still there only on the day on which the data was made.
+  const now = vi.spyOn(Date, "now");
+  onTestFinished(() => now.mockRestore());
+  const setClock = (atMs: number): void => {
+    const sinceMs = performance.now();
+    now.mockImplementation(() => Math.floor(atMs + performance.now() - sinceMs));
+  };
+  if (firstAnswer !== undefined) setClock(report.madeAtMs);
+
+  const node = await library.startNode({
+    dataDir: join(dir, "notes"),
+    service: { type: "resume" },
+    app: notesApp(release, { kv, node: library }),
+    node: await freeAddress(),
+    api: await freeAddress(),
+  });
+  onTestFinished(() => node.stop());
+  await untilActive(node);
+  await expectWhole(node, report.notes);
+  await commit(node, "PUT", "/notes/new", { text: "today" }, headers);
+  expect(await contentAt(node, "/notes/new", headers)).toEqual({ text: "today", length: 5 });
+  if (firstAnswer === undefined) return;
+
+  expect(await contentAt(node, "/notes/new")).toEqual({ error: "unauthenticated" });
+  expect(await ask(node, "POST", "/sessions", undefined, { ...headers, ...IDEMPOTENT })).toEqual(firstAnswer);
+  setClock(report.madeAtMs + SESSION_MS);
+  await expect.poll(() => contentAt(node, "/sessions", headers)).toEqual({ sessions: [] });
+});

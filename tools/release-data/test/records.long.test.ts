@@ -1,0 +1,68 @@
+/** Today's command continues the service that each release left when its nodes were killed. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { expect, test } from "vitest";
+import { commit, contentAt } from "../src/ask.js";
+import { FIRST_RELEASE, untilActive } from "../src/programs.js";
+import { clientOf, dataOf, expectWhole, LISTEN, RELEASES, serviceIn, TODAY } from "./support.js";
+
+test.each(RELEASES)(
+  "the ledgers, the archive and the secrets of %s read as that release read them",
+  async (release) => {
+    const { dir, report } = await dataOf(release);
+    for (const { args, lines } of report.records.printed) {
+      const here = args.map((arg) => (arg.startsWith("records/") ? join(dir, arg) : arg));
+      expect(await TODAY.json(...here), args.join(" ")).toEqual(lines);
+    }
+    const [first, out] = [join(dir, "records/node0"), join(dir, "today.json")];
+    const share = ["--encryption-key", join(first, "member0.encryption.private.pem")];
+    await TODAY.run("ledger", "recover-secrets", first, ...share, "--out", out);
+    const read = async (file: string): Promise<unknown> => JSON.parse(await readFile(file, "utf8"));
+    // A failure must not print the secrets.
+    expect(isDeepStrictEqual(await read(out), await read(join(dir, "records/secrets.json")))).toBe(true);
+    await TODAY.run("ledger", "verify", join(dir, "notes"), "--service-cert", join(dir, "notes/service.pem"));
+  },
+);
+
+test.each(RELEASES)("three nodes of %s that were killed under load open whole", async (release) => {
+  const { dir, report } = await dataOf(release);
+  const { contents, confirmed } = report.records;
+  const service = serviceIn(join(dir, "records"));
+  await service.resume(TODAY, service.nodes);
+  await expectWhole(service.server(), report.records);
+
+  const txId = await commit(service.server(), "PUT", "/records/new", { value: "today" });
+  for (const node of service.nodes) {
+    const client = clientOf(service.server(node));
+    await client.waitForCommit(txId);
+    const own = (key: string) => client.get(key, { consistency: "serializable" });
+    for (const [key, txId] of Object.entries(confirmed)) expect(await own(key)).toEqual({ key, value: key, txId });
+    for (const [path, content] of Object.entries(contents)) {
+      if (!path.includes("?")) expect(await own(Object(content).key)).toEqual(content);
+    }
+  }
+  if (release === FIRST_RELEASE) {
+    const client = clientOf(service.server());
+    expect(await TODAY.run("get", ".", ...service.asking)).toBe('"one dot"\n');
+    expect(await TODAY.json("history", "key", "..", ...service.asking)).toMatchObject([{ value: "two dots" }]);
+    expect((await client.list({ prefix: "." }).next()).value).toMatchObject({ key: "." });
+    expect(await client.remove("..")).toBe(true);
+    expect(await contentAt(service.server(), "/records/%2E%2E")).toEqual({ error: "not-found" });
+  }
+  for (const node of service.nodes) {
+    expect(await node.stop()).toBe(0);
+    await TODAY.run("ledger", "verify", node.dir, "--service-cert", service.certificateFile);
+  }
+});
+
+test.each(RELEASES.filter((each) => each !== FIRST_RELEASE))("the backup of %s restores whole", async (release) => {
+  const { dir, report } = await dataOf(release);
+  const at = (path: string): string => join(dir, "records", path);
+  const service = serviceIn(join(dir, "restored"));
+  const keys = ["--secrets", at("secrets.json"), "--service-cert", at("node0/service.pem")];
+  await service.nodes[0].start(TODAY, "restore", at("backup"), ...keys, ...LISTEN);
+  await untilActive(service.server());
+  await expectWhole(service.server(), report.records);
+  await commit(service.server(), "PUT", "/records/new", { value: "today" });
+});

@@ -1,0 +1,77 @@
+/** The releases in this package, and the checks that all their services share. */
+import { readdirSync } from "node:fs";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { connect } from "@sealane/client";
+import { verifyReceipt, webCrypto } from "@sealane/ledger/receipt";
+import { expect, onTestFinished } from "vitest";
+import { unpack } from "../src/archive.js";
+import { contentAt, type Server } from "../src/ask.js";
+import { Command, loadPrograms, PATIENCE_MS, type Programs } from "../src/programs.js";
+import type { Report, ServiceReport } from "../src/report.js";
+import { Service } from "../src/service.js";
+
+const PACKAGE = fileURLToPath(new URL("..", import.meta.url));
+
+export const RELEASES = readdirSync(PACKAGE).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
+
+/** `pnpm test:long` builds it first. */
+export const TODAY = new Command(join(PACKAGE, "../../apps/cli/dist/main.js"));
+
+/** No client takes a port of this address while its node is down. */
+export const LISTEN = ["--node", "127.0.0.2:0", "--api", "127.0.0.2:0"];
+
+export async function temporaryDir(): Promise<string> {
+  const dir = await mkdtemp(join(tmpdir(), "sealane-release-"));
+  onTestFinished(() => rm(dir, { recursive: true, force: true, maxRetries: 5 }));
+  return dir;
+}
+
+export async function programsOf(release: string): Promise<Programs> {
+  const dir = await temporaryDir();
+  await unpack(join(PACKAGE, release, "programs.json.br"), dir);
+  return loadPrograms(release, dir);
+}
+
+export async function dataOf(release: string): Promise<{ readonly dir: string; readonly report: Report }> {
+  const dir = await temporaryDir();
+  await unpack(join(PACKAGE, release, "data.json.br"), dir);
+  return { dir, report: JSON.parse(await readFile(join(dir, "report.json"), "utf8")) };
+}
+
+/** Its processes end with the test. */
+export function serviceIn(dir: string, ...flags: readonly string[]): Service {
+  const service = new Service(dir, ...flags);
+  onTestFinished(() => service.kill());
+  return service;
+}
+
+/** Today's client. It is closed after the test. */
+export function clientOf({ apiUrl, serviceCertificate }: Server) {
+  const client = connect({ urls: [apiUrl], serviceCertificate, timeoutMs: PATIENCE_MS });
+  onTestFinished(() => client.close());
+  return client;
+}
+
+/** The node says what the release said, and proves the same transactions. */
+export async function expectWhole(server: Server, { contents, headers, receipts }: ServiceReport): Promise<void> {
+  for (const [path, content] of Object.entries(contents)) {
+    expect(await contentAt(server, path, headers), path).toEqual(content);
+  }
+  const client = clientOf(server);
+  const crypto = webCrypto(globalThis.crypto.subtle);
+  const utf8 = (text: string) => new TextEncoder().encode(text);
+  for (const { txId, serviceCertificate, json, cose, claims } of receipts) {
+    const claimed = claims === undefined ? {} : { claims: utf8(claims) };
+    const stored = { json: utf8(JSON.stringify(json)), cose: new Uint8Array(Buffer.from(cose, "base64")) };
+    for (const form of ["json", "cose"] as const) {
+      const before = await verifyReceipt(stored[form], { crypto, serviceCertificate, ...claimed });
+      // The ledger of 0.1.0 holds the signature for COSE, so a recovery does not change who signs.
+      const isStored = form === "cose" && (await contentAt(server, `/tx/${txId}/receipt?form=cose`)) === cose;
+      const { facts } = await client.receipt(txId, { form, ...claimed, ...(isStored && { serviceCertificate }) });
+      expect([facts.transactionId, facts.leaf]).toEqual([before.transactionId, before.leaf]);
+    }
+  }
+}

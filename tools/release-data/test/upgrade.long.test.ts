@@ -1,0 +1,116 @@
+/** Nodes of each release meet today's nodes. All of them are processes. */
+import { join } from "node:path";
+import { connect } from "@sealane/client";
+import { expect, onTestFinished, test } from "vitest";
+import { commit, contentAt } from "../src/ask.js";
+import {
+  type Command,
+  FIRST_RELEASE,
+  type NodeProcess,
+  PATIENCE_MS,
+  until,
+  untilActive,
+  voting,
+} from "../src/programs.js";
+import { LISTEN, programsOf, RELEASES, serviceIn, TODAY, temporaryDir } from "./support.js";
+
+/** After each step of an upgrade, each client must complete this many writes. */
+const WRITES_PER_STEP = 5;
+
+test.each(RELEASES.filter((each) => each !== FIRST_RELEASE))(
+  "a service of %s is upgraded node by node under load, and no call fails",
+  async (release) => {
+    const { command: earlier, library } = await programsOf(release);
+    const service = serviceIn(await temporaryDir(), "--snapshot-every", "200");
+    const [first, second, third] = service.nodes;
+    await service.found(earlier, () => LISTEN);
+
+    // Each node is the first choice of two clients: one of that release, and one of today.
+    const urls = service.nodes.map(({ apiUrl }) => apiUrl);
+    const options = { serviceCertificate: service.server().serviceCertificate, timeoutMs: PATIENCE_MS };
+    const clients = [library.client.connect, connect].flatMap((each) =>
+      urls.map((_, at) => each({ ...options, urls: [...urls.slice(at), ...urls.slice(0, at)] })),
+    );
+    let isOver = false;
+    onTestFinished(() => {
+      isOver = true;
+      for (const client of clients) client.close();
+    });
+    const failures: unknown[] = [];
+    const written = clients.map(() => 0);
+    const load = clients.map(async (client, number) => {
+      for (let value = 1; !isOver; value++) {
+        await client.put(`client-${number}`, value);
+        written[number] = value;
+        expect(await client.get(`client-${number}`)).toMatchObject({ value });
+      }
+    });
+    for (const each of load) each.catch((error: unknown) => failures.push(error));
+    const replace = async (node: NodeProcess, command: Command): Promise<void> => {
+      expect(await node.stop()).toBe(0);
+      await service.resume(command, [node]);
+      const goals = written.map((count) => count + WRITES_PER_STEP);
+      await until(() => failures.length > 0 || written.every((count, number) => count >= (goals[number] ?? 0)));
+      expect(failures).toEqual([]);
+      for (const { log } of service.nodes) expect(log).not.toContain("Stop all nodes");
+    };
+
+    await replace(second, TODAY); // a backup of an earlier primary
+    await replace(first, TODAY); // the primary
+    await replace(second, earlier); // a node can go back
+    await replace(third, TODAY);
+    await replace(second, TODAY);
+
+    isOver = true;
+    await Promise.all(load);
+    // Every write is in the ledger once, and in its order.
+    for (const [number, count] of written.entries()) {
+      const history = await contentAt(service.server(), `/records/client-${number}/history?limit=1000`);
+      expect(history).toMatchObject(Array.from({ length: count }, (_, at) => ({ value: at + 1 })));
+    }
+  },
+);
+
+test("nodes that meet 0.1.0 say that all nodes must stop, and that upgrades the service", async () => {
+  const { command: earlier } = await programsOf(FIRST_RELEASE);
+  const dir = await temporaryDir();
+  const service = serviceIn(dir);
+  const [first, second, third] = service.nodes;
+  const [newJoiner, oldJoiner] = serviceIn(join(dir, "joiners")).nodes;
+  await service.found(earlier, () => LISTEN);
+  const txId = await commit(service.server(), "PUT", "/records/ship", { value: "Vega" });
+  const refusalOf = async (node: NodeProcess, command: Command): Promise<string> => {
+    await node.start(command, ...service.joining, ...LISTEN).catch(() => {}); // it may end before it prints
+    expect(await node.ended).toBe(1);
+    return node.log;
+  };
+  const message = /runs Sealane 0\.1\.0.*Stop all nodes/;
+
+  expect(await refusalOf(newJoiner, TODAY)).toMatch(message);
+  const isNamed = (old: NodeProcess, by: NodeProcess) => by.log.includes(`Node ${old.nodeId} runs Sealane 0.1.0`);
+  await third.stop();
+  await third.start(TODAY, "start");
+  await until(() => isNamed(first, third) && isNamed(second, third));
+  expect(third.log).toMatch(message);
+  // The last node of 0.1.0 cannot read its new primary, and never answers.
+  await second.stop();
+  await second.start(TODAY, "start");
+  await until(() => isNamed(first, second));
+
+  for (const node of service.nodes) expect(await node.stop()).toBe(0);
+  await service.resume(TODAY, service.nodes);
+  expect(await contentAt(service.server(), "/records/ship")).toEqual({ key: "ship", value: "Vega", txId });
+  expect(await contentAt(service.server(), "/node/upgrade")).toMatchObject({ formats: 1 });
+  expect(await refusalOf(oldJoiner, earlier)).toMatch(message);
+  await newJoiner.start(TODAY, "start");
+  await until(() => TODAY.run("trust", newJoiner.nodeId, ...voting(first.dir, first)));
+  await untilActive(service.server(newJoiner));
+  for (const { log } of [...service.nodes, newJoiner]) expect(log).not.toMatch(message);
+
+  // Once the service uses later formats, 0.1.0 no longer starts in its directories.
+  for (const node of service.nodes) await node.stop();
+  await service.resume(TODAY, service.nodes, "--upgrade-after", "1");
+  await until(async () => Object(await contentAt(service.server(), "/node/upgrade")).formats > 1);
+  await third.stop();
+  await expect(third.start(earlier, "start")).rejects.toThrow("state.json");
+});
