@@ -7,8 +7,8 @@ import { fileDigest, ledgerDirectory, openLedger, SnapshotDirectory } from "../s
 import { type LedgerFigures, type LedgerSource, ledgerFigures, memorySource } from "../src/index.js";
 import { decodeSnapshot, encodeSnapshot, snapshotSteps } from "../src/snapshot.js";
 import { MemoryDisk } from "../src/testing.js";
-import { at, createLedger, fill, secrets, suite } from "./fixture.js";
-import { entriesOf, proveSnapshot, stateOf } from "./state.js";
+import { at, codeOf, createLedger, fill, secrets, suite } from "./fixture.js";
+import { entriesOf, flip, proveSnapshot, stateOf } from "./state.js";
 
 const ledger = createLedger({ chunkBytes: 1 });
 const entries = fill(ledger, 6);
@@ -42,11 +42,15 @@ test("the result has no bytes of a state that has changed since", () => {
   expect(() => result.bytes).toThrow();
 });
 
-test("a suite without streams writes and reads snapshots", () => {
+test("a suite without streams writes and reads snapshots, and refuses changed ones", () => {
   const { sha256Stream: _, sealingStream: __, openingStream: ___, ...rest } = suite;
-  const { bytes } = encodeSnapshot(rest as CryptoSuite, secrets, input);
-  expect(hex(bytes)).toBe(hex(proven.bytes));
-  expect(decodeSnapshot(rest as CryptoSuite, secrets, bytes).digest).toEqual(proven.digest);
+  const old = rest as CryptoSuite;
+  const entry = { key: Uint8Array.of(1), value: new Uint8Array(2_500_000), writtenAt: 1 };
+  const large = { ...input, maps: [{ name: "large", changedAt: 1, entries: [entry] }] };
+  const { bytes, digest } = encodeSnapshot(old, secrets, large);
+  expect(digest).toEqual(encodeSnapshot(suite, secrets, large).digest);
+  expect(decodeSnapshot(old, secrets, bytes).privateMaps?.map(({ name }) => name)).toEqual(["large"]);
+  expect(codeOf(() => decodeSnapshot(old, secrets, flip(bytes, 8_000_000)))).toBe("bad-tag");
 });
 
 test("a directory writes, commits, stores and reads whole files", async () => {

@@ -63,6 +63,8 @@ export async function storeWhole(
   evidenceSeqno: Seqno,
   parts: readonly Uint8Array[],
 ): Promise<string> {
+  const name = committedSnapshotName(at, evidenceSeqno);
+  if ((await snapshots.list()).some((known) => known.name === name)) return name;
   const file = await snapshots.create(at);
   try {
     for (const part of parts) await file.append(part);

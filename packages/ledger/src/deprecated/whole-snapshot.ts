@@ -9,11 +9,12 @@ interface IterableMap extends Omit<SnapshotMapState, "entries"> {
 
 export type IterableMaps<Input> = Omit<Input, "maps"> & { readonly maps: Iterable<IterableMap> };
 
+/** Arrays are copied too, because 0.1.0 let them change after the first step. */
 export function indexedMaps(maps: Iterable<SnapshotMapState | IterableMap>): readonly SnapshotMapState[] {
   return Array.from(maps, ({ name, changedAt, entries }) => ({
     name,
     changedAt,
-    entries: "at" in entries ? entries : [...entries],
+    entries: "at" in entries && !Array.isArray(entries) ? entries : [...entries],
   }));
 }
 
