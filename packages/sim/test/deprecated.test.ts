@@ -22,4 +22,5 @@ test("rotateSecret and rotationOf(seqno) replace the ledger secret", () => {
   const current = primary.disk.secrets?.at(-1)?.from ?? 0;
   expect(cluster.ask(primary, cluster.rotationOf(seqno(current)))?.status).toBe(200);
   expect(primary.disk.secrets).toHaveLength(3);
+  expect(primary.disk.entries).toHaveLength(primary.disk.lastSeqno - primary.disk.firstSeqno + 1);
 });

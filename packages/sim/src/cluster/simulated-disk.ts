@@ -81,6 +81,26 @@ export class SimulatedDisk {
     this.ledger = new StoredLedger(random);
   }
 
+  /** @deprecated Use `ledger.firstSeqno`. */
+  get firstSeqno(): Seqno {
+    return this.ledger.firstSeqno;
+  }
+
+  /** @deprecated Use `ledger.lastSeqno`. */
+  get lastSeqno(): Seqno {
+    return this.ledger.lastSeqno;
+  }
+
+  /** @deprecated Use `ledger.syncedSeqno`. */
+  get syncedSeqno(): Seqno {
+    return this.ledger.syncedSeqno;
+  }
+
+  /** @deprecated Use `ledger.entries`. */
+  get entries(): readonly Uint8Array[] {
+    return this.ledger.entries;
+  }
+
   /** The view, the vote and the commit seqno on the disk. */
   get hardState(): HardState {
     return this.#hardState;
