@@ -25,6 +25,12 @@ test.each(RELEASES.filter((each) => each !== FIRST_RELEASE))(
     const [first, second, third] = service.nodes;
     await service.found(earlier, () => LISTEN);
 
+    // A joiner does not take this release for 0.1.0, although 0.2.0 calls itself so.
+    const [joiner] = serviceIn(await temporaryDir()).nodes;
+    await joiner.start(TODAY, ...service.joining, ...LISTEN);
+    await until(async () => JSON.stringify(await contentAt(service.server(), "/node/network")).includes(joiner.nodeId));
+    expect(await joiner.stop()).toBe(0);
+
     // Each node is the first choice of two clients: one of that release, and one of today.
     const urls = service.nodes.map(({ apiUrl }) => apiUrl);
     const options = { serviceCertificate: service.server().serviceCertificate, timeoutMs: PATIENCE_MS };
