@@ -19,6 +19,11 @@ const CASES: readonly Case[] = [
   ["a new code", 'function f(): "a" | "b"', 'function f(): "a" | "b" | "c"'],
   ["a longer list of names", 'const a: readonly ["a"]', 'const a: readonly ["b", "a"]'],
   ["a new argument of a callback", "function f(g: () => void): void", "function f(g: (a: 1) => void): void"],
+  [
+    "a field in a result that programs pass on",
+    "interface Report { a: 1 } function f(report: Report): 1",
+    "interface Report { a: 1; b: 1 }; function f(report: Report): 1",
+  ],
   ["a new method", "class A { f(a: A): void }", "class A { #b; f(a: A): void; g(): void }"],
 
   ["a removed export", "const a: 1, b: 1", "const a: 1", "b is gone"],

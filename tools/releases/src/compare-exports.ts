@@ -3,6 +3,7 @@ import ts from "typescript-api";
 import { plainName, type Role, TypeComparison } from "./compare-types.js";
 import { exportsOf, exportsOfFile, isValue, resolved } from "./compiler.js";
 import type { Break } from "./release.js";
+import { RESULTS } from "./results.js";
 
 const TYPE_CHARS_MAX = 70;
 
@@ -16,7 +17,6 @@ export function compareExports(
   sources: ReadonlyMap<string, string>,
 ): readonly Break[] {
   const checker = program.getTypeChecker();
-  const comparison = new TypeComparison(checker);
   const entries = [...exportsOfFile(program, recorded)].map(([entry, all]) => ({
     entry,
     exports: exportsOf(checker, all),
@@ -26,6 +26,10 @@ export function compareExports(
   for (const { entry, exports } of entries.toReversed()) {
     for (const [name, symbol] of exports) homes.set(resolved(checker, symbol), `${entry} ${name}`);
   }
+  const results = [...homes.keys()].filter(
+    (symbol) => RESULTS.has(plainName(symbol)) && symbol.flags & ts.SymbolFlags.Type,
+  );
+  const comparison = new TypeComparison(checker, new Set(results.map((each) => checker.getDeclaredTypeOfSymbol(each))));
 
   const breaks: Break[] = [];
   for (const { entry, exports } of entries) {

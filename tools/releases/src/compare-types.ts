@@ -32,15 +32,22 @@ const GONE: Differences = [{ path: "", what: "is gone" }];
 
 export class TypeComparison {
   readonly #checker: ts.TypeChecker;
+  readonly #results: ReadonlySet<ts.Type>;
   readonly #known = new Map<ts.Type, Map<ts.Type, Partial<Record<Role, Differences>>>>();
   #depth = 0;
 
-  constructor(checker: ts.TypeChecker) {
+  /** @param results - Types that only the library makes, like the instances of its classes. */
+  constructor(checker: ts.TypeChecker, results: ReadonlySet<ts.Type>) {
     this.#checker = checker;
+    this.#results = results;
   }
 
-  compare(old: ts.Type, now: ts.Type, role: Role): Differences {
+  compare(old: ts.Type, now: ts.Type, given: Role): Differences {
     if (old === now || this.#depth > DEPTH_MAX) return [];
+    // The flag proves the cast. The target of `App<X>` is `App`.
+    const declared = objectFlags(old) & ts.ObjectFlags.Reference ? (old as ts.TypeReference).target : old;
+    const isInstance = (objectFlags(declared) & ts.ObjectFlags.Class) !== 0 && isOurObject(old);
+    const role = isInstance || this.#results.has(declared) ? "result" : given;
     const ofOld = this.#known.get(old) ?? new Map<ts.Type, Partial<Record<Role, Differences>>>();
     const known = ofOld.get(now) ?? {};
     this.#known.set(old, ofOld.set(now, known));
@@ -170,10 +177,8 @@ export class TypeComparison {
     return field !== undefined && this.#checker.isTypeAssignableTo(literal, this.#checker.getTypeOfSymbol(field));
   }
 
-  #compareObjects(old: ts.Type, now: ts.Type, given: Role): Differences {
+  #compareObjects(old: ts.Type, now: ts.Type, role: Role): Differences {
     const checker = this.#checker;
-    // Only the library makes the instances of its classes, wherever a program passes them.
-    const role = old.getSymbol()?.flags === ts.SymbolFlags.Class ? "result" : given;
     const [oldMembers, nowMembers] = [membersOf(old), membersOf(now)];
     const isUnrelated = oldMembers.size > 1 && ![...oldMembers.keys()].some((name) => nowMembers.has(name));
     if (isUnrelated) return [changed(old, now)];

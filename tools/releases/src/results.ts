@@ -1,0 +1,16 @@
+/**
+ * Exported types whose values only the library makes. A program gets one, and may pass it on to
+ * another function. So these types may gain fields, although they are arguments too. Do not list a
+ * type that programs write or implement, such as `CryptoSuite`.
+ */
+export const RESULTS: ReadonlySet<string> = new Set([
+  // What a node says about itself and its service.
+  ...["Consortium", "GovernanceState", "MissingNode", "NetworkNode", "NetworkState", "NodeState", "OpenAction"],
+  ...["NodeEvent", "QueueState", "UpgradeState", "Vitals", "Voting"],
+  // Nodes and applications.
+  ...["App", "AuthenticationContext", "Index", "IndexedMap", "MapHandle", "MigrationContext", "RunningNode"],
+  // What was read from a ledger or a certificate.
+  ...["Certificate", "DecodedEntry", "DecodedSnapshot", "RestorePlan", "SignatureRecord"],
+  // What a simulation has found.
+  ...["FoundFailure", "Recording", "Report", "Violation"],
+]);
