@@ -1,3 +1,5 @@
+type KeyWatcher = (map: string, key: Uint8Array, change: "created" | "removed") => void;
+
 /**
  * A transaction reads the state from when it began, together with its own changes. Its result is a
  * write set. Nobody else sees the changes before `Store.apply`.
@@ -33,6 +35,7 @@ export class Transaction extends Reader {
   #bytes = 0;
   /** Invariant: the number of changes in `#pending`, at most `TRANSACTION_CHANGES_MAX`. */
   #count = 0;
+  #watcher: KeyWatcher | undefined;
 
   /** @internal Use `Store.begin`. */
   constructor(base: Reader, copies: Copies, isCurrent: () => boolean);
@@ -63,8 +66,10 @@ export class Transaction extends Reader {
     checkKey(key);
     checkValue(value);
     const indexed = this.indexes.has(map) ? this.#indexChanges({ name: map, writes: [[key, value]], removes: [] }) : [];
+    const isCreated = this.#watcher !== undefined && !this.has(map, key);
     this.#change(map, idOfKey(key), this.#copies.of(value));
     this.#changeIndexes(indexed);
+    if (isCreated) this.#watcher?.(map, key, "created");
   }
 
   /**
@@ -82,7 +87,16 @@ export class Transaction extends Reader {
     // only this transaction has written it, so nothing remains
     else this.#forget(map, idOfKey(key));
     this.#changeIndexes(indexed);
+    this.#watcher?.(map, key, "removed");
     return true;
+  }
+
+  /**
+   * Calls `watcher` after each later change that creates or removes a key, so that it can keep
+   * records about keys up to date. It may change the transaction. It replaces an earlier watcher.
+   */
+  watchKeys(watcher: KeyWatcher): void {
+    this.#watcher = watcher;
   }
 
   /**

@@ -16,7 +16,7 @@ const endOf = map("sealane.ends.by-key", { key: tuple(utf8Text, rawBytes), value
 
 /**
  * Removes an entry of a map at a time of day. A new value for the key does not change that. Another
- * call does.
+ * call does. The end belongs to this entry: if you delete it, a later one with its key has no end.
  * @param at - In ms since 1970, such as `now + 3_600_000`. Undefined keeps the entry for ever.
  * @throws {KvError} `key-too-large` when the name of the map and the key are too long together.
  * @example
@@ -30,14 +30,33 @@ export function expireAt<K>(
   at: number | undefined,
 ): void {
   const id = codec.encode(key);
-  const before = tx.map(endOf).get([name, id]);
-  if (before !== undefined) tx.map(ends).delete([before, name, id]);
-  if (at === undefined) {
-    tx.map(endOf).delete([name, id]);
-    return;
-  }
+  clearEnd(tx, name, id);
+  if (at === undefined) return;
+  followEntries(tx);
   tx.map(ends).put([Math.ceil(at), name, id], NOTHING);
   tx.map(endOf).put([name, id], Math.ceil(at));
+}
+
+/** Begins a transaction for the code of an application, in which no end outlives its entry. */
+export function beginWithEnds(store: Store): Transaction {
+  const tx = store.begin();
+  if (store.read("latest").size(endOf.name) > 0) followEntries(tx);
+  return tx;
+}
+
+function followEntries(tx: Transaction): void {
+  tx.watchKeys((name, id, change) => {
+    if (name === ends.name || name === endOf.name) return;
+    // A new entry keeps only an end from this very transaction, which has no version yet.
+    if (change === "removed" || tx.map(endOf).versionOf([name, id]) !== undefined) clearEnd(tx, name, id);
+  });
+}
+
+function clearEnd(tx: Transaction, name: string, id: Uint8Array): void {
+  const before = tx.map(endOf).get([name, id]);
+  if (before === undefined) return;
+  tx.map(ends).delete([before, name, id]);
+  tx.map(endOf).delete([name, id]);
 }
 
 /** When the next entry ends, in ms since 1970. */

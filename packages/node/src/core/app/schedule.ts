@@ -11,7 +11,7 @@ import type { WriteSet } from "@sealane/wire";
 import { z } from "zod";
 import { atOnce } from "./at-once.js";
 import { failureText } from "./errors.js";
-import { nextEndMs, removeEnded } from "./expiry.js";
+import { beginWithEnds, nextEndMs, removeEnded } from "./expiry.js";
 import { ApplicationFit, type Migration } from "./migrations.js";
 import { Random } from "./random.js";
 
@@ -77,7 +77,7 @@ export class Schedule {
   /** @param isDue - False when the application has just got this schedule. */
   #run(name: string, { everyMs, run }: Scheduled, store: Store, now: number, isDue: boolean): WriteSet {
     const next = { dueMs: (Math.floor(now / everyMs) + 1) * everyMs };
-    const tx = store.begin();
+    const tx = beginWithEnds(store);
     try {
       if (isDue) atOnce(run(tx, { now, random: this.#random }));
       tx.map(scheduledRuns).put(name, next);

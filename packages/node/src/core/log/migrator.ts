@@ -6,6 +6,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import type { Reader, Store } from "@sealane/kv";
 import type { WriteSet } from "@sealane/wire";
 import { failureText } from "../app/errors.js";
+import { beginWithEnds } from "../app/expiry.js";
 import { ApplicationFit, type Fit, type Migration, migrateOn, migrationProgress } from "../app/migrations.js";
 import { Random } from "../app/random.js";
 import { FORMATS_WITH_MIGRATIONS, formatsIn } from "../state/formats.js";
@@ -69,7 +70,7 @@ export class Migrator {
     this.isBusy = this.#fit.in(latest) === "ahead" && this.canRun(latest);
     const next = this.isBusy ? this.#migrations[migrationProgress(latest).done.length] : undefined;
     if (next === undefined) return [];
-    const tx = store.begin();
+    const tx = beginWithEnds(store);
     try {
       migrateOn(tx, next, { now, random: this.#random });
       const writeSet = tx.writeSet();
