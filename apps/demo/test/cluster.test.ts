@@ -45,7 +45,7 @@ test("no write is lost or done twice when the primary is killed in the middle of
   onTestFinished(() => cluster.close());
   await cluster.bringUp();
   const urls = [0, 1, 2].map((node) => cluster.node(node).apiUrl);
-  const client = connect({ urls, serviceCertificate: cluster.serviceCertificate });
+  const client = connect({ urls, serviceCertificate: cluster.serviceCertificate, timeoutMs: 300_000 });
   onTestFinished(() => client.close());
 
   const keys = Array.from({ length: BATCHES * BATCH }, (_, number) => `ship-${number}`);

@@ -31,13 +31,14 @@ import {
   type TxStatus,
 } from "@sealane/wire/api";
 import { checkCall, type Headers, type Reply } from "@sealane/wire/session";
+import { batchAnswerOf } from "./batch-answer.js";
 import type { CallOptions } from "./call-options.js";
 import type { Request } from "./carriers/carrier.js";
 import { FetchCarrier } from "./carriers/fetch-carrier.js";
 import type { Platform } from "./carriers/platform.js";
 import { Sessions } from "./carriers/sessions.js";
 import { type Clock, systemClock, systemRandom } from "./clock.js";
-import { ClientError, malformed } from "./errors.js";
+import { ClientError, malformed, namesTransaction } from "./errors.js";
 import { Exchange, PAUSES, type Question } from "./exchange.js";
 import {
   type Book,
@@ -62,7 +63,7 @@ import type {
 } from "./interface.js";
 import { checkReceipt, type VerifiedReceipt } from "./receipt.js";
 import type { Deadline } from "./waits.js";
-import { WriteIds } from "./write-ids.js";
+import { type WriteId, WriteIds } from "./write-ids.js";
 
 /** The default time limit for a call, including all retries. */
 export const TIMEOUT_MS_DEFAULT = 30_000;
@@ -71,8 +72,8 @@ export const ATTEMPT_TIMEOUT_MS_DEFAULT = 15_000;
 /** The most URLs that a client accepts. */
 export const URLS_MAX = 64;
 
-/** What is known of every write that was executed. */
-type Written = Pick<PutAnswer, "txId" | "status">;
+type WriteStatus = PutAnswer["status"];
+type Rebuild<T> = (txId: string, status: WriteStatus) => T | Promise<T>;
 
 export class ServiceClient implements Client {
   readonly #exchange: Exchange;
@@ -106,19 +107,19 @@ export class ServiceClient implements Client {
   }
 
   async call(endpoint: string, request: CallRequest = {}): Promise<unknown> {
-    const { body } = request;
+    const { body, headers = NO_HEADERS } = request;
     const { method, path } = targetOf(endpoint, request);
-    const headers = withKey(method, request.headers ?? NO_HEADERS);
     const problem = checkCall({ method, path, headers });
     if (problem !== undefined) throw malformed(problem);
-    const question: Question<unknown> = {
+    const question = {
       method,
       path,
       headers,
       body: body === undefined ? NO_BODY : utf8(jsonText(body)),
       read: readAny,
     };
-    return this.#exchange.ask(question, this.#deadline(request));
+    const deadline = this.#deadline(request);
+    return method === "GET" ? this.#exchange.ask(question, deadline) : this.#write(question, deadline);
   }
 
   close(): void {
@@ -130,7 +131,7 @@ export class ServiceClient implements Client {
     const query = [...(options.commit === "async" ? ["commit=async"] : []), ...conditionOf(options.if)].join("&");
     const path = recordPath(recordKey(key)) + (query === "" ? "" : `?${query}`);
     const question = write("PUT", path, `{"value":${jsonText(value)}}`, readPutAnswer);
-    return { created: false, ...(await this.#write(question, deadline, options.commit)) };
+    return this.#write(question, deadline, (txId, status) => ({ txId, status, created: false }));
   }
 
   async putMany(
@@ -142,17 +143,13 @@ export class ServiceClient implements Client {
       throw malformed(`a batch has at most ${BATCH_RECORDS_MAX} records, not ${records.length}`);
     const pairs = records.map(([key, value]) => `["${recordKey(key)}",${jsonText(value)}]`);
     const body = `{"records":[${pairs.join()}]}`;
-    const read = (reply: Reply) => readBatch(records.length, reply);
-    /** The transaction that wrote the records, if its answer was lost. */
-    let writtenBy: string | undefined;
-    for (;;) {
-      const path = options.if === "absent" || writtenBy !== undefined ? "/records?if=absent" : "/records";
-      const answer = await this.#write(write("POST", path, body, read), deadline);
-      if ("results" in answer) return resultsOf(answer, writtenBy, options);
-      // The records are committed, but nobody has said which of them are new. The same batch tells,
-      // and with `if=absent` it replaces nothing that others have written since.
-      writtenBy = answer.txId;
-    }
+    const path = options.if === "absent" ? "/records?if=absent" : "/records";
+    const question = write("POST", path, body, (reply) => readBatch(records.length, reply));
+    const { txId, results } = await this.#write(question, deadline, (txId) => {
+      const timeoutMs = Math.max(1, deadline.atMs - this.#clock.nowMs());
+      return batchAnswerOf(this, txId, JSON.parse(body).records, { ...options, timeoutMs });
+    });
+    return results.map((each) => (each.result === "written" ? { result: "written", txId } : each));
   }
 
   async get(key: string, options: GetOptions = {}): Promise<RecordAnswer> {
@@ -162,8 +159,9 @@ export class ServiceClient implements Client {
 
   async remove(key: string, options: RemoveOptions = {}): Promise<boolean> {
     const path = [recordPath(key), ...conditionOf(options.if)].join("?");
-    const answer = await this.#write(write("DELETE", path, "", readRemoved), this.#deadline(options));
-    return "removed" in answer ? answer.removed : true; // the answer was lost, but the write is committed
+    // A first attempt leaves its id only if it removes the record. Later ones leave their answer.
+    const lost = (txId: string, status: WriteStatus) => ({ txId, status, removed: true });
+    return (await this.#write(write("DELETE", path, "", readRemoved), this.#deadline(options), lost)).removed;
   }
 
   async *list({ prefix, after, order, ...options }: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
@@ -181,7 +179,7 @@ export class ServiceClient implements Client {
   }
 
   async waitForCommit(txId: string, options: CallOptions = {}): Promise<void> {
-    await this.#committed(txId, this.#deadline(options));
+    if (!(await this.#isCommitted(txId, this.#deadline(options)))) throw rolledBack(txId);
   }
 
   async receipt(txId: string, options: ReceiptOptions = {}): Promise<VerifiedReceipt> {
@@ -225,45 +223,85 @@ export class ServiceClient implements Client {
 
   async ballot(ballot: Ballot, options: CallOptions = {}): Promise<BallotAnswer> {
     const question = write("POST", "/governance/ballots", JSON.stringify(ballot), readBallotAnswer);
-    return this.#exchange.ask(question, this.#deadline(options));
+    return this.#write(question, this.#deadline(options));
   }
 
   /**
-   * Sends a write until it is committed, or only executed if `commit` is `async`.
-   * @returns the service's answer. If that was lost, only the transaction and its status.
+   * Sends a write until its fate is settled. All attempts have one id. Once an attempt may have
+   * been executed, the call ends only with that fate or with `undecided`.
+   * @param rebuild - Makes the answer from the transaction, if the answer was lost. Without it, the
+   * service has to remember the answer, which costs more.
    */
-  async #write<A extends Written>(
-    question: Question<A>,
-    deadline: Deadline,
-    commit?: PutOptions["commit"],
-  ): Promise<A | Written> {
-    for (;;) {
-      const writeId = this.#writeIds.next();
-      const answer = await this.#exchange.ask({ ...question, writeId }, deadline).catch(asPending);
-      const isCommitted = answer.status === "committed";
-      if (!isCommitted && commit === "async") return answer;
-      if (isCommitted || (await this.#isCommitted(answer.txId, deadline))) {
-        this.#writeIds.handleCommitted(answer.txId);
-        return { ...answer, status: "committed" };
+  async #write<T>(question: Question<T>, deadline: Deadline, rebuild?: Rebuild<T>): Promise<T> {
+    const writeId = this.#writeIds.next(rebuild === undefined);
+    const named = { ...question, writeId };
+    const isAsync = /[?&]commit=async/.test(question.path);
+    /** The transaction that has executed the write, as far as the client knows. */
+    let txId: string | undefined;
+    try {
+      for (;;) {
+        try {
+          const answer = await this.#exchange.ask(named, deadline);
+          const told: Partial<PutAnswer> = Object(answer);
+          if (isAsync) return answer;
+          if (rebuild === undefined || told.status === "committed") {
+            this.#writeIds.handleCommitted(told.txId);
+            return answer;
+          }
+          txId = `${told.txId}`;
+          if (await this.#isCommitted(txId, deadline)) return { ...answer, status: "committed" };
+        } catch (error) {
+          if (!namesTransaction(error)) throw error;
+          txId = error.txId;
+          if (isAsync && rebuild !== undefined) return await rebuild(txId, "pending");
+          if (await this.#isCommitted(txId, deadline)) break;
+        }
+        txId = undefined;
+        if (this.#clock.nowMs() >= deadline.atMs) throw rolledBack();
+        await this.#exchange.pause(backoffMs(0, PAUSES, this.#random()), deadline);
       }
-      // The service has rolled the write back, so the client sends it again.
-      await this.#exchange.pause(backoffMs(0, PAUSES, this.#random()), deadline);
+    } catch (error) {
+      // A repeated write gets these codes only when no attempt can succeed any more.
+      const isRefused = error instanceof ClientError && (error.code === "conflict" || error.code === "not-found");
+      throw txId === undefined && (isRefused || !writeId.isInDoubt) ? error : undecided(txId, false, error);
+    }
+    this.#writeIds.handleCommitted(txId);
+    return this.#lostAnswer(named, txId, deadline, rebuild);
+  }
+
+  /** Gets the answer to a committed write, without executing it again. */
+  async #lostAnswer<T>(
+    question: Question<T> & { readonly writeId: WriteId },
+    txId: string,
+    deadline: Deadline,
+    rebuild?: Rebuild<T>,
+  ): Promise<T> {
+    const isRemembered = rebuild === undefined || question.writeId.isInDoubt;
+    question.writeId.handleDoubt();
+    try {
+      if (!isRemembered) return await rebuild(txId, "committed");
+      return await this.#exchange.ask(question, deadline).catch((error: unknown) => {
+        if (rebuild === undefined) throw error;
+        return rebuild(txId, "committed");
+      });
+    } catch (error) {
+      throw undecided(txId, true, error);
     }
   }
 
-  /**
-   * Waits for the fate of a write.
-   * @returns false when it was rolled back and there is time left.
-   */
+  /** Waits for the fate of a transaction. @returns false when it was rolled back. */
   async #isCommitted(txId: string, deadline: Deadline): Promise<boolean> {
-    try {
-      await this.#committed(txId, deadline);
-      return true;
-    } catch (error) {
-      if (!(error instanceof ClientError) || error.code === "aborted") throw error;
-      if (error.code !== "lost") throw undecided(txId, error);
-      if (this.#clock.nowMs() >= deadline.atMs) throw error;
-      return false;
+    for (let round = 0; ; round += 1) {
+      const status = await this.#status(txId, deadline).catch((error: unknown) => {
+        throw error instanceof ClientError ? withTxId(error, txId) : error;
+      });
+      if (status === "committed" || status === "invalid") return status === "committed";
+      const waitMs = backoffMs(round, PAUSES, this.#random());
+      if (this.#clock.nowMs() + waitMs >= deadline.atMs) {
+        const message = `transaction ${txId} was not committed in time`;
+        throw new ClientError("timeout", message, { retryable: true, txId });
+      }
+      await this.#exchange.pause(waitMs, deadline);
     }
   }
 
@@ -285,24 +323,6 @@ export class ServiceClient implements Client {
     return status;
   }
 
-  async #committed(txId: string, deadline: Deadline): Promise<void> {
-    for (let round = 0; ; round += 1) {
-      const status = await this.#status(txId, deadline).catch((error: unknown) => {
-        throw error instanceof ClientError ? withTxId(error, txId) : error;
-      });
-      if (status === "committed") return;
-      if (status === "invalid") {
-        throw new ClientError("lost", `transaction ${txId} was rolled back`, { retryable: true, txId });
-      }
-      const waitMs = backoffMs(round, PAUSES, this.#random());
-      if (this.#clock.nowMs() + waitMs >= deadline.atMs) {
-        const message = `transaction ${txId} was not committed in time`;
-        throw new ClientError("timeout", message, { retryable: true, txId });
-      }
-      await this.#exchange.pause(waitMs, deadline);
-    }
-  }
-
   #deadline({ signal, timeoutMs }: CallOptions): Deadline {
     return { atMs: this.#clock.nowMs() + duration(timeoutMs ?? this.#timeoutMs), signal };
   }
@@ -310,11 +330,6 @@ export class ServiceClient implements Client {
 
 const NO_HEADERS: Headers = {};
 const NO_BODY = new Uint8Array();
-/** Lets the service recognize a repeated write. */
-function withKey(method: string, headers: Headers): Headers {
-  if (method === "GET" || "idempotency-key" in headers) return headers;
-  return { ...headers, "idempotency-key": crypto.randomUUID() };
-}
 
 /** Puts parameters into `"METHOD /path/:param"`. */
 function targetOf(endpoint: string, { params = {}, query = {} }: CallRequest): Pick<Request, "method" | "path"> {
@@ -411,31 +426,26 @@ function readBatch(records: number, { body }: Reply): BatchAnswer {
   throw new WireError("malformed", `it has ${answer.results.length} results for ${records} records`);
 }
 
-/** @param writtenBy - An earlier transaction of the same batch, if its answer was lost. */
-function resultsOf(
-  { txId, results }: BatchAnswer,
-  writtenBy: string | undefined,
-  options: PutManyOptions,
-): readonly PutManyResult[] {
-  return results.map((each) => {
-    if (each.result === "written") return { result: "written", txId };
-    if (writtenBy === undefined) return each;
-    // The earlier transaction could replace every value. So somebody has replaced this one since.
-    const isReplaced = each.result === "conflict" && options.if !== "absent";
-    const isOurs = each.result === "unchanged" && each.txId === writtenBy;
-    return isReplaced || isOurs ? { result: "written", txId: writtenBy } : each;
+function rolledBack(txId?: string): ClientError {
+  const what = txId === undefined ? "the write" : `transaction ${txId}`;
+  return new ClientError("lost", `${what} was rolled back`, { retryable: true, txId });
+}
+
+/** The error for a write that may have been executed. What the caller has caused stays as it is. */
+function undecided(txId: string | undefined, isCommitted: boolean, cause: unknown): unknown {
+  if (!(cause instanceof ClientError) || cause.code === "aborted") return cause;
+  if (cause.code === "undecided" && txId === undefined) return cause;
+  let message = `the write may have been executed. Read its data before you repeat it. The cause: ${cause.message}`;
+  if (isCommitted) message = `the write is committed as transaction ${txId}, but its answer is lost. Do not repeat it`;
+  else if (txId !== undefined) {
+    message = `no node could say in time whether transaction ${txId} is committed; ask for its status later`;
+  }
+  return new ClientError("undecided", message, {
+    retryable: !isCommitted && cause.retryable,
+    txId,
+    status: cause.status,
+    cause,
   });
-}
-
-/** Turns the error `undecided` into an answer: the write was executed, and waits for its commit. */
-function asPending(error: unknown): Written {
-  if (!(error instanceof ClientError) || error.code !== "undecided" || error.txId === undefined) throw error;
-  return { txId: error.txId, status: "pending" };
-}
-
-function undecided(txId: string, cause: ClientError): ClientError {
-  const message = `no node could say in time whether transaction ${txId} is committed; ask for its status later`;
-  return new ClientError("undecided", message, { retryable: true, txId, status: cause.status, cause });
 }
 
 function originsOf(urls: readonly string[], pageOrigin: string | undefined): readonly string[] {

@@ -12,7 +12,8 @@ import type { ErrorCode } from "@sealane/wire/api";
  * The service could not answer until the time limit. Call again later:
  * - `no-quorum`: too few nodes are connected. `no-primary`: they have not elected one yet.
  * - `overloaded`, `lost`, `not-held`, `not-trusted`, `stopping`, `retired`: the message says why.
- * - `undecided`: a write may still commit. `status(txId)` tells.
+ *
+ * `undecided`: a write may be committed, now or later. If the error has a `txId`, `status` tells.
  *
  * The client itself gave up:
  * - `unreachable`: there is no connection to a node.
@@ -22,8 +23,8 @@ import type { ErrorCode } from "@sealane/wire/api";
  * - `aborted`: the caller's signal ended the call.
  *
  * A call that runs out of time fails with the last error that it got, or with `timeout`. A write
- * may have been executed after `undecided`, `unreachable` or `timeout`. If you repeat the call,
- * that is another write, which may replace what others have written since.
+ * may have been executed only after `undecided` and `aborted`. If you repeat the call, that is
+ * another write, which may replace what others have written since.
  */
 export type ClientErrorCode = ErrorCode | "unreachable" | "bad-answer" | "bad-receipt" | "untrusted" | "aborted";
 
@@ -68,4 +69,9 @@ export class ClientError extends Error {
 /** The caller passed something invalid. */
 export function malformed(message: string, cause?: unknown): ClientError {
   return new ClientError("malformed", message, { retryable: false, cause });
+}
+
+/** Whether a node has executed a write, but has not said what became of its transaction. */
+export function namesTransaction(error: unknown): error is ClientError & { readonly txId: string } {
+  return error instanceof ClientError && error.code === "undecided" && error.txId !== undefined;
 }

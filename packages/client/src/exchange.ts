@@ -12,7 +12,7 @@ import type { Headers, Reply } from "@sealane/wire/session";
 import { Attempt, type Carrier, type Request } from "./carriers/carrier.js";
 import { Pushes } from "./carriers/pushes.js";
 import type { Clock } from "./clock.js";
-import { ClientError } from "./errors.js";
+import { ClientError, namesTransaction } from "./errors.js";
 import { type Deadline, Waits } from "./waits.js";
 import type { WriteId } from "./write-ids.js";
 
@@ -38,7 +38,7 @@ export interface Question<T> extends Request {
   /** Reads a successful answer. @throws {WireError} */
   readonly read: (reply: Reply) => T;
   /**
-   * Names a write. If it is `undecided`, the caller finds out what became of its transaction. The
+   * Names a write. If a node names its transaction, the caller finds out what became of it. The
    * client repeats all other undecided requests.
    */
   readonly writeId?: WriteId;
@@ -140,7 +140,7 @@ export class Exchange {
         return answer;
       } catch (error) {
         if (!(error instanceof ClientError) || !(error.retryable || error.code === "untrusted")) throw error;
-        if (question.writeId !== undefined && error.code === "undecided" && error.txId !== undefined) throw error;
+        if (question.writeId !== undefined && namesTransaction(error)) throw error;
         // `undecided` stays true, whatever happens later. A timeout without an answer says less
         // than an earlier error.
         const gotNoAnswer = error.code === "timeout" && error.status === undefined;
@@ -195,7 +195,7 @@ export class Exchange {
     const { clock, attemptTimeoutMs, carrier, headers } = this.#config;
     const { writeId } = question;
     const { atMs, signal } = deadline;
-    const request = { ...question, headers: { ...headers?.(), ...question.headers, ...writeId?.headers } };
+    const request = { ...question, headers: { ...headers?.(), ...writeId?.headers, ...question.headers } };
     const attempt = new Attempt(origin, request, { atMs: Math.min(atMs, clock.nowMs() + attemptTimeoutMs), signal });
     const replied = this.#waits.add(attempt);
     carrier.carry(attempt);
@@ -206,12 +206,16 @@ export class Exchange {
       if (attempt.wasSent) writeId?.handleDoubt();
       throw error;
     }
-    if (reply.status >= 200 && reply.status < 300) return readAnswer(question, origin, reply);
     if (!REDIRECTS.has(reply.status)) {
-      const error = readError(origin, reply);
-      // All other errors mean that the request had no effect.
-      if (error.code === "undecided" || error.code === "bad-answer") writeId?.handleDoubt();
-      throw error;
+      try {
+        if (reply.status >= 200 && reply.status < 300) return readAnswer(question, origin, reply);
+        throw readError(origin, reply);
+      } catch (error) {
+        // After all other errors the request had no effect, or its transaction is known.
+        const { code, txId } = error as ClientError; // both functions throw nothing else
+        if (code === "bad-answer" || (code === "undecided" && txId === undefined)) writeId?.handleDoubt();
+        throw error;
+      }
     }
     const primary = originIn(reply.headers.location, question.path);
     if (primary === undefined || redirects >= REDIRECTS_MAX) {

@@ -178,8 +178,8 @@ type ArgumentsOf<Request> = Partial<Request> extends Request ? [request?: Reques
 export interface Client {
   /**
    * Sends a request to an endpoint of the application, and returns the JSON of the answer. The
-   * client repeats it after a failure. The service still executes a write only once, because it has
-   * a header `idempotency-key`. To repeat a write yourself, choose the key.
+   * client repeats it after a failure. The service still executes a write only once. To repeat a
+   * write yourself, give it a header `idempotency-key`.
    * @param endpoint - Method and path, as the application defines them.
    * @example
    * const sent = await client.call("POST /greetings/:to", { params: { to: "ada" }, body: { text: "hello" } });

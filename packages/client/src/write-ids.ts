@@ -2,8 +2,8 @@
  * Names the client's writes. A client may send a write several times, because it cannot know
  * whether an attempt without an answer arrived. The service executes it only once.
  */
-import { base64, parseTxId } from "@sealane/wire";
-import { type Headers, WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
+import { base64 } from "@sealane/wire";
+import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
 
 const PREFIX_BYTES = 12;
 
@@ -14,13 +14,16 @@ export class WriteIds {
   /** The highest seqno of a committed transaction that the client has heard of. */
   #committedSeqno = 0;
 
-  next(): WriteId {
+  /** @param needsAnswer - Whether the service has to remember the answer to the first attempt. */
+  next(needsAnswer: boolean): WriteId {
     this.#count += 1;
-    return new WriteId(`${this.#prefix}.${this.#count.toString(36)}`, this.#committedSeqno);
+    return new WriteId(`${this.#prefix}.${this.#count.toString(36)}`, this.#committedSeqno, needsAnswer);
   }
 
-  handleCommitted(txId: string): void {
-    this.#committedSeqno = Math.max(this.#committedSeqno, parseTxId(txId).seqno);
+  /** @param txId - From an answer. Nothing has checked those of an application. */
+  handleCommitted(txId: unknown): void {
+    const [, seqno = 0] = /^\d+\.(\d{1,15})$/.exec(`${txId}`) ?? [];
+    this.#committedSeqno = Math.max(this.#committedSeqno, Number(seqno));
   }
 }
 
@@ -28,19 +31,33 @@ export class WriteIds {
 export class WriteId {
   readonly #id: string;
   readonly #after: number;
+  readonly #needsAnswer: boolean;
   #isInDoubt = false;
 
   /** @param after - A seqno that was committed before the first attempt. */
-  constructor(id: string, after: number) {
+  constructor(id: string, after: number, needsAnswer: boolean) {
     this.#id = id;
     this.#after = after;
+    this.#needsAnswer = needsAnswer;
   }
 
+  /** Whether an attempt may have been executed, or may still be. */
+  get isInDoubt(): boolean {
+    return this.#isInDoubt;
+  }
+
+  /**
+   * The key makes the service remember the answer. A repeated attempt always has one, because it
+   * leaves its id even if it changes nothing.
+   */
   get headers(): Headers {
-    return { [WRITE_ID]: this.#id, ...(this.#isInDoubt && { [WRITE_AFTER]: `${this.#after}` }) };
+    return {
+      [this.#needsAnswer ? CALL_ID : WRITE_ID]: this.#id,
+      ...((this.#needsAnswer || this.#isInDoubt) && { "idempotency-key": this.#id }),
+      ...(this.#isInDoubt && { [WRITE_AFTER]: `${this.#after}` }),
+    };
   }
 
-  /** Nobody knows whether an attempt was executed. */
   handleDoubt(): void {
     this.#isInDoubt = true;
   }

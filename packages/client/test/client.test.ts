@@ -48,7 +48,7 @@ test("get, status, state, network and ballot send the right requests", async () 
     expect((await failure(script, ask())).code).toBe("bad-answer");
   const action = { type: "remove-node", nodeId: NODE as never } as const;
   const ballot = { action, signedAtMs: 0, memberId: NODE, signature: "AA==" };
-  expect((await failure(script, client.ballot(ballot))).code).toBe("bad-answer");
+  expect((await failure(script, client.ballot(ballot))).code).toBe("undecided");
   expect(script.urls).toEqual(
     ["/records/k", "/tx/2.3", "/node/state", "/node/network", "/governance/ballots"].map((path) => A + path),
   );
@@ -204,7 +204,8 @@ test("an invalid answer is an error, and the client retries it only with status 
   for (const step of wrong) {
     const script = new Script(step);
     const error = await failure(script, clientOf(script).put("k", 1));
-    expect([error.code, error.retryable, script.seen.length]).toEqual(["bad-answer", false, 1]);
+    expect(error).toMatchObject({ code: "undecided", retryable: false, cause: { code: "bad-answer" } });
+    expect(script.seen.length).toBe(1);
   }
   const script = new Script({ status: 502, text: "bad gateway" }, committed("2.1"));
   await script.clock.run(clientOf(script).put("k", 1));
@@ -259,13 +260,36 @@ test("put fails with `undecided` and the transaction id when no node knows the s
   }
 });
 
+test.each([
+  ["put", (client) => client.put("k", 1, { timeoutMs: 1_000 })],
+  ["putMany", (client) => client.putMany([["k", 1]], { timeoutMs: 1_000 })],
+  ["remove", (client) => client.remove("k", { timeoutMs: 1_000 })],
+  ["call", (client) => client.call("POST /pay", { timeoutMs: 1_000 })],
+])("%s keeps its id after a roll-back, and never says that a write in doubt had no effect", async (_, write) => {
+  const steps = [new Error("reset"), undecided("2.5"), status("2.5", "invalid"), refusal("no-quorum", 503, true)];
+  const script = new Script(...steps);
+  const ids = new Set();
+  const fetch = (url, init) => {
+    if (init.method !== "GET") ids.add(init.headers["write-id"] ?? init.headers["call-id"]);
+    return script.fetch(url, init);
+  };
+  const error = await failure(script, write(clientOf(script, { fetch })));
+  expect(error).toMatchObject({ code: "undecided", txId: undefined, cause: { code: "no-quorum" } });
+  expect([...ids]).toEqual([expect.any(String)]);
+
+  script.continueWith(...steps.slice(1));
+  expect(await failure(script, write(clientOf(script)))).toMatchObject({ code: "no-quorum" });
+  script.continueWith(new Error("fetch failed", { cause: { code: "ECONNREFUSED" } }));
+  expect(await failure(script, write(clientOf(script)))).toMatchObject({ code: "unreachable" });
+});
+
 test("the client repeats an undecided ballot", async () => {
   const answer = { status: 200, json: { txId: "3.7", status: "committed" } };
-  const script = new Script(undecided("2.5"), answer);
+  const script = new Script(undecided("2.5"), status("2.5", "committed"), answer);
   const action = { type: "remove-node", nodeId: NODE as never } as const;
   const ballot = { action, signedAtMs: 0, memberId: NODE, signature: "AA==" };
   await failure(script, clientOf(script).ballot(ballot)); // the answer is not valid for a ballot
-  expect(pathsOf(script)).toEqual(["/governance/ballots", "/governance/ballots"]);
+  expect(pathsOf(script)).toEqual(["/governance/ballots", "/tx/2.5", "/governance/ballots"]);
 });
 
 const sentTo = (location: string): Step => ({ status: 307, json: {}, location });
@@ -317,20 +341,6 @@ test("putMany sends all records in one request and says what became of each", as
   expect(script.seen).toEqual([{ url: `${A}/records?if=absent`, method: "POST", body, atMs: 0 }]);
 });
 
-test("after an undecided batch that was committed, putMany asks what became of it and replaces nothing", async () => {
-  const lost = [{ result: "unchanged", txId: "2.5" }, { result: "unchanged", txId: "2.3" }, { result: "conflict" }];
-  const steps = [undecided("2.5"), status("2.5", "committed"), batch("2.9", lost)];
-  const script = new Script(...steps);
-  const written = { result: "written", txId: "2.5" };
-  const before = { result: "unchanged", txId: "2.3" };
-  // Without `if`, the batch has written the last record, and somebody has replaced it since.
-  expect(await script.clock.run(clientOf(script).putMany(PAIRS))).toEqual([written, before, written]);
-  expect(pathsOf(script)).toEqual(["/records", "/tx/2.5", "/records?if=absent"]);
-  script.continueWith(...steps);
-  const results = await script.clock.run(clientOf(script).putMany(PAIRS, { if: "absent" }));
-  expect(results).toEqual([written, before, { result: "conflict" }]);
-});
-
 test("putMany sends a batch again that was rolled back or not executed", async () => {
   const all = PAIRS.map(() => ({ result: "written" }));
   const script = new Script(
@@ -346,7 +356,7 @@ test("putMany sends a batch again that was rolled back or not executed", async (
 
 test("putMany refuses an answer for another number of records, and too many records", async () => {
   const script = new Script(batch("2.7", ONE_OF_EACH));
-  expect(await failure(script, clientOf(script).putMany([["a", 1]]))).toMatchObject({ code: "bad-answer" });
+  expect(await failure(script, clientOf(script).putMany([["a", 1]]))).toMatchObject({ cause: { code: "bad-answer" } });
   const many = Array.from({ length: 1_001 }, (_, index) => [`k${index}`, index] as const);
   expect(await failure(script, clientOf(script).putMany(many))).toMatchObject({ code: "malformed" });
   expect(await failure(script, clientOf(script).putMany([["a/b", 1]]))).toMatchObject({ code: "malformed" });

@@ -1,6 +1,7 @@
 /** Calls and replies, and the messages of a session between a client and a node. */
 export {
   CALL_HEADERS_BYTES_MAX,
+  CALL_ID,
   CALL_PATH_BYTES_MAX,
   type Call,
   callBytes,

@@ -5,6 +5,8 @@ import type { Distrust } from "../errors.js";
 import type { Attempt, Carrier } from "./carrier.js";
 import type { Fetch } from "./platform.js";
 
+const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$/;
+
 export class FetchCarrier implements Carrier {
   readonly #fetch: Fetch;
   readonly #distrust: (error: unknown) => Distrust | undefined;
@@ -22,7 +24,7 @@ export class FetchCarrier implements Carrier {
 
   async #carry(attempt: Attempt): Promise<void> {
     const { id, origin, path, method, body } = attempt;
-    attempt.wasSent = true; // `fetch` does not say at which step it failed
+    attempt.wasSent = true;
     const controller = new AbortController();
     attempt.holder = { giveUp: () => controller.abort() };
     const headers: Record<string, string> = { accept: "application/json", ...attempt.headers };
@@ -39,7 +41,10 @@ export class FetchCarrier implements Carrier {
       const bytes = new Uint8Array(await answer.arrayBuffer());
       attempt.take({ id, more: false, status: answer.status, headers: headersOf(answer.headers), body: bytes });
     } catch (cause) {
-      refuse(attempt, this.#distrust(cause), cause);
+      const distrust = this.#distrust(cause);
+      // Only Node.js says at which step `fetch` has failed.
+      attempt.wasSent = distrust === undefined && !NOT_CONNECTED.test(Object(Object(cause).cause).code);
+      refuse(attempt, distrust, cause);
     }
   }
 }

@@ -13,9 +13,9 @@ export const NODE_FAULTS: readonly Fault[] = [
   fault(
     "answer before commit",
     "a write is answered as committed once it is executed",
-    "requests/execution",
-    "      commits.add({ txId: seen, deadlineMs, finish });\n      executed(seen);",
-    '      finish("committed");',
+    "requests/writes",
+    "this.#answerAtCommit(seen, reply, listener.answer, nowMs);\n      listener.executed(seen);",
+    'listener.answer(reply("committed"));',
   ),
   fault(
     "lost is committed",
@@ -28,15 +28,15 @@ export const NODE_FAULTS: readonly Fault[] = [
     "dirty reads",
     "reads see what is not committed yet",
     "requests/execution",
-    'const state = this.#parts.log.store.read("committed");\n    answer(',
-    'const state = this.#parts.log.store.read("latest");\n    answer(',
+    'const state = this.#parts.log.store.read("committed");\n    const run',
+    'const state = this.#parts.log.store.read("latest");\n    const run',
   ),
   fault(
     "stale reads",
     "a linearizable read does not ask whether there is something newer",
     "requests/execution",
-    "    this.#whenNewest(() => guard(answer, () => this.read(route, request, answer, nowMs)), answer, deadlineMs, nowMs);",
-    "    void deadlineMs;\n    this.read(route, request, answer, nowMs);",
+    "this.whenNewest({ ready, refuse: (error) => answer(refusal(error)) }, nowMs);",
+    "ready();",
   ),
   fault(
     "no truncation",
@@ -56,9 +56,9 @@ export const NODE_FAULTS: readonly Fault[] = [
   fault(
     "execute twice",
     "a write that a client sends again is executed again",
-    "requests/execution",
-    "if (write !== undefined) this.#requireNew(write, callerId);",
-    'if (write?.id === "") this.#requireNew(write, callerId);',
+    "requests/writes",
+    "const fate = write && log.state.writeIds.find(write, callerId);",
+    'const fate = write?.id === "" ? log.state.writeIds.find(write, callerId) : undefined;',
   ),
   fault(
     "acknowledge before persist",

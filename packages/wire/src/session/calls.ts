@@ -37,6 +37,11 @@ const REPLY_BYTES_MIN = 21;
  */
 export const WRITE_ID = "write-id";
 /**
+ * Means the same as `write-id`, for a write whose client needs the first answer. Nodes of 0.2.0
+ * ignore this header, whereas `write-id` would make them hold that answer back.
+ */
+export const CALL_ID = "call-id";
+/**
  * Comes with a write that may have been executed already: a seqno that was committed before the
  * client first sent the write, or 0 if it knows none.
  */

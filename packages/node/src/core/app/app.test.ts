@@ -183,10 +183,11 @@ describe("a repeated request", () => {
     expect([created.status, ask("POST /sums/1", { key: "c", body: { amount: 1 } })]).toEqual([201, created]);
   });
 
-  it("still needs the right to it", () => {
+  it("gets its first answer, although its caller has lost the right since", () => {
     const { ask } = node();
     expect(ask("PUT /things/a", { key: "a", user: "b:keeper" })).toMatchObject({ status: 200 });
-    expect(ask("PUT /things/a", { key: "a", user: "b" })).toMatchObject(refusal(403, "forbidden"));
+    expect(ask("PUT /things/a", { key: "a", user: "b" })).toMatchObject({ status: 200 });
+    expect(ask("PUT /things/a", { key: "b", user: "b" })).toMatchObject(refusal(403, "forbidden"));
   });
 });
 

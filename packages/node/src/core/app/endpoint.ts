@@ -6,7 +6,7 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import type { MapHandle, Reader, Transaction } from "@sealane/kv";
-import { formatTxId, type NodeId, parseTxId, type TxId, utf8 } from "@sealane/wire";
+import type { NodeId, TxId } from "@sealane/wire";
 import {
   applySchema,
   type HistoryRange,
@@ -22,7 +22,6 @@ import {
 import { atOnce } from "./at-once.js";
 import { type Caller, type Credentials, type Everyone, type Rule, requireAllowed } from "./callers.js";
 import { malformed, RequestError } from "./errors.js";
-import { answerBefore, IDEMPOTENCY_KEY, rememberAnswer } from "./first-answers.js";
 import type { Random } from "./random.js";
 
 /** What a handler knows about a request. */
@@ -264,10 +263,8 @@ export function write<
   return {
     type: "write",
     description: describe(definition),
-    run(tx, request, circumstances) {
-      const accepted = accept(tx, request, circumstances);
-      return once(tx, request, circumstances, () => checkedWrite(definition.reply, atOnce(handler(tx, accepted))));
-    },
+    run: (tx, request, circumstances) =>
+      checkedWrite(definition.reply, atOnce(handler(tx, accept(tx, request, circumstances)))),
   };
 }
 
@@ -450,28 +447,6 @@ function checked(schema: Optional<AnySchema>, value: unknown): unknown {
 function checkedWrite(schema: Optional<AnySchema>, returned: unknown): unknown {
   if (schema === undefined || !(returned instanceof DetailedReply)) return checked(schema, returned);
   return detailed(checked(schema, returned.body), returned.details);
-}
-
-/** Runs a handler, unless the request repeats one whose answer is known. */
-function once(
-  tx: Transaction,
-  { headers, target, body: content }: RoutedRequest,
-  { caller, now, suite }: Circumstances,
-  run: () => unknown,
-): unknown {
-  const key = headers[IDEMPOTENCY_KEY];
-  if (key === undefined) return run();
-  const request = { key, callerId: caller?.id, content: [utf8(target), content], now, suite };
-  const before = answerBefore(tx, request);
-  if (before !== undefined) {
-    const { body, status = 200, txId } = JSON.parse(before.reply);
-    return detailed(body, { status, txId: txId === undefined ? before.txId : parseTxId(txId) });
-  }
-  const returned = run();
-  const { body, details } = withDetails(returned);
-  const txId = details.txId && formatTxId(details.txId);
-  rememberAnswer(tx, request, JSON.stringify({ body, status: details.status, txId }));
-  return returned;
 }
 
 function readBody(schema: Optional<AnySchema>, body: Uint8Array): unknown {

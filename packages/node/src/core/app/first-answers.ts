@@ -3,10 +3,10 @@
  * gets the first answer, and nothing is executed again. The answers are in the ledger, so the next
  * primary knows them too.
  */
-import type { CryptoSuite } from "@sealane/crypto";
 import { json, map, type Transaction, u64, utf8Text } from "@sealane/kv";
-import { hex, utf8 } from "@sealane/wire";
+import { formatTxId, hex, parseTxId, type TxId, utf8 } from "@sealane/wire";
 import { z } from "zod";
+import type { Circumstances, RoutedRequest } from "./endpoint.js";
 import { conflict, malformed } from "./errors.js";
 
 /** The name of the header in which a client sends its key. */
@@ -32,46 +32,64 @@ const queue = map("sealane.answers.queue", { key: u64, value: json((value) => Qu
 const SINGLE = 0;
 
 export interface KeyedRequest {
-  readonly key: string;
-  /** Undefined if nobody knows who calls. Callers never get each other's answers. */
-  readonly callerId: string | undefined;
-  /** Everything that says what the client wants. */
-  readonly content: readonly Uint8Array[];
+  /** The hash of caller and key. So callers never get each other's answers. */
+  readonly id: string;
+  /** The hash of everything that says what the client wants. */
+  readonly digest: string;
   readonly now: number;
-  readonly suite: Pick<CryptoSuite, "sha256">;
 }
 
-/** An answer that was given before. */
-export interface EarlierAnswer {
-  readonly reply: string;
-  /** The transaction that has written it. */
-  readonly txId: ReturnType<Transaction["versionOf"]>;
+interface GivenAnswer {
+  readonly body: object | undefined;
+  /** HTTP status. */
+  readonly status: number;
+  /** The transaction that the handler has named, if any. */
+  readonly txId: TxId | undefined;
+}
+
+export interface FirstAnswer extends GivenAnswer {
+  readonly writtenIn: TxId;
+}
+
+/**
+ * @returns undefined if the request has no key.
+ * @throws RequestError `malformed` when the key is too long.
+ */
+export function keyedRequest(
+  { headers: { [IDEMPOTENCY_KEY]: key }, target, body }: RoutedRequest,
+  { caller, now, suite }: Circumstances,
+): KeyedRequest | undefined {
+  if (key === undefined) return undefined;
+  if (key === "" || key.length > KEY_CHARS_MAX) {
+    throw malformed(`An idempotency key has 1 to ${KEY_CHARS_MAX} characters. Use a random one, such as a UUID.`);
+  }
+  const id = hex(suite.sha256(utf8(JSON.stringify([caller?.id ?? null, key]))));
+  return { id, digest: hex(suite.sha256(utf8(target), body)), now };
 }
 
 /**
  * Finds the answer to a request that came before.
- * @throws RequestError `conflict` when the key belongs to a request with another content;
- * `malformed` when it is too long.
+ * @param isRepeated - Whether the write's id shows that it came before. Then no clock is asked.
+ * @throws RequestError `conflict` when the key belongs to a request with another content.
  */
-export function answerBefore(tx: Transaction, asked: KeyedRequest): EarlierAnswer | undefined {
-  if (asked.key === "" || asked.key.length > KEY_CHARS_MAX) {
-    throw malformed(`An idempotency key has 1 to ${KEY_CHARS_MAX} characters. Use a random one, such as a UUID.`);
-  }
-  const id = idOf(asked);
-  const answer = tx.map(answers).get(id);
-  if (answer === undefined || asked.now >= answer.endMs) return undefined;
-  if (answer.request !== digestOf(asked)) {
+export function firstAnswer(tx: Transaction, asked: KeyedRequest, isRepeated: boolean): FirstAnswer | undefined {
+  const answer = tx.map(answers).get(asked.id);
+  const writtenIn = answer && tx.map(answers).versionOf(asked.id);
+  if (answer === undefined || writtenIn === undefined || (asked.now >= answer.endMs && !isRepeated)) return undefined;
+  if (answer.request !== asked.digest) {
     throw conflict("This idempotency key was used for another request. Use a new key for each request.");
   }
-  return { reply: answer.reply, txId: tx.map(answers).versionOf(id) };
+  const { body, status = 200, txId } = JSON.parse(answer.reply);
+  return { body, status, txId: txId && parseTxId(txId), writtenIn };
 }
 
-/** Remembers an answer, and forgets old ones. @param reply - Any text. */
-export function rememberAnswer(tx: Transaction, asked: KeyedRequest, reply: string): void {
-  const [id, endMs, bytes] = [idOf(asked), asked.now + ANSWER_MS, OVERHEAD_BYTES + reply.length];
+/** Remembers an answer, and forgets old ones. */
+export function rememberAnswer(tx: Transaction, asked: KeyedRequest, { body, status, txId }: GivenAnswer): void {
+  const reply = JSON.stringify({ body, status: status === 200 ? undefined : status, txId: txId && formatTxId(txId) });
+  const [id, endMs, bytes] = [asked.id, asked.now + ANSWER_MS, OVERHEAD_BYTES + reply.length];
   const known = tx.map(queue).get(SINGLE) ?? { first: 0, next: 0, bytes: 0 };
   const { first, bytes: left } = forgetOld(tx, { ...known, bytes: known.bytes + bytes }, asked.now);
-  tx.map(answers).put(id, { request: digestOf(asked), endMs, reply });
+  tx.map(answers).put(id, { request: asked.digest, endMs, reply });
   tx.map(places).put(known.next, { id, endMs, bytes });
   tx.map(queue).put(SINGLE, { first, next: known.next + 1, bytes: left });
 }
@@ -88,12 +106,4 @@ function forgetOld(tx: Transaction, { first, next, bytes }: z.infer<typeof Queue
     if (place !== undefined && tx.map(answers).get(place.id)?.endMs === place.endMs) tx.map(answers).delete(place.id);
   }
   return { first, bytes };
-}
-
-function idOf({ suite, callerId, key }: KeyedRequest): string {
-  return hex(suite.sha256(utf8(JSON.stringify([callerId ?? null, key]))));
-}
-
-function digestOf({ suite, content }: KeyedRequest): string {
-  return hex(suite.sha256(...content));
 }

@@ -45,6 +45,7 @@ import { type ReadWaiter, ReadWaiters } from "./read-waiters.js";
 import { Receipts } from "./receipts.js";
 import { type ServiceRoute, serviceRoutes } from "./service-routes.js";
 import { primaryChanged, SIGNED_BODY_BYTES_MAX, SignedWrites } from "./signed-writes.js";
+import { Writes } from "./writes.js";
 
 /** A removed node answers only questions about itself, because its data is out of date. */
 const RETIRED = "This node was removed from its service. Send this request to another node.";
@@ -81,6 +82,7 @@ export class ClientRequests {
   readonly #commits = new CommitWaiters();
   readonly #reads = new ReadWaiters();
   readonly #execution: Execution;
+  readonly #writes: Writes;
   readonly #signedWrites = new SignedWrites();
   readonly #forwarder: Forwarder;
   readonly #receipts: Receipts;
@@ -104,7 +106,8 @@ export class ClientRequests {
     this.#log = log;
     this.#callers = new CallerKeys(config.suite);
     const observe = (event: NodeEvent): void => this.#observe?.(event);
-    this.#execution = new Execution(config, { log, commits: this.#commits, reads: this.#reads, observe });
+    this.#execution = new Execution(config, { log, reads: this.#reads, observe });
+    this.#writes = new Writes(log, this.#commits, this.#execution, config.timing.commitTimeoutMs);
     this.#forwarder = new Forwarder(config, { log, peers }, this.#observe);
     this.#receipts = new Receipts(log, entryReads);
     this.#histories = new Histories(log, entryReads);
@@ -287,9 +290,11 @@ export class ClientRequests {
     const target = `${request.method} ${request.path}`;
     const input = { target, params, query, headers, body, callerCertificate, node };
     const { inspect } = this.#config.app;
-    if (right.sender === "inspector" && typeof inspect === "function" && !this.#isInsider(callerCertificate, path)) {
-      this.#execution.requireCaller(inspect, input, nowMs);
-    }
+    const requireInspector = (): void => {
+      if (right.sender !== "inspector" || typeof inspect !== "function") return;
+      if (!this.#isInsider(callerCertificate, path)) this.#execution.requireCaller(inspect, input, nowMs);
+    };
+    requireInspector();
     const toPrimary = (): void => {
       if (from !== undefined) throw primaryChanged();
       // The primary cannot check what a client proved to this node in TLS. So this node forwards
@@ -329,7 +334,17 @@ export class ClientRequests {
               ? changesQuery(this.#execution.historyOf(route, input, nowMs), query)
               : route.run(input);
           if (question.watchedFrom !== undefined && this.#log.replica.primary === undefined) throw HEARS_NO_NEWS;
-          this.#histories.handleRequest(id, question, answer, this.#deadlineMs(nowMs), remoteAddress);
+          const askedAt = this.#log.replica.commitSeqno;
+          // A page can wait for later entries. Its reader may have lost the right meanwhile.
+          const answerIfAllowed: Answering = (page) =>
+            guard(answer, () => {
+              if (page.status === 200 && this.#log.replica.commitSeqno > askedAt) {
+                if (route.type === "history") this.#execution.historyOf(route, input, nowMs);
+                else requireInspector();
+              }
+              answer(page);
+            });
+          this.#histories.handleRequest(id, question, answerIfAllowed, this.#deadlineMs(nowMs), remoteAddress);
         };
         const endsNow = route.type !== "entry" && query.to === undefined && query.watch !== "true";
         if (isSerializable(query.consistency) || !endsNow) ask();
@@ -345,9 +360,9 @@ export class ClientRequests {
           if (right.cost === "signature") {
             // A copy, because the body of a call would keep the whole message in memory.
             const kept = { ...input, body: body.slice(0, SIGNED_BODY_BYTES_MAX + 1) };
-            const begin = (atMs: number) => this.#execution.write(route, kept, listener, atMs);
+            const begin = (atMs: number) => this.#writes.write(route, kept, listener, atMs);
             this.#signedWrites.add({ view: this.#log.replica.view, answer, begin }, body.length, nowMs);
-          } else this.#execution.write(route, input, listener, nowMs);
+          } else this.#writes.write(route, input, listener, nowMs);
         } else toPrimary();
         break;
       default:

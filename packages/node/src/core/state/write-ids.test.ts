@@ -97,8 +97,8 @@ it.each([{ "write-id": "" }, { "write-id": "x".repeat(65) }, { "write-id": "f", 
 
 it("knows the latest ids, and from where on it knows them all", () => {
   const ids = new WriteIds(nativeSuite, new Uint8Array(32), seqno(10));
-  const find = (at: number) => ids.find({ id: `${at}`, after: undefined }, () => undefined);
-  const knowsAllAfter = (after: number) => ids.find({ id: "new", after }, () => undefined) === undefined;
+  const find = (at: number) => ids.find({ id: `${at}`, after: undefined }, undefined);
+  const knowsAllAfter = (after: number) => ids.find({ id: "new", after }, undefined) === undefined;
   const tx = new Store().begin();
   const append = (at: number): void => {
     recordWrite(tx, { id: `${at}`, after: undefined }, "executed");

@@ -6,7 +6,7 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import { map, type Transaction, u64, utf8Text } from "@sealane/kv";
 import { type Seqno, utf8, type WriteSet } from "@sealane/wire";
-import { type Headers, WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
+import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
 import { callerOfEntry } from "../app/callers.js";
 import { malformed } from "../app/errors.js";
 import { type Fingerprint, RecentWrites } from "./recent-writes.js";
@@ -34,7 +34,8 @@ export interface NamedWrite {
 }
 
 /** @throws RequestError `malformed`. */
-export function writeIn({ [WRITE_ID]: id, [WRITE_AFTER]: after }: Headers): NamedWrite | undefined {
+export function writeIn(headers: Headers): NamedWrite | undefined {
+  const [id, after] = [headers[WRITE_ID] ?? headers[CALL_ID], headers[WRITE_AFTER]];
   if (id === undefined) return undefined;
   if (id.length >= 1 && id.length <= ID_CHARS_MAX && (after === undefined || SEQNO.test(after)))
     return { id, after: after === undefined ? undefined : Number(after) };
@@ -65,17 +66,14 @@ export class WriteIds {
 
   /**
    * Looks for an earlier attempt of a write. Each caller has ids of their own.
-   * @param callerId - Says who sends the write. It is called only if the id is known.
+   * @param callerId - Undefined if the request proves no caller.
    * @returns the seqno at which the write was executed, or that it was refused, or that this node
    * cannot tell. Undefined for a new write.
    */
-  find({ id, after }: NamedWrite, callerId: () => string | undefined): Seqno | "refused" | "unknown" | undefined {
+  find({ id, after }: NamedWrite, callerId: string | undefined): Seqno | "refused" | "unknown" | undefined {
     let own: number | undefined;
     const fate = this.#recent.find(this.#fingerprint(utf8(id)), (caller) => {
-      if (own === undefined) {
-        const name = callerId();
-        own = name === undefined ? NOBODY : this.#fingerprint(utf8(name)).high;
-      }
+      own ??= callerId === undefined ? NOBODY : this.#fingerprint(utf8(callerId)).high;
       return caller === own;
     });
     if (fate !== undefined || after === undefined) return fate;

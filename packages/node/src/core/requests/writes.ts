@@ -1,0 +1,218 @@
+/**
+ * Runs writes on the primary (docs/spec/node.md §5).
+ *
+ * Every answer rests on committed state. A write that changed something waits for its commit. One
+ * that changed nothing or was refused is a read: it waits until all that it saw is committed, and
+ * until the primary has confirmed that nothing newer is.
+ *
+ * A client may send a write several times, and the attempts may arrive in any order. They have one
+ * id, and the first entry with that id decides for all of them.
+ */
+import type { Transaction } from "@sealane/kv";
+import { formatTxId, type TxId } from "@sealane/wire";
+import type { GuardedRoute } from "../app/app.js";
+import { callerOfEntry } from "../app/callers.js";
+import { type Circumstances, type RoutedRequest, type WriteEndpoint, withDetails } from "../app/endpoint.js";
+import { conflict, overloaded, RequestError, undecided } from "../app/errors.js";
+import { beginWithEnds } from "../app/expiry.js";
+import { type FirstAnswer, firstAnswer, keyedRequest, rememberAnswer } from "../app/first-answers.js";
+import { type Answer, type Answering, jsonAnswer, refusal } from "../app/request.js";
+import type { ReplicatedLog } from "../log/replicated-log.js";
+import { SINGLE } from "../state/tables.js";
+import { type NamedWrite, recordWrite, writeIn } from "../state/write-ids.js";
+import type { CommitOutcome, CommitWaiters } from "./commit-waiters.js";
+import type { Execution } from "./execution.js";
+
+/** A write is refused with these codes because of the data. A repeated write records them. */
+const FINAL: ReadonlySet<string> = new Set(["conflict", "not-found"]);
+/** Rights are data too. But whoever lacks them must not be able to write an entry. */
+const FROM_STATE: ReadonlySet<string> = new Set([...FINAL, "forbidden", "unauthenticated"]);
+
+export interface WriteListener {
+  readonly answer: Answering;
+  /** Called when the answer has to wait for the commit of this transaction. */
+  readonly executed: (txId: TxId) => void;
+}
+
+type Route = GuardedRoute & Pick<WriteEndpoint, "run">;
+
+export class Writes {
+  readonly #log: ReplicatedLog;
+  readonly #commits: CommitWaiters;
+  readonly #execution: Execution;
+  readonly #timeoutMs: number;
+
+  constructor(log: ReplicatedLog, commits: CommitWaiters, execution: Execution, commitTimeoutMs: number) {
+    this.#log = log;
+    this.#commits = commits;
+    this.#execution = execution;
+    this.#timeoutMs = commitTimeoutMs;
+  }
+
+  /** @throws RequestError for a refusal that does not depend on the state. */
+  write(route: Route, request: RoutedRequest, listener: WriteListener, nowMs: number): void {
+    const { length, limit } = this.#commits.queue;
+    if (length >= limit) throw overloaded("Too many requests wait for their commit.");
+    if (this.#log.disk !== "ok" && route.right.sender === "user") {
+      throw overloaded("The disk of the primary is nearly full, and another node has to take over.");
+    }
+    try {
+      this.#execution.orExplain(route, nowMs, () => this.#execute(route, request, listener, nowMs));
+    } catch (error) {
+      if (!isRefusal(error, FROM_STATE)) throw error;
+      this.#answerAsRead(refusal(error), NOT_CONFIRMED, listener.answer, nowMs);
+    }
+  }
+
+  #execute(route: Route, request: RoutedRequest, listener: WriteListener, nowMs: number): void {
+    const log = this.#log;
+    // Ballots and the requests of nodes count once by themselves, so their ids are not recorded.
+    const isApplication = route.right.sender === "user";
+    const write = isApplication ? writeIn(request.headers) : undefined;
+    const tx = beginWithEnds(log.store);
+    let circumstances: Circumstances;
+    try {
+      circumstances = this.#execution.circumstances(route, tx, request, nowMs);
+    } catch (error) {
+      // Credentials can expire between two attempts.
+      throw write !== undefined && log.state.writeIds.find(write, undefined) === "unknown" ? CANNOT_TELL : error;
+    }
+    const callerId = circumstances.caller?.id;
+    const keyed = isApplication ? keyedRequest(request, circumstances) : undefined;
+    const fate = write && log.state.writeIds.find(write, callerId);
+    const run = () => route.run(tx, request, circumstances);
+    if (fate === "refused") {
+      run(); // If it still refuses, that says why. The transaction is dropped.
+      throw conflict("This write was refused before. Read the data that it depends on.");
+    }
+    // This comes before the endpoint's rule, because a write may take its caller's right away.
+    const first = keyed && firstAnswer(tx, keyed, fate !== undefined);
+    if (first !== undefined) {
+      this.#answerAgain(first, request, listener.answer, nowMs);
+      return;
+    }
+    if (fate === "unknown") throw CANNOT_TELL;
+    if (fate !== undefined) throw undecided(EXECUTED_BEFORE, { view: log.replica.viewAt(fate), seqno: fate });
+
+    // An earlier attempt may still arrive. So a repeated write leaves its id whatever it does.
+    const isRepeated = write?.after !== undefined;
+    let returned: unknown;
+    try {
+      returned = run();
+    } catch (error) {
+      if (!isRepeated || !isRefusal(error, FINAL)) throw error;
+      this.#refuseForGood(write, callerId, error, listener.answer, nowMs);
+      return;
+    }
+    const { body, details } = withDetails(returned);
+    const { status = 200, txId, claimsDigest } = details;
+    // This throws if JSON has no form for the reply, as for a BigInt. Later, the write could no
+    // longer be refused.
+    if (body !== undefined) JSON.stringify(body);
+    if (keyed !== undefined) rememberAnswer(tx, keyed, { body, status, txId });
+    if (write !== undefined && (tx.hasChanges || isRepeated)) recordWrite(tx, write, "executed");
+
+    const hasWritten = tx.hasChanges;
+    const seen = hasWritten ? this.#append(tx, callerId, nowMs, claimsDigest) : log.lastTxId;
+    const reply = replyWith(status, body, txId ?? seen);
+    if (request.query.commit === "async") listener.answer(reply(this.#statusOf(seen)));
+    else if (!hasWritten) this.#answerAsRead(reply("committed"), NOT_CONFIRMED, listener.answer, nowMs);
+    else {
+      this.#answerAtCommit(seen, reply, listener.answer, nowMs);
+      listener.executed(seen);
+    }
+  }
+
+  #answerAgain(first: FirstAnswer, request: RoutedRequest, answer: Answering, nowMs: number): void {
+    const reply = replyWith(first.status, first.body, first.txId ?? first.writtenIn);
+    if (request.query.commit === "async") answer(reply(this.#statusOf(first.writtenIn)));
+    else this.#answerAsRead(reply("committed"), undecided(EXECUTED_BEFORE, first.writtenIn), answer, nowMs);
+  }
+
+  /**
+   * An earlier attempt must not succeed once the client has heard of the refusal. So the answer
+   * waits until the refusal is committed.
+   */
+  #refuseForGood(
+    write: NamedWrite,
+    callerId: string | undefined,
+    error: RequestError,
+    answer: Answering,
+    nowMs: number,
+  ): void {
+    const tx = this.#log.store.begin();
+    recordWrite(tx, write, "refused");
+    this.#commits.add({
+      txId: this.#append(tx, callerId, nowMs),
+      deadlineMs: nowMs + this.#timeoutMs,
+      finish: (outcome) =>
+        answer(refusal(outcome === "committed" ? error : undecided("This write was not refused in time.", undefined))),
+    });
+  }
+
+  #append(tx: Transaction, callerId: string | undefined, nowMs: number, claimsDigest?: Uint8Array): TxId {
+    if (callerId !== undefined) tx.map(callerOfEntry).put(SINGLE, callerId);
+    return this.#log.append(tx.writeSet(), nowMs, claimsDigest);
+  }
+
+  #statusOf({ seqno }: TxId): "committed" | "pending" {
+    return seqno <= this.#log.replica.commitSeqno ? "committed" : "pending";
+  }
+
+  /** The answer waits here. It must not keep the request or its changes in memory. */
+  #answerAtCommit(txId: TxId, reply: Reply, answer: Answering, nowMs: number): void {
+    this.#commits.add({
+      txId,
+      deadlineMs: nowMs + this.#timeoutMs,
+      finish: (outcome) => answer(outcome === "committed" ? reply(outcome) : refusal(this.#failure(outcome, txId))),
+    });
+  }
+
+  /**
+   * Gives an answer that rests on the latest state, once that is committed and the newest.
+   * @param otherwise - The answer at the first failure.
+   */
+  #answerAsRead(given: Answer, otherwise: RequestError, answer: Answering, nowMs: number): void {
+    const txId = this.#log.lastTxId;
+    const isCommitted = this.#statusOf(txId) === "committed";
+    let missing = isCommitted ? 1 : 2;
+    const finish = (succeeded: boolean): void => {
+      if (missing === 0) return;
+      missing = succeeded ? missing - 1 : 0;
+      if (missing === 0) answer(succeeded ? given : refusal(otherwise));
+    };
+    // This comes first, because it throws when too many reads wait.
+    this.#execution.whenNewest({ ready: () => finish(true), refuse: () => finish(false) }, nowMs);
+    if (isCommitted) return;
+    const deadlineMs = nowMs + this.#timeoutMs;
+    this.#commits.add({ txId, deadlineMs, finish: (outcome) => finish(outcome === "committed") });
+  }
+
+  #failure(outcome: Exclude<CommitOutcome, "committed">, txId: TxId): RequestError {
+    if (outcome === "deadline") return undecided("No quorum confirmed this write in time.", txId);
+    if (outcome === "ended") {
+      return undecided("This node stopped or was removed before it could confirm this write.", txId);
+    }
+    return this.#log.replica.primary === undefined
+      ? new RequestError("no-quorum", "This node lost its quorum and rolled this write back. Send it again.")
+      : new RequestError("lost", "This write was rolled back when the primary changed. Send it again.");
+  }
+}
+
+type Reply = (status: "committed" | "pending") => Answer;
+
+function replyWith(httpStatus: number, body: object | undefined, txId: TxId): Reply {
+  return (status) => jsonAnswer(httpStatus, { status, ...body, txId: formatTxId(txId) });
+}
+
+function isRefusal(error: unknown, codes: ReadonlySet<string>): error is RequestError {
+  return error instanceof RequestError && codes.has(error.code);
+}
+
+const CANNOT_TELL = undecided("This node cannot tell whether this write was executed before.", undefined);
+const EXECUTED_BEFORE = "This write was executed before.";
+/** The handler wrote nothing, so the client can safely send the request again. */
+const NOT_CONFIRMED = new RequestError(
+  "no-quorum",
+  "Too few nodes confirmed in time that this answer is current. Nothing was changed. Send this request again.",
+);
