@@ -16,7 +16,7 @@ export default defineConfig({
   title: "Sealane",
   description: "A replicated ledger that anybody can check, as a TypeScript toolkit.",
   srcDir: ROOT,
-  srcExclude: ["**/node_modules/**", "**/CHANGELOG.md", "packages/*/test/**"],
+  srcExclude: ["**/node_modules/**", "packages/*/test/**"],
   rewrites: pageOf,
   cleanUrls: false,
   head: [
