@@ -66,11 +66,16 @@ export class WriteIds {
 
   /**
    * Looks for an earlier attempt of a write. Each caller has ids of their own.
-   * @param callerId - Undefined if the request proves no caller.
+   * @param sender - The caller's id, or undefined if the request proves no caller. Programs for
+   * release 0.2.0 pass a function that returns it.
    * @returns the seqno at which the write was executed, or that it was refused, or that this node
    * cannot tell. Undefined for a new write.
    */
-  find({ id, after }: NamedWrite, callerId: string | undefined): Seqno | "refused" | "unknown" | undefined {
+  find(
+    { id, after }: NamedWrite,
+    sender: string | undefined | (() => string | undefined),
+  ): Seqno | "refused" | "unknown" | undefined {
+    const callerId = typeof sender === "function" ? sender() : sender;
     let own: number | undefined;
     const fate = this.#recent.find(this.#fingerprint(utf8(id)), (caller) => {
       own ??= callerId === undefined ? NOBODY : this.#fingerprint(utf8(callerId)).high;
