@@ -44,10 +44,7 @@ export class TypeComparison {
 
   compare(old: ts.Type, now: ts.Type, given: Role): Differences {
     if (old === now || this.#depth > DEPTH_MAX) return [];
-    // The flag proves the cast. The target of `App<X>` is `App`.
-    const declared = objectFlags(old) & ts.ObjectFlags.Reference ? (old as ts.TypeReference).target : old;
-    const isInstance = (objectFlags(declared) & ts.ObjectFlags.Class) !== 0 && isOurObject(old);
-    const role = isInstance || this.#results.has(declared) ? "result" : given;
+    const role = isInstance(old) || this.#results.has(declaredBy(old)) ? "result" : given;
     const ofOld = this.#known.get(old) ?? new Map<ts.Type, Partial<Record<Role, Differences>>>();
     const known = ofOld.get(now) ?? {};
     this.#known.set(old, ofOld.set(now, known));
@@ -78,6 +75,9 @@ export class TypeComparison {
     }
     // A function may become generic.
     if (now.isTypeParameter()) return this.compare(old, this.#boundOf(now), role);
+    // A program cannot make an instance itself. Its members need no report of their own.
+    if (role === "argument" && isInstance(now) && this.#compareObjects(old, now, role).length > 0)
+      return [changed(old, now)];
     if (isOurObject(old) && isOurObject(now)) return this.#compareObjects(old, now, role);
     const isTaken = role !== "result" && this.#fits(old, now);
     const isGiven = role !== "argument" && this.#fits(now, old);
@@ -298,6 +298,15 @@ function casesOf(type: ts.Type): readonly ts.Type[] {
 
 function objectFlags(type: ts.Type): number {
   return type.flags & ts.TypeFlags.Object ? (type as ts.ObjectType).objectFlags : 0; // The flag proves it.
+}
+
+/** `App` for `App<X>`. */
+function declaredBy(type: ts.Type): ts.Type {
+  return objectFlags(type) & ts.ObjectFlags.Reference ? (type as ts.TypeReference).target : type; // The flag proves it.
+}
+
+function isInstance(type: ts.Type): boolean {
+  return (objectFlags(declaredBy(type)) & ts.ObjectFlags.Class) !== 0 && isOurObject(type);
 }
 
 /** An object or function, but no array and no class or interface of somebody else. */
