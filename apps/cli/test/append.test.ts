@@ -64,8 +64,28 @@ test("lines that do not fit into a batch go alone, and the error names the one t
     keys: ["deep-1", "deep-2", "deep-3"],
   });
   expect(err).toMatch(ONE_LINE);
-  expect(err).toContain("line 4 of stdin was not written");
+  expect(err).toMatch(/line 4 cannot be stored .* --prefix deep;/);
   expect(await records("deep", 5)).toEqual(["1", "2", nested(100), "", ""]);
+});
+
+test("a file that is mended after a typo has each line in the ledger once", async () => {
+  const file = join(dir, "typo.ndjson");
+  const before = node.state().lastSeqno;
+  await writeFile(file, '{"a":1}\n{"a":2}\n{a:3}\n');
+  const err = expect.stringMatching(/line 3 is not JSON.* Nothing was written/);
+  expect(await command(["append", file])).toEqual({ code: 1, out: [], err });
+  expect(node.state().lastSeqno).toBe(before);
+  await writeFile(file, '{"a":1}\n{"a":2}\n{"a":3}\n');
+  expect(await command(["append", file])).toMatchObject({ code: 0, out: { length: 3 } });
+});
+
+test.each([
+  ["bytes", (more: number) => JSON.stringify("a".repeat(1024 * 1024 - 2 + more))],
+  ["values", (more: number) => JSON.stringify(Array(32_765 + more).fill(0))],
+])("nothing is sent after a line with more %s than a node takes", async (prefix, line) => {
+  const { code, err } = await append(prefix, ["1", line(0), line(1), "4", "5"].join("\n"));
+  expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(/line 3 .* before it: 2\./) });
+  expect((await records(prefix, 5)).map((text) => text !== "")).toEqual([true, true, false, false, false]);
 });
 
 test("many lines share a transaction, and a second run prints the same", async () => {

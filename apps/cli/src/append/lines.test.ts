@@ -53,7 +53,7 @@ test.each([
 
 test("a line may have exactly the maximum length, with or without a newline", async () => {
   const digits = "1".repeat(LINE_BYTES_MAX - 2);
-  expect((await read(`"${digits}"\n2`)).length).toBe(2);
+  expect((await read(`${"1".padEnd(LINE_BYTES_MAX)}\n2`)).length).toBe(2);
   await expect(read(`"${digits}1"\n2`)).rejects.toThrow("line 1 is longer than");
   await expect(read('"', digits, digits)).rejects.toThrow("line 1 is longer than");
 });

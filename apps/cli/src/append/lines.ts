@@ -3,8 +3,11 @@ import { fromUtf8, WireError } from "@sealane/wire";
 import { parseExactJson } from "@sealane/wire/api";
 import { CliError, EXIT_FAILURE } from "../cli-error.js";
 
-/** A record's value has at most 1 MiB. The rest is room for white space. */
-export const LINE_BYTES_MAX = 2 * 1024 * 1024;
+const VALUE_BYTES_MAX = 1024 * 1024;
+/** This leaves room for white space. */
+export const LINE_BYTES_MAX = 2 * VALUE_BYTES_MAX;
+/** Only a line with so many brackets or characters can be past a bound of the node. */
+const MAY_BE_TOO_LARGE = /^(?:(?:[^[{]*[[{]){101}|.{60000})/s;
 
 const NEWLINE = 0x0a;
 const BYTE_ORDER_MARK = "\ufeff";
@@ -22,8 +25,8 @@ export interface JsonLine {
  * line and one chunk in memory. Lines come in groups, because it takes longer to await a line than
  * to parse it.
  * @returns Read each group to its end before you ask for the next one. A group throws `CliError` at
- * the first line that is longer than `LINE_BYTES_MAX`, is not JSON, or that JavaScript would
- * change.
+ * the first line that is longer than `LINE_BYTES_MAX`, is not JSON, that JavaScript would change,
+ * or that a node would refuse for its size.
  */
 export async function* readLines(
   chunks: AsyncIterable<Uint8Array>,
@@ -41,7 +44,7 @@ export async function* readLines(
     for (let end = chunk.indexOf(NEWLINE); end >= 0; end = chunk.indexOf(NEWLINE, start)) {
       add(chunk.subarray(start, end));
       const text = textOf(line, joined(begun));
-      if (!BLANK.test(text)) yield { line, value: exactJson(text, `line ${line}`), bytes };
+      if (!BLANK.test(text)) yield { line, value: recordValue(text, `line ${line}`), bytes };
       begun = [];
       bytes = 0;
       line += 1;
@@ -51,6 +54,15 @@ export async function* readLines(
   }
   for await (const chunk of chunks) yield linesIn(chunk);
   yield linesIn(Uint8Array.of(NEWLINE));
+}
+
+function recordValue(text: string, name: string): unknown {
+  const value = exactJson(text, name);
+  if (text.length <= 200 || !MAY_BE_TOO_LARGE.test(text)) return value;
+  const sent = JSON.stringify(value);
+  exactJson(`{"value":${sent}}`, name); // the node counts what the request adds
+  if (Buffer.byteLength(sent) <= VALUE_BYTES_MAX) return value;
+  throw new CliError(`${name} has more than 1 MiB of JSON. Split the value`);
 }
 
 function textOf(number: number, bytes: Uint8Array): string {

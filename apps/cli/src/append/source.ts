@@ -3,6 +3,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";
 import { CliError, errorCode } from "../cli-error.js";
 import type { Io } from "../io.js";
+import { readLines } from "./lines.js";
 
 /** 64 bits in hex, so that two different files never get the same prefix by chance. */
 const PREFIX_DIGITS = 16;
@@ -20,7 +21,10 @@ export interface Source {
   close(): Promise<void>;
 }
 
-/** @param path - A file, or "-" for stdin. @throws {CliError} when the file cannot be read. */
+/**
+ * @param path - A file, or "-" for stdin.
+ * @throws {CliError} when the file cannot be read, or has an invalid line.
+ */
 export async function openSource(path: string, io: Io): Promise<Source> {
   if (path === "-") {
     if (io.stdinIsTerminal) io.warnLine("sealane: type one JSON value on each line, and press Ctrl-D at the end.");
@@ -36,7 +40,7 @@ export async function openSource(path: string, io: Io): Promise<Source> {
     // A named pipe, such as a shell's <(…), can be read only once.
     if (!stats.isFile()) return { ...streamSource(handle.createReadStream({ autoClose: false })), name, close };
     const fromStart = { autoClose: false, start: 0, highWaterMark: CHUNK_BYTES };
-    const { digest, lines } = await survey(handle.createReadStream(fromStart));
+    const { digest, lines } = await survey(name, handle.createReadStream(fromStart));
     const chunks = handle.createReadStream(fromStart);
     return { chunks, name, prefix: digest.slice(0, PREFIX_DIGITS), linesTotal: lines, close };
   } catch (cause) {
@@ -51,15 +55,24 @@ function streamSource(chunks: AsyncIterable<Uint8Array>): Pick<Source, "chunks" 
   return { chunks, prefix: randomBytes(PREFIX_DIGITS / 2).toString("hex"), linesTotal: undefined };
 }
 
-/** Returns the SHA-256 of the content in hex, and the number of lines. */
-async function survey(chunks: AsyncIterable<Uint8Array>): Promise<{ digest: string; lines: number }> {
+/**
+ * Returns the SHA-256 of the content in hex, and the last line that has a record. It checks every
+ * line first. Otherwise somebody would mend one after a part is written, and the mended file would
+ * write that part again, under its new prefix.
+ */
+async function survey(name: string, chunks: AsyncIterable<Uint8Array>): Promise<{ digest: string; lines: number }> {
   const hash = createHash("sha256");
-  let lines = 0;
-  let last = 0x0a;
-  for await (const chunk of chunks) {
-    hash.update(chunk);
-    for (let at = chunk.indexOf(0x0a); at >= 0; at = chunk.indexOf(0x0a, at + 1)) lines += 1;
-    last = chunk.at(-1) ?? last;
+  async function* hashed(): AsyncGenerator<Uint8Array, void, undefined> {
+    for await (const chunk of chunks) {
+      hash.update(chunk);
+      yield chunk;
+    }
   }
-  return { digest: hash.digest("hex"), lines: last === 0x0a ? lines : lines + 1 };
+  let lines = 0;
+  try {
+    for await (const group of readLines(hashed())) for (const { line } of group) lines = line;
+  } catch (cause) {
+    throw cause instanceof CliError ? new CliError(`${name}: ${cause.message}. Nothing was written`, { cause }) : cause;
+  }
+  return { digest: hash.digest("hex"), lines };
 }

@@ -127,7 +127,7 @@ function throwFailure({ failed, inputError, committed }: Outcome, { name }: Sour
   }
   if (inputError !== undefined) {
     const reason = withoutFullStop(sentenceOf(inputError));
-    const message = `${name}: ${reason}. Committed records before it: ${committed}. The later lines were not sent`;
+    const message = `${name}: ${reason}. Committed records before it: ${committed}. The later lines were not sent. Mend that line. ${again(prefix)}`;
     throw new CliError(message, { cause: inputError });
   }
 }
