@@ -19,6 +19,8 @@ beforeAll(async () => {
 afterAll(() => rm(dir, { recursive: true }));
 
 const NODE = "0a".repeat(32);
+/** The help does not list these. */
+const DEPRECATED = ["ledger figures", "channel"];
 const COMMANDS = [
   "init",
   "dev",
@@ -87,7 +89,7 @@ test.each(["docs", "deploy"])("%s/ names only commands and flags that exist", as
   expect(uses.length).toBeGreaterThan(10);
   for (const use of uses) {
     const [group, name] = use.split(" ");
-    const known = COMMANDS.find((one) => one === group || one === `${group} ${name}`);
+    const known = [...COMMANDS, ...DEPRECATED].find((one) => one === group || one === `${group} ${name}`);
     expect(known, `sealane ${use}`).toBeDefined();
     const { out } = await command([...(known ?? "").split(" "), "--help"]);
     for (const flag of use.match(/(?<= )--[a-z-]+/g) ?? []) expect(out.join("\n"), `sealane ${use}`).toContain(flag);

@@ -164,6 +164,17 @@ export function decoders(world: LoneCore): Target[] {
       ],
       wire.decodeHandshake,
     ),
+    bytes("decodeHandshakeV1", [wire.encodeHandshakeV1({ kind: "final", signature })], wire.decodeHandshakeV1),
+    bytes(
+      "decodeForwardedRequest",
+      [wire.encodeForwardedRequest({ ...calls[0], sessionId: 1, callerCertificate: spki })],
+      wire.decodeForwardedRequest,
+    ),
+    bytes(
+      "decodeForwardedResponse",
+      [wire.encodeForwardedResponse({ ...replies[0], sessionId: 1 })],
+      wire.decodeForwardedResponse,
+    ),
     bytes("decodeRecordTrailer", [trailer], wire.decodeRecordTrailer),
     text("parseNodeId", [ID], wire.parseNodeId),
     text("parseTxId", [txId], wire.parseTxId),
