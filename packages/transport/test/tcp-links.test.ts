@@ -217,6 +217,14 @@ test("a link frame names its sender, and is not delivered to the frame handler",
   expect(raw.accepted[0]?.received.slice(84)).toEqual(HELLO);
 });
 
+test("a dialled connection on which nothing ever arrives is given up, and dialled again", async () => {
+  const alice = await world.node(ALICE, { keepaliveMs: 5 });
+  const swallowing = await world.listener();
+  alice.transport.setPeer(BOB, swallowing.address);
+  await until(() => swallowing.accepted.length >= 2);
+  expect(closedReasons(alice)[0]).toBe("silent");
+});
+
 test("idle connections of two nodes stay open", async () => {
   const options = { keepaliveMs: 5 };
   const [alice, bob] = [await world.node(ALICE, options), await world.node(BOB, options)];

@@ -21,7 +21,10 @@ export const SOCKET_BUFFER_BYTES = 1024 * 1024;
 export const TCP_KEEPALIVE_MS = 10_000;
 /** A peer that sends link frames is gone when nothing has arrived for this many ticks. */
 const SILENT_TICKS_MAX = 5;
-/** An accepted connection without proof must complete a frame within this many ticks. */
+/**
+ * An accepted connection without proof must complete a frame within this many ticks. A dialled one
+ * must get a byte within as many, because a proxy may have swallowed all that it has sent.
+ */
 const UNPROVEN_SILENT_TICKS_MAX = 10;
 /**
  * The most key-exchange messages in one tick on an accepted connection without proof. A correct
@@ -190,6 +193,7 @@ export class Connection implements FrameSink {
     this.#sinceTick = { wrote: false, frames: 0, messages: 0 };
     if (
       (this.#peerSendsLinkFrames && this.#silentTicks >= SILENT_TICKS_MAX) ||
+      (this.dialled && this.#silentTicks >= UNPROVEN_SILENT_TICKS_MAX) ||
       (this.#isUnproven && this.#framelessTicks >= UNPROVEN_SILENT_TICKS_MAX)
     ) {
       this.destroy("silent");
