@@ -110,8 +110,12 @@ export function diskLine(dataDir: string, freeBytes: number, neededBytes: number
 
 const MAKE_ROOM = "Make the disk larger, or run: sealane ledger archive DATA_DIR TARGET";
 
-function roomLine({ state, freeBytes }: Extract<NodeEvent, { type: "disk" }>): LogLine {
+function roomLine({ state, freeBytes, lacksDescriptors }: Extract<NodeEvent, { type: "disk" }>): LogLine {
   const fields = { event: "room", state, freeBytes };
+  if (lacksDescriptors) {
+    const what = "This process can open no more files. The node confirms nothing until it can, and then continues";
+    return { level: "error", message: `${what}. Raise its limit (ulimit -n).`, fields };
+  }
   switch (state) {
     case "ok":
       return info("There is room on the disk again. This node works as before.", fields);

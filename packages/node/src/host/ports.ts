@@ -5,6 +5,7 @@ import { BUFFER_BYTES_MAX, type TcpTransport, tcp } from "@sealane/transport/tcp
 import { formatAddress } from "@sealane/wire";
 import type { QueueState } from "../core/state/vitals.js";
 import { type ApiHandlers, ApiServer } from "./api/api-server.js";
+import { connectionsForEach } from "./api/descriptors.js";
 import { WebPages } from "./api/web-pages.js";
 import type { Whereabouts } from "./directory/node-record.js";
 import type { ListenOptions, NodeSetup } from "./node-setup.js";
@@ -56,8 +57,9 @@ export class Ports {
     try {
       const waiting = () => (setup.oldClients ? joinerIdentity(suite, keys, setup.api.host) : undefined);
       const identity = certificate === undefined ? waiting() : tlsIdentity(suite, keys, certificate);
-      api = await ApiServer.listen(setup.api, identity, handlers);
-      const webApi = web && (await ApiServer.listen({ ...web, pages }, undefined, handlers));
+      const connectionsMax = connectionsForEach(web === undefined ? 1 : 2);
+      api = await ApiServer.listen({ ...setup.api, connectionsMax }, identity, handlers);
+      const webApi = web && (await ApiServer.listen({ ...web, pages, connectionsMax }, undefined, handlers));
       const ports = new Ports(setup, transport, api, webApi);
       if (webIdentity !== undefined) ports.setWebCertificate(webIdentity);
       return ports;

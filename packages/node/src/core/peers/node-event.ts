@@ -98,8 +98,11 @@ export type NodeEvent = { readonly atMs: number } & (
    * The node's clock is wrong, or right again. `aheadMs` compares it with the other nodes' clocks.
    */
   | { readonly type: "clock"; readonly aheadMs: number }
-  /** The room on the node's disk has changed. At first it is `ok`. */
-  | { readonly type: "disk"; readonly state: DiskState; readonly freeBytes: number }
+  /**
+   * The room on the node's disk has changed. At first it is `ok`. With `lacksDescriptors`, the disk
+   * counts as `full` because the process can open no file.
+   */
+  | { readonly type: "disk"; readonly state: DiskState; readonly freeBytes: number; readonly lacksDescriptors?: true }
   /** The disk has made entries or a vote durable. */
   | { readonly type: "synced"; readonly durationMs: number }
   | { readonly type: "commit"; readonly txId: TxId }

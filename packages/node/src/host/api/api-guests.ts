@@ -13,7 +13,7 @@
 import { FairPlaces } from "../../core/requests/fair-places.js";
 import type { QueueState } from "../../core/state/vitals.js";
 
-/** The number of open connections. Node.js closes every further one at once. */
+/** The most connections, if the process may open enough files. Node.js closes further ones. */
 export const CONNECTIONS_MAX = 4_096;
 /**
  * The number of connections that have not sent a whole request yet. Each costs a file descriptor
@@ -53,13 +53,23 @@ export interface GuestSession extends Burden {
 }
 
 export class ApiGuests {
-  readonly #newcomers = new FairPlaces<Connection>(NEWCOMERS_MAX);
-  readonly #idle = new FairPlaces<Connection>(IDLE_MAX);
+  readonly #connectionsMax: number;
+  readonly #newcomers: FairPlaces<Connection>;
+  readonly #idle: FairPlaces<Connection>;
   readonly #longBodies = new FairPlaces<Burden>(LONG_BODIES_MAX);
-  readonly #sessions = new FairPlaces<GuestSession>(SESSIONS_MAX, ({ isBusy }) => isBusy);
+  readonly #sessions: FairPlaces<GuestSession>;
   readonly #blocked = new FairPlaces<Burden>(BLOCKED_SESSIONS_MAX);
   /** By remote address and port, because a TLS socket does not know the TCP socket below it. */
   readonly #guests = new Map<string, Connection>();
+
+  /** With fewer connections, the places shrink too. So somebody makes room for a newcomer. */
+  constructor(connectionsMax = CONNECTIONS_MAX) {
+    const part = (most: number, share: number) => Math.min(most, Math.ceil(connectionsMax * share));
+    this.#connectionsMax = connectionsMax;
+    this.#newcomers = new FairPlaces(part(NEWCOMERS_MAX, 0.2));
+    this.#idle = new FairPlaces(part(IDLE_MAX, 0.3));
+    this.#sessions = new FairPlaces<GuestSession>(part(SESSIONS_MAX, 0.4), ({ isBusy }) => isBusy);
+  }
 
   /** @param socket - A new TCP connection. */
   admit(socket: Connection): void {
@@ -79,7 +89,7 @@ export class ApiGuests {
    */
   get queues(): readonly QueueState[] {
     return [
-      { name: "connections", length: this.#guests.size, limit: CONNECTIONS_MAX },
+      { name: "connections", length: this.#guests.size, limit: this.#connectionsMax },
       this.#idle.queue("idle_connections"),
       this.#sessions.queue("sessions"),
     ];

@@ -67,6 +67,7 @@ export interface ApiHandlers {
 }
 
 export interface Listening {
+  readonly connectionsMax?: number;
   readonly host: string;
   readonly port: number;
   /** Given for the port for web pages. */
@@ -84,7 +85,7 @@ export interface ApiTimeouts {
 
 export class ApiServer {
   readonly #server: Server;
-  readonly #guests = new ApiGuests();
+  readonly #guests: ApiGuests;
   readonly #handler: ApiHandler;
   readonly #sendMs: number;
   readonly #pages: WebPages | undefined;
@@ -95,7 +96,9 @@ export class ApiServer {
     identity: TlsIdentity | undefined,
     { handleRequest, openSession }: ApiHandlers,
     { handshakeMs, sendMs, silenceMs }: ApiTimeouts,
+    connectionsMax: number,
   ) {
+    this.#guests = new ApiGuests(connectionsMax);
     this.#handler = handleRequest;
     this.#sendMs = sendMs;
     this.#pages = pages;
@@ -114,7 +117,7 @@ export class ApiServer {
       },
       (incoming, response) => void this.#serve(incoming, response),
     );
-    this.#server.maxConnections = CONNECTIONS_MAX;
+    this.#server.maxConnections = connectionsMax;
     const sessions = new SessionServer(this.#guests, openSession, silenceMs, pages);
     this.#server.on("upgrade", (incoming, socket: Socket, head) => sessions.handleUpgrade(incoming, socket, head));
     // The server's own listener starts TLS. Ours runs first and decides whether that happens.
@@ -135,12 +138,12 @@ export class ApiServer {
    * @throws NodeError `address-in-use`, `bad-address`.
    */
   static async listen(
-    { pages, ...address }: Listening,
+    { pages, connectionsMax = CONNECTIONS_MAX, ...address }: Listening,
     identity: TlsIdentity | undefined,
     handlers: ApiHandlers,
     timeouts = TIMEOUTS,
   ): Promise<ApiServer> {
-    const api = new ApiServer(pages, identity, handlers, timeouts);
+    const api = new ApiServer(pages, identity, handlers, timeouts, connectionsMax);
     await listening(api.#server, address);
     return api;
   }

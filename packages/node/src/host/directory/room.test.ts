@@ -37,6 +37,18 @@ test("a write waits for room, and the node hears of it", async () => {
   expect(states).toEqual(["full", "ok"]);
 });
 
+test.each(["EMFILE", "ENFILE"])("a write waits after %s too, and the node hears why", async (code) => {
+  const room = await openRoom();
+  const disk = diskWriter(code);
+  const told = [];
+  room.watch((state, _, lacksDescriptors) => {
+    told.push(state, lacksDescriptors);
+    disk.isFull = false;
+  });
+  expect(await room.use(disk.write)).toBe("written");
+  expect(told).toEqual(["full", true, "ok", false]);
+});
+
 test("a write fails at once while nobody watches, and when the node stops", async () => {
   const room = await openRoom();
   const disk = diskWriter("EDQUOT");

@@ -25,10 +25,13 @@ const ENOUGH = 1.25;
 /** How often to look how much is free, and how often to try again without room. */
 const LOOK_MS = 1_000;
 
-/** The codes of a disk, or of a quota, that is used up. */
-const NO_ROOM: ReadonlySet<string> = new Set(["ENOSPC", "EDQUOT"]);
+/** The codes of a process, or of a machine, that can open no more files for now. */
+const NO_DESCRIPTOR: ReadonlySet<string> = new Set(["EMFILE", "ENFILE"]);
+/** These shortages pass. The first two are a disk, or a quota, that is used up. */
+const NO_ROOM: ReadonlySet<string> = new Set(["ENOSPC", "EDQUOT", ...NO_DESCRIPTOR]);
 
-export type RoomHandler = (state: DiskState, freeBytes: number) => void;
+/** @param lacksDescriptors - Whether the last write that had to wait could not open its file. */
+export type RoomHandler = (state: DiskState, freeBytes: number, lacksDescriptors: boolean) => void;
 
 export class Room {
   readonly #path: string;
@@ -39,6 +42,7 @@ export class Room {
   #isLow = false;
   /** How many writes wait for room. */
   #waiting = 0;
+  #lacksDescriptors = false;
   #told: DiskState = "ok";
 
   /** @param path - The directory of the node. */
@@ -70,8 +74,11 @@ export class Room {
     return this.#told;
   }
 
-  /** @param write - Called again until there is room. It must be safe to repeat. */
-  async use<T>(write: () => Promise<T>): Promise<T> {
+  /**
+   * @param write - Called again until there is room. It must be safe to repeat.
+   * @param passing - The codes of the errors that mean to wait.
+   */
+  async use<T>(write: () => Promise<T>, passing = NO_ROOM): Promise<T> {
     let waits = false;
     try {
       for (;;) {
@@ -79,9 +86,10 @@ export class Room {
           return await write();
         } catch (cause) {
           const signal = this.#watching?.end.signal;
-          if (signal === undefined || !NO_ROOM.has(codeOf(cause))) throw cause;
+          if (signal === undefined || !passing.has(codeOf(cause))) throw cause;
           if (!waits) this.#waiting++;
           waits = true;
+          this.#lacksDescriptors = NO_DESCRIPTOR.has(codeOf(cause));
           this.#tell();
           await delay(LOOK_MS, undefined, { signal }).catch(() => {}); // Then the write fails once more.
         }
@@ -106,7 +114,7 @@ export class Room {
     const state = this.#waiting > 0 ? "full" : this.#isLow ? "low" : "ok";
     if (state === this.#told || this.#watching === undefined) return;
     this.#told = state;
-    this.#watching.handler(state, this.#freeBytes);
+    this.#watching.handler(state, this.#freeBytes, state === "full" && this.#lacksDescriptors);
   }
 }
 
@@ -118,6 +126,8 @@ export function diskWith(room: Room): Disk {
       fileWith(room, await room.use(() => nodeDisk.open(path, mode, syncsWrites))),
     rename: (from, to) => room.use(() => nodeDisk.rename(from, to)),
     remove: (path) => room.use(() => nodeDisk.remove(path)),
+    list: (path) => room.use(() => nodeDisk.list(path)),
+    syncDirectory: (path) => room.use(() => nodeDisk.syncDirectory(path), NO_DESCRIPTOR),
   };
 }
 

@@ -116,7 +116,7 @@ export class Storage {
   }
 
   async #carryOut(group: readonly StorageOutput[]): Promise<void> {
-    await this.#dataDir.checkLately();
+    await this.#dataDir.room.use(() => this.#dataDir.checkLately());
     let token: number | undefined;
     let isUrgent = false;
     let boundTo: number | undefined;
