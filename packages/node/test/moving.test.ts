@@ -3,7 +3,20 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { call, found, get, LISTEN, pair, put, refused, resume, trust, type WatchedNode } from "./support.js";
+import {
+  call,
+  found,
+  get,
+  joined,
+  joining,
+  LISTEN,
+  pair,
+  put,
+  refused,
+  resume,
+  trust,
+  type WatchedNode,
+} from "./support.js";
 
 /** The addresses of a node, as another node has them on record. */
 function recordedAt(by: WatchedNode, { node: { nodeId } }: WatchedNode) {
@@ -75,6 +88,26 @@ describe("a node that comes back at another address", () => {
       expect(recordedAt(primary, backup).nodeAddress).toBe(backup.node.nodeAddress);
     }
   });
+});
+
+it.each([
+  ["all ports change, and two are told where the third is", true],
+  ["only the ports for nodes change", false],
+])("nodes that all move at once find each other when %s", async (_, movesApi) => {
+  const timing = { electionTimeoutMs: 2_000 };
+  const { primary, backup } = await pair(timing);
+  const third = await joined(primary, timing);
+  await third.node.stop();
+  await put(primary, "k"); // The third node is behind now, so it cannot lead.
+  await Promise.all([primary.node.stop(), backup.node.stop()]);
+  const elsewhere = async () => ({ ...timing, ...(await free(LISTEN.host)), ...(!movesApi && { api: undefined }) });
+  const hub = await resume(third.dir, await elsewhere());
+  const nodes = [hub];
+  for (const { dir } of [primary, backup]) {
+    nodes.push(await resume(dir, { ...(await elsewhere()), ...(movesApi && joining(hub)) }));
+  }
+  for (const by of nodes) await by.until(() => nodes.every((node) => isAt(by, node)));
+  expect(await get(hub, "k")).toBe("k");
 });
 
 it("a node keeps its published address when only the port on which it listens changes", async () => {

@@ -24,6 +24,7 @@ const SERVICE_REQUESTS: Requests<keyof typeof SERVICE_ROUTES> = {
   "GET /openapi.json": ["/openapi.json"],
   "POST /node/join": ["/node/join", { publicKey: base64(joiner.publicKey.spki), ...addresses }],
   "PUT /node/addresses": ["/node/addresses", addresses],
+  "POST /node/moved": ["/node/moved", addresses],
   "PUT /node/release": ["/node/release", { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 }],
   "GET /node/commit": ["/node/commit"],
   "GET /node/upgrade": ["/node/upgrade?consistency=serializable"],

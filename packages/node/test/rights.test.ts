@@ -183,6 +183,7 @@ async function requestsTo(
       body: { publicKey: spki, nodeAddress: "127.0.0.1:3", apiAddress: "127.0.0.1:3" },
     },
     "PUT /node/addresses": { path: "/node/addresses", body: { nodeAddress, apiAddress } },
+    "POST /node/moved": { path: "/node/moved", body: { nodeAddress, apiAddress } },
     "PUT /node/release": {
       path: "/node/release",
       body: { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 },

@@ -40,6 +40,8 @@ export type Input =
    * id of the node whose key TLS has proven, if the host knows it.
    */
   | { readonly type: "network"; readonly from?: NodeId | undefined; readonly nodes: readonly NetworkNode[] }
+  /** Another node's answer to `POST /node/moved`. */
+  | { readonly type: "moved"; readonly nodes: readonly Pick<NetworkNode, "id" | "nodeAddress">[] }
   /**
    * The host has carried out the last `snapshot-piece` or `snapshot-committed` output for this
    * snapshot. If that failed, the host has removed the file, and `failure` says why.

@@ -151,6 +151,9 @@ export class NodeCore {
       case "issuer-keys":
         this.#recordKeys(input, nowMs);
         break;
+      case "moved":
+        for (const { id, nodeAddress } of input.nodes) this.#peers.handleMoved(id, nodeAddress, false);
+        break;
       case "network":
         this.#handleNetwork(input, nowMs);
         break;

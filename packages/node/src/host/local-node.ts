@@ -258,6 +258,8 @@ export class LocalNode implements RunningNode {
   /** Makes a request as a client of this node. */
   request: NodeHost["handleRequest"] = async (request) => this.#host?.handleRequest(request) ?? notTrusted();
 
+  handleMoved: NodeHost["handleMoved"] = (nodes) => this.#host?.handleMoved(nodes);
+
   /** Keeps the directory for this node until `work` has ended, even if the node stops before. */
   useDirectory<T>(work: Promise<T>): Promise<T> {
     this.#usingDirectory = Promise.allSettled([this.#usingDirectory, work]);

@@ -15,6 +15,7 @@ import type { CertificateOutput } from "../core/log/log-output.js";
 import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
 import type { NodeEvent } from "../core/peers/node-event.js";
+import type { MovedNode } from "../core/peers/peers.js";
 import type { Vitals } from "../core/state/vitals.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
@@ -98,8 +99,14 @@ export class NodeHost {
       onSynced: (durationMs) => parts.observer?.({ type: "synced", durationMs, atMs: nowMs() }),
       onFailed: (error) => this.#fail(error),
     });
-    parts.room.watch((state, freeBytes) => {
-      parts.observer?.({ type: "disk", state, freeBytes, atMs: nowMs() });
+    parts.room.watch((state, freeBytes, lacksDescriptors) => {
+      parts.observer?.({
+        type: "disk",
+        state,
+        freeBytes,
+        ...(lacksDescriptors && { lacksDescriptors }),
+        atMs: nowMs(),
+      });
       this.#handle({ type: "disk", state });
     });
     this.#scheduleTurn();
@@ -135,6 +142,10 @@ export class NodeHost {
 
   get leads(): boolean {
     return this.#parts.core.role === "primary";
+  }
+
+  handleMoved(nodes: readonly MovedNode[]): void {
+    this.#handle({ type: "moved", nodes });
   }
 
   handleIssuerKeys(issuer: string, keys: IssuerKeys): void {

@@ -39,6 +39,8 @@ export interface NodeSetup {
   readonly node: ListenOptions;
   readonly api: ListenOptions;
   readonly web: WebOptions | undefined;
+  /** Where another node is. A node that has moved needs it if the others have moved too. */
+  readonly otherUrl?: string | undefined;
   readonly app: App;
   readonly timing: Timing;
   readonly signing: SigningLimits;

@@ -17,7 +17,7 @@ import { announceAddresses } from "./joining/announce-addresses.js";
 import { Joiner } from "./joining/joiner.js";
 import type { LocalNode } from "./local-node.js";
 import { NodeError, retiredError } from "./shared/errors.js";
-import { type Membership, type Readership, recoverService } from "./shared/membership.js";
+import { type Membership, type Readership, recoverService, tlsIdentity } from "./shared/membership.js";
 
 /**
  * A trusted node that does not take part after this many election timeouts asks whether the service
@@ -198,7 +198,7 @@ export class ServiceEntry {
 
   /** Tells the service the addresses of this node if they have changed. */
   #announceAddresses(certificate: Uint8Array): void {
-    const { nodeId, nodeAddress, apiAddress, request, stopping } = this.#node;
+    const { nodeId, nodeAddress, apiAddress, request, stopping, setup } = this.#node;
     const recorded = this.#node.state().nodes.find(({ id }) => id === nodeId);
     if (recorded === undefined) return;
     if (recorded.nodeAddress === nodeAddress && recorded.apiAddress === apiAddress) return;
@@ -206,6 +206,18 @@ export class ServiceEntry {
       addresses: { nodeAddress, apiAddress },
       certificate,
       ask: request,
+      others: () => {
+        const peers = this.#node.state().nodes.filter(({ id, status }) => id !== nodeId && status === "trusted");
+        return [
+          ...(setup.otherUrl === undefined ? [] : [setup.otherUrl]),
+          ...peers.map((peer) => `https://${peer.apiAddress}`),
+        ];
+      },
+      tls: {
+        serviceCertificate: this.#node.serviceCertificate ?? "",
+        identity: tlsIdentity(setup.suite, setup.keys, certificate),
+      },
+      onMoved: this.#node.handleMoved,
       signal: stopping,
     }).catch((cause: unknown) => this.#node.fail(cause));
   }

@@ -162,7 +162,8 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
   await dataDir.claim();
   try {
     const service = await entryInto(dataDir, options); // Another node may have used it in the meantime.
-    const node = await LocalNode.listen(await setUp({ ...options, service }, dataDir));
+    const otherUrl = options.service.type === "join" ? options.service.url : undefined;
+    const node = await LocalNode.listen({ ...(await setUp({ ...options, service }, dataDir)), otherUrl });
     await enterService(node, service, dataDir).catch(async (cause: unknown) => {
       await node.stop();
       // The node has left its directory meanwhile, so it failed when it wrote there.

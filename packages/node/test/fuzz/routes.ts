@@ -50,6 +50,7 @@ const SERVICE_REQUESTS = {
   "GET /openapi.json": ["/openapi.json"],
   "POST /node/join": ["/node/join", { publicKey: "AAAA", nodeAddress: "a:1", apiAddress: "b:2" }],
   "PUT /node/addresses": ["/node/addresses", { nodeAddress: "a:1", apiAddress: "b:2" }],
+  "POST /node/moved": ["/node/moved", { nodeAddress: "a:1", apiAddress: "b:2" }],
   "PUT /node/release": ["/node/release", { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 }],
   "GET /node/commit": ["/node/commit"],
   "GET /node/upgrade": ["/node/upgrade?consistency=serializable"],

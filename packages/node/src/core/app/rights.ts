@@ -76,6 +76,8 @@ export const SERVICE_ROUTES = {
   "GET /openapi.json": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "POST /node/join": { sender: "joiner", ways: ["client"], cost: "memory" },
   "PUT /node/addresses": { sender: "node", ways: ["client", "forwarded"], cost: "memory" },
+  /** A node that has moved tells any other node, which answers where it and others are now. */
+  "POST /node/moved": { sender: "node", ways: ["client"], cost: "memory" },
   /** Every node tells the primary again and again which release it runs. */
   "PUT /node/release": { sender: "node", ways: ["forwarded"], cost: "memory" },
   /** A backup asks the primary for its last committed transaction, to answer linearizable reads. */

@@ -36,6 +36,8 @@ interface Peer {
   readonly channel: Channel;
   /** `STRANGER` for a peer that has no record. */
   address: string;
+  /** Where the peer is now, while its record does not say so yet. */
+  moved?: { readonly address: string; readonly isOwnWord: boolean } | undefined;
   /** When the channel needs a tick. */
   waitUntilMs: number;
   /** When the peer last sent something that passed the channel's tag. */
@@ -62,6 +64,8 @@ export interface PeerAddressOutput {
   readonly id: NodeId;
   readonly address: string | undefined;
 }
+
+export type MovedNode = Pick<NetworkNode, "id" | "nodeAddress">;
 
 export type PeerOutput =
   | TransmitOutput
@@ -121,9 +125,34 @@ export class Peers {
       if (known === undefined) {
         const channel = this.#openChannel(id);
         this.#peers.set(id, { ...NEW_PEER, channel, address: nodeAddress, leavesMs: undefined });
-      } else known.address = nodeAddress;
+      } else [known.address, known.moved] = [nodeAddress, undefined];
       this.#outputs.push({ type: "peer", id, address: nodeAddress });
     }
+  }
+
+  /**
+   * Dials a peer at another address than its record has, until the record changes. A new address
+   * cannot be committed while a majority is at new addresses. A lie does little harm, because the
+   * peer dials this node too.
+   * @param isOwnWord - Whether the peer itself has said so. What others say does not replace that.
+   * @returns false unless this is a peer that takes part.
+   */
+  handleMoved(id: NodeId, address: string, isOwnWord: boolean): boolean {
+    const peer = this.#peers.get(id);
+    if (peer === undefined || peer.leavesMs !== undefined) return false;
+    if (peer.moved?.isOwnWord === true && !isOwnWord) return true;
+    peer.moved = { address, isOwnWord };
+    this.#outputs.push({ type: "peer", id, address });
+    return true;
+  }
+
+  /** This node's address, and those that peers have told it. */
+  get moved(): readonly MovedNode[] {
+    const { id, nodeAddress } = this.#config;
+    const told = [...this.#peers].flatMap(([id, { moved }]) =>
+      moved?.isOwnWord ? { id, nodeAddress: moved.address } : [],
+    );
+    return [{ id, nodeAddress }, ...told];
   }
 
   /**

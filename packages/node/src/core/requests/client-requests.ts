@@ -120,7 +120,7 @@ export class ClientRequests {
       observe,
     });
     this.#router = new Router([
-      ...serviceRoutes(config, log, { joiners: this.#waitingJoiners, releases, state }),
+      ...serviceRoutes(config, log, { joiners: this.#waitingJoiners, peers, releases, state }),
       ...config.app.routes,
     ]);
   }

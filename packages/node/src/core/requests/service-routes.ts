@@ -23,6 +23,7 @@ import { committedGovernance } from "../governance/governance-state.js";
 import { recordAddresses } from "../governance/node-records.js";
 import type { WaitingJoiners } from "../governance/waiting-joiners.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
+import type { Peers } from "../peers/peers.js";
 import type { Releases } from "../peers/releases.js";
 import type { CoreConfig } from "../state/config.js";
 import { memberCertificates, nodeInfos } from "../state/tables.js";
@@ -53,6 +54,7 @@ export type ServiceRoute = GuardedRoute & Handler;
 export interface ServiceParts {
   readonly joiners: WaitingJoiners;
   readonly releases: Releases;
+  readonly peers: Pick<Peers, "handleMoved" | "moved">;
   state(nowMs: number): NodeState;
 }
 
@@ -60,7 +62,7 @@ export interface ServiceParts {
 export function serviceRoutes(
   config: CoreConfig,
   log: ReplicatedLog,
-  { joiners, releases, state }: ServiceParts,
+  { joiners, peers, releases, state }: ServiceParts,
 ): readonly ServiceRoute[] {
   const { suite } = config;
   const { shownMaps } = config.app;
@@ -95,6 +97,14 @@ export function serviceRoutes(
           );
         recordAddresses(tx, node, parseNodeAddresses(parseExactJson(body)));
         return {};
+      },
+    },
+    "POST /node/moved": {
+      type: "service",
+      run({ body, node }) {
+        const { nodeAddress } = parseNodeAddresses(parseExactJson(body));
+        if (node !== undefined && peers.handleMoved(node, nodeAddress, true)) return { nodes: peers.moved };
+        throw new RequestError("forbidden", "Only another node of the service can say where it has moved.");
       },
     },
     "PUT /node/release": {

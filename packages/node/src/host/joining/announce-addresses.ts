@@ -1,9 +1,17 @@
-/** Tells the service when a node has restarted at other addresses. */
+/**
+ * Tells the service when a node has restarted at other addresses. Until that is committed, the node
+ * also tells each other node directly, because they may have no majority without it.
+ */
 import { setTimeout as delay } from "node:timers/promises";
-import { utf8 } from "@sealane/wire";
+import { parseAddress, parseNodeId, utf8 } from "@sealane/wire";
 import { type NodeAddresses, parseErrorAnswer, parseJson } from "@sealane/wire/api";
+import { z } from "zod";
 import type { Answer, ClientRequest } from "../../core/app/request.js";
+import type { MovedNode } from "../../core/peers/peers.js";
 import { NodeError } from "../shared/errors.js";
+import { askNode, type NodeTls } from "./ask-node.js";
+
+const Moved = z.object({ nodes: z.array(z.object({ id: z.string(), nodeAddress: z.string() })) });
 
 /** The node waits this many ms before it tries again, for example while there is no primary. */
 const RETRY_MS = 500;
@@ -14,6 +22,11 @@ export interface AnnounceOptions {
   readonly certificate: Uint8Array;
   /** Sends a request to this node, as a client would. */
   ask(request: Omit<ClientRequest, "id">): Promise<Answer>;
+  /** The URLs at which other nodes may be. */
+  others(): readonly string[];
+  readonly tls: NodeTls;
+  /** Called with the addresses that another node knows. */
+  onMoved(nodes: readonly MovedNode[]): void;
   /** Aborted when the node stops. */
   readonly signal: AbortSignal;
 }
@@ -22,7 +35,37 @@ export interface AnnounceOptions {
  * Resolves when the addresses are committed, or when the signal aborts.
  * @throws NodeError `bad-address` if the service refuses the addresses.
  */
-export async function announceAddresses({ addresses, certificate, ask, signal }: AnnounceOptions): Promise<void> {
+export async function announceAddresses(options: AnnounceOptions): Promise<void> {
+  const done = new AbortController();
+  const telling = tellOthers({ ...options, signal: done.signal });
+  try {
+    await commitAddresses(options);
+  } finally {
+    done.abort();
+    await telling;
+  }
+}
+
+async function tellOthers({ addresses, others, tls, onMoved, signal }: AnnounceOptions): Promise<void> {
+  const request = { method: "POST", path: "/node/moved", body: JSON.stringify(addresses), signal };
+  const tell = async (url: string): Promise<void> => {
+    const nodes = await askNode(url, tls, request, readMoved);
+    if (nodes !== undefined && !signal.aborted) onMoved(nodes);
+  };
+  while (!signal.aborted) {
+    await Promise.all([...new Set(others())].map(tell));
+    await delay(2 * RETRY_MS, undefined, { signal }).catch(() => {}); // The loop ends at the signal.
+  }
+}
+
+function readMoved(json: unknown): readonly MovedNode[] {
+  return Moved.parse(json).nodes.map(({ id, nodeAddress }) => {
+    parseAddress(nodeAddress);
+    return { id: parseNodeId(id), nodeAddress };
+  });
+}
+
+async function commitAddresses({ addresses, certificate, ask, signal }: AnnounceOptions): Promise<void> {
   const body = utf8(JSON.stringify(addresses));
   while (!signal.aborted) {
     const answer = await ask({ method: "PUT", path: "/node/addresses", body, callerCertificate: certificate });
