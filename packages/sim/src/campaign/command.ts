@@ -14,7 +14,7 @@ import {
   UsageError,
 } from "../command-line.js";
 import type { FaultKind } from "../faults/fault.js";
-import { FAULT_KINDS } from "../faults/plan.js";
+import { FAULT_KINDS, OPTIONAL_KINDS } from "../faults/plan.js";
 import { fragmentOf } from "../recording/link.js";
 import {
   campaignSettings,
@@ -85,7 +85,7 @@ export async function simulationCommand(argv: readonly string[], host: Simulatio
     const { values, positionals } = parseOptions(argv, OPTIONS);
     if (positionals.length > 0) throw new UsageError(`"${positionals[0]}" is not an option. Try --help.`);
     if (values.help === true) host.print(USAGE);
-    else if (values.kinds === "list") host.print(FAULT_KINDS.join("\n"));
+    else if (values.kinds === "list") host.print([...FAULT_KINDS, ...OPTIONAL_KINDS].join("\n"));
     else return await runAll(runsOf(values, host), values, host);
     return EXIT_OK;
   } catch (error) {
@@ -132,7 +132,7 @@ function settingsOf(values: Values): Omit<RunSettings, "seed"> {
 }
 
 function isKind(text: string): text is FaultKind {
-  const kinds: readonly string[] = FAULT_KINDS;
+  const kinds: readonly string[] = [...FAULT_KINDS, ...OPTIONAL_KINDS];
   return kinds.includes(text);
 }
 
@@ -238,7 +238,9 @@ function tableOf(summaries: readonly Summary[], seconds: number): string {
   return [
     `| ${"fault".padEnd(20)} |   reached |`,
     `| ${"-".repeat(20)} | ${"-".repeat(8)}: |`,
-    ...FAULT_KINDS.map((kind) => `| ${kind.padEnd(20)} | ${String(reached.get(kind) ?? 0).padStart(9)} |`),
+    ...[...FAULT_KINDS, ...OPTIONAL_KINDS.filter((kind) => reached.has(kind))].map(
+      (kind) => `| ${kind.padEnd(20)} | ${String(reached.get(kind) ?? 0).padStart(9)} |`,
+    ),
     "",
     `${summaries.length} runs: ${(simulatedMs / 3_600_000).toFixed(2)} hours of cluster time in ${seconds.toFixed(0)} s (${(simulatedMs / 1_000 / seconds).toFixed(0)} simulated s/s)`,
     `${ok} operations succeeded, ${failed} were refused, ${unknown} have an unknown outcome`,

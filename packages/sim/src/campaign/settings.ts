@@ -4,7 +4,7 @@
  */
 import { type CryptoSuite, nobleSuite } from "@sealane/crypto";
 import { z } from "zod";
-import { FAULT_KINDS } from "../faults/plan.js";
+import { FAULT_KINDS, OPTIONAL_KINDS } from "../faults/plan.js";
 import { SeededRandom } from "../random.js";
 import { registersSubject } from "../simulation/registers-subject.js";
 import { shrink } from "../simulation/shrink.js";
@@ -136,7 +136,9 @@ function campaignRun(seed: number): RunSettings {
 
 const SavedRun = z.looseObject({
   seed: z.number(),
-  plan: z.array(z.object({ atMs: z.number(), fault: z.looseObject({ kind: z.enum(FAULT_KINDS) }) })),
+  plan: z.array(
+    z.object({ atMs: z.number(), fault: z.looseObject({ kind: z.enum([...FAULT_KINDS, ...OPTIONAL_KINDS]) }) }),
+  ),
 });
 
 /**

@@ -6,6 +6,7 @@ import { type CryptoSuite, withRandom } from "@sealane/crypto";
 import { simulatedSuite } from "@sealane/crypto/simulated";
 import {
   type App,
+  type CoreConfig,
   recordsApp,
   SIGNING_DEFAULTS,
   type TestUser,
@@ -57,6 +58,11 @@ export interface ClusterOptions {
   /** The same for all nodes. Its defaults are those of a real node. */
   readonly voting?: Voting;
   /**
+   * Gives a node settings of its own, which replace those of the cluster.
+   * @param number - Counts the nodes from 0, in the order in which they are created.
+   */
+  readonly settingsOf?: (number: number) => NodeSettings;
+  /**
    * What nodes run before an upgrade. They start with it, and so do some of the joiners. Faults of
    * the kind `upgrade` install `app` and the release of this package, or go back.
    */
@@ -68,6 +74,10 @@ export interface ClusterOptions {
   readonly observer?: NodeObserver;
   /** The network without faults. Default: every frame takes 1 ms. */
   readonly network?: Partial<NetworkFaults>;
+}
+
+export interface NodeSettings extends Pick<CoreConfig, "readLease" | "tokens" | "answersBytesMax"> {
+  readonly electionTimeoutMs?: number;
 }
 
 const ELECTION_TIMEOUT_MS = 1_000;
@@ -142,9 +152,10 @@ export class Cluster {
     return this.#nowMs;
   }
 
-  /** The shortest timeout. A node waits up to twice as long. */
+  /** The timeout of the slowest node. A node waits up to twice as long. */
   get electionTimeoutMs(): number {
-    return this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS;
+    if (this.#places.length === 0) return this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS;
+    return Math.max(...this.#places.map(({ config }) => config.timing.electionTimeoutMs));
   }
 
   /** All nodes that were ever created, in order. */
@@ -464,7 +475,7 @@ export class Cluster {
 
   #ownConfig(): OwnConfig {
     const {
-      electionTimeoutMs = ELECTION_TIMEOUT_MS,
+      electionTimeoutMs: usualMs = ELECTION_TIMEOUT_MS,
       heartbeatMs = 100,
       commitTimeoutMs = 3_000,
       voting = {},
@@ -477,6 +488,7 @@ export class Cluster {
     const isOld = before !== undefined && (this.#places.length === 0 || this.random.chance(0.5));
     const { keyPair, id, encryption } = this.#consortium.newIdentity();
     const number = this.#nextNumber++;
+    const { electionTimeoutMs = usualMs, ...own } = this.#options.settingsOf?.(number) ?? {};
     return {
       suite: this.#suite,
       ...{ ...this.#current, ...(isOld && before) },
@@ -488,6 +500,7 @@ export class Cluster {
       timing: { electionTimeoutMs, heartbeatMs, commitTimeoutMs },
       signing: SIGNING_DEFAULTS,
       ...voting,
+      ...own,
       ...(snapshotEvery === undefined ? {} : { snapshotEvery }),
       ...(upgradeAfterMs === undefined ? {} : { upgradeAfterMs }),
       ...(replaceAfterMs === undefined ? {} : { replaceAfterMs }),
@@ -508,6 +521,10 @@ export class Cluster {
       random: this.#disks,
       observer: this.#options.observer,
       networkAt: (apiAddress) => this.#networkAt(apiAddress),
+      timesOfOthers: (self) =>
+        this.#members.live
+          .filter(({ id }) => id !== self)
+          .map(({ isUp, isPaused, clock }) => (isUp && !isPaused ? clock.timeOfDay(this.#nowMs) : undefined)),
     });
     this.#nodes.push(node);
     this.#places[place] = node;

@@ -10,8 +10,9 @@ import {
 } from "@sealane/node/core";
 import type { InMemoryNetwork, Transport } from "@sealane/transport";
 import { type NodeId, type Seqno, seqno, type View } from "@sealane/wire";
-import type { DiskState, NetworkNode, NodeState, UpgradeState } from "@sealane/wire/api";
+import type { DiskState, IssuerKeys, NetworkNode, NodeState, UpgradeState } from "@sealane/wire/api";
 import type { SeededRandom } from "../random.js";
+import { ClockComparison } from "./clock-comparison.js";
 import { NodeClock } from "./node-clock.js";
 import type { NodeObserver } from "./node-observer.js";
 import { type ReadBack, readBack } from "./read-back.js";
@@ -68,6 +69,8 @@ export interface SimulatedWorld {
    * Asks the node with this API address for the service's nodes. Undefined if it does not answer.
    */
   networkAt(apiAddress: string): NetworkAnswer | undefined;
+  /** The time of day of each other member; undefined for those that do not answer. */
+  timesOfOthers?(self: NodeId): readonly (number | undefined)[];
 }
 
 /**
@@ -93,6 +96,7 @@ export class SimulatedNode {
   readonly #trace: RunTrace;
   readonly #observer: NodeObserver | undefined;
   readonly #networkAt: SimulatedWorld["networkAt"];
+  readonly #comparison: ClockComparison;
   readonly #answers = new Map<number, (answer: Answer) => void>();
   #core: NodeCore | undefined;
   #transport: Transport | undefined;
@@ -125,6 +129,7 @@ export class SimulatedNode {
     this.#trace = world.trace;
     this.#observer = world.observer;
     this.#networkAt = world.networkAt;
+    this.#comparison = new ClockComparison(() => world.timesOfOthers?.(config.id) ?? []);
     this.disk = new SimulatedDisk(world.random);
   }
 
@@ -181,7 +186,7 @@ export class SimulatedNode {
   get wakeMs(): number {
     if (this.#core === undefined || this.#isPaused) return Number.POSITIVE_INFINITY;
     if (this.#turnIsDue) return 0;
-    return Math.min(this.clock.timeOf(this.#untilMs), this.disk.dueMs);
+    return Math.min(this.clock.timeOf(this.#untilMs), this.disk.dueMs, this.#comparison.dueMs);
   }
 
   /** The node runs this program from its next start on. */
@@ -257,6 +262,22 @@ export class SimulatedNode {
     this.#observer?.handleEnd(this);
   }
 
+  /** The node will stop soon. If it is the primary, it hands its role over. */
+  leave(nowMs: number): void {
+    this.#handle({ type: "leave" }, nowMs);
+  }
+
+  /** The process ends in order: it answers the clients that wait. */
+  stop(nowMs: number): void {
+    this.resume();
+    this.#handle({ type: "stop" }, nowMs);
+    const localMs = this.#readClock(nowMs);
+    this.#core?.handle({ type: "flush" }, localMs);
+    this.#carryOut(nowMs, localMs);
+    this.#workDisk(nowMs, localMs);
+    this.kill();
+  }
+
   /** Stops the process until `resume`. Frames that arrive wait. */
   pause(): void {
     if (this.#core === undefined) return;
@@ -287,10 +308,16 @@ export class SimulatedNode {
     return this.#core?.state(this.clock.read(nowMs));
   }
 
-  /** @param answered - Never called when the node is down, or goes down before it answers. */
-  request(request: SimulatedRequest, nowMs: number, answered: (answer: Answer) => void): void {
+  /**
+   * @param answered - Never called when the node is down, or goes down before it answers.
+   * @param gone - Aborted when the client disconnects. Then it gets no answer.
+   */
+  request(request: SimulatedRequest, nowMs: number, answered: (answer: Answer) => void, gone?: AbortSignal): void {
     if (this.#core === undefined) return;
     const id = this.#nextRequestId++;
+    gone?.addEventListener("abort", () => {
+      if (this.#answers.delete(id)) this.#handle({ type: "gone", id }, this.#network.nowMs);
+    });
     this.#answers.set(id, answered);
     this.#core.handle(
       { type: "request", request: { body: new Uint8Array(0), ...request, id } },
@@ -302,6 +329,11 @@ export class SimulatedNode {
   /** The room on the node's disk has changed. */
   handleRoom(state: DiskState, nowMs: number): void {
     this.#handle({ type: "disk", state }, nowMs);
+  }
+
+  /** The host has fetched the keys with which an issuer signs tokens. */
+  handleIssuerKeys(issuer: string, keys: IssuerKeys, nowMs: number): void {
+    this.#handle({ type: "issuer-keys", issuer, keys }, nowMs);
   }
 
   /** @returns the number of the session; undefined when the node is down. */
@@ -334,6 +366,8 @@ export class SimulatedNode {
     for (let turns = 0; turns < TURNS_MAX && this.wakeMs <= nowMs; turns++) {
       const localMs = this.#readClock(nowMs);
       this.#turnIsDue = false;
+      const aheadMs = this.#comparison.take(this.clock, nowMs);
+      if (aheadMs !== undefined) this.#core?.handle({ type: "clock-compared", aheadMs }, localMs);
       if (this.#untilMs <= localMs) this.#core?.handle({ type: "tick" }, localMs);
       this.#core?.handle({ type: "flush" }, localMs);
       this.#carryOut(nowMs, localMs);
@@ -350,6 +384,8 @@ export class SimulatedNode {
     if (Math.abs(wallMs - localMs - this.#aheadMs) >= CLOCK_STEP_MS) {
       this.#aheadMs = wallMs - localMs;
       this.#core?.handle({ type: "clock", wallMs }, localMs);
+      this.#core?.handle({ type: "clock-compared", aheadMs: undefined }, localMs);
+      this.#comparison.begin(nowMs);
     }
     return localMs;
   }

@@ -78,6 +78,8 @@ export type TheftFault = {
 export type ProcessFault =
   /** The node loses power, and all data that it has not synced. */
   | ({ readonly kind: "kill" } & OfNode & Lasting)
+  /** The node hands its role over, answers the clients that wait, and ends in order. */
+  | ({ readonly kind: "stop" } & OfNode & Lasting)
   /** The process stops for a while, as in a long garbage collection. */
   | ({ readonly kind: "pause" } & OfNode & Lasting)
   /** The node is killed, and restarts at once with its disk. */
@@ -143,7 +145,9 @@ export type ClockFault =
   | ({ readonly kind: "clock-drift"; readonly rate: number } & OfNode & Lasting)
   | ({ readonly kind: "clock-stall" } & OfNode & Lasting)
   /** The time of day is wrong by hours or years. Timers are not affected. */
-  | ({ readonly kind: "wrong-time"; readonly byMs: number } & OfNode & Lasting);
+  | ({ readonly kind: "wrong-time"; readonly byMs: number } & OfNode & Lasting)
+  /** The node restarts with a time of day that is wrong by hours or years. */
+  | ({ readonly kind: "wrong-time-at-start"; readonly byMs: number } & OfNode & Lasting);
 
 export type MembershipFault =
   /** A new node joins. */

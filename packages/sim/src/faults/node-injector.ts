@@ -24,6 +24,8 @@ const NODES_MAX = 7;
  */
 const LOSS_WAIT_MS = 3_000;
 const LOSS_POLL_MS = 5;
+/** How often a node that stops checks whether another one has taken its role. */
+const HAND_OVER_POLL_MS = 5;
 
 export type NodeFault = Extract<Fault, { readonly node: number }>;
 type ArmedFault =
@@ -41,6 +43,8 @@ export class NodeInjector {
   /** Faults that wait for the disk of a node to write or sync. */
   readonly #armed = new Map<SimulatedNode, ArmedFault>();
   readonly #thieves = new Set<KeyThief>();
+  /** The nodes that hand their role over before they stop. */
+  readonly #leaving = new Set<SimulatedNode>();
 
   constructor(world: FaultyWorld, timers: FaultTimers, counter: FaultCounter) {
     this.#world = world;
@@ -54,6 +58,7 @@ export class NodeInjector {
     if (node === undefined || !node.isUp) return;
     switch (fault.kind) {
       case "kill":
+      case "stop":
       case "pause":
       case "restart":
       case "upgrade":
@@ -69,6 +74,7 @@ export class NodeInjector {
       case "clock-drift":
       case "clock-stall":
       case "wrong-time":
+      case "wrong-time-at-start":
         this.#disturbClock(node, fault);
         break;
       case "remove-node":
@@ -113,6 +119,7 @@ export class NodeInjector {
   healAll(): void {
     for (const thief of this.#thieves) this.#endTheft(thief);
     for (const [node, fault] of this.#armed) this.#disarm(node, fault);
+    for (const node of this.#leaving) this.#stopAfterHandOver(node, 0, 0);
     for (const node of this.#world.places) {
       node.clock.setRate(1, this.#world.nowMs);
       node.clock.wrongByMs = 0;
@@ -146,6 +153,12 @@ export class NodeInjector {
     switch (fault.kind) {
       case "kill":
         this.#takeDown(node, fault.forMs);
+        break;
+      case "stop":
+        if (node.isPaused) return;
+        node.leave(this.#world.nowMs);
+        this.#leaving.add(node);
+        this.#stopAfterHandOver(node, fault.forMs, node.config.timing.electionTimeoutMs);
         break;
       case "restart":
         this.#takeDown(node, 0);
@@ -235,6 +248,8 @@ export class NodeInjector {
         this.#timers.after(fault.forMs, () => clock.setRate(1, this.#world.nowMs));
         break;
       case "wrong-time":
+      case "wrong-time-at-start":
+        if (fault.kind === "wrong-time-at-start") this.#takeDown(node, 0);
         clock.wrongByMs = fault.byMs;
         this.#timers.after(fault.forMs, () => {
           clock.wrongByMs = 0;
@@ -304,6 +319,7 @@ export class NodeInjector {
       fault.kind === "power-cut" ? [...this.#armed].filter(([, armed]) => armed === fault) : [[node] as const];
     for (const [each] of hit) {
       this.#disarm(each, fault);
+      this.#leaving.delete(each);
       // This has no effect on a node that is already down.
       each.kill(fault.kind === "power-cut" ? fault.leaves : undefined);
       this.#restarts.restartAfter(each, fault.forMs);
@@ -323,6 +339,17 @@ export class NodeInjector {
     if (!node.isUp) return;
     node.pause();
     this.#timers.after(forMs, () => node.resume());
+  }
+
+  /** Like a real host, the node waits for at most `waitMs`. */
+  #stopAfterHandOver(node: SimulatedNode, downMs: number, waitMs: number): void {
+    if (!this.#leaving.has(node)) return; // another fault has ended it
+    if (node.role === "primary" && waitMs > 0) {
+      this.#timers.after(HAND_OVER_POLL_MS, () => this.#stopAfterHandOver(node, downMs, waitMs - HAND_OVER_POLL_MS));
+      return;
+    }
+    node.stop(this.#world.nowMs);
+    this.#takeDown(node, downMs);
   }
 
   #takeDown(node: SimulatedNode, forMs: number): void {
@@ -349,6 +376,7 @@ export class NodeInjector {
   }
 
   #endNode(node: SimulatedNode): void {
+    this.#leaving.delete(node);
     const armed = this.#armed.get(node);
     if (armed !== undefined) this.#disarm(node, armed);
     node.kill();

@@ -8,7 +8,7 @@ export interface PlanOptions {
   readonly nodes: number;
   /** All faults start within this virtual time. */
   readonly durationMs: number;
-  /** Default: all kinds. */
+  /** Default: `FAULT_KINDS`. */
   readonly kinds?: readonly FaultKind[];
   /** The average number of faults in ten virtual seconds. Default 8. */
   readonly intensity?: number;
@@ -150,6 +150,11 @@ const range = (minMs: number, random: SeededRandom, widthMs: number) => ({
   maxMs: minMs + random.below(widthMs),
 });
 const sign = (random: SeededRandom) => (random.chance(0.5) ? 1 : -1);
+const ofWrongTime = ({ random, node, forMs }: Dice) => ({
+  node,
+  byMs: sign(random) * drawMs(random, HOUR_MS, 2 * YEAR_MS),
+  forMs,
+});
 
 /** How to draw each kind of fault. */
 const DRAW: { readonly [Kind in FaultKind]: (dice: Dice) => Fields<Kind> } = {
@@ -181,6 +186,7 @@ const DRAW: { readonly [Kind in FaultKind]: (dice: Dice) => Fields<Kind> } = {
   "stolen-key-requests": ofThief,
   "stolen-key-views": ofThief,
   kill: ofNodeFor,
+  stop: ofNodeFor,
   pause: ofNodeFor,
   restart: ofNode,
   upgrade: ofNode,
@@ -207,20 +213,23 @@ const DRAW: { readonly [Kind in FaultKind]: (dice: Dice) => Fields<Kind> } = {
     forMs,
   }),
   "clock-stall": ofNodeFor,
-  "wrong-time": ({ random, node, forMs }) => ({
-    node,
-    byMs: sign(random) * drawMs(random, HOUR_MS, 2 * YEAR_MS),
-    forMs,
-  }),
+  "wrong-time": ofWrongTime,
+  "wrong-time-at-start": ofWrongTime,
   "add-node": () => ({}),
   "remove-node": ofNode,
   replace: ofNode,
 };
 
+/**
+ * A plan has these kinds only if `kinds` names them. Another default would change the plan of every
+ * seed, and people keep seeds in their tests and links.
+ */
+export const OPTIONAL_KINDS: readonly FaultKind[] = ["stop", "wrong-time-at-start"];
+
 /** What can go wrong in any service. Upgrades come from the option `upgrades`. */
 // The type of `DRAW` ensures that its keys are exactly all kinds.
 export const FAULT_KINDS: readonly FaultKind[] = (Object.keys(DRAW) as FaultKind[]).filter(
-  (kind) => kind !== "upgrade",
+  (kind) => kind !== "upgrade" && !OPTIONAL_KINDS.includes(kind),
 );
 
 /** A random duration on a logarithmic scale, so that short and long ones are equally likely. */

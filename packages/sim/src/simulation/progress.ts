@@ -10,12 +10,24 @@ import type { SimulatedNode } from "../cluster/simulated-node.js";
 import type { History } from "../history/history.js";
 import type { SeededRandom } from "../random.js";
 import { ViolationError } from "../violation.js";
-import type { Client } from "../workload/client.js";
+
+/**
+ * A part of a run. It yields how many virtual ms must pass before it continues. So the caller can
+ * let them pass at once, or let asynchronous clients work in between.
+ */
+export type Phase = Generator<number, void, undefined>;
+
+export interface RunningClient {
+  /** Whether no operation is running. */
+  readonly isIdle: boolean;
+  /** Stops after the current operation. */
+  stop(): void;
+}
 
 export interface ProgressOptions<Input, Output> {
   readonly cluster: Cluster;
   readonly random: SeededRandom;
-  readonly clients: readonly Client<Input, Output>[];
+  readonly clients: readonly RunningClient[];
   readonly history: History<Input, Output>;
   /** Whether nodes use pre-votes. */
   readonly preVote: boolean;
@@ -42,25 +54,25 @@ const UPGRADE_MS = 60_000;
 const VIEWS_MS = 600_000;
 
 /** @throws {ViolationError} `no-progress` */
-export function checkProgress<Input, Output>(options: ProgressOptions<Input, Output>): void {
+export function* checkProgress<Input, Output>(options: ProgressOptions<Input, Output>): Phase {
   const { cluster, random, clients, history } = options;
   const viewsMs = cluster.reached.has("stolen-key-views") ? VIEWS_MS : 0;
-  within(cluster, RETURN_MS + viewsMs, "all nodes are back", () => cluster.changing === 0 && isSettled(cluster));
+  yield* within(cluster, RETURN_MS + viewsMs, "all nodes are back", () => cluster.changing === 0 && isSettled(cluster));
   const core = majority(cluster, random);
   options.turnClientsTo(core);
   const apart = cluster.places.flatMap((node, place) => (core.includes(node) ? [] : [place]));
   const electionMs = (options.preVote ? ELECTION_TIMEOUTS : ELECTION_TIMEOUTS_NO_PRE_VOTE) * cluster.electionTimeoutMs;
   const apartMs = viewsMs + electionMs + WORK_MS + ANSWER_MS;
   if (apart.length > 0) cluster.inject({ kind: "partition", side: apart, forMs: apartMs });
-  if (viewsMs > 0) within(cluster, viewsMs, `one of ${names(core)} is elected`, () => leads(core));
+  if (viewsMs > 0) yield* within(cluster, viewsMs, `one of ${names(core)} is elected`, () => leads(core));
   // Wait for the whole time. An old primary may need a while to notice that it has no majority.
-  cluster.run(electionMs);
-  within(cluster, 0, `one of ${names(core)} leads them`, () => leads(core));
+  yield electionMs;
+  yield* within(cluster, 0, `one of ${names(core)} leads them`, () => leads(core));
 
   const electedMs = cluster.nowMs;
-  cluster.run(WORK_MS);
+  yield WORK_MS;
   for (const client of clients) client.stop();
-  cluster.run(ANSWER_MS);
+  yield ANSWER_MS;
   for (const { id, invokedMs, returnedMs, outcome, input } of history.operations) {
     if (invokedMs < electedMs || (returnedMs - invokedMs <= ANSWER_MS && outcome.type !== "unknown")) continue;
     const what = `operation ${id}, ${JSON.stringify(input)}, from ${invokedMs} to ${returnedMs} ms`;
@@ -70,18 +82,18 @@ export function checkProgress<Input, Output>(options: ProgressOptions<Input, Out
 
   options.turnClientsTo();
   cluster.healAll();
-  within(cluster, IDLE_MS, "all operations have ended", () => clients.every(({ isIdle }) => isIdle));
-  within(cluster, CONVERGENCE_MS + viewsMs, "all nodes agree", () => agree(cluster));
+  yield* within(cluster, IDLE_MS, "all operations have ended", () => clients.every(({ isIdle }) => isIdle));
+  yield* within(cluster, CONVERGENCE_MS + viewsMs, "all nodes agree", () => agree(cluster));
   const up = cluster.places.filter(({ isUp }) => isUp);
-  within(cluster, 0, "clients accept every node", () => up.every((node) => isAccepted(node, cluster.nowMs)));
+  yield* within(cluster, 0, "clients accept every node", () => up.every((node) => isAccepted(node, cluster.nowMs)));
 }
 
 /**
  * @throws {ViolationError} `no-progress` when the upgrade does not end although all nodes run it.
  */
-export function checkUpgrade(cluster: Cluster): void {
+export function* checkUpgrade(cluster: Cluster): Phase {
   cluster.upgradeAll(); // some have joined with the earlier program since the last time
-  within(cluster, UPGRADE_MS, "the service is upgraded", () => cluster.isUpgraded);
+  yield* within(cluster, UPGRADE_MS, "the service is upgraded", () => cluster.isUpgraded);
 }
 
 /** Whether a client with a correct clock accepts the node's certificate. */
@@ -95,14 +107,14 @@ export function isAccepted({ certificate, config }: SimulatedNode, nowMs: number
   }
 }
 
-function within(cluster: Cluster, ms: number, what: string, holds: () => boolean): void {
+function* within(cluster: Cluster, ms: number, what: string, holds: () => boolean): Phase {
   const endMs = cluster.nowMs + ms;
   while (!holds()) {
     if (cluster.nowMs >= endMs) {
       const states = cluster.places.map((node) => stateText(node)).join("; ");
       throw new ViolationError("no-progress", `this does not hold at ${cluster.nowMs} ms: ${what}. ${states}`);
     }
-    cluster.run(1);
+    yield 1;
   }
 }
 

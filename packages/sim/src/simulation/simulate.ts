@@ -4,7 +4,7 @@
  */
 import type { Reader } from "@sealane/kv";
 import type { App, TestUser } from "@sealane/node/core";
-import { parseTxId } from "@sealane/wire";
+import { type NodeId, parseTxId } from "@sealane/wire";
 import { Cluster, type ClusterOptions } from "../cluster/cluster.js";
 import { type NodeObserver, observeAll } from "../cluster/node-observer.js";
 import type { Program, SimulatedNode } from "../cluster/simulated-node.js";
@@ -15,11 +15,11 @@ import { checkStatuses } from "../history/transactions.js";
 import { InvariantError } from "../invariants/observed.js";
 import { SeededRandom } from "../random.js";
 import { type ViolationCode, ViolationError } from "../violation.js";
-import { Client, type ClientPolicy, type Service, type ServiceNode } from "../workload/client.js";
+import { type AnswerListener, Client, type ClientPolicy, type Service, type ServiceNode } from "../workload/client.js";
 import { Sessions } from "../workload/sessions.js";
-import type { Call, Reply, Workload } from "../workload/workload.js";
+import type { Reply, Workload } from "../workload/workload.js";
 import { ClusterChecks, type StateInvariant } from "./cluster-checks.js";
-import { checkProgress, checkUpgrade, newest } from "./progress.js";
+import { checkProgress, checkUpgrade, newest, type Phase, type RunningClient } from "./progress.js";
 import { StatusProbe } from "./status-probe.js";
 
 /** The application to test, with its clients and checks. */
@@ -122,11 +122,54 @@ export function simulate<Input, Output>(
   options: SimulationOptions<Input, Output>,
   watch?: (run: WatchedRun) => NodeObserver,
 ): Report {
-  return new Simulation(options, watch).run();
+  const simulation = new Simulation(options, watch);
+  try {
+    for (const ms of simulation.phases((stage) => startScripted(options, stage))) simulation.cluster.run(ms);
+  } catch (cause) {
+    return simulation.report({ cause });
+  }
+  return simulation.report();
 }
 
-class Simulation<Input, Output> {
-  readonly #options: SimulationOptions<Input, Output>;
+/** Starts the clients that follow the scripts of a workload. */
+function startScripted<Input, Output>(
+  options: SimulationOptions<Input, Output>,
+  { service, history, handleReply }: Stage<Input, Output>,
+): readonly RunningClient[] {
+  const { seed, policy = {}, clients: length = CLIENTS_DEFAULT, operationsMax = Number.POSITIVE_INFINITY } = options;
+  const workload = options.subject.workload();
+  const bounded: Workload<Input, Output> = {
+    run: (input, operation) => workload.run(input, operation),
+    next: (random, client) => {
+      const input = workload.next(random, client);
+      if (history.operations.length + 1 >= operationsMax) for (const each of clients) each.stop();
+      return input;
+    },
+  };
+  const clients = Array.from(
+    { length },
+    (_, number) => new Client(number, seed, service, bounded, history, policy, handleReply),
+  );
+  return clients;
+}
+
+/** What a run needs, whatever its clients are. */
+export interface RunOptions<Input, Output>
+  extends Omit<SimulationOptions<Input, Output>, "subject" | "clients" | "policy" | "operationsMax"> {
+  readonly subject: Omit<Subject<Input, Output>, "workload">;
+}
+
+/** What clients get when the service has started. */
+export interface Stage<Input, Output> {
+  readonly service: Service;
+  readonly history: History<Input, Output>;
+  /** Checks an answer of a node. */
+  readonly handleReply: AnswerListener;
+}
+
+/** The cluster, the faults and the checks of one run. Its caller brings clients and time. */
+export class Simulation<Input, Output> {
+  readonly #options: RunOptions<Input, Output>;
   readonly #checks: ClusterChecks;
   readonly #cluster: Cluster;
   readonly #history = new History<Input, Output>();
@@ -135,12 +178,11 @@ class Simulation<Input, Output> {
   #startupMs = 0;
   /** The nodes that clients can use; undefined for all nodes. */
   #reachable: readonly SimulatedNode[] | undefined;
-  #clients: readonly Client<Input, Output>[] = [];
   #probe: StatusProbe | undefined;
   readonly #sessions: Sessions | undefined;
   #reached: ReadonlyMap<FaultKind, number> | undefined;
 
-  constructor(options: SimulationOptions<Input, Output>, watch?: (run: WatchedRun) => NodeObserver) {
+  constructor(options: RunOptions<Input, Output>, watch?: (run: WatchedRun) => NodeObserver) {
     const { seed, subject, durationMs = DURATION_MS_DEFAULT } = options;
     const nodes = (options.nodes ?? NODES_DEFAULT) + (options.spares ?? 0);
     this.#options = options;
@@ -174,9 +216,14 @@ class Simulation<Input, Output> {
     };
   }
 
-  run(): Report {
+  get cluster(): Cluster {
+    return this.#cluster;
+  }
+
+  /** @param failure - What the phases or the cluster have thrown, if anything. */
+  report(failure?: { readonly cause: unknown }): Report {
     const { seed } = this.#options;
-    const violation = this.#runUntilViolation();
+    const violation = failure && { ...described(failure.cause), atMs: this.#cluster.nowMs, cause: failure.cause };
     const operations = { ok: 0, failed: 0, unknown: 0 };
     for (const { outcome } of this.#history.operations) operations[outcome.type] += 1;
     return {
@@ -193,38 +240,32 @@ class Simulation<Input, Output> {
     };
   }
 
-  /** @returns the first check that failed, if any. */
-  #runUntilViolation(): Violation | undefined {
-    try {
-      this.#start();
-      this.#startupMs = this.#cluster.nowMs - this.#beganMs;
-      this.#cluster.schedule(this.#plan);
-      this.#cluster.run(this.#options.durationMs ?? DURATION_MS_DEFAULT);
-      this.#cluster.upgradeAll();
-      this.#cluster.healAll();
-      this.#sessions?.calm();
-      this.#reached = new Map(this.#cluster.reached); // later faults are not part of the plan
-      const random = new SeededRandom(this.#options.seed ^ PROBE_STREAM);
-      checkProgress({
-        cluster: this.#cluster,
-        random,
-        clients: this.#clients,
-        history: this.#history,
-        preVote: this.#options.voting?.preVote ?? true,
-        turnClientsTo: (nodes) => {
-          this.#reachable = nodes;
-        },
-      });
-      if (this.#options.before !== undefined) checkUpgrade(this.#cluster);
-      this.#judge();
-      return undefined;
-    } catch (error) {
-      return { ...described(error), atMs: this.#cluster.nowMs, cause: error };
-    }
+  /** The whole run. It throws when a check fails. */
+  *phases(startClients: (stage: Stage<Input, Output>) => readonly RunningClient[]): Phase {
+    const clients = startClients(this.#start());
+    this.#startupMs = this.#cluster.nowMs - this.#beganMs;
+    this.#cluster.schedule(this.#plan);
+    yield this.#options.durationMs ?? DURATION_MS_DEFAULT;
+    this.#cluster.upgradeAll();
+    this.#cluster.healAll();
+    this.#sessions?.calm();
+    this.#reached = new Map(this.#cluster.reached); // later faults are not part of the plan
+    yield* checkProgress({
+      cluster: this.#cluster,
+      random: new SeededRandom(this.#options.seed ^ PROBE_STREAM),
+      clients,
+      history: this.#history,
+      preVote: this.#options.voting?.preVote ?? true,
+      turnClientsTo: (nodes) => {
+        this.#reachable = nodes;
+      },
+    });
+    if (this.#options.before !== undefined) yield* checkUpgrade(this.#cluster);
+    this.#judge();
   }
 
-  #start(): void {
-    const { seed, subject, policy = {}, nodes = NODES_DEFAULT, spares = 0, clients = CLIENTS_DEFAULT } = this.#options;
+  #start(): Stage<Input, Output> {
+    const { seed, subject, nodes = NODES_DEFAULT, spares = 0 } = this.#options;
     const first = this.#cluster.found();
     for (let joined = 1; joined < nodes; joined++) this.#cluster.join(first);
     for (let joined = 0; joined < spares; joined++) this.#cluster.join(first, "trust-spare");
@@ -232,18 +273,15 @@ class Simulation<Input, Output> {
     const service = this.#service();
     const random = new SeededRandom(seed ^ PROBE_STREAM);
     this.#probe = new StatusProbe(service, random, STATUS_EVERY_MS, (node) => this.#checks.lifeOf(node));
-    const workload = this.#bounded(subject.workload());
-    this.#clients = Array.from(
-      { length: clients },
-      (_, number) =>
-        new Client(number, seed, service, workload, this.#history, policy, (node, _call: Call, { body }: Reply) => {
-          const error = typeof body.error === "object" && body.error !== null ? { txId: "", ...body.error } : body;
-          const { txId } = error;
-          if (typeof txId !== "string" || txId === "") return;
-          this.#probe?.add(txId);
-          if (body.status === "committed") this.#checks.handleAcknowledged(node, parseTxId(txId));
-        }),
-    );
+    return { service, history: this.#history, handleReply: (node, reply) => this.#handleReply(node, reply) };
+  }
+
+  #handleReply(node: NodeId, { body }: Reply): void {
+    const error = typeof body.error === "object" && body.error !== null ? { txId: "", ...body.error } : body;
+    const { txId } = error;
+    if (typeof txId !== "string" || txId === "") return;
+    this.#probe?.add(txId);
+    if (body.status === "committed") this.#checks.handleAcknowledged(node, parseTxId(txId));
   }
 
   #service(): Service {
@@ -263,18 +301,6 @@ class Simulation<Input, Output> {
         return asSeen(primary);
       },
       at: (atMs, action) => cluster.at(atMs, action),
-    };
-  }
-
-  #bounded(workload: Workload<Input, Output>): Workload<Input, Output> {
-    const { operationsMax = Number.POSITIVE_INFINITY } = this.#options;
-    return {
-      run: (input, operation) => workload.run(input, operation),
-      next: (random, client) => {
-        const input = workload.next(random, client);
-        if (this.#history.operations.length + 1 >= operationsMax) for (const each of this.#clients) each.stop();
-        return input;
-      },
     };
   }
 

@@ -54,7 +54,7 @@ const PAUSE_MS = 100;
 const OK = 200;
 
 /** Hears about every answer. */
-export type AnswerListener = (node: NodeId, call: Call, reply: Reply) => void;
+export type AnswerListener = (node: NodeId, reply: Reply) => void;
 
 export class Client<Input, Output> {
   readonly #number: number;
@@ -191,7 +191,7 @@ export class Client<Input, Output> {
     answer: { readonly status: number; readonly body: Uint8Array },
   ): void {
     const reply = replyOf(answer);
-    this.#onAnswer(target.id, call, reply);
+    this.#onAnswer(target.id, reply);
     const error = refusalOf(reply);
     // The error code says whether the outcome is unknown, or whether a retry is safe.
     if (error?.code === "undecided") this.#handleDoubt(operation, call, error.txId !== undefined);
@@ -255,7 +255,7 @@ interface Running<Output> {
   isInDoubt: boolean;
 }
 
-function replyOf({ status, body }: { readonly status: number; readonly body: Uint8Array }): Reply {
+export function replyOf({ status, body }: { readonly status: number; readonly body: Uint8Array }): Reply {
   const value: unknown = body.length === 0 ? {} : JSON.parse(fromUtf8(body));
   const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
   return { status, body: isObject ? { ...value } : {} };

@@ -84,21 +84,26 @@ export function firstAnswer(tx: Transaction, asked: KeyedRequest, isRepeated: bo
 }
 
 /** Remembers an answer, and forgets old ones. */
-export function rememberAnswer(tx: Transaction, asked: KeyedRequest, { body, status, txId }: GivenAnswer): void {
+export function rememberAnswer(
+  tx: Transaction,
+  asked: KeyedRequest,
+  { body, status, txId }: GivenAnswer,
+  bytesMax = ANSWERS_BYTES_MAX,
+): void {
   const reply = JSON.stringify({ body, status: status === 200 ? undefined : status, txId: txId && formatTxId(txId) });
   const [id, endMs, bytes] = [asked.id, asked.now + ANSWER_MS, OVERHEAD_BYTES + reply.length];
   const known = tx.map(queue).get(SINGLE) ?? { first: 0, next: 0, bytes: 0 };
-  const { first, bytes: left } = forgetOld(tx, { ...known, bytes: known.bytes + bytes }, asked.now);
+  const { first, bytes: left } = forgetOld(tx, { ...known, bytes: known.bytes + bytes }, asked.now, bytesMax);
   tx.map(answers).put(id, { request: asked.digest, endMs, reply });
   tx.map(places).put(known.next, { id, endMs, bytes });
   tx.map(queue).put(SINGLE, { first, next: known.next + 1, bytes: left });
 }
 
-function forgetOld(tx: Transaction, { first, next, bytes }: z.infer<typeof Queue>, now: number) {
+function forgetOld(tx: Transaction, { first, next, bytes }: z.infer<typeof Queue>, now: number, bytesMax: number) {
   for (let forgotten = 0; first < next; forgotten += 1) {
     const place = tx.map(places).get(first);
     const isTooOld = place !== undefined && now >= place.endMs && forgotten < FORGOTTEN_MAX;
-    if (bytes <= ANSWERS_BYTES_MAX && !isTooOld) break;
+    if (bytes <= bytesMax && !isTooOld) break;
     tx.map(places).delete(first);
     first += 1;
     bytes -= place?.bytes ?? 0;

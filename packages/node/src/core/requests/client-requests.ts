@@ -107,7 +107,7 @@ export class ClientRequests {
     this.#callers = new CallerKeys(config.suite);
     const observe = (event: NodeEvent): void => this.#observe?.(event);
     this.#execution = new Execution(config, { log, reads: this.#reads, observe });
-    this.#writes = new Writes(log, this.#commits, this.#execution, config.timing.commitTimeoutMs);
+    this.#writes = new Writes(log, this.#commits, this.#execution, config);
     this.#forwarder = new Forwarder(config, { log, peers }, this.#observe);
     this.#receipts = new Receipts(log, entryReads);
     this.#histories = new Histories(log, entryReads);

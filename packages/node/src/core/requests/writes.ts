@@ -18,6 +18,7 @@ import { beginWithEnds } from "../app/expiry.js";
 import { type FirstAnswer, firstAnswer, keyedRequest, rememberAnswer } from "../app/first-answers.js";
 import { type Answer, type Answering, jsonAnswer, refusal } from "../app/request.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
+import type { CoreConfig } from "../state/config.js";
 import { SINGLE } from "../state/tables.js";
 import { type NamedWrite, recordWrite, writeIn } from "../state/write-ids.js";
 import type { CommitOutcome, CommitWaiters } from "./commit-waiters.js";
@@ -41,12 +42,19 @@ export class Writes {
   readonly #commits: CommitWaiters;
   readonly #execution: Execution;
   readonly #timeoutMs: number;
+  readonly #answersBytesMax: number | undefined;
 
-  constructor(log: ReplicatedLog, commits: CommitWaiters, execution: Execution, commitTimeoutMs: number) {
+  constructor(
+    log: ReplicatedLog,
+    commits: CommitWaiters,
+    execution: Execution,
+    config: Pick<CoreConfig, "timing" | "answersBytesMax">,
+  ) {
     this.#log = log;
     this.#commits = commits;
     this.#execution = execution;
-    this.#timeoutMs = commitTimeoutMs;
+    this.#timeoutMs = config.timing.commitTimeoutMs;
+    this.#answersBytesMax = config.answersBytesMax;
   }
 
   /** @throws RequestError for a refusal that does not depend on the state. */
@@ -109,7 +117,7 @@ export class Writes {
     // This throws if JSON has no form for the reply, as for a BigInt. Later, the write could no
     // longer be refused.
     if (body !== undefined) JSON.stringify(body);
-    if (keyed !== undefined) rememberAnswer(tx, keyed, { body, status, txId });
+    if (keyed !== undefined) rememberAnswer(tx, keyed, { body, status, txId }, this.#answersBytesMax);
     if (write !== undefined && (tx.hasChanges || isRepeated)) recordWrite(tx, write, "executed");
 
     const hasWritten = tx.hasChanges;

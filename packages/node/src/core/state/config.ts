@@ -49,6 +49,11 @@ export interface CoreConfig extends Voting {
    */
   readonly replaceAfterMs?: number;
   /**
+   * The most bytes that remembered answers take. Default: 64 MiB. A simulation sets less, so that a
+   * few writes push answers out.
+   */
+  readonly answersBytesMax?: number;
+  /**
    * Whether the core tells clients why a handler failed. That may contain secrets. Default: false.
    */
   readonly development?: boolean;
