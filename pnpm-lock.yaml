@@ -1079,6 +1079,9 @@ importers:
         specifier: 'catalog:'
         version: 4.6.7
     devDependencies:
+      '@sealane/client':
+        specifier: workspace:*
+        version: link:../client
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../tidy

@@ -1,0 +1,105 @@
+/**
+ * The network between clients and nodes, as a `fetch`. It loses answers, and it delivers requests
+ * after their client has given them up. It never delivers a request twice, because TLS does not.
+ */
+import type { Fetch, FetchAnswer, FetchInit } from "@sealane/client";
+import { utf8 } from "@sealane/wire";
+import { CALL_ID, WRITE_ID } from "@sealane/wire/session";
+import type { Cluster } from "../../src/cluster/cluster.js";
+import type { Answer, SimulatedNode, SimulatedRequest } from "../../src/cluster/simulated-node.js";
+import type { SeededRandom } from "../../src/random.js";
+import type { Stage } from "../../src/simulation/simulate.js";
+import { replyOf } from "../../src/workload/client.js";
+import type { VirtualTime } from "./virtual-time.js";
+
+/** One name for each place that a cluster can have. It leads to the current node there. */
+export const URLS: readonly string[] = Array.from({ length: 7 }, (_, place) => `https://place${place}.sim`);
+const ID_HEADERS = [WRITE_ID, CALL_ID, "idempotency-key"];
+const TRAVEL_MS_MAX = 5;
+/** Shorter than the end of a run, so that the judge sees what every late request has done. */
+const LATE_MS_MAX = 10_000;
+/** How often a request looks whether its paused node runs again. */
+const PAUSED_POLL_MS = 10;
+
+export interface ClientNetworkParts extends Pick<Stage<unknown, unknown>, "service" | "handleReply"> {
+  readonly cluster: Cluster;
+  readonly time: VirtualTime;
+  readonly random: SeededRandom;
+  /** The probability that a request is late, and also that its answer is lost. */
+  readonly probability: number;
+  /** From this time on, the network has no faults. */
+  readonly calmMs: number;
+}
+
+export class ClientNetwork {
+  readonly #parts: ClientNetworkParts;
+  /** For each id that a client has chosen, the one that nodes see. */
+  readonly #ids = new Map<string, string>();
+
+  constructor(parts: ClientNetworkParts) {
+    this.#parts = parts;
+  }
+
+  readonly fetch: Fetch = (url, init) =>
+    new Promise((resolve, reject) => {
+      const { cluster, service, time, random, probability, calmMs } = this.#parts;
+      const travel = (arrive: () => void) => time.after(random.upTo(TRAVEL_MS_MAX), arrive);
+      const fail = (code: string) => travel(() => reject(new TypeError("fetch failed", { cause: { code } })));
+      const { origin } = new URL(url);
+      const node = cluster.places[URLS.indexOf(origin)];
+      if (node === undefined || !service.nodes.includes(node)) {
+        fail("ECONNREFUSED");
+        return;
+      }
+      const request = this.#requestOf(url.slice(origin.length), init);
+      const goesWrong = () => cluster.nowMs < calmMs && random.chance(probability);
+      // A connection either breaks, or is silent until the client gives it up.
+      const lose = () => void (random.chance(0.8) && fail("ECONNRESET"));
+      if (goesWrong()) {
+        lose();
+        time.after(Math.round(LATE_MS_MAX ** Math.sqrt(random.float())), () => this.#deliver(node, request, () => {}));
+        return;
+      }
+      const answered = (answer: Answer) => (goesWrong() ? lose() : travel(() => resolve(fetchAnswer(answer))));
+      travel(() => this.#deliver(node, request, answered, init.signal));
+    });
+
+  #deliver(
+    node: SimulatedNode,
+    request: SimulatedRequest,
+    answered: (answer: Answer) => void,
+    gone?: AbortSignal,
+  ): void {
+    const { cluster, handleReply } = this.#parts;
+    if (node.isPaused) {
+      cluster.at(cluster.nowMs + PAUSED_POLL_MS, () => this.#deliver(node, request, answered, gone));
+      return;
+    }
+    // A node answers during its turn, and the checks know its commit only after that.
+    const afterTurn = (answer: Answer) =>
+      cluster.at(cluster.nowMs, () => {
+        handleReply(node.id, replyOf(answer));
+        answered(answer);
+      });
+    node.request(request, cluster.nowMs, afterTurn, gone);
+  }
+
+  /**
+   * The client takes its ids from the system's random numbers. Each gets a number in their place,
+   * so that a run repeats down to the last byte. Only equal ids get the same number.
+   */
+  #requestOf(path: string, { method, headers: given, body = "" }: FetchInit): SimulatedRequest {
+    const headers = { ...given };
+    for (const name of ID_HEADERS) {
+      const id = given[name];
+      if (id === undefined) continue;
+      headers[name] = this.#ids.get(id) ?? `id-${this.#ids.size}`;
+      this.#ids.set(id, headers[name]);
+    }
+    return { method, path, headers, body: utf8(body) };
+  }
+}
+
+function fetchAnswer({ status, body }: Answer): FetchAnswer {
+  return { status, headers: [], arrayBuffer: async () => body.slice().buffer };
+}

@@ -1,0 +1,161 @@
+/**
+ * Runs `@sealane/client` against a simulated service. It has the cluster, the faults and the checks
+ * of `simulate`. The seed also chooses the settings of nodes and clients.
+ */
+import { ClientError, connect } from "@sealane/client";
+import type { Cluster, NodeSettings } from "../../src/cluster/cluster.js";
+import type { FaultKind } from "../../src/faults/fault.js";
+import type { Outcome } from "../../src/history/history.js";
+import { SeededRandom } from "../../src/random.js";
+import type { RunningClient } from "../../src/simulation/progress.js";
+import { type Report, Simulation, type Stage } from "../../src/simulation/simulate.js";
+import { application, OPERATION, OWNERS, USERS } from "./application.js";
+import { ClientNetwork, URLS } from "./client-network.js";
+import { publishKeys, tokenFor, tokens } from "./issuer.js";
+import { judge } from "./judge.js";
+import { type Input, Operations, type Output } from "./operations.js";
+import { VirtualTime } from "./virtual-time.js";
+
+const SETTINGS_STREAM = 0x7265616c;
+const DURATION_MS = 20_000;
+/** The owners have API keys, and the last user has tokens. */
+const CALLERS = [...OWNERS, ...OWNERS, "eve"];
+const THINK_MS_MAX = 400;
+/** Some notes fill this, and so do about twenty small answers. */
+const ANSWERS_BYTES_MAX = 12_000;
+
+const NETWORK: readonly FaultKind[] = [
+  "partition",
+  "one-way-partition",
+  "bridge-partition",
+  "flapping",
+  "loss",
+  "delay",
+];
+const PROCESSES: readonly FaultKind[] = ["kill", "stop", "pause", "restart", "slow-disk", "power-cut"];
+const TIME_OF_DAY: readonly FaultKind[] = ["wrong-time", "wrong-time-at-start"];
+/** A run has one of these lists. Leases survive all of them, because no timer jumps or stops. */
+const KINDS: readonly (readonly FaultKind[])[] = [
+  ["partition", "one-way-partition", "pause"],
+  ["partition", "stop", ...TIME_OF_DAY],
+  [...NETWORK, ...PROCESSES, ...TIME_OF_DAY, "replace"],
+];
+
+export interface ClientsReport extends Report {
+  /** How many calls ended with each error code, or with `ok`. */
+  readonly ends: Readonly<Record<string, number>>;
+}
+
+export async function simulateClients(seed: number, durationMs: number = DURATION_MS): Promise<ClientsReport> {
+  const random = new SeededRandom(seed ^ SETTINGS_STREAM);
+  const ends = new Map<number, Output>();
+  const simulation = new Simulation<Input, Output>({
+    seed,
+    durationMs,
+    nodes: random.pick([3, 3, 3, 5]),
+    kinds: random.pick(KINDS),
+    intensity: random.pick([4, 8, 12]),
+    ...(random.chance(0.3) && { snapshotEvery: 60 }),
+    settingsOf: nodeSettings(random),
+    subject: { app: application, users: USERS, judge: (committed, operations) => judge(committed, operations, ends) },
+  });
+  const { cluster } = simulation;
+  const time = new VirtualTime(cluster);
+  const startUsers = (stage: Stage<Input, Output>): readonly RunningClient[] => {
+    publishKeys(cluster);
+    const faults = { probability: random.pick([0.05, 0.15, 0.3]), calmMs: cluster.nowMs + durationMs };
+    const network = new ClientNetwork({ ...stage, ...faults, cluster, time, random: new SeededRandom(random.u32()) });
+    const shared = { ...stage, cluster, time, network, operations: new Operations(), ends };
+    return CALLERS.map((name, number) => new User(number, name, new SeededRandom(random.u32()), shared));
+  };
+  let failure: { readonly cause: unknown } | undefined;
+  try {
+    for (const ms of simulation.phases(startUsers)) await time.run(ms);
+  } catch (cause) {
+    failure = { cause };
+  }
+  const counts: Record<string, number> = {};
+  for (const end of ends.values()) {
+    const code = "code" in end ? end.code : "ok";
+    counts[code] = (counts[code] ?? 0) + 1;
+  }
+  return { ...simulation.report(failure), ends: counts };
+}
+
+function nodeSettings(_random: SeededRandom): () => NodeSettings {
+  return () => ({ tokens, answersBytesMax: ANSWERS_BYTES_MAX });
+}
+
+/** What the users of one run share. */
+interface Shared extends Stage<Input, Output> {
+  readonly cluster: Cluster;
+  readonly time: VirtualTime;
+  readonly network: ClientNetwork;
+  readonly operations: Operations;
+  readonly ends: Map<number, Output>;
+}
+
+/** A program that makes one call after the other. */
+class User implements RunningClient {
+  isIdle = true;
+  #isStopping = false;
+
+  constructor(number: number, name: string, random: SeededRandom, shared: Shared) {
+    // The cluster throws the error, so that it ends the run.
+    this.#work(number, name, random, shared).catch((error: unknown) =>
+      shared.time.after(0, () => {
+        throw error;
+      }),
+    );
+  }
+
+  stop(): void {
+    this.#isStopping = true;
+  }
+
+  async #work(number: number, name: string, random: SeededRandom, shared: Shared): Promise<void> {
+    const { cluster, time, network, operations, history, ends } = shared;
+    const urls = [...URLS];
+    random.shuffle(urls);
+    let id = 0;
+    let committedSeqno = 0;
+    const client = connect({
+      urls,
+      follow: false,
+      fetch: network.fetch,
+      clock: time,
+      random: () => random.float(),
+      timeoutMs: random.pick([1_500, 5_000, 15_000]),
+      attemptTimeoutMs: random.pick([200, 1_000, 4_000]),
+      headers() {
+        committedSeqno = Math.max(committedSeqno, ...cluster.places.map(({ committed }) => committed));
+        const key = USERS[name]?.apiKey;
+        const proof = key ? { "x-api-key": key } : { authorization: `Bearer ${tokenFor(name, cluster.nowMs)}` };
+        return { ...proof, [OPERATION]: `${id}` };
+      },
+    });
+    for (;;) {
+      await time.sleep(random.upTo(THINK_MS_MAX));
+      if (this.#isStopping) return;
+      this.isIdle = false;
+      const input = operations.next(random, name);
+      id = history.invoke(number, input, cluster.nowMs);
+      const end = await operations.perform(client, input).then(
+        (answer): Output => ({ answer }),
+        (error: unknown): Output => {
+          if (!(error instanceof ClientError)) throw error;
+          const cause = error.cause instanceof ClientError ? error.cause.code : undefined;
+          return { code: error.code, cause, committedSeqno };
+        },
+      );
+      ends.set(id, end);
+      history.complete(id, outcomeOf(end), cluster.nowMs);
+      this.isIdle = true;
+    }
+  }
+}
+
+function outcomeOf(end: Output): Outcome<Output> {
+  if ("answer" in end) return { type: "ok", output: end };
+  return { type: end.code === "undecided" ? "unknown" : "failed" };
+}
