@@ -12,5 +12,5 @@ export { FileLedger } from "./files/file-ledger.js";
 export { ledgerDirectory, snapshotDirectory } from "./files/ledger-directory.js";
 export { nodeDisk } from "./files/node-disk.js";
 export { openLedger } from "./files/node-ledger.js";
-export type { OpenedLedger, OpenLedgerOptions } from "./files/open-ledger.js";
+export { type FoundLedger, inspectLedger, type OpenedLedger, type OpenLedgerOptions } from "./files/open-ledger.js";
 export { type GrowingSnapshot, SnapshotDirectory, type UnusableSnapshot } from "./files/snapshot-directory.js";

@@ -51,6 +51,17 @@ export interface OpenedLedger {
   entriesFrom(from: Seqno): AsyncIterable<Uint8Array>;
 }
 
+/** A ledger that was checked, but not repaired yet. */
+export interface FoundLedger {
+  readonly firstSeqno: Seqno;
+  /** The last entry that the repair keeps. It is before the first one if there are no entries. */
+  readonly lastSeqno: Seqno;
+  /** The entries from seqno `from` on. */
+  entriesFrom(from: Seqno): AsyncIterable<Uint8Array>;
+  /** Repairs the ledger and opens it for writing. @throws {LedgerError} `storage-failed`. */
+  open(): Promise<OpenedLedger>;
+}
+
 /**
  * Opens a ledger directory, and creates it if it is missing. The caller must make sure that no
  * other process has it open.
@@ -72,29 +83,65 @@ export async function openLedgerOn(
   directory: string,
   options: OpenLedgerOptions = {},
 ): Promise<OpenedLedger> {
+  await guarded(() => disk.makeDirectory(directory));
+  return (await inspectLedger(disk, directory, options)).open();
+}
+
+/**
+ * Checks a ledger as `openLedgerOn` does, but changes nothing. So the caller can read the entries,
+ * and refuse them, before the repair removes anything.
+ * @throws {LedgerError} the errors of `openLedgerOn`.
+ * @example
+ * const found = await inspectLedger(nodeDisk, "data/ledger");
+ * for await (const bytes of found.entriesFrom(found.firstSeqno)) check(bytes);
+ * const { storage } = await found.open();
+ */
+export async function inspectLedger(
+  disk: Disk,
+  directory: string,
+  options: OpenLedgerOptions = {},
+): Promise<FoundLedger> {
   const { durable = 0, isIntact = () => true, snapshot = seqno(0) } = options;
   const { queueBytesMax = QUEUE_BYTES_MAX_DEFAULT, tailBytesMax } = options;
   const context: ChunkContext = { disk, directory, stats: { syncs: 0, writes: 0, directorySyncs: 0 } };
-  try {
-    await disk.makeDirectory(directory);
-    const { chunks, repairedBytes } = await openChunks(context, parseChunkNames(await disk.list(directory)), {
-      durable,
-      isIntact,
-      snapshot,
-    });
-    const storage = new FileLedger(context, chunks, queueBytesMax, tailBytesMax);
+  const found = await guarded(async () =>
+    findChunks(context, parseChunkNames(await disk.list(directory)), { durable, isIntact, snapshot }),
+  );
+  const chunks = found.flatMap(({ chunk }) => chunk ?? []);
+  const storageOf = (): FileLedger => {
+    const storage = new FileLedger(context, [...chunks], queueBytesMax, tailBytesMax);
     if (chunks.length === 0) storage.startAfter(snapshot);
-    const last = storage.lastSeqno;
+    return storage;
+  };
+  const reader = storageOf();
+  const { firstSeqno, lastSeqno } = reader;
+  const open = async (): Promise<OpenedLedger> => {
+    for (const { repair } of found) await repair?.();
+    for (const chunk of chunks) await chunk.renew(durable);
+    if (chunks.length > 0) await disk.syncDirectory(directory);
+    const storage = storageOf();
     return {
       storage,
-      repairedBytes,
-      entries: readFrom(storage, storage.firstSeqno, last),
+      repairedBytes: found.at(-1)?.tornBytes ?? 0,
+      entries: readFrom(storage, firstSeqno, lastSeqno),
       entriesFrom: (from) => {
-        if (from < storage.firstSeqno || from > last + 1)
-          throw new RangeError(`cannot read from entry ${from}: the ledger has ${storage.firstSeqno} to ${last}`);
-        return readFrom(storage, from, last);
+        if (from < storage.firstSeqno || from > lastSeqno + 1)
+          throw new RangeError(`cannot read from entry ${from}: the ledger has ${storage.firstSeqno} to ${lastSeqno}`);
+        return readFrom(storage, from, lastSeqno);
       },
     };
+  };
+  return {
+    firstSeqno,
+    lastSeqno,
+    entriesFrom: (from) => readFrom(reader, from, chunks.length === 0 ? seqno(0) : lastSeqno),
+    open: () => guarded(open),
+  };
+}
+
+async function guarded<T>(run: () => Promise<T>): Promise<T> {
+  try {
+    return await run();
   } catch (cause) {
     if (cause instanceof LedgerError) throw cause;
     const reason = cause instanceof Error ? cause.message : "unknown";
@@ -103,6 +150,14 @@ export async function openLedgerOn(
 }
 
 type RepairOptions = Required<Pick<OpenLedgerOptions, "isIntact" | "snapshot">> & { readonly durable: number };
+
+/** One file of the ledger. Only the last one can need a repair. */
+interface FoundChunk {
+  /** Undefined if the file has no whole entry. */
+  readonly chunk: Chunk | undefined;
+  readonly tornBytes?: number;
+  readonly repair?: () => Promise<void>;
+}
 
 async function* readFrom(storage: FileLedger, from: Seqno, last: Seqno): AsyncGenerator<Uint8Array> {
   for (let next = from; next <= last; ) {
@@ -113,15 +168,14 @@ async function* readFrom(storage: FileLedger, from: Seqno, last: Seqno): AsyncGe
   }
 }
 
-async function openChunks(
+async function findChunks(
   context: ChunkContext,
   names: readonly ChunkName[],
   repair: RepairOptions,
-): Promise<{ chunks: Chunk[]; repairedBytes: number }> {
-  const chunks: Chunk[] = [];
-  let repairedBytes = 0;
+): Promise<FoundChunk[]> {
+  const found: FoundChunk[] = [];
   for (const [index, name] of names.entries()) {
-    const previous = chunks.at(-1);
+    const previous = found.at(-1)?.chunk;
     if (previous !== undefined && (name.first !== previous.last + 1 || (name.committed && !previous.committed))) {
       throw new LedgerError(
         "corrupt",
@@ -129,35 +183,30 @@ async function openChunks(
       );
     }
     const file = await context.disk.open(`${context.directory}/${name.name}`, "read");
-    let opened: { chunk: Chunk | undefined; repairedBytes: number };
     try {
-      opened = await openChunk(context, name, file, index === names.length - 1, repair);
+      found.push(await findChunk(context, name, file, index === names.length - 1, repair));
     } finally {
       await file.close();
     }
-    repairedBytes += opened.repairedBytes;
-    if (opened.chunk !== undefined) chunks.push(opened.chunk);
   }
-  const last = chunks.at(-1)?.last ?? repair.snapshot;
+  const last = found.findLast(({ chunk }) => chunk !== undefined)?.chunk?.last ?? repair.snapshot;
   if (last < repair.durable)
     throw new LedgerError("corrupt", `the ledger ends with entry ${last}, but entry ${repair.durable} was durable`);
-  for (const chunk of chunks) await chunk.renew(repair.durable);
-  if (chunks.length > 0) await context.disk.syncDirectory(context.directory);
-  return { chunks, repairedBytes };
+  return found;
 }
 
-async function openChunk(
+async function findChunk(
   context: ChunkContext,
   name: ChunkName,
   file: DiskFile,
   isLast: boolean,
   repair: RepairOptions,
-): Promise<{ chunk: Chunk | undefined; repairedBytes: number }> {
+): Promise<FoundChunk> {
   const size = await file.size();
   const header = await file.read(0, CHUNK_HEADER_BYTES);
   const tableOffset =
     header.length < CHUNK_HEADER_BYTES ? 0n : new DataView(header.buffer, header.byteOffset).getBigUint64(0, true);
-  if (tableOffset !== 0n) return { chunk: finishedChunk(context, name, Number(tableOffset), size), repairedBytes: 0 };
+  if (tableOffset !== 0n) return { chunk: finishedChunk(context, name, Number(tableOffset), size) };
 
   if (name.last !== undefined || !isLast)
     throw new LedgerError(
@@ -175,13 +224,18 @@ async function openChunk(
     positions,
   });
   if (positions.count === 0) {
-    await chunk.remove(); // a crash tore its header or its only entry
-    await context.disk.syncDirectory(context.directory);
-    return { chunk: undefined, repairedBytes: size };
+    // A crash tore its header or its only entry.
+    const remove = async (): Promise<void> => {
+      await chunk.remove();
+      await context.disk.syncDirectory(context.directory);
+    };
+    return { chunk: undefined, tornBytes: size, repair: remove };
   }
-  if (end < size) await chunk.cut();
-  if (ends) await chunk.finish();
-  return { chunk, repairedBytes: size - end };
+  const mend = async (): Promise<void> => {
+    if (end < size) await chunk.cut();
+    if (ends) await chunk.finish();
+  };
+  return { chunk, tornBytes: size - end, repair: mend };
 }
 
 /**

@@ -13,6 +13,7 @@ import { LedgerError } from "../errors.js";
 import { committedSnapshotName, parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
 import type { Disk, DiskFile } from "./disk.js";
 import { nodeDisk } from "./node-disk.js";
+import { unless } from "./whole-file.js";
 
 const TEMPORARY_SUFFIX = ".part";
 /**
@@ -58,16 +59,23 @@ export class SnapshotDirectory {
     });
   }
 
+  /** Opens a directory only to read it. Nothing is created or removed. */
+  static inspect(directory: string, disk: Disk = nodeDisk): Pick<SnapshotDirectory, "list" | "file"> {
+    const names = (): Promise<string[]> => disk.list(directory).catch(unless("ENOENT", []));
+    const snapshots = new SnapshotDirectory(directory, disk);
+    return {
+      list: () => guarded("list the snapshots", async () => orderNames(await names())),
+      file: (name) => snapshots.file(name),
+    };
+  }
+
   /**
    * Returns all snapshots, oldest first. A provisional one comes before a committed one of the same
    * seqno.
    * @throws {LedgerError} `storage-failed`.
    */
   async list(): Promise<SnapshotName[]> {
-    return guarded("list the snapshots", async () => {
-      const names = (await this.#disk.list(this.#directory)).flatMap((name) => parseSnapshotName(name) ?? []);
-      return names.sort((a, b) => a.seqno - b.seqno || Number(a.committed) - Number(b.committed));
-    });
+    return guarded("list the snapshots", async () => orderNames(await this.#disk.list(this.#directory)));
   }
 
   /**
@@ -133,7 +141,7 @@ export class SnapshotDirectory {
     );
     for (const name of fitting.reverse()) {
       try {
-        return { found: await use(await this.#file(name.name), name), unusable };
+        return { found: await use(await this.file(name.name), name), unusable };
       } catch (error) {
         if (!(error instanceof LedgerError)) throw error;
         unusable.push({ name: name.name, error });
@@ -199,7 +207,8 @@ export class SnapshotDirectory {
     return readWhole(this, name);
   }
 
-  async #file(name: string): Promise<LedgerFile> {
+  /** Opens a snapshot for reading. @throws {LedgerError} `not-found`, `storage-failed`. */
+  async file(name: string): Promise<LedgerFile> {
     const read = (position: number, length: number) => this.#with(name, (file) => file.read(position, length));
     return { name, size: await this.size(name), read };
   }
@@ -216,6 +225,11 @@ export class SnapshotDirectory {
     };
     return guarded(`read ${name}`, read, true);
   }
+}
+
+function orderNames(names: readonly string[]): SnapshotName[] {
+  const parsed = names.flatMap((name) => parseSnapshotName(name) ?? []);
+  return parsed.sort((a, b) => a.seqno - b.seqno || Number(a.committed) - Number(b.committed));
 }
 
 const PIECE_BYTES = 1024 * 1024;

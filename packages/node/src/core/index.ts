@@ -95,6 +95,7 @@ export {
 export type { EncryptionKey, KeptSecret } from "./state/known-secrets.js";
 export type { LogKeys } from "./state/log-state.js";
 export { type HardState, Replay } from "./state/replay.js";
+export { Restart, type StoredNode, type StoredSnapshot } from "./state/restart.js";
 export { SnapshotState, type StartSnapshot } from "./state/snapshot-state.js";
 export { CLOCKS_DIFFER_MS_MAX } from "./state/time-of-day.js";
 export type { QueueState, Vitals } from "./state/vitals.js";

@@ -89,7 +89,7 @@ export class ServiceEntry {
    */
   async resume(membership: Membership): Promise<void> {
     const node = this.#node;
-    const { replay, ...files } = await this.#readBack(membership);
+    const { replay, ...files } = await this.#readBack(membership, "resume");
     await this.#takePart(membership, { type: "resume", replay, nodes: membership.nodes }, files);
     if (node.state().phase === "retired") throw retiredError(node.nodeId);
     await node.note(membership);
@@ -107,13 +107,7 @@ export class ServiceEntry {
   async recover(before: Readership, fromBackup?: true): Promise<void> {
     const { setup, record, apiAddress, ready } = this.#node;
     const { suite, dataDir, keys } = setup;
-    const { replay, ...files } = await this.#readBack(before);
-    if (replay.state.ledger.lastSeqno === 0) {
-      await files.ledger.close();
-      const message =
-        "The ledger of this node is empty, so there is nothing to recover. Check that its files are there.";
-      throw new NodeError("fault", message);
-    }
+    const { replay, ...files } = await this.#readBack(before, "recover");
     const membership = recoverService(suite, keys, before, parseAddress(apiAddress).host);
     const start = { type: "recover", replay, ...(fromBackup && { fromBackup }) } as const;
     await this.#takePart(membership, start, files, async () => {
@@ -151,9 +145,9 @@ export class ServiceEntry {
     await this.recover(before, true);
   }
 
-  #readBack(membership: Readership): Promise<ReadBack> {
+  #readBack(membership: Readership, purpose: "resume" | "recover"): Promise<ReadBack> {
     const { suite, app, dataDir, keys } = this.#node.setup;
-    return this.#node.useDirectory(readBack(dataDir, { suite, app, keys, membership }));
+    return this.#node.useDirectory(readBack(dataDir, { suite, app, keys, membership }, purpose));
   }
 
   async #takePart(...args: Parameters<LocalNode["takePart"]>): Promise<void> {

@@ -1,12 +1,8 @@
-/**
- * Reads a simulated node's ledger when the node restarts. Like a real node, it starts with the
- * newest usable snapshot and then reads the entries after it.
- */
+/** Reads a simulated node's disk when the node restarts. The core decides how it continues. */
 import { LedgerError } from "@sealane/ledger";
-import { type CoreConfig, FaultError, Replay, type StartSnapshot } from "@sealane/node/core";
-import { seqno } from "@sealane/wire";
+import { type CoreConfig, FaultError, Replay, Restart } from "@sealane/node/core";
 import type { SimulatedDisk } from "./simulated-disk.js";
-import type { SimulatedSnapshots } from "./simulated-snapshots.js";
+import { openSnapshot, type SimulatedSnapshots } from "./simulated-snapshots.js";
 
 type ReadBackKeys = Pick<CoreConfig, "suite" | "app" | "id" | "ledgerSecrets" | "encryption" | "release">;
 
@@ -29,38 +25,36 @@ export function readBack(config: ReadBackKeys, disk: SimulatedDisk, snapshots: S
   const opened = disk.open((entry) => decoder.isIntact(entry));
   if (opened.type === "unreadable") return { type: "unreadable" };
   if (opened.type === "corrupt") return { type: "damaged" };
-  const isEmpty = ledger.lastSeqno < ledger.firstSeqno;
-  const range = isEmpty
-    ? { from: 1, to: Number.MAX_SAFE_INTEGER }
-    : { from: Math.max(1, ledger.firstSeqno - 1), to: ledger.lastSeqno };
-  const { found, unusable } = snapshots.find(range, keys);
-  if (isEmpty) {
-    const start = found?.base.seqno ?? 0;
-    if (start < hardState.commitSeqno) return { type: "damaged" };
-    ledger.startAfter(seqno(start));
-  }
-  const resumed = replayFrom(found, (snapshot) => new Replay(keys, hardState, snapshot));
-  const replay = resumed ?? new Replay(keys, hardState);
-  const covered = replay.state.ledger.lastSeqno + 1 - ledger.firstSeqno;
-  if (covered < 0) return { type: "damaged" };
+  const { firstSeqno, lastSeqno } = ledger;
+  const files = [...snapshots.committed.values()].map((file) => ({
+    name: `snapshot_${file.seqno}`,
+    seqno: file.seqno,
+    file,
+  }));
+  const restart = new Restart(keys, { hardState, firstSeqno, lastSeqno, snapshots: files }, "resume");
   try {
+    for (const candidate of restart.candidates) {
+      const content = snapshots.isDamaged(candidate.file) ? undefined : openSnapshot(candidate.file, keys);
+      if (restart.handleSnapshot(candidate, content ?? new LedgerError("bad-snapshot", "it is damaged"))) break;
+    }
+    const replay = restart.begin();
+    const start = replay.state.ledger.lastSeqno;
+    if (lastSeqno < firstSeqno) ledger.startAfter(start);
+    const covered = start + 1 - ledger.firstSeqno;
     for (const entry of ledger.entries.slice(covered)) replay.handleEntry(entry);
+    for (const { seqno } of restart.finish()) snapshots.committed.delete(seqno);
+    // A node does not read the entries before its snapshot, so it does not notice damage there.
+    const hasDamage = ledger.entries.slice(0, covered).some((entry) => !decoder.isIntact(entry));
+    const lostSynced = opened.lostSynced || hasDamage;
+    return {
+      type: "read",
+      replay,
+      fromSnapshot: replay.startedAt !== undefined,
+      unusable: restart.skipped,
+      lostSynced,
+    };
   } catch (error) {
     if (error instanceof FaultError) return { type: "damaged" };
-    throw error;
-  }
-  // A node does not read the entries before its snapshot, so it does not notice damage there.
-  const hasDamage = ledger.entries.slice(0, covered).some((entry) => !decoder.isIntact(entry));
-  const lostSynced = opened.lostSynced || hasDamage;
-  return { type: "read", replay, fromSnapshot: resumed !== undefined, unusable, lostSynced };
-}
-
-/** @returns undefined without a snapshot, or when this node cannot continue from it. */
-function replayFrom(found: StartSnapshot | undefined, make: (snapshot: StartSnapshot) => Replay): Replay | undefined {
-  try {
-    return found === undefined ? undefined : make(found);
-  } catch (error) {
-    if (error instanceof LedgerError) return undefined;
     throw error;
   }
 }

@@ -81,7 +81,10 @@ export class SimulatedSnapshots {
     return newest !== undefined && this.committed.delete(newest.seqno);
   }
 
-  /** Finds the newest usable snapshot in a range, and counts the newer ones that are unusable. */
+  /**
+   * Finds the newest usable snapshot in a range, and counts the newer ones that are unusable.
+   * @deprecated `Restart` of `@sealane/node/core` chooses the snapshot.
+   */
   find(
     range: { readonly from: number; readonly to: number },
     keys: SnapshotKeys,

@@ -11,15 +11,17 @@
  *     member0.pem, member0.private.pem, member0.encryption.pem, member0.encryption.private.pem
  *                         the keys of the first member, if the service was founded without members
  *     backed-up           shows by its time when `sealane backup` last succeeded
+ *     *.ignored           files that a node found and did not use, see `setAside`
  *     occupant, lock.*    exist while a node runs here, see occupancy.ts
  */
-import { open, readdir, readFile, rename, rm } from "node:fs/promises";
+import { lstat, open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { seqno, type View, view } from "@sealane/wire";
+import type { View } from "@sealane/wire";
 import type { z } from "zod";
 import { assertKnown } from "../../core/state/formats.js";
 import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { HardState } from "../../core/state/replay.js";
+import { NOTHING_YET } from "../../core/state/restart.js";
 import { codeOf, messageOf, NodeError } from "../shared/errors.js";
 import { RELEASE } from "../shared/release.js";
 import { makeDirectory } from "./make-directory.js";
@@ -27,9 +29,6 @@ import { NodeFile, PrivateFile, StateFile, StateNeeds } from "./node-files.js";
 import { Occupancy } from "./occupancy.js";
 import { encodeSecrets } from "./private-file.js";
 import { Room } from "./room.js";
-
-/** The hard state of a node that has stored nothing yet. */
-export const NOTHING_YET: HardState = { view: view(0), votedFor: undefined, commitSeqno: seqno(0) };
 
 const PRIVATE_MODE = 0o600;
 const PUBLIC_MODE = 0o644;
@@ -110,8 +109,13 @@ export class DataDir {
    * @throws FaultError `release-too-old` when a later release has written it in formats of its own.
    */
   async readHardState(): Promise<HardState> {
+    return (await this.findHardState()) ?? NOTHING_YET;
+  }
+
+  /** Like `readHardState`, but returns undefined if the file is missing. */
+  async findHardState(): Promise<HardState | undefined> {
     const text = await readText(join(this.path, "state.json"));
-    if (text === undefined) return NOTHING_YET;
+    if (text === undefined) return undefined;
     const { needs } = await this.#read("state.json", StateNeeds);
     assertKnown(RELEASE, needs);
     const { version: _, votedFor, ...state } = await this.#read("state.json", StateFile);
@@ -135,6 +139,16 @@ export class DataDir {
     await this.#occupancy?.check();
     for (const name of await readdir(this.ledgerPath)) {
       if (name.startsWith("ledger_")) await rm(join(this.ledgerPath, name));
+    }
+  }
+
+  /** Renames a file to `NAME.1.ignored`. No reader takes it then, and it is not lost. */
+  async setAside(name: string): Promise<void> {
+    await this.#occupancy?.check();
+    const path = join(this.path, name);
+    for (let number = 1; await exists(path); number++) {
+      const aside = `${path}.${number}.ignored`;
+      if (!(await exists(aside))) return rename(path, aside);
     }
   }
 
@@ -193,6 +207,13 @@ export class DataDir {
       await directory.close();
     }
   }
+}
+
+function exists(path: string): Promise<boolean> {
+  return lstat(path).then(
+    () => true,
+    () => false,
+  );
 }
 
 async function readText(path: string): Promise<string | undefined> {

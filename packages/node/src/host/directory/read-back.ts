@@ -1,24 +1,30 @@
-/** Reads the ledger of a node that restarts, starting with its newest snapshot. */
+/**
+ * Reads the files of a node that restarts. The core decides how it continues (`Restart`). Nothing
+ * is repaired or removed until it has accepted all of them.
+ */
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
-import { LedgerError } from "@sealane/ledger";
-import { type FileLedger, type OpenedLedger, openLedger, type UnusableSnapshot } from "@sealane/ledger/files";
+import { LedgerError, LedgerSecrets, verifyLedger } from "@sealane/ledger";
+import {
+  type FileLedger,
+  type FoundLedger,
+  inspectLedger,
+  ledgerDirectory,
+  SnapshotDirectory,
+  snapshotDirectory,
+} from "@sealane/ledger/files";
+import { type SnapshotName, verifySnapshotFile } from "@sealane/ledger/snapshot";
 import { seqno } from "@sealane/wire";
 import type { App } from "../../core/app/app.js";
 import { FaultError } from "../../core/app/errors.js";
-import type { KeptSecret } from "../../core/state/known-secrets.js";
-import type { LogKeys } from "../../core/state/log-state.js";
-import { type HardState, Replay } from "../../core/state/replay.js";
-import type { StartSnapshot } from "../../core/state/snapshot-state.js";
+import { Replay } from "../../core/state/replay.js";
+import { NOTHING_YET, Restart } from "../../core/state/restart.js";
+import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
 import { asNodeError, messageOf, NodeError } from "../shared/errors.js";
 import type { NodeKeys, Readership } from "../shared/membership.js";
 import { RELEASE } from "../shared/release.js";
 import type { DataDir } from "./data-dir.js";
 import { diskWith } from "./room.js";
 import { SnapshotStore } from "./snapshot-store.js";
-
-type Keys = Omit<LogKeys, "ledgerSecrets"> & { readonly ledgerSecrets: readonly KeptSecret[] };
-
-const ANYWHERE = { first: 1, last: Number.MAX_SAFE_INTEGER };
 
 /** The owner of the directory. */
 export interface Owner {
@@ -37,90 +43,93 @@ export interface ReadBack {
 /**
  * Verifies the newest snapshot by its receipt, and every later entry as a backup does. Skips
  * snapshots that do not verify: a complete ledger contains the same data.
- * @throws NodeError `fault` if the ledger cannot be opened or does not verify, or if it does not
- *   begin at 1 and no snapshot covers its missing part.
+ * @throws NodeError `fault` if the files cannot be opened, do not verify, or do not fit together.
  */
-export async function readBack(dataDir: DataDir, { suite, app, keys: own, membership }: Owner): Promise<ReadBack> {
+export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover"): Promise<ReadBack> {
+  const { suite, app, keys: own, membership } = owner;
   const { id, encryption } = own;
-  const keys: Keys = { suite, app, release: RELEASE, id, encryption, ledgerSecrets: membership.ledgerSecrets };
-  const services = [membership.service.certificate, ...(membership.formerServices ?? [])];
-  const hardState = await dataDir.readHardState();
-  const { opened, snapshots } = await openAll(dataDir, new Replay(keys, hardState)).catch((cause: unknown) => {
-    throw new NodeError("fault", `The ledger of this node cannot be opened: ${messageOf(cause)}. Check its files.`, {
-      cause,
-    });
-  });
-  const ledger = opened.storage;
+  const keys = { suite, app, release: RELEASE, id, encryption, ledgerSecrets: membership.ledgerSecrets };
+  const hardState = await dataDir.findHardState();
   try {
-    const isEmpty = ledger.lastSeqno < ledger.firstSeqno;
-    const { found, unusable } = await snapshots.newestState(app.indexedMaps, {
-      ...(isEmpty ? ANYWHERE : { first: ledger.firstSeqno, last: ledger.lastSeqno }),
-      suite,
-      secrets: keys.ledgerSecrets,
-      serviceCertificates: services.map((der) => pemEncode("CERTIFICATE", der)),
-    });
-    if (isEmpty) startAfterSnapshot(ledger, found, hardState, unusable);
-    const replay = continueFrom(found, keys, hardState) ?? new Replay(keys, hardState);
-    const from = seqno(replay.state.ledger.lastSeqno + 1);
-    if (from < ledger.firstSeqno) throw beginsTooLate(ledger, unusable);
-    for await (const entry of opened.entriesFrom(from)) replay.handleEntry(entry);
+    const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath);
+    const files = (await directory.list()).filter(({ committed }) => committed);
+    const found = await findLedger(dataDir, suite, new Replay(keys, hardState ?? NOTHING_YET), files);
+    const { firstSeqno, lastSeqno } = found;
+    const restart = new Restart(keys, { hardState, firstSeqno, lastSeqno, snapshots: files }, purpose);
+    for (const name of restart.candidates) {
+      if (restart.handleSnapshot(name, await contentOf(directory, name, owner))) break;
+    }
+    const replay = restart.begin();
+    const start = replay.state.ledger.lastSeqno;
+    for await (const entry of found.entriesFrom(seqno(start + 1))) replay.handleEntry(entry);
+    const ahead = restart.finish();
+    if (purpose === "recover" && replay.state.ledger.lastSeqno === 0) {
+      const message =
+        "The ledger of this node is empty, so there is nothing to recover. Check that its files are there.";
+      throw new NodeError("fault", message);
+    }
+
+    const snapshots = await SnapshotStore.open(dataDir.snapshotsPath);
+    for (const { name } of ahead) await dataDir.setAside(`snapshots/${name}`);
+    const { storage: ledger } = await found.open();
+    if (lastSeqno < firstSeqno) ledger.startAfter(start);
     return { replay, ledger, snapshots };
   } catch (cause) {
-    await ledger.close();
-    throw cause instanceof FaultError ? asNodeError(cause) : cause;
+    if (cause instanceof FaultError) throw asNodeError(cause);
+    if (!(cause instanceof LedgerError)) throw cause;
+    const message = `The ledger of this node cannot be opened: ${messageOf(cause)}. Check its files.`;
+    throw new NodeError("fault", message, { cause });
   }
 }
 
 /**
- * Starts the empty ledger of a node that joined from a snapshot and has received nothing since. The
- * snapshot must hold everything that this node has acknowledged.
+ * An entry that does not decrypt counts as torn, and the repair removes it with all later ones. But
+ * a signature that covers it proves that it is whole, and that the node has the wrong secrets.
  */
-function startAfterSnapshot(
-  ledger: FileLedger,
-  found: StartSnapshot | undefined,
-  { commitSeqno }: HardState,
-  unusable: readonly UnusableSnapshot[],
-): void {
-  const start = seqno(found?.base.seqno ?? 0);
-  if (start < commitSeqno) {
-    const what = `The ledger of this node is empty, but it had entries up to ${commitSeqno}, and no snapshot has them.`;
-    throw new NodeError("fault", `${what}${reasonsOf(unusable)} Restore its files, or start a new node.`);
-  }
-  ledger.startAfter(start);
-}
-
-async function openAll(
-  dataDir: DataDir,
-  replay: Replay,
-): Promise<{ readonly opened: OpenedLedger; readonly snapshots: SnapshotStore }> {
-  const snapshots = await SnapshotStore.open(dataDir.snapshotsPath);
-  const newest = await snapshots.newestName();
-  const opened = await openLedger(dataDir.ledgerPath, {
-    disk: diskWith(dataDir.room),
+async function findLedger(
+  { ledgerPath, snapshotsPath, room }: DataDir,
+  suite: CryptoSuite,
+  decoder: Replay,
+  snapshots: readonly SnapshotName[],
+): Promise<FoundLedger> {
+  let allDecrypt = true;
+  const found = await inspectLedger(diskWith(room), ledgerPath, {
     tailBytesMax: 0, // the core has the latest entries in memory
-    durable: replay.hardState.commitSeqno,
-    isIntact: (entry) => replay.isIntact(entry),
+    durable: decoder.hardState.commitSeqno,
+    isIntact: (entry) => {
+      allDecrypt &&= decoder.isIntact(entry);
+      return allDecrypt;
+    },
     // This matters only for an empty ledger. The snapshot is verified later.
-    snapshot: seqno(newest?.seqno ?? 0),
+    snapshot: seqno(snapshots.at(-1)?.seqno ?? 0),
   });
-  return { opened, snapshots };
+  if (allDecrypt) return found;
+  const base = found.firstSeqno > 1 ? { snapshots: snapshotDirectory(snapshotsPath) } : {};
+  const result = await verifyLedger(ledgerDirectory(ledgerPath), { suite, ...base });
+  if (!result.ok || (result.lastSigned?.seqno ?? 0) <= found.lastSeqno) return found;
+  const what = "The secrets in node.private.json do not open the ledger of this node";
+  const why = "The file is older than the ledger, or belongs to another service";
+  throw new NodeError("fault", `${what}. ${why}. Put the right files back, or let a new node join in its place.`);
 }
 
-/** @returns undefined without a snapshot, or when this node cannot continue from it. */
-function continueFrom(snapshot: StartSnapshot | undefined, keys: Keys, hardState: HardState): Replay | undefined {
+/** @returns the state in a snapshot, or why it does not verify. */
+async function contentOf(
+  directory: Pick<SnapshotDirectory, "file">,
+  name: SnapshotName,
+  { suite, app, membership }: Owner,
+): Promise<StartSnapshot | LedgerError> {
+  const services = [membership.service.certificate, ...(membership.formerServices ?? [])];
+  const state = new SnapshotState(app.indexedMaps);
   try {
-    return snapshot === undefined ? undefined : new Replay(keys, hardState, snapshot);
+    const { base } = await verifySnapshotFile(name, await directory.file(name.name), {
+      suite,
+      secrets: new LedgerSecrets(membership.ledgerSecrets),
+      serviceCertificates: services.map((der) => pemEncode("CERTIFICATE", der)),
+      take: state.take,
+    });
+    return state.end(base);
   } catch (error) {
-    if (error instanceof LedgerError) return undefined;
+    if (error instanceof LedgerError) return error;
     throw error;
   }
-}
-
-function beginsTooLate(ledger: FileLedger, unusable: readonly UnusableSnapshot[]): NodeError {
-  const what = `The ledger of this node begins at entry ${ledger.firstSeqno}, and no snapshot replaces the earlier ones.`;
-  return new NodeError("fault", `${what}${reasonsOf(unusable)} Bring back the archived files.`);
-}
-
-function reasonsOf(unusable: readonly UnusableSnapshot[]): string {
-  return unusable.map(({ name, error }) => ` ${name}: ${error.message}.`).join("");
 }

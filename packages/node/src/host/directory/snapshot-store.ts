@@ -3,18 +3,11 @@
  * If the disk refuses one, the node continues with the older ones.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import type { IndexedMap } from "@sealane/kv";
 import { LedgerError, type LedgerFile, type LedgerSecret, LedgerSecrets } from "@sealane/ledger";
 import { type GrowingSnapshot, SnapshotDirectory, type UnusableSnapshot } from "@sealane/ledger/files";
-import {
-  type SnapshotName,
-  takeNothing,
-  type VerifySnapshotOptions,
-  verifySnapshotFile,
-} from "@sealane/ledger/snapshot";
+import { type SnapshotName, takeNothing, verifySnapshotFile } from "@sealane/ledger/snapshot";
 import { seqno } from "@sealane/wire";
 import type { Output } from "../../core/output.js";
-import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
 
 export type SnapshotFileOutput = Extract<
   Output,
@@ -138,33 +131,13 @@ export class SnapshotStore {
   }
 
   /** Finds the newest acceptable snapshot that verifies. */
-  newest(search: SnapshotSearch): Promise<FoundSnapshot<SnapshotName>> {
-    return this.#find(search, async (file, name, options) => {
+  newest({ first, last, suite, secrets, serviceCertificates }: SnapshotSearch): Promise<FoundSnapshot<SnapshotName>> {
+    const options = { suite, ...(secrets && { secrets: new LedgerSecrets(secrets) }), serviceCertificates };
+    const verify = async (file: LedgerFile, name: SnapshotName): Promise<SnapshotName> => {
       await verifySnapshotFile(name, file, { ...options, take: takeNothing });
       return name;
-    });
-  }
-
-  /** Like `newest`, but also loads the state. */
-  newestState(indexedMaps: readonly IndexedMap[], search: SnapshotSearch): Promise<FoundSnapshot<StartSnapshot>> {
-    return this.#find(search, async (file, name, options) => {
-      const state = new SnapshotState(indexedMaps);
-      const { base } = await verifySnapshotFile(name, file, { ...options, take: state.take });
-      return state.end(base);
-    });
-  }
-
-  #find<T>(
-    { first, last, suite, secrets, serviceCertificates }: SnapshotSearch,
-    use: (file: LedgerFile, name: SnapshotName, options: VerifySnapshotOptions) => Promise<T>,
-  ): Promise<FoundSnapshot<T>> {
-    const options = {
-      suite,
-      ...(secrets === undefined ? {} : { secrets: new LedgerSecrets(secrets) }),
-      serviceCertificates,
     };
-    const range = { from: Math.max(1, first - 1), to: last };
-    return this.#directory.newest((file, name) => use(file, name, options), range);
+    return this.#directory.newest(verify, { from: Math.max(1, first - 1), to: last });
   }
 
   async #carryOut(output: SnapshotFileOutput): Promise<void> {

@@ -1,0 +1,163 @@
+/**
+ * Decides how a node continues with what its disk has: from which snapshot, or not at all
+ * (docs/spec/node.md §4.1). The host reads the files, and changes none before `finish` returns.
+ */
+import { LedgerError } from "@sealane/ledger";
+import { type NodeId, type Seqno, seqno, view } from "@sealane/wire";
+import { FaultError } from "../app/errors.js";
+import { type HardState, Replay } from "./replay.js";
+import type { StartSnapshot } from "./snapshot-state.js";
+
+/** The hard state of a node that has stored nothing yet. */
+export const NOTHING_YET: HardState = { view: view(0), votedFor: undefined, commitSeqno: seqno(0) };
+
+/** In a service of at most this many nodes, every majority has all of them. */
+const UNANIMOUS_NODES_MAX = 2;
+
+/** A snapshot that has its receipt. */
+export interface StoredSnapshot {
+  readonly name: string;
+  readonly seqno: number;
+}
+
+/** What the disk of a node has. */
+export interface StoredNode<Snapshot extends StoredSnapshot> {
+  /** Undefined if the file is missing. */
+  readonly hardState: HardState | undefined;
+  /** The first and the last whole entry. The ledger is empty if the last is before the first. */
+  readonly firstSeqno: number;
+  readonly lastSeqno: number;
+  /** Oldest first. */
+  readonly snapshots: readonly Snapshot[];
+}
+
+/**
+ * @example
+ * const restart = new Restart(keys, stored, "resume");
+ * for (const file of restart.candidates) if (restart.handleSnapshot(file, open(file))) break;
+ * const replay = restart.begin();
+ * for (const bytes of entriesAfter(replay.state.ledger.lastSeqno)) replay.handleEntry(bytes);
+ * for (const file of restart.finish()) setAside(file);
+ */
+export class Restart<Snapshot extends StoredSnapshot> {
+  readonly #keys: ConstructorParameters<typeof Replay>[0];
+  readonly #stored: StoredNode<Snapshot>;
+  readonly #purpose: "resume" | "recover";
+  readonly #hardState: HardState;
+  readonly #isEmpty: boolean;
+  /** One sentence for each snapshot that was skipped. */
+  readonly #skipped: string[] = [];
+  #replay: Replay | undefined;
+
+  constructor(
+    keys: ConstructorParameters<typeof Replay>[0],
+    stored: StoredNode<Snapshot>,
+    purpose: "resume" | "recover",
+  ) {
+    this.#keys = keys;
+    this.#stored = stored;
+    this.#purpose = purpose;
+    this.#hardState = stored.hardState ?? NOTHING_YET;
+    this.#isEmpty = stored.lastSeqno < stored.firstSeqno;
+  }
+
+  /** The snapshots from which the ledger continues without a gap, newest first. */
+  get candidates(): readonly Snapshot[] {
+    const { snapshots, firstSeqno, lastSeqno } = this.#stored;
+    return snapshots.filter(({ seqno: at }) => this.#isEmpty || (at >= firstSeqno - 1 && at <= lastSeqno)).reverse();
+  }
+
+  /** The number of snapshots that could not be used. */
+  get skipped(): number {
+    return this.#skipped.length;
+  }
+
+  /**
+   * Takes the next of the candidates.
+   * @param content - Its verified state, or why it does not verify.
+   * @returns whether the node starts from it.
+   * @throws FaultError `release-too-old`.
+   */
+  handleSnapshot({ name }: Snapshot, content: StartSnapshot | LedgerError): boolean {
+    try {
+      if (content instanceof LedgerError) throw content;
+      this.#replay = new Replay(this.#keys, this.#hardState, content);
+      return true;
+    } catch (error) {
+      if (!(error instanceof LedgerError)) throw error;
+      this.#skipped.push(` ${name}: ${error.message}.`);
+      return false;
+    }
+  }
+
+  /**
+   * @returns the replay, which takes the entries after its last one.
+   * @throws FaultError `ledger-damaged` if entries are missing, `release-too-old`.
+   */
+  begin(): Replay {
+    this.#replay ??= new Replay(this.#keys, this.#hardState);
+    const start = this.#replay.state.ledger.lastSeqno;
+    const { firstSeqno } = this.#stored;
+    const { commitSeqno } = this.#hardState;
+    const reasons = this.#skipped.join("");
+    if (this.#isEmpty && start < commitSeqno) {
+      const what = `The ledger of this node is empty, but it had entries up to ${commitSeqno}, and no snapshot has them.`;
+      throw damaged(`${what}${reasons} Restore its files, or start a new node.`);
+    }
+    if (!this.#isEmpty && start + 1 < firstSeqno) {
+      const what = `The ledger of this node begins at entry ${firstSeqno}, and no snapshot replaces the earlier ones.`;
+      throw damaged(`${what}${reasons} Bring back the archived files.`);
+    }
+    return this.#replay;
+  }
+
+  /**
+   * Judges the files together, after the last entry was replayed.
+   * @returns the snapshots that are ahead of the ledger. The host sets them aside, because nothing
+   * proves that the ledger will grow into them.
+   * @throws FaultError `ledger-damaged`.
+   */
+  finish(): readonly Snapshot[] {
+    const replay = this.begin();
+    const { lastSeqno, configurations, signatures } = replay.restoredState;
+    const voters = configurations.map(({ nodes }) => nodes);
+    // A recovery leaves the service, so it does not matter for whom this node has voted there.
+    if (this.#stored.hardState === undefined && this.#purpose === "resume") {
+      this.#checkNeverVoted(voters, replay.startedAt === undefined && signatures.length <= 1);
+    }
+    const ahead = this.#stored.snapshots.filter(({ seqno: at }) => at > lastSeqno);
+    const newest = ahead.at(-1);
+    // Other nodes can commit what this node has not stored yet. Then a crash leaves its snapshot
+    // ahead of its ledger, and the others send the entries again.
+    const isNeeded = (nodes: readonly NodeId[]): boolean =>
+      nodes.length <= UNANIMOUS_NODES_MAX && nodes.includes(this.#keys.id);
+    const hasLostEntries = this.#purpose === "recover" || (voters.length > 0 && voters.every(isNeeded));
+    if (newest !== undefined && hasLostEntries) throw olderThanSnapshot(lastSeqno, newest);
+    return ahead;
+  }
+
+  /**
+   * A node stores its hard state before it takes any entry from others. Only the first node of a
+   * service stores entries before that, up to its first signature.
+   */
+  #checkNeverVoted(voters: readonly (readonly NodeId[])[], isFirstWrite: boolean): void {
+    const { id } = this.#keys;
+    const isNew = this.#isEmpty
+      ? !voters.flat().includes(id)
+      : isFirstWrite && voters.flat().every((voter) => voter === id);
+    if (isNew) return;
+    throw damaged(
+      "The file state.json of this node is missing, so the node does not know for whom it has voted. Put the file back, or let a new node join in its place. If the service has no other nodes, recover it from this one.",
+    );
+  }
+}
+
+function olderThanSnapshot(lastSeqno: Seqno, { name }: StoredSnapshot): FaultError {
+  return damaged(
+    `The ledger of this node ends with entry ${lastSeqno}, but ${name} is newer, so committed entries are missing. Put the newer ledger files back. If they are lost, move the files of the ledger elsewhere, and recover the service from the snapshot.`,
+  );
+}
+
+function damaged(message: string): FaultError {
+  return new FaultError("ledger-damaged", message);
+}
