@@ -75,6 +75,18 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       for (const name of Object.keys(bin)) expect(await sh(`${name} --help`, user)).toMatch(/usage/i);
     });
 
+    test("the client has at most 25 kB in a web page", async () => {
+      await writeFile(join(project.cwd, "client.js"), 'import * as all from "sealane/client"; globalThis.all = all;');
+      await writeFile(
+        join(project.cwd, "client.config.js"),
+        'export default { build: { rolldownOptions: { input: "client.js" } } };',
+      );
+      await sh("npx vite build --config client.config.js --outDir client", project);
+      const kilobytes = Number(await sh("cat client/assets/*.js | gzip | wc -c", project)) / 1_000;
+      expect(kilobytes).toBeGreaterThan(10);
+      expect(kilobytes).toBeLessThanOrEqual(25);
+    });
+
     test("the command for all projects runs the application of one", async () => {
       await sh("npx vite build --ssr src/app.ts", project);
       await vote(user, "my-app/dist/app.js");

@@ -28,6 +28,11 @@ test("the package.json at the root has their dependencies, in the versions of th
   expect(Object.keys(sealane.peerDependenciesMeta)).toEqual(Object.keys(sealane.peerDependencies));
 });
 
+test("bundlers may leave out what a program does not use, except for the web component", () => {
+  const withEffects = parts.filter(({ manifest }) => Array.isArray(manifest.sideEffects));
+  expect(sealane.sideEffects).toEqual(withEffects.map(({ target }) => `./${target}/dist/*.js`));
+});
+
 test("all packages have one version, and the changelog begins with it", () => {
   expect(new Set(parts.map(({ manifest }) => manifest.version))).toEqual(new Set([sealane.version]));
   expect(/^## (\S+)/m.exec(read("CHANGELOG.md"))?.[1]).toBe(sealane.version);
