@@ -47,6 +47,7 @@ export class Backup<E extends Entry> {
 
     // docs/spec/consensus.md §8.3: the sender is the primary.
     state.follow(from);
+    if (message.round !== undefined) state.lease?.handleRound(message.view, message.round);
     if (message.prevSeqno < log.commitSeqno) {
       // A learner may have fetched a newer snapshot, because the primary lacks the next entries.
       // The primary has everything that is committed here.

@@ -33,8 +33,10 @@ export class Elections<E extends Entry> {
 
   /** The election timer has run out. */
   start(): void {
-    const { options, view } = this.#state;
-    if (options.preVote || view >= FREE_VIEWS) this.#startPreVote();
+    const { options, view, keepsOldPromise, isAlone, timer, nowMs } = this.#state;
+    if (keepsOldPromise && !isAlone)
+      timer.restart(nowMs); // a candidate votes for itself
+    else if (options.preVote || view >= FREE_VIEWS) this.#startPreVote();
     else this.#startElection();
   }
 
@@ -120,7 +122,7 @@ export class Elections<E extends Entry> {
   receiveRequestVote(from: NodeId, message: RequestVote): void {
     const state = this.#state;
     const { election } = message;
-    if (state.view > message.view || this.#sticksToPrimary(election)) {
+    if (state.view > message.view || state.keepsOldPromise || this.#sticksToPrimary(election)) {
       this.#reply(from, false, election);
       return;
     }

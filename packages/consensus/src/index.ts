@@ -5,6 +5,7 @@ export type {
   Entry,
   HardState,
   Input,
+  LeasePromise,
   Output,
   ReadRefusal,
   ReplicaOptions,

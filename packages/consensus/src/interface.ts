@@ -45,6 +45,21 @@ export interface HardState {
   readonly view: View;
   /** Who got this node's vote in `view`. */
   readonly votedFor: NodeId | undefined;
+  /**
+   * For how long this node may have promised to refuse votes (`readLease.needsPromises`). After a
+   * restart it refuses them for this long, whatever its options are then. Default 0.
+   */
+  readonly promisedMs?: number;
+}
+
+/**
+ * A backup has heard this round of this view. For at least `forMs` of true time after that, it
+ * helps no other node to become primary.
+ */
+export interface LeasePromise {
+  readonly view: View;
+  readonly round: number;
+  readonly forMs: number;
 }
 
 export type Role = "none" | "backup" | "pre-vote-candidate" | "candidate" | "primary";
@@ -148,15 +163,24 @@ export interface ReplicaOptions<E extends Entry = Entry> {
   readonly inFlightBytesMax?: number;
   /**
    * Answers reads without a message to the peers, while no other node can become primary. Default
-   * off. Use it on every node of a service or on none: each node then refuses votes for half an
-   * election timeout after it has heard from the primary.
+   * off. A node with this option refuses votes for half an election timeout after it has heard from
+   * the primary.
+   *
+   * With `needsPromises`, a primary relies only on what its peers have told it, so nodes may have
+   * different options. The owner carries `Replica.promise` of each backup to the primary's input
+   * `promise`, and stores the whole hard state. Without it, all nodes need `readLease` and the same
+   * election timeout.
    *
    * `clockDriftMax` limits how much faster or slower than true time a clock may run. It is a
    * fraction, at least 0 and below 1: for 1 %, pass 0.01. `clockStepMs` is the resolution of
    * `nowMs`, default 0. The clock must not stop while the process is suspended, and `nowMs` must be
    * read just before each `handle`.
    */
-  readonly readLease?: { readonly clockDriftMax: number; readonly clockStepMs?: number };
+  readonly readLease?: {
+    readonly clockDriftMax: number;
+    readonly clockStepMs?: number;
+    readonly needsPromises?: boolean;
+  };
   /**
    * Lets the owner refuse an entry that another node sent, before it is appended. The owner must
    * first carry out all outputs so far. If it returns false, the replica drops its unsigned entries
@@ -212,6 +236,8 @@ export type Input<E extends Entry = Entry> =
    * same token. It may take any time, so the owner sets a deadline.
    */
   | { readonly type: "read"; readonly token: number }
+  /** What `Replica.promise` of an authenticated node says. It may be lost, late or repeated. */
+  | { readonly type: "promise"; readonly from: NodeId; readonly promise: LeasePromise }
   /**
    * Send the log to these nodes too, so that they catch up before a reconfiguration adds them. They
    * count in no quorum. Each input replaces the list.

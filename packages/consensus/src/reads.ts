@@ -9,7 +9,7 @@
  * (docs/spec/consensus.md §7.6). docs/decisions/0043-reads-write-nothing.md has the full argument.
  */
 import { type NodeId, type View, view } from "@sealane/wire";
-import type { Entry, ReadRefusal } from "./interface.js";
+import type { Entry, LeasePromise, ReadRefusal } from "./interface.js";
 import type { ReplicaState } from "./replica-state.js";
 
 /** The most reads that wait. A primary without a majority could otherwise collect them for ever. */
@@ -42,6 +42,15 @@ export class Reads<E extends Entry> {
       this.#view = view;
       this.#pending.push({ token, round: this.#lastRound + 1 });
     }
+  }
+
+  /** Takes a promise for the current round, or for the last one that its sender has confirmed. */
+  receivePromise(from: NodeId, promise: LeasePromise): void {
+    const { role, view, peers, round, lease } = this.#state;
+    const peer = peers.get(from);
+    if (role !== "primary" || promise.view !== view || peer === undefined) return;
+    const named = [round, peer.round].find((known) => known?.number === promise.round);
+    if (named !== undefined) lease?.handlePromise(from, named.startedMs, promise.forMs);
   }
 
   /**
@@ -83,7 +92,8 @@ export class Reads<E extends Entry> {
   #confirmedRound(): number {
     const { id, log, peers, round, nowMs, lease } = this.#state;
     const roundOf = (node: NodeId) => peers.get(node)?.round;
-    const isCovered = (node: NodeId) => lease?.covers(roundOf(node)?.startedMs ?? Number.NEGATIVE_INFINITY, nowMs);
+    const isCovered = (node: NodeId) =>
+      lease?.covers(roundOf(node)?.startedMs ?? Number.NEGATIVE_INFINITY, nowMs) && lease.isPromised(node, nowMs);
     // With a valid lease, or without other nodes, no read needs a round.
     if (log.configurations.everyQuorum((node) => node === id || isCovered(node) === true)) {
       return Number.POSITIVE_INFINITY;

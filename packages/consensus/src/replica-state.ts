@@ -67,6 +67,8 @@ export class ReplicaState<E extends Entry> {
   #round: Round | undefined;
   /** Whether this node may still truncate its log once, after a proven conflict. */
   #isNewFollower: boolean;
+  /** When the promises from before the restart end. Undefined once they have ended. */
+  #oldPromiseEndsMs: number | undefined;
 
   constructor(options: ReplicaOptions<E>) {
     const { id, restored, nowMs = 0 } = options;
@@ -147,7 +149,36 @@ export class ReplicaState<E extends Entry> {
 
   setHardState(view: View, votedFor: NodeId | undefined): void {
     if (view === this.view && votedFor === this.votedFor) return;
-    this.#hardState = { view, votedFor };
+    this.#hardState = { ...this.#hardState, view, votedFor };
+    this.gate.hardStateSet();
+  }
+
+  /** Whether this node must refuse votes because of a promise from before its restart. */
+  get keepsOldPromise(): boolean {
+    return this.#oldPromiseEndsMs !== undefined;
+  }
+
+  /** Call this with the first reading of the clock. */
+  resumePromises(): void {
+    const { promisedMs = 0 } = this.#hardState;
+    if (promisedMs > 0) this.#oldPromiseEndsMs = this.nowMs + promisedMs;
+    this.#storePromise(Math.max(promisedMs, this.#ownPromiseMs));
+  }
+
+  /** Call this with each later reading of the clock. */
+  expirePromises(): void {
+    if (this.#oldPromiseEndsMs === undefined || this.nowMs < this.#oldPromiseEndsMs) return;
+    this.#oldPromiseEndsMs = undefined;
+    this.#storePromise(this.#ownPromiseMs);
+  }
+
+  get #ownPromiseMs(): number {
+    return this.options.readLease?.needsPromises === true ? this.contact.minTimeoutMs : 0;
+  }
+
+  #storePromise(promisedMs: number): void {
+    if (promisedMs === (this.#hardState.promisedMs ?? 0)) return;
+    this.#hardState = { ...this.#hardState, promisedMs };
     this.gate.hardStateSet();
   }
 
@@ -168,6 +199,7 @@ export class ReplicaState<E extends Entry> {
 
   becomePrimary(): void {
     this.#round = undefined;
+    this.lease?.forgetPromises();
     this.timer.zero(this.nowMs);
     this.peers.restartAckTimers(this.nowMs);
     this.#become("primary", this.id);

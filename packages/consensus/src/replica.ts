@@ -21,6 +21,7 @@ import type {
   Configuration,
   Entry,
   Input,
+  LeasePromise,
   Output,
   ReplicaOptions,
   RetirementPhase,
@@ -181,6 +182,15 @@ export class Replica<E extends Entry = Entry> {
     return Array.from(this.#state.peers, ([node, progress]) => ({ node, ...progress }));
   }
 
+  /**
+   * What this backup promises its primary, with `readLease.needsPromises`. It is a new object for
+   * each round. It is undefined until the hard state is durable, because a restart must keep it.
+   */
+  get promise(): LeasePromise | undefined {
+    const { lease, gate, view } = this.#state;
+    return lease?.own?.view === view && gate.hardStateDurable ? lease.own : undefined;
+  }
+
   /** The view of an entry, or 0 if it is not in the log. */
   viewAt(seqno: Seqno): View {
     return this.#state.log.viewOf(seqno);
@@ -220,6 +230,9 @@ export class Replica<E extends Entry = Entry> {
       case "read":
         this.#reads.request(input.token);
         break;
+      case "promise":
+        this.#reads.receivePromise(input.from, input.promise);
+        break;
       case "learners":
         this.#membership.setLearners(input.nodes);
         break;
@@ -246,6 +259,7 @@ export class Replica<E extends Entry = Entry> {
     const state = this.#state;
     if (this.#clockStarted) {
       state.nowMs = Math.max(state.nowMs, nowMs);
+      state.expirePromises();
       return;
     }
     this.#clockStarted = true;
@@ -254,6 +268,7 @@ export class Replica<E extends Entry = Entry> {
     allowance.handleStart(view, nowMs);
     // A restarted node may have promised a primary not to vote, just before it stopped.
     if (lease !== undefined && view > 0) contact.heard(nowMs);
+    state.resumePromises();
     if (role === "none") timer.zero(nowMs);
     // Nobody else can lead, so a node that is alone stands for election at once.
     else if (log.configurations.newest !== undefined && state.isAlone) timer.zero(nowMs - options.electionTimeoutMs);

@@ -104,7 +104,7 @@ const PAGE = "https://app.example.com";
 async function world() {
   const { web, certificate: webCertificate } = await webPort(PAGE);
   const options = { app, snapshotEvery: 5, electionTimeoutMs: ELECTION_TIMEOUT_MS, web };
-  const primary = await WatchedNode.start({ ...options, service: { type: "new" } });
+  const primary = await WatchedNode.start({ ...options, readLease: { clockDriftMax: 0.01 }, service: { type: "new" } });
   const backup = await joined(primary, options);
   const trusted = await BareNode.join(primary);
   const removed = await BareNode.join(primary);
@@ -188,6 +188,7 @@ async function requestsTo(
       path: "/node/release",
       body: { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 },
     },
+    "PUT /node/promise": { path: "/node/promise", body: { view: 2, round: 1, forMs: 1_000 } },
     "GET /node/commit": { path: "/node/commit" },
     "GET /node/upgrade": { path: "/node/upgrade" },
     "GET /governance": { path: "/governance" },

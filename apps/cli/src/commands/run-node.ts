@@ -64,7 +64,7 @@ export function addNodeOptions(command: Command): Command {
     .option(
       "--read-lease <percent>",
       "answer reads without asking other nodes. The number is the most that a clock may run fast or slow. " +
-        "Give all nodes this option and the same election timeout, or reads may be old (default: off)",
+        "It takes effect when the primary and a majority of the nodes have this option (default: off)",
       wholeNumber(1, DRIFT_PERCENT_MAX),
     )
     .option(

@@ -62,7 +62,9 @@ export class LogReplay {
     // A crash can happen after an entry became durable but before its view did. The node had not
     // sent any message in that view yet, so nobody has its vote.
     const lastView = log.viewOf(log.lastSeqno);
-    return log.restoredState(lastView > hardState.view ? { view: lastView, votedFor: undefined } : hardState);
+    return log.restoredState(
+      lastView > hardState.view ? { ...hardState, view: lastView, votedFor: undefined } : hardState,
+    );
   }
 }
 

@@ -1,30 +1,74 @@
 /**
  * Tells a primary until when no other node can have replaced it, for the option `readLease`
- * (docs/decisions/0043-reads-write-nothing.md has the full argument).
+ * (docs/spec/consensus.md §7.6).
  *
  * After each message from its primary, a backup refuses votes for a fixed time. The primary must
  * know the earliest moment at which that time can have begun. A backup that confirms a round
  * received a message after the round began. So the lease counts from that beginning, and is
  * shortened by the possible difference of two clocks.
+ *
+ * A promise says how long that time is on one backup. It names one round, so it says nothing about
+ * rounds that the backup confirms after a restart with other options.
  */
+import type { NodeId, View } from "@sealane/wire";
 import { assert } from "../assert.js";
-import type { ReplicaOptions } from "../interface.js";
+import type { LeasePromise, ReplicaOptions } from "../interface.js";
 
 export class ReadLease {
-  readonly #lengthMs: number;
+  readonly #needsPromises: boolean;
+  readonly #clockDriftMax: number;
+  readonly #clockStepMs: number;
+  /** How long this node refuses votes at least, in true time. */
+  readonly #refusesMs: number;
+  /** On a primary: when the last promise of each peer ends, by this node's clock. */
+  readonly #promisedUntilMs = new Map<NodeId, number>();
+  #own: LeasePromise | undefined;
 
-  /** @param refusalMs - How long a backup refuses votes, by its own clock. */
-  constructor(refusalMs: number, { clockDriftMax, clockStepMs = 0 }: NonNullable<ReplicaOptions["readLease"]>) {
+  /** @param refusalMs - How long this node refuses votes as a backup, by its own clock. */
+  constructor(refusalMs: number, options: NonNullable<ReplicaOptions["readLease"]>) {
+    const { clockDriftMax, clockStepMs = 0, needsPromises = false } = options;
     assert(0 <= clockDriftMax && clockDriftMax < 1, "clockDriftMax is from 0 to below 1");
     assert(0 <= clockStepMs, "clockStepMs is not negative");
-    // A fast clock shortens the refusal to refusalMs / (1 + drift), and a slow clock stretches the
-    // lease by 1 / (1 - drift). Rounded readings can hide one more step on each side.
-    const rounded = (refusalMs - clockStepMs) * (1 - clockDriftMax);
-    this.#lengthMs = Math.max(0, rounded / (1 + clockDriftMax) - clockStepMs);
+    this.#needsPromises = needsPromises;
+    this.#clockDriftMax = clockDriftMax;
+    this.#clockStepMs = clockStepMs;
+    // A fast clock shortens the refusal, and a rounded reading can hide one more step.
+    this.#refusesMs = Math.max(0, refusalMs - clockStepMs) / (1 + clockDriftMax);
   }
 
-  /** Whether a peer that has confirmed a round which began at `startedMs` refuses to vote now. */
+  /** What this backup promises for the last round that it has heard. */
+  get own(): LeasePromise | undefined {
+    return this.#own;
+  }
+
+  /** This backup has heard a round from its primary. */
+  handleRound(view: View, round: number): void {
+    if (!this.#needsPromises || (this.#own?.view === view && this.#own.round >= round)) return;
+    this.#own = { view, round, forMs: Math.floor(this.#refusesMs) };
+  }
+
+  /** A peer has made a promise for the round that began at `startedMs`. */
+  handlePromise(from: NodeId, startedMs: number, forMs: number): void {
+    this.#promisedUntilMs.set(from, startedMs + this.#onSlowClock(forMs));
+  }
+
+  /** This node has become primary. */
+  forgetPromises(): void {
+    this.#promisedUntilMs.clear();
+  }
+
+  /** Whether a peer with the options of this node still refuses votes after such a round. */
   covers(startedMs: number, nowMs: number): boolean {
-    return nowMs - startedMs < this.#lengthMs;
+    return nowMs - startedMs < this.#onSlowClock(this.#refusesMs);
+  }
+
+  /** Whether the peer has said that it still refuses votes, or need not say so. */
+  isPromised(node: NodeId, nowMs: number): boolean {
+    return !this.#needsPromises || nowMs < (this.#promisedUntilMs.get(node) ?? Number.NEGATIVE_INFINITY);
+  }
+
+  /** The least that this node's clock counts during a true time. */
+  #onSlowClock(trueMs: number): number {
+    return Math.max(0, trueMs * (1 - this.#clockDriftMax) - this.#clockStepMs);
   }
 }

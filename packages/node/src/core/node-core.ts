@@ -26,6 +26,7 @@ import { MessageSender } from "./peers/message-sender.js";
 import type { NodeEvent } from "./peers/node-event.js";
 import { Payloads } from "./peers/payloads.js";
 import { Peers } from "./peers/peers.js";
+import { Promises } from "./peers/promises.js";
 import { Releases } from "./peers/releases.js";
 import { Replacements } from "./peers/replacements.js";
 import { ClientRequests } from "./requests/client-requests.js";
@@ -42,6 +43,7 @@ export class NodeCore {
   readonly #joined: JoinedNodes;
   readonly #replacements: Replacements;
   readonly #releases: Releases;
+  readonly #promises: Promises;
   readonly #requests: ClientRequests;
   readonly #sessions: Sessions;
   readonly #inquiry: Inquiry;
@@ -71,6 +73,9 @@ export class NodeCore {
       config,
       { log: this.#log, peers: this.#peers, entryReads: this.#entryReads, releases: this.#releases },
       (at) => this.state(at),
+    );
+    this.#promises = new Promises(this.#log.replica, (body, answer, atMs) =>
+      this.#requests.askPrimary("PUT", "/node/promise", body, answer, atMs),
     );
     this.#sessions = new Sessions(this.#requests);
     this.#observe = config.observe ? (event) => this.#outputs.push({ type: "event", event }) : undefined;
@@ -109,6 +114,7 @@ export class NodeCore {
         break;
       case "flush":
         this.#followReleases(nowMs);
+        this.#promises.handleFlush(nowMs);
         this.#sessions.handleFlush(nowMs);
         this.#requests.handleFlush(nowMs);
         this.#log.handleFlush(nowMs);

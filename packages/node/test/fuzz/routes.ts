@@ -52,6 +52,7 @@ const SERVICE_REQUESTS = {
   "PUT /node/addresses": ["/node/addresses", { nodeAddress: "a:1", apiAddress: "b:2" }],
   "POST /node/moved": ["/node/moved", { nodeAddress: "a:1", apiAddress: "b:2" }],
   "PUT /node/release": ["/node/release", { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 }],
+  "PUT /node/promise": ["/node/promise", { view: 2, round: 1, forMs: 1_000 }],
   "GET /node/commit": ["/node/commit"],
   "GET /node/upgrade": ["/node/upgrade?consistency=serializable"],
   "GET /governance": ["/governance?consistency=serializable"],

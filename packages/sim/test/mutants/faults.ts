@@ -230,21 +230,23 @@ export const FAULTS: readonly Fault[] = [
     'if (role !== "primary" || view !== this.#view) {',
     'if (role !== "primary") return;\n    if (false) {',
   ]),
-  fault("R5", "a lease is counted from the acknowledgement, not from the beginning of its round", [
-    "reads",
-    "roundOf(node)?.startedMs",
-    "peers.get(node)?.lastAckMs",
-  ]),
+  fault(
+    "R5",
+    "a lease is counted from the acknowledgement, not from the beginning of its round",
+    ["reads", "roundOf(node)?.startedMs", "peers.get(node)?.lastAckMs"],
+    ["reads", " && lease.isPromised(node, nowMs)", ""],
+  ),
   fault("R6", "with leases, a node votes although it hears from a primary", [
     "elections",
     "const refuses = lease !== undefined || ",
     "const refuses = ",
   ]),
-  fault("R7", "with leases, a restarted node has forgotten what it promised", [
-    "replica",
-    "if (lease !== undefined && view > 0) contact.heard(nowMs);",
-    "",
-  ]),
+  fault(
+    "R7",
+    "with leases, a restarted node has forgotten what it promised",
+    ["replica", "if (lease !== undefined && view > 0) contact.heard(nowMs);", ""],
+    ["replica", "state.resumePromises();", ""],
+  ),
   fault("R8", "a transfer names a target that does not hold everything", [
     "transfer",
     "const caughtUp = peers.get(to)?.matchSeqno === log.lastSeqno && ",

@@ -80,6 +80,8 @@ export const SERVICE_ROUTES = {
   "POST /node/moved": { sender: "node", ways: ["client"], cost: "memory" },
   /** Every node tells the primary again and again which release it runs. */
   "PUT /node/release": { sender: "node", ways: ["forwarded"], cost: "memory" },
+  /** A backup tells the primary for how long it refuses votes, so that a lease can rest on that. */
+  "PUT /node/promise": { sender: "node", ways: ["forwarded"], cost: "memory" },
   /** A backup asks the primary for its last committed transaction, to answer linearizable reads. */
   "GET /node/commit": { sender: "node", ways: ["forwarded"], cost: "memory" },
   "GET /node/upgrade": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },

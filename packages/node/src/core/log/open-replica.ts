@@ -45,7 +45,9 @@ export function openReplica(
     durability: "durable",
     preVote: config.preVote ?? true,
     leaderStickiness: config.leaderStickiness ?? true,
-    ...(config.readLease === undefined ? {} : { readLease: { ...config.readLease, clockStepMs: CLOCK_STEP_MS } }),
+    ...(config.readLease === undefined
+      ? {}
+      : { readLease: { ...config.readLease, clockStepMs: CLOCK_STEP_MS, needsPromises: true } }),
     tellRetired: true,
     eagerSend: true,
     messageBytesMax: MESSAGE_BYTES_MAX,

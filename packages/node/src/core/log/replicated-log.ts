@@ -5,7 +5,7 @@
  * signatures, evidence of snapshots, entries of governance, and what the application has scheduled.
  */
 
-import type { Replica, Output as ReplicaOutput } from "@sealane/consensus";
+import type { LeasePromise, Replica, Output as ReplicaOutput } from "@sealane/consensus";
 import { pemDecode, pemEncode } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import type { DecodedEntry } from "@sealane/ledger";
@@ -190,6 +190,11 @@ export class ReplicatedLog {
    */
   read(token: number, nowMs: number): void {
     this.replica.handle({ type: "read", token }, nowMs);
+    this.#drain(nowMs);
+  }
+
+  handlePromise(from: NodeId, promise: LeasePromise, nowMs: number): void {
+    this.replica.handle({ type: "promise", from, promise }, nowMs);
     this.#drain(nowMs);
   }
 

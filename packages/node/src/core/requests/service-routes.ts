@@ -24,6 +24,7 @@ import { recordAddresses } from "../governance/node-records.js";
 import type { WaitingJoiners } from "../governance/waiting-joiners.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Peers } from "../peers/peers.js";
+import { parsePromise } from "../peers/promises.js";
 import type { Releases } from "../peers/releases.js";
 import type { CoreConfig } from "../state/config.js";
 import { memberCertificates, nodeInfos } from "../state/tables.js";
@@ -114,6 +115,14 @@ export function serviceRoutes(
           throw new RequestError("forbidden", "Only a node of the service can say which release it runs.");
         }
         return releases.handleReport(node, parseNodeRelease(parseExactJson(body)), nowMs);
+      },
+    },
+    "PUT /node/promise": {
+      type: "service",
+      run({ body, node }, nowMs) {
+        if (config.readLease === undefined) throw new RequestError("not-found", "This node uses no lease.");
+        if (node !== undefined) log.handlePromise(node, parsePromise(body), nowMs);
+        return {};
       },
     },
     "GET /node/commit": {

@@ -90,7 +90,7 @@ export interface Timing {
   readonly commitTimeoutMs: number;
 }
 
-/** Rules for elections. All nodes of a service need the same. */
+/** Rules for elections. They work best if all nodes of a service have the same. */
 export interface Voting {
   /**
    * A node asks for pre-votes before it campaigns (docs/spec/consensus.md §9.3). So a node that
@@ -105,7 +105,8 @@ export interface Voting {
   readonly leaderStickiness?: boolean;
   /**
    * The primary answers linearizable reads without asking the other nodes, while a majority refuses
-   * to elect another primary. Default: the primary asks a majority.
+   * to elect another primary. Only nodes with this option refuse, and each tells the primary for
+   * how long. Default: the primary asks a majority.
    *
    * `clockDriftMax` is a fraction in [0, 1): how much faster or slower than true time a clock may
    * run. If a clock drifts more, or stops while its machine sleeps or is moved, reads can be stale.

@@ -16,6 +16,8 @@ export interface HardState {
   readonly votedFor: NodeId | undefined;
   /** At least the entries up to here are committed. */
   readonly commitSeqno: Seqno;
+  /** After a restart the node refuses votes for this long, because a lease may rest on that. */
+  readonly promisedMs?: number;
   /** No release that does not know these formats may start in the node's directory. */
   readonly needs?: Formats;
 }
@@ -65,8 +67,9 @@ export class Replay {
 
   /** What a replica has to know to continue. Use this after the last entry. */
   get restoredState(): RestoredState {
-    const { view, votedFor, commitSeqno } = this.hardState;
-    return this.#log.restoredState({ view, votedFor }, commitSeqno);
+    const { view, votedFor, commitSeqno, promisedMs } = this.hardState;
+    const restored = this.#log.restoredState({ view, votedFor }, commitSeqno);
+    return promisedMs === undefined ? restored : { ...restored, hardState: { ...restored.hardState, promisedMs } };
   }
 
   /**

@@ -5,6 +5,7 @@
  *     node.private.json   the node's key; once trusted, also the service key and ledger secrets
  *     node.json           addresses and certificates
  *     state.json          the view, the vote, and a seqno that is committed
+ *     lease.json          how long the node promises to refuse votes, if it has ever used a lease
  *     service.pem         the service certificate, for clients and for nodes that join
  *     ledger/             the ledger
  *     snapshots/          encrypted snapshots, so that a restart reads less of the ledger
@@ -25,7 +26,7 @@ import { NOTHING_YET } from "../../core/state/restart.js";
 import { codeOf, messageOf, NodeError } from "../shared/errors.js";
 import { RELEASE } from "../shared/release.js";
 import { makeDirectory } from "./make-directory.js";
-import { NodeFile, PrivateFile, StateFile, StateNeeds } from "./node-files.js";
+import { LeaseFile, NodeFile, PrivateFile, StateFile, StateNeeds } from "./node-files.js";
 import { Occupancy } from "./occupancy.js";
 import { encodeSecrets } from "./private-file.js";
 import { Room } from "./room.js";
@@ -37,6 +38,8 @@ export class DataDir {
   readonly path: string;
   readonly room: Room;
   #occupancy: Occupancy | undefined;
+  /** What `lease.json` said when it was last read or written. */
+  #promisedMs: number | undefined;
 
   constructor(path: string) {
     this.path = path;
@@ -119,13 +122,19 @@ export class DataDir {
     const { needs } = await this.#read("state.json", StateNeeds);
     assertKnown(RELEASE, needs);
     const { version: _, votedFor, ...state } = await this.#read("state.json", StateFile);
-    return { ...state, votedFor: votedFor ?? undefined };
+    const hasLease = (await readText(join(this.path, "lease.json"))) !== undefined;
+    const promisedMs = hasLease ? (await this.#read("lease.json", LeaseFile)).promisedMs : undefined;
+    this.#promisedMs = promisedMs;
+    return { ...state, votedFor: votedFor ?? undefined, ...(promisedMs !== undefined && { promisedMs }) };
   }
 
-  writeHardState({ needs, view, votedFor, commitSeqno }: HardState): Promise<void> {
+  async writeHardState({ needs, view, votedFor, commitSeqno, promisedMs }: HardState): Promise<void> {
     const state = { view, votedFor: votedFor ?? null, commitSeqno };
     const file: StateFile = needs === undefined ? { version: 1, ...state } : { version: 2, needs, ...state };
-    return this.#writeJson("state.json", file, PUBLIC_MODE);
+    await this.#writeJson("state.json", file, PUBLIC_MODE);
+    if (promisedMs === undefined || promisedMs === this.#promisedMs) return;
+    await this.#writeJson("lease.json", { version: 1, promisedMs }, PUBLIC_MODE);
+    this.#promisedMs = promisedMs;
   }
 
   /** Stores the view of the service, so that this node never votes in an earlier one. */

@@ -78,3 +78,10 @@ export const StateFile = z.strictObject({
   commitSeqno: Seqno,
 });
 export type StateFile = z.infer<typeof StateFile>;
+
+/** `lease.json`. It is a file of its own, because release 0.2.0 refuses new fields in the others. */
+export const LeaseFile = z.strictObject({
+  version: z.literal(1),
+  /** After a restart the node refuses votes for this long. */
+  promisedMs: z.number().nonnegative(),
+});

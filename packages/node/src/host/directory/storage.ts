@@ -150,7 +150,7 @@ export class Storage {
           token = output.token;
           if (output.hardState === undefined) break;
           isUrgent = true;
-          this.#hardState = { ...this.#hardState, view: output.hardState.view, votedFor: output.hardState.votedFor };
+          this.#hardState = { ...this.#hardState, ...output.hardState, commitSeqno: this.#hardState.commitSeqno };
           break;
         case "bind":
           isUrgent = true;
