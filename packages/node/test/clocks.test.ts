@@ -5,10 +5,23 @@
 import { createServiceIdentity, endorse, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
+import { fromUtf8, utf8 } from "@sealane/wire";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
+import { defineApp } from "../src/core/app/app.js";
 import { ApiServer } from "../src/host/api/api-server.js";
 import { LoneCore } from "./lone-core.js";
-import { call, callBytes, copyOf, found, joined, leaderOf, resume, sharedByTests, WatchedNode } from "./support.js";
+import {
+  call,
+  callBytes,
+  copyOf,
+  found,
+  joined,
+  leaderOf,
+  resume,
+  resumeAll,
+  sharedByTests,
+  WatchedNode,
+} from "./support.js";
 
 const YEAR_MS = 365 * 86_400_000;
 
@@ -81,6 +94,36 @@ it("a node signs with the new time of day after somebody has set the clock", asy
   const signedMs = (verified.signature?.issuedAt ?? 0) * 1_000;
   // The signature holds whole seconds, and the core's clock may be a second late.
   expect(signedMs).toBeGreaterThan(beganMs - 2_000);
+});
+
+it("a node that starts a year ahead of the others notices it, and runs nothing that is scheduled", async () => {
+  const runs: number[] = [];
+  const job = { everyMs: 3_600_000, run: (_: unknown, { now }: { readonly now: number }) => void runs.push(now) };
+  const options = { app: defineApp({ name: "clock", endpoints: {}, scheduled: { job } }) };
+  const first = await found(options);
+  const second = await joined(first, options);
+  await Promise.all([first, second].map(({ node }) => node.stop()));
+  // The date in the answers of a node still comes from the clock of the machine.
+  setClocks(YEAR_MS);
+  const { primary } = await resumeAll([first.dir, second.dir], options);
+  await expect.poll(() => primary.events.some(({ type }) => type === "clock")).toBe(true);
+  expect(runs.filter((now) => now > timeOrigin + YEAR_MS)).toEqual([]);
+});
+
+it("a node forgets no answer by a clock that it has not compared", () => {
+  const lone = new LoneCore();
+  const txIdOfWrite = (key: string): unknown => {
+    const request = { id: 0, method: "PUT", path: `/records/${key}`, body: utf8('{"value":1}') };
+    lone.core.handle({ type: "request", request: { ...request, headers: { "idempotency-key": key } } }, 0);
+    const answer = lone.settle().find((output) => output.type === "respond");
+    return JSON.parse(fromUtf8(answer?.body ?? utf8("{}"))).txId;
+  };
+  lone.settle();
+  const first = txIdOfWrite("a");
+  lone.core.handle({ type: "clock", wallMs: YEAR_MS }, 0);
+  lone.core.handle({ type: "clock-compared", aheadMs: undefined }, 0);
+  txIdOfWrite("b");
+  expect([typeof first, txIdOfWrite("a")]).toEqual(["string", first]);
 });
 
 it("a node says once that its clock is wrong, and once that it is right again", () => {

@@ -20,7 +20,8 @@ export type Input =
   | { readonly type: "clock"; readonly wallMs: number }
   /**
    * How far the machine's clock is ahead of the median of all nodes' clocks. Undefined while nobody
-   * knows. Without this input, the core takes the clock for right.
+   * knows. Without this input, the core takes the clock for right. So a host that compares clocks
+   * hands in undefined before the first `flush`.
    */
   | { readonly type: "clock-compared"; readonly aheadMs: number | undefined }
   /** The room on the host's disk has changed. At first it is `ok`. */

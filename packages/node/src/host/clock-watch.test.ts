@@ -8,6 +8,7 @@ async function compare(...answers: (number | undefined)[][]): Promise<number[]> 
   const found: number[] = [];
   const watch = new ClockWatch({
     others: () => answers[0]?.map((_, index) => `${index}`) ?? [],
+    knowsPrimary: () => true,
     ask: async (address) => (answers.length > 1 ? answers[0] : answers.at(-1))?.[Number(address)],
     onCompared: (aheadMs) => found.push(aheadMs),
   });
@@ -32,4 +33,44 @@ test.each([
 test("waits for the first answer, but not for ever", async () => {
   expect(await compare([undefined], [undefined], [-8_000])).toEqual([4_000]);
   expect(await compare(...Array.from({ length: 12 }, () => [undefined]))).toEqual([0]);
+});
+
+/** A watch of a node with two others, whose answers the test can change. */
+function watched(answers: (number | undefined)[], knowsPrimary: boolean) {
+  vi.useFakeTimers();
+  const found: number[] = [];
+  const watch = new ClockWatch({
+    others: () => ["0", "1"],
+    knowsPrimary: () => knowsPrimary,
+    ask: async (address) => answers[Number(address)],
+    onCompared: (aheadMs) => found.push(aheadMs),
+  });
+  onTestFinished(() => {
+    watch.stop();
+    vi.useRealTimers();
+  });
+  return { watch, found };
+}
+
+test("a node that starts long before the others does not trust its clock meanwhile", async () => {
+  const answers: (number | undefined)[] = [];
+  const { watch, found } = watched(answers, false);
+  await watch.compare();
+  await vi.advanceTimersByTimeAsync(30_000);
+  answers.push(-3_600_000, -3_600_000);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(found).toEqual([3_600_000]);
+});
+
+test.each([
+  ["a right clock stays right when one node is dead and the other is wrong", [0, 0], [undefined, 3_600_000], 0],
+  ["a wrong clock stays wrong when nobody answers", [-60_000, -60_000], [undefined, undefined], 60_000],
+  ["a clock that seemed wrong is right when the other one was set", [undefined, -60_000], [undefined, 0], 0],
+])("%s", async (_, first: (number | undefined)[], later, expected) => {
+  const answers = [...first];
+  const { watch, found } = watched(answers, true);
+  await watch.compare();
+  answers.splice(0, 2, ...later);
+  await vi.advanceTimersByTimeAsync(120_000);
+  expect(new Set(found.slice(1))).toEqual(new Set([expected]));
 });

@@ -74,6 +74,8 @@ export class NodeHost {
   #dueMs = Number.POSITIVE_INFINITY;
   /** The time of day minus the clock for timers, as the core knows it. At first they are equal. */
   #aheadMs = 0;
+  /** A joiner learns from its log which nodes there are. So this begins when the node is ready. */
+  #comparesClocks = false;
   #stopped = false;
   #left: Deferred<void> | undefined;
   readonly #clocks = new ClockWatch({
@@ -81,6 +83,7 @@ export class NodeHost {
       const { nodeId, nodes } = this.state;
       return nodes.flatMap(({ id, status, apiAddress }) => (status === "trusted" && id !== nodeId ? apiAddress : []));
     },
+    knowsPrimary: () => this.#parts.core.replication.primary !== undefined,
     ask: async (address) => (await this.#parts.askNetwork(address))?.aheadMs,
     onCompared: (aheadMs) => this.#handle({ type: "clock-compared", aheadMs }),
   });
@@ -109,7 +112,7 @@ export class NodeHost {
       });
       this.#handle({ type: "disk", state });
     });
-    this.#scheduleTurn();
+    this.#handle({ type: "clock-compared", aheadMs: undefined });
   }
 
   get state(): NodeState {
@@ -261,7 +264,7 @@ export class NodeHost {
       this.#aheadMs = wallMs - timerMs;
       this.#parts.core.handle({ type: "clock", wallMs }, timerMs);
       this.#parts.core.handle({ type: "clock-compared", aheadMs: undefined }, timerMs);
-      void this.#clocks.compare();
+      if (this.#comparesClocks) void this.#clocks.compare();
     }
     return timerMs;
   }
@@ -281,11 +284,19 @@ export class NodeHost {
       this.#dueMs = this.#carryOutAll();
       this.#wait();
       if (core.role !== "primary" && core.replication.primary !== undefined) this.#left?.resolve();
-      if (core.isReady) onReady();
+      if (core.isReady) {
+        if (!this.#comparesClocks) this.#beginToCompareClocks();
+        onReady();
+      }
       if (core.isRetired) onRetired();
     } catch (error) {
       this.#fail(asNodeError(error));
     }
+  }
+
+  #beginToCompareClocks(): void {
+    this.#comparesClocks = true;
+    void this.#clocks.compare();
   }
 
   /**

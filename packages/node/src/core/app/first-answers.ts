@@ -37,6 +37,8 @@ export interface KeyedRequest {
   /** The hash of everything that says what the client wants. */
   readonly digest: string;
   readonly now: number;
+  /** Answers that end by this time are too old. None are while the clock may be wrong. */
+  readonly endedMs: number;
 }
 
 interface GivenAnswer {
@@ -58,13 +60,19 @@ export interface FirstAnswer extends GivenAnswer {
 export function keyedRequest(
   { headers: { [IDEMPOTENCY_KEY]: key }, target, body }: RoutedRequest,
   { caller, now, suite }: Circumstances,
+  isClockRight = true,
 ): KeyedRequest | undefined {
   if (key === undefined) return undefined;
   if (key === "" || key.length > KEY_CHARS_MAX) {
     throw malformed(`An idempotency key has 1 to ${KEY_CHARS_MAX} characters. Use a random one, such as a UUID.`);
   }
   const id = hex(suite.sha256(utf8(JSON.stringify([caller?.id ?? null, key]))));
-  return { id, digest: hex(suite.sha256(utf8(target), body)), now };
+  return {
+    id,
+    digest: hex(suite.sha256(utf8(target), body)),
+    now,
+    endedMs: isClockRight ? now : Number.NEGATIVE_INFINITY,
+  };
 }
 
 /**
@@ -75,7 +83,8 @@ export function keyedRequest(
 export function firstAnswer(tx: Transaction, asked: KeyedRequest, isRepeated: boolean): FirstAnswer | undefined {
   const answer = tx.map(answers).get(asked.id);
   const writtenIn = answer && tx.map(answers).versionOf(asked.id);
-  if (answer === undefined || writtenIn === undefined || (asked.now >= answer.endMs && !isRepeated)) return undefined;
+  if (answer === undefined || writtenIn === undefined || (asked.endedMs >= answer.endMs && !isRepeated))
+    return undefined;
   if (answer.request !== asked.digest) {
     throw conflict("This idempotency key was used for another request. Use a new key for each request.");
   }
@@ -93,16 +102,16 @@ export function rememberAnswer(
   const reply = JSON.stringify({ body, status: status === 200 ? undefined : status, txId: txId && formatTxId(txId) });
   const [id, endMs, bytes] = [asked.id, asked.now + ANSWER_MS, OVERHEAD_BYTES + reply.length];
   const known = tx.map(queue).get(SINGLE) ?? { first: 0, next: 0, bytes: 0 };
-  const { first, bytes: left } = forgetOld(tx, { ...known, bytes: known.bytes + bytes }, asked.now, bytesMax);
+  const { first, bytes: left } = forgetOld(tx, { ...known, bytes: known.bytes + bytes }, asked.endedMs, bytesMax);
   tx.map(answers).put(id, { request: asked.digest, endMs, reply });
   tx.map(places).put(known.next, { id, endMs, bytes });
   tx.map(queue).put(SINGLE, { first, next: known.next + 1, bytes: left });
 }
 
-function forgetOld(tx: Transaction, { first, next, bytes }: z.infer<typeof Queue>, now: number, bytesMax: number) {
+function forgetOld(tx: Transaction, { first, next, bytes }: z.infer<typeof Queue>, endedMs: number, bytesMax: number) {
   for (let forgotten = 0; first < next; forgotten += 1) {
     const place = tx.map(places).get(first);
-    const isTooOld = place !== undefined && now >= place.endMs && forgotten < FORGOTTEN_MAX;
+    const isTooOld = place !== undefined && endedMs >= place.endMs && forgotten < FORGOTTEN_MAX;
     if (bytes <= bytesMax && !isTooOld) break;
     tx.map(places).delete(first);
     first += 1;

@@ -57,3 +57,26 @@ it.each(["/maps", "/bytes"])("the largest transaction fits into the ledger: %s",
   lone.settle();
   expect(ask(lone, "POST", path)).toMatchObject({ status: 200 });
 });
+
+/** A node that notes the time of each run. @returns those times, after the clock showed these. */
+function runsAt(...times: readonly number[]): readonly number[] {
+  const runs: number[] = [];
+  const job = { everyMs: EVERY_MS, run: (_: Transaction, { now }: { readonly now: number }) => void runs.push(now) };
+  const lone = new LoneCore({}, undefined, undefined, {
+    app: defineApp({ name: "clock", endpoints: {}, scheduled: { job } }),
+  });
+  for (const wallMs of times) {
+    lone.core.handle({ type: "clock", wallMs }, lone.nowMs);
+    lone.settle();
+  }
+  return runs;
+}
+
+it("a schedule continues after the clock was a year ahead", () => {
+  const yearMs = 365 * 86_400_000;
+  expect(runsAt(0, yearMs, 2_500, 3_000)).toEqual([yearMs, 3_000]);
+});
+
+it("a small step back of the clock repeats no run", () => {
+  expect(runsAt(0, 30_000, 29_999, 10_000, 30_000, 31_000)).toEqual([30_000, 31_000]);
+});

@@ -32,6 +32,13 @@ export interface Scheduled {
   run(tx: Transaction, given: { readonly now: number; readonly random: Random }): void;
 }
 
+/**
+ * A run that is due too late is planned anew, because the clock or `everyMs` was larger when it was
+ * planned. But after a small step back of the clock, that would repeat the last run. So a run may
+ * be late by one more period, and by this many ms at least.
+ */
+const STEP_BACK_MS = 60_000;
+
 const Run = z.object({ dueMs: z.number(), failure: z.string().optional() });
 /**
  * When each scheduled transaction is due, by its name. `failure` says why the last run failed. The
@@ -65,16 +72,17 @@ export class Schedule {
     if (this.#fit.in(store.read("latest")) !== "fits") return [];
     for (const [name, scheduled] of this.#scheduled) {
       const dueMs = store.read("latest").map(scheduledRuns).get(name)?.dueMs;
-      if (dueMs === undefined || dueMs <= now) {
+      const latestMs = now + scheduled.everyMs + Math.max(scheduled.everyMs, STEP_BACK_MS);
+      if (dueMs === undefined || dueMs <= now || dueMs > latestMs) {
         this.dueMs = now;
-        return this.#run(name, scheduled, store, now, dueMs !== undefined);
+        return this.#run(name, scheduled, store, now, dueMs !== undefined && dueMs <= now);
       }
       this.dueMs = Math.min(this.dueMs, dueMs);
     }
     return [];
   }
 
-  /** @param isDue - False when the application has just got this schedule. */
+  /** @param isDue - False when only the next run is to be planned. */
   #run(name: string, { everyMs, run }: Scheduled, store: Store, now: number, isDue: boolean): WriteSet {
     const next = { dueMs: (Math.floor(now / everyMs) + 1) * everyMs };
     const tx = beginWithEnds(store);

@@ -279,9 +279,9 @@ export class ReplicatedLog {
       this.#renewals.handleNoPrimary();
       this.migrator.handleNoPrimary();
     }
-    const duties = [this.#retirements, this.#renewals, this.#earlyBallots, this.migrator];
-    // A clock that is ahead would end entries of the application too early.
-    for (const duty of this.timeOfDay.isRight ? [...duties, this.#schedule] : duties) {
+    const duties = [this.#retirements, this.#renewals, this.migrator];
+    // A clock that is ahead would end entries too early. One that is behind would void ballots.
+    for (const duty of this.timeOfDay.isRight ? [...duties, this.#earlyBallots, this.#schedule] : duties) {
       if (!this.#leads || this.refusesWrites) return;
       const writeSet = duty.take(this.store, this.timeOfDay.at(nowMs));
       if (writeSet.length > 0) this.append(writeSet, nowMs);

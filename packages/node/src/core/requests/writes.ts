@@ -86,7 +86,7 @@ export class Writes {
       throw write !== undefined && log.state.writeIds.find(write, undefined) === "unknown" ? CANNOT_TELL : error;
     }
     const callerId = circumstances.caller?.id;
-    const keyed = isApplication ? keyedRequest(request, circumstances) : undefined;
+    const keyed = isApplication ? keyedRequest(request, circumstances, log.timeOfDay.isRight) : undefined;
     const fate = write && log.state.writeIds.find(write, callerId);
     const run = () => route.run(tx, request, circumstances);
     if (fate === "refused") {
