@@ -109,3 +109,28 @@ test("with --read-lease, the primary answers a read without asking the other nod
   await second.stop();
   expect(await command(["get", "ship", "--timeout", "10000", ...at])).toMatchObject({ code: 0, out: ['"Vega"'] });
 });
+
+test("while one of three nodes is dead, only that one can be removed, and --preview says so", async () => {
+  const first = await startNode("start", "--data-dir", join(dir, "three0"), "--curve", "P-256");
+  const service = ["--service-cert", join(dir, "three0", "service.pem")];
+  const at = ["--url", first.apiUrl, ...service];
+  const member = ["--member-key", first.memberKey];
+  const add = async (name: string): Promise<Started> => {
+    const node = await startNode("join", ...at, "--data-dir", join(dir, name));
+    await eventually(["trust", node.nodeId, ...member, ...at], ({ code }) => code === 0);
+    await eventually(["status", "--url", node.apiUrl, ...service], ({ out }) => out.includes("phase:       active"));
+    return node;
+  };
+  const [healthy, dead] = [await add("three1"), await add("three2")];
+  expect(await command(["put", "ship", '"Vega"', ...at])).toMatchObject({ code: 0 });
+  await dead.stop();
+  await eventually(["status", ...at], ({ out }) => out.some((line) => line.startsWith(`missing:     ${dead.nodeId}`)));
+
+  const remove = (node: Started, ...flags: string[]) =>
+    command(["remove", node.nodeId, ...member, "--url", healthy.apiUrl, ...service, ...flags]);
+  const advice = expect.stringContaining("Remove the silent node first");
+  expect(await remove(healthy, "--preview")).toMatchObject({ code: 0, out: [expect.any(String), advice] });
+  expect(await remove(healthy)).toMatchObject({ err: [advice] });
+  expect(await remove(dead)).toMatchObject({ code: 0 });
+  expect(await command(["put", "ship", '"Rigel"', ...at])).toMatchObject({ code: 0 });
+});

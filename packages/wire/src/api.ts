@@ -84,7 +84,14 @@ export {
   parseNodeAddresses,
 } from "./api/join.js";
 export { applySchema, type Schema } from "./api/schema.js";
-export { countsForMajorities, type MissingNode, missingText, type Standing, standingOf } from "./api/standing.js";
+export {
+  countsForMajorities,
+  type MissingNode,
+  missingText,
+  SILENT_MS_MAX,
+  type Standing,
+  standingOf,
+} from "./api/standing.js";
 export {
   type ChannelState,
   type DiskState,

@@ -6,6 +6,7 @@ import { CliError } from "../cli-error.js";
 import type { CertificateFile } from "../inputs.js";
 import type { Io } from "../io.js";
 import { untilFound } from "../joining-nodes.js";
+import { majorityWarning } from "./majority-warning.js";
 import {
   ballotId,
   changeText,
@@ -29,7 +30,7 @@ export async function vote(
     await requireCurrentCertificate(client, service);
     const action = await actionNow(client, service.pem);
     if (options.digest === true) await printDigest(io, options, service, action);
-    else await printPreview(io, client, action);
+    else await printPreview(io, options, client, action);
     return;
   }
   const [answer, action] = await withSigner(options, service.certificate, async (signer) => {
@@ -70,10 +71,12 @@ async function nextStep(client: Client, action: GovernanceAction): Promise<strin
   return `${moreMembers(missing)} must sign within 7 days${guest}. They run: sealane ballot sign ${ballotId(action)}`;
 }
 
-async function printPreview(io: Io, client: Client, action: GovernanceAction): Promise<void> {
+async function printPreview(io: Io, options: VoteOptions, client: Client, action: GovernanceAction): Promise<void> {
   const state = await client.governance();
   await io.printLine(`this vote is to ${changeText(action, state)}`);
   for (const line of effectLines(action, state)) await io.printLine(`  ${line}`);
+  const warning = await majorityWarning(client, options, action);
+  if (warning !== undefined) await io.printLine(`  warning:   ${warning}`);
 }
 
 /** The digest goes to stdout, so that a script can hand it on. */

@@ -8,6 +8,7 @@ import { base64, fromBase64, type NodeId, seqno, view, type WriteSet } from "@se
 import { type BallotAnswer, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
 import { type BallotContext, castBallot } from "../../src/core/governance/cast-ballot.js";
 import { genesisOf } from "../../src/core/governance/genesis.js";
+import type { Liveness } from "../../src/core/governance/living-majority.js";
 import { admitNode, assertMayAsk, recordAddresses } from "../../src/core/governance/node-records.js";
 import { WaitingJoiners } from "../../src/core/governance/waiting-joiners.js";
 import {
@@ -59,6 +60,8 @@ export class World {
   readonly joiners = new WaitingJoiners();
   readonly #encryption = wrapping.generateKeyPair();
   secret: LedgerSecret = { from: seqno(1), key: suite.randomBytes(32) };
+  /** Nodes that are not named here answer. */
+  readonly liveness = new Map<NodeId, Liveness>();
   nowMs = 0;
   #seqno = 0;
 
@@ -114,6 +117,7 @@ export class World {
       lastSeqno,
       id: this.first.id,
       view: view(2),
+      livenessOf: (id) => this.liveness.get(id) ?? "answers",
     };
   }
 

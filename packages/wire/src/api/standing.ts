@@ -27,7 +27,7 @@ export function countsForMajorities({ status, spare }: Pick<NetworkNode, "status
 }
 
 /** A primary gets an answer from every other node several times within this time. */
-const SILENT_MS_MAX = 2_000;
+export const SILENT_MS_MAX = 2_000;
 
 export function standingOf(state: NodeState): Standing {
   const { phase, role, primary, nodes, disk = "ok" } = state;

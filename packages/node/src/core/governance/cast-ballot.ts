@@ -31,6 +31,7 @@ import {
   succession,
 } from "../state/tables.js";
 import { assertIsTimely, countVotes, forgottenUntil, makeRoomFor, withBallot } from "./ballots.js";
+import { assertLivingMajority, type Liveness } from "./living-majority.js";
 import { consortiumIn, isMemberActionDone, memberIdOf, prepareMemberAction } from "./members.js";
 import { assertIsFree, type Endorser, endorsedCertificate, endorseFor, removeNode, trustNode } from "./node-records.js";
 import { assertMayRotate, rotateLedgerSecret, type SecretsState } from "./rotate-ledger-secret.js";
@@ -62,6 +63,8 @@ export interface BallotContext extends Endorser {
   /** The primary, and the view that it leads. */
   readonly id: NodeId;
   readonly view: View;
+  /** Whether a node of the configuration answers the primary now. */
+  livenessOf(id: NodeId): Liveness;
 }
 
 /**
@@ -102,11 +105,27 @@ export function castBallot(tx: Transaction, ballot: Ballot, context: BallotConte
   const isAccepted = isDone || (record === before ? record.accepted : isWanted);
   if (record !== before) {
     tx.map(ballots).put(name, { ...record, accepted: isAccepted });
-    if (isAccepted) carryOut?.();
+    if (isAccepted && carryOut !== undefined) keepingMajority(tx, carryOut, context);
     if (tx.map(memberCertificates).has(ballot.memberId)) makeRoomFor(tx, ballot.memberId, name, nowMs);
   }
   if (withdrawn) return "withdrawn";
   return isAccepted ? "accepted" : "open";
+}
+
+/**
+ * Carries an action out, and checks the configuration that results. Ballots stay open for days, so
+ * only the last one can tell which nodes answer. A node that joins at once answers if it asks to.
+ */
+function keepingMajority(tx: Transaction, carryOut: () => void, { livenessOf, joiners }: BallotContext): void {
+  const configured = (): readonly NodeId[] => tx.map(configuration).get(SINGLE)?.nodes ?? [];
+  const before = configured();
+  carryOut();
+  const after = configured();
+  if (after.join() === before.join()) return;
+  assertLivingMajority(before, after, (id) => {
+    if (before.includes(id)) return livenessOf(id);
+    return joiners.find(id) === undefined ? "silent" : "answers";
+  });
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The routes that every node serves, whatever its application. */
 import { pemEncode } from "@sealane/crypto";
-import { formatTxId, parseTxId } from "@sealane/wire";
+import { formatTxId, type NodeId, parseTxId } from "@sealane/wire";
 import {
   type NetworkNode,
   type NetworkState,
@@ -20,6 +20,7 @@ import { patternOf } from "../app/routing.js";
 import { listUsers } from "../app/users.js";
 import { castBallot } from "../governance/cast-ballot.js";
 import { committedGovernance } from "../governance/governance-state.js";
+import { type Liveness, livenessAfter } from "../governance/living-majority.js";
 import { recordAddresses } from "../governance/node-records.js";
 import type { WaitingJoiners } from "../governance/waiting-joiners.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
@@ -71,6 +72,12 @@ export function serviceRoutes(
   const describeOnce = (): object => {
     description ??= openApiOf(config.app);
     return description;
+  };
+  const livenessOf = (id: NodeId, nowMs: number): Liveness => {
+    if (id === config.id) return "answers";
+    const unheardMs = state(nowMs).channels.find(({ peer }) => peer === id)?.silentMs ?? Number.POSITIVE_INFINITY;
+    const lastAckMs = log.replica.peers.find(({ node }) => node === id)?.lastAckMs ?? nowMs;
+    return livenessAfter(unheardMs, nowMs - lastAckMs, config.timing.heartbeatMs);
   };
   const handlers: Readonly<Record<keyof typeof SERVICE_ROUTES, Handler>> = {
     "GET /node/state": { type: "service", run: (_request, nowMs) => state(nowMs) },
@@ -147,6 +154,7 @@ export function serviceRoutes(
           joiners,
           id: config.id,
           view: log.replica.view,
+          livenessOf: (id) => livenessOf(id, log.timeOfDay.timerAt(now)),
           lastSeqno: log.replica.lastSeqno,
           secrets: {
             wrapping: config.encryption?.wrapping,
