@@ -7,9 +7,10 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
 import { fromUtf8, type NodeId } from "@sealane/wire";
 import { parseEntriesPage } from "@sealane/wire/api";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { ALWAYS, nodeIdOf } from "../src/core/state/identity.js";
 import { nodeInfos } from "../src/core/state/tables.js";
+import { LocalNode } from "../src/host/local-node.js";
 import {
   type Credential,
   call,
@@ -124,6 +125,31 @@ it("a stolen service key is worthless for nodes, and for clients that know the n
   for (const { dir } of [first, third]) expect(await verifyDirectory(dir, after)).toMatchObject({ ok: true });
   const { primary } = await resumeAll([first.dir, third.dir]);
   await put(primary, "again");
+});
+
+it("a client with the old certificate reaches a node that joined after the change", async () => {
+  const first = await found();
+  const { before } = await rotate(first);
+  const { node } = await joined(first);
+  const server = { apiUrl: node.apiUrl, serviceCertificate: before };
+  expect(await call(server, "GET", "/health")).toMatchObject({ status: 200 });
+});
+
+it("a client with the old certificate reaches a node that restarts, as soon as its port is open", async () => {
+  const first = await found();
+  const { before } = await rotate(first);
+  await first.node.stop();
+  const server = { apiUrl: first.node.apiUrl, serviceCertificate: before };
+  const { listen } = LocalNode;
+  let early: unknown;
+  const spy = vi.spyOn(LocalNode, "listen").mockImplementation(async (setup) => {
+    const node = await listen(setup);
+    early = await call(server, "GET", "/health").catch((error: unknown) => error);
+    return node;
+  });
+  onTestFinished(() => spy.mockRestore());
+  await resume(first.dir);
+  expect(early).toMatchObject({ status: 200 });
 });
 
 it("a node that was off while the key changed comes back, although it knows only the old one", async () => {

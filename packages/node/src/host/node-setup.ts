@@ -36,6 +36,8 @@ export interface NodeSetup {
   readonly keys: NodeKeys;
   /** The endorsed certificate, DER. A node that has none yet takes no clients. */
   readonly certificate: Uint8Array | undefined;
+  /** See `Membership`. */
+  readonly introduction?: Uint8Array | undefined;
   readonly node: ListenOptions;
   readonly api: ListenOptions;
   readonly web: WebOptions | undefined;

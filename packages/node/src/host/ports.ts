@@ -43,7 +43,7 @@ export class Ports {
 
   /** @throws NodeError `address-in-use`, `bad-address`, `bad-certificate`. */
   static async open(setup: NodeSetup, handlers: PortHandlers): Promise<Ports> {
-    const { suite, keys, certificate, web, app } = setup;
+    const { suite, keys, certificate, introduction, web, app } = setup;
     const webIdentity = web && (await readWebCertificate(web));
     const pages = new WebPages(web?.origins ?? [], app.headers);
     const transport = await tcp({ self: keys.id, listen: setup.node, onFrame: handlers.handleFrame }).catch(
@@ -56,7 +56,8 @@ export class Ports {
     let api: ApiServer | undefined;
     try {
       const waiting = () => (setup.oldClients ? joinerIdentity(suite, keys, setup.api.host) : undefined);
-      const identity = certificate === undefined ? waiting() : tlsIdentity(suite, keys, certificate);
+      const identity =
+        certificate === undefined ? waiting() : tlsIdentity(suite, keys, ...chainOf(certificate, introduction));
       const connectionsMax = connectionsForEach(web === undefined ? 1 : 2);
       api = await ApiServer.listen({ ...setup.api, connectionsMax }, identity, handlers);
       const webApi = web && (await ApiServer.listen({ ...web, pages, connectionsMax }, undefined, handlers));
@@ -76,8 +77,7 @@ export class Ports {
    */
   setCertificate({ service, certificate, introduction }: Membership): void {
     this.certificateEnds.set("service", endOf(service.certificate)).set("node", endOf(certificate));
-    const chain = introduction === undefined ? [certificate] : [certificate, introduction];
-    this.#api.setIdentity(tlsIdentity(this.#setup.suite, this.#setup.keys, ...chain));
+    this.#api.setIdentity(tlsIdentity(this.#setup.suite, this.#setup.keys, ...chainOf(certificate, introduction)));
   }
 
   /** Shows web pages this certificate from now on. */
@@ -99,6 +99,10 @@ export class Ports {
   async close(): Promise<void> {
     await Promise.all([this.#api.close(STOP_GRACE_MS), this.#web?.close(STOP_GRACE_MS), this.transport.close()]);
   }
+}
+
+function chainOf(certificate: Uint8Array, introduction: Uint8Array | undefined): readonly Uint8Array[] {
+  return introduction === undefined ? [certificate] : [certificate, introduction];
 }
 
 /** @param certificate - DER, or the first one of a PEM file. @returns ms since 1970. */

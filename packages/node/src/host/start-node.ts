@@ -216,6 +216,7 @@ async function setUp(options: NodeOptions, dataDir: DataDir): Promise<NodeSetup>
     keys: known?.node ?? newNodeKeys(suite, wrapping, curveFor(options.service)),
     // Recovering makes a new identity, so the node has no valid certificate yet.
     certificate: options.service.type === "resume" ? known?.membership?.certificate : undefined,
+    introduction: known?.membership?.introduction,
     node: listenOptions(options.node, file?.node, file?.nodeAddress),
     api: listenOptions(options.api, file?.api, file?.apiAddress),
     web: options.web,

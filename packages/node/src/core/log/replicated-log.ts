@@ -61,6 +61,8 @@ export class ReplicatedLog {
   readonly #services: KnownServices;
   /** The service certificate that the host knows, DER. */
   #shownService: Uint8Array;
+  /** Whether the host has got an introduction from this core. */
+  #showsIntroduction = false;
   readonly #earlyBallots = new EarlyBallots();
   readonly #schedule: Schedule;
   readonly #handOver = new HandOver();
@@ -431,10 +433,14 @@ export class ReplicatedLog {
 
   #followCertificate(): void {
     const committed = this.store.read("committed");
-    const pem = committed.map(endorsedCertificates).get(this.#config.id);
-    const { certificate, previous } = this.#services.in(committed);
+    const { certificate, introduction } = this.#services.in(committed);
     const isSameService = equalBytes(certificate, this.#shownService);
-    if (pem === undefined || (pem === this.certificate.pem && isSameService)) return;
+    // A joiner can have the introduction before its own record.
+    const given = isSameService ? this.certificate.pem : undefined;
+    const pem = committed.map(endorsedCertificates).get(this.#config.id) ?? given;
+    const lacksIntroduction = introduction !== undefined && !this.#showsIntroduction;
+    if (pem === undefined || (pem === given && !lacksIntroduction)) return;
+    this.#showsIntroduction = introduction !== undefined;
     this.certificate.der = pemDecode("CERTIFICATE", pem);
     this.certificate.pem = pem;
     this.#shownService = certificate;
@@ -442,7 +448,7 @@ export class ReplicatedLog {
       type: "certificate",
       certificate: this.certificate.der,
       serviceCertificate: certificate,
-      ...(previous === undefined ? {} : { introduction: previous.introduction }),
+      ...(introduction === undefined ? {} : { introduction }),
     });
   }
 }

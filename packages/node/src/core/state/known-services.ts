@@ -19,13 +19,13 @@ export interface PreviousService {
   readonly serviceCertificate: Uint8Array;
   /** This node's certificate from that identity, DER. */
   readonly certificate: Uint8Array;
-  /** The new service certificate, signed with the previous key, DER. */
-  readonly introduction: Uint8Array;
 }
 
 export interface CurrentService extends ServiceKeys {
   /** Undefined if the key was never changed, or if this node joined later. */
   readonly previous: PreviousService | undefined;
+  /** The service certificate, signed with the previous key, DER. Undefined if there was none. */
+  readonly introduction: Uint8Array | undefined;
 }
 
 export class KnownServices {
@@ -39,7 +39,7 @@ export class KnownServices {
 
   constructor(config: Pick<CoreConfig, "suite" | "id" | "encryption" | "service">) {
     this.#config = config;
-    this.#given = { ...config.service, previous: undefined };
+    this.#given = { ...config.service, previous: undefined, introduction: undefined };
   }
 
   /**
@@ -67,14 +67,15 @@ export class KnownServices {
       own && {
         serviceCertificate: pemDecode("CERTIFICATE", rotation.previous),
         certificate: pemDecode("CERTIFICATE", own),
-        introduction: pemDecode("CERTIFICATE", rotation.introduction),
       };
-    if (serviceId === this.#given.id) return { ...this.#given, certificate, previous: previous || undefined };
+    const introduction = rotation && pemDecode("CERTIFICATE", rotation.introduction);
+    const shown = { certificate, previous: previous || undefined, introduction };
+    if (serviceId === this.#given.id) return { ...this.#given, ...shown };
     const wrapped = rotation?.keys[id];
     const key = wrapped && encryption?.wrapping.unwrap(encryption.privateKey, fromBase64(wrapped));
     if (!key) return this.#given;
     try {
-      return { id: serviceId, keyPair: suite.importPrivateKey(key), certificate, previous: previous || undefined };
+      return { id: serviceId, keyPair: suite.importPrivateKey(key), ...shown };
     } finally {
       suite.wipe(key);
     }
