@@ -130,7 +130,7 @@ test("while one of three nodes is dead, only that one can be removed, and --prev
     command(["remove", node.nodeId, ...member, "--url", healthy.apiUrl, ...service, ...flags]);
   const advice = expect.stringContaining("Remove the silent node first");
   expect(await remove(healthy, "--preview")).toMatchObject({ code: 0, out: [expect.any(String), advice] });
-  expect(await remove(healthy)).toMatchObject({ err: [advice] });
+  expect(await remove(healthy)).toMatchObject({ code: 1, err: advice });
   expect(await remove(dead)).toMatchObject({ code: 0 });
-  expect(await command(["put", "ship", '"Rigel"', ...at])).toMatchObject({ code: 0 });
+  expect(await command(["remove", healthy.nodeId, ...member, ...at])).toMatchObject({ code: 0 });
 });

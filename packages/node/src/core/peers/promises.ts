@@ -1,5 +1,5 @@
 /**
- * Carries the promises on which a lease rests from a backup to its primary (docs/spec/node.md §5.2).
+ * Carries the promises for a lease from a backup to its primary (docs/spec/node.md §5.2).
  * A primary that uses no lease answers 404, and so does one of release 0.2.0. It then gets no more
  * promises in its view.
  */

@@ -25,7 +25,7 @@ export interface CurrentService extends ServiceKeys {
   /** Undefined if the key was never changed, or if this node joined later. */
   readonly previous: PreviousService | undefined;
   /** The service certificate, signed with the previous key, DER. Undefined if there was none. */
-  readonly introduction: Uint8Array | undefined;
+  readonly introduction?: Uint8Array | undefined;
 }
 
 export class KnownServices {
@@ -39,7 +39,7 @@ export class KnownServices {
 
   constructor(config: Pick<CoreConfig, "suite" | "id" | "encryption" | "service">) {
     this.#config = config;
-    this.#given = { ...config.service, previous: undefined, introduction: undefined };
+    this.#given = { ...config.service, previous: undefined };
   }
 
   /**

@@ -79,7 +79,7 @@ export const StateFile = z.strictObject({
 });
 export type StateFile = z.infer<typeof StateFile>;
 
-/** `lease.json`. It is a file of its own, because release 0.2.0 refuses new fields in the others. */
+/** `lease.json`. Release 0.2.0 would refuse a new field in any other file. */
 export const LeaseFile = z.strictObject({
   version: z.literal(1),
   /** After a restart the node refuses votes for this long. */
