@@ -106,8 +106,9 @@ it("a node that starts a year ahead of the others notices it, and runs nothing t
   // The date in the answers of a node still comes from the clock of the machine.
   setClocks(YEAR_MS);
   const { primary } = await resumeAll([first.dir, second.dir], options);
-  await expect.poll(() => primary.events.some(({ type }) => type === "clock")).toBe(true);
-  expect(runs.filter((now) => now > timeOrigin + YEAR_MS)).toEqual([]);
+  const isNextYear = (now: number): boolean => now > timeOrigin + YEAR_MS;
+  await primary.until(() => runs.some(isNextYear) || primary.events.some(({ type }) => type === "clock"));
+  expect(runs.filter(isNextYear)).toEqual([]);
 });
 
 it("a node forgets no answer by a clock that it has not compared", () => {

@@ -1,11 +1,11 @@
 import { Channel } from "@sealane/channel";
-import { endorseService, type KeyPair } from "@sealane/crypto";
+import type { KeyPair } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { NodeId } from "@sealane/wire";
 import { expect, it } from "vitest";
 import { recordsApp } from "../app/records-app.js";
 import { SIGNING_DEFAULTS } from "../state/config.js";
-import { ALWAYS, endorseNode, newServiceKeys, nodeIdOf, type ServiceKeys } from "../state/identity.js";
+import { endorseNode, newServiceKeys, nodeIdOf, type ServiceKeys } from "../state/identity.js";
 import { Peers } from "./peers.js";
 
 const [old, service] = [newServiceKeys(suite), newServiceKeys(suite)];
@@ -33,7 +33,6 @@ function peersAfterRotation(): Peers {
   const previous = {
     serviceCertificate: old.certificate,
     certificate: own.certificateFrom(old),
-    introduction: endorseService(suite, old, service.certificate, { pathLength: 0, ...ALWAYS }),
   };
   return new Peers(config, { certificate: { der: certificate }, service: { ...service, previous } });
 }
