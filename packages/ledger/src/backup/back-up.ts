@@ -10,7 +10,7 @@ import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.
 import type { LedgerVerified } from "../verify/verification.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { checkOwner, checkpointFile, firstCheckpoint, newestCheckpoint } from "./checkpoint-file.js";
-import { committedPart } from "./committed-part.js";
+import { committedPart, type FixedPart } from "./committed-part.js";
 import {
   type BackupPlace,
   backupContents,
@@ -18,9 +18,11 @@ import {
   readNames,
   renamed,
   SNAPSHOTS_FOLDER,
+  type Stretch,
   tailName,
 } from "./place.js";
 import { planBackup, planRemoval } from "./plan.js";
+import { hasEntriesOf, sharedFile } from "./same-entries.js";
 
 /** The files of a node that a backup reads. It needs none of the node's keys. */
 export interface BackupSource {
@@ -75,7 +77,16 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
   const snapshots = await committedSnapshots(source.snapshots);
   const files = await place.files();
   const before = await newestCheckpoint(files);
-  const plan = planBackup({ chunks, tail, snapshots }, readNames(files.map(({ name }) => name)));
+  checkIsBackup(files, before !== undefined);
+  const kept = files.filter(({ name }) => name.startsWith(SNAPSHOTS_FOLDER));
+  const shared = await sharedFile(
+    kept,
+    snapshots.map(({ file }) => file),
+  );
+  if (shared !== undefined)
+    throw new LedgerError("corrupt", `${shared.name} is the node's own file, through a link. Choose an empty place`);
+  const names = readNames(files.map(({ name }) => name));
+  const plan = planBackup({ chunks, tail, snapshots }, names);
 
   const after = before === undefined || before.seqno === 0 ? undefined : before;
   const verify = async (ledger: LedgerSource, proven: LedgerSource, bad: string): Promise<LedgerVerified> => {
@@ -86,11 +97,14 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
     throw new LedgerError(code, `${bad}: ${at.file === "" ? "" : `${at.file}, entry ${at.seqno}: `}${message}`);
   };
   // Write nothing before it is certain that the node continues this very ledger.
-  const own = { files: async () => [...chunks, ...(tail === undefined ? [] : [tail])].map(({ file }) => file) };
-  const proven = after === undefined ? source.snapshots : NO_FILES;
+  const parts = [...chunks, ...(tail === undefined ? [] : [tail])];
+  const own = { files: async () => parts.map(({ file }) => file) };
+  const planned = { files: async () => plan.snapshots.map((snapshot) => fileOf(snapshots, snapshot)) };
+  const proven = after === undefined ? source.snapshots : planned;
   const { serviceCertificates } = await verify(own, proven, "the ledger of this node does not fit the backup");
+  if (before !== undefined) checkOwner(before, serviceCertificates, suite);
+  for (const there of names.tails) await checkSameHistory(there, files, parts);
   if (before === undefined) await place.write(checkpointFile(firstCheckpoint(serviceCertificate)));
-  else checkOwner(before, serviceCertificates, suite);
 
   const written = [
     ...plan.chunks.map((chunk) => renamed(fileOf(chunks, chunk), `${LEDGER_FOLDER}${chunk.name}`)),
@@ -113,7 +127,35 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
   return { written: written.map(({ name }) => name), writtenBytes: sum(written), last: lastSigned };
 }
 
-const NO_FILES: LedgerSource = { files: async () => [] };
+/**
+ * Refuses the directory of a node, of its ledger or of an archive, by what is in it. So it does not
+ * matter through which link the place was named.
+ */
+function checkIsBackup(files: readonly LedgerFile[], hasCheckpoint: boolean): void {
+  const foreign = hasCheckpoint ? /^ledger\/ledger_[0-9-]+$/ : /^(ledger\/|snapshots\/)?(ledger|snapshot)_[0-9]/;
+  const other = files.find(({ name }) => foreign.test(name));
+  if (other === undefined) return;
+  throw new LedgerError("corrupt", `the place has ${other.name}, which no backup wrote. Choose an empty place`);
+}
+
+/**
+ * No checkpoint covers a tail, and a longer file replaces it. So the bytes must show that the node
+ * has the same entries, and not others that it wrote after a restore.
+ */
+async function checkSameHistory(
+  tail: Stretch,
+  files: readonly LedgerFile[],
+  parts: readonly FixedPart[],
+): Promise<void> {
+  const there = files.find(({ name }) => name === tail.name);
+  const own = parts.find(({ first }) => first === tail.first);
+  if (there === undefined || own === undefined) return;
+  if (await (own.last >= tail.last ? hasEntriesOf(own.file, there) : hasEntriesOf(there, own.file))) return;
+  throw new LedgerError(
+    "other-service",
+    `${tail.name} in the backup has other entries than this node. Keep that backup, and choose a new place`,
+  );
+}
 
 async function committedSnapshots(source: LedgerSource): Promise<(SnapshotName & { readonly file: LedgerFile })[]> {
   const found = (await source.files()).flatMap((file) => {

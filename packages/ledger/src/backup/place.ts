@@ -140,5 +140,10 @@ export function filesIn(place: Pick<BackupPlace, "files">, folder: string): Ledg
 
 /** The same file under another name. */
 export function renamed(file: LedgerFile, name: string): LedgerFile {
-  return { name, size: file.size, read: (offset, length, into) => file.read(offset, length, into) };
+  return {
+    name,
+    size: file.size,
+    read: (offset, length, into) => file.read(offset, length, into),
+    locate: async () => file.locate?.(),
+  };
 }

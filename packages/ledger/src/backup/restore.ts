@@ -4,8 +4,9 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { formatTxId, type TxId } from "@sealane/wire";
-import { openChunkName } from "../chunks/chunk-name.js";
+import { openChunkName, parseChunkName } from "../chunks/chunk-name.js";
 import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
+import type { LedgerFile } from "../chunks/ledger-source.js";
 import { readFrame } from "../entry/entry-frame.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
@@ -14,14 +15,16 @@ import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { firstEntries } from "./committed-part.js";
 import {
+  type BackupContents,
   type BackupPlace,
-  backupContents,
   filesIn,
   LEDGER_FOLDER,
   readNames,
   renamed,
   SNAPSHOTS_FOLDER,
 } from "./place.js";
+import { restoreSource } from "./restore-source.js";
+import { hasEntriesOf, isCopy, sharedFile } from "./same-entries.js";
 
 export interface RestorePlan {
   /** The last entry to restore. A ledger can only end with a signature. */
@@ -43,7 +46,7 @@ export interface RestorePlan {
  */
 export async function planRestore(place: Pick<BackupPlace, "files">, to?: TxId): Promise<RestorePlan> {
   const names = readNames((await place.files()).map(({ name }) => name));
-  const chunks = orderChunks(await backupContents(place).ledger.files());
+  const chunks = orderChunks(await (await restoreSource(place)).ledger.files());
   const plan = await endOf(chunks, to);
   const start = chunks[0]?.first ?? 1;
   const isBase = ({ seqno, evidenceSeqno }: SnapshotName): boolean =>
@@ -109,10 +112,16 @@ export interface RestoreOptions {
   readonly secrets: LedgerSecrets;
   /** Ends the copying between two files. */
   readonly signal?: AbortSignal;
+  /**
+   * Accepts a target with files, if the backup has all that is in them. A restore that was killed
+   * leaves such files. Default false.
+   */
+  readonly replacesCopies?: boolean;
 }
 
 /**
  * Copies a ledger and its snapshots, verifies all of it, and then cuts it at `plan.last`.
+ * @param place - A backup, or the directory of a node.
  * @param target - The directory of a node, without a ledger. If something fails, it is empty again.
  * @returns the certificates (PEM) of all service identities in the backup, oldest first.
  * @throws {LedgerError} `committed` if the target has a ledger, or the errors of `verifyLedger`.
@@ -123,11 +132,20 @@ export async function restoreLedger(
   plan: RestorePlan,
   options: RestoreOptions,
 ): Promise<readonly string[]> {
-  if ((await filesIn(target, LEDGER_FOLDER).files()).length > 0)
-    throw new LedgerError("committed", "the directory already has a ledger. Choose an empty directory");
+  const source = await restoreSource(place);
+  const found = await target.files();
+  if (found.length > 0) {
+    if (options.replacesCopies !== true) throw occupied("the directory already has a ledger");
+    if ((await sharedFile(found, await place.files())) !== undefined)
+      throw occupied("the directory is the backup itself, or shares files with it");
+    await checkCopies(found, source);
+    await verifyAll(source, options); // The copies stay unless the backup is good.
+    for (const { name } of found) await target.remove(name);
+  }
   try {
-    await copyAll(place, target, options.signal);
-    const services = await verifyAll(target, options);
+    await copyAll(source, target, options.signal);
+    const copied = { ledger: filesIn(target, LEDGER_FOLDER), snapshots: filesIn(target, SNAPSHOTS_FOLDER) };
+    const services = await verifyAll(copied, options);
     await cut(target, plan.last.seqno);
     return services;
   } catch (error) {
@@ -136,12 +154,31 @@ export async function restoreLedger(
   }
 }
 
+/** @throws {LedgerError} `committed` unless the source has all that is in these files. */
+async function checkCopies(found: readonly LedgerFile[], source: BackupContents): Promise<void> {
+  const chunks = orderChunks(await source.ledger.files());
+  const snapshots = await source.snapshots.files();
+  for (const file of found) {
+    const name = file.name.startsWith(LEDGER_FOLDER)
+      ? parseChunkName(file.name.slice(LEDGER_FOLDER.length))
+      : undefined;
+    const chunk = chunks.find(({ first }) => typeof name === "object" && first === name.first);
+    if (chunk !== undefined && (await hasEntriesOf(chunk.file, file))) continue;
+    const snapshot = snapshots.find((each) => `${SNAPSHOTS_FOLDER}${each.name}` === file.name);
+    if (snapshot !== undefined && (await isCopy(snapshot, file))) continue;
+    throw occupied(`the directory already has a ledger, and the backup lacks what is in ${file.name}`);
+  }
+}
+
+function occupied(what: string): LedgerError {
+  return new LedgerError("committed", `${what}. Choose an empty directory`);
+}
+
 async function copyAll(
-  place: Pick<BackupPlace, "files">,
+  { ledger, snapshots }: BackupContents,
   target: BackupPlace,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const { ledger, snapshots } = backupContents(place);
   for (const [folder, source] of [[SNAPSHOTS_FOLDER, snapshots] as const, [LEDGER_FOLDER, ledger] as const]) {
     for (const file of await source.files()) {
       signal?.throwIfAborted();
@@ -151,11 +188,10 @@ async function copyAll(
 }
 
 async function verifyAll(
-  target: BackupPlace,
+  { ledger, snapshots }: BackupContents,
   { suite, secrets, serviceCertificate }: RestoreOptions,
 ): Promise<readonly string[]> {
-  const snapshots = filesIn(target, SNAPSHOTS_FOLDER);
-  const result = await verifyLedger(filesIn(target, LEDGER_FOLDER), { suite, secrets, serviceCertificate, snapshots });
+  const result = await verifyLedger(ledger, { suite, secrets, serviceCertificate, snapshots });
   if (result.ok) return result.serviceCertificates;
   const { at, code, message } = result;
   throw new LedgerError(code, `the backup cannot be used: ${at.file}, entry ${at.seqno}: ${message}`);

@@ -15,6 +15,8 @@ export interface LedgerFile {
    * may keep them.
    */
   read(offset: number, length: number, into?: Uint8Array): Promise<Uint8Array>;
+  /** Names where the file is stored. Two files with the same answer are one file. */
+  locate?(): Promise<string | undefined>;
 }
 
 /** All files of one ledger directory. Readers skip files that do not belong to the ledger. */

@@ -11,11 +11,14 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Seqno } from "@sealane/wire";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
+import { entriesFrom } from "../chunks/chunk-walk.js";
+import { checkEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { SnapshotAudit } from "../verify/snapshot-audit.js";
+import { checkTarget } from "./archive-target.js";
 import type { Disk } from "./disk.js";
-import { ledgerFile, snapshotDirectory } from "./ledger-directory.js";
+import { ledgerDirectory, ledgerFile, snapshotDirectory } from "./ledger-directory.js";
 import { nodeDisk } from "./node-disk.js";
 import { writeWhole } from "./whole-file.js";
 
@@ -54,8 +57,8 @@ export interface Archived {
  * @param target - Created if it is missing.
  * @throws {LedgerError} Nothing was moved if the code is one of these: `no-snapshot`;
  * `bad-snapshot` and others if the snapshot does not verify; `gap` if the ledger ends before the
- * snapshot; `corrupt` if chunks are missing or `target` has a different file with the name of a
- * chunk.
+ * snapshot; `corrupt` if chunks are missing or `target` is part of this ledger, belongs to a node,
+ * or has other entries with the same seqnos.
  * @throws {LedgerError} `storage-failed` if the operating system failed. Call the function again.
  * @example
  * const options = { suite, snapshots: "data/snapshots" };
@@ -64,7 +67,7 @@ export interface Archived {
 export async function archiveBelow(directory: string, target: string, options: ArchiveOptions): Promise<Archived> {
   const { disk = nodeDisk } = options;
   try {
-    const snapshot = await oldestSnapshot(options, disk);
+    const snapshot = await oldestSnapshot(directory, options, disk);
     const chunks = orderNames(await disk.list(directory));
     const last = chunks.at(-1);
     if (last === undefined || (last.last ?? last.first) < snapshot.seqno)
@@ -73,8 +76,8 @@ export async function archiveBelow(directory: string, target: string, options: A
     // The last chunk always stays, because it shows where the ledger ends.
     const old = chunks.slice(0, -1).filter(({ committed, last: to }) => committed && to !== undefined && to <= end);
     const first = chunks[old.length]?.first ?? last.first;
+    await checkTarget(disk, { ledger: directory, snapshots: options.snapshots, target }, old);
     await disk.makeDirectory(target);
-    await checkLeftovers(disk, directory, target, old);
     for (const { name } of old) await move(disk, directory, target, name);
     return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot };
   } catch (cause) {
@@ -85,6 +88,7 @@ export async function archiveBelow(directory: string, target: string, options: A
 }
 
 async function oldestSnapshot(
+  directory: string,
   { suite, secrets, serviceCertificate, snapshots }: ArchiveOptions,
   disk: Disk,
 ): Promise<{ name: string; seqno: number }> {
@@ -96,6 +100,11 @@ async function oldestSnapshot(
   if (oldest === undefined)
     throw new LedgerError("no-snapshot", "there is no committed snapshot, so every chunk is still needed");
   const { name, seqno } = oldest;
+  // The snapshot of another service verifies too. The leaf of its last entry shows whose it is.
+  for await (const entry of entriesFrom(ledgerDirectory(directory, disk), seqno)) {
+    audit.observe(checkEntry(suite, undefined, entry.bytes));
+    break;
+  }
   await (serviceCertificate === undefined ? audit.checkBase(oldest) : audit.check(oldest, [serviceCertificate]));
   return { name, seqno };
 }
@@ -109,17 +118,6 @@ function orderNames(names: readonly string[]): ChunkName[] {
       throw new LedgerError("corrupt", `${next.name} does not follow ${name}`);
   }
   return chunks;
-}
-
-/**
- * An interrupted attempt may have left a chunk at the target. That file must equal the one here.
- */
-async function checkLeftovers(disk: Disk, from: string, to: string, chunks: readonly ChunkName[]): Promise<void> {
-  const there = new Set(await disk.list(to));
-  for (const { name } of chunks) {
-    if (there.has(name) && !(await isSame(disk, `${from}/${name}`, `${to}/${name}`)))
-      throw new LedgerError("corrupt", `${to} has a different ${name}`);
-  }
 }
 
 async function move(disk: Disk, from: string, to: string, name: string): Promise<void> {
@@ -143,23 +141,4 @@ async function move(disk: Disk, from: string, to: string, name: string): Promise
   await disk.syncDirectory(to);
   await disk.remove(source);
   await disk.syncDirectory(from);
-}
-
-const PIECE_BYTES = 1024 * 1024;
-
-async function isSame(disk: Disk, left: string, right: string): Promise<boolean> {
-  const [a, b] = [await disk.open(left, "read"), await disk.open(right, "read")];
-  try {
-    if ((await a.size()) !== (await b.size())) return false;
-    for (let position = 0; ; ) {
-      const piece = await a.read(position, PIECE_BYTES);
-      if (piece.length === 0) return true;
-      const other = await b.read(position, PIECE_BYTES);
-      if (piece.length !== other.length || piece.some((byte, index) => byte !== other[index])) return false;
-      position += piece.length;
-    }
-  } finally {
-    await a.close();
-    await b.close();
-  }
 }

@@ -7,8 +7,15 @@ import { ledgerFile } from "./ledger-directory.js";
 import { nodeDisk } from "./node-disk.js";
 import { unless, writeWhole } from "./whole-file.js";
 
-/** The beginnings of the names that count, by folder. */
-const WANTED = { "": ["checkpoint_"], [LEDGER_FOLDER]: ["ledger_", "tail_"], [SNAPSHOTS_FOLDER]: ["snapshot_"] };
+/**
+ * The beginnings of the names that count, by folder. Chunks and snapshots at the top show that the
+ * directory serves as something else.
+ */
+const WANTED = {
+  "": ["checkpoint_", "ledger_", "snapshot_"],
+  [LEDGER_FOLDER]: ["ledger_", "tail_"],
+  [SNAPSHOTS_FOLDER]: ["snapshot_"],
+};
 
 /** The form of all names in a backup. Another one could lead out of the directory. */
 const NAME = /^(ledger\/|snapshots\/)?[a-z]+_[0-9a-z._-]+$/;

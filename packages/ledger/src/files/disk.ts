@@ -17,6 +17,13 @@ export interface Disk {
   remove(path: string): Promise<void>;
   /** Makes all created, renamed and removed files in the directory durable. */
   syncDirectory(directory: string): Promise<void>;
+  /**
+   * Says where a path leads, through all links and mounts. The path need not exist. A disk without
+   * links may leave this out.
+   * @returns a name for that place, and then one for each directory above it. Two paths lead to the
+   * same place if their first names are equal. Hard links to one file are different places.
+   */
+  locate?(path: string): Promise<string[]>;
 }
 
 export interface DiskFile {
@@ -34,4 +41,11 @@ export interface DiskFile {
   /** Makes contents and length durable, like fdatasync. */
   sync(): Promise<void>;
   close(): Promise<void>;
+}
+
+/** Calls `disk.locate`. On a disk without links, the path itself names the place. */
+export async function locate(disk: Disk, path: string): Promise<string[]> {
+  if (disk.locate !== undefined) return disk.locate(path);
+  const parts = path.split("/").filter((part) => part !== "" && part !== ".");
+  return [...parts.map((_, index) => parts.slice(0, parts.length - index).join("/")), ""];
 }

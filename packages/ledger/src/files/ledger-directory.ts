@@ -37,6 +37,7 @@ export async function ledgerFile(disk: Disk, path: string, name: string): Promis
     name,
     size: await withFile(disk, path, (file) => file.size()),
     read: (offset, length, into) => withFile(disk, path, (file) => file.read(offset, length, into)),
+    locate: async () => (await disk.locate?.(path))?.[0],
   };
 }
 

@@ -1,7 +1,8 @@
 /** The local disk, through `node:fs`. */
-import { constants, type FileHandle, mkdir, open, readdir, rename, unlink } from "node:fs/promises";
-import { dirname } from "node:path";
+import { constants, type FileHandle, mkdir, open, readdir, realpath, rename, stat, unlink } from "node:fs/promises";
+import { basename, dirname, normalize } from "node:path";
 import type { Disk, DiskFile } from "./disk.js";
+import { unless } from "./whole-file.js";
 
 /** One writev call takes at most IOV_MAX buffers, which is 1,024 on Linux and macOS. */
 const WRITE_PARTS_MAX = 512;
@@ -31,6 +32,7 @@ export const nodeDisk: Disk = {
   },
   rename,
   remove: unlink,
+  locate,
   async syncDirectory(directory) {
     // Windows cannot sync a directory. NTFS makes such changes durable through its journal.
     if (process.platform === "win32") return;
@@ -42,6 +44,17 @@ export const nodeDisk: Disk = {
     }
   },
 };
+
+/** A directory is named by its device and inode, and anything else by its name in its directory. */
+async function locate(path: string): Promise<string[]> {
+  const real = await realpath(path).catch(unless("ENOENT", undefined));
+  // The path may lead into a directory that has yet to be made, and out of it again.
+  if (real === undefined && normalize(path) !== path) return locate(normalize(path));
+  const found = real === undefined ? undefined : await stat(real, { bigint: true });
+  const [name, parent] = [basename(real ?? path), dirname(real ?? path)];
+  const above = parent === (real ?? path) ? [] : await locate(parent);
+  return [found?.isDirectory() === true ? `${found.dev}:${found.ino}` : `${above[0]}/${name}`, ...above];
+}
 
 function diskFile(handle: FileHandle, syncsWrites: boolean): DiskFile {
   return {
