@@ -326,6 +326,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       s3rver:
         specifier: 'catalog:'
         version: 3.7.1(supports-color@10.2.2)

@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
@@ -19,7 +19,8 @@ test("a cluster starts with one call, takes writes, and leaves nothing behind", 
 test("when one node cannot start, no other keeps running", async () => {
   const dir = await mkdtemp(join(tmpdir(), "sealane-cluster-test-"));
   onTestFinished(() => rm(dir, { recursive: true }));
-  await writeFile(join(dir, "node1"), "a file where a directory should be");
+  // A node finds this only when it claims its directory, while the others start.
+  await mkdir(join(dir, "node1", "occupant"), { recursive: true });
   await expect(startCluster({ nodes: 3, dir })).rejects.toThrow();
   // Only a node that has stopped gives its directory free.
   for (const name of ["node0", "node2"]) {

@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { type BackedUp, type BackupPlace, type BackupSource, backUp } from "@sealane/ledger/backup";
-import { backupSource, noteBackup } from "@sealane/node";
+import { backupSource, holdsNode, noteBackup } from "@sealane/node";
 import { formatTxId } from "@sealane/wire";
-import { errorCode } from "../cli-error.js";
+import { CliError, errorCode } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
 import { sentenceOf } from "../sentence.js";
@@ -30,6 +30,7 @@ export interface BackupFlags {
  */
 export async function backup(io: Io, target: string, flags: BackupFlags): Promise<void> {
   const { dataDir, every } = flags;
+  if (await holdsNode(target)) throw new CliError(`"${target}" holds a node. Choose another place for the backup`);
   const place = await openPlace(target);
   const source = backupSource(dataDir);
   await runOnce(io, source, place, flags);

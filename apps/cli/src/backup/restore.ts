@@ -1,8 +1,6 @@
 /** Says what a restored service will lack, and starts it. */
 import { planRestore, type RestorePlan } from "@sealane/ledger/backup";
-import { holdsNode } from "@sealane/node";
 import { formatTxId, type TxId } from "@sealane/wire";
-import { CliError } from "../cli-error.js";
 import { type NodeFlags, runNode } from "../commands/run-node.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
@@ -16,10 +14,9 @@ export interface RestoreFlags extends NodeFlags {
   readonly preview?: boolean;
 }
 
-/** @throws {CliError} when the directory holds a node, or when an input cannot be read. */
+/** @throws {CliError} when an input cannot be read. */
 export async function restore(io: Io, target: string, flags: RestoreFlags): Promise<void> {
-  const { dataDir, serviceCert, secrets, to, preview, json } = flags;
-  if (await holdsNode(dataDir)) throw new CliError(`"${dataDir}" already holds a node. Choose another --data-dir`);
+  const { serviceCert, secrets, to, preview, json } = flags;
   const { pem } = await readCertificate(nativeSuite, serviceCert, "the service certificate");
   const ledgerSecrets = (await readLedgerSecrets(secrets)).list();
   const backup = await openPlace(target);
@@ -43,5 +40,6 @@ function lines({ last, backedUp, keeps }: RestorePlan, to: TxId | undefined): st
       ? []
       : [`lost too: ${formatTxId(to)}, because a ledger ends with a signature. "--to ${formatTxId(keeps)}" keeps it`]),
     "lost: everything that was written after the last backup",
+    `back again: every user and member that was removed after ${formatTxId(last)}. Remove them once more`,
   ];
 }

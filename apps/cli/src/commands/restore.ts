@@ -12,10 +12,13 @@ export function addRestore(program: Command, io: Io): void {
     .summary("recover a service from a backup")
     .description(
       "Start a new node with the ledger of a backup, as the only node of its service. Use this when all nodes are lost, or when the data must go " +
-        "back to an earlier transaction. The command first says what will be lost. The service gets a new service.pem, which clients, members " +
+        "back to an earlier transaction. The command first says what will be lost. Users and members who were removed later come back. The service gets a new service.pem, which clients, members " +
         "and new nodes need. The command runs until you stop it.",
     )
-    .argument("<place>", "the place that you gave to `sealane backup`");
+    .argument(
+      "<place>",
+      "the place that you gave to `sealane backup`, or the directory of a node that has lost its keys",
+    );
   addNodeOptions(command)
     .addOption(
       serviceCertOption(

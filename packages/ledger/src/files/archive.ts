@@ -67,8 +67,8 @@ export interface Archived {
 export async function archiveBelow(directory: string, target: string, options: ArchiveOptions): Promise<Archived> {
   const { disk = nodeDisk } = options;
   try {
-    const snapshot = await oldestSnapshot(directory, options, disk);
     const chunks = orderNames(await disk.list(directory));
+    const snapshot = await oldestSnapshot(directory, options, disk);
     const last = chunks.at(-1);
     if (last === undefined || (last.last ?? last.first) < snapshot.seqno)
       throw new LedgerError("gap", `the ledger ends before ${snapshot.name}, so nothing can be archived`);

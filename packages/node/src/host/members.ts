@@ -1,5 +1,6 @@
 /** The members of a new service. */
-import { createSelfSigned, pemEncode } from "@sealane/crypto";
+import { createPublicKey } from "node:crypto";
+import { createSelfSigned, pemDecode, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { ALWAYS, type Member, readMember } from "../core/state/identity.js";
 import type { DataDir } from "./directory/data-dir.js";
@@ -33,15 +34,40 @@ function check<T>(read: () => T, rule: string): T {
   }
 }
 
-/** Makes the keys of a first member, and writes them to the directory for the operator. */
-export async function generateMember(dataDir: DataDir): Promise<Member> {
-  const keyPair = suite.generateKeyPair("P-384");
-  const der = createSelfSigned(suite, keyPair, { name: "member0", hosts: [], ...ALWAYS });
-  const certificate = pemEncode("CERTIFICATE", der);
-  const { publicKey, privateKey } = wrapping.generateKeyPair();
-  await dataDir.writeMemberKey("member0", certificate, privatePem(suite, keyPair));
-  await dataDir.writeMemberKey("member0.encryption", publicKey, pemEncode("PRIVATE KEY", privateKey));
-  return { ...readMember(suite, certificate), encryptionKey: publicKey };
+export interface FirstMember {
+  readonly member: Member;
+  /** Writes its keys to the directory, for the operator. */
+  write(): Promise<void>;
+}
+
+/**
+ * Makes the first member of a service. It takes the private keys that the directory has already,
+ * for example from a start that was interrupted.
+ * @throws NodeError `bad-members` if such a key is invalid.
+ */
+export async function firstMember(dataDir: DataDir): Promise<FirstMember> {
+  const signing = (await dataDir.readMemberKey("member0")) ?? privatePem(suite, suite.generateKeyPair("P-384"));
+  const decrypting =
+    (await dataDir.readMemberKey("member0.encryption")) ??
+    pemEncode("PRIVATE KEY", wrapping.generateKeyPair().privateKey);
+  try {
+    const keyPair = suite.importPrivateKey(pemDecode("PRIVATE KEY", signing));
+    const der = createSelfSigned(suite, keyPair, { name: "member0", hosts: [], ...ALWAYS });
+    const certificate = pemEncode("CERTIFICATE", der);
+    const encryptionKey = createPublicKey(decrypting).export({ type: "spki", format: "pem" }).toString();
+    wrapping.wrap(encryptionKey, new Uint8Array(1));
+    return {
+      member: { ...readMember(suite, certificate), encryptionKey },
+      async write() {
+        await dataDir.writeMemberKey("member0", certificate, signing);
+        await dataDir.writeMemberKey("member0.encryption", encryptionKey, decrypting);
+      },
+    };
+  } catch {
+    // The error has no cause, because that may quote a key.
+    const what = `${dataDir.path} has a file member0….private.pem without a valid key`;
+    throw new NodeError("bad-members", `${what}. Move it elsewhere, or choose another directory.`);
+  }
 }
 
 /**

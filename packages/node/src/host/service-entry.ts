@@ -35,10 +35,12 @@ export interface JoinWay {
 
 /**
  * Recovers a service from a backup, when all its nodes are lost or its data must go back in time.
- * The directory must be new. As with `RecoverService`, the service gets a new certificate.
+ * The directory must be new, or hold a restore that was interrupted. As with `RecoverService`, the
+ * service gets a new certificate.
  */
 export interface RestoreService {
   readonly type: "restore";
+  /** A backup, or the directory of a node that has lost its keys. */
   readonly backup: Pick<BackupPlace, "files">;
   /** Where the service continues, from `planRestore`. */
   readonly plan: RestorePlan;
@@ -125,12 +127,22 @@ export class ServiceEntry {
   async restore({ backup, plan, serviceCertificate, ledgerSecrets }: RestoreService): Promise<void> {
     const { setup, stopping: signal } = this.#node;
     const { suite, dataDir } = setup;
-    const options = { suite, serviceCertificate, secrets: new LedgerSecrets(ledgerSecrets), signal };
+    const options = {
+      suite,
+      serviceCertificate,
+      secrets: new LedgerSecrets(ledgerSecrets),
+      signal,
+      replacesCopies: true,
+    };
     const copied = restoreLedger(backup, backupDirectory(dataDir.path), plan, options);
     const services = await this.#node.useDirectory(copied).catch((cause: unknown) => {
       if (signal.aborted) throw new NodeError("aborted", "The node was stopped while it read the backup.");
-      throw cause instanceof LedgerError ? new NodeError("bad-backup", `${cause.message}.`, { cause }) : cause;
+      if (!(cause instanceof LedgerError)) throw cause;
+      throw new NodeError(cause.code === "committed" ? "data-dir-in-use" : "bad-backup", `${cause.message}.`, {
+        cause,
+      });
     });
+    await dataDir.makeWay();
     // No transaction of the restored service may have the id of one that was lost.
     const { last, backedUp } = plan;
     await dataDir.writeHardState({ view: backedUp.view, votedFor: undefined, commitSeqno: last.seqno });

@@ -11,8 +11,11 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { base64, parseAddress } from "@sealane/wire";
 import { type Ballot, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
 import { Agent, fetch } from "undici";
-import { type TestUser, userWithKey } from "../core/index.js";
+import { readMember, type TestUser, userWithKey } from "../core/index.js";
+import { DataDir } from "./directory/data-dir.js";
+import { keylessError, survey } from "./directory/survey.js";
 import type { RunningNode } from "./running-node.js";
+import { NodeError } from "./shared/errors.js";
 import { type NodeOptions, startNode } from "./start-node.js";
 
 export interface ClusterOptions extends Omit<NodeOptions, "dataDir" | "service" | "node" | "api" | "signal"> {
@@ -73,6 +76,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     if (kept === undefined) await rm(dir, { recursive: true, force: true });
   };
   try {
+    await checkDirectories(dir, count);
     const first = await start(0, { type: "new" });
     const { apiUrl: url, serviceCertificate = "" } = first; // A node that has founded a service knows it.
     const memberKey = await readFile(join(dir, "node0", "member0.private.pem"), "utf8");
@@ -94,6 +98,33 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   } catch (cause) {
     await stop();
     throw cause;
+  }
+}
+
+/**
+ * Looks at all directories before the first node writes. Nodes of different services would wait for
+ * each other for ever.
+ * @throws NodeError `data-dir-damaged`, and the errors of `survey`.
+ */
+async function checkDirectories(dir: string, count: number): Promise<void> {
+  let founder: readonly string[] = [];
+  for (let index = 0; index < count; index++) {
+    const path = join(dir, `node${index}`);
+    const dataDir = new DataDir(path);
+    const found = await survey(dataDir);
+    if (found.type === "keyless") throw keylessError(path, found.name);
+    if (found.type === "unused") continue;
+    if (index === 0 && (await dataDir.readMemberKey("member0")) === undefined) {
+      const what = `${path} lacks member0.private.pem, with which the cluster votes`;
+      throw new NodeError("data-dir-damaged", `${what}. Put the file back, or choose a new directory.`);
+    }
+    const { serviceCertificate, formerServices = [] } = found.file;
+    const services = [serviceCertificate, ...formerServices].map((pem) => readMember(suite, pem).id);
+    if (index === 0 && found.membership !== undefined) founder = services;
+    const mayAskAgain = index > 0 && !found.hasSecrets;
+    if (mayAskAgain || services.some((id) => founder.includes(id))) continue;
+    const what = `${path} holds a node, but ${join(dir, "node0")} holds no trusted node of its service`;
+    throw new NodeError("data-dir-damaged", `${what}. Put the right directories back, or choose a new one.`);
   }
 }
 

@@ -11,10 +11,12 @@ import type { NodeEvent } from "../core/peers/node-event.js";
 import type { Timing, Voting } from "../core/state/config.js";
 import { SIGNING_DEFAULTS, type SigningLimits } from "../core/state/config.js";
 import { readMember } from "../core/state/identity.js";
+import { NOTHING_YET } from "../core/state/restart.js";
 import { DataDir } from "./directory/data-dir.js";
-import { privateFile, readKeys } from "./directory/private-file.js";
+import { privateFile } from "./directory/private-file.js";
+import { type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { LocalNode } from "./local-node.js";
-import { checkThreshold, generateMember, type MemberOptions, readMembers } from "./members.js";
+import { checkThreshold, firstMember, type MemberOptions, readMembers } from "./members.js";
 import type { ListenOptions, NodeSetup, WebOptions } from "./node-setup.js";
 import type { RunningNode } from "./running-node.js";
 import { type RestoreService, ServiceEntry } from "./service-entry.js";
@@ -161,10 +163,10 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
   await entryInto(dataDir, options); // Before anything is made there.
   await dataDir.claim();
   try {
-    const service = await entryInto(dataDir, options); // Another node may have used it in the meantime.
+    const { service, held } = await entryInto(dataDir, options); // Another node may have used it in the meantime.
     const otherUrl = options.service.type === "join" ? options.service.url : undefined;
-    const node = await LocalNode.listen({ ...(await setUp({ ...options, service }, dataDir)), otherUrl });
-    await enterService(node, service, dataDir).catch(async (cause: unknown) => {
+    const node = await LocalNode.listen({ ...setUp({ ...options, service }, dataDir, held), otherUrl });
+    await enterService(node, service, held).catch(async (cause: unknown) => {
       await node.stop();
       // The node has left its directory meanwhile, so it failed when it wrote there.
       if (options.signal?.aborted === true)
@@ -178,45 +180,69 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
   }
 }
 
-/** Whether a directory holds a node. */
-export function holdsNode(dataDir: string): Promise<boolean> {
-  return new DataDir(dataDir).holdsNode();
+/** Whether a directory holds a node, even one that cannot start. */
+export async function holdsNode(path: string): Promise<boolean> {
+  const dataDir = new DataDir(path);
+  if (!(await dataDir.holdsNode())) return false;
+  const found = await survey(dataDir).catch(() => undefined); // `startNode` says what is wrong.
+  return found?.type !== "unused";
+}
+
+/** What a node does in its directory. */
+interface Entry {
+  readonly service: NodeOptions["service"];
+  /** The node that is there already. */
+  readonly held?: HeldNode;
 }
 
 /**
- * Returns what the node does in this directory. If there is a node already, it continues.
- * @throws NodeError `data-dir-in-use`, `data-dir-empty`.
+ * Decides what the node does in this directory, and writes nothing. If there is a node already, it
+ * continues.
+ * @throws NodeError `data-dir-in-use`, `data-dir-empty`, `data-dir-damaged`.
  */
-async function entryInto(dataDir: DataDir, { service }: NodeOptions): Promise<NodeOptions["service"]> {
+async function entryInto(dataDir: DataDir, { service }: NodeOptions): Promise<Entry> {
   const { path } = dataDir;
-  const isHeld = await dataDir.holdsNode();
-  if (!isHeld && comesBack(service)) {
-    throw new NodeError("data-dir-empty", `There is no node in ${path}. Start a new service, or join one.`);
-  }
-  if (!isHeld || comesBack(service)) return service;
+  const held = await survey(dataDir);
   if (service.type === "restore") {
+    // A restore may continue an earlier one. It refuses every entry here that its backup lacks.
+    if (held.type !== "node") return { service };
+    if (held.file.recovering) return { service, held };
     throw new NodeError("data-dir-in-use", `${path} already holds a node. Choose another directory.`);
   }
-  // A node that was never trusted may ask another service.
-  const mayAskElsewhere = service.type === "join" && (await dataDir.readNode()).certificate === undefined;
-  return mayAskElsewhere ? service : { type: "resume" };
+  if (held.type === "keyless") throw keylessError(path, held.name);
+  if (held.type === "unused") {
+    if (!comesBack(service)) return { service };
+    throw new NodeError("data-dir-empty", `There is no node in ${path}. Start a new service, or join one.`);
+  }
+  if (held.hasOtherKey && service.type !== "recover") {
+    const what = `node.json in ${path} is older than node.private.json. Put the newer file back`;
+    throw new NodeError("data-dir-damaged", `${what}. If a recovery was interrupted here, recover the service again.`);
+  }
+  const isKept = comesBack(service) || (service.type === "join" && mayAsk(held, service));
+  return { service: isKept ? service : { type: "resume" }, held };
+}
+
+/** A node that was never trusted may ask at another address, and even another service. */
+function mayAsk({ file, hasSecrets }: HeldNode, { serviceCertificate }: JoinService): boolean {
+  if (file.certificate !== undefined) return false;
+  if (!hasSecrets) return true;
+  return readService(serviceCertificate).id === readService(file.serviceCertificate).id;
 }
 
 function comesBack({ type }: NodeOptions["service"]): boolean {
   return type === "resume" || type === "recover";
 }
 
-async function setUp(options: NodeOptions, dataDir: DataDir): Promise<NodeSetup> {
+function setUp(options: NodeOptions, dataDir: DataDir, held: HeldNode | undefined): NodeSetup {
   const { electionTimeoutMs, heartbeatMs, commitTimeoutMs, observer, signal } = options;
-  const file = (await dataDir.holdsNode()) ? await dataDir.readNode() : undefined;
-  const known = file && readKeys(suite, wrapping, await dataDir.readPrivate(), file);
+  const file = held?.file;
   return {
     suite,
     dataDir,
-    keys: known?.node ?? newNodeKeys(suite, wrapping, curveFor(options.service)),
+    keys: held?.keys ?? newNodeKeys(suite, wrapping, curveFor(options.service)),
     // Recovering makes a new identity, so the node has no valid certificate yet.
-    certificate: options.service.type === "resume" ? known?.membership?.certificate : undefined,
-    introduction: known?.membership?.introduction,
+    certificate: options.service.type === "resume" ? held?.membership?.certificate : undefined,
+    introduction: held?.membership?.introduction,
     node: listenOptions(options.node, file?.node, file?.nodeAddress),
     api: listenOptions(options.api, file?.api, file?.apiAddress),
     web: options.web,
@@ -272,15 +298,24 @@ function listenOptions(given: ListenOptions | undefined, before?: Address, publi
  * Once the private file exists, the directory counts as holding a node. So that file is written
  * last.
  */
-async function enterService(node: LocalNode, service: NodeOptions["service"], dataDir: DataDir): Promise<void> {
+async function enterService(
+  node: LocalNode,
+  service: NodeOptions["service"],
+  held: HeldNode | undefined,
+): Promise<void> {
   const { record, setup } = node;
+  const { dataDir } = setup;
   const entry = new ServiceEntry(node);
   if (service.type === "new") {
     const given = readMembers(service.members ?? []);
-    const members = given.length > 0 ? given : [await generateMember(dataDir)];
+    const first = given.length > 0 ? undefined : await firstMember(dataDir);
+    const members = first === undefined ? given : [first.member];
     const { recoveryThreshold: threshold } = service;
     if (threshold !== undefined) checkThreshold(members, threshold);
     const membership = foundService(suite, setup.keys, parseAddress(node.apiAddress).host);
+    await dataDir.makeWay();
+    await dataDir.writeHardState(NOTHING_YET); // It tells the next start that no entry was lost.
+    await first?.write();
     await record.noteMember(membership);
     await dataDir.writePrivate(privateFile(suite, setup.keys, membership));
     await entry.begin(membership, { type: "new", members, ...(threshold !== undefined && { threshold }) });
@@ -289,13 +324,14 @@ async function enterService(node: LocalNode, service: NodeOptions["service"], da
   if (service.type === "join") {
     const certificate = pemEncode("CERTIFICATE", pemDecode("CERTIFICATE", service.serviceCertificate));
     const way = { joinUrl: service.url, ...(service.from === "beginning" && { fromBeginning: true as const }) };
+    if (held === undefined) await dataDir.makeWay(certificate);
     await record.noteJoining(certificate, way);
-    await dataDir.writePrivate(privateFile(suite, setup.keys));
+    if (held === undefined) await dataDir.writePrivate(privateFile(suite, setup.keys));
     return entry.join(certificate, way);
   }
   if (service.type === "restore") return entry.restore(service);
-  const file = await dataDir.readNode();
-  const { membership } = readKeys(suite, wrapping, await dataDir.readPrivate(), file);
+  if (held === undefined) throw new Error("only a node that is in its directory comes back");
+  const { file, membership } = held;
   if (file.retired) throw retiredError(file.nodeId);
   if (service.type === "recover") {
     if (membership !== undefined) return entry.recover(membership);
@@ -303,7 +339,8 @@ async function enterService(node: LocalNode, service: NodeOptions["service"], da
     throw new NodeError("data-dir-empty", message);
   }
   if (file.recovering) {
-    const message = "The recovery of this node's service was interrupted. Recover the service from this node again.";
+    const message =
+      "The recovery of this node's service was interrupted. Recover the service from this node again. If it came from a backup, restore that again.";
     throw new NodeError("recovery-unfinished", message);
   }
   if (membership !== undefined) return entry.resume(membership);

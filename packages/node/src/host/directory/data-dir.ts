@@ -65,7 +65,7 @@ export class DataDir {
       await rm(join(this.path, "node.pid"), { force: true }); // Earlier versions wrote this file.
     } catch (cause) {
       if (cause instanceof NodeError) throw cause;
-      throw damaged(this.path, "written", cause);
+      throw cannotUse(this.path, "written", cause);
     }
   }
 
@@ -86,7 +86,7 @@ export class DataDir {
     await this.#occupancy?.end();
   }
 
-  /** Whether a node has ever started here. */
+  /** Whether the private file is there. `survey` says what the directory holds. */
   async holdsNode(): Promise<boolean> {
     return (await readText(join(this.path, "node.private.json"))) !== undefined;
   }
@@ -161,14 +161,35 @@ export class DataDir {
     }
   }
 
+  /** @returns the private key of a pair that `writeMemberKey` wrote, if there is one. */
+  readMemberKey(name: string): Promise<string | undefined> {
+    return readText(join(this.path, `${name}.private.pem`));
+  }
+
   /**
-   * Writes a key pair of the first member, with which the operator can vote.
+   * Writes a key pair of the first member, with which the operator can vote. It replaces no file.
    * @param name - The name of the files, without `.pem`.
    * @param publicPem - The certificate or public key.
    */
   async writeMemberKey(name: string, publicPem: string, privatePem: string): Promise<void> {
-    await this.#write(`${name}.pem`, publicPem, PUBLIC_MODE);
-    await this.#write(`${name}.private.pem`, privatePem, PRIVATE_MODE);
+    await this.#add(`${name}.private.pem`, privatePem, PRIVATE_MODE);
+    await this.#add(`${name}.pem`, publicPem, PUBLIC_MODE);
+  }
+
+  /**
+   * Sets aside the files that name an earlier node or service, before a new node writes its own.
+   * @param serviceCertificate - Stays if `service.pem` has it already.
+   */
+  async makeWay(serviceCertificate?: string): Promise<void> {
+    // Without its private file the directory holds no node, so that file goes first.
+    for (const name of ["node.private.json", "node.json", "state.json"]) await this.setAside(name);
+    if ((await readText(join(this.path, "service.pem"))) !== serviceCertificate) await this.setAside("service.pem");
+  }
+
+  async #add(name: string, text: string, mode: number): Promise<void> {
+    if ((await readText(join(this.path, name))) === text) return;
+    await this.setAside(name);
+    await this.#write(name, text, mode);
   }
 
   async #read<T>(name: string, schema: z.ZodType<T>): Promise<T> {
@@ -180,7 +201,10 @@ export class DataDir {
       return schema.parse(JSON.parse(text));
     } catch {
       // The error has no cause, because that may quote a key.
-      throw new NodeError("data-dir-damaged", `${path} is damaged. Restore it from a backup, or start a new node.`);
+      throw new NodeError(
+        "data-dir-damaged",
+        `${path} is damaged. Put a good copy back, or let a new node join in its place.`,
+      );
     }
   }
 
@@ -230,11 +254,12 @@ async function readText(path: string): Promise<string | undefined> {
     return await readFile(path, "utf8");
   } catch (cause) {
     if (codeOf(cause) === "ENOENT") return undefined;
-    throw damaged(path, "read", cause);
+    throw cannotUse(path, "read", cause);
   }
 }
 
-function damaged(path: string, action: "read" | "written", cause: unknown): NodeError {
+/** The error for a file or directory that the operating system refuses. */
+export function cannotUse(path: string, action: "read" | "written", cause: unknown): NodeError {
   const what =
     codeOf(cause) === "ENOTDIR"
       ? `${dirname(path)} is not a directory. Choose another one.`

@@ -16,7 +16,10 @@ export type NodeErrorCode =
   | "data-dir-taken"
   /** The directory holds no node to resume. Start a new service, or join one. */
   | "data-dir-empty"
-  /** A file in the directory cannot be read or written, or its content is invalid. */
+  /**
+   * A file in the directory is missing, invalid, does not fit the others, or cannot be read or
+   * written. The message says what to do.
+   */
   | "data-dir-damaged"
   /**
    * The given service certificate is not that of the server that answered, or is no certificate at

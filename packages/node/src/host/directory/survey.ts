@@ -1,0 +1,144 @@
+/**
+ * Finds out what a directory holds, before a node writes to it. One missing file never makes a
+ * directory empty. This file checks the keys and the names. `read-back.ts` checks the ledger.
+ */
+import { readdir, realpath, stat } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
+import { readMember } from "../../core/state/identity.js";
+import { codeOf, NodeError } from "../shared/errors.js";
+import type { Membership, NodeKeys } from "../shared/membership.js";
+import { cannotUse, type DataDir } from "./data-dir.js";
+import type { NodeFile } from "./node-files.js";
+import { readKeys } from "./private-file.js";
+
+/** A chunk file of at most this size has only its header. */
+const CHUNK_HEADER_BYTES = 8;
+const WAYS_OUT = "Put the right files back, or let a new node join in its place";
+
+export interface HeldNode {
+  readonly type: "node";
+  readonly file: NodeFile;
+  readonly keys: NodeKeys;
+  /** Undefined until the node has stored that its service trusts it. */
+  readonly membership: Membership | undefined;
+  /** Whether a service has given the node its secrets. */
+  readonly hasSecrets: boolean;
+  /**
+   * Whether its service key fits none of its certificates. Only a recovery can continue then,
+   * because it makes both anew. Release 0.1.0 leaves such files if it is killed during a recovery.
+   */
+  readonly hasOtherKey: boolean;
+}
+
+export type Survey =
+  | HeldNode
+  /** No service has ever relied on what is here. A first start may have been interrupted. */
+  | { readonly type: "unused" }
+  /** There is data of a node, but not its keys. `name` is one of the files. */
+  | { readonly type: "keyless"; readonly name: string };
+
+/**
+ * Reads the directory, and changes nothing.
+ * @throws NodeError `data-dir-in-use` if it serves as something else, `data-dir-damaged` if its
+ *   files do not belong together.
+ */
+export async function survey(dataDir: DataDir): Promise<Survey> {
+  const { path } = dataDir;
+  const names = await namesIn(path);
+  await checkFolders(dataDir, names);
+  const data = await firstDataFile(dataDir);
+  if (!names.includes("node.private.json")) {
+    const other = names.find((name) => /^(checkpoint|ledger|snapshot)_[0-9]/.test(name));
+    if (other !== undefined) {
+      const what = `${path} holds a backup or ledger files, such as ${other}`;
+      throw new NodeError("data-dir-in-use", `${what}. Choose another directory for the node.`);
+    }
+    const name = data ?? ((await dataDir.readHardState()).view > 0 ? "state.json" : undefined);
+    return name === undefined ? { type: "unused" } : { type: "keyless", name };
+  }
+  if (!names.includes("node.json")) throw damaged(`${path} has the keys of a node, but node.json is missing`, data);
+  const node = await readHeldNode(dataDir, data);
+  if (data !== undefined || node.membership === undefined) return node;
+  // Only a founder stores view 0. It does so before its keys, and enters a view with its first
+  // entries.
+  const isFounder = node.file.nodes.length === 0 && node.file.formerServices === undefined;
+  return isFounder && (await dataDir.findHardState())?.view === 0 ? { type: "unused" } : node;
+}
+
+/** The error for a directory that has data, but no keys. */
+export function keylessError(path: string, name: string): NodeError {
+  const what = `${path} has ${name}, but node.private.json is missing`;
+  const restore = "If a restore was interrupted here, run it again";
+  return new NodeError(
+    "data-dir-damaged",
+    `${what}. Nothing was changed. ${WAYS_OUT}. If it was the last node, ${RESTORE_FROM_HERE}. ${restore}.`,
+  );
+}
+
+const RESTORE_FROM_HERE =
+  "give this directory to `sealane ledger recover-secrets`, and then to `sealane restore` with a new --data-dir";
+
+/** @param data - A file of the ledger or a snapshot, if there is one. */
+async function readHeldNode(dataDir: DataDir, data: string | undefined): Promise<HeldNode> {
+  const [secret, file] = [await dataDir.readPrivate(), await dataDir.readNode()];
+  const both = `node.json and node.private.json in ${dataDir.path}`;
+  let read: ReturnType<typeof readKeys>;
+  let services: readonly string[];
+  try {
+    read = readKeys(suite, wrapping, secret, file);
+    services = [file.serviceCertificate, ...(file.formerServices ?? [])].map((pem) => readMember(suite, pem).id);
+  } catch {
+    // The error has no cause, because that may quote a key.
+    throw damaged(`A key or certificate of ${both} is invalid`, data);
+  }
+  const { node: keys, membership } = read;
+  if (keys.id !== file.nodeId) throw damaged(`${both} belong to different nodes`, data);
+  if (membership === undefined && (file.certificate !== undefined || data?.startsWith("ledger/") === true))
+    throw damaged(`One of ${both} is older than the other files`, data);
+  // A node keeps the service key that it was given first, so that may be a former one.
+  const hasOtherKey = membership !== undefined && !services.includes(membership.service.id);
+  return { type: "node", file, keys, membership, hasSecrets: secret.serviceKey !== undefined, hasOtherKey };
+}
+
+/** Refuses a link to a folder of another node or of a backup. The lock does not reach there. */
+async function checkFolders({ path }: DataDir, names: readonly string[]): Promise<void> {
+  for (const folder of ["ledger", "snapshots"].filter((name) => names.includes(name))) {
+    const link = join(path, folder);
+    const real = await realpath(link).catch((cause: unknown) => {
+      throw cannotUse(link, "read", cause);
+    });
+    const [own, parent] = [await stat(path, { bigint: true }), await stat(dirname(real), { bigint: true })];
+    if (own.dev === parent.dev && own.ino === parent.ino) continue;
+    const beside = await readdir(dirname(real)).catch(() => []);
+    if (!beside.some((name) => name === "node.json" || name.startsWith("checkpoint_"))) continue;
+    const what = `${link} leads to ${real}, which belongs to another node or to a backup`;
+    throw new NodeError("data-dir-in-use", `${what}. Give this node a folder of its own.`);
+  }
+}
+
+/** @returns the name of a file with entries, or else of a snapshot. */
+async function firstDataFile({ ledgerPath, snapshotsPath }: DataDir): Promise<string | undefined> {
+  for (const name of await namesIn(ledgerPath)) {
+    if (!/^(ledger|tail)_/.test(name)) continue;
+    // A running node may rename the file meanwhile.
+    const found = await stat(join(ledgerPath, name)).catch(() => undefined);
+    if (found === undefined || found.size > CHUNK_HEADER_BYTES) return `ledger/${name}`;
+  }
+  const snapshot = (await namesIn(snapshotsPath)).find((name) => /^snapshot_.*\.committed$/.test(name));
+  return snapshot === undefined ? undefined : `snapshots/${snapshot}`;
+}
+
+async function namesIn(path: string): Promise<string[]> {
+  try {
+    return (await readdir(path)).sort();
+  } catch (cause) {
+    if (codeOf(cause) === "ENOENT") return [];
+    throw cannotUse(codeOf(cause) === "ENOTDIR" ? join(path, "node.json") : path, "read", cause);
+  }
+}
+
+function damaged(what: string, data: string | undefined): NodeError {
+  const last = data === undefined ? "" : ` If it was the last node, ${RESTORE_FROM_HERE}.`;
+  return new NodeError("data-dir-damaged", `${what}. Nothing was changed. ${WAYS_OUT}.${last}`);
+}
