@@ -214,6 +214,8 @@ export class Exchange {
         // After all other errors the request had no effect, or its transaction is known.
         const { code, txId } = error as ClientError; // both functions throw nothing else
         if (code === "bad-answer" || (code === "undecided" && txId === undefined)) writeId?.handleDoubt();
+        if (code === "not-held" && writeId?.advanceTo(txId))
+          return this.#attempt(question, origin, deadline, redirects);
         throw error;
       }
     }

@@ -3,7 +3,7 @@
  * whether an attempt without an answer arrived. The service executes it only once.
  */
 import { base64 } from "@sealane/wire";
-import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
+import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/session";
 
 const PREFIX_BYTES = 12;
 
@@ -22,15 +22,14 @@ export class WriteIds {
 
   /** @param txId - From an answer. Nothing has checked those of an application. */
   handleCommitted(txId: unknown): void {
-    const [, seqno = 0] = /^\d+\.(\d{1,15})$/.exec(`${txId}`) ?? [];
-    this.#committedSeqno = Math.max(this.#committedSeqno, Number(seqno));
+    this.#committedSeqno = Math.max(this.#committedSeqno, seqnoOf(txId));
   }
 }
 
 /** All attempts of one write. */
 export class WriteId {
   readonly #id: string;
-  readonly #after: number;
+  #after: number;
   readonly #needsAnswer: boolean;
   #isInDoubt = false;
 
@@ -51,14 +50,30 @@ export class WriteId {
    * leaves its id even if it changes nothing.
    */
   get headers(): Headers {
-    return {
-      [this.#needsAnswer ? CALL_ID : WRITE_ID]: this.#id,
-      ...((this.#needsAnswer || this.#isInDoubt) && { "idempotency-key": this.#id }),
-      ...(this.#isInDoubt && { [WRITE_AFTER]: `${this.#after}` }),
-    };
+    const headers: Record<string, string> = { [this.#needsAnswer ? CALL_ID : WRITE_ID]: this.#id };
+    if (this.#needsAnswer || this.#isInDoubt) headers["idempotency-key"] = this.#id;
+    if (this.#isInDoubt) headers[WRITE_AFTER] = `${this.#after}`;
+    else if (this.#after > 0) headers[WRITE_SINCE] = `${this.#after}`;
+    return headers;
   }
 
   handleDoubt(): void {
     this.#isInDoubt = true;
   }
+
+  /**
+   * A node has forgotten the ids of older entries, and names a transaction that is committed.
+   * Unless an attempt is in doubt, the write can only be in a later one.
+   * @returns whether another attempt can succeed.
+   */
+  advanceTo(txId: string | undefined): boolean {
+    if (this.#isInDoubt || seqnoOf(txId) <= this.#after) return false;
+    this.#after = seqnoOf(txId);
+    return true;
+  }
+}
+
+/** @returns 0 for anything but a transaction id. */
+function seqnoOf(txId: unknown): number {
+  return Number(/^\d+\.(\d{1,15})$/.exec(`${txId}`)?.[1] ?? 0);
 }

@@ -518,3 +518,16 @@ test("with `follow`, a wrong certificate of a learned node does not end a call",
   script.continueWith(untrusted);
   expect((await failure(script, client.put("c", 1))).code).toBe("untrusted");
 });
+
+test("a write takes a newer seqno from a node that has forgotten ids", async () => {
+  const script = new Script(committed("2.5"), refusal("not-held", 404, true, "3.90"), committed("3.91"));
+  const since = [];
+  const fetch = (url, init) => {
+    if (init.method === "PUT") since.push(init.headers["write-since"]);
+    return script.fetch(url, init);
+  };
+  const client = clientOf(script, { fetch, follow: false });
+  await script.clock.run(client.put("k", 1));
+  expect(await script.clock.run(client.put("k", 2))).toMatchObject({ txId: "3.91" });
+  expect(since).toEqual([undefined, "5", "90"]);
+});

@@ -138,8 +138,10 @@ test("all attempts of a write have the same id, and say when an earlier one may 
     .flatMap(({ calls }) => calls)
     .map(({ headers }) => headers);
   expect(Object.keys(first ?? {})).toEqual(["write-id"]);
-  expect(third).toEqual({ ...second, "write-after": "7", "idempotency-key": second["write-id"] });
-  expect(Object.keys(fourth ?? {})).toEqual(["write-id"]);
+  const id = second["write-id"];
+  expect(second).toEqual({ "write-id": id, "write-since": "7" });
+  expect(third).toEqual({ "write-id": id, "write-after": "7", "idempotency-key": id });
+  expect(Object.keys(fourth ?? {})).toEqual(["write-id", "write-since"]);
   expect(new Set([first, second, fourth].map((headers) => headers?.["write-id"])).size).toBe(3);
 });
 

@@ -15,6 +15,7 @@ export {
   type Reply,
   WRITE_AFTER,
   WRITE_ID,
+  WRITE_SINCE,
 } from "./session/calls.js";
 export {
   type ClientMessage,

@@ -129,7 +129,7 @@ const ErrorAnswer = object({
     /**
      * The transaction of an `undecided` write. The id is missing if the primary was lost before it
      * could report one. Then only the application can know whether it is safe to send the write
-     * again.
+     * again. If a write gets `not-held`, this is the last committed transaction.
      */
     txId: optional(TxIdText),
   }),

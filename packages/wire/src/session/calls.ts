@@ -46,6 +46,11 @@ export const CALL_ID = "call-id";
  * client first sent the write, or 0 if it knows none.
  */
 export const WRITE_AFTER = "write-after";
+/**
+ * Names the same seqno on an attempt that is not in doubt. The network may hold that attempt back
+ * until a later one is executed, and until the node has forgotten their id.
+ */
+export const WRITE_SINCE = "write-since";
 
 /** Names are lower-case letters, digits, `_` and `-`. Values are printable ASCII. */
 export type Headers = Readonly<Record<string, string>>;

@@ -4,7 +4,7 @@
  */
 import type { IndexedMap } from "@sealane/kv";
 import type { ApplicationTypes } from "@sealane/wire/api";
-import { CALL_ID, WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
+import { CALL_ID, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/session";
 import { type Authenticator, type Everyone, everyone, type Rule } from "./callers.js";
 import { endpointsOf, type HandlersByKind } from "./deprecated.js";
 import type { Endpoint, HistoryEndpoint, ReadEndpoint, WriteEndpoint } from "./endpoint.js";
@@ -131,6 +131,7 @@ export function defineApp<
       WRITE_ID,
       CALL_ID,
       WRITE_AFTER,
+      WRITE_SINCE,
       TRACE_PARENT,
       ...authenticate.flatMap((authenticator) => authenticator.headers ?? []),
     ]),

@@ -101,6 +101,7 @@ export class Writes {
     }
     if (fate === "unknown") throw CANNOT_TELL;
     if (fate !== undefined) throw undecided(EXECUTED_BEFORE, { view: log.replica.viewAt(fate), seqno: fate });
+    if (write?.since !== undefined && !log.state.writeIds.knowsAllAfter(write.since)) throw this.#tooOld();
 
     // An earlier attempt may still arrive. So a repeated write leaves its id whatever it does.
     const isRepeated = write?.after !== undefined;
@@ -129,6 +130,19 @@ export class Writes {
       this.#answerAtCommit(seen, reply, listener.answer, nowMs);
       listener.executed(seen);
     }
+  }
+
+  /**
+   * This attempt may have been overtaken by one whose id is forgotten. If its client still waits,
+   * no other attempt was executed, so the client sends it again with the seqno of this answer.
+   */
+  #tooOld(): RequestError {
+    const { replica } = this.#log;
+    return new RequestError(
+      "not-held",
+      'This node has forgotten ids after "write-since". Send this write again with the seqno of "txId".',
+      { view: replica.viewAt(replica.commitSeqno), seqno: replica.commitSeqno },
+    );
   }
 
   #answerAgain(first: FirstAnswer, request: RoutedRequest, answer: Answering, nowMs: number): void {

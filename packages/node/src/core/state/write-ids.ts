@@ -6,7 +6,7 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import { map, type Transaction, u64, utf8Text } from "@sealane/kv";
 import { type Seqno, utf8, type WriteSet } from "@sealane/wire";
-import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
+import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/session";
 import { callerOfEntry } from "../app/callers.js";
 import { malformed } from "../app/errors.js";
 import { type Fingerprint, RecentWrites } from "./recent-writes.js";
@@ -31,15 +31,25 @@ export interface NamedWrite {
    * seqno. 0 if the client knows no better one.
    */
   readonly after: number | undefined;
+  /** Any other attempt can only be in an entry after this seqno. */
+  readonly since?: number | undefined;
 }
 
 /** @throws RequestError `malformed`. */
 export function writeIn(headers: Headers): NamedWrite | undefined {
-  const [id, after] = [headers[WRITE_ID] ?? headers[CALL_ID], headers[WRITE_AFTER]];
+  const id = headers[WRITE_ID] ?? headers[CALL_ID];
   if (id === undefined) return undefined;
-  if (id.length >= 1 && id.length <= ID_CHARS_MAX && (after === undefined || SEQNO.test(after)))
-    return { id, after: after === undefined ? undefined : Number(after) };
-  throw malformed(`The header "${WRITE_ID}" has 1 to ${ID_CHARS_MAX} characters, and "${WRITE_AFTER}" is a seqno.`);
+  if (id.length < 1 || id.length > ID_CHARS_MAX) {
+    throw malformed(`The header "${WRITE_ID}" has 1 to ${ID_CHARS_MAX} characters.`);
+  }
+  return { id, after: seqnoIn(headers, WRITE_AFTER), since: seqnoIn(headers, WRITE_SINCE) };
+}
+
+function seqnoIn(headers: Headers, name: string): number | undefined {
+  const text = headers[name];
+  if (text === undefined) return undefined;
+  if (SEQNO.test(text)) return Number(text);
+  throw malformed(`The header "${name}" is a seqno, such as 17.`);
 }
 
 /** Records in a transaction what became of a write. */
@@ -85,7 +95,12 @@ export class WriteIds {
     // A user has sent this id, and this request proves no caller. It may come from that user, whose
     // credentials have expired since. It may also come from a stranger.
     if (own === NOBODY) return "unknown";
-    return after > 0 && after < Math.max(this.#from, this.#recent.forgottenSeqno) ? "unknown" : undefined;
+    return after > 0 && !this.knowsAllAfter(after) ? "unknown" : undefined;
+  }
+
+  /** Whether this node knows the ids in all entries after this seqno. */
+  knowsAllAfter(seqno: number): boolean {
+    return seqno >= Math.max(this.#from, this.#recent.forgottenSeqno);
   }
 
   handleAppend(writeSet: WriteSet, at: Seqno): void {
