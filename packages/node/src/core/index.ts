@@ -73,6 +73,7 @@ export { NodeCore } from "./node-core.js";
 export type { Output } from "./output.js";
 export type { Direction, NodeEvent } from "./peers/node-event.js";
 export type { Replication } from "./requests/node-state.js";
+export { ClockComparisons } from "./state/clock-comparisons.js";
 export {
   type CoreConfig,
   SIGNING_DEFAULTS,

@@ -152,10 +152,10 @@ export class Cluster {
     return this.#nowMs;
   }
 
-  /** The timeout of the slowest node. A node waits up to twice as long. */
+  /** The cluster's timeout, or that of a slower node. A node waits up to twice as long. */
   get electionTimeoutMs(): number {
-    if (this.#places.length === 0) return this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS;
-    return Math.max(...this.#places.map(({ config }) => config.timing.electionTimeoutMs));
+    const own = this.#places.map(({ config }) => config.timing.electionTimeoutMs);
+    return Math.max(this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS, ...own);
   }
 
   /** All nodes that were ever created, in order. */

@@ -1,5 +1,6 @@
 /** A real `NodeCore` on a simulated host, with a simulated clock, network and disk. */
 import {
+  ClockComparisons,
   type CoreConfig,
   type Input,
   NodeCore,
@@ -12,7 +13,6 @@ import type { InMemoryNetwork, Transport } from "@sealane/transport";
 import { type NodeId, type Seqno, seqno, type View } from "@sealane/wire";
 import type { DiskState, IssuerKeys, NetworkNode, NodeState, UpgradeState } from "@sealane/wire/api";
 import type { SeededRandom } from "../random.js";
-import { ClockComparison } from "./clock-comparison.js";
 import { NodeClock } from "./node-clock.js";
 import type { NodeObserver } from "./node-observer.js";
 import { type ReadBack, readBack } from "./read-back.js";
@@ -86,6 +86,8 @@ export type RestartOutcome = "up" | "unreadable" | "damaged" | "lost";
 const TURNS_MAX = 1_000;
 /** Like a real host, a node tells its core when the time of day has jumped by at least this. */
 const CLOCK_STEP_MS = 1_000;
+/** How long other nodes need to tell their time of day. */
+const COMPARISON_MS = 20;
 
 export class SimulatedNode {
   readonly snapshots = new SimulatedSnapshots();
@@ -96,7 +98,7 @@ export class SimulatedNode {
   readonly #trace: RunTrace;
   readonly #observer: NodeObserver | undefined;
   readonly #networkAt: SimulatedWorld["networkAt"];
-  readonly #comparison: ClockComparison;
+  readonly #timesOfOthers: SimulatedWorld["timesOfOthers"];
   readonly #answers = new Map<number, (answer: Answer) => void>();
   #core: NodeCore | undefined;
   #transport: Transport | undefined;
@@ -109,6 +111,9 @@ export class SimulatedNode {
   #untilMs = 0;
   /** The time of day minus the time of the timers' clock, as last reported to the core. */
   #aheadMs = 0;
+  #comparisons = new ClockComparisons();
+  /** When the other nodes have next told their time of day, in simulation time. */
+  #compareMs = Number.POSITIVE_INFINITY;
   #certificate: Uint8Array;
   #isPaused = false;
   /** The service's nodes when this node joined. A real node keeps them in a file. */
@@ -129,7 +134,7 @@ export class SimulatedNode {
     this.#trace = world.trace;
     this.#observer = world.observer;
     this.#networkAt = world.networkAt;
-    this.#comparison = new ClockComparison(() => world.timesOfOthers?.(config.id) ?? []);
+    this.#timesOfOthers = world.timesOfOthers;
     this.disk = new SimulatedDisk(world.random);
   }
 
@@ -186,7 +191,7 @@ export class SimulatedNode {
   get wakeMs(): number {
     if (this.#core === undefined || this.#isPaused) return Number.POSITIVE_INFINITY;
     if (this.#turnIsDue) return 0;
-    return Math.min(this.clock.timeOf(this.#untilMs), this.disk.dueMs, this.#comparison.dueMs);
+    return Math.min(this.clock.timeOf(this.#untilMs), this.disk.dueMs, this.#compareMs);
   }
 
   /** The node runs this program from its next start on. */
@@ -366,8 +371,7 @@ export class SimulatedNode {
     for (let turns = 0; turns < TURNS_MAX && this.wakeMs <= nowMs; turns++) {
       const localMs = this.#readClock(nowMs);
       this.#turnIsDue = false;
-      const aheadMs = this.#comparison.take(this.clock, nowMs);
-      if (aheadMs !== undefined) this.#core?.handle({ type: "clock-compared", aheadMs }, localMs);
+      if (this.#compareMs <= nowMs) this.#compareClocks(nowMs, localMs);
       if (this.#untilMs <= localMs) this.#core?.handle({ type: "tick" }, localMs);
       this.#core?.handle({ type: "flush" }, localMs);
       this.#carryOut(nowMs, localMs);
@@ -385,9 +389,18 @@ export class SimulatedNode {
       this.#aheadMs = wallMs - localMs;
       this.#core?.handle({ type: "clock", wallMs }, localMs);
       this.#core?.handle({ type: "clock-compared", aheadMs: undefined }, localMs);
-      this.#comparison.begin(nowMs);
+      this.#comparisons = new ClockComparisons();
+      this.#compareMs = nowMs + COMPARISON_MS;
     }
     return localMs;
+  }
+
+  #compareClocks(nowMs: number, localMs: number): void {
+    const ownMs = this.clock.timeOfDay(nowMs);
+    const answers = (this.#timesOfOthers?.(this.id) ?? []).map((ms) => (ms === undefined ? undefined : ms - ownMs));
+    const { aheadMs, againInMs } = this.#comparisons.handleAnswers(answers, this.replication?.primary !== undefined);
+    this.#compareMs = nowMs + againInMs;
+    if (aheadMs !== undefined) this.#core?.handle({ type: "clock-compared", aheadMs }, localMs);
   }
 
   #carryOut(nowMs: number, localMs: number): void {

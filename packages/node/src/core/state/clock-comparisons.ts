@@ -1,0 +1,67 @@
+/**
+ * Decides what the clocks of the other nodes say about this one, and when to ask them again. The
+ * median decides, so one wrong clock among three misleads nobody. The host asks and waits.
+ */
+import { CLOCKS_DIFFER_MS_MAX } from "./time-of-day.js";
+
+/**
+ * How often to compare. Clocks drift slowly, and a clock that somebody sets is compared at once.
+ */
+const EVERY_MS = 60_000;
+/** A node that seems wrong looks sooner. The other clock may be set, or a third node may return. */
+const WRONG_EVERY_MS = 5_000;
+/** After a start, the other nodes may need a moment. */
+const RETRY_MS = 1_000;
+/** If a service works and still nobody answers, the nodes cannot reach each other's API. */
+const TRIES_MAX = 10;
+
+/** The comparisons of one clock. Make a new one when the node starts, or its clock is set. */
+export class ClockComparisons {
+  /** The last result. */
+  #aheadMs: number | undefined;
+  #triesLeft = TRIES_MAX;
+
+  /**
+   * @param answers - For each other node, how many ms its clock is ahead of this one. Undefined if
+   * it has not answered.
+   * @param knowsPrimary - Without a primary, it is no surprise that nobody answers.
+   * @returns the value for the input `clock-compared` if there is one, and when to compare again.
+   */
+  handleAnswers(
+    answers: readonly (number | undefined)[],
+    knowsPrimary: boolean,
+  ): { readonly aheadMs: number | undefined; readonly againInMs: number } {
+    const differences = answers.filter((each) => each !== undefined);
+    const isSilent = answers.length > 0 && differences.length === 0;
+    this.#triesLeft = knowsPrimary ? this.#triesLeft - 1 : TRIES_MAX;
+    if (isSilent && this.#aheadMs === undefined && this.#triesLeft > 0) {
+      return { aheadMs: undefined, againInMs: RETRY_MS };
+    }
+    const aheadMs = this.#judge(differences, differences.length < answers.length);
+    this.#aheadMs = aheadMs;
+    return { aheadMs, againInMs: isWrong(aheadMs) ? WRONG_EVERY_MS : EVERY_MS };
+  }
+
+  /**
+   * While nodes are missing, silence changes no result, and a clock that was right stays right
+   * unless most of the clocks that were heard differ from it.
+   */
+  #judge(differences: readonly number[], areMissing: boolean): number {
+    const clocks = [0, ...differences];
+    const found = 0 - median(clocks);
+    const before = this.#aheadMs;
+    if (before === undefined || !areMissing) return found;
+    const isTie = 2 * clocks.filter(isWrong).length === clocks.length;
+    return differences.length === 0 || (isTie && !isWrong(before)) ? before : found;
+  }
+}
+
+function isWrong(aheadMs: number): boolean {
+  return Math.abs(aheadMs) > CLOCKS_DIFFER_MS_MAX;
+}
+
+function median(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  const [low = 0, high = 0] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
+  return Math.round((low + high) / 2);
+}
