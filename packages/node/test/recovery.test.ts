@@ -2,7 +2,7 @@
  * Recovering a service from one node, when a majority is lost. `recovery.long.test.ts` has more.
  */
 import { createHash } from "node:crypto";
-import { mkdir, readFile, rename, rm } from "node:fs/promises";
+import { mkdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
@@ -69,7 +69,6 @@ it("a node whose ledger is missing is not recovered, and keeps its identity", as
   await expect(startNode({ ...recover, dataDir: dir })).rejects.toEqual(refused("fault"));
   expect(await held()).toEqual(before);
 
-  await rm(join(dir, "ledger"), { recursive: true });
   for (const name of ["ledger", "state.json"]) await rename(join(away, name), join(dir, name));
   const back = await WatchedNode.start({ ...recover, dataDir: dir });
   expect(await get(back, "kept")).toBe("kept");

@@ -86,6 +86,12 @@ describe("a node", () => {
     await expectRefusal(at(), /belongs to another node/, () => startIn(at("stale")));
   });
 
+  test("does not found a new service when its ledger and state are away", async () => {
+    const at = await copies("stale");
+    for (const name of ["ledger", "state.json"]) await rm(at("stale", name), { recursive: true });
+    await expectRefusal(at(), /its ledger is missing/, () => startIn(at("stale")));
+  });
+
   test("does not start in a backup", async () => {
     const at = await copies("stale-backup");
     await expectRefusal(at(), /holds a backup/, () => startIn(at("stale-backup")));
@@ -106,7 +112,6 @@ describe("after a kill", () => {
   test.each([1, 5, 6])("a founding that wrote %i files starts again, and keeps their keys", async (count) => {
     const at = await copies();
     await mkdir(at("node", "ledger"), { recursive: true });
-    await writeFile(at("node", "state.json"), JSON.stringify({ version: 1, view: 0, votedFor: null, commitSeqno: 0 }));
     for (const name of STEPS.slice(0, count)) await cp(world.path("stale", name), at("node", name));
     const before = keysOf(await contentsOf(at()), () => true);
     await expectSuccess(startIn(at("node")));
@@ -132,8 +137,9 @@ describe("after a kill", () => {
     await expectRefusal(at(), /the backup lacks/, () => restore(at("stale-backup"), at("restored")));
     await expectSuccess(restore(at("backup"), at("restored")));
 
-    // This restore was killed after it wrote its keys.
+    // This restore was killed after it wrote its keys, and before its first new entry.
     await replace(at("restored"), "stale", "ledger");
+    await writeFile(at("restored", "ledger", "ledger_999"), "");
     const file = JSON.parse(await readFile(at("restored", "node.json"), "utf8"));
     await writeFile(at("restored", "node.json"), JSON.stringify({ ...file, recovering: true }));
     await expectRefusal(at(), /restore that again/, () => startIn(at("restored")));

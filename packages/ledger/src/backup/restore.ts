@@ -11,6 +11,7 @@ import { readFrame } from "../entry/entry-frame.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
+import { CHUNK_HEADER_BYTES } from "../limits.js";
 import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { firstEntries } from "./committed-part.js";
@@ -162,6 +163,7 @@ async function checkCopies(found: readonly LedgerFile[], source: BackupContents)
     const name = file.name.startsWith(LEDGER_FOLDER)
       ? parseChunkName(file.name.slice(LEDGER_FOLDER.length))
       : undefined;
+    if (typeof name === "object" && file.size <= CHUNK_HEADER_BYTES) continue; // It has no entry.
     const chunk = chunks.find(({ first }) => typeof name === "object" && first === name.first);
     if (chunk !== undefined && (await hasEntriesOf(chunk.file, file))) continue;
     const snapshot = snapshots.find((each) => `${SNAPSHOTS_FOLDER}${each.name}` === file.name);

@@ -11,7 +11,6 @@ import type { NodeEvent } from "../core/peers/node-event.js";
 import type { Timing, Voting } from "../core/state/config.js";
 import { SIGNING_DEFAULTS, type SigningLimits } from "../core/state/config.js";
 import { readMember } from "../core/state/identity.js";
-import { NOTHING_YET } from "../core/state/restart.js";
 import { DataDir } from "./directory/data-dir.js";
 import { privateFile } from "./directory/private-file.js";
 import { type HeldNode, keylessError, survey } from "./directory/survey.js";
@@ -314,7 +313,6 @@ async function enterService(
     if (threshold !== undefined) checkThreshold(members, threshold);
     const membership = foundService(suite, setup.keys, parseAddress(node.apiAddress).host);
     await dataDir.makeWay();
-    await dataDir.writeHardState(NOTHING_YET); // It tells the next start that no entry was lost.
     await first?.write();
     await record.noteMember(membership);
     await dataDir.writePrivate(privateFile(suite, setup.keys, membership));

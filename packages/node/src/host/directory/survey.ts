@@ -41,7 +41,7 @@ export type Survey =
 /**
  * Reads the directory, and changes nothing.
  * @throws NodeError `data-dir-in-use` if it serves as something else, `data-dir-damaged` if its
- *   files do not belong together.
+ *   files do not belong together, `fault` if a founder has lost its ledger.
  */
 export async function survey(dataDir: DataDir): Promise<Survey> {
   const { path } = dataDir;
@@ -60,10 +60,12 @@ export async function survey(dataDir: DataDir): Promise<Survey> {
   if (!names.includes("node.json")) throw damaged(`${path} has the keys of a node, but node.json is missing`, data);
   const node = await readHeldNode(dataDir, data);
   if (data !== undefined || node.membership === undefined) return node;
-  // Only a founder stores view 0. It does so before its keys, and enters a view with its first
-  // entries.
   const isFounder = node.file.nodes.length === 0 && node.file.formerServices === undefined;
-  return isFounder && (await dataDir.findHardState())?.view === 0 ? { type: "unused" } : node;
+  if (!isFounder || ((await dataDir.findHardState())?.view ?? 0) > 0) return node;
+  // A founder makes this folder first, and enters a view with its first entries.
+  if (names.includes("ledger")) return { type: "unused" };
+  const what = `${path} has the keys of a node, but its ledger is missing. Nothing was changed`;
+  throw new NodeError("fault", `${what}. ${WAYS_OUT}. If it was the last node, restore a backup.`);
 }
 
 /** The error for a directory that has data, but no keys. */
