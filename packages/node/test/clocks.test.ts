@@ -114,7 +114,7 @@ it("a node that starts a year ahead of the others notices it, and runs nothing t
 it("a node forgets no answer by a clock that it has not compared", () => {
   const lone = new LoneCore();
   const txIdOfWrite = (key: string): unknown => {
-    const request = { id: 0, method: "PUT", path: `/records/${key}`, body: utf8('{"value":1}') };
+    const request = { id: 0, method: "PUT", path: "/records/ship", body: utf8(JSON.stringify({ value: key })) };
     lone.core.handle({ type: "request", request: { ...request, headers: { "idempotency-key": key } } }, 0);
     const answer = lone.settle().find((output) => output.type === "respond");
     return JSON.parse(fromUtf8(answer?.body ?? utf8("{}"))).txId;
