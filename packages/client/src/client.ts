@@ -73,7 +73,8 @@ export const ATTEMPT_TIMEOUT_MS_DEFAULT = 15_000;
 export const URLS_MAX = 64;
 
 type WriteStatus = PutAnswer["status"];
-type Rebuild<T> = (txId: string, status: WriteStatus) => T | Promise<T>;
+/** @param wasRepeated - A repeated attempt leaves an entry even if it changes nothing. */
+type Rebuild<T> = (txId: string, status: WriteStatus, wasRepeated?: boolean) => T | Promise<T>;
 
 export class ServiceClient implements Client {
   readonly #exchange: Exchange;
@@ -130,8 +131,13 @@ export class ServiceClient implements Client {
     const deadline = this.#deadline(options);
     const query = [...(options.commit === "async" ? ["commit=async"] : []), ...conditionOf(options.if)].join("&");
     const path = recordPath(recordKey(key)) + (query === "" ? "" : `?${query}`);
-    const question = write("PUT", path, `{"value":${jsonText(value)}}`, readPutAnswer);
-    return this.#write(question, deadline, (txId, status) => ({ txId, status, created: false }));
+    const text = jsonText(value);
+    const question = write("PUT", path, `{"value":${text}}`, readPutAnswer);
+    return this.#write(question, deadline, async (txId, status, wasRepeated) => {
+      if (!wasRepeated) return { txId, status, created: false };
+      const { results } = await batchAnswerOf(this, txId, [[key, JSON.parse(text)]], this.#restOf(deadline));
+      return { txId: results[0]?.result === "unchanged" ? results[0].txId : txId, status, created: false };
+    });
   }
 
   async putMany(
@@ -145,10 +151,9 @@ export class ServiceClient implements Client {
     const body = `{"records":[${pairs.join()}]}`;
     const path = options.if === "absent" ? "/records?if=absent" : "/records";
     const question = write("POST", path, body, (reply) => readBatch(records.length, reply));
-    const { txId, results } = await this.#write(question, deadline, (txId) => {
-      const timeoutMs = Math.max(1, deadline.atMs - this.#clock.nowMs());
-      return batchAnswerOf(this, txId, JSON.parse(body).records, { ...options, timeoutMs });
-    });
+    const { txId, results } = await this.#write(question, deadline, (txId) =>
+      batchAnswerOf(this, txId, JSON.parse(body).records, this.#restOf(deadline)),
+    );
     return results.map((each) => (each.result === "written" ? { result: "written", txId } : each));
   }
 
@@ -159,9 +164,14 @@ export class ServiceClient implements Client {
 
   async remove(key: string, options: RemoveOptions = {}): Promise<boolean> {
     const path = [recordPath(key), ...conditionOf(options.if)].join("?");
-    // A first attempt leaves its id only if it removes the record. Later ones leave their answer.
-    const lost = (txId: string, status: WriteStatus) => ({ txId, status, removed: true });
-    return (await this.#write(write("DELETE", path, "", readRemoved), this.#deadline(options), lost)).removed;
+    const deadline = this.#deadline(options);
+    const lost = async (txId: string, status: WriteStatus, wasRepeated?: boolean) => {
+      if (!wasRepeated) return { txId, status, removed: true };
+      const { seqno } = parseTxId(txId);
+      const { done } = await this.history(key, { ...this.#restOf(deadline), from: seqno, to: seqno }).next();
+      return { txId, status, removed: !done };
+    };
+    return (await this.#write(write("DELETE", path, "", readRemoved), deadline, lost)).removed;
   }
 
   async *list({ prefix, after, order, ...options }: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
@@ -282,7 +292,7 @@ export class ServiceClient implements Client {
       if (!isRemembered) return await rebuild(txId, "committed");
       return await this.#exchange.ask(question, deadline).catch((error: unknown) => {
         if (rebuild === undefined) throw error;
-        return rebuild(txId, "committed");
+        return rebuild(txId, "committed", true);
       });
     } catch (error) {
       throw undecided(txId, true, error);
@@ -321,6 +331,11 @@ export class ServiceClient implements Client {
     const path = `/tx/${txIdText(txId)}`;
     const { status } = await this.#exchange.ask(get(path, readTxStatus), deadline);
     return status;
+  }
+
+  /** The options for a read that is a part of another call. */
+  #restOf({ atMs, signal }: Deadline): CallOptions {
+    return { timeoutMs: Math.max(1, atMs - this.#clock.nowMs()), signal };
   }
 
   #deadline({ signal, timeoutMs }: CallOptions): Deadline {

@@ -48,8 +48,8 @@ const bank = defineApp({
 /** What happens to one attempt. `send` gives it to the node, now or later. */
 type Fate = (send: () => { status: number; text: string }) => Promise<unknown> | unknown;
 
-function service(app = recordsApp, members = []) {
-  const lone = new LoneCore({}, { type: "new", members }, undefined, { app });
+function service(app = recordsApp, members = [], config = {}) {
+  const lone = new LoneCore({}, { type: "new", members }, undefined, { app, ...config });
   lone.settle();
   let id = 0;
   const answers = new Map();
@@ -101,6 +101,17 @@ const executedAnd =
   };
 
 describe("a write whose answer is lost", () => {
+  test("remove and put say that they changed nothing, even if the service has forgotten that", async () => {
+    const { client } = service(recordsApp, [], { answersBytesMax: 1 });
+    const other = client();
+    const { txId } = await other.put("same", 1);
+    const pushOut = () => other.call("PUT /records/other", { body: { value: 1 } });
+    const repeating = () => client(() => {}, executedAnd(pushOut));
+    expect(await repeating().remove("absent")).toBe(false);
+    expect(await repeating().put("same", 1)).toMatchObject({ txId });
+    expect(await client(executedAnd()).remove("same")).toBe(true);
+  });
+
   test("putMany brings no removed record back, and says what it did", async () => {
     const { client } = service();
     const other = client();
