@@ -1,30 +1,37 @@
 /** Runs the same tests once for each planted fault, and once without a fault. */
 import shared from "@sealane/tidy/vitest";
 import { defineConfig } from "vitest/config";
+import { CLIENT_FAULTS } from "./test/mutants/client-faults.js";
 import { FAULTS } from "./test/mutants/faults.js";
 import { NODE_FAULTS } from "./test/mutants/node-faults.js";
 import { type Fault, plant } from "./test/mutants/plant.js";
 
 const CORE_TESTS = ["test/mutants/judge.mutant.ts", "../consensus/test/{spec,reads,transfer}.test.ts"];
 const CLUSTER_TESTS = ["test/mutants/simulation.mutant.ts"];
+const CLIENT_TESTS = ["test/mutants/client.mutant.ts"];
 const NONE: Fault = { name: "none", what: "the core as it is", edits: [] };
-const only = process.env.FAULTS?.split(","); // to run only some faults
+/** Each fault runs against the tests that can find it. */
+const GROUPS = [
+  { faults: [NONE], tests: [...CORE_TESTS, ...CLUSTER_TESTS, ...CLIENT_TESTS] },
+  { faults: FAULTS, tests: CORE_TESTS },
+  { faults: NODE_FAULTS, tests: CLUSTER_TESTS },
+  { faults: CLIENT_FAULTS, tests: CLIENT_TESTS },
+];
+/** Names of faults, or their first words, such as "client:". Default: all faults. */
+const only = process.env.FAULTS?.split(",");
 
 export default defineConfig({
   test: {
-    projects: [NONE, ...FAULTS, ...NODE_FAULTS]
-      .filter(({ name }) => only?.includes(name) ?? true)
-      .map((fault) => ({
+    projects: GROUPS.flatMap(({ faults, tests }) => faults.map((fault) => ({ fault, tests })))
+      .filter(({ fault }) => only?.some((words) => `${fault.name} `.startsWith(`${words} `)) ?? true)
+      .map(({ fault, tests }) => ({
         ...shared,
         plugins: [plant(fault)],
         test: {
           ...shared.test,
           globalSetup: [], // these tests use no keys
           name: fault.name,
-          include: [
-            ...(NODE_FAULTS.includes(fault) ? [] : CORE_TESTS),
-            ...(FAULTS.includes(fault) ? [] : CLUSTER_TESTS),
-          ],
+          include: tests,
           env: { FAULT: fault.name },
           provide: { what: fault.what },
           testTimeout: 600_000,

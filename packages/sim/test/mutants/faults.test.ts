@@ -1,12 +1,13 @@
 /**
- * Planted faults quote the sources. If you change a quoted line, correct the quote in `faults.ts`
- * or `node-faults.ts`.
+ * Planted faults quote the sources. If you change a quoted line, correct the quote in `faults.ts`,
+ * `node-faults.ts` or `client-faults.ts`.
  */
 import { expect, test } from "vitest";
+import { CLIENT_FAULTS } from "./client-faults.js";
 import { FAULTS } from "./faults.js";
 import { NODE_FAULTS } from "./node-faults.js";
 import { plant } from "./plant.js";
 
-test.each([...FAULTS, ...NODE_FAULTS])("the quotes of $name match the sources", (fault) => {
+test.each([...FAULTS, ...NODE_FAULTS, ...CLIENT_FAULTS])("the quotes of $name match the sources", (fault) => {
   expect(() => plant(fault)).not.toThrow();
 });

@@ -7,7 +7,10 @@ import { fileURLToPath } from "node:url";
 import { startVitest } from "vitest/node";
 
 if (process.argv.includes("--help")) {
-  process.stdout.write("Usage: pnpm test:mutants\n\nPlants each known fault, and prints which checks find it.\n");
+  process.stdout.write(
+    "Usage: [FAULTS=NAME,NAME] pnpm test:mutants\n\nPlants each known fault, and prints which checks find it.\n" +
+      'FAULTS chooses faults by their names or first words, such as "B1" or "client:".\n',
+  );
   process.exit(0);
 }
 const root = fileURLToPath(new URL("../..", import.meta.url));

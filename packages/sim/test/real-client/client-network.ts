@@ -16,8 +16,8 @@ import type { VirtualTime } from "./virtual-time.js";
 export const URLS: readonly string[] = Array.from({ length: 7 }, (_, place) => `https://place${place}.sim`);
 const ID_HEADERS = [WRITE_ID, CALL_ID, "idempotency-key"];
 const TRAVEL_MS_MAX = 5;
-/** Shorter than the end of a run, so that the judge sees what every late request has done. */
-const LATE_MS_MAX = 10_000;
+/** A late request gets one of these limits. The calm end of a run is longer than each. */
+const LATE_MS_MAX = [50, 1_000, 8_000, 8_000];
 /** How often a request looks whether its paused node runs again. */
 const PAUSED_POLL_MS = 10;
 
@@ -27,8 +27,9 @@ export interface ClientNetworkParts extends Pick<Stage<unknown, unknown>, "servi
   readonly random: SeededRandom;
   /** The probability that a request is late, and also that its answer is lost. */
   readonly probability: number;
-  /** From this time on, the network has no faults. */
-  readonly calmMs: number;
+  /** The network has faults only between these times. */
+  readonly fromMs: number;
+  readonly untilMs: number;
 }
 
 export class ClientNetwork {
@@ -42,7 +43,7 @@ export class ClientNetwork {
 
   readonly fetch: Fetch = (url, init) =>
     new Promise((resolve, reject) => {
-      const { cluster, service, time, random, probability, calmMs } = this.#parts;
+      const { cluster, service, time, random, probability, fromMs, untilMs } = this.#parts;
       const travel = (arrive: () => void) => time.after(random.upTo(TRAVEL_MS_MAX), arrive);
       const fail = (code: string) => travel(() => reject(new TypeError("fetch failed", { cause: { code } })));
       const { origin } = new URL(url);
@@ -52,12 +53,12 @@ export class ClientNetwork {
         return;
       }
       const request = this.#requestOf(url.slice(origin.length), init);
-      const goesWrong = () => cluster.nowMs < calmMs && random.chance(probability);
+      const goesWrong = () => cluster.nowMs >= fromMs && cluster.nowMs < untilMs && random.chance(probability);
       // A connection either breaks, or is silent until the client gives it up.
       const lose = () => void (random.chance(0.8) && fail("ECONNRESET"));
       if (goesWrong()) {
         lose();
-        time.after(Math.round(LATE_MS_MAX ** Math.sqrt(random.float())), () => this.#deliver(node, request, () => {}));
+        time.after(random.upTo(random.pick(LATE_MS_MAX)), () => this.#deliver(node, request, () => {}));
         return;
       }
       const answered = (answer: Answer) => (goesWrong() ? lose() : travel(() => resolve(fetchAnswer(answer))));

@@ -1,7 +1,6 @@
 /** What users do with the client. Each operation is one call of one of its methods. */
 import type { Client, ClientErrorCode } from "@sealane/client";
 import type { SeededRandom } from "../../src/random.js";
-import { OWNERS } from "./application.js";
 
 export type Input =
   | { readonly type: "get" | "balance"; readonly key: string }
@@ -29,13 +28,28 @@ export type Output =
 
 /** Users take new keys after so many operations. That keeps the search for an order short. */
 const OPERATIONS_PER_GENERATION = 80;
+/** This user only reads. So it stays at a primary that is cut off, while writers move on. */
+export const READER = "reader";
 const NOTE_CHARS_MAX = 6_000;
+const RECORDS = ["get", "put", "put", "remove", "remove", "putMany"] as const;
+const PAYMENTS = ["balance", "pay", "pay", "pay", "pay", "give"] as const;
+/** A run has one of these lists. With a short one, calls meet more often on one key. */
+const MIXES: readonly (readonly Input["type"][])[] = [
+  [...RECORDS, "give"],
+  PAYMENTS,
+  [...RECORDS, ...PAYMENTS, "give"],
+];
 
 /** Chooses the operations of all users of one run. */
 export class Operations {
+  readonly #types: readonly Input["type"][];
   #count = 0;
   /** For each record, the transaction that the last `get` has named. */
   readonly #versions = new Map<string, string>();
+
+  constructor(random: SeededRandom) {
+    this.#types = random.pick(MIXES);
+  }
 
   next(random: SeededRandom, user: string): Input {
     const number = this.#count++;
@@ -45,26 +59,28 @@ export class Operations {
     // Some writes find their value already there, and change nothing.
     const value = (): string => (random.chance(0.25) ? "same" : `v${number}`);
     const version = this.#versions.get(key);
-    const dice = random.float();
-    if (dice < 0.12) return { type: "get", key };
-    if (dice < 0.3) {
-      return { type: "put", key, value: value(), if: [undefined, "absent", version][random.below(3)] };
+    const account = `account${generation}`;
+    const type = random.pick(this.#types.filter((each) => user !== READER || each === "get" || each === "balance"));
+    switch (type) {
+      case "get":
+        return { type, key };
+      case "put":
+        return { type, key, value: value(), if: [undefined, "absent", version][random.below(3)] };
+      case "remove":
+        return { type, key, if: random.chance(0.3) ? version : undefined };
+      case "putMany":
+        return { type, records: keys.map((each) => [each, value()]), if: random.chance(0.5) ? "absent" : undefined };
+      case "balance":
+        return { type, key: account };
+      case "pay":
+        return { type, key: account, amount: random.pick([10, 20, -10, -10, -20]) };
+      default: {
+        // Owners give a thing to each other, and the other user writes notes.
+        const to = { ada: "bob", bob: "ada" }[user];
+        if (to !== undefined) return { type: "give", key: `thing${generation}`, from: user, to };
+        return { type: "note", key: `note${number}`, length: random.upTo(NOTE_CHARS_MAX) };
+      }
     }
-    if (dice < 0.42) return { type: "remove", key, if: random.chance(0.3) ? version : undefined };
-    if (dice < 0.52) {
-      return {
-        type: "putMany",
-        records: keys.map((each) => [each, value()]),
-        if: random.chance(0.5) ? "absent" : undefined,
-      };
-    }
-    if (dice < 0.6) return { type: "balance", key: `account${generation}` };
-    if (dice < 0.82) return { type: "pay", key: `account${generation}`, amount: random.pick([10, 20, -10, -20, -30]) };
-    const [to] = OWNERS.filter((owner) => owner !== user);
-    if (to !== undefined && OWNERS.some((owner) => owner === user)) {
-      return { type: "give", key: `thing${generation}`, from: user, to };
-    }
-    return { type: "note", key: `note${number}`, length: random.upTo(NOTE_CHARS_MAX) };
   }
 
   async perform(client: Client, input: Input): Promise<unknown> {

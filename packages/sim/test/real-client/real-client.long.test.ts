@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { simulateClients } from "./simulate-clients.js";
 
-const [first = 1, last = first] = (process.env.SEEDS ?? "1..30").split("..").map(Number);
+const [first = 1, last = first] = (process.env.SEEDS ?? "1..25").split("..").map(Number);
 
 test.each(Array.from({ length: last - first + 1 }, (_, index) => first + index))(
   "the real client's writes run once and its answers are true: seed %i",

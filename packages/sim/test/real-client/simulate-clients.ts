@@ -13,13 +13,14 @@ import { application, OPERATION, OWNERS, USERS } from "./application.js";
 import { ClientNetwork, URLS } from "./client-network.js";
 import { publishKeys, tokenFor, tokens } from "./issuer.js";
 import { judge } from "./judge.js";
-import { type Input, Operations, type Output } from "./operations.js";
+import { type Input, Operations, type Output, READER } from "./operations.js";
 import { VirtualTime } from "./virtual-time.js";
 
 const SETTINGS_STREAM = 0x7265616c;
 const DURATION_MS = 20_000;
-/** The owners have API keys, and the last user has tokens. */
-const CALLERS = [...OWNERS, ...OWNERS, "eve"];
+/** The owners have API keys, and the others have tokens. */
+const CALLERS = [...OWNERS, ...OWNERS, "eve", READER, READER];
+const FIRST_WRITE_MS = 100;
 const THINK_MS_MAX = 400;
 /** Some notes fill this, and so do about twenty small answers. */
 const ANSWERS_BYTES_MAX = 12_000;
@@ -54,18 +55,22 @@ export async function simulateClients(seed: number, durationMs: number = DURATIO
     durationMs,
     nodes: random.pick([3, 3, 3, 5]),
     kinds: random.pick(KINDS),
-    intensity: random.pick([4, 8, 12]),
+    intensity: random.pick([6, 12]),
     ...(random.chance(0.3) && { snapshotEvery: 60 }),
-    settingsOf: nodeSettings(random),
+    settingsOf: nodeSettings(new SeededRandom(random.u32())),
     subject: { app: application, users: USERS, judge: (committed, operations) => judge(committed, operations, ends) },
   });
   const { cluster } = simulation;
   const time = new VirtualTime(cluster);
   const startUsers = (stage: Stage<Input, Output>): readonly RunningClient[] => {
     publishKeys(cluster);
-    const faults = { probability: random.pick([0.05, 0.15, 0.3]), calmMs: cluster.nowMs + durationMs };
+    const faults = {
+      probability: random.pick([0.05, 0.2, 0.3]),
+      fromMs: cluster.nowMs + FIRST_WRITE_MS,
+      untilMs: cluster.nowMs + durationMs,
+    };
     const network = new ClientNetwork({ ...stage, ...faults, cluster, time, random: new SeededRandom(random.u32()) });
-    const shared = { ...stage, cluster, time, network, operations: new Operations(), ends };
+    const shared = { ...stage, cluster, time, network, operations: new Operations(random), ends };
     return CALLERS.map((name, number) => new User(number, name, new SeededRandom(random.u32()), shared));
   };
   let failure: { readonly cause: unknown } | undefined;
@@ -82,8 +87,19 @@ export async function simulateClients(seed: number, durationMs: number = DURATIO
   return { ...simulation.report(failure), ends: counts };
 }
 
-function nodeSettings(_random: SeededRandom): () => NodeSettings {
-  return () => ({ tokens, answersBytesMax: ANSWERS_BYTES_MAX });
+/**
+ * In half of the runs, most nodes have leases. Each node has its own election timeout. The first
+ * one often has a long one, because such a node seldom becomes the primary later.
+ */
+function nodeSettings(random: SeededRandom): (number: number) => NodeSettings {
+  const memory = random.chance(0.6) && { answersBytesMax: ANSWERS_BYTES_MAX };
+  const hasLeases = random.chance(0.5);
+  return (number) => ({
+    tokens,
+    ...memory,
+    electionTimeoutMs: random.chance(number === 0 ? 0.6 : 0.15) ? 3_000 : 400,
+    ...(hasLeases && random.chance(0.8) && { readLease: { clockDriftMax: random.pick([0.01, 0.1]) } }),
+  });
 }
 
 /** What the users of one run share. */
@@ -134,11 +150,11 @@ class User implements RunningClient {
         return { ...proof, [OPERATION]: `${id}` };
       },
     });
-    for (;;) {
-      await time.sleep(random.upTo(THINK_MS_MAX));
-      if (this.#isStopping) return;
+    // A client's first write is not safe from forgotten ids (its README, "Limits"). So it comes
+    // before the faults.
+    let input: Input = { type: "put", key: `first${number}`, value: "first", if: undefined };
+    for (await time.sleep(0); !this.#isStopping; input = operations.next(random, name)) {
       this.isIdle = false;
-      const input = operations.next(random, name);
       id = history.invoke(number, input, cluster.nowMs);
       const end = await operations.perform(client, input).then(
         (answer): Output => ({ answer }),
@@ -151,6 +167,7 @@ class User implements RunningClient {
       ends.set(id, end);
       history.complete(id, outcomeOf(end), cluster.nowMs);
       this.isIdle = true;
+      await time.sleep(random.upTo(THINK_MS_MAX));
     }
   }
 }

@@ -1,0 +1,90 @@
+/**
+ * Faults that break "a write runs once" or "an answer is true". Only the simulation with the real
+ * client can find them.
+ */
+import type { Fault } from "./plant.js";
+
+function fault(
+  name: string,
+  what: string,
+  ...edits: readonly (readonly [file: string, find: string, replace: string])[]
+): Fault {
+  return { name: `client: ${name}`, what, edits: edits.map(([file, find, replace]) => ({ file, find, replace })) };
+}
+
+const CLIENT = "client/src/client.ts";
+const WRITE_IDS = "client/src/write-ids.ts";
+const WRITES = "node/src/core/requests/writes.ts";
+const FIND_FATE = "const fate = write && log.state.writeIds.find(write, callerId);";
+const IS_CALL = 'request.headers["call-id"] !== undefined';
+const FIND_ANSWER = "const first = keyed && firstAnswer(tx, keyed, fate !== undefined);";
+
+export const CLIENT_FAULTS: readonly Fault[] = [
+  fault(
+    "new id after a roll-back",
+    "a write takes a new id when its transaction was rolled back",
+    [CLIENT, "const writeId = this.#writeIds.next(", "let writeId = this.#writeIds.next("],
+    [
+      CLIENT,
+      "        txId = undefined;\n",
+      "        txId = undefined;\n        named.writeId = writeId = this.#writeIds.next(rebuild === undefined);\n",
+    ],
+  ),
+  fault("batch written again", "putMany sends its batch again to learn the results", [
+    CLIENT,
+    "batchAnswerOf(this, txId, JSON.parse(body).records, this.#restOf(deadline)),",
+    'this.putMany(records, { ...this.#restOf(deadline), if: "absent" }).then((results) => ({ txId, results })),',
+  ]),
+  fault("call without id", "call sends only an idempotency key", [
+    WRITE_IDS,
+    "  get headers(): Headers {\n",
+    '  get headers(): Headers {\n    if (this.#needsAnswer) return { "idempotency-key": this.#id };\n',
+  ]),
+  fault("call after large answers", "a call runs again when other answers have pushed out its own", [
+    WRITES,
+    "if (fate !== undefined) throw undecided(",
+    `if (fate !== undefined && !(${IS_CALL})) throw undecided(`,
+  ]),
+  fault("call after a clock jump", "a call runs again when the clock says that its answer is too old", [
+    WRITES,
+    FIND_FATE,
+    `const isOld = ${IS_CALL} && firstAnswer(tx, keyed, true) && !firstAnswer(tx, keyed, false);\n` +
+      "const fate = isOld ? undefined : write && log.state.writeIds.find(write, callerId);",
+  ]),
+  fault("refused call runs later", "the refusal of a repeated call is not recorded", [
+    WRITES,
+    "if (!isRepeated || !isRefusal(error, FINAL)) throw error;",
+    `if (!isRepeated || !isRefusal(error, FINAL) || ${IS_CALL}) throw error;`,
+  ]),
+  fault("refusal at once", "a refusal does not wait until what it saw is committed and the newest", [
+    WRITES,
+    "this.#answerAsRead(refusal(error), NOT_CONFIRMED, listener.answer, nowMs);",
+    "listener.answer(refusal(error));",
+  ]),
+  fault("doubt forgotten", 'a write in doubt ends with a later error such as "Nothing was changed"', [
+    CLIENT,
+    "(isRefused || !writeId.isInDoubt)",
+    '(isRefused || !writeId.isInDoubt || error.code === "no-quorum")',
+  ]),
+  fault("forbidden in doubt", "a write in doubt ends with forbidden", [
+    CLIENT,
+    "(isRefused || !writeId.isInDoubt)",
+    '(isRefused || !writeId.isInDoubt || error.code === "forbidden")',
+  ]),
+  fault("rule before first answer", "a committed write that took its caller's right away gets forbidden", [
+    WRITES,
+    FIND_ANSWER,
+    "try { route.run(beginWithEnds(log.store), request, circumstances); }\n" +
+      `catch (error) { if (error.code === "forbidden") throw error; }\n${FIND_ANSWER}`,
+  ]),
+  fault("late attempt after a snapshot", "a node runs a late first attempt although it has forgotten ids", [
+    WRITES,
+    "throw this.#tooOld();",
+    ";",
+  ]),
+  fault("lease without promises", "a primary assumes that its peers refuse votes for as long as it would", [
+    "consensus/src/reads.ts",
+    " && lease.isPromised(node, nowMs);",
+    ";",
+  ]),
+];

@@ -1,0 +1,21 @@
+/**
+ * Runs the real client against simulated clusters with one planted fault, until a run fails.
+ * Without a fault, none may fail.
+ */
+import { expect, test } from "vitest";
+import { simulateClients } from "../real-client/simulate-clients.js";
+
+const SEEDS = 200;
+/** Without a fault, a few seeds are enough. */
+const SEEDS_WITHOUT_FAULT = 6;
+
+test("the fault is found", async ({ task }) => {
+  const seeds = process.env.FAULT === "none" ? SEEDS_WITHOUT_FAULT : SEEDS;
+  const found: string[] = [];
+  for (let seed = 1; seed <= seeds && found.length === 0; seed++) {
+    const { violation } = await simulateClients(seed);
+    if (violation !== undefined) found.push(`${violation.code} (seed ${seed})`);
+  }
+  task.meta.caughtBy = { own: [], public: [], simulation: found };
+  if (process.env.FAULT === "none") expect(found).toEqual([]);
+});
