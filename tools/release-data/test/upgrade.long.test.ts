@@ -114,8 +114,9 @@ test("nodes that meet 0.1.0 say that all nodes must stop, and that upgrades the 
   for (const { log } of [...service.nodes, newJoiner]) expect(log).not.toMatch(message);
 
   // Once the service uses later formats, 0.1.0 no longer starts in its directories.
-  for (const node of service.nodes) await node.stop();
-  await service.resume(TODAY, service.nodes, "--upgrade-after", "1");
+  const all = [...service.nodes, newJoiner]; // The primary's flag counts, and any node may lead.
+  for (const node of all) await node.stop();
+  await service.resume(TODAY, all, "--upgrade-after", "1");
   await until(async () => Object(await contentAt(service.server(), "/node/upgrade")).formats > 1);
   await third.stop();
   await expect(third.start(earlier, "start")).rejects.toThrow("state.json");
