@@ -94,7 +94,7 @@ function service(app = recordsApp, members = [], config = {}) {
 
 /** The attempt is executed, its answer is lost, and then something happens. */
 const executedAnd =
-  (meanwhile = () => {}): Fate =>
+  (meanwhile: () => unknown = () => {}): Fate =>
   (send) => {
     send();
     return meanwhile();
