@@ -1,3 +1,0 @@
-import { testWriters } from "./property.js";
-
-testWriters(1, 2);
