@@ -6,7 +6,7 @@ export const SIMULATOR = "simulator.html";
 
 /** @returns what stands below an example; empty unless it is a whole module with a simulation. */
 export function frameFor(example: string): string {
-  const isModule = /^import .+ from "@sealane\/sim";$/m.test(example);
+  const isModule = /^import .+ from "@?sealane\/sim";$/m.test(example);
   if (!isModule || !example.includes("export default defineSimulation(")) return "";
   const address = `/${SIMULATOR}#${fragmentOf({ run: { seed: 1 }, source: example })}`;
   // The browser loads the frame when the reader opens it. The sandbox is for code that readers paste.

@@ -4,7 +4,7 @@ import * as node from "@sealane/node/core";
 import { defineSimulation, type FailureSearch } from "../simulation/find-failure.js";
 import { Refused } from "../workload/workload.js";
 
-/** What such a module can import. */
+/** What such a module can import, also under the names of the one package `sealane`. */
 const PACKAGES: Readonly<Record<string, unknown>> = {
   "@sealane/kv": kv,
   "@sealane/node": node,
@@ -30,7 +30,7 @@ export function simulationIn(source: string): FailureSearch<unknown, unknown> {
 }
 
 function load(name: string): unknown {
-  const found = PACKAGES[name];
+  const found = PACKAGES[name.replace(/^sealane\//, "@sealane/")];
   if (found === undefined) throw new Error(`This page has only ${Object.keys(PACKAGES).join(", ")}, not ${name}.`);
   return found;
 }
