@@ -39,6 +39,8 @@ export async function batchAnswerOf(
 /** A JSON text that does not depend on the order of names. */
 function sorted(value: unknown): string {
   return JSON.stringify(value, (_, each) =>
-    each?.constructor === Object ? Object.fromEntries(Object.entries(each).sort(([a], [b]) => (a < b ? -1 : 1))) : each,
+    typeof each === "object" && each !== null && !Array.isArray(each)
+      ? Object.fromEntries(Object.entries(each).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : each,
   );
 }

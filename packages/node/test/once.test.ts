@@ -115,11 +115,11 @@ describe("a write whose answer is lost", () => {
   test("putMany brings no removed record back, and says what it did", async () => {
     const { client } = service();
     const other = client();
-    const same = await other.put("same", { a: 1, b: 2 });
+    const same = await other.put("same", { a: 1, constructor: 2 });
     const changed = await other.put("changed", 1);
     await other.put("taken", 0);
     const meanwhile = () => Promise.all([other.remove("removed"), other.put("changed", 2), other.put("taken", 1)]);
-    const records = Object.entries({ removed: 1, kept: 1, same: { b: 2, a: 1 }, changed: 1, taken: 1 });
+    const records = Object.entries({ removed: 1, kept: 1, same: { constructor: 2, a: 1 }, changed: 1, taken: 1 });
     const results = await client(executedAnd(meanwhile)).putMany(records, { if: "absent" });
     const { txId } = await other.get("kept");
     expect(results).toEqual([
