@@ -1,7 +1,7 @@
 /**
  * Carries the promises for a lease from a backup to its primary (docs/spec/node.md §5.2).
- * A primary that uses no lease answers 404, and so does one of release 0.2.0. It then gets no more
- * promises in its view.
+ * A primary that uses no lease answers 404, and so does a primary of release 0.2.0. The backup
+ * then sends no more promises in that view.
  */
 import type { LeasePromise, Replica } from "@sealane/consensus";
 import { utf8, View } from "@sealane/wire";

@@ -26,7 +26,7 @@ import type { Execution } from "./execution.js";
 
 /** A write is refused with these codes because of the data. A repeated write records them. */
 const FINAL: ReadonlySet<string> = new Set(["conflict", "not-found"]);
-/** Rights are data too. But whoever lacks them must not be able to write an entry. */
+/** Rights are data too. But a caller without them must not be able to write an entry. */
 const FROM_STATE: ReadonlySet<string> = new Set([...FINAL, "forbidden", "unauthenticated"]);
 
 export interface WriteListener {
