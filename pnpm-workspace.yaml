@@ -47,6 +47,7 @@ catalog:
   "@stryker-mutator/vitest-runner": 9.6.1
   "@types/cli-progress": 3.11.6
   "@types/node": 20.19.43
+  "@types/proxy-from-env": 1.0.4
   "@types/ws": 8.18.2
   ajv: 8.20.0
   ajv-formats: 3.0.1
@@ -54,8 +55,11 @@ catalog:
   cborg: 6.1.5
   cli-progress: 3.12.0
   commander: 14.0.3
+  csv-parse: 7.0.3
   fast-check: 4.10.2
   hono: 4.13.19
+  http-proxy-agent: 9.1.0
+  https-proxy-agent: 9.1.0
   jose: 6.3.1
   kubernetes-models: 5.1.0
   oxlint: 1.94.0
@@ -64,6 +68,7 @@ catalog:
   playwright-core: 1.65.1
   preact: 11.2.0
   prom-client: 15.1.3
+  proxy-from-env: 2.1.0
   qr: 0.7.0
   qrcode-generator: 2.0.4
   s3rver: 3.7.1
@@ -77,6 +82,7 @@ catalog:
   vitest: 4.1.12
   ws: 8.23.0
   yaml: 2.9.1
+  yup: 1.7.1
   zod: 4.6.7
 
 # The reference and the guard of releases need the last TypeScript that has an API for such tools.
