@@ -20,4 +20,5 @@ export {
   view,
 } from "./ids.js";
 export { remoteNetwork } from "./remote-network.js";
+export { safeLines, safeText, shellWord } from "./safe-text.js";
 export { type MapWrites, PUBLIC_PREFIX, type WriteSet } from "./write-set.js";
