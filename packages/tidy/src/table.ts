@@ -37,6 +37,7 @@ const PURE_PACKAGES = [
   "@sealane/channel",
   "@sealane/consensus",
   "@sealane/crypto",
+  "@sealane/crypto/input",
   "@sealane/kv",
   "@sealane/ledger",
   "@sealane/ledger/append",
@@ -48,6 +49,7 @@ const PURE_PACKAGES = [
 const APP_WORKSPACE = [
   "@sealane/client",
   "@sealane/crypto",
+  "@sealane/crypto/input",
   "@sealane/crypto/native",
   "@sealane/ledger",
   "@sealane/ledger/append",
@@ -78,10 +80,16 @@ function beside(main: Part, entry: string, more: Partial<Part>): Part {
 }
 
 const crypto = pure([], CRYPTO_NPM);
-const ledger = pure(["@sealane/crypto", ...WIRE], ["cborg"]);
+const ledger = pure(["@sealane/crypto", "@sealane/crypto/input", ...WIRE], ["cborg"]);
 const channel = pure(["@sealane/crypto", ...WIRE]);
 const transport = pure(WIRE);
-const client = pure(["@sealane/crypto", "@sealane/ledger", "@sealane/ledger/receipt", ...WIRE]);
+const client = pure([
+  "@sealane/crypto",
+  "@sealane/crypto/input",
+  "@sealane/ledger",
+  "@sealane/ledger/receipt",
+  ...WIRE,
+]);
 const sim = pure(
   [
     ...PURE_PACKAGES,
@@ -107,6 +115,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     crypto,
     beside(crypto, "src/native.ts", { node: ["node:crypto"] }),
     { ...crypto, entry: "src/simulated.ts" },
+    { ...pure([]), entry: "src/input.ts" },
     { ...pure([], ["@noble/curves", "@noble/hashes"]), entry: "src/verifier.ts" },
     beside(crypto, "src/testing.ts", { ...testing, npm: [...CRYPTO_NPM, ...testing.npm] }),
   ],
@@ -208,7 +217,11 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "cli-progress",
         "commander",
         "create-sealane",
+        "csv-parse",
+        "http-proxy-agent",
+        "https-proxy-agent",
         "pino",
+        "proxy-from-env",
         "yaml",
       ],
       node: "all",
