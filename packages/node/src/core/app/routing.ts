@@ -1,5 +1,7 @@
 /** Finds the route for a request. Routes are named `"METHOD /path/:param"`. */
 import { malformed, RequestError } from "./errors.js";
+import { methodNotAllowed } from "./http.js";
+import type { Lists } from "./query.js";
 
 export interface RoutePattern {
   readonly method: string;
@@ -55,8 +57,11 @@ export class Router<R extends RoutePattern> {
     const parts = path.slice(1).split("/");
     const route = search(this.#root, parts, 0, (branch) => branch.routes.get(method));
     if (route !== undefined) return { route, params: paramsOf(route, parts) };
-    if (search(this.#root, parts, 0, ({ routes }) => routes.size > 0 || undefined) === true)
-      throw new RequestError("method-not-allowed", `This path does not support ${method}. Use another method.`);
+    const methods = new Set<string>();
+    search(this.#root, parts, 0, ({ routes }) => {
+      for (const other of routes.keys()) methods.add(other);
+    });
+    if (methods.size > 0) throw methodNotAllowed(method, [...methods]);
     throw new RequestError(
       "not-found",
       "This service does not serve this path. GET /openapi.json lists those of its application.",
@@ -104,16 +109,32 @@ export function nameOf({ method, segments }: RoutePattern): string {
 
 const NO_QUERY: Readonly<Record<string, string>> = {};
 
-/** Splits a request target into its path and its query parameters. */
+/**
+ * Splits a request target into its path and its query parameters. In the query, `+` is a space, as
+ * forms and `URLSearchParams` write it (WHATWG URL §5.1).
+ * @returns in `lists` the parameters that come more than once. `query` has their last values.
+ */
 export function parseTarget(target: string): {
   readonly path: string;
   readonly query: Readonly<Record<string, string>>;
+  readonly lists?: Lists;
 } {
   const [path, search] = cut(target, "?");
   if (search === "") return { path, query: NO_QUERY };
-  const pairs = search.split("&").filter((pair) => pair !== "");
-  const query = pairs.map((pair) => cut(pair, "=").map(decodePart));
-  return { path, query: Object.fromEntries(query) };
+  const values = new Map<string, string[]>();
+  for (const pair of search.replaceAll("+", " ").split("&")) {
+    if (pair === "") continue;
+    const [name = "", value = ""] = cut(pair, "=").map(decodePart);
+    if (values.get(name)?.push(value) === undefined) values.set(name, [value]);
+  }
+  const query = Object.fromEntries([...values].map(([name, list]) => [name, list.at(-1) ?? ""]));
+  const lists = [...values].filter(([, list]) => list.length > 1);
+  return lists.length === 0 ? { path, query } : { path, query, lists: Object.fromEntries(lists) };
+}
+
+/** Whether a client that resolves this path (RFC 3986 §5.2.4) would arrive at another one. */
+export function hasDotSegment(path: string): boolean {
+  return /\\|\/(\.|%2e){1,2}(\/|$)/i.test(path);
 }
 
 /** Cuts a text at the first separator. */
