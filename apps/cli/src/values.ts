@@ -4,7 +4,7 @@
  */
 import { isRecordKey } from "@sealane/client";
 import { formatAddress, NodeId, parseAddress, parseTxId, type TxId, WireError } from "@sealane/wire";
-import { isStoredKey } from "@sealane/wire/api";
+import { isName, isStoredKey, KEY_CHARS_MAX, KEY_RULE, nameRule, USER_ID_CHARS_MAX } from "@sealane/wire/api";
 import { InvalidArgumentError } from "commander";
 
 /** Where a server listens; port 0 lets the system choose one. */
@@ -71,10 +71,9 @@ export function memberId(text: string): string {
   throw new InvalidArgumentError("Expected a member id: 64 lower-case hex digits.");
 }
 
-/** A user's id, as `UserId` of `@sealane/wire` allows it. */
 export function userId(text: string): string {
-  if (/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(text)) return text;
-  throw new InvalidArgumentError("Expected 1 to 64 letters, digits, dots, underscores and hyphens.");
+  if (isName(text, USER_ID_CHARS_MAX)) return text;
+  throw new InvalidArgumentError(`A user's id has ${nameRule(USER_ID_CHARS_MAX)}.`);
 }
 
 /** The id of a ballot, or its beginning. */
@@ -99,15 +98,15 @@ export function storedKey(text: string): string {
 
 export function recordKey(text: string): string {
   if (isRecordKey(text)) return text;
-  throw new InvalidArgumentError("Expected 1 to 256 characters of A-Z a-z 0-9 . _ ~ -");
+  throw new InvalidArgumentError(`A key has ${KEY_RULE}.`);
 }
 
-/** Leaves room for a hyphen and the line number in a key of 256 characters. */
-const PREFIX = /^[A-Za-z0-9._~-]{1,240}$/;
+/** Leaves room in a key for a hyphen and the line number. */
+const PREFIX_CHARS_MAX = KEY_CHARS_MAX - 16;
 
 export function keyPrefix(text: string): string {
-  if (PREFIX.test(text)) return text;
-  throw new InvalidArgumentError("Expected 1 to 240 characters of A-Z a-z 0-9 . _ ~ -");
+  if (isName(text, PREFIX_CHARS_MAX)) return text;
+  throw new InvalidArgumentError(`A prefix has ${nameRule(PREFIX_CHARS_MAX)}.`);
 }
 
 function readAddress(text: string): ListenAddress {

@@ -3,7 +3,7 @@
  * others may have changed the records since.
  */
 import { parseTxId } from "@sealane/wire";
-import type { BatchAnswer, BatchResult } from "@sealane/wire/api";
+import { type BatchAnswer, type BatchResult, Decimal, writeJson } from "@sealane/wire/api";
 import type { Client, PutManyOptions } from "./interface.js";
 
 export async function batchAnswerOf(
@@ -38,9 +38,9 @@ export async function batchAnswerOf(
 
 /** A JSON text that does not depend on the order of names. */
 function sorted(value: unknown): string {
-  return JSON.stringify(value, (_, each) =>
-    typeof each === "object" && each !== null && !Array.isArray(each)
-      ? Object.fromEntries(Object.entries(each).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : each,
-  );
+  if (typeof value !== "object" || value === null || value instanceof Decimal) return writeJson(value ?? null);
+  if (Array.isArray(value)) return `[${value.map(sorted)}]`;
+  return `{${Object.entries(value)
+    .map(([name, member]) => `${JSON.stringify(name)}:${sorted(member)}`)
+    .sort()}}`;
 }

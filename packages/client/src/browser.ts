@@ -7,7 +7,7 @@ export function connect(options: ConnectOptions): Client {
   return new ServiceClient(options, browserPlatform);
 }
 
-export { isRecordKey } from "@sealane/wire/api";
+export { Decimal, isRecordKey } from "@sealane/wire/api";
 export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT, URLS_MAX } from "./client.js";
 export { BACKOFF_MS_MAX, BACKOFF_MS_MIN, createClient } from "./deprecated.js";
 export { ClientError } from "./errors.js";

@@ -1,23 +1,27 @@
 /**
  * The methods of a client. Each one makes a request and reads its answer. `Exchange` does the rest.
  */
-import { backoffMs, formatTxId, parseTxId, utf8, WireError } from "@sealane/wire";
+import { backoffMs, formatTxId, fromUtf8, parseTxId, utf8, WireError } from "@sealane/wire";
 import {
   BATCH_RECORDS_MAX,
   type Ballot,
   type BallotAnswer,
   type BatchAnswer,
+  exactNumber,
   type GovernanceState,
   type HistoricalEntry,
   isRecordKey,
+  KEY_RULE,
   type NetworkState,
   type NodeState,
+  type NumberReader,
   parseBallotAnswer,
   parseBatchAnswer,
   parseEntriesPage,
   parseGovernanceState,
   parseHistoricalEntry,
   parseJson,
+  parseJsonNumbers,
   parseKeyHistoryPage,
   parseNetworkState,
   parseNodeState,
@@ -27,8 +31,10 @@ import {
   parseRemoveAnswer,
   parseTxStatusResponse,
   parseWriteAnswer,
+  plainNumber,
   type RecordAnswer,
   type TxStatus,
+  writeJson,
 } from "@sealane/wire/api";
 import { checkCall, type Headers, type Reply } from "@sealane/wire/session";
 import { batchAnswerOf } from "./batch-answer.js";
@@ -82,6 +88,7 @@ export class ServiceClient implements Client {
   readonly #clock: Clock;
   readonly #random: () => number;
   readonly #timeoutMs: number;
+  readonly #readNumber: NumberReader;
   readonly #serviceCertificate: string | undefined;
 
   /** @throws {ClientError} `malformed` when a URL or a timeout is invalid. */
@@ -89,6 +96,7 @@ export class ServiceClient implements Client {
     this.#clock = options.clock ?? systemClock;
     this.#random = options.random ?? systemRandom;
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
+    this.#readNumber = options.numbers === "exact" ? exactNumber : plainNumber;
     this.#serviceCertificate = options.serviceCertificate;
     const origins = originsOf(options.urls, platform.pageOrigin);
     const attemptTimeoutMs = duration(options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS_DEFAULT);
@@ -117,7 +125,7 @@ export class ServiceClient implements Client {
       path,
       headers,
       body: body === undefined ? NO_BODY : utf8(jsonText(body)),
-      read: readAny,
+      read: this.#values((value) => value),
     };
     const deadline = this.#deadline(request);
     return method === "GET" ? this.#exchange.ask(question, deadline) : this.#write(question, deadline);
@@ -135,7 +143,12 @@ export class ServiceClient implements Client {
     const question = write("PUT", path, `{"value":${text}}`, readPutAnswer);
     return this.#write(question, deadline, async (txId, status, wasRepeated) => {
       if (!wasRepeated) return { txId, status, created: false };
-      const { results } = await batchAnswerOf(this, txId, [[key, JSON.parse(text)]], this.#restOf(deadline));
+      const { results } = await batchAnswerOf(
+        this,
+        txId,
+        [[key, parseJsonNumbers(text, this.#readNumber)]],
+        this.#restOf(deadline),
+      );
       return { txId: results[0]?.result === "unchanged" ? results[0].txId : txId, status, created: false };
     });
   }
@@ -147,19 +160,19 @@ export class ServiceClient implements Client {
     const deadline = this.#deadline(options);
     if (records.length > BATCH_RECORDS_MAX)
       throw malformed(`a batch has at most ${BATCH_RECORDS_MAX} records, not ${records.length}`);
-    const pairs = records.map(([key, value]) => `["${recordKey(key)}",${jsonText(value)}]`);
+    const pairs = records.map(([key, value]) => `[${JSON.stringify(recordKey(key))},${jsonText(value)}]`);
     const body = `{"records":[${pairs.join()}]}`;
     const path = options.if === "absent" ? "/records?if=absent" : "/records";
     const question = write("POST", path, body, (reply) => readBatch(records.length, reply));
     const { txId, results } = await this.#write(question, deadline, (txId) =>
-      batchAnswerOf(this, txId, JSON.parse(body).records, this.#restOf(deadline)),
+      batchAnswerOf(this, txId, Object(parseJsonNumbers(body, this.#readNumber)).records, this.#restOf(deadline)),
     );
     return results.map((each) => (each.result === "written" ? { result: "written", txId } : each));
   }
 
   async get(key: string, options: GetOptions = {}): Promise<RecordAnswer> {
     const path = recordPath(key) + (options.consistency === "serializable" ? "?consistency=serializable" : "");
-    return this.#get(path, readRecord, options);
+    return this.#get(path, this.#values(parseRecordAnswer), options);
   }
 
   async remove(key: string, options: RemoveOptions = {}): Promise<boolean> {
@@ -177,7 +190,7 @@ export class ServiceClient implements Client {
   async *list({ prefix, after, order, ...options }: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
     for (let next = after; ; ) {
       const { path } = targetOf("GET /records", { query: { prefix, after: next, order } });
-      const page = await this.#get(path, readRecords, options);
+      const page = await this.#get(path, this.#values(parseRecordsPage), options);
       yield* page.records;
       if (page.next === null) return;
       next = page.next;
@@ -201,12 +214,22 @@ export class ServiceClient implements Client {
   }
 
   history(key: string, options: RangeOptions = {}): AsyncGenerator<RecordChange, void, undefined> {
-    return pages(`${recordPath(key)}/history`, options, this.#book(readKeyHistory, options), ({ changes }) => changes);
+    return pages(
+      `${recordPath(key)}/history`,
+      options,
+      this.#book(this.#values(parseKeyHistoryPage), options),
+      ({ changes }) => changes,
+    );
   }
 
   changes({ prefix = "", ...options }: ChangesOptions = {}): AsyncGenerator<RecordsChange, void, undefined> {
     const path = `/changes?prefix=${encodeURIComponent(prefix)}`;
-    return pages(path, options, this.#book(readRecordsHistory, options), ({ transactions }) => transactions);
+    return pages(
+      path,
+      options,
+      this.#book(this.#values(parseRecordsHistoryPage), options),
+      ({ transactions }) => transactions,
+    );
   }
 
   entries(options: RangeOptions = {}): AsyncGenerator<HistoricalEntry, void, undefined> {
@@ -319,6 +342,11 @@ export class ServiceClient implements Client {
     return this.#exchange.ask(get(path, read), this.#deadline(options));
   }
 
+  /** Reads an answer that holds the values of users. */
+  #values<T>(parse: (value: unknown) => T): (reply: Reply) => T {
+    return ({ body }) => parse(parseJsonNumbers(fromUtf8(body), this.#readNumber));
+  }
+
   /** How to get the pages of a history. */
   #book<P>(read: (reply: Reply) => P, options: CallOptions): Book<P> {
     return {
@@ -378,14 +406,9 @@ function json<T>(parse: (value: unknown) => T): (reply: Reply) => T {
   return ({ body }) => parse(parseJson(body));
 }
 
-const readAny = json((value) => value);
 const readPutAnswer = json(parsePutAnswer);
-const readRecord = json(parseRecordAnswer);
-const readRecords = json(parseRecordsPage);
 const readRemoved = json(parseRemoveAnswer);
 const readTxStatus = json(parseTxStatusResponse);
-const readKeyHistory = json(parseKeyHistoryPage);
-const readRecordsHistory = json(parseRecordsHistoryPage);
 const readEntries = json(parseEntriesPage);
 const readEntry = json(parseHistoricalEntry);
 const readNodeState = json(parseNodeState);
@@ -401,24 +424,20 @@ function conditionOf(condition: string | undefined): readonly string[] {
 
 function recordPath(key: string): string {
   // Release 0.1.0 could store these two keys. A URL keeps them only if they are escaped twice.
-  return `/records/${key === "." || key === ".." ? "%252E".repeat(key.length) : recordKey(key)}`;
+  return `/records/${key === "." || key === ".." ? "%252E".repeat(key.length) : encodeURIComponent(recordKey(key))}`;
 }
 
 function recordKey(key: string): string {
   if (isRecordKey(key)) return key;
-  throw malformed('a key has 1 to 256 characters of A-Z a-z 0-9 . _ ~ - and is not "." or ".."');
+  throw malformed(`a key has ${KEY_RULE}`);
 }
 
 function jsonText(value: unknown): string {
-  let text: string | undefined;
   try {
-    // For functions and symbols, JSON.stringify returns undefined, unlike its type says.
-    text = JSON.stringify(value);
+    return writeJson(value);
   } catch (cause) {
-    throw malformed("the value is not valid JSON", cause);
+    throw malformed(cause instanceof WireError ? cause.message : "the value cannot be written as JSON", cause);
   }
-  if (text === undefined) throw malformed("the value is not valid JSON");
-  return text;
 }
 
 function txIdText(txId: string): string {

@@ -24,7 +24,7 @@ export function connect(options: ConnectOptions): Client {
   return new ServiceClient(options, nodePlatform(options));
 }
 
-export { isRecordKey } from "@sealane/wire/api";
+export { Decimal, isRecordKey } from "@sealane/wire/api";
 export type { CallOptions } from "./call-options.js";
 export type { Fetch, FetchAnswer, FetchInit } from "./carriers/platform.js";
 export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT, URLS_MAX } from "./client.js";

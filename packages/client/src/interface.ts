@@ -37,6 +37,12 @@ export interface ConnectOptions {
    * request, so it can return another token when the last one has expired.
    */
   readonly headers?: (() => Headers) | undefined;
+  /**
+   * The client rounds no number that it reads. One that has more digits than a `number` keeps
+   * becomes a `bigint` if it is whole, and otherwise a `Decimal`. With `exact`, so does every whole
+   * number beyond 2^53, and a double that was written with 17 digits. Use it for 64-bit ids.
+   */
+  readonly numbers?: "exact" | undefined;
   /** The time limit for a call, including all retries. Default 30,000. */
   readonly timeoutMs?: number | undefined;
   /** The time limit for one attempt at one node. Default 15,000. */
@@ -187,15 +193,17 @@ export interface Client {
   call(endpoint: string, request?: CallRequest): Promise<unknown>;
   /**
    * Writes a record. If it has this value already, nothing changes.
-   * @param key - 1 to 256 characters of `A-Z a-z 0-9 . _ ~ -`, but not "." or "..".
-   * @param value - A JSON value, at most 1 MiB as text and with at most 32,768 values and names.
+   * @param key - 1 to 256 characters, such as `ada@example.org` or `orders/2024/17`.
+   * @param value - A JSON value, at most 1 MiB as text and with about 131,000 values and names. It
+   * may hold a `bigint` or a `Decimal`.
+   * @throws {ClientError} `malformed` for what JSON cannot keep, such as a `Set` or `NaN`.
    */
   put(key: string, value: unknown, options?: PutOptions): Promise<PutAnswer>;
   /**
    * Writes many records in one transaction. This is much faster than as many calls of `put`. If
    * it fails, all records have the same fate.
    * @param records - Keys and values as in `put`, at most 1,000 and each key once. Together they
-   * have at most 1 MiB as JSON, and about 32,000 values and names.
+   * have at most 1 MiB as JSON, and about 131,000 values and names.
    * @returns one result for each record, in the same order.
    * @example
    * const results = await client.putMany([["ship-1", { name: "Vega" }], ["ship-2", { name: "Lyra" }]]);

@@ -359,7 +359,7 @@ test("putMany refuses an answer for another number of records, and too many reco
   expect(await failure(script, clientOf(script).putMany([["a", 1]]))).toMatchObject({ cause: { code: "bad-answer" } });
   const many = Array.from({ length: 1_001 }, (_, index) => [`k${index}`, index] as const);
   expect(await failure(script, clientOf(script).putMany(many))).toMatchObject({ code: "malformed" });
-  expect(await failure(script, clientOf(script).putMany([["a/b", 1]]))).toMatchObject({ code: "malformed" });
+  expect(await failure(script, clientOf(script).putMany([["a\nb", 1]]))).toMatchObject({ code: "malformed" });
   expect(script.seen.length).toBe(1);
 });
 
@@ -410,9 +410,9 @@ test("the client rejects invalid arguments before it sends anything", async () =
   const loop: unknown[] = [];
   loop.push(loop);
   const calls = [
-    ...["", "a/b", "ä", "x".repeat(257)].map((key) => () => client.get(key)),
+    ...["", "a\nb", "a ", "\ud800", "x".repeat(257)].map((key) => () => client.get(key)),
     ...[".", ".."].map((key) => () => client.put(key, 1)),
-    ...[undefined, 1n, loop, () => 1].map((value) => () => client.put("k", value)),
+    ...[undefined, loop, () => 1].map((value) => () => client.put("k", value)),
     ...["", "2", "2.x", "-1.2", "2.1/../x"].map((txId) => () => client.status(txId)),
     () => client.get("k", { timeoutMs: 0 }),
     () => client.get("k", { timeoutMs: Number.NaN }),

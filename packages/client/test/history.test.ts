@@ -184,7 +184,7 @@ describe("client.history", () => {
   });
 
   test("rejects an invalid key", () => {
-    expect(() => clientOf("hang").client.history("a/b")).toThrow(expect.objectContaining({ code: "malformed" }));
+    expect(() => clientOf("hang").client.history("a\nb")).toThrow(expect.objectContaining({ code: "malformed" }));
   });
 });
 

@@ -3,9 +3,10 @@
  * keys must have equal bytes, and all codecs here guarantee that.
  */
 import { fromUtf8, utf8 } from "@sealane/wire";
+import { exactNumber, onlyNumber, parseJsonNumbers } from "@sealane/wire/api";
 import { Reader, Writer } from "@sealane/wire/codec";
 import { KvError } from "./errors.js";
-import { canonicalJson } from "./json.js";
+import { canonicalExactJson, canonicalJson } from "./json.js";
 import type { KeyPrefix } from "./range.js";
 
 /**
@@ -59,14 +60,21 @@ export const u64: Codec<number> = {
  * Compact JSON with sorted keys, so that equal values have equal bytes.
  * @param parse - Checks what `JSON.parse` returned, and returns a T or throws. For example, the
  * `parse` method of a zod schema.
+ * @param options - With `numbers: "exact"`, a value may hold a `bigint` or a `Decimal`. `parse`
+ * then gets a `bigint` for each whole number beyond 2^53, a `Decimal` for other numbers that a
+ * `number` would round, and a `number` for the rest. Without it, the codec refuses such numbers.
  * @example
  * const ports = map("ports", { key: utf8Text, value: json((value) => z.array(z.string()).parse(value)) });
  */
-export function json<T>(parse: (value: unknown) => T): Codec<T> {
+export function json<T>(parse: (value: unknown) => T, options: { readonly numbers?: "exact" } = {}): Codec<T> {
+  const [write, readNumber] =
+    options.numbers === "exact" ? [canonicalExactJson, exactNumber] : [canonicalJson, onlyNumber];
   return {
-    encode: (value) => utf8(canonicalJson(value)),
+    encode: (value) => utf8(write(value)),
     decode(bytes) {
-      const value: unknown = orMalformed("bytes that are not JSON", () => JSON.parse(fromUtf8(bytes)));
+      const value: unknown = orMalformed("bytes that are not JSON, or a number that it would round", () =>
+        parseJsonNumbers(fromUtf8(bytes), readNumber),
+      );
       return orMalformed("JSON with another structure", () => parse(value));
     },
   };

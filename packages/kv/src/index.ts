@@ -1,3 +1,4 @@
+export { Decimal } from "@sealane/wire/api";
 export { type Codec, json, rawBytes, u64, utf8Text } from "./codecs.js";
 export * from "./deprecated/exports.js";
 export { KvError, type KvErrorCode } from "./errors.js";

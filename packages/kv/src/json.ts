@@ -1,4 +1,5 @@
 /** JSON with exactly one text for each value: without white space, and with sorted keys. */
+import { Decimal } from "@sealane/wire/api";
 import { KvError } from "./errors.js";
 import { JSON_DEPTH_MAX } from "./limits.js";
 
@@ -9,34 +10,44 @@ import { JSON_DEPTH_MAX } from "./limits.js";
  * @throws {KvError} `malformed` for any other value, and for nesting deeper than `JSON_DEPTH_MAX`.
  */
 export function canonicalJson(value: unknown): string {
-  return write(value, 0);
+  return write(value, 0, false);
 }
 
-function write(value: unknown, depth: number): string {
+/** Like `canonicalJson`, but it also writes a `bigint`, a `Decimal`, and the sign of -0. */
+export function canonicalExactJson(value: unknown): string {
+  return write(value, 0, true);
+}
+
+function write(value: unknown, depth: number, isExact: boolean): string {
   if (depth > JSON_DEPTH_MAX) throw new KvError("malformed", `JSON may nest at most ${JSON_DEPTH_MAX} deep`);
   if (typeof value === "string") return JSON.stringify(value);
   if (value === null || typeof value === "boolean") return String(value);
-  if (typeof value === "number" && Number.isFinite(value)) return String(value);
-  if (Array.isArray(value)) return writeArray(value, depth);
-  if (typeof value === "object" && isPlain(value)) return writeObject(value, depth);
+  if (typeof value === "number" && Number.isFinite(value))
+    return isExact && Object.is(value, -0) ? "-0" : String(value);
+  if (Array.isArray(value)) return writeArray(value, depth, isExact);
+  if (typeof value === "object" && isPlain(value)) return writeObject(value, depth, isExact);
+  if (typeof value === "bigint" || value instanceof Decimal) {
+    if (isExact) return String(value);
+    throw new KvError("malformed", 'a bigint or a Decimal needs the codec json(parse, { numbers: "exact" })');
+  }
   throw new KvError("malformed", `JSON cannot represent this ${typeof value}`);
 }
 
 // Both functions extend one string. Building a list and joining it takes several times as long, and
 // strangers choose how long it is.
 
-function writeArray(items: readonly unknown[], depth: number): string {
+function writeArray(items: readonly unknown[], depth: number, isExact: boolean): string {
   let text = "";
-  for (const item of items) text += `${text === "" ? "[" : ","}${write(item, depth + 1)}`;
+  for (const item of items) text += `${text === "" ? "[" : ","}${write(item, depth + 1, isExact)}`;
   return text === "" ? "[]" : `${text}]`;
 }
 
-function writeObject(members: object, depth: number): string {
+function writeObject(members: object, depth: number, isExact: boolean): string {
   let text = "";
   for (const name of Object.keys(members).sort()) {
     const member: unknown = Reflect.get(members, name);
     if (member === undefined) continue;
-    text += `${text === "" ? "{" : ","}${JSON.stringify(name)}:${write(member, depth + 1)}`;
+    text += `${text === "" ? "{" : ","}${JSON.stringify(name)}:${write(member, depth + 1, isExact)}`;
   }
   return text === "" ? "{}" : `${text}}`;
 }

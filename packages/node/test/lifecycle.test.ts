@@ -242,7 +242,7 @@ describe("a node does not start", () => {
 
   it("in a directory that needs a later release, and says which one", async () => {
     const dir = await copyOf(stoppedNode());
-    const needs = { formats: 3, release: "0.9.0", hint: "a field of that release" };
+    const needs = { formats: 9, release: "0.9.0", hint: "a field of that release" };
     await writeFile(join(dir, "state.json"), JSON.stringify({ version: 3, needs, epoch: 7 }));
     const error = await startNode(resumeIn(dir)).catch((cause: unknown) => cause);
     expect(error).toEqual(refused("release-too-old"));

@@ -179,7 +179,7 @@ async function requestsTo(
     "GET /tx/:txId/entry": { path: `/tx/${committed}/entry` },
     "GET /openapi.json": { path: "/openapi.json" },
     "POST /node/join": {
-      path: "/node/join?formats=2",
+      path: "/node/join?formats=3",
       body: { publicKey: spki, nodeAddress: "127.0.0.1:3", apiAddress: "127.0.0.1:3" },
     },
     "PUT /node/addresses": { path: "/node/addresses", body: { nodeAddress, apiAddress } },

@@ -365,7 +365,7 @@ export function selfSigned(keyPair: KeyPair, ...hosts: readonly string[]): Crede
 /** Sends the join request of a node that has this key. */
 export function joinAs({ node }: WatchedNode, keyPair: KeyPair, nodeAddress = "127.0.0.1:1"): Promise<Reply> {
   const body = { publicKey: base64(keyPair.publicKey.spki), nodeAddress, apiAddress: nodeAddress };
-  return call(node, "POST", "/node/join?formats=2", body, selfSigned(keyPair));
+  return call(node, "POST", "/node/join?formats=3", body, selfSigned(keyPair));
 }
 
 /** Votes to trust a node, as the member whose key is in the directory of `first`. */

@@ -7,8 +7,6 @@ export {
   ERROR_MESSAGE_CHARS_MAX,
   type ErrorAnswer,
   type ErrorCode,
-  isRecordKey,
-  isStoredKey,
   parseBatchAnswer,
   parseErrorAnswer,
   parseRecordAnswer,
@@ -83,6 +81,15 @@ export {
   parseJoinResponse,
   parseNodeAddresses,
 } from "./api/join.js";
+export {
+  Decimal,
+  exactNumber,
+  type NumberReader,
+  onlyNumber,
+  parseJsonNumbers,
+  plainNumber,
+} from "./api/json-numbers.js";
+export { isName, isRecordKey, isStoredKey, KEY_CHARS_MAX, KEY_RULE, nameRule, USER_ID_CHARS_MAX } from "./api/names.js";
 export { applySchema, type Schema } from "./api/schema.js";
 export {
   countsForMajorities,
@@ -120,3 +127,4 @@ export {
   type User,
   type UsersPage,
 } from "./api/users.js";
+export { writeJson } from "./api/write-json.js";

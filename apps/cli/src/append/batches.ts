@@ -10,8 +10,8 @@ export interface BatchBounds {
   readonly bytesMax: number;
 }
 
-/** `["",],`, around each record of a batch. */
-const PAIR_BYTES = 6;
+/** `[,],`, around each record of a batch. */
+const PAIR_BYTES = 4;
 
 /**
  * Gives each line a key. Yields a batch when it is full, and also when no line comes within one
@@ -41,7 +41,7 @@ export async function* inBatches(
       if (next.done === true) return;
       for (const { line, value, bytes } of next.value) {
         const key = `${prefix}-${line}`;
-        const pairBytes = key.length + bytes + PAIR_BYTES;
+        const pairBytes = Buffer.byteLength(JSON.stringify(key)) + bytes + PAIR_BYTES;
         if (batch.length > 0 && batchBytes + pairBytes > bytesMax) yield take();
         batch.push({ line, key, value });
         batchBytes += pairBytes;

@@ -40,7 +40,7 @@ test.each([
   ['{"a": 1', "line 3 is not JSON"],
   ["1 2", "line 3 is not JSON"],
   [Uint8Array.of(0x22, 0xff, 0x22), "line 3 is not UTF-8 text"],
-  ["9007199254740993", "line 3 cannot be stored exactly: a whole number"],
+  ["1e999", "line 3 cannot be stored exactly: a number is outside"],
 ])("the error names the invalid line: %o", async (bad, message) => {
   const seen: number[] = [];
   const source = readLines(chunksOf("1\n2\n", bad, "\n4\n"));

@@ -1,6 +1,6 @@
 /** Reads newline-delimited JSON. Each line is one record. Blank lines are skipped, but counted. */
 import { fromUtf8, WireError } from "@sealane/wire";
-import { parseExactJson } from "@sealane/wire/api";
+import { exactNumber, parseExactJson, writeJson } from "@sealane/wire/api";
 import { CliError, EXIT_FAILURE } from "../cli-error.js";
 
 const VALUE_BYTES_MAX = 1024 * 1024;
@@ -59,7 +59,7 @@ export async function* readLines(
 function recordValue(text: string, name: string): unknown {
   const value = exactJson(text, name);
   if (text.length <= 200 || !MAY_BE_TOO_LARGE.test(text)) return value;
-  const sent = JSON.stringify(value);
+  const sent = writeJson(value);
   exactJson(`{"value":${sent}}`, name); // the node counts what the request adds
   if (Buffer.byteLength(sent) <= VALUE_BYTES_MAX) return value;
   throw new CliError(`${name} has more than 1 MiB of JSON. Split the value`);
@@ -86,9 +86,7 @@ export function exactJson(
   exitCode = EXIT_FAILURE,
 ): unknown {
   try {
-    // `JSON.parse` changes some values, such as whole numbers above 2^53. The service could not
-    // notice that.
-    return parseExactJson(text);
+    return parseExactJson(text, exactNumber);
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
     if (!isJson(text)) throw new CliError(`${name} is not JSON. ${hint}`, { exitCode });

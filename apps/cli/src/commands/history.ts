@@ -1,6 +1,7 @@
 /** `sealane history`: asks a service for committed changes. */
 import type { RangeOptions } from "@sealane/client";
 import { formatTxId, type TxId } from "@sealane/wire";
+import { writeJson } from "@sealane/wire/api";
 import { type Command, Option } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
@@ -47,8 +48,8 @@ export function addHistory(program: Command, io: Io): void {
         printEach(client.history(key, range), flags, (change) =>
           io.printLine(
             flags.json === true
-              ? JSON.stringify(change)
-              : `${change.txId}  ${"removed" in change ? "removed" : JSON.stringify(change.value)}`,
+              ? writeJson(change)
+              : `${change.txId}  ${"removed" in change ? "removed" : writeJson(change.value)}`,
           ),
         ),
       );

@@ -51,7 +51,7 @@ export async function withService<T>(
   const { connect } = await import("@sealane/client");
   const { url: urls = [URL_DEFAULT], timeout: timeoutMs } = options;
   const clientCertificate = await clientCertificateOf(options);
-  const client = connect({ urls, serviceCertificate: service.pem, timeoutMs, clientCertificate });
+  const client = connect({ urls, serviceCertificate: service.pem, timeoutMs, clientCertificate, numbers: "exact" });
   try {
     return await work(client, service);
   } finally {

@@ -1,5 +1,6 @@
 /** The answers to clients: for writes, reads and the status of a transaction, and errors. */
 import { documentParser, TxIdText } from "./document.js";
+import { isStoredKey, KEY_CHARS_MAX } from "./names.js";
 import {
   boolean,
   json,
@@ -16,20 +17,6 @@ import {
 
 /** The longest message of an error. */
 export const ERROR_MESSAGE_CHARS_MAX = 1_000;
-const RECORD_KEY = /^[A-Za-z0-9._~-]{1,256}$/;
-
-/**
- * Whether a text is a valid key for a write. "." and ".." are not, because they have a special
- * meaning in URLs.
- */
-export function isRecordKey(text: string): boolean {
-  return RECORD_KEY.test(text) && text !== "." && text !== "..";
-}
-
-/** Whether a record with this key may exist. Release 0.1.0 also stored "." and "..". */
-export function isStoredKey(text: string): boolean {
-  return RECORD_KEY.test(text);
-}
 
 const TxStatus = oneOf("unknown", "pending", "committed", "invalid");
 /**
@@ -45,15 +32,15 @@ export type TxStatusResponse = TypeOf<typeof TxStatusResponse>;
 const WriteAnswer = openObject({ txId: TxIdText, status: oneOf("committed", "pending") });
 export type WriteAnswer = TypeOf<typeof WriteAnswer>;
 
-const KEY_EXPECTED = "expected 1 to 256 characters of A-Z a-z 0-9 . _ ~ -";
-const RecordAnswer = object({ key: text(256, isStoredKey, KEY_EXPECTED), value: json, txId: TxIdText });
+const Key = text(2 * KEY_CHARS_MAX, isStoredKey, "expected the key of a record");
+const RecordAnswer = object({ key: Key, value: json, txId: TxIdText });
 /** `GET /records/:key`. `txId` names the transaction that wrote the value. */
 export type RecordAnswer = TypeOf<typeof RecordAnswer>;
 
 const RecordsPage = object({
   records: list(RecordAnswer, 1_000),
   /** The `after` of the next page. Null after the last one. */
-  next: nullable(text(256)),
+  next: nullable(Key),
 });
 /** `GET /records`. */
 export type RecordsPage = TypeOf<typeof RecordsPage>;

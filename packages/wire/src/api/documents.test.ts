@@ -113,7 +113,7 @@ describe.each([
 
   test("is refused when a field is missing or has another type, and the message names the field", () => {
     for (const field of Object.keys(document)) {
-      for (const value of [undefined, 1.5, true, {}, "?"]) {
+      for (const value of [undefined, 1.5, true, {}, "\n"]) {
         if (field === "value") continue; // an application may add any JSON
         const message = refusal(() => parse({ ...document, [field]: value }));
         expect(message).toContain(field);

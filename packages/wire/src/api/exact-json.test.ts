@@ -52,6 +52,12 @@ test.each([
 test.each([
   ["9007199254740993", "send it as text"],
   ["[-1234567890123456789]", "send it as text"],
+  ["99999999999999.99", "more digits"],
+  ["1.000000000000000001", "more digits"],
+  ["1234567890123456789.0", "more digits"],
+  ["9007199254740993.0", "more digits"],
+  ["36028797018963968.0", "more digits"],
+  ["1234567890123456.78", "more digits"],
   [`1${"0".repeat(400)}`, "send it as text"],
   ["1e309", "outside the range"],
   ["-1e-400", "outside the range"],

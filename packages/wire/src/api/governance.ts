@@ -123,7 +123,7 @@ const BALLOT_LABEL = "sealane/governance/ballot/2";
 /**
  * Returns an action as one line of text, such as `remove-node:<node id>`: its type, then its
  * fields. Members sign this text, and the ledger stores their ballots under it. Only the last field
- * may contain a colon.
+ * may contain a colon. In the id and the roles of a user, `%`, `:` and `,` are percent-encoded.
  */
 export function actionName(action: GovernanceAction): string {
   switch (action.type) {
@@ -143,9 +143,9 @@ export function actionName(action: GovernanceAction): string {
     case "remove-member":
       return `${action.type}:${action.memberId}`;
     case "set-user":
-      return `${action.type}:${action.userId}:${action.user.roles.join()}:${action.user.credentials.map(credentialText).join()}`;
+      return `${action.type}:${escaped(action.userId)}:${action.user.roles.map(escaped).join()}:${action.user.credentials.map(credentialText).join()}`;
     case "remove-user":
-      return `${action.type}:${action.userId}`;
+      return `${action.type}:${escaped(action.userId)}`;
     case "set-recovery-threshold":
       return `${action.type}:${action.threshold}`;
   }
@@ -167,13 +167,24 @@ export function parseActionName(name: string): GovernanceAction {
     "transfer-primary": { nodeId: first, view: Number(second) },
     "add-member": { publicKey: first, ...given(second, "encryptionKey"), ...given(third, "replaces") },
     "remove-member": { memberId: first },
-    "set-user": { userId: first, user: { roles: listOf(second), credentials: listOf(third).map(credentialIn) } },
-    "remove-user": { userId: first },
+    "set-user": {
+      userId: unescaped(first),
+      user: { roles: listOf(second).map(unescaped), credentials: listOf(third).map(credentialIn) },
+    },
+    "remove-user": { userId: unescaped(first) },
     "set-recovery-threshold": { threshold: Number(first) },
   };
   const action = parseAction({ type, ...(Object.hasOwn(fields, type) ? fields[type] : {}) });
   if (actionName(action) !== name) throw new WireError("malformed", "this is not the name of an action");
   return action;
+}
+
+function escaped(name: string): string {
+  return name.replace(/[%:,]/g, encodeURIComponent);
+}
+
+function unescaped(text: string): string {
+  return text.replace(/%(?:25|3A|2C)/g, decodeURIComponent);
 }
 
 /** `api-key=<digest>`, and `@<until>` if it ends. */

@@ -3,6 +3,7 @@
  * tokens.
  */
 import { documentParser, Sha256Text } from "./document.js";
+import { isName, nameRule, ROLE_CHARS_MAX, USER_ID_CHARS_MAX } from "./names.js";
 import {
   integer,
   json,
@@ -25,14 +26,15 @@ const CREDENTIALS_MAX = 8;
 /** Issuers change a key every few weeks, and publish the next one before. */
 const ISSUER_KEYS_MAX = 32;
 
-const USER_ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
-const ROLE = /^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$/;
 /** The largest RSA key has 4,096 bits. */
 const BASE64_URL = /^[A-Za-z0-9_-]{1,700}$/;
 
-/** It has no "@", unlike the ids that callers with a token get. */
-export const UserId = text(64, (id) => USER_ID.test(id), "expected 1 to 64 letters, digits, . _ -");
-const RoleName = text(32, (name) => ROLE.test(name), "expected 1 to 32 letters, digits, . _ -");
+export const UserId = name(USER_ID_CHARS_MAX);
+const RoleName = name(ROLE_CHARS_MAX);
+
+function name(charsMax: number): Shape<string> {
+  return text(2 * charsMax, (value) => isName(value, charsMax), `expected ${nameRule(charsMax)}`);
+}
 
 const Credential = object({
   type: oneOf("certificate", "api-key"),

@@ -178,7 +178,7 @@ describe("a repeated request", () => {
     expect(ask("POST /draws", { key: "a" })).toEqual(first);
     expect(ask("POST /draws", { key: "a", user: "ada" })).not.toEqual(first);
     expect(ask("POST /draws", { key: "b" })).not.toEqual(first);
-    expect(ask("POST /sums/1", { key: "a", body: { amount: 1 } })).toMatchObject(refusal(409, "conflict"));
+    expect(ask("POST /sums/1", { key: "a", body: { amount: 1 } })).toMatchObject(refusal(422, "conflict"));
     const created = ask("POST /sums/1", { key: "c", body: { amount: 1 } });
     expect([created.status, ask("POST /sums/1", { key: "c", body: { amount: 1 } })]).toEqual([201, created]);
   });

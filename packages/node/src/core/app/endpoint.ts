@@ -9,20 +9,27 @@ import type { MapHandle, Reader, Transaction } from "@sealane/kv";
 import type { NodeId, TxId } from "@sealane/wire";
 import {
   applySchema,
+  exactNumber,
   type HistoryRange,
   type InputOf,
   type KeyChanges,
   type MapChanges,
+  type NumberReader,
   type OutputOf,
   type PathParams,
   parseExactJson,
+  plainNumber,
   type Schema,
   type Serialized,
 } from "@sealane/wire/api";
+import { assertTakesAnyData, takesAnyData } from "../state/formats.js";
 import { atOnce } from "./at-once.js";
 import { type Caller, type Credentials, type Everyone, type Rule, requireAllowed } from "./callers.js";
+import { type Conditions, conditionsIn } from "./conditions.js";
 import { malformed, RequestError } from "./errors.js";
+import { checkedQuery, type Lists } from "./query.js";
 import type { Random } from "./random.js";
+import { answerText } from "./request.js";
 
 /** What a handler knows about a request. */
 export interface EndpointRequest<Params = unknown, Query = unknown, Body = unknown, Who = Caller | undefined> {
@@ -30,7 +37,7 @@ export interface EndpointRequest<Params = unknown, Query = unknown, Body = unkno
   readonly caller: Who;
   /** The `:name` parts of the path, percent-decoded. */
   readonly params: Params;
-  /** The parameters after `?`, percent-decoded. If a name is given twice, the last value counts. */
+  /** The parameters after `?`, decoded. One may come twice only if the schema takes a list. */
   readonly query: Query;
   /** The JSON body, as its schema returned it. Undefined without a schema. */
   readonly body: Body;
@@ -41,6 +48,8 @@ export interface EndpointRequest<Params = unknown, Query = unknown, Body = unkno
   readonly now: number;
   /** Use it instead of `Math.random()` and `crypto`. */
   readonly random: Random;
+  /** The headers `If-Match` and `If-None-Match`. Only a `conditional` endpoint gets them. */
+  readonly conditions?: Conditions | undefined;
 }
 
 /** Any value, as a query without a schema has them. */
@@ -62,6 +71,8 @@ interface Asked<Path, Nobody, Params, Query, Reply> {
    * returns.
    */
   readonly reply?: Reply;
+  /** Says that the handler honours `conditions`. Other endpoints refuse a request that has them. */
+  readonly conditional?: boolean;
 }
 
 type RequestOf<Path, Nobody, Params, Query, Body> = EndpointRequest<
@@ -111,6 +122,8 @@ export interface RoutedRequest extends Credentials {
   readonly target: string;
   readonly params: Readonly<Record<string, string>>;
   readonly query: Readonly<Record<string, string>>;
+  /** All values of the parameters that came more than once. */
+  readonly lists?: Lists | undefined;
   readonly body: Uint8Array;
   /**
    * The node that sent the request for itself, not for a client. Only requests to routes for nodes
@@ -137,6 +150,8 @@ export type Endpoint<Path = never, T = unknown> = (ReadEndpoint | WriteEndpoint 
 export interface Description {
   /** Whether it allows `everyone`. */
   readonly isOpen: boolean;
+  /** Whether it honours `If-Match` and `If-None-Match`. */
+  readonly isConditional?: boolean;
   readonly params?: Optional<AnySchema>;
   readonly query?: Optional<AnySchema>;
   readonly body?: Optional<AnySchema>;
@@ -246,10 +261,15 @@ export function write<
   definition: Asked<Path, Nobody, Params, Query, Reply> & {
     /**
      * The schema of the JSON body. Without one, a request with a body is refused. The body holds at
-     * most 32,768 values. For a field with any JSON value use `z.unknown()`, not `z.json()`: the
+     * most 131,072 values. For a field with any JSON value use `z.unknown()`, not `z.json()`: the
      * value is valid JSON already, and checking it again takes longer than all other work.
      */
     readonly body?: Body;
+    /**
+     * With `exact`, the schema gets a `bigint` for each whole number beyond 2^53, and a `Decimal`
+     * for other numbers that a `number` would round. Default: the node refuses such a body.
+     */
+    readonly numbers?: "exact";
     /**
      * Returns the fields of the JSON answer. The node adds the field `txId`. It also adds the field
      * `status` (`committed` or `pending`) if there is none.
@@ -264,7 +284,7 @@ export function write<
     type: "write",
     description: describe(definition),
     run: (tx, request, circumstances) =>
-      checkedWrite(definition.reply, atOnce(handler(tx, accept(tx, request, circumstances)))),
+      sendable(checkedWrite(definition.reply, atOnce(handler(tx, accept(tx, request, circumstances))))),
   };
 }
 
@@ -369,6 +389,8 @@ export interface ReplyDetails {
    * Ignored when the handler writes nothing.
    */
   readonly claimsDigest?: Uint8Array;
+  /** Further headers of the answer to a read, such as `etag`. Their names are in lower case. */
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /** The answer of a write, with details for the node. `detailed` makes it. */
@@ -410,7 +432,13 @@ type Accept = (state: Reader, request: RoutedRequest, circumstances: Circumstanc
  * All decisions that do not depend on the request are made here, once.
  */
 function acceptWith(
-  definition: { readonly allow: unknown; readonly params?: Optional<AnySchema>; readonly query?: Optional<AnySchema> },
+  definition: {
+    readonly allow: unknown;
+    readonly params?: Optional<AnySchema>;
+    readonly query?: Optional<AnySchema>;
+    readonly numbers?: "exact";
+    readonly conditional?: boolean;
+  },
   bodySchema: Optional<AnySchema>,
 ): Accept {
   const { params: paramsSchema, query: querySchema } = definition;
@@ -418,8 +446,10 @@ function acceptWith(
   return (state, raw, { caller, now, random }) => {
     const params = paramsSchema === undefined ? raw.params : applySchema(paramsSchema, raw.params, "path");
     if (rule !== undefined) requireAllowed(rule, state, caller, params);
-    const query = querySchema === undefined ? raw.query : applySchema(querySchema, ownQuery(raw.query), "query");
-    return { caller, params, query, body: readBody(bodySchema, raw.body), now, random };
+    const query = querySchema === undefined ? raw.query : checkedQuery(querySchema, ownQuery(raw.query), raw.lists);
+    const body = readBody(bodySchema, raw.body, definition.numbers && ((text) => storableNumber(state, text)));
+    const request = { caller, params, query, body, now, random };
+    return definition.conditional === true ? { ...request, conditions: conditionsIn(raw.headers) } : request;
   };
 }
 
@@ -428,9 +458,13 @@ function ownQuery({ commit, consistency, ...own }: RoutedRequest["query"]): Rout
   return own;
 }
 
-function describe({ allow, ...schemas }: { readonly allow: unknown } & Omit<Description, "isOpen">): Description {
+function describe({
+  allow,
+  conditional,
+  ...schemas
+}: { readonly allow: unknown; readonly conditional?: boolean } & Omit<Description, "isOpen">): Description {
   const { params, query, body, reply } = schemas;
-  return { isOpen: typeof allow !== "function", params, query, body, reply };
+  return { isOpen: typeof allow !== "function", isConditional: conditional === true, params, query, body, reply };
 }
 
 /** @throws {TypeError} when a handler returned something else than its endpoint says. */
@@ -449,8 +483,30 @@ function checkedWrite(schema: Optional<AnySchema>, returned: unknown): unknown {
   return detailed(checked(schema, returned.body), returned.details);
 }
 
-function readBody(schema: Optional<AnySchema>, body: Uint8Array): unknown {
-  if (schema !== undefined) return applySchema(schema, parseExactJson(body), "body");
+/**
+ * The node writes the answer after the commit. Then it could no longer refuse the write.
+ * @throws {TypeError} when JSON cannot keep the answer.
+ */
+function sendable(returned: unknown): unknown {
+  const { body } = withDetails(returned);
+  if (body === undefined || body === null) return returned;
+  answerText(body);
+  // The node copies the members, which leaves the `toJSON` of a class behind.
+  if (Object.getPrototypeOf(body) !== Object.prototype) answerText({ ...body });
+  return returned;
+}
+
+/** While nodes of 0.2.0 may read it, a number must be one that they would have stored. */
+function storableNumber(state: Reader, text: string): ReturnType<NumberReader> {
+  const exact = exactNumber(text);
+  if (typeof exact === "number" || takesAnyData(state)) return exact;
+  const plain = plainNumber(text);
+  if (typeof plain !== "number") assertTakesAnyData(state, "numbers with more digits than a double keeps");
+  return plain;
+}
+
+function readBody(schema: Optional<AnySchema>, body: Uint8Array, readNumber: Optional<NumberReader>): unknown {
+  if (schema !== undefined) return applySchema(schema, parseExactJson(body, readNumber), "body");
   refuseBody(body);
   return undefined;
 }

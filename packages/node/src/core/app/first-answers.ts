@@ -5,9 +5,12 @@
  */
 import { json, map, type Transaction, u64, utf8Text } from "@sealane/kv";
 import { formatTxId, hex, parseTxId, type TxId, utf8 } from "@sealane/wire";
+import { exactNumber, parseJsonNumbers } from "@sealane/wire/api";
 import { z } from "zod";
 import type { Circumstances, RoutedRequest } from "./endpoint.js";
 import { conflict, malformed } from "./errors.js";
+import { withStatus } from "./http.js";
+import { answerText } from "./request.js";
 
 /** The name of the header in which a client sends its key. */
 export const IDEMPOTENCY_KEY = "idempotency-key";
@@ -86,9 +89,13 @@ export function firstAnswer(tx: Transaction, asked: KeyedRequest, isRepeated: bo
   if (answer === undefined || writtenIn === undefined || (asked.endedMs >= answer.endMs && !isRepeated))
     return undefined;
   if (answer.request !== asked.digest) {
-    throw conflict("This idempotency key was used for another request. Use a new key for each request.");
+    // The status is that of the IETF's draft "The Idempotency-Key HTTP Header Field".
+    throw withStatus(
+      conflict("This idempotency key was used for another request. Use a new key for each request."),
+      422,
+    );
   }
-  const { body, status = 200, txId } = JSON.parse(answer.reply);
+  const { body, status = 200, txId } = Object(parseJsonNumbers(answer.reply, exactNumber));
   return { body, status, txId: txId && parseTxId(txId), writtenIn };
 }
 
@@ -99,7 +106,7 @@ export function rememberAnswer(
   { body, status, txId }: GivenAnswer,
   bytesMax = ANSWERS_BYTES_MAX,
 ): void {
-  const reply = JSON.stringify({ body, status: status === 200 ? undefined : status, txId: txId && formatTxId(txId) });
+  const reply = answerText({ body, status: status === 200 ? undefined : status, txId: txId && formatTxId(txId) });
   const [id, endMs, bytes] = [asked.id, asked.now + ANSWER_MS, OVERHEAD_BYTES + reply.length];
   const known = tx.map(queue).get(SINGLE) ?? { first: 0, next: 0, bytes: 0 };
   const { first, bytes: left } = forgetOld(tx, { ...known, bytes: known.bytes + bytes }, asked.endedMs, bytesMax);

@@ -29,6 +29,9 @@ function nested(depth: number): string {
 describe("a record's value", () => {
   it.each([
     "9007199254740991",
+    "[9007199254740993,-1234567890123456789,1700000000123456768,1700000000000000000]",
+    "[99999999999999.99,1.000000000000000001,1234567890123456789.0,0.10000000000000001]",
+    "[-0]",
     "[-1.5,1e-7,true,null]",
     "100000000000000000000",
     '{"a":{"constructor":1,"toString":2}}',
@@ -39,7 +42,6 @@ describe("a record's value", () => {
   });
 
   it.each([
-    ["a whole number that would lose digits", "9007199254740993"],
     ["a number beyond every double", "[1e999]"],
     ["a member that would be dropped", '{"a":{"__proto__":{"b":1}}}'],
     ["two members of one name", '{"a":1,"a":2}'],
@@ -168,7 +170,7 @@ describe("a batch", () => {
       "an invalid key",
       [
         ["x1", 1],
-        ["a/b", 1],
+        ["a\nb", 1],
       ],
     ],
     [

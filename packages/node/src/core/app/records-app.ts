@@ -1,20 +1,38 @@
 /** The default application of a node. It stores JSON values by key, in a private map. */
-import { json, map, type Transaction, utf8Text } from "@sealane/kv";
+import { json, map, type Reader, type Transaction, utf8Text } from "@sealane/kv";
 import { equalBytes, formatTxId, parseTxId, type TxId, utf8 } from "@sealane/wire";
-import { BATCH_RECORDS_MAX, type BatchResult, isRecordKey, isStoredKey, type RecordAnswer } from "@sealane/wire/api";
+import {
+  BATCH_RECORDS_MAX,
+  type BatchResult,
+  isRecordKey,
+  isStoredKey,
+  KEY_RULE,
+  type RecordAnswer,
+} from "@sealane/wire/api";
 import { z } from "zod";
+import { assertTakesAnyData } from "../state/formats.js";
 import { defineApp } from "./app.js";
 import { everyone } from "./callers.js";
+import { assertHolds, entityTag, isUnmodified } from "./conditions.js";
 import { changes, detailed, history, read, write } from "./endpoint.js";
 import { conflict, malformed, RequestError } from "./errors.js";
+import { refuseUnknown } from "./query.js";
 
 /** The most records in one list. It also ends after this many bytes, and one more record. */
 const PAGE_RECORDS_MAX = 1_000;
 const PAGE_BYTES_MAX = 1_048_576;
 /** The longest JSON text of a value. */
 const VALUE_BYTES_MAX = 1_048_576;
+/** The keys that nodes of 0.2.0 can read and remove. */
+const ASCII_KEY = /^[A-Za-z0-9._~-]+$/;
 
-const records = map("records", { key: utf8Text, value: json((value) => value) });
+/** The parameters after `?` that each kind of request takes, besides those of the node. */
+const LIST = ["prefix", "after", "limit", "order"];
+const HISTORY = ["from", "to", "limit", "order", "watch"];
+const CHANGES = ["prefix", ...HISTORY];
+const WRITE = ["if"];
+
+const records = map("records", { key: utf8Text, value: json((value) => value, { numbers: "exact" }) });
 
 /** Anyone may read and write all records. It is for trying Sealane, and for private networks. */
 export const recordsApp = defineApp({
@@ -27,7 +45,8 @@ export const recordsApp = defineApp({
      */
     "GET /records": read({
       allow: everyone,
-      handler(state, { query: { prefix = "", after, limit, order } }) {
+      handler(state, { query }) {
+        const { prefix = "", after, limit, order } = only(LIST, query);
         const reverse = isDescending(order);
         const most = pageSize(limit);
         const from = after === undefined ? {} : { [reverse ? "lt" : "gt"]: utf8(after) };
@@ -47,22 +66,29 @@ export const recordsApp = defineApp({
     "GET /changes": changes({
       allow: everyone,
       map: records,
-      prefix: ({ query }) => query.prefix ?? "",
+      prefix: ({ query }) => only(CHANGES, query).prefix ?? "",
     }),
     "GET /records/:key": read({
       allow: everyone,
-      handler(state, { params }) {
+      conditional: true,
+      handler(state, { params, query, conditions }) {
+        only([], query);
         const key = storedKey(params.key);
         const record = state.map(records);
         const txId = record.versionOf(key);
-        if (txId === undefined) throw new RequestError("not-found", `No record has the key ${key}.`);
-        return { key, value: record.get(key), txId: formatTxId(txId) };
+        if (txId === undefined) throw notFound(state, key);
+        const status = isUnmodified(conditions, txId) ? 304 : 200;
+        const body = { key, value: record.get(key), txId: formatTxId(txId) };
+        return detailed(body, { status, headers: { etag: entityTag(txId) } });
       },
     }),
     "GET /records/:key/history": history({
       allow: everyone,
       map: records,
-      key: ({ params }) => storedKey(params.key),
+      key({ params, query }) {
+        only(HISTORY, query);
+        return storedKey(params.key);
+      },
     }),
     /**
      * A client may repeat a write. If the key already has this value, nothing is written, and the
@@ -73,8 +99,12 @@ export const recordsApp = defineApp({
       allow: everyone,
       // The body is valid JSON already. A stricter schema would take longer than all other work.
       body: z.strictObject({ value: z.unknown() }),
-      handler(tx, { params, query, body }) {
+      numbers: "exact",
+      conditional: true,
+      handler(tx, { params, query, body, conditions }) {
+        only(WRITE, query);
         const key = recordKey(params.key);
+        if (conditions !== undefined) assertHolds(conditions, tx.map(records).versionOf(key));
         const outcome = store(tx, key, body.value, conditionOf(query.if));
         if (outcome === "conflict") throw changed(key, query.if);
         if (typeof outcome === "object") return detailed({ created: false }, { txId: outcome });
@@ -83,10 +113,13 @@ export const recordsApp = defineApp({
     }),
     "DELETE /records/:key": write({
       allow: everyone,
-      handler(tx, { params, query }) {
+      conditional: true,
+      handler(tx, { params, query, conditions }) {
+        only(WRITE, query);
         const key = storedKey(params.key);
-        const isWanted = fits(tx.map(records).versionOf(key), conditionOf(query.if));
-        if (!isWanted) throw changed(key, query.if);
+        const version = tx.map(records).versionOf(key);
+        if (conditions !== undefined) assertHolds(conditions, version);
+        if (!fits(version, conditionOf(query.if))) throw changed(key, query.if);
         return { removed: tx.map(records).delete(key) };
       },
     }),
@@ -99,8 +132,9 @@ export const recordsApp = defineApp({
       allow: everyone,
       // Each item is [key, value]. A schema for the items would take longer than `pairOf`.
       body: z.strictObject({ records: z.array(z.unknown()).max(BATCH_RECORDS_MAX) }),
+      numbers: "exact",
       handler(tx, { query, body }) {
-        const condition = conditionOf(query.if);
+        const condition = conditionOf(only(WRITE, query).if);
         if (typeof condition === "object") throw malformed('A batch takes only "?if=absent".');
         const keys = new Set<string>();
         const results = body.records.map((item, index): BatchResult => {
@@ -128,6 +162,7 @@ function store(
   value: unknown,
   condition: Condition,
 ): "created" | "replaced" | "conflict" | TxId {
+  if (!ASCII_KEY.test(key)) assertTakesAnyData(tx, "keys with other characters than A-Z a-z 0-9 . _ ~ -");
   const encoded = records.value.encode(value);
   if (encoded.length > VALUE_BYTES_MAX)
     throw new RequestError("too-large", "A record holds at most 1 MiB of JSON. Split the value.");
@@ -167,6 +202,23 @@ function changed(key: string, condition = ""): RequestError {
     : conflict(`The record ${key} is no longer the one that transaction ${condition} has written. Read it again.`);
 }
 
+/** A key can look like another one, if an accent is a character of its own in only one of them. */
+function notFound(state: Reader, key: string): RequestError {
+  const form = ["NFC", "NFD"].find((each) => {
+    const other = key.normalize(each);
+    return other !== key && isRecordKey(other) && state.map(records).has(other);
+  });
+  const hint =
+    form === undefined ? "" : ` One has the same text in the Unicode form ${form}. Send the key in that form.`;
+  return new RequestError("not-found", `No record has the key ${key}.${hint}`);
+}
+
+/** A mistyped condition or prefix must not be ignored. */
+function only<Query extends object>(known: readonly string[], query: Query): Query {
+  refuseUnknown(query as Readonly<Record<string, string>>, known); // it reads only the names
+  return query;
+}
+
 function pageSize(text = "100"): number {
   const size = Number(text);
   if (/^[1-9][0-9]{0,3}$/.test(text) && size <= PAGE_RECORDS_MAX) return size;
@@ -194,7 +246,5 @@ function storedKey(text: string): string {
 
 function recordKey(text: string): string {
   if (isRecordKey(text)) return text;
-  throw malformed(
-    'A record\'s key has 1 to 256 characters: letters, digits, dots, underscores, tildes and hyphens. It is not "." or "..".',
-  );
+  throw malformed(`A record's key has ${KEY_RULE}.`);
 }

@@ -1,9 +1,11 @@
 /**
  * A client's request, as the host's HTTP server passes it to the core, and the core's answer.
  */
-import { type Seqno, utf8 } from "@sealane/wire";
+import { type Seqno, utf8, WireError } from "@sealane/wire";
+import { writeJson } from "@sealane/wire/api";
 import type { Headers } from "@sealane/wire/session";
 import { RequestError, toRequestError } from "./errors.js";
+import { HttpError } from "./http.js";
 import type { Way } from "./rights.js";
 
 /** The largest body: a value of 1 MiB and the JSON around it. */
@@ -64,13 +66,24 @@ export type RespondOutput = { readonly type: "respond"; readonly id: number } & 
  */
 export type Answering = (answer: Answer) => void;
 
+/** @throws {TypeError} when JSON cannot keep the value. That is a mistake of the application. */
+export function answerText(body: unknown): string {
+  try {
+    return writeJson(body, "null");
+  } catch (error) {
+    // A WireError would blame the client.
+    throw error instanceof WireError ? new TypeError(`the answer is wrong: ${error.message}`) : error;
+  }
+}
+
 export function jsonAnswer(status: number, body: unknown, location?: string): Answer {
-  const bytes = utf8(JSON.stringify(body));
+  const bytes = utf8(answerText(body));
   return location === undefined ? { status, body: bytes } : { status, body: bytes, location };
 }
 
-export function refusal({ status, answer }: RequestError): Answer {
-  return jsonAnswer(status, answer);
+export function refusal(error: RequestError): Answer {
+  const answer = jsonAnswer(error.status, error.answer);
+  return error instanceof HttpError && error.headers !== undefined ? { ...answer, headers: error.headers } : answer;
 }
 
 /** Calls `run`, which answers by itself. If it throws instead, the error becomes the answer. */

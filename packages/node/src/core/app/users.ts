@@ -6,15 +6,31 @@
  * hashes of certificates and of API keys. Nobody can find a random API key by its hash.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { json, map, type Reader, type Transaction, utf8Text } from "@sealane/kv";
+import { json, map, type Reader, rawBytes, type Transaction, utf8Text } from "@sealane/kv";
 import { hex, utf8 } from "@sealane/wire";
-import { type Credential, parseUser, USERS_PAGE_MAX, type User, type UsersPage } from "@sealane/wire/api";
+import {
+  type Credential,
+  isName,
+  nameRule,
+  parseUser,
+  USER_ID_CHARS_MAX,
+  USERS_PAGE_MAX,
+  type User,
+  type UsersPage,
+} from "@sealane/wire/api";
+import { assertTakesAnyData } from "../state/formats.js";
 import type { AuthenticationContext, Authenticator, Caller } from "./callers.js";
-import { conflict, RequestError } from "./errors.js";
+import { conflict, malformed, RequestError } from "./errors.js";
+
+/** The ids and roles that nodes of 0.2.0 can read. */
+const ASCII_ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
+const ASCII_ROLE = /^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$/;
 
 const users = map("public:sealane.gov.users", { key: utf8Text, value: json(parseUser) });
 /** Maps a credential to the id of its user. */
 const owners = map("public:sealane.gov.users.credentials", { key: utf8Text, value: utf8Text });
+/** The map in which `jwt.ts` keeps the keys of each issuer. Only its keys matter here. */
+const issuers = map("public:sealane.gov.issuers", { key: utf8Text, value: rawBytes });
 
 export function userWith(state: Reader, id: string): User | undefined {
   return state.map(users).get(id);
@@ -29,8 +45,9 @@ export function listUsers(state: Reader, after = ""): UsersPage {
 
 /**
  * Adds a user, or replaces everything that is known of one.
- * @param id - 1 to 64 letters, digits, dots, underscores and hyphens.
- * @throws RequestError `conflict` when another user has one of the credentials.
+ * @param id - 1 to 256 characters, such as `ada@example.org`.
+ * @throws RequestError `conflict` when another user has one of the credentials, or when a token
+ * could name a caller with this id; `malformed` for an invalid id or role.
  * @throws {WireError} `malformed`.
  * @example
  * "PUT /users/:id": write({
@@ -49,8 +66,27 @@ export function putUser(tx: Transaction, id: string, given: User): void {
   for (const credential of user.credentials) tx.map(owners).put(nameOf(credential), id);
 }
 
-/** @throws RequestError `conflict` when another user has one of the credentials. */
-export function assertMayPut(state: Reader, id: string, { credentials }: User): void {
+/** @throws RequestError `malformed` while a node of 0.2.0 could not read a ballot on this user. */
+export function assertMayVoteOn(state: Reader, id: string, roles: readonly string[] = []): void {
+  if (!ASCII_ID.test(id)) assertTakesAnyData(state, "user ids other than 1 to 64 characters of A-Z a-z 0-9 . _ -");
+  assertMayStore(state, roles);
+}
+
+function assertMayStore(state: Reader, roles: readonly string[]): void {
+  if (roles.every((role) => ASCII_ROLE.test(role))) return;
+  assertTakesAnyData(state, "roles other than 1 to 32 characters of A-Z a-z 0-9 . _ -");
+}
+
+/** @throws RequestError `conflict` and `malformed`, like `putUser`. */
+export function assertMayPut(state: Reader, id: string, { roles, credentials }: User): void {
+  if (!isName(id, USER_ID_CHARS_MAX)) throw malformed(`A user's id has ${nameRule(USER_ID_CHARS_MAX)}.`);
+  // Otherwise two users, or two roles, could look the same.
+  if ([id, ...roles].some((name) => name !== name.normalize())) {
+    throw malformed("Write the id and the roles of a user in the Unicode form NFC, in which ë is one character.");
+  }
+  assertMayStore(state, roles);
+  const issuer = issuerOf(state, id);
+  if (issuer !== undefined) throw conflict(`Tokens of ${issuer} name callers with such ids. Choose another id.`);
   const taken = credentials.find((credential) => (state.map(owners).get(nameOf(credential)) ?? id) !== id);
   if (taken === undefined) return;
   throw conflict(`Another user has the same ${WORDS[taken.type]}. Give each user one of their own.`);
@@ -112,9 +148,26 @@ function callerWith(
   const id = state.map(owners).get(nameOf({ type, digest }));
   const user = id === undefined ? undefined : userWith(state, id);
   if (id === undefined || user === undefined) return undefined;
+  // The application may have got this issuer after the user was added.
+  const issuer = issuerOf(state, id);
+  if (issuer !== undefined) {
+    throw new RequestError("unauthenticated", `Tokens of ${issuer} name callers with your id. Ask for another id.`);
+  }
   const until = user.credentials.find((credential) => credential.type === type && credential.digest === digest)?.until;
   if (until === undefined || now < until) return { id, roles: user.roles };
   throw new RequestError("unauthenticated", `This ${WORDS[type]} has expired. Ask for a new one.`);
+}
+
+/**
+ * Finds the issuer whose callers have ids like this one, `<subject>@<issuer>`. A token proves
+ * nothing until the keys of its issuer are on record.
+ */
+function issuerOf(state: Reader, id: string): string | undefined {
+  if (!id.includes("@")) return undefined;
+  for (const [issuer] of state.map(issuers).entries()) {
+    if (id.endsWith(`@${issuer.replace(/^https?:\/\//, "")}`)) return issuer;
+  }
+  return undefined;
 }
 
 function nameOf({ type, digest }: Credential): string {

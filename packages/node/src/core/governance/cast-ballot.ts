@@ -16,7 +16,7 @@ import {
   type NetworkNode,
 } from "@sealane/wire/api";
 import { conflict, overloaded, RequestError } from "../app/errors.js";
-import { assertMayPut, putUser, removeUser, userWith } from "../app/users.js";
+import { assertMayPut, assertMayVoteOn, putUser, removeUser, userWith } from "../app/users.js";
 import { isEndorsedFor, readMember } from "../state/identity.js";
 import {
   ballots,
@@ -91,6 +91,7 @@ export function castBallot(tx: Transaction, ballot: Ballot, context: BallotConte
     );
   }
   assertIsTimely(ballot, nowMs);
+  if ("userId" in action) assertMayVoteOn(tx, action.userId, "user" in action ? action.user.roles : []);
   const isDone = isInEffect(tx, action, context);
   if (withdrawn && isDone) throw conflict("This action was carried out already, so this ballot cannot be withdrawn.");
   const carryOut = withdrawn || isDone ? undefined : prepare(tx, action, context);

@@ -9,6 +9,7 @@ import { HISTORY_PAGE_ITEMS_MAX, SHOWN_ENTRY_BYTES_MAX, type TxStatus } from "@s
 import { callerOfEntry } from "../app/callers.js";
 import type { KeyHistory, MapHistory } from "../app/endpoint.js";
 import { malformed, RequestError } from "../app/errors.js";
+import { answerText } from "../app/request.js";
 import type { Page, SeqnoRange } from "./history-scan.js";
 
 /** The number of items on a page, unless the request asks for another. */
@@ -87,7 +88,7 @@ function mapQuery({ map, prefix, showKey, show }: MapHistory, query: Readonly<Re
       if (writes.length + removes.length === 0) return undefined;
       const txId = formatTxId(entry);
       const shown = writes.map(([key, value]) => [showKey(key), show(value) ?? null]);
-      return bounded(JSON.stringify({ txId, writes: shown, removes: removes.map(showKey), ...callerIn(entry) }), txId);
+      return bounded(answerText({ txId, writes: shown, removes: removes.map(showKey), ...callerIn(entry) }), txId);
     },
     body: (page) => pageText("transactions", page),
   };
@@ -101,7 +102,7 @@ function keyQuery({ map, key, show }: KeyHistory, query: Readonly<Record<string,
       const txId = formatTxId(entry);
       const write = changes?.writes.find(([written]) => equalBytes(written, key));
       if (write !== undefined) {
-        return bounded(JSON.stringify({ txId, value: show(write[1]) ?? null, ...callerIn(entry) }), txId);
+        return bounded(answerText({ txId, value: show(write[1]) ?? null, ...callerIn(entry) }), txId);
       }
       const isRemoved = changes?.removes.some((removed) => equalBytes(removed, key));
       return isRemoved === true ? JSON.stringify({ txId, removed: true, ...callerIn(entry) }) : undefined;

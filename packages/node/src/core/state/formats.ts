@@ -7,7 +7,7 @@
  * write what they wrote before.
  */
 import type { Reader } from "@sealane/kv";
-import { FaultError } from "../app/errors.js";
+import { FaultError, malformed } from "../app/errors.js";
 import { type Formats, SINGLE, serviceFormats } from "./tables.js";
 
 /** What this release says about itself. Tests and simulations can run as other releases. */
@@ -25,12 +25,16 @@ export interface Release {
  *    messages, format 1 of forwarded requests.
  * 2. The same, and the service records the migrations of its application. Trusted nodes learn
  *    before they join the configuration, or stay learners as spares.
+ * 3. The same, and keys of records, ids of users and roles may be Unicode text. Values may hold
+ *    numbers with more digits than a double keeps.
  */
-export const FORMATS_NEWEST = 2;
+export const FORMATS_NEWEST = 3;
 /** The first formats in which the ledger records migrations. */
 export const FORMATS_WITH_MIGRATIONS = 2;
 /** The first formats in which every primary sends the log to learners. */
 export const FORMATS_WITH_LEARNERS = 2;
+/** The first formats with Unicode in names, and with long numbers. */
+const FORMATS_WITH_ANY_DATA = 3;
 /** What a service uses that has never recorded any formats. */
 const FORMATS_FIRST = 1;
 
@@ -40,6 +44,24 @@ export const THIS_RELEASE: Release = { name: "this release", formats: FORMATS_NE
 /** The formats that the service uses. */
 export function formatsIn(reader: Reader): number {
   return reader.map(serviceFormats).get(SINGLE)?.formats ?? FORMATS_FIRST;
+}
+
+/** Whether all nodes can read Unicode in names, and long numbers. */
+export function takesAnyData(reader: Reader): boolean {
+  return formatsIn(reader) >= FORMATS_WITH_ANY_DATA;
+}
+
+/**
+ * Call this before you store what a node of 0.2.0 would refuse or round.
+ * @param what - Names the data, in the plural.
+ * @throws RequestError `malformed` while such a node may be part of the service.
+ */
+export function assertTakesAnyData(reader: Reader, what: string): void {
+  if (takesAnyData(reader)) return;
+  throw malformed(
+    `This service uses formats ${formatsIn(reader)}, which have no ${what}. Upgrade all nodes, and send this again when ` +
+      `\`sealane status\` shows formats ${FORMATS_WITH_ANY_DATA}.`,
+  );
 }
 
 /**
