@@ -8,11 +8,12 @@
  */
 import { type BackoffRange, backoffMs, WireError } from "@sealane/wire";
 import { parseErrorAnswer, parseJson, parseNetworkState } from "@sealane/wire/api";
-import type { Headers, Reply } from "@sealane/wire/session";
+import { checkCall, type Headers, type Reply } from "@sealane/wire/session";
 import { Attempt, type Carrier, type Request } from "./carriers/carrier.js";
 import { Pushes } from "./carriers/pushes.js";
 import type { Clock } from "./clock.js";
-import { ClientError, namesTransaction } from "./errors.js";
+import { ClientError, malformed, namesTransaction } from "./errors.js";
+import { type Asked, headersOf } from "./requests.js";
 import { type Deadline, Waits } from "./waits.js";
 import type { WriteId } from "./write-ids.js";
 
@@ -33,10 +34,7 @@ const REDIRECTS: ReadonlySet<number> = new Set([307, 0]);
 /** The primary can change during an attempt, but not more often than this. */
 const REDIRECTS_MAX = 3;
 
-/** A request, and how to read its answer. */
-export interface Question<T> extends Request {
-  /** Reads a successful answer. @throws {WireError} */
-  readonly read: (reply: Reply) => T;
+export interface Question<T> extends Asked<T> {
   /**
    * Names a write. If a node names its transaction, the caller finds out what became of it. The
    * client repeats all other undecided requests.
@@ -195,7 +193,10 @@ export class Exchange {
     const { clock, attemptTimeoutMs, carrier, headers } = this.#config;
     const { writeId } = question;
     const { atMs, signal } = deadline;
-    const request = { ...question, headers: { ...headers?.(), ...writeId?.headers, ...question.headers } };
+    const request = { ...question, headers: { ...headersOf(headers?.()), ...writeId?.headers, ...question.headers } };
+    // A session encodes the request in a later turn, where nobody could catch an error.
+    const problem = checkCall(request);
+    if (problem !== undefined) throw malformed(problem);
     const attempt = new Attempt(origin, request, { atMs: Math.min(atMs, clock.nowMs() + attemptTimeoutMs), signal });
     const replied = this.#waits.add(attempt);
     carrier.carry(attempt);
@@ -208,7 +209,7 @@ export class Exchange {
     }
     if (!REDIRECTS.has(reply.status)) {
       try {
-        if (reply.status >= 200 && reply.status < 300) return readAnswer(question, origin, reply);
+        if (isSuccess(request, reply)) return readAnswer(question, origin, reply);
         throw readError(origin, reply);
       } catch (error) {
         // After all other errors the request had no effect, or its transaction is known.
@@ -238,6 +239,10 @@ const NETWORK: Question<ReturnType<typeof parseNetworkState>> = {
   read: ({ body }) => parseNetworkState(parseJson(body)),
 };
 
+function isSuccess({ method }: Request, { status }: Reply): boolean {
+  return (status >= 200 && status < 300) || (status === 304 && method === "GET");
+}
+
 /** The origin in a redirect, if it leads to the same path at another node. */
 function originIn(location: string | undefined, path: string): string | undefined {
   const { origin = "" } = location && URL.canParse(location) ? new URL(location) : {};
@@ -254,7 +259,8 @@ function readAnswer<T>({ read }: Question<T>, origin: string, reply: Reply): T {
   try {
     return read(reply);
   } catch (cause) {
-    if (!(cause instanceof WireError)) throw cause;
+    // JSON that nests too deep overflows the stack.
+    if (!(cause instanceof WireError || cause instanceof RangeError)) throw cause;
     const message = `${origin} sent an invalid answer: ${cause.message}`;
     throw new ClientError("bad-answer", message, { retryable: false, status: reply.status, cause });
   }

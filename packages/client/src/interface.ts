@@ -72,11 +72,11 @@ export interface ClientCertificate {
 
 /** What a request consists of, besides its method and path. */
 export interface CallRequest extends CallOptions {
-  /** The `:name` parts of the path. */
+  /** The `:name` parts of the path. None may be empty, "." or "..". */
   readonly params?: Readonly<Record<string, string>> | undefined;
-  /** The parameters after `?`. Those that are undefined are left out. */
-  readonly query?: Readonly<Record<string, string | undefined>> | undefined;
-  /** Names are in lower case, and values are printable ASCII. */
+  /** The parameters after `?`. A list repeats its name, and undefined leaves it out. */
+  readonly query?: Readonly<Record<string, string | readonly string[] | undefined>> | undefined;
+  /** Values are printable ASCII. White space around a value does not count. */
   readonly headers?: Headers | undefined;
   /** A JSON value. */
   readonly body?: unknown;
@@ -186,6 +186,9 @@ export interface Client {
    * Sends a request to an endpoint of the application, and returns the JSON of the answer. The
    * client repeats it after a failure. The service still executes a write only once. To repeat a
    * write yourself, give it a header `idempotency-key`.
+   *
+   * The status 304 gives undefined. Without a WebSocket, 204 and 205 have no body either. Then a
+   * read gives undefined, and a write only `txId` and `status`.
    * @param endpoint - Method and path, as the application defines them.
    * @example
    * const sent = await client.call("POST /greetings/:to", { params: { to: "ada" }, body: { text: "hello" } });

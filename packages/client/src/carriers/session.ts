@@ -71,15 +71,21 @@ export class Session implements Holder {
   #heardAtMs = 0;
   #cancelTimer: () => void;
 
+  /** @throws what the platform throws when it refuses to connect. */
   constructor(config: SessionConfig) {
     this.#config = config;
     const { origin, clock, openSocket } = config;
     this.#cancelTimer = clock.after(OPEN_TIMEOUT_MS, () => this.#handleSilence(), true);
-    this.#socket = openSocket(origin.replace("http", "ws") + SESSION_PATH, {
-      opened: () => this.#handleOpen(),
-      received: (bytes) => this.#handleMessage(bytes),
-      closed: (end) => this.#end(end),
-    });
+    try {
+      this.#socket = openSocket(origin.replace("http", "ws") + SESSION_PATH, {
+        opened: () => this.#handleOpen(),
+        received: (bytes) => this.#handleMessage(bytes),
+        closed: (end) => this.#end(end),
+      });
+    } catch (error) {
+      this.#cancelTimer();
+      throw error;
+    }
   }
 
   carry(attempt: Attempt): void {

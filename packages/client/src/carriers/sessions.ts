@@ -44,7 +44,12 @@ export class Sessions implements Carrier {
     if (route.session !== undefined) route.session.carry(attempt);
     else if (this.#clock.nowMs() < route.closedUntilMs) this.#withoutSession(attempt, route);
     else {
-      route.session = this.#open(attempt.origin, route);
+      try {
+        route.session = this.#open(attempt.origin, route);
+      } catch (cause) {
+        refuse(attempt, undefined, cause); // a browser throws if the page may not connect there
+        return;
+      }
       route.session.carry(attempt);
     }
   }

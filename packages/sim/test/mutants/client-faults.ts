@@ -13,6 +13,7 @@ function fault(
 }
 
 const CLIENT = "client/src/client.ts";
+const WRITER = "client/src/writer.ts";
 const WRITE_IDS = "client/src/write-ids.ts";
 const WRITES = "node/src/core/requests/writes.ts";
 const FIND_FATE = "const fate = write && log.state.writeIds.find(write, callerId);";
@@ -23,16 +24,16 @@ export const CLIENT_FAULTS: readonly Fault[] = [
   fault(
     "new id after a roll-back",
     "a write takes a new id when its transaction was rolled back",
-    [CLIENT, "const writeId = this.#writeIds.next(", "let writeId = this.#writeIds.next("],
+    [WRITER, "const writeId = this.#writeIds.next(", "let writeId = this.#writeIds.next("],
     [
-      CLIENT,
+      WRITER,
       "        txId = undefined;\n",
       "        txId = undefined;\n        named.writeId = writeId = this.#writeIds.next(rebuild === undefined);\n",
     ],
   ),
   fault("batch written again", "putMany sends its batch again to learn the results", [
     CLIENT,
-    "batchAnswerOf(this, txId, JSON.parse(body).records, this.#restOf(deadline)),",
+    "batchAnswerOf(this, txId, Object(parseJsonNumbers(body, this.#readNumber)).records, this.#restOf(deadline)),",
     'this.putMany(records, { ...this.#restOf(deadline), if: "absent" }).then((results) => ({ txId, results })),',
   ]),
   fault("call without id", "call sends only an idempotency key", [
@@ -62,12 +63,12 @@ export const CLIENT_FAULTS: readonly Fault[] = [
     "listener.answer(refusal(error));",
   ]),
   fault("doubt forgotten", 'a write in doubt ends with a later error such as "Nothing was changed"', [
-    CLIENT,
+    WRITER,
     "(isRefused || !writeId.isInDoubt)",
     '(isRefused || !writeId.isInDoubt || error.code === "no-quorum")',
   ]),
   fault("forbidden in doubt", "a write in doubt ends with forbidden", [
-    CLIENT,
+    WRITER,
     "(isRefused || !writeId.isInDoubt)",
     '(isRefused || !writeId.isInDoubt || error.code === "forbidden")',
   ]),

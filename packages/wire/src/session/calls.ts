@@ -223,7 +223,13 @@ const INVALID_HEADER = "each header has a name in lower case, which appears once
 const HEADERS_TOO_LARGE = `all headers together have at most ${CALL_HEADERS_BYTES_MAX} bytes`;
 
 function wrongHeaders(headers: Headers): string | undefined {
-  for (const name in headers) if (!isHeader(name, headers[name] ?? "")) return INVALID_HEADER;
+  for (const name in headers) {
+    if (isHeader(name, headers[name] ?? "")) continue;
+    // The value may be a secret. So may a wrong name, if the sender has mixed up the two.
+    return HEADER_NAME.test(name)
+      ? `the header "${name.slice(0, 64)}" must have a value in printable ASCII`
+      : INVALID_HEADER;
+  }
   return headersBytes(headers) > CALL_HEADERS_BYTES_MAX ? HEADERS_TOO_LARGE : undefined;
 }
 
