@@ -68,7 +68,7 @@ describe("requests", () => {
     ["/api/writes", "[]", 400],
     ["/api/writes", { via: 2, key: "k", value: 1 }, 400],
     ["/api/writes", { via: "0", key: "k", value: 1 }, 400],
-    ["/api/writes", { via: 0, key: "../k", value: 1 }, 400],
+    ["/api/writes", { via: 0, key: "..", value: 1 }, 400],
     ["/api/writes", { via: 0, key: "k".repeat(257), value: 1 }, 400],
     ["/api/writes", { via: 0, key: "k" }, 400],
     ["/api/writes", { via: 0, key: "k", value: "x".repeat(70_000) }, 413],

@@ -1,5 +1,7 @@
 /** The state of the page as signals, and the event stream that changes it. */
+
 import { computed, signal } from "@preact/signals";
+import { writeJson } from "@sealane/wire/api";
 import type {
   ActionError,
   ClusterView,
@@ -83,7 +85,7 @@ export async function post<T>(path: string, body: unknown = {}): Promise<T | und
   return ask<T>(path, {
     method: "POST",
     headers: { "content-type": "application/json" },
-    body: JSON.stringify(body),
+    body: writeJson(body),
   });
 }
 

@@ -1,9 +1,12 @@
 /** The form that writes a record, and the last writes. */
+
 import { useSignal } from "@preact/signals";
+import { WireError } from "@sealane/wire";
 import type { NodeTxStatus, WriteView } from "../server/feed.js";
 import { elapsed, nodeName } from "./format.js";
 import { write } from "./record.js";
-import { cluster, writes } from "./store.js";
+import { cluster, trouble, writes } from "./store.js";
+import { typedValue } from "./typed-value.js";
 
 const SHOWN_MAX = 3;
 
@@ -22,7 +25,12 @@ export function Writer() {
   // Several writes may wait at the same time.
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    void write(key.value.trim() || "note-1", parsed(value.value.trim() || "Hello from the harbour"));
+    try {
+      void write(key.value.trim() || "note-1", typedValue(value.value.trim() || "Hello from the harbour"));
+    } catch (error) {
+      if (!(error instanceof WireError)) throw error;
+      trouble.value = `This value cannot be stored, because ${error.message}.`;
+    }
   };
 
   return (
@@ -39,8 +47,7 @@ export function Writer() {
             name="key"
             value={key.value}
             placeholder="note-1"
-            pattern="[A-Za-z0-9._~\-]{1,256}"
-            title="1 to 256 of the characters A–Z a–z 0–9 . _ ~ -"
+            title="Any text of up to 256 characters"
             autocomplete="off"
             spellcheck={false}
             onInput={(event) => (key.value = event.currentTarget.value)}
@@ -98,13 +105,4 @@ function Write({ write: { key, value, state, statuses, txId, elapsedMs, error } 
       </span>
     </li>
   );
-}
-
-/** Parses JSON. Takes anything else as text, so that nobody has to type quotes. */
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return text;
-  }
 }

@@ -11,7 +11,7 @@ import { join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type ServerType, serve } from "@hono/node-server";
 import { type Seqno, seqno } from "@sealane/wire";
-import { isRecordKey } from "@sealane/wire/api";
+import { exactNumber, isRecordKey, KEY_RULE, parseExactJson } from "@sealane/wire/api";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { compress } from "hono/compress";
@@ -147,7 +147,7 @@ export function pageApp(control: DemoControl, port: number, pageDir = PAGE_DIR):
     const { via, key, value } = body;
     if (via !== undefined && !isIndex(via, control)) return refuse(c, 400, "`via` must be the number of a node.");
     if (typeof key !== "string" || !isRecordKey(key)) {
-      return refuse(c, 400, "A key must have 1 to 256 of the characters A–Z a–z 0–9 . _ ~ -");
+      return refuse(c, 400, `A key has ${KEY_RULE}.`);
     }
     if (value === undefined) return refuse(c, 400, "`value` is missing.");
     const write = control.write(via, key, value);
@@ -280,7 +280,7 @@ async function servePageFile(c: Context, pageDir: string): Promise<Response> {
 
 async function jsonObject(c: Context): Promise<Readonly<Record<string, unknown>> | undefined> {
   try {
-    const body: unknown = await c.req.json();
+    const body = parseExactJson(await c.req.text(), exactNumber);
     // The caller checks each field.
     return typeof body === "object" && body !== null && !Array.isArray(body)
       ? (body as Record<string, unknown>)

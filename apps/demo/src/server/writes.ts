@@ -1,6 +1,8 @@
 /** Sends a write of the page through one node, then asks every node until all have committed it. */
+
 import { setTimeout as delay } from "node:timers/promises";
 import { type Client, ClientError } from "@sealane/client";
+import { writeJson } from "@sealane/wire/api";
 import { sentence } from "../errors.js";
 import type { NodeTxStatus, WriteView } from "./feed.js";
 
@@ -38,7 +40,7 @@ export class Writes {
     const write: WriteView = {
       number: this.#next++,
       key,
-      value: JSON.stringify(value),
+      value: writeJson(value),
       via,
       startedAtMs: Date.now(),
       txId: null,

@@ -1,5 +1,7 @@
 /** The selected entry: its contents, its bytes and its proof. */
+
 import { type DecodedEntry, type Shown, type ShownMap, shownMaps } from "@sealane/ledger";
+import { exactNumber, parseJsonNumbers, writeJson } from "@sealane/wire/api";
 import { decryptCommands } from "../commands.js";
 import { bytes as bytesText, nodeName, shortId } from "../format.js";
 import { nodes } from "../store.js";
@@ -136,7 +138,11 @@ function textOf(bytes: Shown): string {
 function pretty(bytes: Shown): string {
   if (typeof bytes !== "string") return bytes.hex;
   try {
-    return JSON.stringify(JSON.parse(bytes), null, 2);
+    // `JSON.stringify` would change long numbers. Such a value stays on one line.
+    const value = JSON.parse(bytes);
+    return writeJson(parseJsonNumbers(bytes, exactNumber)) === JSON.stringify(value)
+      ? JSON.stringify(value, null, 2)
+      : bytes;
   } catch {
     return bytes;
   }
