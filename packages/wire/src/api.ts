@@ -90,7 +90,7 @@ export {
   plainNumber,
 } from "./api/json-numbers.js";
 export { isName, isRecordKey, isStoredKey, KEY_CHARS_MAX, KEY_RULE, nameRule, USER_ID_CHARS_MAX } from "./api/names.js";
-export { applySchema, type Schema } from "./api/schema.js";
+export { applySchema, type Schema, schemaResult } from "./api/schema.js";
 export {
   countsForMajorities,
   type MissingNode,

@@ -1,7 +1,8 @@
 /**
  * Checks values with the schemas of an application. Any library that implements Standard Schema
  * (https://standardschema.dev, version 1) can make them: zod from 3.24 on, valibot from 1.0 on,
- * arktype from 2.0 on, and others. This is only the interface, so it needs none of them.
+ * arktype from 2.0 on, Yup, and others. This is only the interface, so it needs none of
+ * them.
  */
 import { WireError } from "../errors.js";
 
@@ -44,7 +45,7 @@ export interface SchemaIssue {
  * @throws {TypeError} when the schema is asynchronous. Nothing that uses this function can wait.
  */
 export function applySchema<Output>(schema: Schema<unknown, Output>, value: unknown, what: string): Output {
-  const result = schema["~standard"].validate(value);
+  const result = schemaResult(schema, value);
   if (result instanceof Promise) {
     result.catch(() => {}); // its error would end the process, and the one below replaces it
     throw new TypeError(`the schema of the ${what} throws or is asynchronous: use one that checks at once`);
@@ -54,6 +55,27 @@ export function applySchema<Output>(schema: Schema<unknown, Output>, value: unkn
   const where = fieldName((issue?.path ?? []).map((part) => (typeof part === "object" ? part.key : part)));
   const why = issue?.message.replace("Invalid input: ", "").slice(0, MESSAGE_CHARS_MAX) ?? "it does not fit the schema";
   throw new WireError("malformed", `${where === "" ? "" : `the field "${where}" of `}the ${what} is wrong: ${why}`);
+}
+
+/** The part of a schema of Yup that checks at once. */
+interface YupSchema<Output> {
+  validateSync(value: unknown, options: { readonly disableStackTrace: boolean }): Output;
+}
+
+/** Yup's Standard Schema always returns a promise, so its own method checks the value. */
+export function schemaResult<Output>(
+  schema: Schema<unknown, Output> & Partial<YupSchema<Output>>,
+  value: unknown,
+): SchemaResult<Output> | Promise<SchemaResult<Output>> {
+  const standard = schema["~standard"];
+  if (standard.vendor !== "yup" || schema.validateSync === undefined) return standard.validate(value);
+  try {
+    return { value: schema.validateSync(value, { disableStackTrace: true }) };
+  } catch (error) {
+    const { name, message, path } = Object(error);
+    if (name !== "ValidationError") throw error;
+    return { issues: [{ message, path: path ? [path] : [] }] };
+  }
 }
 
 /** Writes the path to a field as in JavaScript: `items[0].name`. */
