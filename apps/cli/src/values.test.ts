@@ -33,7 +33,7 @@ test.each<[(text: string) => unknown, string[]]>([
   [pageOrigin, ["", "*", "null", "app.example.com", "https://app.example.com/", "ftp://app.example.com"]],
   [wholeNumber(1, 64), ["", "0", "65", "1.5", "-1", "1e1", " 1", "one", "NaN"]],
   [nodeId, ["", "0a", "0A".repeat(32), "0a".repeat(33)]],
-  [keyPrefix, ["", "a/b", "a b", "ä", "x".repeat(241)]],
+  [keyPrefix, ["", "a\nb", " a", "x".repeat(241)]],
 ])("%o refuses other texts", (parse, texts) => {
   for (const text of texts) expect(() => parse(text), text).toThrow(InvalidArgumentError);
 });

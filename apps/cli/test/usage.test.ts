@@ -104,7 +104,7 @@ test.each([
   [["member", "remove", "3f"]],
   [["ballot", "sign", "xyz"]],
   [["ballot", "sign", "3f2a", "--signed-at", "noon"]],
-  [["history", "key", "a/b"]],
+  [["history", "key", "a\nb"]],
   [["history", "key", "k", "--from", "0"]],
   [["history", "key", "k", "--from", "3", "--to", "2"]],
   [["history", "entries", "--to", "99999999999999999999"]],

@@ -99,7 +99,7 @@ describe("the past of a service", () => {
       ["/tx/1.1/entry", 404, "not-found"],
       ["/tx/x/entry", 400, "malformed"],
       ["/tx/2.1/entry/x", 404, "not-found"],
-      ["/records/a%2Fb/history", 400, "malformed"],
+      ["/records/a%0Ab/history", 400, "malformed"],
       ["/records/a%FF/history", 400, "malformed"],
     ] as const) {
       expect([path, await call(node, "GET", path)]).toMatchObject([path, { status, body: { error: { code } } }]);

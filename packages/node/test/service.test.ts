@@ -60,7 +60,7 @@ describe("a service of one node", () => {
     ["PUT", "/records/a", {}, 400, "malformed"],
     ["PUT", "/records/a", { value: 1, more: 2 }, 400, "malformed"],
     ["PUT", "/records/%zz", { value: 1 }, 400, "malformed"],
-    ["PUT", "/records/a%2Fb", { value: 1 }, 400, "malformed"],
+    ["PUT", "/records/a%0Ab", { value: 1 }, 400, "malformed"],
     ["PUT", "/records/a", { value: "x".repeat(1_100_000) }, 413, "too-large"],
     ["GET", "/tx/x.y", undefined, 400, "malformed"],
     ["POST", "/node/join", { publicKey: 1 }, 400, "malformed"],

@@ -1,4 +1,5 @@
 /** `sealane get`: reads one record. */
+import { safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type { Command } from "commander";
 import type { Io } from "../io.js";
@@ -23,6 +24,6 @@ export function addGet(program: Command, io: Io): void {
     .action(async (key: string, options: GetOptions) => {
       const consistency = options.serializable === true ? "serializable" : "linearizable";
       const record = await withService(options, (client) => client.get(key, { consistency }));
-      await io.printLine(writeJson(options.json === true ? record : record.value));
+      await io.printLine(safeText(writeJson(options.json === true ? record : record.value)));
     });
 }

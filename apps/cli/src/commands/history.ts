@@ -1,6 +1,6 @@
 /** `sealane history`: asks a service for committed changes. */
 import type { RangeOptions } from "@sealane/client";
-import { formatTxId, type TxId } from "@sealane/wire";
+import { formatTxId, safeText, type TxId } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { type Command, Option } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
@@ -47,9 +47,11 @@ export function addHistory(program: Command, io: Io): void {
       const count = await withService(flags, (client) =>
         printEach(client.history(key, range), flags, (change) =>
           io.printLine(
-            flags.json === true
-              ? writeJson(change)
-              : `${change.txId}  ${"removed" in change ? "removed" : writeJson(change.value)}`,
+            safeText(
+              flags.json === true
+                ? writeJson(change)
+                : `${change.txId}  ${"removed" in change ? "removed" : writeJson(change.value)}`,
+            ),
           ),
         ),
       );

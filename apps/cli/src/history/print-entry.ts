@@ -1,5 +1,6 @@
 /** Prints an entry that a node returned: as lines for people, or as one JSON object. */
 import { shownMaps } from "@sealane/ledger";
+import { safeText } from "@sealane/wire";
 import type { HistoricalEntry } from "@sealane/wire/api";
 import type { Io } from "../io.js";
 import { mapLines } from "../ledger/render.js";
@@ -7,7 +8,7 @@ import { mapLines } from "../ledger/render.js";
 /** @returns false when nobody reads the output any more. */
 export async function printEntry(io: Io, entry: HistoricalEntry, asJson: boolean): Promise<boolean> {
   const lines = asJson ? [JSON.stringify(entryJson(entry))] : entryLines(entry);
-  for (const line of lines) if (!(await io.printLine(line))) return false;
+  for (const line of lines) if (!(await io.printLine(safeText(line)))) return false;
   return true;
 }
 

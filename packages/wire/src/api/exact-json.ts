@@ -13,8 +13,8 @@ import { Decimal, endOfString, type NumberReader, onlyNumber, parseJsonNumbers }
 
 /**
  * The most values in one text. Arrays, objects and member names count too. V8 needs up to 1 µs for
- * each, so a node parses, encodes and stores the worst text within about 200 ms. A track of
- * 11,000 points with five fields each fits.
+ * each, so a node parses, encodes and stores the worst text in about a quarter of a second. A track
+ * of 11,000 points with five fields each fits.
  */
 export const JSON_VALUES_MAX = 131_072;
 /**

@@ -22,7 +22,6 @@ import {
   type Schema,
   type Serialized,
 } from "@sealane/wire/api";
-import { assertTakesAnyData, takesAnyData } from "../state/formats.js";
 import { atOnce } from "./at-once.js";
 import { type Caller, type Credentials, type Everyone, type Rule, requireAllowed } from "./callers.js";
 import { type Conditions, conditionsIn } from "./conditions.js";
@@ -30,6 +29,7 @@ import { malformed, RequestError } from "./errors.js";
 import { checkedQuery, type Lists } from "./query.js";
 import type { Random } from "./random.js";
 import { answerText } from "./request.js";
+import { assertTakesAnyData, takesAnyData } from "./service-formats.js";
 
 /** What a handler knows about a request. */
 export interface EndpointRequest<Params = unknown, Query = unknown, Body = unknown, Who = Caller | undefined> {

@@ -10,13 +10,13 @@ import {
   type RecordAnswer,
 } from "@sealane/wire/api";
 import { z } from "zod";
-import { assertTakesAnyData } from "../state/formats.js";
 import { defineApp } from "./app.js";
 import { everyone } from "./callers.js";
 import { assertHolds, entityTag, isUnmodified } from "./conditions.js";
 import { changes, detailed, history, read, write } from "./endpoint.js";
 import { conflict, malformed, RequestError } from "./errors.js";
 import { refuseUnknown } from "./query.js";
+import { assertTakesAnyData } from "./service-formats.js";
 
 /** The most records in one list. It also ends after this many bytes, and one more record. */
 const PAGE_RECORDS_MAX = 1_000;

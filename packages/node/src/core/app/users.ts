@@ -18,9 +18,9 @@ import {
   type User,
   type UsersPage,
 } from "@sealane/wire/api";
-import { assertTakesAnyData } from "../state/formats.js";
 import type { AuthenticationContext, Authenticator, Caller } from "./callers.js";
 import { conflict, malformed, RequestError } from "./errors.js";
+import { assertTakesAnyData } from "./service-formats.js";
 
 /** The ids and roles that nodes of 0.2.0 can read. */
 const ASCII_ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;

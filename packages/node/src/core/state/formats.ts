@@ -7,8 +7,10 @@
  * write what they wrote before.
  */
 import type { Reader } from "@sealane/kv";
-import { FaultError, malformed } from "../app/errors.js";
-import { type Formats, SINGLE, serviceFormats } from "./tables.js";
+import { FaultError } from "../app/errors.js";
+import { type Formats, formatsIn } from "../app/service-formats.js";
+
+export { formatsIn };
 
 /** What this release says about itself. Tests and simulations can run as other releases. */
 export interface Release {
@@ -33,36 +35,9 @@ export const FORMATS_NEWEST = 3;
 export const FORMATS_WITH_MIGRATIONS = 2;
 /** The first formats in which every primary sends the log to learners. */
 export const FORMATS_WITH_LEARNERS = 2;
-/** The first formats with Unicode in names, and with long numbers. */
-const FORMATS_WITH_ANY_DATA = 3;
-/** What a service uses that has never recorded any formats. */
-const FORMATS_FIRST = 1;
 
 /** A release without a name, for cores that no package runs. */
 export const THIS_RELEASE: Release = { name: "this release", formats: FORMATS_NEWEST };
-
-/** The formats that the service uses. */
-export function formatsIn(reader: Reader): number {
-  return reader.map(serviceFormats).get(SINGLE)?.formats ?? FORMATS_FIRST;
-}
-
-/** Whether all nodes can read Unicode in names, and long numbers. */
-export function takesAnyData(reader: Reader): boolean {
-  return formatsIn(reader) >= FORMATS_WITH_ANY_DATA;
-}
-
-/**
- * Call this before you store what a node of 0.2.0 would refuse or round.
- * @param what - Names the data, in the plural.
- * @throws RequestError `malformed` while such a node may be part of the service.
- */
-export function assertTakesAnyData(reader: Reader, what: string): void {
-  if (takesAnyData(reader)) return;
-  throw malformed(
-    `This service uses formats ${formatsIn(reader)}, which have no ${what}. Upgrade all nodes, and send this again when ` +
-      `\`sealane status\` shows formats ${FORMATS_WITH_ANY_DATA}.`,
-  );
-}
 
 /**
  * A primary could not run an application with migrations until all nodes are upgraded, and the

@@ -11,6 +11,7 @@ import { SNAPSHOT_EVIDENCE_TABLE } from "@sealane/ledger/snapshot";
 import { NodeId, Seqno, View, type WriteSet } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
 import { z } from "zod";
+import { Formats, serviceFormats } from "../app/service-formats.js";
 
 /** The key in tables with only one value: eight zero bytes. */
 export const SINGLE = 0;
@@ -151,15 +152,7 @@ const ServiceRotation = z.object({
 /** The last change of the service key (docs/spec/node.md §2.6). */
 export const serviceRotation = table("public:sealane.service.rotation", u64, ServiceRotation);
 
-export const Formats = z.strictObject({
-  /** The number of a set of formats (`formats.ts`). */
-  formats: z.int().positive(),
-  /** A release that knows them. */
-  release: z.string(),
-});
-export type Formats = z.infer<typeof Formats>;
-/** The formats that the service uses from this entry on. Missing in services that use the first. */
-export const serviceFormats = table("public:sealane.service.formats", u64, Formats);
+export { Formats, serviceFormats };
 
 const Succession = z.object({ node: NodeId, view: View });
 /** The node that the consortium last chose as primary, and the view in which it did so. */

@@ -1,0 +1,45 @@
+/** The formats that the service uses, and which data they allow. `state/formats.ts` lists them. */
+import { json, map, type Reader, u64 } from "@sealane/kv";
+import { z } from "zod";
+import { malformed } from "./errors.js";
+
+/** What a service uses that has never recorded any formats. */
+const FORMATS_FIRST = 1;
+/** The first formats with Unicode in names, and with long numbers. */
+const FORMATS_WITH_ANY_DATA = 3;
+
+export const Formats = z.strictObject({
+  /** The number of a set of formats. */
+  formats: z.int().positive(),
+  /** A release that knows them. */
+  release: z.string(),
+});
+export type Formats = z.infer<typeof Formats>;
+/** The formats that the service uses from this entry on. Missing in services that use the first. */
+export const serviceFormats = map("public:sealane.service.formats", {
+  key: u64,
+  value: json((value) => Formats.parse(value)),
+});
+
+/** The formats that the service uses. */
+export function formatsIn(reader: Reader): number {
+  return reader.map(serviceFormats).get(0)?.formats ?? FORMATS_FIRST;
+}
+
+/** Whether all nodes can read Unicode in names, and long numbers. */
+export function takesAnyData(reader: Reader): boolean {
+  return formatsIn(reader) >= FORMATS_WITH_ANY_DATA;
+}
+
+/**
+ * Call this before you store what a node of 0.2.0 would refuse or round.
+ * @param what - Names the data, in the plural.
+ * @throws RequestError `malformed` while such a node may be part of the service.
+ */
+export function assertTakesAnyData(reader: Reader, what: string): void {
+  if (takesAnyData(reader)) return;
+  throw malformed(
+    `This service uses formats ${formatsIn(reader)}, which have no ${what}. Upgrade all nodes, and send this again when ` +
+      `\`sealane status\` shows formats ${FORMATS_WITH_ANY_DATA}.`,
+  );
+}

@@ -1,0 +1,48 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { Decimal } from "./json-numbers.js";
+import { writeJson } from "./write-json.js";
+
+test("a JSON value is written as JSON.stringify writes it, also beside a bigint", () => {
+  fc.assert(
+    fc.property(fc.json(), (text) => {
+      const value = JSON.parse(text);
+      expect([writeJson(value), writeJson([value, 1n])]).toEqual([text, `[${text},1]`]);
+    }),
+  );
+});
+
+test("dates, toJSON, classes and undefined members are written as by JSON.stringify", () => {
+  class Ship {
+    name = "Vega";
+    sail() {}
+  }
+  const bare = Object.assign(Object.create(null), { a: 1 });
+  const value = { at: new Date(0), own: { toJSON: (name: string) => name }, ship: new Ship(), bare, no: undefined };
+  expect(writeJson(value)).toBe(JSON.stringify(value));
+  expect(writeJson([-0, 2n ** 64n, new Decimal("1.10")])).toBe("[-0,18446744073709551616,1.10]");
+  expect(writeJson([undefined], "null")).toBe("[null]");
+});
+
+const loop: unknown[] = [];
+loop.push(loop, loop);
+
+test.each([
+  [new Set(["a"]), 'a value of the type Set in the field "a[0]"'],
+  [new Map(), "Map"],
+  [Number.NaN, "NaN"],
+  [Number.NEGATIVE_INFINITY, "-Infinity"],
+  [() => 1, "Function"],
+  [Symbol("a"), "Symbol"],
+  [Uint8Array.of(1), "Uint8Array"],
+  [Promise.resolve(), "Promise"],
+  [new Error("a"), "Error"],
+  [/a/, "RegExp"],
+  [new Date(Number.NaN), "an invalid Date"],
+  [undefined, "undefined"],
+  [loop, "contains itself"],
+])("what JSON cannot keep is refused: case %#", (value, part) => {
+  expect(() => writeJson({ a: [value] })).toThrow(
+    expect.objectContaining({ code: "malformed", message: expect.stringContaining(part) }),
+  );
+});
