@@ -1062,6 +1062,9 @@ importers:
 
   packages/receipt:
     dependencies:
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../crypto
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../ledger

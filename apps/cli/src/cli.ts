@@ -29,6 +29,7 @@ import { addUser } from "./commands/user.js";
 import { addRemove, addRotateSecret, addRotateServiceKey, addTransfer, addTrust } from "./commands/vote.js";
 import { addDeprecated } from "./deprecated/commands.js";
 import type { Io } from "./io.js";
+import { checkPaths, withoutKeys } from "./paths.js";
 import { sentenceOf } from "./sentence.js";
 import { applySettings } from "./settings.js";
 
@@ -51,16 +52,17 @@ const COMMANDS: readonly (readonly [heading: string, additions: readonly ((progr
  * @returns the exit code: 0, 1 for a failure, 2 for wrong usage, or 128 + n after signal n.
  */
 export async function run(argv: readonly string[], io: Io): Promise<number> {
+  const report = (error: unknown): void => io.warnLine(`sealane: ${withoutKeys(sentenceOf(error), argv, io.env)}`);
   try {
     await createProgram(argv, io).parseAsync(argv, { from: "user" });
     return EXIT_OK;
   } catch (error) {
     if (!(error instanceof CommanderError)) {
-      io.warnLine(`sealane: ${sentenceOf(error)}`);
+      report(error);
       return error instanceof CliError ? error.exitCode : EXIT_FAILURE;
     }
     if (error.exitCode === 0) return EXIT_OK; // after --help or --version
-    io.warnLine(`sealane: ${sentenceOf(new CliError(await usageMessage(error, argv, io)))}`);
+    report(new CliError(await usageMessage(error, argv, io)));
     return EXIT_USAGE;
   }
 }
@@ -86,6 +88,7 @@ function createProgram(argv: readonly string[], io: Io): Command {
   for (const group of [program, ...program.commands]) {
     group.hook("preSubcommand", (_group, command) => applySettings(command, argv, io.env));
   }
+  program.hook("preAction", (_program, command) => checkPaths(command));
   addDeprecated(program, argv, io);
   return program;
 }

@@ -43,7 +43,7 @@ test("an error names the file and the reason", async () => {
   await expect(readText(join(dir, "none"), "x")).rejects.toThrow("there is no such file");
   await expect(readText(dir, "x")).rejects.toThrow("it is a directory");
   await expect(readText(join(await file("plain", ""), "below"), "x")).rejects.toThrow("not a directory");
-  await expect(readText(await file("binary", Uint8Array.of(0xff, 0xfe)), "x")).rejects.toThrow("is not text");
+  await expect(readText(await file("binary", Uint8Array.of(0xff, 0xd8)), "x")).rejects.toThrow("is not UTF-8");
   const huge = await file("huge", "");
   await truncate(huge, 5 * 1024 * 1024);
   await expect(readText(huge, "x")).rejects.toThrow("too large");
@@ -60,7 +60,6 @@ test("no error quotes a ledger secret", async () => {
     `[{"from_seqno":0,"key":"${KEY}"}]`,
     `[{"from_seqno":"1","key":"${KEY}"}]`,
     `[{"from_seqno":1,"key":"${KEY}00"}]`,
-    `[{"from_seqno":1,"key":"${KEY.toUpperCase()}"}]`,
     `[{"key":"${KEY}"}]`,
   ];
   for (const text of wrong) {

@@ -1,84 +1,150 @@
-/** Reads the files that users name: certificates, keys, ledger secrets. Errors name the file. */
-import { readFile, stat } from "node:fs/promises";
+/**
+ * Reads the files that users name: certificates, keys, ledger secrets. docs/files.md lists their
+ * forms. Errors name the file, and never quote it.
+ */
+import { createSecureContext } from "node:tls";
 import {
   type Certificate,
+  CertificateError,
+  CryptoError,
   type CryptoSuite,
   type KeyPair,
   type PublicKey,
   parseCertificate,
   pemDecode,
 } from "@sealane/crypto";
+import {
+  readPrivateKey as decodePrivateKey,
+  readEncryptionKey,
+  readInputFile,
+  readMemberKey,
+  readServiceCertificate,
+  readTlsIdentity,
+  shownPath,
+} from "@sealane/crypto/files";
+import { decodeText, InputError } from "@sealane/crypto/input";
 import { nativeSuite } from "@sealane/crypto/native";
-import { fromHex, fromUtf8 } from "@sealane/wire";
-import { CliError, errorCode } from "./cli-error.js";
+import { fromHex } from "@sealane/wire";
+import { CliError } from "./cli-error.js";
+import { withPassphrase } from "./passphrase.js";
 
 export { nativeSuite };
 
 /** These files are much smaller. The limit matters when a wrong path leads to a huge file. */
-const INPUT_BYTES_MAX = 4 * 1024 * 1024;
+const TEXT_BYTES_MAX = 4 * 1024 * 1024;
+const CLAIMS_BYTES_MAX = 64 * 1024 * 1024;
 
-/** @throws {CliError} when the file cannot be read, is too large or is not text. */
-export async function readText(path: string, what: string): Promise<string> {
+/**
+ * Reads a file and makes something of it.
+ * @param what - Such as "the service certificate".
+ * @param bytesMax - Default 1 MiB.
+ * @throws {CliError} when the file cannot be read, is too large, or `parse` refuses it.
+ */
+export async function readInput<T>(
+  path: string,
+  what: string,
+  parse: (bytes: Uint8Array) => T | Promise<T>,
+  bytesMax?: number,
+): Promise<T> {
   try {
-    const { size } = await stat(path);
-    if (size > INPUT_BYTES_MAX) throw new CliError(`"${path}" is too large to be ${what}`);
-    return fromUtf8(await readFile(path));
+    return await parse(await readInputFile(path, bytesMax));
   } catch (cause) {
-    if (cause instanceof CliError) throw cause;
-    if (errorCode(cause) === "utf8") throw new CliError(`"${path}" is not ${what}: it is not text`, { cause });
-    throw new CliError(`${what} "${path}" cannot be read: ${readFault(cause)}`, { cause });
+    if (!(cause instanceof InputError || cause instanceof CryptoError || cause instanceof CertificateError))
+      throw cause;
+    const isUnread = ["unreadable", "encrypted", "wrong-passphrase"].includes(cause.code);
+    const which = isUnread ? `${what} ${shownPath(path)} cannot be read` : `${shownPath(path)} is not ${what}`;
+    throw new CliError(`${which}: ${cause.message}`, { cause });
   }
 }
 
+/** @throws {CliError} when the file cannot be read, is too large or is not text. */
+export function readText(path: string, what: string): Promise<string> {
+  return readInput(path, what, decodeText, TEXT_BYTES_MAX);
+}
+
+/** Claims are exact bytes, so nothing is decoded. */
+export async function readClaims(path: string | undefined): Promise<Uint8Array | undefined> {
+  return path === undefined ? undefined : readInput(path, "the claims", (bytes) => bytes, CLAIMS_BYTES_MAX);
+}
+
 export interface CertificateFile {
+  /** In the strict form, whatever the file has. */
   readonly pem: string;
   readonly certificate: Certificate;
 }
 
-/** @param what - Such as "the service certificate". */
-export async function readCertificate(suite: CryptoSuite, path: string, what: string): Promise<CertificateFile> {
-  const pem = await readText(path, what);
-  try {
+/** Reads the certificate of a service or a node. */
+export function readCertificate(suite: CryptoSuite, path: string, what: string): Promise<CertificateFile> {
+  return readInput(path, what, (bytes) => {
+    const pem = readServiceCertificate(bytes);
     return { pem, certificate: parseCertificate(suite, pemDecode("CERTIFICATE", pem)) };
-  } catch (cause) {
-    throw new CliError(`"${path}" is not ${what}: expected one PEM block "CERTIFICATE"`, { cause });
-  }
+  });
 }
 
-/** Reads a member's certificate or public key. Returns the text of the file and the key in it. */
-export async function readMember(
+/** Reads a member's certificate or public key. Returns it in strict PEM, and the key in it. */
+export function readMember(
   suite: CryptoSuite,
   path: string,
 ): Promise<{ readonly pem: string; readonly publicKey: PublicKey }> {
-  const what = "a member's certificate or public key";
-  const pem = await readText(path, what);
-  try {
+  return readInput(path, "a member's certificate or public key", (bytes) => {
+    const pem = readMemberKey(bytes);
     const publicKey = pem.includes("BEGIN PUBLIC KEY")
       ? suite.importPublicKey(pemDecode("PUBLIC KEY", pem))
       : parseCertificate(suite, pemDecode("CERTIFICATE", pem)).publicKey;
     return { pem, publicKey };
+  });
+}
+
+/** Reads a key on P-384 or P-256, and asks for its passphrase if it has one. */
+export function readPrivateKey(suite: CryptoSuite, path: string, what = "a member's private key"): Promise<KeyPair> {
+  return readInput(path, what, async (bytes) => {
+    const der = await withPassphrase(path, (passphrase) => decodePrivateKey(bytes, "signing", passphrase));
+    try {
+      return suite.importPrivateKey(der);
+    } finally {
+      suite.wipe(der);
+    }
+  });
+}
+
+/** @returns PEM. */
+export function readPublicEncryptionKey(path: string): Promise<string> {
+  return readInput(path, "a member's public encryption key", readEncryptionKey);
+}
+
+/** @returns PKCS#8 in DER. */
+export function readPrivateEncryptionKey(path: string): Promise<Uint8Array> {
+  return readInput(path, "a private encryption key", (bytes) =>
+    withPassphrase(path, (passphrase) => decodePrivateKey(bytes, "encryption", passphrase)),
+  );
+}
+
+/** Reads the files of `--client-cert` and `--client-key`, for the option of `connect`. */
+export async function readClientCertificate(
+  certificatePath: string,
+  keyPath: string,
+): Promise<{ readonly certificate: string; readonly privateKey: string }> {
+  const certificate = await readInput(certificatePath, "your certificate", (bytes) => bytes);
+  const privateKey = await readInput(keyPath, "your private key", (bytes) => bytes);
+  try {
+    return await withPassphrase(keyPath, (passphrase) => readTlsIdentity({ certificate, privateKey, passphrase }));
   } catch (cause) {
-    throw new CliError(`"${path}" is not ${what} in PEM`, { cause });
+    if (!(cause instanceof InputError)) throw cause;
+    throw new CliError(`--client-cert and --client-key cannot be used: ${cause.message}`, { cause });
   }
 }
 
-/** Reads a PKCS#8 private key in PEM. Errors never quote the key. */
-export async function readPrivateKey(
-  suite: CryptoSuite,
-  path: string,
-  what = "a member's private key",
-): Promise<KeyPair> {
-  const pem = await readText(path, what);
-  let der: Uint8Array | undefined;
+/** A node reads these files again while it runs, so it asks for no passphrase. */
+export async function checkWebFiles(certificatePath: string, keyPath: string): Promise<void> {
+  const certificate = await readInput(certificatePath, "the certificate of --web-cert", (bytes) => bytes);
+  const privateKey = await readInput(keyPath, "the key of --web-key", (bytes) => bytes);
   try {
-    der = pemDecode("PRIVATE KEY", pem);
-    return suite.importPrivateKey(der);
+    const identity = readTlsIdentity({ certificate, privateKey });
+    createSecureContext({ cert: identity.certificate, key: identity.privateKey }); // Throws for a weak key.
   } catch (cause) {
-    throw new CliError(`"${path}" is not ${what}: expected one PEM block "PRIVATE KEY" with a P-384 or P-256 key`, {
-      cause,
-    });
-  } finally {
-    if (der !== undefined) suite.wipe(der);
+    const advice = cause instanceof InputError && cause.code === "encrypted" ? '. Decrypt it with "openssl pkey"' : "";
+    const reason = cause instanceof Error ? cause.message : "";
+    throw new CliError(`--web-cert and --web-key cannot be used: ${reason}${advice}`, { cause });
   }
 }
 
@@ -95,7 +161,7 @@ export async function readSecrets(path: string): Promise<SecretInput[]> {
   const secrets = parseSecrets(text);
   if (secrets === undefined) {
     throw new CliError(
-      `"${path}" does not hold ledger secrets. Expected [{"from_seqno": 1, "key": "<64 hex digits>"}]`,
+      `${shownPath(path)} does not hold ledger secrets. Expected [{"from_seqno": 1, "key": "<64 hex digits>"}]`,
     );
   }
   return secrets;
@@ -104,32 +170,16 @@ export async function readSecrets(path: string): Promise<SecretInput[]> {
 /** Returns undefined for an invalid text, because an error could quote a key. */
 export function parseSecrets(text: string): SecretInput[] | undefined {
   try {
-    const list: unknown = JSON.parse(text);
+    const list: unknown = JSON.parse(text.trim());
     if (!Array.isArray(list) || list.length === 0) return undefined;
     return list.map((item: unknown) => {
       const from: unknown = Reflect.get(Object(item), "from_seqno");
       const key: unknown = Reflect.get(Object(item), "key");
       if (typeof from !== "number" || !Number.isSafeInteger(from) || from < 1) throw new RangeError("from_seqno");
       if (typeof key !== "string" || key.length !== 64) throw new RangeError("key");
-      return { from, key: fromHex(key) };
+      return { from, key: fromHex(key.toLowerCase()) };
     });
   } catch {
     return undefined;
-  }
-}
-
-function readFault(cause: unknown): string {
-  switch (errorCode(cause)) {
-    case "ENOENT":
-      return "there is no such file";
-    case "EISDIR":
-      return "it is a directory";
-    case "EACCES":
-    case "EPERM":
-      return "permission denied";
-    case "ENOTDIR":
-      return "a part of its path is not a directory";
-    default:
-      return `the system reports ${errorCode(cause) ?? "an unknown error"}`;
   }
 }

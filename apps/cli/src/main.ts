@@ -3,6 +3,7 @@
 import { run } from "./cli.js";
 import { EXIT_FAILURE } from "./cli-error.js";
 import { processIo } from "./io.js";
+import { withoutKeys } from "./paths.js";
 import { sentenceOf } from "./sentence.js";
 
 const io = processIo();
@@ -13,6 +14,6 @@ process.exitCode = await run(process.argv.slice(2), io);
 process.stdout.write("", () => process.exit());
 
 function guard(error: unknown): void {
-  io.warnLine(`sealane: ${sentenceOf(error)}`);
+  io.warnLine(`sealane: ${withoutKeys(sentenceOf(error), process.argv.slice(2), io.env)}`);
   process.exit(EXIT_FAILURE);
 }

@@ -6,15 +6,17 @@
  * The options of the commands are the only list of settings, so all three places accept the same
  * names and values.
  */
-import { readFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
 import { type Command, InvalidArgumentError, type Option } from "commander";
 import { CliError, EXIT_USAGE } from "./cli-error.js";
+import { pathOf, takesPath } from "./paths.js";
+import type { Value } from "./settings-file.js";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 const CONFIG = "--config";
-/** A settings file is a page long. */
-const FILE_CHARS_MAX = 65_536;
+/** What Helm, Ansible, a shell, Kubernetes, ERB or Windows should have replaced. */
+const TEMPLATE = /\{\{|\{%|\$[{(]|(^|\/)\$[A-Za-z_]|<%|%[A-Za-z_]{2,}%/;
 
 /**
  * Sets the values that the arguments leave out. Call this before the command reads its arguments.
@@ -23,16 +25,35 @@ const FILE_CHARS_MAX = 65_536;
 export async function applySettings(command: Command, argv: readonly string[], env: Environment): Promise<void> {
   const isGiven = ({ long }: Option): boolean => argv.some((word) => word === long || word.startsWith(`${long}=`));
   const config = command.options.find(({ long }) => long === CONFIG);
-  const path = config && (valueAfter(argv, CONFIG) ?? env[variableOf(config)]);
-  const found = path === undefined ? new Map<Option, unknown>() : await readSettings(command, path);
+  const named = config && (valueAfter(argv, CONFIG) ?? variable(env, config));
+  const found = named === undefined ? new Map<Option, unknown>() : await readSettings(command, pathOf(named, CONFIG));
+  const overridden = command.options.filter(isGiven);
+  for (const [option, value] of [...found, ...readVariables(command, env, overridden)]) {
+    if (!overridden.includes(option)) command.setOptionValueWithSource(option.attributeName(), value, "config");
+  }
+  // Commander would read these variables again, and without our checks.
+  for (const option of command.options) if (env[option.envVar ?? ""] !== undefined) delete option.envVar;
+}
+
+/**
+ * Reads the environment. An empty variable counts as not set.
+ * @throws {CliError} that names the variable.
+ */
+export function readVariables(
+  command: Command,
+  env: Environment,
+  except: readonly Option[] = [],
+): Map<Option, unknown> {
+  // A variable stays when its command line is gone. So it switches on only settings of a node, and
+  // never confirms anything.
+  const switches = command.options.some(({ long }) => long === CONFIG) ? settable(command) : [];
+  const found = new Map<Option, unknown>();
   for (const option of command.options) {
-    const text = env[variableOf(option)];
-    // A variable stays when its command line is gone, so it must not confirm anything.
-    if (text !== undefined && !option.isBoolean()) found.set(option, parsed(option, [text], variableOf(option)));
+    const text = variable(env, option);
+    if (text === undefined || except.includes(option) || (option.isBoolean() && !switches.includes(option))) continue;
+    found.set(option, parsed(option, [{ typed: text, meant: text }], variableOf(option)));
   }
-  for (const [option, value] of found) {
-    if (!isGiven(option)) command.setOptionValueWithSource(option.attributeName(), value, "config");
-  }
+  return found;
 }
 
 /**
@@ -40,27 +61,14 @@ export async function applySettings(command: Command, argv: readonly string[], e
  * @throws {CliError} that names the setting.
  */
 export async function readSettings(command: Command, path: string): Promise<Map<Option, unknown>> {
-  const { parse } = await import("yaml");
-  const text = await readFile(path, "utf8").catch((cause: unknown) => {
-    throw usage(`the file ${path} cannot be read. Check the path after ${CONFIG}`, cause);
-  });
-  if (text.length > FILE_CHARS_MAX) throw usage(`${path} is too long for a file of settings`);
-  let document: unknown;
-  try {
-    document = parse(text) ?? {};
-  } catch (cause) {
-    throw usage(`${path} is not valid YAML: ${cause instanceof Error ? cause.message.split("\n")[0] : ""}`, cause);
-  }
-  if (typeof document !== "object" || document === null || Array.isArray(document)) {
-    throw usage(`${path} must have lines such as "data-dir: /var/lib/sealane"`);
-  }
-  const settings = Object.entries(document).map(([name, value]): [Option, unknown] => {
+  const { readSettingsFile } = await import("./settings-file.js");
+  const settings = [...(await readSettingsFile(path))].map(([name, values]): [Option, unknown] => {
     const option = settable(command).find(({ long }) => long === `--${name}`);
     if (option === undefined) {
       const names = settable(command).map(({ long }) => long?.slice(2));
       throw usage(`${path}: "sealane ${command.name()}" has no setting "${name}". It has ${names.join(", ")}`);
     }
-    return [option, parsed(option, Array.isArray(value) ? value.map(String) : [String(value)], `${path}: ${name}`)];
+    return [option, parsed(option, values, `${path}: ${name}`)];
   });
   return new Map(settings);
 }
@@ -75,19 +83,48 @@ export function variableOf({ long = "" }: Option): string {
   return `SEALANE_${long.slice(2).replaceAll("-", "_").toUpperCase()}`;
 }
 
-function parsed(option: Option, texts: readonly string[], where: string): unknown {
-  if (option.isBoolean()) {
-    if (texts[0] === "true" || texts[0] === "false") return texts[0] === "true";
-    throw usage(`${where}: Expected true or false`);
+/** A file of variables from Windows leaves a line end in each value. */
+function variable(env: Environment, option: Option): string | undefined {
+  return env[variableOf(option)]?.replace(/\r?\n?$/, "") || undefined;
+}
+
+function parsed(option: Option, values: readonly Value[], where: string): unknown {
+  // The parser of such an option also takes the values so far.
+  const isRepeatable = option.parseArg?.length === 2 && option.argChoices === undefined;
+  if (values.length === 0 && !isRepeatable) throw usage(`${where} has no value. Give one, or remove the line`);
+  let result: unknown;
+  for (const value of values) {
+    const text = textOf(option, value, where);
+    try {
+      result = option.isBoolean() ? yesOrNo(text) : (option.parseArg?.(text, result) ?? text);
+    } catch (cause) {
+      if (cause instanceof InvalidArgumentError) throw usage(`${where}: ${cause.message}`, cause);
+      throw cause;
+    }
   }
-  try {
-    let value: unknown;
-    for (const text of texts) value = option.parseArg === undefined ? text : option.parseArg(text, value);
-    return value;
-  } catch (cause) {
-    if (cause instanceof InvalidArgumentError) throw usage(`${where}: ${cause.message}`, cause);
-    throw cause;
+  if (values.length > 1 && !Array.isArray(result)) throw usage(`${where} takes one value, not a list`);
+  return result;
+}
+
+function textOf(option: Option, { typed, meant }: Value, where: string): string {
+  if (option.flags.includes("<command>")) return typed; // it is for a shell
+  const text = takesPath(option) ? pathOf(typed, where) : meant;
+  if (TEMPLATE.test(text) && !existsSync(text)) throw usage(`${where} has a placeholder that was not filled in`);
+  if (!takesPath(option)) return text;
+  if (/^\s|\s$|\p{Cc}/u.test(text) && !existsSync(text)) {
+    throw usage(`${where} has a line break, or a space at its start or end. Remove it`);
   }
+  // Release 0.2.0 read the path 01 as the number 1. Its node must not be replaced with a new one.
+  if (typed !== meant && existsSync(meant) && !existsSync(typed)) {
+    throw usage(`${where} is ambiguous, because "${meant}" exists. Write "${meant}" or "${typed}" in quotes`);
+  }
+  return text;
+}
+
+function yesOrNo(text: string): boolean {
+  if (/^(true|yes|on|1)$/i.test(text)) return true;
+  if (/^(false|no|off|0)$/i.test(text)) return false;
+  throw new InvalidArgumentError("Expected true or false");
 }
 
 function valueAfter(argv: readonly string[], name: string): string | undefined {

@@ -1,8 +1,11 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Command } from "commander";
 import { beforeAll, expect, test } from "vitest";
-import { command, ONE_LINE } from "./fake-io.js";
+import { addJoin } from "../src/commands/join.js";
+import { readSettings } from "../src/settings.js";
+import { command, FakeIo, ONE_LINE } from "./fake-io.js";
 
 let dir = "";
 beforeAll(async () => {
@@ -16,6 +19,12 @@ async function file(text: string): Promise<string> {
   return path;
 }
 
+function joinCommand(): Command {
+  const program = new Command();
+  addJoin(program, new FakeIo());
+  return program.commands[0] ?? program;
+}
+
 test("the example has every setting, and is valid once its comments are taken away", async () => {
   const { out } = await command(["config", "example", "--join"]);
   expect(out).toContain("#data-dir: dir");
@@ -23,7 +32,7 @@ test("the example has every setting, and is valid once its comments are taken aw
   expect(out.join("\n")).toContain("\n#service-cert: file");
   const values = {
     "<host:port>": "127.0.0.1:1",
-    "<ms>": "5",
+    "<duration>": "5s",
     "<n>": "5",
     "<percent>": "5",
     "<url>": "https://a:1",
@@ -35,14 +44,13 @@ test("the example has every setting, and is valid once its comments are taken aw
     const [name, kind = ""] = line.split(": ");
     return `${name}: ${Reflect.get(values, `<${kind}>`) ?? kind}`;
   });
-  const checked = await command(["config", "check", "--join", await file(filled.join("\n"))]);
-  expect(checked).toMatchObject({ code: 0, err: "" });
-  expect(checked.out).toEqual([expect.stringContaining(`is valid for sealane join: ${lines.length} settings`)]);
+  const settings = await readSettings(joinCommand(), await file(filled.join("\n")));
+  expect(settings.size).toBe(lines.length);
 });
 
 test.each([
   ["heartbeet: 5", 'has no setting "heartbeet"'],
-  ["heartbeat: soon", "heartbeat: Expected a whole number"],
+  ["heartbeat: soon", "heartbeat: Expected a time"],
   ["log-json: maybe", "log-json: Expected true or false"],
   ["a: b: c", "is not valid YAML"],
   ["- a", 'must have lines such as "data-dir'],
@@ -61,5 +69,5 @@ test("the command line wins over the environment, and the environment over the f
   const env = { SEALANE_CONFIG: config, SEALANE_DATA_DIR: "/dev/null/variable" };
   expect(await failed([], env)).toContain("/dev/null/variable");
   expect(await failed(["--data-dir", "/dev/null/argument"], env)).toContain("/dev/null/argument");
-  expect(await failed([], { SEALANE_HEARTBEAT: "soon" })).toContain("SEALANE_HEARTBEAT: Expected a whole number");
+  expect(await failed([], { SEALANE_HEARTBEAT: "soon" })).toContain("SEALANE_HEARTBEAT: Expected a time");
 });

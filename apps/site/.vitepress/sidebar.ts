@@ -14,6 +14,7 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
     "install",
     "applications",
     "operations",
+    "files",
     "upgrading",
     "runtimes",
     "comparisons",

@@ -26,7 +26,10 @@ export interface VerifiedReceipt {
   readonly facts: ReceiptFacts;
 }
 
-/** @throws {ClientError} `bad-receipt` when it is invalid, or belongs to another transaction. */
+/**
+ * @throws {ClientError} `bad-receipt` when it is invalid, or belongs to another transaction.
+ * `malformed` when the service certificate is invalid.
+ */
 export async function checkReceipt(txId: string, receipt: Uint8Array, checks: ReceiptChecks): Promise<VerifiedReceipt> {
   const { serviceCertificate, claims, crypto = webCrypto(globalThis.crypto.subtle) } = checks;
   let facts: ReceiptFacts;
@@ -34,6 +37,9 @@ export async function checkReceipt(txId: string, receipt: Uint8Array, checks: Re
     facts = await verifyReceipt(receipt, { crypto, serviceCertificate, ...(claims && { claims }) });
   } catch (cause) {
     if (!(cause instanceof ReceiptError)) throw cause;
+    if (cause.code === "bad-service-certificate") {
+      throw new ClientError("malformed", cause.message, { retryable: false, cause });
+    }
     throw new ClientError("bad-receipt", `the receipt of ${txId} is invalid: ${cause.message}`, {
       retryable: false,
       cause,

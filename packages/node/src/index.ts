@@ -56,7 +56,7 @@ export {
 } from "./core/index.js";
 export { backupSource, lastBackup, noteBackup } from "./host/directory/backup-source.js";
 export { makeDirectory } from "./host/directory/make-directory.js";
-export type { MemberOptions } from "./host/members.js";
+export { checkMembers, type MemberOptions } from "./host/members.js";
 export type { ListenOptions, WebOptions } from "./host/node-setup.js";
 export { isOwnApp } from "./host/own-app.js";
 export type { CertificateName, RunningNode } from "./host/running-node.js";

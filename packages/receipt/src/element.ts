@@ -32,7 +32,7 @@ export class ReceiptElement extends HTMLElement {
     this.#checks++;
     this.#root.replaceChildren(); // the old result says nothing about the new receipt or service
     if (name === "src") {
-      this.#find = value === null ? undefined : () => (value.includes("#") ? openLink(value) : load(value));
+      this.#find = value === null ? undefined : () => (value.includes("#") ? openLink(value.trim()) : load(value));
     }
     if (this.#find !== undefined) void this.show(this.#find);
   }

@@ -23,11 +23,14 @@ export interface Verdict {
 export async function judge(find: () => Proof | Promise<Proof>, trusted?: string): Promise<Verdict> {
   const parts: { holds: boolean; text: string }[] = [];
   const say = (text: string, holds = true) => parts.push({ holds, text });
+  /** Whether the key of the service is a part of what the reader checks. */
+  let isInLink = false;
   try {
     const { subtle } = globalThis.crypto;
     if (subtle === undefined) throw new ReceiptError("malformed", "open this page over HTTPS to check it");
     const { receipt, service, record } = await find();
     const serviceCertificate = trusted ?? service;
+    isInLink = serviceCertificate instanceof Uint8Array;
     if (serviceCertificate === undefined) {
       throw new ReceiptError("bad-service-certificate", "add the certificate of the service to check it");
     }
@@ -55,6 +58,7 @@ export async function judge(find: () => Proof | Promise<Proof>, trusted?: string
     if (!(error instanceof ReceiptError)) throw error;
     if (error.steps.length > 0) say("The receipt is complete.");
     say(`${error.message.replace(/^./, (first) => first.toUpperCase())}.`, false);
-    return { holds: false, title: "This proves nothing", parts };
+    const isUnchecked = error.code === "bad-service-certificate" && !isInLink;
+    return { holds: false, title: isUnchecked ? "The receipt was not checked" : "This proves nothing", parts };
   }
 }

@@ -17,7 +17,7 @@ const HEAD_BYTES = 9;
 
 /** A receipt with everything that a reader needs to check it. */
 export interface Proof {
-  /** JSON as text or UTF-8, or COSE. */
+  /** JSON as text, UTF-8 or UTF-16, or COSE as bytes or in base64. */
   readonly receipt: Uint8Array | string;
   /** The certificate of the service (PEM), or its public key (SubjectPublicKeyInfo in DER). */
   readonly service?: string | Uint8Array | undefined;

@@ -49,6 +49,7 @@ const PURE_PACKAGES = [
 const APP_WORKSPACE = [
   "@sealane/client",
   "@sealane/crypto",
+  "@sealane/crypto/files",
   "@sealane/crypto/input",
   "@sealane/crypto/native",
   "@sealane/ledger",
@@ -116,6 +117,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(crypto, "src/native.ts", { node: ["node:crypto"] }),
     { ...crypto, entry: "src/simulated.ts" },
     { ...pure([]), entry: "src/input.ts" },
+    beside(crypto, "src/files.ts", { node: ["node:crypto", "node:fs/promises"] }),
     { ...pure([], ["@noble/curves", "@noble/hashes"]), entry: "src/verifier.ts" },
     beside(crypto, "src/testing.ts", { ...testing, npm: [...CRYPTO_NPM, ...testing.npm] }),
   ],
@@ -146,6 +148,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       entry: `src/${entry}.ts`,
       workspace: [
         ...PURE_PACKAGES,
+        "@sealane/crypto/files",
         "@sealane/crypto/native",
         "@sealane/ledger/files",
         "@sealane/transport",
@@ -167,7 +170,11 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     },
   ],
   "packages/client": [
-    beside(client, "src/index.ts", { npm: ["undici", "ws"], node: "all" }),
+    beside(client, "src/index.ts", {
+      workspace: [...client.workspace, "@sealane/crypto/files"],
+      npm: ["undici", "ws"],
+      node: "all",
+    }),
     beside(client, "src/browser.ts", {}),
   ],
   "packages/sim": [
@@ -190,7 +197,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       pure: false,
     })),
     {
-      ...pure(["@sealane/ledger/receipt", "@sealane/wire"], ["qrcode-generator"]),
+      ...pure(["@sealane/crypto/input", "@sealane/ledger/receipt", "@sealane/wire"], ["qrcode-generator"]),
       entry: "src/page/main.ts",
       pure: false,
       folder: "src/page",

@@ -1,7 +1,11 @@
 /** `sealane config`: checks a file of settings, and prints one with every setting. */
 import type { Command } from "commander";
+import { readApp } from "../app.js";
 import type { Io } from "../io.js";
-import { readSettings, settable, variableOf } from "../settings.js";
+import { pathOf } from "../paths.js";
+import { readSettings, readVariables, settable, variableOf } from "../settings.js";
+import { checkNodeFlags, type FoundingFlags, newServiceOf } from "./node-checks.js";
+import type { NodeFlags } from "./run-node.js";
 
 const WIDTH = 96;
 
@@ -15,15 +19,19 @@ export function addConfig(program: Command, io: Io): void {
   group
     .command("check")
     .summary("check a file of settings")
-    .description("Check a file that you will give to `sealane start` or `sealane join` with --config. Starts nothing.")
+    .description(
+      "Check a file that you will give to `sealane start` or `sealane join` with --config, together with the files that it names and the environment. Starts nothing.",
+    )
     .argument("<file>", "the file")
     .option("--join", "the file is for `sealane join`")
     .addHelpText("after", "\nExample:\n  $ sealane config check node0.yaml")
     .action(async (path: string, { join = false }: { readonly join?: boolean }) => {
       const command = commandFor(join ? "join" : "start");
-      const settings = await readSettings(command, path);
+      const settings = await readSettings(command, pathOf(path, "the argument"));
+      const all = new Map([...settings, ...readVariables(command, io.env)]);
+      await check(Object.fromEntries([...all].map(([option, value]) => [option.attributeName(), value])));
       for (const option of command.options) {
-        if (option.mandatory && !settings.has(option)) await io.printLine(`still needed: ${option.flags}`);
+        if (option.mandatory && !all.has(option)) await io.printLine(`still needed: ${option.flags}`);
       }
       await io.printLine(`${path} is valid for sealane ${command.name()}: ${settings.size} settings`);
     });
@@ -43,6 +51,19 @@ export function addConfig(program: Command, io: Io): void {
         await io.printLine(`#${option.long?.slice(2)}: ${value}`);
       }
     });
+}
+
+/** Runs the checks of `start` and `join`, up to the point at which they open the data directory. */
+async function check(flags: Partial<NodeFlags> & FoundingFlags & { readonly serviceCert?: string }): Promise<void> {
+  await checkNodeFlags(flags);
+  const { members = [], recoveryThreshold } = await newServiceOf(flags);
+  if (members.length > 0 || recoveryThreshold !== undefined) {
+    const { checkMembers } = await import("@sealane/node");
+    checkMembers(members, recoveryThreshold);
+  }
+  const { nativeSuite, readCertificate } = await import("../inputs.js");
+  if (flags.serviceCert !== undefined) await readCertificate(nativeSuite, flags.serviceCert, "the service certificate");
+  if (flags.app !== undefined) await readApp(flags.app);
 }
 
 function wrapped(text: string): readonly string[] {

@@ -4,10 +4,12 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { shellWord } from "@sealane/wire";
 import type { Command } from "commander";
 import { importLike, readApp } from "../app.js";
 import type { Io } from "../io.js";
@@ -43,6 +45,10 @@ export function addDev(program: Command, io: Io): void {
 
 async function watch(io: Io, file: string, { nodes, dir }: DevOptions): Promise<void> {
   await readApp(file); // a mistake in the path is an error at once
+  if (dir !== undefined && existsSync(join(dir, `node${nodes}`))) {
+    const what = `${dir} holds more nodes than --nodes ${nodes}. They stay in the service but do not run`;
+    io.warnLine(`sealane: ${what}, so it may have no quorum. Choose another --dir for a smaller service.`);
+  }
   const data = dir ?? (await mkdtemp(join(tmpdir(), "sealane-dev-")));
   const args = ["--watch", "--watch-preserve-output", MAIN, "dev", file, "--nodes", `${nodes}`, "--dir", resolve(data)];
   const child = spawn(process.execPath, args, { stdio: "inherit", env: { ...io.env, [RUNNING]: "1" } });
@@ -62,7 +68,7 @@ async function runNodes(io: Io, file: string, { nodes, dir }: DevOptions): Promi
   const cluster = await startCluster({ app, nodes, development: true, ...(dir !== undefined && { dir }) });
   for (const [index, url] of cluster.urls.entries()) await io.printLine(`node ${index}: ${url}`);
   const certificate = join(dir ?? "", "node0", "service.pem");
-  await io.printLine(`${app.name} runs. Try: curl --cacert ${certificate} ${cluster.urls[0]}/openapi.json`);
+  await io.printLine(`${app.name} runs. Try: curl --cacert ${shellWord(certificate)} ${cluster.urls[0]}/openapi.json`);
   await Promise.race([stopped, ...cluster.nodes.map(({ closed }) => closed)]);
   await cluster.stop();
 }

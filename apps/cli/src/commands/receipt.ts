@@ -1,6 +1,8 @@
 /** `sealane receipt`: proofs that one transaction was committed. */
+import { existsSync } from "node:fs";
 import type { TxId } from "@sealane/wire";
 import type { Command } from "commander";
+import { CliError, EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
 import type { GetReceiptFlags } from "../receipt/get.js";
 import type { VerifyReceiptFlags } from "../receipt/verify.js";
@@ -35,9 +37,10 @@ export function addReceipt(program: Command, io: Io): void {
       "\nExample:\n  $ sealane receipt get https://127.0.0.1:8001 2.17 --service-cert service.pem > receipt.json\n  $ sealane receipt get ./node0 2.17 --secrets secrets.json > receipt.json",
     )
     .action(async (from: string, transaction: TxId, flags: GetReceiptFlags) => {
-      if (from.startsWith("https:")) {
+      const url = addressIn(from);
+      if (url !== undefined) {
         const { askReceipt } = await import("../receipt/ask.js");
-        await askReceipt(io, nodeUrl(from), transaction, flags);
+        await askReceipt(io, url, transaction, flags);
         return;
       }
       const { getReceipt } = await import("../receipt/get.js");
@@ -61,4 +64,19 @@ export function addReceipt(program: Command, io: Io): void {
       const { verifyReceiptFile } = await import("../receipt/verify.js");
       await verifyReceiptFile(io, file, flags);
     });
+}
+
+/**
+ * @returns undefined for a directory or a bucket.
+ * @throws {CliError} for an address that is not that of a node.
+ */
+function addressIn(from: string): string | undefined {
+  const isAddress = /^https?:|^(\[[\d:a-f.]+\]|[\w.-]{2,}):\d+\/?$/i.test(from);
+  if (!isAddress || existsSync(from)) return undefined;
+  try {
+    return nodeUrl(from);
+  } catch (cause) {
+    const expected = cause instanceof Error ? cause.message : "";
+    throw new CliError(`the address is invalid. ${expected}`, { exitCode: EXIT_USAGE, cause });
+  }
 }

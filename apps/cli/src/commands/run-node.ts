@@ -2,44 +2,23 @@
 import { access } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { Logger, Monitor } from "@sealane/monitor";
-import type { NodeOptions, RunningNode, WebOptions } from "@sealane/node";
+import type { NodeOptions, RunningNode } from "@sealane/node";
+import { parseAddress, shellWord } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { importLike, readApp } from "../app.js";
-import { CliError, EXIT_USAGE, errorCode } from "../cli-error.js";
+import { CliError, errorCode } from "../cli-error.js";
+import { duration } from "../durations.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
-import { LOG_LEVELS, type LogLevel, makeLogger } from "../log.js";
+import { LOG_LEVELS, makeLogger } from "../log.js";
 import { collect, type ListenAddress, listenAddress, pageOrigin, publishedAddress, wholeNumber } from "../values.js";
+import { checkNodeFlags, type NodeFlags, webOptions } from "./node-checks.js";
 
-export interface NodeFlags {
-  readonly dataDir: string;
-  readonly node?: ListenAddress;
-  readonly api?: ListenAddress;
-  readonly publishedNode?: string;
-  readonly publishedApi?: string;
-  readonly electionTimeout?: number;
-  readonly heartbeat?: number;
-  readonly readLease?: number;
-  readonly snapshotEvery?: number;
-  readonly upgradeAfter?: number;
-  readonly replaceAfter?: number;
-  readonly oldClients?: boolean;
-  readonly json?: boolean;
-  readonly web?: ListenAddress;
-  readonly webCert?: string;
-  readonly webKey?: string;
-  readonly webOrigin?: readonly string[];
-  readonly app?: string;
-  readonly monitor?: ListenAddress;
-  readonly logLevel?: LogLevel;
-  readonly logJson?: boolean;
-  /** Only `join` has this flag. */
-  readonly url?: string;
-}
+export type { NodeFlags };
 
 const NODE_DEFAULT: ListenAddress = { host: "127.0.0.1", port: 7001 };
 const API_DEFAULT: ListenAddress = { host: "127.0.0.1", port: 8001 };
-/** A node that listens on every address must be told which one others should use. */
-const WILDCARDS = new Set(["0.0.0.0", "::"]);
+/** With port 0, a node that continues keeps its host and port. */
+const AS_BEFORE: ListenAddress = { host: "127.0.0.1", port: 0 };
 const TIME_MS_MAX = 3_600_000;
 /** With a greater drift, a lease would be too short to help. */
 const DRIFT_PERCENT_MAX = 50;
@@ -56,11 +35,11 @@ export function addNodeOptions(command: Command): Command {
     .option("--published-node <host:port>", "the address for other nodes, if it differs from --node", publishedAddress)
     .option("--published-api <host:port>", "the address for clients, if it differs from --api", publishedAddress)
     .option(
-      "--election-timeout <ms>",
-      "start an election after this time without a primary (default: 5000)",
-      wholeNumber(1, TIME_MS_MAX),
+      "--election-timeout <duration>",
+      "start an election after this time without a primary (default: 5s)",
+      duration(1, TIME_MS_MAX),
     )
-    .option("--heartbeat <ms>", "how often a primary sends heartbeats (default: 100)", wholeNumber(1, TIME_MS_MAX))
+    .option("--heartbeat <duration>", "how often a primary sends heartbeats (default: 100ms)", duration(1, TIME_MS_MAX))
     .option(
       "--read-lease <percent>",
       "answer reads without asking other nodes. The number is the most that a clock may run fast or slow. " +
@@ -73,14 +52,14 @@ export function addNodeOptions(command: Command): Command {
       wholeNumber(1, Number.MAX_SAFE_INTEGER),
     )
     .option(
-      "--upgrade-after <ms>",
-      "use the formats of a new release when all nodes have run it for this time (default: 3600000)",
-      wholeNumber(0, YEAR_MS),
+      "--upgrade-after <duration>",
+      "use the formats of a new release when all nodes have run it for this time (default: 1h)",
+      duration(0, YEAR_MS),
     )
     .option(
-      "--replace-after <ms>",
-      "let a spare take the place of a node that has been silent for this time (default: 300000)",
-      wholeNumber(1, YEAR_MS),
+      "--replace-after <duration>",
+      "let a spare take the place of a node that has been silent for this time (default: 5m)",
+      duration(1, YEAR_MS),
     )
     .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")
     .option(
@@ -123,7 +102,7 @@ export async function runNode(
   flags: NodeFlags,
   service: (isHeld: boolean) => Promise<NodeOptions["service"]>,
 ): Promise<void> {
-  checkPublished(flags);
+  await checkNodeFlags(flags);
   const web = webOptions(flags);
   const stopping = new AbortController();
   let stoppedBy: StopSignal | undefined;
@@ -161,6 +140,9 @@ export async function runNode(
       () => logger.warn({ event: "removed" }, `the service has removed node ${node.nodeId}. You can stop it now.`),
       () => undefined, // it stopped before it was removed
     );
+    for (const unused of resumed ? await unusedOptions(flags, beginning, node) : []) {
+      logger.warn({ event: "unused-option" }, `the node in ${flags.dataDir} continues and does not use ${unused}.`);
+    }
     const { unendorsedHost } = node;
     if (unendorsedHost !== undefined) {
       const what = `clients will refuse this node at its new host ${unendorsedHost} until a member trusts it again`;
@@ -188,32 +170,42 @@ async function openMonitor({ dataDir, monitor: listen }: NodeFlags, logger: Logg
   }
 }
 
-function checkPublished({ node, api, publishedNode, publishedApi }: NodeFlags): void {
-  const pairs = [
-    ["node", node, publishedNode],
-    ["api", api, publishedApi],
-  ] as const;
-  for (const [name, listen, published] of pairs) {
-    if (listen !== undefined && WILDCARDS.has(listen.host) && published === undefined) {
-      const message = `--${name} ${listen.host} listens on every address. Use --published-${name} to say which one others should use`;
-      throw new CliError(message, { exitCode: EXIT_USAGE });
-    }
+/** Says which options a node that continues cannot follow, and why. */
+async function unusedOptions(
+  flags: NodeFlags,
+  beginning: NodeOptions["service"],
+  node: RunningNode,
+): Promise<string[]> {
+  const unused: string[] = [];
+  if (beginning.type === "new") {
+    const { members = [], recoveryThreshold, curve } = beginning;
+    const founding = [
+      ...(members.length > 0 ? ["--member-cert"] : []),
+      ...(members.some((member) => typeof member !== "string") ? ["--member-encryption-key"] : []),
+      ...(recoveryThreshold === undefined ? [] : ["--recovery-threshold"]),
+    ];
+    if (founding.length > 0) unused.push(`${founding.join(", ")}: only a vote changes that. See "sealane member"`);
+    const { curveOf } = await import("../governance/preview.js");
+    const actual = node.serviceCertificate === undefined ? curve : curveOf(node.serviceCertificate);
+    if (curve !== undefined && curve !== actual) unused.push(`--curve: its service keeps the curve ${actual}`);
   }
-}
-
-/** @throws {CliError} unless there are all flags for web pages or none. */
-function webOptions({ web, webCert, webKey, webOrigin }: NodeFlags): WebOptions | undefined {
-  if (web === undefined && webCert === undefined && webKey === undefined && webOrigin === undefined) return undefined;
-  if (web !== undefined && webCert !== undefined && webKey !== undefined && webOrigin !== undefined)
-    return { ...web, certificateFile: webCert, keyFile: webKey, origins: webOrigin };
-  const message = "a port for web pages needs all four of --web, --web-cert, --web-key and --web-origin";
-  throw new CliError(message, { exitCode: EXIT_USAGE });
+  if (beginning.type === "join" && beginning.from === "beginning" && node.state().phase !== "pending") {
+    unused.push("--from-beginning: it keeps the ledger that it has");
+  }
+  for (const [name, address, published] of [
+    ["node", node.nodeAddress, flags.publishedNode],
+    ["api", node.apiUrl.replace("https://", ""), flags.publishedApi],
+  ] as const) {
+    if (flags[name]?.port !== 0 || published !== undefined || flags[name].host === parseAddress(address).host) continue;
+    unused.push(`the host of --${name}: with port 0 it stays at ${address}. Give a port to move it`);
+  }
+  return unused;
 }
 
 /** A node that continues listens where it did before, unless the flags say otherwise. */
 function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOptions, "service"> {
-  const node = flags.node ?? (resumed ? undefined : NODE_DEFAULT);
-  const api = flags.api ?? (resumed ? undefined : API_DEFAULT);
+  const node = flags.node ?? (resumed ? flags.publishedNode && AS_BEFORE : NODE_DEFAULT);
+  const api = flags.api ?? (resumed ? flags.publishedApi && AS_BEFORE : API_DEFAULT);
   return {
     dataDir: flags.dataDir,
     ...(node && { node: withPublished(node, flags.publishedNode) }),
@@ -298,11 +290,6 @@ async function announce(
 function trustCommand({ nodeId }: RunningNode, serviceCertificate = "service.pem", url = "https://…"): string {
   const service = `--service-cert ${shellWord(serviceCertificate)} --url ${url}`;
   return `sealane trust ${nodeId} --member-key MEMBER_KEY.pem ${service}`;
-}
-
-/** Quotes a path for a shell, if it needs that. */
-function shellWord(path: string): string {
-  return /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 }
 
 async function ifExists(path: string): Promise<string | undefined> {

@@ -47,7 +47,7 @@ export function addUser(program: Command, io: Io): void {
     .command("add")
     .summary("vote to add a user, or to replace one")
     .description("Vote to add a user. For somebody who is a user already, this replaces all roles and proofs.")
-    .argument("<user-id>", "1 to 64 letters, digits, dots, underscores and hyphens", userId)
+    .argument("<user-id>", "the name of the user, such as ada or ada@example.org", userId)
     .option("--role <name>", "a role of the application; repeat it for several", paths)
     .option("--certificate <file>", "the certificate that the user shows in TLS, in PEM; repeat it for several", paths)
     .option("--api-key <file>", "a file with the user's API key. The command makes the file if there is none", paths);
@@ -56,7 +56,10 @@ export function addUser(program: Command, io: Io): void {
     .action(async (id: string, options: AddOptions) => {
       const { role: roles = [], certificate = [], apiKey = [] } = options;
       const { certificateIn, apiKeyIn } = await import("../governance/users.js");
-      const credentials = await Promise.all([...certificate.map(certificateIn), ...apiKey.map(apiKeyIn)]);
+      const credentials = await Promise.all([
+        ...certificate.map((path) => certificateIn(path, (line) => io.warnLine(line))),
+        ...apiKey.map(apiKeyIn),
+      ]);
       await castVote(io, options, {
         action: async () => ({ type: "set-user", userId: id, user: { roles, credentials } }),
         outcome: () => "the service knows the user",

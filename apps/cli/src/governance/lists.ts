@@ -4,7 +4,7 @@ import { pemDecode } from "@sealane/crypto";
 import { base64 } from "@sealane/wire";
 import { consortiumOf, type GovernanceAction, type GovernanceState, type OpenAction } from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
-import { nativeSuite, readMember, readText } from "../inputs.js";
+import { nativeSuite, readMember, readPublicEncryptionKey } from "../inputs.js";
 import {
   ballotId,
   changeText,
@@ -80,11 +80,5 @@ export async function additionOf(file: string, encryptionKey?: string, replaces?
 }
 
 async function readEncryptionKey(path: string): Promise<string> {
-  const what = "a member's public encryption key";
-  const pem = await readText(path, what);
-  try {
-    return base64(pemDecode("PUBLIC KEY", pem));
-  } catch (cause) {
-    throw new CliError(`"${path}" is not ${what}: expected one PEM block "PUBLIC KEY"`, { cause });
-  }
+  return base64(pemDecode("PUBLIC KEY", await readPublicEncryptionKey(path)));
 }

@@ -149,3 +149,7 @@ export function idOf({ spki }: PublicKey): string {
 export function moreMembers(count: number): string {
   return count === 1 ? "1 more member" : `${count} more members`;
 }
+
+export function curveOf(certificate: string): string {
+  return parseCertificate(suite, pemDecode("CERTIFICATE", certificate)).publicKey.curve;
+}

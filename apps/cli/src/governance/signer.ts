@@ -2,15 +2,14 @@
  * Signs ballots with a member's key. The key is in a file, or somewhere else: then an external
  * command signs, or a person does, and hands in the signature.
  */
-import { spawn } from "node:child_process";
-import { mkdtemp, open, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { type Certificate, CryptoError, type PublicKey, signatureFromDer, spkiHash } from "@sealane/crypto";
-import { base64, fromBase64, fromUtf8 } from "@sealane/wire";
+import { type Certificate, type PublicKey, signatureFromDer, spkiHash } from "@sealane/crypto";
+import { shownPath } from "@sealane/crypto/files";
+import { decodeText, readBase64 } from "@sealane/crypto/input";
+import { base64, fromHex } from "@sealane/wire";
 import { type Ballot, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
-import { readMember, readPrivateKey, nativeSuite as suite } from "../inputs.js";
+import { readInput, readMember, readPrivateKey, nativeSuite as suite } from "../inputs.js";
+import { answerOf, SIGNATURE_BYTES_MAX } from "./signing-command.js";
 
 export interface SignerOptions {
   /** The path of the member's private key. */
@@ -30,55 +29,70 @@ export type Vote = Pick<Ballot, "action" | "signedAtMs" | "withdrawn">;
 /** @param withdraw - Takes back the member's earlier ballot for the same action. */
 export type Signer = (action: GovernanceAction, withdraw?: boolean) => Promise<Ballot>;
 
-/** Somebody may have to press a button or type a PIN before the command signs. */
-const SIGNING_MS_MAX = 120_000;
-/** A signature has at most 104 bytes, and 140 in base64. */
-const SIGNATURE_BYTES_MAX = 1_024;
+/** A member's key, wherever it is. */
+export interface MemberKey {
+  readonly publicKey: PublicKey;
+  /** @returns r ‖ s. */
+  sign(bytes: Uint8Array): Promise<Uint8Array>;
+}
 
 /**
  * Lets `work` sign ballots as the options say.
  * @param service - The ballots are valid only in the service with this certificate.
  * @throws {CliError} when an option is missing, or a file cannot be read.
  */
-export async function withSigner<T>(
+export function withSigner<T>(
   options: SignerOptions,
   service: Certificate,
   work: (sign: Signer) => Promise<T>,
 ): Promise<T> {
-  const { memberKey, signWith, signature } = options;
+  const signedAtMs = isHandedIn(options) ? options.signedAt : undefined;
+  return withKey(options, (key) => work(signerOf(key, service, signedAtMs)));
+}
+
+/**
+ * Lets `work` sign any bytes as the options say.
+ * @throws {CliError} when an option is missing, or a file cannot be read.
+ */
+export async function withKey<T>(options: SignerOptions, work: (key: MemberKey) => Promise<T>): Promise<T> {
+  const { memberKey, signWith, signature: path = "" } = options;
   if (memberKey !== undefined) {
     const { privateKey, publicKey } = await readPrivateKey(suite, memberKey);
     try {
-      return await work(signerOf(publicKey, service, async (bytes) => suite.sign(privateKey, bytes)));
+      return await work({ publicKey, sign: async (bytes) => suite.sign(privateKey, bytes) });
     } finally {
       suite.wipe(privateKey);
     }
   }
   const publicKey = await memberIn(options);
   if (signWith !== undefined) {
-    const signElsewhere = async (bytes: Uint8Array): Promise<Uint8Array> =>
+    const sign = async (bytes: Uint8Array): Promise<Uint8Array> =>
       checked(publicKey, bytes, await answerOf(signWith, digestFor(publicKey, bytes)), "the command of --sign-with");
-    return work(signerOf(publicKey, service, signElsewhere));
+    return work({ publicKey, sign });
   }
   if (options.signedAt === undefined) {
     const message = "--signed-at is missing. Give the time that was printed with the digest";
     throw new CliError(message, { exitCode: EXIT_USAGE });
   }
-  const path = signature ?? "";
-  const given = await readFile(path);
-  const handIn = async (bytes: Uint8Array): Promise<Uint8Array> => checked(publicKey, bytes, given, `"${path}"`);
-  return work(signerOf(publicKey, service, handIn, options.signedAt));
+  const given = await readInput(path, "a signature", (bytes) => bytes, SIGNATURE_BYTES_MAX);
+  return work({ publicKey, sign: async (bytes) => checked(publicKey, bytes, given, shownPath(path)) });
 }
 
-/** The digest that a member signs elsewhere, and the hash that makes it. */
-export async function digestOf(
+/** The digest of a vote that a member signs elsewhere, and the hash that makes it. */
+export function digestOf(options: SignerOptions, service: Certificate, vote: Vote): ReturnType<typeof digestOfBytes> {
+  return digestOfBytes(options, ballotBytes(spkiHash(suite, service.publicKey.spki), vote));
+}
+
+export async function digestOfBytes(
   options: SignerOptions,
-  service: Certificate,
-  vote: Vote,
+  bytes: Uint8Array,
 ): Promise<{ readonly digest: Uint8Array; readonly hash: string }> {
   const publicKey = await memberIn(options);
-  const bytes = ballotBytes(spkiHash(suite, service.publicKey.spki), vote);
   return { digest: digestFor(publicKey, bytes), hash: publicKey.curve === "P-384" ? "SHA-384" : "SHA-256" };
+}
+
+function isHandedIn({ memberKey, signWith }: SignerOptions): boolean {
+  return memberKey === undefined && signWith === undefined;
 }
 
 async function memberIn({ member }: SignerOptions): Promise<PublicKey> {
@@ -87,12 +101,7 @@ async function memberIn({ member }: SignerOptions): Promise<PublicKey> {
   throw new CliError(message, { exitCode: EXIT_USAGE });
 }
 
-function signerOf(
-  { spki }: PublicKey,
-  service: Certificate,
-  sign: (bytes: Uint8Array) => Promise<Uint8Array>,
-  signedAtMs?: number,
-): Signer {
+function signerOf({ publicKey: { spki }, sign }: MemberKey, service: Certificate, signedAtMs?: number): Signer {
   const serviceId = spkiHash(suite, service.publicKey.spki);
   const memberId = spkiHash(suite, spki);
   return async (action, withdraw = false) => {
@@ -108,56 +117,33 @@ function digestFor({ curve }: PublicKey, bytes: Uint8Array): Uint8Array {
 
 /** @throws {CliError} unless this is a signature of `bytes` with the member's key. */
 function checked(key: PublicKey, bytes: Uint8Array, given: Uint8Array, from: string): Uint8Array {
-  const signature = readSignature(given, key);
-  if (signature !== undefined && suite.verify(key, bytes, signature)) return signature;
-  const what = signature === undefined ? "is not an ECDSA signature" : "does not fit this ballot and --member";
+  const signatures = readSignatures(given, key);
+  const signature = signatures.find((each) => suite.verify(key, bytes, each));
+  if (signature !== undefined) return signature;
+  const what = signatures.length === 0 ? "is not an ECDSA signature" : "does not fit this ballot and --member";
   throw new CliError(`the signature from ${from} ${what}. Sign the digest itself, without hashing it again`);
 }
 
-/** Reads r ‖ s, as tokens write it, or DER, as OpenSSL does. Either may be in base64. */
-function readSignature(given: Uint8Array, { curve }: PublicKey): Uint8Array | undefined {
-  if (given.length === (curve === "P-384" ? 96 : 64)) return new Uint8Array(given);
-  try {
-    return signatureFromDer(given, curve);
-  } catch (error) {
-    if (!(error instanceof CryptoError)) throw error;
-  }
-  try {
-    const text = fromUtf8(given).replace(/\s/g, "");
-    return /^[A-Za-z0-9+/]{64,}=*$/.test(text) ? readSignature(fromBase64(text), { curve } as PublicKey) : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
 /**
- * Runs a command with the digest on stdin. Both ends are files, because tools that know only files
- * can then use `/dev/stdin` and `/dev/stdout`. Errors do not quote the command: it may hold a PIN.
- * @returns its stdout.
+ * Reads r ‖ s, as tokens write it, or DER, as OpenSSL does. Either may be in base64, base64url or
+ * hex. Some bytes can be read in two ways, and only the key tells which one is right.
  */
-async function answerOf(command: string, digest: Uint8Array): Promise<Uint8Array> {
-  const dir = await mkdtemp(join(tmpdir(), "sealane-sign-"));
-  const [input, output] = [join(dir, "digest"), join(dir, "signature")];
-  try {
-    await writeFile(input, digest);
-    const [stdin, stdout] = [await open(input), await open(output, "w")];
-    const failure = await ended(command, stdin.fd, stdout.fd);
-    await Promise.all([stdin.close(), stdout.close()]);
-    if (failure !== undefined) throw new CliError(`the command of --sign-with ${failure}`);
-    return (await readFile(output)).subarray(0, SIGNATURE_BYTES_MAX);
-  } finally {
-    await rm(dir, { recursive: true });
-  }
+function readSignatures(given: Uint8Array, { curve }: PublicKey): Uint8Array[] {
+  // `az` and `aws` print JSON, which puts quotes around a text.
+  const text = orNone(() => decodeText(given))
+    .join("")
+    .replace(/[\s"]/g, "");
+  const forms = [given, readBase64(text) ?? given, ...orNone(() => fromHex(text.toLowerCase()))];
+  return forms.flatMap((bytes) => [
+    ...(bytes.length === (curve === "P-384" ? 96 : 64) ? [bytes] : []),
+    ...orNone(() => signatureFromDer(bytes, curve)),
+  ]);
 }
 
-/** @returns what went wrong; undefined for exit code 0. */
-function ended(command: string, stdin: number, stdout: number): Promise<string | undefined> {
-  return new Promise((resolve) => {
-    const child = spawn(command, { shell: true, stdio: [stdin, stdout, "inherit"], timeout: SIGNING_MS_MAX });
-    child.on("error", () => resolve("cannot be started"));
-    child.on("close", (code, signal) => {
-      if (signal !== null) resolve(`was ended by ${signal}, or took longer than ${SIGNING_MS_MAX / 1_000} s`);
-      else resolve(code === 0 ? undefined : `failed with exit code ${code}`);
-    });
-  });
+function orNone<T>(read: () => T): T[] {
+  try {
+    return [read()];
+  } catch {
+    return [];
+  }
 }

@@ -1,11 +1,14 @@
 /** What `sealane user` reads, makes and shows. */
 import { X509Certificate } from "node:crypto";
+import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import type { Client } from "@sealane/client";
-import { hex, utf8 } from "@sealane/wire";
+import { shownPath } from "@sealane/crypto/files";
+import { InputError, readChain } from "@sealane/crypto/input";
+import { hex, safeText, utf8 } from "@sealane/wire";
 import { type Credential, parseUsersPage, type UsersPage } from "@sealane/wire/api";
 import { CliError, errorCode } from "../cli-error.js";
-import { readText, nativeSuite as suite } from "../inputs.js";
+import { readInput, readText, nativeSuite as suite } from "../inputs.js";
 
 type Entry = UsersPage["users"][number];
 
@@ -39,35 +42,49 @@ export async function requireUser(client: Pick<Client, "call">, id: string): Pro
 /** For example "ada  teller, auditor  (API key until 2027-01-01)". */
 export function userLine({ id, user: { roles, credentials } }: Entry): string {
   const proofs = credentials.map(({ type, until }) => {
-    const end = until === undefined ? "" : ` until ${new Date(until).toISOString().slice(0, 10)}`;
+    const end = until === undefined ? "" : ` until ${dayOf(until)}`;
     return `${type === "api-key" ? "API key" : "certificate"}${end}`;
   });
-  return `${id}  ${roles.join(", ") || "no role"}  (${proofs.join(", ") || "cannot log in"})`;
+  return safeText(`${id}  ${roles.join(", ") || "no role"}  (${proofs.join(", ") || "cannot log in"})`);
 }
 
-export async function certificateIn(path: string): Promise<Credential> {
-  const what = "a user's certificate";
-  const pem = await readText(path, what);
-  try {
-    const { raw, validTo } = new X509Certificate(pem);
-    return { type: "certificate", digest: hex(suite.sha256(raw)), until: Date.parse(validTo) };
-  } catch (cause) {
-    throw new CliError(`"${path}" is not ${what}: expected one PEM block "CERTIFICATE"`, { cause });
-  }
+/** Reads a user's certificate. Its authorities may come with it, in any order. */
+export async function certificateIn(path: string, warn: (line: string) => void): Promise<Credential> {
+  const { raw, validFrom, validTo } = await readInput(path, "a user's certificate", (bytes) => {
+    const [der] = readChain(bytes);
+    try {
+      return new X509Certificate(der);
+    } catch (cause) {
+      throw new InputError("damaged", "its certificate is damaged. Copy it again", { cause });
+    }
+  });
+  const [from, until] = [Date.parse(validFrom), Date.parse(validTo)];
+  const which = `sealane: the certificate ${shownPath(path)}`;
+  if (until < Date.now()) warn(`${which} expired on ${dayOf(until)}, so the user cannot log in with it.`);
+  if (from > Date.now()) warn(`${which} is not valid before ${dayOf(from)}.`);
+  return { type: "certificate", digest: hex(suite.sha256(raw)), until };
 }
 
 /** Makes the file if there is none. Only its owner can read it. */
 export async function apiKeyIn(path: string): Promise<Credential> {
+  // A key in place of the path would become the name of a file with another key.
+  if (/^[\w+=-]{32,}$/.test(path) && /\d/.test(path) && !existsSync(path)) {
+    throw new CliError('--api-key looks like a key. Give the path of a file with the key, such as "ada.key"');
+  }
   const made = hex(suite.randomBytes(API_KEY_BYTES));
   try {
     await writeFile(path, `${made}\n`, { mode: 0o600, flag: "wx" });
   } catch (cause) {
-    if (errorCode(cause) !== "EEXIST") throw new CliError(`the API key cannot be written to "${path}"`, { cause });
+    if (errorCode(cause) !== "EEXIST") throw new CliError(`the API key cannot be written to ${shownPath(path)}`);
   }
   const key = (await readText(path, "an API key")).trim();
   // Anyone can try keys against the hash in the ledger.
   if (!/^[!-~]{32,255}$/.test(key)) {
-    throw new CliError(`"${path}" holds no API key: expected one line with 32 to 255 random characters`);
+    throw new CliError(`${shownPath(path)} holds no API key: expected one line with 32 to 255 random characters`);
   }
   return { type: "api-key", digest: hex(suite.sha256(utf8(key))) };
+}
+
+function dayOf(ms: number): string {
+  return new Date(ms).toISOString().slice(0, 10);
 }

@@ -1,12 +1,11 @@
 /** Recovers the ledger secrets and writes them to a new file. It never prints a secret. */
 import { open } from "node:fs/promises";
-import { pemDecode } from "@sealane/crypto";
 import { nativeKeyWrapping } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
 import { type RecoveredSecrets, readRecovery, recoverSecrets } from "@sealane/ledger/recovery";
 import { hex } from "@sealane/wire";
 import { CliError, errorCode } from "../cli-error.js";
-import { nativeSuite, readText } from "../inputs.js";
+import { nativeSuite, readPrivateEncryptionKey } from "../inputs.js";
 import type { Io } from "../io.js";
 import { openDirectory, openSnapshots } from "./directory.js";
 
@@ -42,29 +41,18 @@ export async function recover(io: Io, directory: string, { encryptionKey, out }:
 }
 
 async function shareOf(path: string, encrypted: readonly Uint8Array[]): Promise<Uint8Array> {
-  const key = await readEncryptionKey(path);
+  const key = await readPrivateEncryptionKey(path);
   try {
     for (const share of encrypted) {
       const opened = nativeKeyWrapping.unwrap(key, share);
       if (opened !== undefined) return opened;
     }
-  } catch (cause) {
-    throw new CliError(`"${path}" is not a private encryption key. Expected an RSA key`, { cause });
   } finally {
     nativeSuite.wipe(key);
   }
   throw new CliError(
     `"${path}" decrypts no share of this ledger. Use the private encryption key of one of its members`,
   );
-}
-
-async function readEncryptionKey(path: string): Promise<Uint8Array> {
-  const pem = await readText(path, "a private encryption key");
-  try {
-    return pemDecode("PRIVATE KEY", pem);
-  } catch (cause) {
-    throw new CliError(`"${path}" is not a private encryption key. Expected one PEM block "PRIVATE KEY"`, { cause });
-  }
 }
 
 async function writeSecrets(path: string, text: string): Promise<void> {

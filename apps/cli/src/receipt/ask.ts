@@ -3,9 +3,9 @@ import { base64, formatTxId, fromUtf8, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { withService } from "../commands/service-options.js";
 import { requireKnown } from "../history/require-known.js";
+import { readClaims } from "../inputs.js";
 import type { Io } from "../io.js";
 import type { GetReceiptFlags } from "./get.js";
-import { CLAIMS_BYTES_MAX, readBytes } from "./read-bytes.js";
 
 /** @throws {CliError} for wrong flags or files, {ClientError} if no node gives a valid receipt. */
 export async function askReceipt(io: Io, url: string, txId: TxId, flags: GetReceiptFlags): Promise<void> {
@@ -13,7 +13,10 @@ export async function askReceipt(io: Io, url: string, txId: TxId, flags: GetRece
   if (serviceCert === undefined) {
     throw new CliError("--service-cert is missing. The command needs it to check the node and the receipt");
   }
-  const claims = flags.claims === undefined ? undefined : await readBytes(flags.claims, "the claims", CLAIMS_BYTES_MAX);
+  if (flags.secrets !== undefined || flags.committed === true) {
+    io.warnLine("sealane: --secrets and --committed are for a directory. A node needs neither.");
+  }
+  const claims = await readClaims(flags.claims);
   const form = cose === true ? "cose" : "json";
   const { receipt } = await withService({ url: [url], serviceCert, timeout }, async (client, service) => {
     await requireKnown(client, formatTxId(txId));

@@ -4,11 +4,10 @@ import { join } from "node:path";
 import { type BuiltReceipt, buildReceipt, LedgerError } from "@sealane/ledger";
 import { base64, formatTxId, type Seqno, seqno, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { nativeSuite } from "../inputs.js";
+import { nativeSuite, readClaims } from "../inputs.js";
 import type { Io } from "../io.js";
 import { openDirectory } from "../ledger/directory.js";
 import { readLedgerSecrets } from "../ledger/secrets.js";
-import { CLAIMS_BYTES_MAX, readBytes } from "./read-bytes.js";
 
 export interface GetReceiptFlags {
   readonly cose?: boolean;
@@ -23,7 +22,7 @@ export interface GetReceiptFlags {
 export async function getReceipt(io: Io, directory: string, txId: TxId, flags: GetReceiptFlags): Promise<void> {
   const source = await openDirectory(directory);
   const secrets = flags.secrets === undefined ? undefined : await readLedgerSecrets(flags.secrets);
-  const claims = flags.claims === undefined ? undefined : await readBytes(flags.claims, "the claims", CLAIMS_BYTES_MAX);
+  const claims = await readClaims(flags.claims);
   const committed = flags.committed === true ? txId.seqno : await committedByNode(directory);
   const receipt = await build(source, txId, {
     suite: nativeSuite,

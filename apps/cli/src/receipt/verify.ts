@@ -6,11 +6,10 @@ import {
   suiteCrypto,
   verifyReceipt,
 } from "@sealane/ledger/receipt";
-import { formatTxId, fromBase64, fromUtf8, hex, WireError } from "@sealane/wire";
+import { formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { nativeSuite, readCertificate } from "../inputs.js";
+import { nativeSuite, readCertificate, readClaims, readInput } from "../inputs.js";
 import type { Io } from "../io.js";
-import { CLAIMS_BYTES_MAX, readBytes } from "./read-bytes.js";
 
 export interface VerifyReceiptFlags {
   readonly serviceCert: string;
@@ -21,10 +20,9 @@ export interface VerifyReceiptFlags {
 /** @throws {CliError} when the receipt is invalid. */
 export async function verifyReceiptFile(io: Io, path: string, flags: VerifyReceiptFlags): Promise<void> {
   const { pem } = await readCertificate(nativeSuite, flags.serviceCert, "the service certificate");
-  const claims = flags.claims === undefined ? undefined : await readBytes(flags.claims, "the claims", CLAIMS_BYTES_MAX);
-  // The limit is doubled, because a receipt in base64 is longer.
-  const receipt = await readBytes(path, "a receipt", 2 * RECEIPT_BYTES_MAX);
-  const facts = await verify(withoutBase64(receipt), pem, claims);
+  const claims = await readClaims(flags.claims);
+  const receipt = await readInput(path, "a receipt", (bytes) => bytes, RECEIPT_BYTES_MAX);
+  const facts = await verify(receipt, pem, claims);
   if (flags.json === true) await io.printLine(JSON.stringify(facts, bytesAsHex));
   else for (const line of factLines(facts)) await io.printLine(line);
 }
@@ -35,17 +33,8 @@ async function verify(receipt: Uint8Array, serviceCertificate: string, claims?: 
     return await verifyReceipt(receipt, { crypto, serviceCertificate, ...(claims && { claims }) });
   } catch (cause) {
     if (!(cause instanceof ReceiptError)) throw cause;
+    if (cause.code === "bad-service-certificate") throw new CliError(`--service-cert: ${cause.message}`, { cause });
     throw new CliError(`the receipt is not valid: ${cause.message} (${cause.code})`, { cause });
-  }
-}
-
-/** Decodes the base64 that `receipt get --cose` prints. Returns other bytes as they are. */
-function withoutBase64(bytes: Uint8Array): Uint8Array {
-  try {
-    return fromBase64(fromUtf8(bytes).trim());
-  } catch (error) {
-    if (error instanceof WireError) return bytes;
-    throw error;
   }
 }
 

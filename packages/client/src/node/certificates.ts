@@ -1,6 +1,10 @@
-/** Decides which servers the client trusts in Node, and reads the errors of TLS. */
+/** Decides whom the client trusts in Node and what it shows, and reads the errors of TLS. */
 import { checkServerIdentity, type PeerCertificate } from "node:tls";
-import type { Distrust } from "../errors.js";
+import { pemEncode } from "@sealane/crypto";
+import { readTlsIdentity } from "@sealane/crypto/files";
+import { InputError, readCertificates } from "@sealane/crypto/input";
+import { ClientError, type Distrust } from "../errors.js";
+import type { ConnectOptions } from "../interface.js";
 
 /**
  * The names of this machine. A node that listens at `127.0.0.1` has a certificate for that name
@@ -9,6 +13,32 @@ import type { Distrust } from "../errors.js";
 const LOOPBACK = ["127.0.0.1", "localhost", "::1"];
 /** How many causes of an error are read. */
 const CAUSES_MAX = 8;
+
+/**
+ * Reads the certificates and the key of the options, for `node:tls`.
+ * @throws {ClientError} `malformed` if one cannot be used.
+ */
+export function tlsCertificates({ serviceCertificate, clientCertificate }: ConnectOptions): {
+  readonly ca?: string[];
+  readonly cert?: string;
+  readonly key?: string;
+} {
+  const ca = serviceCertificate && readOption("serviceCertificate", () => readCertificates(serviceCertificate));
+  const own = clientCertificate && readOption("clientCertificate", () => readTlsIdentity(clientCertificate));
+  return {
+    ...(ca && { ca: ca.map((der) => pemEncode("CERTIFICATE", der)) }),
+    ...(own && { cert: own.certificate, key: own.privateKey }),
+  };
+}
+
+function readOption<T>(name: string, read: () => T): T {
+  try {
+    return read();
+  } catch (cause) {
+    if (!(cause instanceof InputError)) throw cause;
+    throw new ClientError("malformed", `\`${name}\` is invalid: ${cause.message}`, { retryable: false, cause });
+  }
+}
 
 /**
  * Checks the host like `checkServerIdentity` of `node:tls`, but treats all names of this machine as

@@ -1,51 +1,27 @@
-/**
- * Finds the keys and certificates in what a person supplies. That is PEM as RFC 7468 §2 asks
- * parsers to take it, or DER, or either of them in base64. `pemDecode` is the strict counterpart.
- */
+/** Finds the keys and certificates in what a person supplies: PEM, DER, or either in base64. */
 import { BIT_STRING, DerReader, INTEGER, OBJECT_ID, OCTET_STRING, SEQUENCE } from "../certificates/der-reader.js";
+import { BLOCKS_BYTES_MAX, type Block, decodeAscii, readBase64, readPem } from "./armor.js";
 import { InputError } from "./errors.js";
-
-/** A bundle of all public authorities has about 220 kB, and twice that in UTF-16. */
-export const BLOCKS_BYTES_MAX = 1024 * 1024;
-
-export interface Block {
-  /** Such as "CERTIFICATE". For DER, it is the label that PEM would have, or "PKCS12". */
-  readonly label: string;
-  readonly der: Uint8Array;
-  /** The cipher and its salt, if OpenSSL encrypted the block in its old way (RFC 1421 §4.6.1.3). */
-  readonly dekInfo?: string;
-}
 
 /**
  * @returns The blocks in their order, or none if the input has no known form.
  * @throws {InputError} `too-large`, `damaged`.
  */
 export function readBlocks(input: Uint8Array | string): Block[] {
-  if (input.length > BLOCKS_BYTES_MAX) throw new InputError("too-large", "it has more than 1 MiB");
   const blocks = findBlocks(input);
   // Kubernetes and many stores of secrets show a file in base64.
-  return blocks.length > 0 ? blocks : findBlocks(readBase64(asciiOf(input)) ?? "");
+  return blocks.length > 0 ? blocks : findBlocks(readBase64(decodeAscii(input)) ?? "");
 }
 
-/** Decodes base64 or base64url, with any white space. Returns `undefined` for other text. */
-export function readBase64(text: string): Uint8Array | undefined {
-  try {
-    const binary = atob(text.replace(/\s/g, "").replaceAll("-", "+").replaceAll("_", "/"));
-    return Uint8Array.from(binary, (character) => character.charCodeAt(0));
-  } catch {
-    return undefined;
-  }
-}
-
-/** Whether a text that should be a name or a path holds a key. Nothing may print such a text. */
+/** Whether a text that should be a name or a path holds a key or a token. Never print it. */
 export function looksLikeKey(text: string): boolean {
-  if (/-----BEGIN |PRIVATE KEY-----|"(d|key)"\s*:\s*"[\w-]{40}/.test(text)) return true;
+  if (/-----BEGIN |PRIVATE KEY-----|"(d|key)"\s*:\s*"[\w-]{40}|^eyJ[\w-]+\.eyJ/.test(text)) return true;
   // In base64, "LS0tLS1CRUdJT" is "-----BEGIN". A key in DER begins with a sequence and a version.
   if (text.includes("LS0tLS1CRUdJT") || /\bM([A-H].CAQ[AE]|IG.AgE[AB]|II...IBA)[\w+/\s]{40}/.test(text)) return true;
   try {
     return readBlocks(text).length > 0;
   } catch {
-    return true;
+    return true; // it is base64 of a damaged key, or too long for a name
   }
 }
 
@@ -58,34 +34,8 @@ export function wrongKind(blocks: readonly Block[], wanted: string): InputError 
 }
 
 function findBlocks(input: Uint8Array | string): Block[] {
-  const block = typeof input === "string" ? undefined : derBlock(input);
-  if (block !== undefined) return [block];
-  const [, ...parts] = asciiOf(input).split(/-----BEGIN ([A-Z0-9 .#]{1,40})-----/);
-  const blocks: Block[] = [];
-  for (let at = 0; at < parts.length; at += 2) blocks.push(pemBlock(parts[at] ?? "", parts[at + 1] ?? ""));
-  return blocks;
-}
-
-/**
- * PEM is ASCII. So dropping all zeros decodes UTF-16 of either order, and the text around the
- * blocks may have any encoding. Line ends may be escaped, as in JSON and in `.env` files.
- */
-function asciiOf(input: Uint8Array | string): string {
-  const text = typeof input === "string" ? input : new TextDecoder().decode(input);
-  return text.replace(/\0|^[\uFEFF\uFFFD]+/g, "").replace(/\\[nr]/g, "\n");
-}
-
-function pemBlock(label: string, text: string): Block {
-  const end = text.indexOf(`-----END ${label}-----`);
-  const headers = /^\s*Proc-Type: *4,ENCRYPTED\s+DEK-Info: *([\w-]+,\w+)/.exec(text);
-  const der = end < 0 ? undefined : readBase64(text.slice(headers?.[0].length, end));
-  if (der === undefined) {
-    throw new InputError(
-      "damaged",
-      `its block ${label} ${end < 0 ? "has no END line" : "is not base64"}. Copy it again`,
-    );
-  }
-  return { label, der, ...(headers?.[1] !== undefined && { dekInfo: headers[1] }) };
+  const block = typeof input === "string" || input.length > BLOCKS_BYTES_MAX ? undefined : derBlock(input);
+  return block === undefined ? readPem(input) : [block];
 }
 
 /** DER has no label, but the first fields of each structure tell them apart. */

@@ -4,7 +4,8 @@
  */
 import { concat, samePublicBytes } from "../bytes.js";
 import { BIT_STRING, DerReader, INTEGER, OBJECT_ID, SEQUENCE, SET } from "../certificates/der-reader.js";
-import { type Block, readBlocks, wrongKind } from "./blocks.js";
+import type { Block } from "./armor.js";
+import { readBlocks, wrongKind } from "./blocks.js";
 import { InputError } from "./errors.js";
 
 /** The tag `[0]`. */

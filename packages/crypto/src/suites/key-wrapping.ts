@@ -30,6 +30,8 @@ export interface KeyWrapping {
   unwrap(privateKey: Uint8Array, wrapped: Uint8Array): Uint8Array | undefined;
 }
 
+/** Nodes and clients of every release refuse other sizes. */
+export const MODULUS_BITS = 2_048;
 /** The modulus has 256 bytes. OAEP uses two hashes and two bytes of it (RFC 8017 §7.1.1). */
 export const WRAPPED_SECRET_BYTES_MAX = 256 - 2 * 32 - 2;
 

@@ -9,9 +9,8 @@ import {
   publicEncrypt,
 } from "node:crypto";
 import { CryptoError } from "../errors.js";
-import { checkSecretLength, type KeyWrapping } from "./key-wrapping.js";
+import { checkSecretLength, type KeyWrapping, MODULUS_BITS } from "./key-wrapping.js";
 
-const MODULUS_BITS = 2_048;
 const OAEP = { padding: constants.RSA_PKCS1_OAEP_PADDING, oaepHash: "sha256" } as const;
 
 export const nativeKeyWrapping: KeyWrapping = {

@@ -15,7 +15,7 @@ export const RECEIPT_BYTES_MAX = 131_072;
 const ENDORSEMENTS_MAX = 32;
 const DIGEST_BYTES = 32;
 /** A COSE receipt starts with CBOR tag 18. */
-const COSE_FIRST_BYTE = 0xd2;
+export const COSE_FIRST_BYTE = 0xd2;
 
 /** The JSON form. The members are in CCF's order, and digests are 64 hex digits. */
 export interface JsonReceipt {
@@ -151,7 +151,7 @@ function readEvidence(evidence: string): TxId {
 }
 
 /** Decodes a certificate. Some older CCF releases stored the text with its final NUL byte. */
-export function readPem(pem: string): Uint8Array {
+function readPem(pem: string): Uint8Array {
   return refuseAs("bad-certificate", "a certificate is not valid PEM", () =>
     pemDecode("CERTIFICATE", pem.endsWith("\0") ? pem.slice(0, -1) : pem),
   );

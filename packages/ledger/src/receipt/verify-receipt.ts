@@ -16,25 +16,26 @@
  */
 import { concatBytes, equalBytes, hex, utf8 } from "@sealane/wire";
 import { COSE_ALGORITHMS, type CoseSign1, coseSignedBytes } from "../cose/cose-sign1.js";
+import { readServices, unwrapReceipt } from "./as-given.js";
 import {
   type Issuer,
   isSignedBy,
   parseReceiptCertificate,
   type ReceiptCertificate,
   rawSignature,
-  readKey,
 } from "./certificates.js";
 import { ReceiptError, type ReceiptErrorCode } from "./errors.js";
 import type { ReceiptFacts, ReceiptStep } from "./facts.js";
-import { type Receipt, readPem, readReceipt } from "./read-receipt.js";
+import { type Receipt, readReceipt } from "./read-receipt.js";
 import type { ReceiptCrypto } from "./receipt-crypto.js";
 import { verifyDigest } from "./verify-digest.js";
 
 export interface VerifyReceiptOptions {
   readonly crypto: ReceiptCrypto;
   /**
-   * The certificate (PEM) of the service, or only its public key (SubjectPublicKeyInfo in DER). Get
-   * it from a source you trust, because every proof rests on it.
+   * The certificate of the service in PEM or DER, or only its public key (SubjectPublicKeyInfo in
+   * DER). Get it from a source you trust, because every proof rests on it. With several
+   * certificates, the receipt may be from any of these services.
    */
   readonly serviceCertificate: string | Uint8Array;
   /**
@@ -46,9 +47,11 @@ export interface VerifyReceiptOptions {
 
 /**
  * Verifies a receipt in JSON or COSE form.
- * @param receipt - JSON as text or UTF-8, or COSE. At most `RECEIPT_BYTES_MAX` bytes.
+ * @param receipt - JSON as text, UTF-8 or UTF-16, or COSE as bytes or in base64. At most
+ * `RECEIPT_BYTES_MAX` bytes.
  * @returns What the receipt proves, and the steps of the proof.
  * @throws {ReceiptError} if the receipt proves nothing. The error has the steps that succeeded.
+ * Only the code `bad-service-certificate` says nothing about the receipt.
  * @example
  * const options = { crypto: webCrypto(crypto.subtle), serviceCertificate };
  * const { transactionId, claimsDigest } = await verifyReceipt(text, options);
@@ -57,23 +60,18 @@ export async function verifyReceipt(
   receipt: Uint8Array | string,
   options: VerifyReceiptOptions,
 ): Promise<ReceiptFacts> {
-  const service = readService(options.serviceCertificate);
-  return new Verification(options.crypto, service).run(readReceipt(receipt), options.claims);
-}
-
-function readService(given: string | Uint8Array): Issuer {
-  if (typeof given !== "string") {
-    const key = readKey(given);
-    if (key !== undefined) return { key };
-  } else {
+  const services = readServices(options.serviceCertificate);
+  const read = readReceipt(unwrapReceipt(receipt));
+  let refusal: unknown;
+  for (const service of services) {
     try {
-      const certificate = parseReceiptCertificate(readPem(given));
-      if (certificate?.isAuthority === true) return certificate;
+      return await new Verification(options.crypto, service).run(read, options.claims);
     } catch (error) {
-      if (!(error instanceof ReceiptError)) throw error;
+      if (!(error instanceof ReceiptError && ["not-endorsed", "other-service"].includes(error.code))) throw error;
+      refusal = error;
     }
   }
-  throw new ReceiptError("bad-service-certificate", "the given service certificate is invalid or cannot endorse nodes");
+  throw refusal;
 }
 
 class Verification {

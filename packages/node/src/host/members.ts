@@ -1,36 +1,61 @@
 /** The members of a new service. */
 import { createPublicKey } from "node:crypto";
-import { createSelfSigned, pemDecode, pemEncode } from "@sealane/crypto";
+import { createSelfSigned, pemEncode } from "@sealane/crypto";
+import { readEncryptionKey, readMemberKey, readPrivateKey } from "@sealane/crypto/files";
+import { InputError } from "@sealane/crypto/input";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
+import { MEMBERS_MAX } from "@sealane/wire/api";
 import { ALWAYS, type Member, readMember } from "../core/state/identity.js";
 import type { DataDir } from "./directory/data-dir.js";
 import { NodeError } from "./shared/errors.js";
 import { privatePem } from "./shared/membership.js";
 
 export interface MemberOptions {
-  /** PEM. Only the key in it matters. */
+  /** A certificate or a public key, PEM. Only the key in it matters. */
   readonly certificate: string;
   /** An RSA public key with 2,048 bits, PEM. */
   readonly encryptionKey?: string;
 }
 
-/** @throws NodeError `bad-members` for an invalid certificate or encryption key. */
+/**
+ * Checks the members of a new service as `startNode` does, and starts nothing.
+ * @param members - Without any, the service gets one member with an encryption key.
+ * @throws NodeError `bad-members`.
+ */
+export function checkMembers(members: readonly (string | MemberOptions)[], recoveryThreshold?: number): void {
+  const read = readMembers(members);
+  const holders = read.length === 0 ? 1 : read.filter(({ encryptionKey }) => encryptionKey !== undefined).length;
+  if (recoveryThreshold !== undefined) checkThreshold(holders, recoveryThreshold);
+}
+
+/** @throws NodeError `bad-members` for an invalid key, a repeated one, or too many members. */
 export function readMembers(members: readonly (string | MemberOptions)[]): Member[] {
-  return members.map((member) => {
+  if (members.length > MEMBERS_MAX) {
+    throw new NodeError("bad-members", `A service has at most ${MEMBERS_MAX} members, not ${members.length}.`);
+  }
+  const numbers = new Map<string, number>();
+  return members.map((member, index) => {
     const { certificate, encryptionKey } = typeof member === "string" ? { certificate: member } : member;
-    const read = check(() => readMember(suite, certificate), "certificate must be PEM, with a key on P-384 or P-256");
+    const name = `member ${index + 1}`;
+    const read = check(`certificate of ${name}`, () => readMember(suite, readMemberKey(certificate)));
+    if (numbers.has(read.id)) {
+      throw new NodeError("bad-members", `The key of ${name} is that of member ${numbers.get(read.id)}. Give it once.`);
+    }
+    numbers.set(read.id, index + 1);
     if (encryptionKey === undefined) return read;
+    const key = check(`encryption key of ${name}`, () => readEncryptionKey(encryptionKey));
     // Try the key now. When the service needs it, it is too late to change it.
-    check(() => wrapping.wrap(encryptionKey, new Uint8Array(1)), "encryption key must be a public RSA key in PEM");
-    return { ...read, encryptionKey };
+    check(`encryption key of ${name}`, () => wrapping.wrap(key, new Uint8Array(1)));
+    return { ...read, encryptionKey: key };
   });
 }
 
-function check<T>(read: () => T, rule: string): T {
+function check<T>(what: string, read: () => T): T {
   try {
     return read();
   } catch (cause) {
-    throw new NodeError("bad-members", `The keys of a member are invalid: its ${rule}.`, { cause });
+    const reason = cause instanceof InputError ? `: ${cause.message}` : "";
+    throw new NodeError("bad-members", `The ${what} is invalid${reason}.`, { cause });
   }
 }
 
@@ -51,7 +76,7 @@ export async function firstMember(dataDir: DataDir): Promise<FirstMember> {
     (await dataDir.readMemberKey("member0.encryption")) ??
     pemEncode("PRIVATE KEY", wrapping.generateKeyPair().privateKey);
   try {
-    const keyPair = suite.importPrivateKey(pemDecode("PRIVATE KEY", signing));
+    const keyPair = suite.importPrivateKey(readPrivateKey(signing, "signing"));
     const der = createSelfSigned(suite, keyPair, { name: "member0", hosts: [], ...ALWAYS });
     const certificate = pemEncode("CERTIFICATE", der);
     const encryptionKey = createPublicKey(decrypting).export({ type: "spki", format: "pem" }).toString();
@@ -74,8 +99,7 @@ export async function firstMember(dataDir: DataDir): Promise<FirstMember> {
  * Checks that the service will have enough shares of the ledger secrets for a recovery.
  * @throws NodeError `bad-members`.
  */
-export function checkThreshold(members: readonly Member[], threshold: number): void {
-  const holders = members.filter(({ encryptionKey }) => encryptionKey !== undefined).length;
+function checkThreshold(holders: number, threshold: number): void {
   if (Number.isInteger(threshold) && threshold >= 1 && threshold <= holders) return;
   const message =
     holders === 0

@@ -1,7 +1,9 @@
 /**
  * Starts a node: the first one of a new service, one that joins a service, or one that comes back.
  */
-import { type Curve, pemDecode, pemEncode } from "@sealane/crypto";
+import type { Curve } from "@sealane/crypto";
+import { readServiceCertificate } from "@sealane/crypto/files";
+import { InputError } from "@sealane/crypto/input";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { type Address, formatAddress, parseAddress } from "@sealane/wire";
 import type { App } from "../core/app/app.js";
@@ -15,7 +17,7 @@ import { DataDir } from "./directory/data-dir.js";
 import { privateFile } from "./directory/private-file.js";
 import { type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { LocalNode } from "./local-node.js";
-import { checkThreshold, firstMember, type MemberOptions, readMembers } from "./members.js";
+import { checkMembers, firstMember, type MemberOptions, readMembers } from "./members.js";
 import type { ListenOptions, NodeSetup, WebOptions } from "./node-setup.js";
 import type { RunningNode } from "./running-node.js";
 import { type RestoreService, ServiceEntry } from "./service-entry.js";
@@ -159,7 +161,10 @@ const SNAPSHOT_EVERY_DEFAULT = 10_000;
  */
 export async function startNode(options: NodeOptions): Promise<StartedNode> {
   const dataDir = new DataDir(options.dataDir);
-  await entryInto(dataDir, options); // Before anything is made there.
+  // These checks come before anything is made in the directory.
+  timingOf(options);
+  const { service: planned } = await entryInto(dataDir, options);
+  if (planned.type === "new") checkMembers(planned.members ?? [], planned.recoveryThreshold);
   await dataDir.claim();
   try {
     const { service, held } = await entryInto(dataDir, options); // Another node may have used it in the meantime.
@@ -233,7 +238,7 @@ function comesBack({ type }: NodeOptions["service"]): boolean {
 }
 
 function setUp(options: NodeOptions, dataDir: DataDir, held: HeldNode | undefined): NodeSetup {
-  const { electionTimeoutMs, heartbeatMs, commitTimeoutMs, observer, signal } = options;
+  const { observer, signal } = options;
   const file = held?.file;
   return {
     suite,
@@ -246,11 +251,7 @@ function setUp(options: NodeOptions, dataDir: DataDir, held: HeldNode | undefine
     api: listenOptions(options.api, file?.api, file?.apiAddress),
     web: options.web,
     app: options.app ?? recordsApp,
-    timing: {
-      electionTimeoutMs: electionTimeoutMs ?? TIMING_DEFAULTS.electionTimeoutMs,
-      heartbeatMs: heartbeatMs ?? TIMING_DEFAULTS.heartbeatMs,
-      commitTimeoutMs: commitTimeoutMs ?? TIMING_DEFAULTS.commitTimeoutMs,
-    },
+    timing: timingOf(options),
     signing: { ...SIGNING_DEFAULTS, ...options.signing },
     snapshotEvery: options.snapshotEvery ?? SNAPSHOT_EVERY_DEFAULT,
     upgradeAfterMs: options.upgradeAfterMs,
@@ -261,6 +262,19 @@ function setUp(options: NodeOptions, dataDir: DataDir, held: HeldNode | undefine
     observer,
     signal,
   };
+}
+
+/** @throws {RangeError} unless heartbeats come faster than elections. */
+function timingOf(options: NodeOptions): Timing {
+  const {
+    electionTimeoutMs = TIMING_DEFAULTS.electionTimeoutMs,
+    heartbeatMs = TIMING_DEFAULTS.heartbeatMs,
+    commitTimeoutMs = TIMING_DEFAULTS.commitTimeoutMs,
+  } = options;
+  if (heartbeatMs > 0 && heartbeatMs < electionTimeoutMs) return { electionTimeoutMs, heartbeatMs, commitTimeoutMs };
+  throw new RangeError(
+    `heartbeatMs (${heartbeatMs}) must be above 0 and below electionTimeoutMs (${electionTimeoutMs})`,
+  );
 }
 
 /** The key of a new node is on the curve of its service. @throws NodeError `wrong-service`. */
@@ -310,7 +324,6 @@ async function enterService(
     const first = given.length > 0 ? undefined : await firstMember(dataDir);
     const members = first === undefined ? given : [first.member];
     const { recoveryThreshold: threshold } = service;
-    if (threshold !== undefined) checkThreshold(members, threshold);
     const membership = foundService(suite, setup.keys, parseAddress(node.apiAddress).host);
     await dataDir.makeWay();
     await first?.write();
@@ -320,14 +333,16 @@ async function enterService(
     return node.ready;
   }
   if (service.type === "join") {
-    const certificate = pemEncode("CERTIFICATE", pemDecode("CERTIFICATE", service.serviceCertificate));
+    const certificate = readService(service.serviceCertificate).certificate;
     const way = { joinUrl: service.url, ...(service.from === "beginning" && { fromBeginning: true as const }) };
     if (held === undefined) await dataDir.makeWay(certificate);
     await record.noteJoining(certificate, way);
     if (held === undefined) await dataDir.writePrivate(privateFile(suite, setup.keys));
     return entry.join(certificate, way);
   }
-  if (service.type === "restore") return entry.restore(service);
+  if (service.type === "restore") {
+    return entry.restore({ ...service, serviceCertificate: readService(service.serviceCertificate).certificate });
+  }
   if (held === undefined) throw new Error("only a node that is in its directory comes back");
   const { file, membership } = held;
   if (file.retired) throw retiredError(file.nodeId);
@@ -351,9 +366,10 @@ async function enterService(
 /** @throws NodeError `wrong-service` for anything but one certificate. */
 function readService(pem: string): ReturnType<typeof readMember> {
   try {
-    return readMember(suite, pem);
+    return readMember(suite, readServiceCertificate(pem));
   } catch (cause) {
-    const message = "The service certificate is invalid. Use the file service.pem of a node of the service.";
+    const reason = cause instanceof InputError ? cause.message : "its key is damaged";
+    const message = `The service certificate is invalid: ${reason}.`;
     throw new NodeError("wrong-service", message, { cause });
   }
 }

@@ -3,8 +3,8 @@
  * certificate needs no restart.
  */
 import { unwatchFile, watchFile } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
+import { readInputFile, readTlsIdentity, shownPath } from "@sealane/crypto/files";
 import { messageOf, NodeError } from "./shared/errors.js";
 import type { TlsIdentity } from "./shared/membership.js";
 
@@ -19,11 +19,13 @@ export interface CertificateFiles {
 /** @throws NodeError `bad-certificate`. */
 export async function readWebCertificate({ certificateFile, keyFile }: CertificateFiles): Promise<TlsIdentity> {
   try {
-    const [certificate, privateKey] = await Promise.all([readFile(certificateFile, "utf8"), readFile(keyFile, "utf8")]);
-    createSecureContext({ cert: certificate, key: privateKey }); // Throws unless they belong together.
-    return { certificate, privateKey };
+    const [certificate, privateKey] = await Promise.all([readInputFile(certificateFile), readInputFile(keyFile)]);
+    const identity = readTlsIdentity({ certificate, privateKey });
+    createSecureContext({ cert: identity.certificate, key: identity.privateKey }); // Throws for a weak key.
+    return identity;
   } catch (cause) {
-    const message = `The certificate ${certificateFile} with the key ${keyFile} cannot be used: ${messageOf(cause)}.`;
+    const what = `The certificate ${shownPath(certificateFile)} with the key ${shownPath(keyFile)}`;
+    const message = `${what} cannot be used: ${messageOf(cause)}.`;
     throw new NodeError("bad-certificate", message, { cause });
   }
 }

@@ -1,12 +1,15 @@
 /** The page that checks receipts from files, links and pasted text. */
-import type { ReceiptFacts } from "@sealane/ledger/receipt";
-import { base64, fromBase64, fromUtf8 } from "@sealane/wire";
+import { decodeText, readBase64, readCertificates } from "@sealane/crypto/input";
+import { RECEIPT_BYTES_MAX, ReceiptError, type ReceiptFacts } from "@sealane/ledger/receipt";
+import { base64 } from "@sealane/wire";
 import { ReceiptElement } from "../element.js";
 import { linkTo, openLink, type Proof } from "../link.js";
 import { EXAMPLE } from "./example.js";
 import { drawCode } from "./qr-code.js";
 
 const COSE_FIRST_BYTE = 0xd2;
+/** The command takes claims up to the same size. */
+const FILE_BYTES_MAX = 64 * 1024 * 1024;
 
 const text = find("#text", HTMLTextAreaElement);
 const receipt = find("sealane-receipt", ReceiptElement);
@@ -42,12 +45,8 @@ function proofOf(given: string): Proof {
 }
 
 function coseOf(given: string): Proof | undefined {
-  try {
-    const bytes = fromBase64(given);
-    return bytes[0] === COSE_FIRST_BYTE ? { receipt: bytes } : undefined;
-  } catch {
-    return undefined;
-  }
+  const bytes = readBase64(given);
+  return bytes?.[0] === COSE_FIRST_BYTE ? { receipt: bytes } : undefined;
 }
 
 /** Offers a link with everything that another reader needs. */
@@ -67,22 +66,41 @@ function offer(proof: Proof, { serviceKey }: ReceiptFacts): void {
 /** Files can be a receipt, the certificate of the service and the record, in any order. */
 async function take(list: Iterable<File>): Promise<void> {
   record = undefined;
+  let hasService = false;
   for (const file of list) {
+    if (file.size > FILE_BYTES_MAX) return refuse(`${file.name} has more than 64 MiB`);
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const content = textOf(bytes);
-    if (content.startsWith("-----BEGIN CERTIFICATE")) receipt.setAttribute("service", content);
-    else if (bytes[0] === COSE_FIRST_BYTE) text.value = base64(bytes);
-    else if (/^\{.*"proof"/s.test(content) || coseOf(content.trim())) text.value = content.trim();
-    else record = bytes;
+    const content = bytes.length > RECEIPT_BYTES_MAX ? "" : (orUndefined(() => decodeText(bytes).trim()) ?? "");
+    if (bytes[0] === COSE_FIRST_BYTE) text.value = base64(bytes);
+    else if (/^\{.*"proof"/s.test(content) || coseOf(content)) text.value = content;
+    else {
+      // A record in JSON may quote a certificate, and that must not become the trusted one.
+      const certificates = /^[{["]/.test(content) ? undefined : orUndefined(() => readCertificates(bytes));
+      if (certificates === undefined) record = bytes;
+      else if (hasService) return refuse("two files hold a certificate. Choose only that of the service");
+      else receipt.setAttribute("service", certificates.map(pemOf).join(""));
+      hasService ||= certificates !== undefined;
+    }
   }
+  if (text.value.trim() === "" && record !== undefined) return refuse("none of these files is a receipt");
   await update();
 }
 
-function textOf(bytes: Uint8Array): string {
+async function refuse(reason: string): Promise<void> {
+  find("#result", HTMLElement).hidden = false;
+  share.hidden = true;
+  await receipt.show(() => Promise.reject(new ReceiptError("malformed", reason)));
+}
+
+function pemOf(certificate: Uint8Array): string {
+  return `-----BEGIN CERTIFICATE-----\n${base64(certificate)}\n-----END CERTIFICATE-----\n`;
+}
+
+function orUndefined<T>(read: () => T): T | undefined {
   try {
-    return fromUtf8(bytes);
+    return read();
   } catch {
-    return "";
+    return undefined;
   }
 }
 

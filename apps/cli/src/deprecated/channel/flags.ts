@@ -1,6 +1,7 @@
 /** The flags that both ends of `sealane channel` take. */
 import type { NodeId } from "@sealane/wire";
 import { type Command, Option } from "commander";
+import { duration } from "../../durations.js";
 import { nodeId, wholeNumber } from "../../values.js";
 
 export interface ChannelFlags {
@@ -44,6 +45,6 @@ export function addChannelOptions(command: Command): Command {
       "messages under one key, with new keys at half of it",
       wholeNumber(MESSAGE_LIMIT_MIN, MESSAGE_LIMIT_MAX),
     )
-    .option("--deadline <seconds>", "give up after this time", wholeNumber(1, DEADLINE_S_MAX), 30)
+    .option("--deadline <seconds>", "give up after this time", duration(1, DEADLINE_S_MAX, "s"), 30)
     .option("--json", "print events and the result as JSON lines");
 }

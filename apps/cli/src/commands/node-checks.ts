@@ -1,0 +1,116 @@
+/** A node's options, and the checks that need no data directory. `config check` runs them too. */
+import type { NewService, WebOptions } from "@sealane/node";
+import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { durationText } from "../durations.js";
+import type { LogLevel } from "../log.js";
+import type { ListenAddress } from "../values.js";
+
+export interface NodeFlags {
+  readonly dataDir: string;
+  readonly node?: ListenAddress;
+  readonly api?: ListenAddress;
+  readonly publishedNode?: string;
+  readonly publishedApi?: string;
+  readonly electionTimeout?: number;
+  readonly heartbeat?: number;
+  readonly readLease?: number;
+  readonly snapshotEvery?: number;
+  readonly upgradeAfter?: number;
+  readonly replaceAfter?: number;
+  readonly oldClients?: boolean;
+  readonly json?: boolean;
+  readonly web?: ListenAddress;
+  readonly webCert?: string;
+  readonly webKey?: string;
+  readonly webOrigin?: readonly string[];
+  readonly app?: string;
+  readonly monitor?: ListenAddress;
+  readonly logLevel?: LogLevel;
+  readonly logJson?: boolean;
+  /** Only `join` has this flag. */
+  readonly url?: string;
+}
+
+/** The flags that only a new service uses. */
+export interface FoundingFlags {
+  readonly memberCert?: readonly string[];
+  readonly curve?: "P-384" | "P-256";
+  readonly memberEncryptionKey?: readonly string[];
+  readonly recoveryThreshold?: number;
+}
+
+export const MEMBERS_MAX = 1_024;
+const ELECTION_TIMEOUT_MS_DEFAULT = 5_000;
+const HEARTBEAT_MS_DEFAULT = 100;
+/** A node that listens on every address must be told which one others should use. */
+const WILDCARDS = new Set(["0.0.0.0", "::"]);
+
+/** @throws {CliError} if the flags do not fit together, or the files for web pages are invalid. */
+export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
+  checkAddresses(flags);
+  const { electionTimeout = ELECTION_TIMEOUT_MS_DEFAULT, heartbeat = HEARTBEAT_MS_DEFAULT } = flags;
+  if (heartbeat >= electionTimeout) {
+    const what = `--election-timeout (${durationText(electionTimeout)}) must be longer than --heartbeat (${durationText(heartbeat)})`;
+    throw usage(`${what}. A plain number counts milliseconds, so write 5s for five seconds`);
+  }
+  const web = webOptions(flags);
+  if (web === undefined) return;
+  const { checkWebFiles } = await import("../inputs.js");
+  await checkWebFiles(web.certificateFile, web.keyFile);
+}
+
+/** @throws {CliError} unless there are all flags for web pages or none. */
+export function webOptions({ web, webCert, webKey, webOrigin }: Partial<NodeFlags>): WebOptions | undefined {
+  if (web === undefined && webCert === undefined && webKey === undefined && webOrigin === undefined) return undefined;
+  if (web !== undefined && webCert !== undefined && webKey !== undefined && webOrigin !== undefined)
+    return { ...web, certificateFile: webCert, keyFile: webKey, origins: webOrigin };
+  throw usage("a port for web pages needs all four of --web, --web-cert, --web-key and --web-origin");
+}
+
+/** Reads the files of the members. @throws {CliError} if one is invalid. */
+export async function newServiceOf(flags: FoundingFlags): Promise<NewService> {
+  const { memberCert = [], memberEncryptionKey, recoveryThreshold, curve } = flags;
+  if (memberCert.length > MEMBERS_MAX) {
+    throw usage(`a service has at most ${MEMBERS_MAX} members, but --member-cert names ${memberCert.length}`);
+  }
+  if (memberEncryptionKey !== undefined && memberEncryptionKey.length !== memberCert.length) {
+    throw usage("give one --member-encryption-key for each --member-cert, in the same order, or give none");
+  }
+  const { nativeSuite, readMember, readPublicEncryptionKey } = await import("../inputs.js");
+  const members = [];
+  for (const [index, path] of memberCert.entries()) {
+    const { pem: certificate } = await readMember(nativeSuite, path);
+    const key = memberEncryptionKey?.[index];
+    members.push(key === undefined ? certificate : { certificate, encryptionKey: await readPublicEncryptionKey(key) });
+  }
+  return {
+    type: "new",
+    members,
+    ...(recoveryThreshold !== undefined && { recoveryThreshold }),
+    ...(curve && { curve }),
+  };
+}
+
+function checkAddresses(flags: Partial<NodeFlags>): void {
+  for (const [name, published] of [
+    ["node", flags.publishedNode],
+    ["api", flags.publishedApi],
+  ] as const) {
+    const host = flags[name]?.host ?? "";
+    if (!WILDCARDS.has(host) || published !== undefined) continue;
+    throw usage(
+      `--${name} ${host} listens on every address. Use --published-${name} to say which one others should use`,
+    );
+  }
+  const taken = new Map<string, string>();
+  for (const name of ["node", "api", "web", "monitor"] as const) {
+    const { host, port = 0 } = flags[name] ?? {};
+    const other = taken.get(`${host} ${port}`);
+    if (other !== undefined) throw usage(`--${other} and --${name} both use port ${port}. Choose another one`);
+    if (port !== 0) taken.set(`${host} ${port}`, name);
+  }
+}
+
+function usage(message: string): CliError {
+  return new CliError(message, { exitCode: EXIT_USAGE });
+}

@@ -1,0 +1,72 @@
+/** Reads the YAML of a file of settings. Each setting is a text, or a list of texts. */
+import { readInputFile } from "@sealane/crypto/files";
+import { decodeText, InputError } from "@sealane/crypto/input";
+import { type Document, isAlias, isMap, isScalar, isSeq, parseDocument } from "yaml";
+import { CliError, EXIT_USAGE } from "./cli-error.js";
+
+/** The example with all its comments has 4 kB. This leaves room for 1,024 members, in UTF-16. */
+const FILE_BYTES_MAX = 256 * 1024;
+/** The parser takes long for deep nesting, and no setting has any. */
+const BRACKETS_MAX = 1_000;
+const FORM = 'must have lines such as "data-dir: /var/lib/sealane"';
+
+export interface Value {
+  /** What the file says, such as "01". */
+  readonly typed: string;
+  /** What that means in YAML, such as "1". */
+  readonly meant: string;
+}
+
+/** @throws {CliError} that names the file and the setting. */
+export async function readSettingsFile(path: string): Promise<Map<string, readonly Value[]>> {
+  try {
+    return parseSettings(decodeText(await readInputFile(path, FILE_BYTES_MAX)), path);
+  } catch (cause) {
+    if (!(cause instanceof InputError)) throw cause;
+    throw usage(`the settings in ${path} cannot be read: ${cause.message}`);
+  }
+}
+
+/** @throws {CliError} */
+export function parseSettings(text: string, path: string): Map<string, readonly Value[]> {
+  if (text.split(/[[{]|- +(?=- )/).length > BRACKETS_MAX) throw usage(`${path} ${FORM}`);
+  // The parser's own search for repeated names takes quadratic time.
+  const document = parseDocument(text.replace(/\r\n?/g, "\n"), { uniqueKeys: false, prettyErrors: false });
+  const [fault] = [...document.errors, ...document.warnings];
+  if (fault !== undefined) {
+    const line = text.replace(/\r\n?/g, "\n").slice(0, fault.pos[0]).split("\n").length;
+    const why = fault.code === "MULTIPLE_DOCS" ? "a second document begins" : fault.message;
+    throw usage(`${path} is not valid YAML in line ${line}: ${why}`);
+  }
+  const { contents } = document;
+  const settings = new Map<string, readonly Value[]>();
+  if (contents === null || (isScalar(contents) && contents.value === null)) return settings;
+  if (!isMap(contents)) throw usage(`${path} ${FORM}`);
+  for (const { key, value } of contents.items) {
+    if (!isScalar(key)) throw usage(`${path} ${FORM}`);
+    const name = String(key.value);
+    if (settings.has(name)) throw usage(`${path}: ${name} is there twice. Keep one, or write a list`);
+    const node = isAlias(value) ? value.resolve(document) : value;
+    const items = isSeq(node) ? node.items : [node];
+    settings.set(
+      name,
+      items.map((item) => valueIn(document, item, `${path}: ${name}`)),
+    );
+  }
+  return settings;
+}
+
+function valueIn(document: Document, item: unknown, where: string): Value {
+  const node = isAlias(item) ? item.resolve(document) : item;
+  if (isMap(node) || isSeq(node)) {
+    throw usage(`${where} is nested, or a template that was not filled in. Write its value after the colon`);
+  }
+  if (!isScalar(node) || node.value === null) throw usage(`${where} has no value. Give one, or remove the line`);
+  // A block, which begins with | or >, ends with a line end.
+  const meant = String(node.value).replace(/\n$/, "");
+  return { typed: typeof node.value === "string" ? meant : (node.source ?? meant), meant };
+}
+
+function usage(message: string): CliError {
+  return new CliError(message, { exitCode: EXIT_USAGE });
+}
