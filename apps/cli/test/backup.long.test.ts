@@ -3,9 +3,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { holdsNode, lastBackup, type NodeOptions, startNode } from "@sealane/node";
-import S3rver from "s3rver";
-import { expect, onTestFinished, test, vi } from "vitest";
-import { s3Place } from "../src/backup/s3-place.js";
+import { expect, onTestFinished, test } from "vitest";
 import { run } from "../src/cli.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
 
@@ -130,56 +128,6 @@ test("restores a service up to a transaction, and says before what is lost", asy
 
   const again = await command(restore);
   expect(again).toMatchObject({ code: 1, err: expect.stringMatching(/already holds a node/) });
-});
-
-/** Starts an S3 server on this machine, and tells the command where it is. */
-async function startS3(): Promise<void> {
-  const directory = await newDirectory();
-  const configureBuckets = [{ name: "backups", configs: [] }];
-  const server = new S3rver({ port: 0, address: "127.0.0.1", silent: true, directory, configureBuckets });
-  const { port } = await server.run();
-  onTestFinished(() => server.close());
-  vi.stubEnv("AWS_ENDPOINT_URL", `http://127.0.0.1:${port}`);
-  vi.stubEnv("AWS_REGION", "us-east-1");
-  vi.stubEnv("AWS_ACCESS_KEY_ID", "S3RVER");
-  vi.stubEnv("AWS_SECRET_ACCESS_KEY", "S3RVER");
-  onTestFinished(() => void vi.unstubAllEnvs());
-}
-
-test("backs up to a bucket, and reads the backup there", async () => {
-  await startS3();
-  const data = join(await newDirectory(), "node0");
-  const { service, write } = await startService(data);
-  const place = "s3://backups/services/first";
-  for (const key of ["first", "second"]) {
-    await write(key, 20);
-    expect(await command(["backup", place, "--data-dir", data])).toMatchObject({ code: 0, err: "" });
-  }
-  expect(await command(["ledger", "verify", place, ...service])).toEqual(await command(["ledger", "verify", data]));
-  const missing = await command(["backup", "s3://elsewhere", "--data-dir", data]);
-  expect(missing).toMatchObject({ code: 1, err: expect.stringMatching(ONE_LINE) });
-  expect(missing.err).toContain("NoSuchBucket");
-});
-
-test("a bucket holds long files, and says which files are gone", async () => {
-  await startS3();
-  const [place, other] = [s3Place("s3://backups/a/"), s3Place("s3://backups")];
-  const bytes = new Uint8Array(9 * 1024 * 1024).map((_, index) => index % 251); // two parts
-  const read = async (offset: number, length: number): Promise<Uint8Array> => bytes.subarray(offset, offset + length);
-  await place.write({ name: "snapshots/long", size: bytes.length, read });
-  await place.write({ name: "short", size: 5, read });
-  expect((await other.files()).map(({ name, size }) => [name, size])).toEqual([
-    ["a/short", 5],
-    ["a/snapshots/long", bytes.length],
-  ]);
-  const files = await place.files();
-  expect(files.map(({ name }) => name)).toEqual(["short", "snapshots/long"]);
-  const at = 8 * 1024 * 1024 - 2;
-  expect(await files[1]?.read(at, 4)).toEqual(bytes.slice(at, at + 4));
-  expect(await files[1]?.read(bytes.length - 1, 10)).toEqual(bytes.slice(-1));
-  await place.remove("short");
-  await place.remove("short");
-  await expect(files[0]?.read(0, 5)).rejects.toMatchObject({ code: "ENOENT" });
 });
 
 test("says what is wrong with the directory of the node", async () => {

@@ -9,6 +9,7 @@ import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
 import { sentenceOf } from "../sentence.js";
 import { openPlace } from "./place.js";
+import { Repeats } from "./repeats.js";
 
 /**
  * A node writes a new service certificate up to a second before it notes the entries that are
@@ -37,11 +38,18 @@ export async function backup(io: Io, target: string, flags: BackupFlags): Promis
   if (every === undefined) return;
   const stopping = new AbortController();
   const ignoreSignals = io.onStopSignal(() => stopping.abort());
+  const repeats = new Repeats();
   try {
     for (;;) {
       await delay(every * 1_000, undefined, { signal: stopping.signal }).catch(() => undefined);
       if (stopping.signal.aborted) return;
-      await runOnce(io, source, place, flags).catch((error: unknown) => io.warnLine(`sealane: ${sentenceOf(error)}`));
+      try {
+        await runOnce(io, source, place, flags);
+        repeats.handleSuccess();
+      } catch (error) {
+        const sentence = sentenceOf(error);
+        if (repeats.isNews(sentence, performance.now())) io.warnLine(`sealane: ${sentence}`);
+      }
     }
   } finally {
     ignoreSignals();

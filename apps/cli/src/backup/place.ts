@@ -3,8 +3,11 @@ import { type BackupContents, type BackupPlace, backupContents } from "@sealane/
 import { backupDirectory } from "@sealane/ledger/files";
 import { CliError, errorCode } from "../cli-error.js";
 
-/** The versions that the tests use. */
-const S3_PACKAGES = "@aws-sdk/client-s3@3.1193.0 @aws-sdk/lib-storage@3.1193.0";
+/**
+ * The versions that the tests use. The date also holds back the packages that they depend on, whose
+ * later versions may need a newer Node.js.
+ */
+const S3_PACKAGES = "--before=2026-12-18 @aws-sdk/client-s3@3.1193.0 @aws-sdk/lib-storage@3.1193.0";
 
 /** @throws {CliError} for an invalid address, or when the S3 client is needed but not installed. */
 export async function openPlace(target: string): Promise<BackupPlace> {

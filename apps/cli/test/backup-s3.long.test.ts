@@ -1,0 +1,250 @@
+/** Backups to a real S3 server. The tests need `weed`, the program of SeaweedFS. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { createServer } from "node:https";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import {
+  CreateBucketCommand,
+  GetObjectRetentionCommand,
+  PutObjectCommand,
+  PutObjectLockConfigurationCommand,
+  S3Client,
+} from "@aws-sdk/client-s3";
+import { startNode } from "@sealane/node";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { s3Place } from "../src/backup/s3-place.js";
+import { run } from "../src/cli.js";
+import { sealane } from "./command.js";
+import { command, FakeIo, ONE_LINE } from "./fake-io.js";
+import { credentials, forward, hasWeed, serve, startProxy, startWeed } from "./s3-servers.js";
+
+const LONG = new Uint8Array(9 * 1024 * 1024).map((_, index) => index % 251); // two parts
+const read = async (offset: number, length: number): Promise<Uint8Array> => LONG.subarray(offset, offset + length);
+const IMPATIENT = { stalledMsMax: 500, pausesMs: [1, 1, 1] };
+const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
+
+describe.skipIf(!hasWeed)("with SeaweedFS", { timeout: 120_000 }, () => {
+  let weed: Awaited<ReturnType<typeof startWeed>>;
+  let admin: S3Client;
+  let [dir, data] = ["", ""];
+
+  /** Names no region, and lets the client find nothing but this server. */
+  const settings = () => ({
+    AWS_EC2_METADATA_DISABLED: "true",
+    AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true",
+    AWS_ENDPOINT_URL: weed.endpoint,
+    AWS_ACCESS_KEY_ID: credentials.accessKeyId,
+    AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey,
+    AWS_CONFIG_FILE: join(dir, "absent"),
+    AWS_SHARED_CREDENTIALS_FILE: join(dir, "absent"),
+  });
+  const useSettings = (): void => {
+    for (const name of Object.keys(process.env)) if (/^aws_|_proxy$/i.test(name)) vi.stubEnv(name, undefined);
+    for (const [name, value] of Object.entries(settings())) vi.stubEnv(name, value);
+  };
+  const backUp = (place: string) => command(["backup", place, "--data-dir", data]);
+  const verify = (place: string) => command(["ledger", "verify", place, "--service-cert", join(data, "service.pem")]);
+
+  async function write(prefix: string, dataDir = data): Promise<void> {
+    const node = await startNode({ dataDir, service: { type: prefix === "first" ? "new" : "resume" } });
+    await node.ready;
+    const service = ["--url", node.apiUrl, "--service-cert", join(dataDir, "service.pem")];
+    expect(await command(["append", "--prefix", prefix, ...service], "1\n2\n3\n")).toMatchObject({ code: 0 });
+    await node.stop();
+  }
+
+  beforeAll(async () => {
+    dir = await mkdtemp(join(tmpdir(), "sealane-s3-"));
+    data = join(dir, "node0");
+    weed = await startWeed();
+    useSettings();
+    await write("first");
+    admin = new S3Client({ endpoint: weed.endpoint, region: "us-east-1", credentials, forcePathStyle: true });
+    const patiently = { timeout: 90_000, interval: 250 };
+    await vi.waitFor(() => admin.send(new CreateBucketCommand({ Bucket: "backups" })), patiently);
+    await vi.waitFor(() => admin.send(new PutObjectCommand({ Bucket: "backups", Key: "z", Body: "z" })), patiently);
+  }, 200_000);
+  beforeEach(useSettings);
+  afterEach(() => void vi.unstubAllEnvs());
+  afterAll(async () => {
+    await weed?.stop();
+    await rm(dir, { recursive: true, force: true });
+  });
+
+  test("backs up with only an endpoint and keys, and reads the backup there", async () => {
+    expect(await backUp("s3://backups/services/first")).toMatchObject({ code: 0, err: "" });
+    expect(await verify("s3://backups/services/first")).toEqual(await command(["ledger", "verify", data]));
+  });
+
+  test("a bucket holds long files, and says which files are gone", async () => {
+    const place = s3Place("s3://backups/a/");
+    await place.write({ name: "snapshots/long", size: LONG.length, read });
+    await place.write({ name: "short", size: 5, read });
+    expect((await s3Place("s3://backups").files()).map(({ name }) => name)).toContain("a/snapshots/long");
+    const files = await place.files();
+    expect(files).toMatchObject([
+      { name: "short", size: 5 },
+      { name: "snapshots/long", size: LONG.length },
+    ]);
+    const at = 8 * 1024 * 1024 - 2;
+    expect(await files[1]?.read(at, 4)).toEqual(LONG.slice(at, at + 4));
+    expect(await files[1]?.read(LONG.length - 1, 10)).toEqual(LONG.slice(-1));
+    await place.remove("short");
+    await place.remove("short");
+    await expect(files[0]?.read(0, 5)).rejects.toMatchObject({ code: "ENOENT" });
+    const gone = Object.assign(new Error("gone"), { code: "ENOENT" });
+    await expect(place.write({ name: "gone", size: 5, read: () => Promise.reject(gone) })).rejects.toBe(gone);
+  });
+
+  test("backs up again and again to a bucket with Object Lock", async () => {
+    const Bucket = "locked";
+    await admin.send(new CreateBucketCommand({ Bucket, ObjectLockEnabledForBucket: true }));
+    const Rule = { DefaultRetention: { Mode: "COMPLIANCE", Days: 1 } } as const;
+    const ObjectLockConfiguration = { ObjectLockEnabled: "Enabled", Rule } as const;
+    await admin.send(new PutObjectLockConfigurationCommand({ Bucket, ObjectLockConfiguration }));
+    // Amazon demands a checksum for such a bucket. SeaweedFS only verifies one that it gets.
+    const sums = new Set<string>();
+    const { host } = await serve((from, to) => {
+      const sum = Object.keys(from.headers).filter((name) => /^(content-md5$|x-amz-checksum-crc)/.test(name));
+      if (from.method === "PUT") sums.add(String(sum));
+      if (from.method === "PUT" && sum.length === 0) to.writeHead(400).end();
+      else forward(weed.endpoint, from, to);
+    });
+    vi.stubEnv("AWS_ENDPOINT_URL", `http://${host}`);
+    for (const prefix of ["second", "third"]) {
+      await write(prefix);
+      expect(await backUp("s3://locked/b")).toMatchObject({ code: 0, err: "" });
+    }
+    expect(await verify("s3://locked/b")).toEqual(await command(["ledger", "verify", data]));
+    await s3Place("s3://locked").write({ name: "long", size: LONG.length, read });
+    const { Retention } = await admin.send(new GetObjectRetentionCommand({ Bucket, Key: "b/checkpoint_0.json" }));
+    expect(Retention?.Mode).toBe("COMPLIANCE");
+    expect([...sums]).toEqual(["content-md5"]);
+
+    vi.stubEnv("AWS_REQUEST_CHECKSUM_CALCULATION", "WHEN_SUPPORTED");
+    await s3Place("s3://locked").write({ name: "short", size: 5, read });
+    expect([...sums]).toEqual(["content-md5", "x-amz-checksum-crc32"]);
+  });
+
+  test("goes through HTTP_PROXY, unless NO_PROXY names the store", async () => {
+    const { host, seen } = await startProxy(weed.endpoint);
+    vi.stubEnv("HTTP_PROXY", `http://ada:p%40ss@${host}`);
+    expect(await backUp("s3://backups/proxy")).toMatchObject({ code: 0, err: "" });
+    await s3Place("s3://backups/proxy-long").write({ name: "long", size: LONG.length, read });
+    expect(new Set(seen.splice(0))).toEqual(new Set(["GET", "PUT", "POST"]));
+
+    vi.stubEnv("HTTP_PROXY", `http://ada:wrong@${host}`);
+    const { err } = await backUp("s3://backups/proxy");
+    expect(err).toContain(`through the proxy ${host} cannot be used: the proxy wants a login`);
+    expect(err).not.toContain("wrong");
+    vi.stubEnv("HTTP_PROXY", `socks5://${host}`);
+    expect((await backUp("s3://backups/proxy")).err).toContain("must be http://HOST:PORT");
+    vi.stubEnv("NO_PROXY", "example.test,127.0.0.1");
+    expect(await backUp("s3://backups/proxy")).toMatchObject({ code: 0, err: "" });
+    expect(seen).toEqual([]);
+  });
+
+  test.skipIf(!hasOpenssl)("reaches a store with TLS through HTTPS_PROXY, which has no scheme", async () => {
+    const make = "req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=store -addext";
+    execFileSync("openssl", [...make.split(" "), "subjectAltName=IP:127.0.0.1"], { cwd: dir, stdio: "ignore" });
+    const tls = createServer({
+      key: await readFile(join(dir, "key.pem")),
+      cert: await readFile(join(dir, "cert.pem")),
+    });
+    const store = await serve((from, to) => forward(weed.endpoint, from, to), tls);
+    const { host, seen } = await startProxy(weed.endpoint);
+    const env = {
+      ...settings(),
+      AWS_ENDPOINT_URL: `https://${store.host}`,
+      HTTPS_PROXY: `ada:p%40ss@${host}`,
+      NODE_EXTRA_CA_CERTS: join(dir, "cert.pem"),
+    };
+    const done = await sealane(["backup", "s3://backups/tls", "--data-dir", data], { env });
+    expect(done).toMatchObject({ code: 0, stderr: "" });
+    expect(new Set(seen)).toEqual(new Set(["CONNECT"]));
+  });
+
+  /** From now on, each download gets only the bytes that `part` returns, and then ends badly. */
+  async function breakDownloads(how: "cut" | "stall", part: (body: Buffer) => Buffer): Promise<string> {
+    const { host } = await serve((from, to) => {
+      forward(weed.endpoint, from, to, (body) => {
+        const sent = from.headers.range === undefined ? body : part(body);
+        if (sent.length === body.length) to.end(body);
+        else to.write(sent, () => how === "cut" && to.socket?.end());
+      });
+    });
+    vi.stubEnv("AWS_ENDPOINT_URL", `http://${host}`);
+    return host;
+  }
+
+  test.each(["cut", "stall"] as const)("a download continues where it was: %s", async (how) => {
+    await s3Place(`s3://backups/${how}`).write({ name: "file", size: 10_000, read });
+    let bytesMax = 1_000;
+    const host = await breakDownloads(how, (body) => body.subarray(0, bytesMax));
+    const [file] = await s3Place(`s3://backups/${how}`, IMPATIENT).files();
+    expect(await file?.read(7, 4_500)).toEqual(LONG.slice(7, 4_507));
+    bytesMax = 0;
+    const why = how === "cut" ? "it breaks the connection" : "TimeoutError: its answer has stalled";
+    await expect(file?.read(7, 10)).rejects.toThrow(`the object store at ${host} cannot be used: ${why}`);
+  });
+
+  test("a restore survives when every second download is cut", async () => {
+    const [place, secrets, restored] = ["s3://backups/restore", join(dir, "secrets.json"), join(dir, "restored")];
+    await backUp(place);
+    let count = 0;
+    await breakDownloads("cut", (body) => (count++ % 2 === 0 ? body.subarray(0, body.length / 2) : body));
+    const key = ["--encryption-key", join(data, "member0.encryption.private.pem")];
+    expect(await command(["ledger", "recover-secrets", place, ...key, "--out", secrets])).toMatchObject({ code: 0 });
+    const io = new FakeIo();
+    const from = [place, "--secrets", secrets, "--service-cert", join(data, "service.pem")];
+    const ended = run(
+      ["restore", ...from, "--data-dir", restored, "--node=127.0.0.1:0", "--api=127.0.0.1:0", "--json"],
+      io,
+    );
+    onTestFinished(async () => {
+      io.signal("SIGTERM");
+      await ended;
+    });
+    await expect.poll(() => io.out.length, { timeout: 60_000 }).toBe(1);
+    const service = ["--url", JSON.parse(io.out[0] ?? "").apiUrl, "--service-cert", join(restored, "service.pem")];
+    expect(await command(["get", "first-3", ...service])).toMatchObject({ out: ["3"] });
+  });
+
+  test("a restore that the store refuses at any point names the store", async () => {
+    const place = "s3://backups/refused";
+    await backUp(place);
+    const secrets = join(dir, "refused.json");
+    const key = ["--encryption-key", join(data, "member0.encryption.private.pem")];
+    await command(["ledger", "recover-secrets", place, ...key, "--out", secrets]);
+    let left = 0;
+    const { host } = await serve((from, to) =>
+      left-- > 0 ? forward(weed.endpoint, from, to) : to.writeHead(403).end(),
+    );
+    vi.stubEnv("AWS_ENDPOINT_URL", `http://${host}`);
+    const from = [place, "--secrets", secrets, "--service-cert", join(data, "service.pem")];
+    for (let answered = 0; ; answered++) {
+      left = answered;
+      const io = new FakeIo();
+      const listen = ["--node=127.0.0.1:0", "--api=127.0.0.1:0", "--json"];
+      io.printLine = async () => void io.signal("SIGTERM") ?? true; // The node runs.
+      if ((await run(["restore", ...from, "--data-dir", join(dir, "refused"), ...listen], io)) === 0) break;
+      expect(io.err.at(-1)).toMatch(new RegExp(`^sealane: the object store at ${host} cannot be used: .*403`));
+    }
+  });
+
+  test("says what is wrong with the store", async () => {
+    const failure = async (place: string) => {
+      const { code, err } = await backUp(place);
+      expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(ONE_LINE) });
+      return err;
+    };
+    expect(await failure("s3://elsewhere")).toContain("NoSuchBucket");
+    vi.stubEnv("AWS_SECRET_ACCESS_KEY", "another");
+    expect(await failure("s3://backups")).toContain("SignatureDoesNotMatch");
+    const { server, host } = await serve(() => {});
+    server.close();
+    vi.stubEnv("AWS_ENDPOINT_URL", `http://${host}`);
+    expect(await failure("s3://backups")).toContain(`the object store at ${host} cannot be used: connection refused`);
+  });
+});

@@ -1,0 +1,99 @@
+/** A real S3 server, a proxy, and a way to the server that breaks. All listen on loopback. */
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { createServer, type IncomingMessage, type RequestListener, request, type ServerResponse } from "node:http";
+import { type AddressInfo, connect } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { onTestFinished } from "vitest";
+
+export const hasWeed = spawnSync("weed", ["version"]).status === 0;
+export const credentials = { accessKeyId: "backup", secretAccessKey: "the secret of the test" };
+
+/** Starts SeaweedFS. It needs some seconds until it takes requests. */
+export async function startWeed(): Promise<{ endpoint: string; stop(): Promise<void> }> {
+  const dir = await mkdtemp(join(tmpdir(), "sealane-weed-"));
+  const keys = { accessKey: credentials.accessKeyId, secretKey: credentials.secretAccessKey };
+  const identity = { name: "test", credentials: [keys], actions: ["Admin", "Read", "List", "Tagging", "Write"] };
+  await writeFile(join(dir, "s3.json"), JSON.stringify({ identities: [identity] }));
+  const names = ["s3", "master", "volume", "filer"].flatMap((part) => [`${part}.port`, `${part}.port.grpc`]);
+  const ports = await freePorts(names.length);
+  const flags = [
+    ...["ip=127.0.0.1", "ip.bind=127.0.0.1", "s3.ip.bind=127.0.0.1", "master.telemetry=false"],
+    ...["s3", "s3.config=s3.json", "s3.port.iceberg=0", "dir=.", "master.volumeSizeLimitMB=64", "volume.max=100"],
+    ...["filer.localSocket=filer.sock", "s3.localSocket=s3.sock", "volume.minFreeSpace=0"],
+    ...["master.raftHashicorp", "master.electionTimeout=1s"],
+    ...names.map((name, index) => `${name}=${ports[index]}`),
+  ];
+  const options = { cwd: dir, env: { PATH: process.env.PATH, HOME: dir }, stdio: "ignore" } as const;
+  const weed = spawn("weed", ["server", ...flags.map((flag) => `-${flag}`)], options);
+  const ended = once(weed, "exit");
+  return {
+    endpoint: `http://127.0.0.1:${ports[0]}`,
+    async stop() {
+      weed.kill("SIGKILL");
+      await ended;
+      await rm(dir, { recursive: true, force: true });
+      // It also makes sockets that no flag moves.
+      for (const [index, name] of names.entries()) {
+        await rm(`/tmp/seaweedfs-${name.replace(".port.", "-")}-${ports[index]}.sock`, { force: true });
+      }
+    },
+  };
+}
+
+async function freePorts(count: number): Promise<number[]> {
+  const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
+  await Promise.all(servers.map((server) => once(server, "listening")));
+  const ports = servers.map((server) => (server.address() as AddressInfo).port);
+  await Promise.all(servers.map((server) => once(server.close(), "close")));
+  return ports;
+}
+
+/** Serves until the test ends. */
+export async function serve(listener: RequestListener, server = createServer()) {
+  await once(server.on("request", listener).listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  const { port } = server.address() as AddressInfo;
+  return { server, port, host: `127.0.0.1:${port}` };
+}
+
+/**
+ * Passes a request on to the S3 server.
+ * @param send - Sends the body of the answer.
+ */
+export function forward(
+  endpoint: string,
+  from: IncomingMessage,
+  to: ServerResponse,
+  send: (body: Buffer) => void = (body) => to.end(body),
+): void {
+  const { method, headers, url = "" } = from;
+  const path = url.replace(/^http:\/\/[^/]+/, "");
+  const passed = request(endpoint, { method, headers, path }, async (answer) => {
+    const body = Buffer.concat(await answer.toArray());
+    to.writeHead(answer.statusCode ?? 502, answer.headers).flushHeaders();
+    send(body);
+  });
+  from.pipe(passed).on("error", () => to.destroy());
+}
+
+/** A proxy that wants the login `ada:p@ss`. It reaches only this machine. */
+export async function startProxy(endpoint: string) {
+  const seen: string[] = [];
+  const isKnown = ({ headers }: IncomingMessage) => headers["proxy-authorization"] === `Basic ${btoa("ada:p@ss")}`;
+  const { server, host } = await serve((from, to) => {
+    if (!isKnown(from)) return void to.writeHead(407).end();
+    seen.push(`${from.method}`);
+    forward(endpoint, from, to);
+  });
+  server.on("connect", (from, socket) => {
+    if (!isKnown(from)) return void socket.end("HTTP/1.1 407 Login\r\ncontent-length: 0\r\n\r\n");
+    seen.push("CONNECT");
+    const onward = connect(Number(from.url?.split(":")[1]), "127.0.0.1", () => socket.write("HTTP/1.1 200 OK\r\n\r\n"));
+    socket.on("error", () => onward.destroy()).pipe(onward);
+    onward.on("error", () => socket.destroy()).pipe(socket);
+  });
+  return { host, seen };
+}
