@@ -2,6 +2,8 @@
  * Streams, terminals, environment and signals of the process. Commands get them as an argument, so
  * that tests can run a command without a process.
  */
+import { safeLines } from "@sealane/wire";
+
 export type StopSignal = "SIGINT" | "SIGTERM";
 
 export interface Io {
@@ -27,6 +29,7 @@ export interface Io {
   exit(code: number): never;
 }
 
+/** Whatever a command prints, no character of it can steer the terminal. */
 export function processIo(): Io {
   const { stdin, stdout, stderr } = process;
   let stdoutOpen = true;
@@ -43,7 +46,7 @@ export function processIo(): Io {
     stderrIsTerminal: stderr.isTTY === true,
     async printLine(text) {
       if (!stdoutOpen) return false;
-      if (stdout.write(`${text}\n`)) return true;
+      if (stdout.write(`${safeLines(text)}\n`)) return true;
       await new Promise<void>((resolve) => {
         // A broken stream does not emit "drain", but it does emit "close".
         const done = (): void => {
@@ -55,7 +58,7 @@ export function processIo(): Io {
       return stdoutOpen;
     },
     warnLine(text) {
-      stderr.write(`${text}\n`);
+      stderr.write(`${safeLines(text)}\n`);
     },
     onStopSignal(listener) {
       process.on("SIGINT", listener);

@@ -70,7 +70,7 @@ test.each<[unknown, string]>([
     "the disk refused: the disk is full.",
   ],
   [new CryptoError("malformed", "PEM text"), "PEM text refused: malformed."],
-  [new Error("boom\n    at somewhere\u001b[31m"), "unexpected failure: boom     at somewhere [31m."],
+  [new Error("boom\n    at somewhere\u001b[31m"), "unexpected failure: boom     at somewhere\\u001b[31m."],
   ["text", "unexpected failure: text."],
   [undefined, "unexpected failure: undefined."],
 ])("%s becomes one line", (error, sentence) => {

@@ -2,6 +2,8 @@
  * Turns any thrown value into one line for the user: what happened, then what to do. It recognises
  * errors of our packages by their `name` and `code`, so it does not have to load those packages.
  */
+import { safeText } from "@sealane/wire";
+
 /** Longer messages are cut. None of ours is so long. */
 const SENTENCE_CHARS_MAX = 600;
 /** How many causes of an error are read. */
@@ -170,9 +172,7 @@ function numberField(error: Error, field: string): number | undefined {
 
 // This also keeps the control characters of a hostile message away from the terminal.
 function oneLine(text: string): string {
-  const line = text
-    .replace(/\p{Cc}+/gu, " ")
-    .trim()
+  const line = safeText(text.replace(/[\t\r\n]+/g, " ").trim())
     .slice(0, SENTENCE_CHARS_MAX)
     .replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase()); // it follows "sealane: "
   return /[.!?)]$/.test(line) ? line : `${line}.`;

@@ -36,13 +36,13 @@ export async function makeProject(folder: string, sealane: string | undefined): 
 /** Says what to type after `makeProject`. */
 export function nextSteps(folder: string, packageManager: string): string {
   const steps = [`${packageManager} install`, `${packageManager} run dev`];
-  if (folder !== ".") steps.unshift(`cd ${/^[\w./~-]+$/.test(folder) ? folder : quoted(folder)}`);
+  if (folder !== ".") steps.unshift(`cd ${/^[\w./-]+$/.test(folder) ? folder : quoted(folder)}`);
   return `The project is ready. Now run:\n\n${steps.map((step) => `  ${step}`).join("\n")}\n`;
 }
 
 /** All shells know double quotes, but most of them still expand some characters there. */
 function quoted(text: string): string {
-  return /["$`!]/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
+  return /["$`!]|\\(\\|$)/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
 }
 
 async function namesIn(path: string): Promise<readonly string[]> {

@@ -1,6 +1,7 @@
 /** The demo's command, `pnpm dev`: starts the nodes and their page, and stops them cleanly. */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { safeLines, shellWord } from "@sealane/wire";
 import { Cluster, DEFAULT_TIMES } from "./cluster/cluster.js";
 import { Wiretap } from "./cluster/wiretap.js";
 import { dataDirectory } from "./directories.js";
@@ -81,7 +82,7 @@ function overview(pageUrl: string, cluster: Cluster): string {
 ${nodes.join("\n")}
 
   Write a record from another terminal:
-    curl --cacert ${certificate} -X PUT -H 'content-type: application/json' \\
+    curl --cacert ${shellWord(certificate)} -X PUT -H 'content-type: application/json' \\
       -d '{"value":"hello"}' ${first?.apiUrl}/records/greeting
 
   Ctrl-C stops everything.
@@ -89,5 +90,5 @@ ${nodes.join("\n")}
 }
 
 function print(text: string): void {
-  process.stdout.write(`${text}\n`);
+  process.stdout.write(`${safeLines(text)}\n`);
 }

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import process from "node:process";
+import { safeLines, shellWord } from "@sealane/wire";
 import { test } from "vitest";
 import { saveFailure } from "./files.js";
 import { type FailureSearch, findFailure } from "./simulation/find-failure.js";
@@ -43,10 +44,12 @@ export function simulationTest<Input, Output, State>(
     const failure = findFailure(chosen, run === undefined ? undefined : readFileSync(run, "utf8"));
     if (failure === undefined) return;
     const saved = saveFailure(chosen, failure);
-    const again = `SEALANE_SIM_RUN=${saved.run} npx vitest run -t ${JSON.stringify(name)}`;
+    // Vitest takes a regular expression.
+    const pattern = name.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&");
+    const again = `SEALANE_SIM_RUN=${shellWord(saved.run)} npx vitest run -t ${shellWord(pattern)}`;
     throw new Error(
       [
-        failure.message,
+        safeLines(failure.message),
         ...(saved.page === undefined ? [] : [`Watch it step by step: ${saved.page}`]),
         `Repeat this run:       ${again}`,
         `Repeat the whole seed: SEALANE_SIM_SEED=${failure.seed}`,

@@ -1,5 +1,6 @@
 /** `sealane sim`: runs an application on simulated nodes under faults, seed by seed. */
 import type { FailureSearch } from "@sealane/sim";
+import { safeLines, shellWord } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { importDefault, importLike } from "../app.js";
 import { CliError } from "../cli-error.js";
@@ -39,9 +40,9 @@ async function run(io: Io, file: string, [first, last]: Seeds): Promise<void> {
     }
     const { saveFailure } = await importLike(file, "sim/files", () => import("@sealane/sim/files"));
     const { page } = saveFailure(simulation, failure);
-    await io.printLine(failure.message);
+    await io.printLine(safeLines(failure.message));
     if (page !== undefined) await io.printLine(`Watch it step by step: ${page}`);
-    throw new CliError(`seed ${seed} failed. "sealane sim ${file} --seeds ${seed}" repeats it`);
+    throw new CliError(`seed ${seed} failed. "sealane sim ${shellWord(file)} --seeds ${seed}" repeats it`);
   }
 }
 

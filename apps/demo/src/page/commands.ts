@@ -2,8 +2,11 @@
  * The equivalents of the page's buttons for a terminal and for a program. They work as they are, in
  * the folder of the repository, while the demo runs.
  */
+import { safeText, shellWord } from "@sealane/wire";
+import { writeJson } from "@sealane/wire/api";
 import type { AttackName, NodeView } from "../server/feed.js";
 import { seqnoOf } from "./format.js";
+import { typescriptOf } from "./typed-value.js";
 
 export interface Commands {
   readonly curl: string;
@@ -26,17 +29,24 @@ const MEMBER_ENCRYPTION_KEY = "member0.encryption.private.pem";
 
 export function writeCommands(place: Place, key: string, value: unknown): Commands {
   const { certificateFile, node } = place;
-  const json = JSON.stringify(value);
+  const json = safeText(writeJson(value));
   const prefix = key.replace(/-1$/, ""); // the command adds the number of the line
   return {
     curl: lines(
-      `curl --cacert ${quoted(certificateFile)} -X PUT`,
+      `curl --cacert ${shellWord(certificateFile)} -X PUT`,
       "-H 'content-type: application/json'",
-      `-d ${quoted(`{"value":${json}}`)}`,
-      `${node.apiUrl}/records/${key}`,
+      `-d ${shellWord(`{"value":${json}}`)}`,
+      shellWord(`${node.apiUrl}/records/${encodeURIComponent(key)}`),
     ),
-    sealane: lines(`echo ${quoted(json)} |`, `${SEALANE} append - --prefix ${prefix}`, serviceFlags(place)),
-    typescript: inClient(place, `const { txId } = await client.put("${key}", ${json});\nconsole.log(txId);`),
+    sealane: lines(
+      `printf '%s\\n' ${shellWord(json)} |`,
+      `${SEALANE} append - --prefix=${shellWord(prefix)}`,
+      serviceFlags(place),
+    ),
+    typescript: inClient(
+      place,
+      `const { txId } = await client.put(${literal(key)}, ${safeText(typescriptOf(value))});\nconsole.log(txId);`,
+    ),
   };
 }
 
@@ -45,11 +55,11 @@ export function joinCommands(place: Place): Commands {
   const memberKey = besideCertificate(place, MEMBER_KEY);
   return {
     curl: posted(place, "/api/nodes"),
-    sealane: lines(`${SEALANE} trust ${node.id}`, `--member-key ${quoted(memberKey)}`, serviceFlags(place)),
+    sealane: lines(`${SEALANE} trust ${node.id}`, `--member-key ${shellWord(memberKey)}`, serviceFlags(place)),
     typescript: `import { readFile } from "node:fs/promises";
 import { startNode } from "@sealane/node";
 
-const serviceCertificate = await readFile("${certificateFile}", "utf8");
+const serviceCertificate = await readFile(${literal(certificateFile)}, "utf8");
 const service = { type: "join", url: "${node.apiUrl}", serviceCertificate } as const;
 const node = await startNode({ dataDir: "data/another", service });
 console.log(\`Let me in: sealane trust \${node.nodeId}\`);
@@ -68,7 +78,7 @@ export function killCommands(place: Place, index: number): Commands {
 
 export function proofCommands(place: Place, txId: string): Commands {
   const { certificateFile, node } = place;
-  const certificate = quoted(certificateFile);
+  const certificate = shellWord(certificateFile);
   return {
     curl: lines(`curl --cacert ${certificate}`, `${node.apiUrl}/tx/${txId}/receipt`),
     sealane: lines(
@@ -89,11 +99,11 @@ export function proofCommands(place: Place, txId: string): Commands {
  */
 export function decryptCommands(place: Place, txId: string): Commands {
   const { certificateFile, node } = place;
-  const ledger = quoted(node.dataDir);
-  const memberKey = quoted(besideCertificate(place, MEMBER_ENCRYPTION_KEY));
+  const ledger = shellWord(node.dataDir);
+  const memberKey = shellWord(besideCertificate(place, MEMBER_ENCRYPTION_KEY));
   const seqno = seqnoOf(txId);
   return {
-    curl: lines(`curl --cacert ${quoted(certificateFile)}`, `${node.apiUrl}/tx/${txId}/entry`),
+    curl: lines(`curl --cacert ${shellWord(certificateFile)}`, `${node.apiUrl}/tx/${txId}/entry`),
     sealane: [
       lines(
         `${SEALANE} ledger recover-secrets ${ledger}`,
@@ -128,7 +138,7 @@ export function wireCommands(place: Place, seqno: number): Commands {
   const url = `${place.page}/api/wire/${seqno}`;
   return {
     curl: `curl ${url}`,
-    sealane: lines(`${SEALANE} ledger show`, quoted(place.node.dataDir)),
+    sealane: lines(`${SEALANE} ledger show`, shellWord(place.node.dataDir)),
     typescript: `const answer = await fetch("${url}");\nconsole.log(await answer.json());`,
   };
 }
@@ -138,7 +148,7 @@ export function ledgerCommands(place: Place, txId: string): Commands {
 }
 
 function verifyLedger({ node, certificateFile }: Place): string {
-  return lines(`${SEALANE} ledger verify`, quoted(node.dataDir), `--service-cert ${quoted(certificateFile)}`);
+  return lines(`${SEALANE} ledger verify`, shellWord(node.dataDir), `--service-cert ${shellWord(certificateFile)}`);
 }
 
 function besideCertificate({ certificateFile }: Place, name: string): string {
@@ -146,18 +156,18 @@ function besideCertificate({ certificateFile }: Place, name: string): string {
 }
 
 function serviceFlags({ certificateFile, node }: Place): string {
-  return lines(`--url ${node.apiUrl}`, `--service-cert ${quoted(certificateFile)}`);
+  return lines(`--url ${node.apiUrl}`, `--service-cert ${shellWord(certificateFile)}`);
 }
 
 function posted({ page }: Place, path: string, body: unknown = {}): string {
-  return lines("curl -H 'content-type: application/json'", `-d ${quoted(JSON.stringify(body))}`, page + path);
+  return lines("curl -H 'content-type: application/json'", `-d ${shellWord(JSON.stringify(body))}`, page + path);
 }
 
 function fetched({ page }: Place, path: string, body: unknown): string {
   return `const answer = await fetch("${page}${path}", {
   method: "POST",
   headers: { "content-type": "application/json" },
-  body: JSON.stringify(${JSON.stringify(body)}),
+  body: JSON.stringify(${literal(body)}),
 });
 console.log(await answer.json());`;
 }
@@ -166,7 +176,7 @@ function inClient({ certificateFile, node }: Place, work: string): string {
   return `import { readFile } from "node:fs/promises";
 import { connect } from "@sealane/client";
 
-const serviceCertificate = await readFile("${certificateFile}", "utf8");
+const serviceCertificate = await readFile(${literal(certificateFile)}, "utf8");
 const client = connect({ urls: ["${node.apiUrl}"], serviceCertificate });
 ${work}
 client.close();`;
@@ -177,7 +187,7 @@ function lines(...parts: readonly string[]): string {
   return parts.join(" \\\n  ");
 }
 
-/** Quotes a text for a shell. */
-function quoted(text: string): string {
-  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+/** JSON, which is TypeScript too. */
+function literal(value: unknown): string {
+  return safeText(JSON.stringify(value));
 }

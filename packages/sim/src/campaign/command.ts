@@ -3,6 +3,7 @@
  * thread a run takes place.
  */
 
+import { shellWord } from "@sealane/wire";
 import {
   attempt,
   type CommandHost,
@@ -193,7 +194,7 @@ async function shrinkAndSave(failed: Summary, file: string, host: SimulationHost
   host.printError(text);
   attempt(`Cannot write ${file}`, () => host.writeText(file, `${text}\n`));
   host.printError(`${smaller.violation?.code}: ${smaller.violation?.message}`);
-  host.printError(`Repeat it with: npx -y pnpm@12 sim --plan ${file}`);
+  host.printError(`Repeat it with: npx -y pnpm@12 sim --plan ${shellWord(file)}`);
   const { suite = "simulated", thinkMs, ...run } = smaller.settings;
   // The page has only the fast suite, and other suites give other runs.
   if (host.page === undefined || suite !== "simulated") return;

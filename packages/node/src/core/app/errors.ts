@@ -1,7 +1,7 @@
 /** The errors of a node's core: refusals for clients, and faults that stop the node. */
 import { CertificateError, CryptoError } from "@sealane/crypto";
 import { KvError } from "@sealane/kv";
-import { formatTxId, type TxId, WireError } from "@sealane/wire";
+import { formatTxId, safeText, type TxId, WireError } from "@sealane/wire";
 import type { ErrorAnswer, ErrorCode } from "@sealane/wire/api";
 
 /**
@@ -129,9 +129,34 @@ const CAUSES_MAX = 4;
  */
 export function failureText(error: unknown): string {
   const reasons: string[] = [];
-  for (let at = error; at !== undefined && reasons.length < CAUSES_MAX; at = Object(at).cause) reasons.push(String(at));
-  const stack = error instanceof Error ? (error.stack ?? "").split("\n").filter((line) => /^\s+at /.test(line)) : [];
-  return [reasons.join(", because of ").replace(/\p{Cc}+/gu, " "), ...stack].join("\n").slice(0, FAILURE_CHARS_MAX);
+  for (let at = error; at !== undefined && reasons.length < CAUSES_MAX; at = Object(at).cause) reasons.push(textOf(at));
+  const reason = reasons
+    .join(", because of ")
+    .slice(0, FAILURE_CHARS_MAX)
+    .replace(/[\t\r\n]+/g, " ");
+  return [reason, ...framesOf(error)].map(safeText).join("\n").slice(0, FAILURE_CHARS_MAX);
+}
+
+/** An application can throw anything, also an object without `toString`. */
+function textOf(thrown: unknown): string {
+  try {
+    return String(thrown);
+  } catch {
+    return "an object that is not an Error";
+  }
+}
+
+/** A stack begins with the message, whose lines may look like those of the stack. */
+function framesOf(error: unknown): readonly string[] {
+  if (!(error instanceof Error) || typeof error.stack !== "string") return [];
+  const { stack, message } = error;
+  const start = stack.indexOf(message);
+  // If somebody has changed the message, nothing shows where the old one ends.
+  if (start < 0) return [];
+  return stack
+    .slice(start + message.length)
+    .split("\n")
+    .filter((line) => line.startsWith("    at "));
 }
 
 const TOO_LARGE: ReadonlySet<string> = new Set([
