@@ -20,8 +20,22 @@ begin
     'who', coalesce(nullif(current_setting('audit.who', true), ''), session_user),
     'what', lower(tg_op),
     'table', tg_table_name,
-    'before', case when tg_op <> 'INSERT' then to_json(old) end,
-    'after', case when tg_op <> 'DELETE' then to_json(new) end
+    'before', case when tg_op in ('UPDATE', 'DELETE') then to_json(old) end,
+    'after', case when tg_op in ('INSERT', 'UPDATE') then to_json(new) end
   ));
   return null;
+end $$;
+
+-- TRUNCATE fires no trigger for rows, so it needs its own. Its event has no rows. Each partition of
+-- a table can be truncated alone, so each needs that trigger too.
+create procedure watch_table(watched regclass) language plpgsql as $$
+declare
+  part regclass;
+begin
+  execute format('create or replace trigger audit after insert or update or delete on %s
+                  for each row execute function note_change()', watched);
+  for part in select watched union select relid from pg_partition_tree(watched) loop
+    execute format('create or replace trigger audit_truncate after truncate on %s
+                    for each statement execute function note_change()', part);
+  end loop;
 end $$;

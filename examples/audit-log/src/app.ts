@@ -1,16 +1,28 @@
 /**
- * The ledger side of the audit log. It keeps each event as it came, and nobody can change or remove
- * one.
+ * The ledger side of the audit log. It keeps each event as it came, or the digest of a large one.
+ * Nobody can change or remove one.
  */
 import { createHash } from "node:crypto";
 import { map, utf8Text } from "@sealane/kv";
 import { apiKey, defineApp, detailed, RequestError, read, role, write } from "@sealane/node";
-import { utf8 } from "@sealane/wire";
+import { fromHex, utf8 } from "@sealane/wire";
 import { z } from "zod";
 
 /** This map is private: only nodes can read events in the ledger. */
 const events = map("events", { key: utf8Text, value: utf8Text });
 const PAGE = 1_000;
+/** This stands in place of a large event. No JSON looks like it. */
+const DIGEST = /^sha256:([0-9a-f]{64})$/;
+
+/** Makes the text that stands in place of a large event. */
+export function shortened(event: string): string {
+  return `sha256:${digestIn(event)}`;
+}
+
+/** @returns the SHA-256 of an event in hex, also if it is shortened. */
+function digestIn(event: string): string {
+  return DIGEST.exec(event)?.[1] ?? createHash("sha256").update(utf8(event)).digest("hex");
+}
 
 export const auditApp = defineApp({
   name: "audit-log",
@@ -24,12 +36,14 @@ export const auditApp = defineApp({
       params: z.strictObject({ id: z.uuid() }),
       body: z.strictObject({ event: z.string().max(1_000_000) }),
       handler(tx, { params: { id }, body: { event } }) {
+        const digest = digestIn(event);
         const before = tx.map(events).get(id);
-        if (before === event) return detailed({}, { txId: tx.map(events).versionOf(id) });
+        if (before !== undefined && digestIn(before) === digest)
+          return detailed({}, { txId: tx.map(events).versionOf(id) });
         if (before !== undefined) throw new RequestError("conflict", `The ledger has another event ${id}.`);
         tx.map(events).put(id, event);
         // Whoever has the event can now prove it with the receipt of this transaction.
-        return detailed({}, { claimsDigest: createHash("sha256").update(utf8(event)).digest() });
+        return detailed({}, { claimsDigest: fromHex(digest) });
       },
     }),
     "GET /events": read({

@@ -24,7 +24,7 @@ const ledger = connect<typeof auditApp>({ ...cluster, headers: () => ({ "x-api-k
 try {
   await database.exec(`
     create table invoices (number int primary key, customer text, cents int);
-    create trigger audit after insert or update or delete on invoices for each row execute function note_change();
+    call watch_table('invoices');
     set audit.who = 'ada';
     insert into invoices values (1, 'Harbour Ltd', 120000);
     set audit.who = 'grace';

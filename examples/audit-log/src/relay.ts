@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ApplicationClient } from "@sealane/client";
 import { fromUtf8, utf8 } from "@sealane/wire";
-import type { auditApp } from "./app.js";
+import { type auditApp, shortened } from "./app.js";
 
 export type AuditLedger = ApplicationClient<typeof auditApp>;
 
@@ -13,17 +13,25 @@ export interface Database {
 
 const BATCH = 200;
 const PAUSE_MS = 1_000;
+/** A longer event stays in the database, and the ledger gets its digest. A request has a limit. */
+const EVENT_CHARS_MAX = 100_000;
+/** The events of a batch have about this size at most, unless it has only one. */
+const BATCH_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
  * Sends the oldest events that have no proof yet. After a failure it can simply run again.
  * @returns how many there were.
  */
 export async function relay(database: Database, ledger: AuditLedger): Promise<number> {
-  const sql = "select id, event from audit_log where receipt is null order by number limit $1";
-  const rows = (await database.query(sql, [BATCH])).rows as { id: string; event: string }[];
+  const sql = `select id, event from (
+      select number, id, event, sum(octet_length(event)) over (order by number) - octet_length(event) as bytes_before
+      from audit_log where receipt is null order by number limit $1
+    ) as oldest where bytes_before < $2 order by number`;
+  const rows = (await database.query(sql, [BATCH, BATCH_BYTES_MAX])).rows as { id: string; event: string }[];
   const proven = await Promise.all(
     rows.map(async ({ id, event }) => {
-      const { txId } = await ledger.call("PUT /events/:id", { params: { id }, body: { event } });
+      const body = { event: event.length <= EVENT_CHARS_MAX ? event : shortened(event) };
+      const { txId } = await ledger.call("PUT /events/:id", { params: { id }, body });
       const { receipt } = await ledger.receipt(txId, { claims: utf8(event) });
       return [id, txId, fromUtf8(receipt)];
     }),
@@ -37,6 +45,6 @@ export async function relay(database: Database, ledger: AuditLedger): Promise<nu
 /** Relays until `signal` aborts. One such process for a database is enough, and two do no harm. */
 export async function keepRelaying(database: Database, ledger: AuditLedger, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
-    if ((await relay(database, ledger)) < BATCH) await delay(PAUSE_MS, undefined, { signal }).catch(() => {});
+    if ((await relay(database, ledger)) === 0) await delay(PAUSE_MS, undefined, { signal }).catch(() => {});
   }
 }

@@ -19,7 +19,7 @@ beforeAll(async () => {
   await database.exec(await readFile(new URL("../audit-log.sql", import.meta.url), "utf8"));
   await database.exec(`
     create table ships (name text primary key, berth int);
-    create trigger audit after insert or update or delete on ships for each row execute function note_change();
+    call watch_table('ships');
   `);
 });
 afterAll(async () => {
@@ -81,6 +81,39 @@ test("nobody can replace an event of the ledger", async () => {
   const stranger = connect<typeof auditApp>(cluster);
   await expect(stranger.call("GET /events")).rejects.toMatchObject({ code: "unauthenticated" });
   stranger.close();
+});
+
+test("TRUNCATE has an event, also for one partition", async () => {
+  await database.exec(`
+    create table "Old calls" (year int) partition by list (year);
+    create table calls_2024 partition of "Old calls" for values in (2024);
+    call watch_table('"Old calls"');
+    truncate ships;
+    truncate calls_2024;
+  `);
+  expect(await relay(database, ledger)).toBe(2);
+  expect((await log()).slice(-2).map(({ event }) => JSON.parse(event))).toMatchObject([
+    { what: "truncate", table: "ships", before: null, after: null },
+    { what: "truncate", table: "calls_2024" },
+  ]);
+});
+
+test("a large row is proven, and so are the events after it", async () => {
+  await database.exec(`
+    create table papers (text text);
+    call watch_table('papers');
+    insert into papers values (repeat('x', 510000));
+    update papers set text = repeat('"', 4000000);
+    insert into ships values ('Mira', 2);
+  `);
+  // The second event fills a batch.
+  expect([await relay(database, ledger), await relay(database, ledger)]).toEqual([2, 1]);
+  const proofs = (await log()).slice(-3);
+  for (const proof of proofs) expect(await verify(proof, cluster.serviceCertificate)).toMatch(/^\d+\.\d+$/);
+  await database.query(
+    "update audit_log set receipt = null, event = replace(event, 'xx', 'yy') where event like '%xx%'",
+  );
+  await expect(relay(database, ledger)).rejects.toMatchObject({ code: "conflict" });
 });
 
 async function log(): Promise<readonly Proof[]> {
