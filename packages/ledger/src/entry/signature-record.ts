@@ -103,6 +103,12 @@ export function readSignature(publicMaps: WriteSet, privateBytes: number): Signa
   }
   const json = values.get(SIGNATURES_TABLE);
   const tree = values.get(TREE_TABLE);
+  if (json === undefined && values.has(COSE_SIGNATURES_TABLE)) {
+    throw malformed(
+      "this entry is signed with COSE alone, as CCF 7 can do. Sealane reads only ledgers that also have " +
+        `the signature in ${SIGNATURES_TABLE}. Use the tools of CCF for such a ledger`,
+    );
+  }
   if (json === undefined || tree === undefined || privateBytes !== 0) {
     throw malformed("a signature entry must have a signature and a tree, and must not have a private part");
   }
