@@ -71,6 +71,13 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       const text = `There is no snapshot at ${seqno}: ${message}`;
       return { level: "warn", message: text, fields: { event: "snapshot-failed", seqno, problem } };
     }
+    case "snapshot-skipped": {
+      const { type, name, why } = event;
+      const message = `This node starts without the snapshot ${name}: ${why}.`;
+      return { level: "warn", message, fields: { event: type, name } };
+    }
+    case "problem":
+      return problemLine(event.what, event.why);
     case "clock":
       return clockLine(event.aheadMs);
     case "disk":
@@ -83,6 +90,13 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
     default:
       return undefined;
   }
+}
+
+/** @param why - Undefined when the work succeeds again. */
+export function problemLine(what: string, why: string | undefined): LogLine {
+  const fields = { event: "problem", what };
+  if (why === undefined) return info(`This node can ${what} again.`, fields);
+  return { level: "warn", message: `This node cannot ${what}: ${why}.`, fields };
 }
 
 const ROLE_MESSAGES = {

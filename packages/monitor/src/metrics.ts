@@ -2,7 +2,7 @@
  * The metrics of one node, for Prometheus. Durations and events are collected as they happen. All
  * other values are read when somebody asks.
  */
-import type { CertificateName, NodeEvent, Vitals } from "@sealane/node";
+import type { CertificateName, DiskSpace, NodeEvent, Vitals } from "@sealane/node";
 import { countsForMajorities, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import type { AnsweredRequest } from "./requests.js";
@@ -21,11 +21,6 @@ export interface Reading {
   readonly certificateEnds: ReadonlyMap<CertificateName, number>;
 }
 
-export interface DiskSpace {
-  readonly freeBytes: number;
-  readonly sizeBytes: number;
-}
-
 /** Upper bounds in seconds. On a fast disk, a commit takes about a millisecond. */
 const DURATIONS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const ROLES = ["primary", "backup", "candidate", "none"] as const;
@@ -39,6 +34,11 @@ export class Metrics {
   readonly #messageBytes = this.#counter("message_bytes_total", "Bytes of these messages.", "direction");
   readonly #noSnapshots = this.#counter("snapshot_failures_total", "Snapshots that failed.", "problem");
   readonly #replaced = this.#counter("replaced_nodes_total", "Silent nodes whose place a spare has taken.");
+  readonly #fetches = this.#counter("issuer_fetches_total", "Attempts to fetch an issuer's keys.", "issuer", "outcome");
+  readonly #failingIssuers = new Gauge({
+    ...this.#named("issuer_failing", "1 if this primary cannot fetch the keys of this issuer."),
+    labelNames: ["issuer"],
+  });
   readonly #answers = this.#histogram("request_seconds", "Time until a client had its answer.", "route", "status");
   readonly #commits = this.#histogram("commit_seconds", "Time until an entry of this primary was committed.");
   readonly #syncs = this.#histogram("disk_sync_seconds", "Time until entries were safe on this node's disk.");
@@ -80,6 +80,10 @@ export class Metrics {
         break;
       case "snapshot-failed":
         this.#noSnapshots.inc({ problem: event.problem });
+        break;
+      case "issuer":
+        this.#failingIssuers.set({ issuer: event.issuer }, Number(event.state === "failed"));
+        if (event.state !== "idle") this.#fetches.inc({ issuer: event.issuer, outcome: event.state });
         break;
       case "replaced":
         this.#replaced.inc();

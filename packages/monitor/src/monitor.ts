@@ -1,10 +1,11 @@
 /** Watches one node, writes what an operator should know to a log, and answers on a port. */
-import { statfs } from "node:fs/promises";
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import {
   type CertificateName,
   CLOCKS_DIFFER_MS_MAX,
+  type DiskSpace,
+  diskMeter,
   lastBackup,
   type NodeEvent,
   type RunningNode,
@@ -12,6 +13,7 @@ import {
 import { formatAddress } from "@sealane/wire";
 import { missingText, type NodeState, type Standing, standingOf } from "@sealane/wire/api";
 import { Failures } from "./failures.js";
+import { Issuers } from "./issuers.js";
 import { Laggards } from "./laggards.js";
 import {
   certificateLine,
@@ -22,9 +24,10 @@ import {
   type Logger,
   type LogLine,
   phaseLine,
+  problemLine,
   standingLine,
 } from "./log-lines.js";
-import { type DiskSpace, Metrics } from "./metrics.js";
+import { Metrics } from "./metrics.js";
 import { type Answer, openPort } from "./port.js";
 import { Requests } from "./requests.js";
 
@@ -73,6 +76,9 @@ class NodeMonitor implements Monitor {
   readonly #metrics = new Metrics();
   readonly #requests = new Requests();
   readonly #timer: NodeJS.Timeout;
+  readonly #measure: () => Promise<DiskSpace>;
+  /** The work whose failure the log has shown. */
+  readonly #failed = new Set<string>();
   #server: Server | undefined;
   #node: RunningNode | undefined;
   #disk: DiskSpace | undefined;
@@ -85,10 +91,13 @@ class NodeMonitor implements Monitor {
   readonly #certificates = new Map<CertificateName, string | undefined>();
   readonly #laggards = new Laggards(LOOKS_MIN);
   readonly #failures = new Failures();
+  readonly #issuers = new Issuers();
 
   constructor(options: MonitorOptions) {
     this.#options = options;
-    this.#timer = setInterval(() => void this.#look(), LOOK_MS).unref();
+    this.#measure = diskMeter(options.dataDir);
+    const look = (): void => void this.#look().catch((error: unknown) => this.#fail("watch itself", error));
+    this.#timer = setInterval(look, LOOK_MS).unref();
   }
 
   get url(): string | undefined {
@@ -97,7 +106,8 @@ class NodeMonitor implements Monitor {
   }
 
   async listen(address: { readonly host: string; readonly port: number }): Promise<void> {
-    this.#server = await openPort(address, {
+    const onError = (error: unknown): void => this.#fail("answer its monitoring", error);
+    this.#server = await openPort(address, onError, {
       "/live": () => ({ status: 200, text: "This process runs." }),
       "/ready": () => readiness(this.#standing, this.#node),
       "/metrics": async () => ({
@@ -119,7 +129,8 @@ class NodeMonitor implements Monitor {
     this.#metrics.handleEvent(event);
     const answered = this.#requests.handleEvent(event);
     if (answered !== undefined) this.#metrics.countAnswer(answered);
-    this.#log(event.type === "application-failed" ? this.#failures.line(event) : eventLine(event));
+    if (event.type === "application-failed") this.#log(this.#failures.line(event));
+    else this.#log(event.type === "issuer" ? this.#issuers.line(event) : eventLine(event));
   };
 
   watch(node: RunningNode): void {
@@ -157,10 +168,9 @@ class NodeMonitor implements Monitor {
 
   async #lookAtDisk(): Promise<void> {
     const { dataDir } = this.#options;
-    const found = await statfs(dataDir).catch(() => undefined); // The directory may not exist yet.
-    if (found === undefined) return;
-    const { bavail, blocks, bsize } = found;
-    this.#disk = { freeBytes: bavail * bsize, sizeBytes: blocks * bsize };
+    // The directory may not exist yet. Once the node runs, it reports this failure itself.
+    this.#disk = await this.#measure().catch(() => undefined);
+    if (this.#disk === undefined) return;
     const isLow = this.#disk.freeBytes < DISK_FREE_BYTES_MIN;
     if (isLow !== this.#diskIsLow) this.#log(diskLine(dataDir, this.#disk.freeBytes, DISK_FREE_BYTES_MIN));
     this.#diskIsLow = isLow;
@@ -172,6 +182,11 @@ class NodeMonitor implements Monitor {
       if (text !== this.#certificates.get(certificate)) this.#log(certificateLine(certificate, endMs, text));
       this.#certificates.set(certificate, text);
     }
+  }
+
+  #fail(what: string, error: unknown): void {
+    if (!this.#failed.has(what)) this.#log(problemLine(what, String(error)));
+    this.#failed.add(what);
   }
 
   #log(line: LogLine | undefined): void {

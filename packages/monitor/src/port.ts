@@ -16,11 +16,13 @@ const CONNECTIONS_MAX = 64;
 const REQUEST_TIMEOUT_MS = 10_000;
 
 /**
+ * @param onError - Gets the error of an answer, or of a connection that could not be accepted.
  * @param answers - Makes the answer for each path.
  * @throws the error of the system if the port cannot be opened, as a rejection.
  */
 export async function openPort(
   { host, port }: { readonly host: string; readonly port: number },
+  onError: (error: unknown) => void,
   answers: Readonly<Record<string, () => Answer | Promise<Answer>>>,
 ): Promise<Server> {
   const unknown: Answer = { status: 404, text: `There is only ${Object.keys(answers).join(", ")} here.` };
@@ -32,13 +34,16 @@ export async function openPort(
     response.end(contentType === undefined ? `${text}\n` : text);
   };
   const server = createServer({ requestTimeout: REQUEST_TIMEOUT_MS }, (request, response) => {
-    serve(request, response).catch(() => response.destroy());
+    serve(request, response).catch((error: unknown) => {
+      onError(error);
+      response.destroy();
+    });
   });
   server.maxConnections = CONNECTIONS_MAX;
   await new Promise<void>((resolve, reject) => {
     server.once("error", reject);
     server.listen({ host, port }, resolve);
   });
-  server.on("error", () => {}); // From now on only single connections fail, and those close by themselves.
+  server.on("error", onError);
   return server;
 }

@@ -45,10 +45,22 @@ export class Requests {
   }
 }
 
-function opened({ route, atMs, traceparent }: Extract<NodeEvent, { type: "asked" }>): OpenRequest {
-  const parent = traceparent === undefined ? context.active() : propagation.extract(context.active(), { traceparent });
+function opened({
+  route,
+  atMs,
+  path: sent,
+  traceparent,
+  tracestate,
+}: Extract<NodeEvent, { type: "asked" }>): OpenRequest {
+  const parent =
+    traceparent === undefined ? context.active() : propagation.extract(context.active(), { traceparent, tracestate });
   const [method = "", path = ""] = route.split(" ");
-  const attributes = { "http.request.method": method, "http.route": path };
+  const attributes = {
+    "http.request.method": method,
+    "http.route": path,
+    "url.path": sent ?? path,
+    "url.scheme": "https",
+  };
   const span = trace
     .getTracer("@sealane/monitor")
     .startSpan(route, { kind: SpanKind.SERVER, startTime: atMs, attributes }, parent);

@@ -55,6 +55,7 @@ export {
   write,
 } from "./core/index.js";
 export { backupSource, lastBackup, noteBackup } from "./host/directory/backup-source.js";
+export { type DiskSpace, diskMeter } from "./host/directory/disk-space.js";
 export { makeDirectory } from "./host/directory/make-directory.js";
 export { checkMembers, type MemberOptions } from "./host/members.js";
 export type { ListenOptions, WebOptions } from "./host/node-setup.js";

@@ -86,6 +86,9 @@ export class Observation {
       case "formats":
       case "removal-unconfirmed":
       case "web-certificate":
+      case "snapshot-skipped":
+      case "problem":
+      case "issuer":
         return undefined;
       default:
         event satisfies never;

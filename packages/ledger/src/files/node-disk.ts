@@ -1,6 +1,7 @@
 /** The local disk, through `node:fs`. */
 import { constants, type FileHandle, mkdir, open, readdir, realpath, rename, stat, unlink } from "node:fs/promises";
 import { basename, dirname, normalize } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import type { Disk, DiskFile } from "./disk.js";
 import { unless } from "./whole-file.js";
 
@@ -20,6 +21,11 @@ const FLAGS = {
  */
 const SYNCS_WRITES = process.platform === "linux" ? constants.O_DSYNC : 0;
 
+/** With these codes, Windows refuses to change the name of a file that a process has open. */
+const IN_USE: ReadonlySet<unknown> = new Set(["EPERM", "EACCES", "EBUSY"]);
+/** A backup or a virus scanner closes a file soon. Together, the pauses take about 10 s. */
+const IN_USE_PAUSES_MS = [5, 10, 20, 50, 100, 200, ...Array.from({ length: 20 }, () => 500)];
+
 export const nodeDisk: Disk = {
   async makeDirectory(directory) {
     const created = await mkdir(directory, { recursive: true });
@@ -30,8 +36,8 @@ export const nodeDisk: Disk = {
     const flag = syncsWrites ? SYNCS_WRITES : 0;
     return diskFile(await open(path, FLAGS[mode] | flag), flag !== 0);
   },
-  rename,
-  remove: unlink,
+  rename: (from, to) => whenFree(() => rename(from, to)),
+  remove: (path) => whenFree(() => unlink(path)),
   locate,
   async syncDirectory(directory) {
     // Windows cannot sync a directory. NTFS makes such changes durable through its journal.
@@ -44,6 +50,19 @@ export const nodeDisk: Disk = {
     }
   },
 };
+
+/** On Windows, tries again while another process has the file open. */
+async function whenFree(change: () => Promise<void>): Promise<void> {
+  for (const pauseMs of process.platform === "win32" ? IN_USE_PAUSES_MS : []) {
+    try {
+      return await change();
+    } catch (error) {
+      if (!IN_USE.has(Object(error).code)) throw error;
+      await delay(pauseMs);
+    }
+  }
+  return change();
+}
 
 /** A directory is named by its device and inode, and anything else by its name in its directory. */
 async function locate(path: string): Promise<string[]> {

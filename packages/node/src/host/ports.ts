@@ -8,10 +8,12 @@ import { type ApiHandlers, ApiServer } from "./api/api-server.js";
 import { connectionsForEach } from "./api/descriptors.js";
 import { WebPages } from "./api/web-pages.js";
 import type { Whereabouts } from "./directory/node-record.js";
+import { linkWatch } from "./link-watch.js";
 import type { ListenOptions, NodeSetup } from "./node-setup.js";
 import type { CertificateName } from "./running-node.js";
 import { NodeError } from "./shared/errors.js";
 import { joinerIdentity, type Membership, type TlsIdentity, tlsIdentity } from "./shared/membership.js";
+import { Problems } from "./shared/problems.js";
 import { readWebCertificate } from "./web-certificate.js";
 
 /** Requests that are not finished when a node stops have this many ms left. */
@@ -46,7 +48,8 @@ export class Ports {
     const { suite, keys, certificate, introduction, web, app } = setup;
     const webIdentity = web && (await readWebCertificate(web));
     const pages = new WebPages(web?.origins ?? [], app.headers);
-    const transport = await tcp({ self: keys.id, listen: setup.node, onFrame: handlers.handleFrame }).catch(
+    const onLink = linkWatch(new Problems(setup.observer));
+    const transport = await tcp({ self: keys.id, listen: setup.node, onFrame: handlers.handleFrame, onLink }).catch(
       (cause: unknown) => {
         if (!(cause instanceof TransportError)) throw cause;
         const code = cause.code === "address-in-use" ? "address-in-use" : "bad-address";

@@ -18,6 +18,7 @@ import { Joiner } from "./joining/joiner.js";
 import type { LocalNode } from "./local-node.js";
 import { NodeError, retiredError } from "./shared/errors.js";
 import { type Membership, type Readership, recoverService, tlsIdentity } from "./shared/membership.js";
+import { Problems } from "./shared/problems.js";
 
 /**
  * A trusted node that does not take part after this many election timeouts asks whether the service
@@ -53,11 +54,15 @@ export interface RestoreService {
 export class ServiceEntry {
   readonly #node: LocalNode;
   readonly #joiner: Joiner;
+  readonly #problems: Problems;
 
   constructor(node: LocalNode) {
-    const { suite, keys, dataDir } = node.setup;
+    const { suite, keys, dataDir, observer } = node.setup;
+    const problems = new Problems(observer);
     this.#node = node;
-    this.#joiner = new Joiner({ suite, keys, dataDir, record: node.record, signal: node.stopping });
+    this.#problems = problems;
+    this.#joiner = new Joiner({ suite, keys, dataDir, record: node.record, signal: node.stopping, problems });
+    dataDir.observer = observer;
   }
 
   /** Starts with an empty ledger. */
@@ -223,6 +228,7 @@ export class ServiceEntry {
         serviceCertificate: this.#node.serviceCertificate ?? "",
         identity: tlsIdentity(setup.suite, setup.keys, certificate),
       },
+      problems: this.#problems,
       onMoved: this.#node.handleMoved,
       signal: stopping,
     }).catch((cause: unknown) => this.#node.fail(cause));

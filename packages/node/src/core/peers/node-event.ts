@@ -1,6 +1,6 @@
 /**
  * What an observer of a node sees. Events hold only what anyone can read on the wire, never a key
- * or a plaintext. Only the failures of an application say more.
+ * or a plaintext. Only the paths of requests and the failures of an application say more.
  */
 import type { TransferOutcome } from "@sealane/consensus";
 import type { NodeId, Seqno, TxId, View } from "@sealane/wire";
@@ -49,6 +49,13 @@ export type NodeEvent = { readonly atMs: number } & (
       /** For the operator. It may contain file names. */
       readonly message: string;
     }
+  /** The node has started without one of its snapshots. */
+  | { readonly type: "snapshot-skipped"; readonly name: string; readonly why: string }
+  /**
+   * Work in the background fails, and the node keeps trying. `what` completes the sentence "This
+   * node cannot …". Without `why`, the work succeeds again.
+   */
+  | { readonly type: "problem"; readonly what: string; readonly why: string | undefined }
   /**
    * This node has taken a request of a client. Its answer has the same id. There may be none if the
    * client goes away.
@@ -60,6 +67,9 @@ export type NodeEvent = { readonly atMs: number } & (
       readonly route: string;
       /** The client's header of this name (W3C Trace Context). */
       readonly traceparent?: string;
+      readonly tracestate?: string;
+      /** The path as the client sent it, without the query. It may contain application data. */
+      readonly path?: string;
     }
   /** A client has its answer. `status` is the HTTP status. */
   | { readonly type: "answered"; readonly id: number; readonly status: number }
@@ -78,6 +88,16 @@ export type NodeEvent = { readonly atMs: number } & (
    * keeps the certificate before.
    */
   | { readonly type: "web-certificate"; readonly problem: string | undefined }
+  /**
+   * As primary, this node has fetched the keys of an issuer of tokens, or `problem` says why that
+   * failed. A node that stops leading is `idle`.
+   */
+  | {
+      readonly type: "issuer";
+      readonly issuer: string;
+      readonly state: "fetched" | "failed" | "idle";
+      readonly problem?: string;
+    }
   /** An attempt to hand the primary's role to a node has ended. */
   | { readonly type: "transfer"; readonly to: NodeId; readonly outcome: TransferOutcome }
   /**

@@ -15,19 +15,22 @@
  *     *.ignored           files that a node found and did not use, see `setAside`
  *     occupant, lock.*    exist while a node runs here, see occupancy.ts
  */
-import { lstat, open, readdir, readFile, rename, rm } from "node:fs/promises";
+import { lstat, open, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { nodeDisk } from "@sealane/ledger/files";
 import type { View } from "@sealane/wire";
 import type { z } from "zod";
+import type { NodeEvent } from "../../core/peers/node-event.js";
 import { assertKnown } from "../../core/state/formats.js";
 import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { HardState } from "../../core/state/replay.js";
 import { NOTHING_YET } from "../../core/state/restart.js";
 import { codeOf, messageOf, NodeError } from "../shared/errors.js";
+import { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
 import { makeDirectory } from "./make-directory.js";
 import { LeaseFile, NodeFile, PrivateFile, StateFile, StateNeeds } from "./node-files.js";
-import { Occupancy } from "./occupancy.js";
+import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
 import { encodeSecrets } from "./private-file.js";
 import { Room } from "./room.js";
 
@@ -37,13 +40,16 @@ const PUBLIC_MODE = 0o644;
 export class DataDir {
   readonly path: string;
   readonly room: Room;
+  /** Hears what goes wrong here while no caller waits. */
+  observer: ((event: NodeEvent) => void) | undefined;
+  readonly #problems = new Problems((event) => this.observer?.(event));
   #occupancy: Occupancy | undefined;
   /** What `lease.json` said when it was last read or written. */
   #promisedMs: number | undefined;
 
   constructor(path: string) {
     this.path = path;
-    this.room = new Room(path);
+    this.room = new Room(path, this.#problems);
   }
 
   get snapshotsPath(): string {
@@ -61,7 +67,7 @@ export class DataDir {
   async claim(): Promise<void> {
     try {
       await makeDirectory(resolve(this.ledgerPath));
-      this.#occupancy = await Occupancy.begin(this.path);
+      this.#occupancy = await Occupancy.begin(this.path, OCCUPANCY_TIMES, this.#problems);
       await rm(join(this.path, "node.pid"), { force: true }); // Earlier versions wrote this file.
     } catch (cause) {
       if (cause instanceof NodeError) throw cause;
@@ -157,7 +163,7 @@ export class DataDir {
     const path = join(this.path, name);
     for (let number = 1; await exists(path); number++) {
       const aside = `${path}.${number}.ignored`;
-      if (!(await exists(aside))) return rename(path, aside);
+      if (!(await exists(aside))) return nodeDisk.rename(path, aside);
     }
   }
 
@@ -232,13 +238,8 @@ export class DataDir {
     } finally {
       await file.close();
     }
-    await rename(temporary, path);
-    const directory = await open(this.path, "r");
-    try {
-      await directory.sync();
-    } finally {
-      await directory.close();
-    }
+    await nodeDisk.rename(temporary, path);
+    await nodeDisk.syncDirectory(this.path);
   }
 }
 

@@ -23,7 +23,9 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { Deferred } from "../shared/deferred.js";
 import { codeOf, NodeError } from "../shared/errors.js";
+import { Problems } from "../shared/problems.js";
 import { DirectoryLock } from "./directory-lock.js";
+import { PipeLock } from "./pipe-lock.js";
 
 const FILE = "occupant";
 /** A link is refused, because it may lead to any file that this process can write. */
@@ -48,6 +50,8 @@ export type OccupancyTimes = typeof OCCUPANCY_TIMES;
 /** How often a newcomer looks at the file while it waits. */
 const LOOK_MS = 250;
 
+type Lock = DirectoryLock | PipeLock;
+
 /** What is in the file, and when somebody last touched it. */
 interface Seen {
   readonly name: string;
@@ -60,35 +64,44 @@ export class Occupancy {
   readonly #lost = new Deferred<NodeError>();
   readonly #directory: string;
   readonly #name: string;
-  readonly #lock: DirectoryLock | undefined;
+  readonly #lock: Lock | undefined;
   readonly #freshMs: number;
   readonly #timer: NodeJS.Timeout;
   #seen = now();
   #looking: Promise<void> | undefined;
   #error: NodeError | undefined;
 
-  private constructor(directory: string, name: string, lock: DirectoryLock | undefined, times: OccupancyTimes) {
+  private constructor(
+    directory: string,
+    name: string,
+    lock: Lock | undefined,
+    times: OccupancyTimes,
+    problems: Problems,
+  ) {
     this.lost = this.#lost.promise;
     this.#directory = directory;
     this.#name = name;
     this.#lock = lock;
     this.#freshMs = times.freshMs;
     // If the file system fails, the next beat tries again. A write that checks the file fails.
-    this.#timer = setInterval(() => void this.check().catch(() => {}), times.beatMs).unref();
+    const what = `show other machines that it runs in ${directory}`;
+    this.#timer = setInterval(() => void problems.watch(what, this.#beat()), times.beatMs).unref();
   }
 
   /** @throws NodeError `data-dir-in-use`, or the error of the file system. */
-  static async begin(directory: string, times = OCCUPANCY_TIMES): Promise<Occupancy> {
+  static async begin(directory: string, times = OCCUPANCY_TIMES, problems = new Problems()): Promise<Occupancy> {
     const boot = await bootId();
     const machine = createHash("sha256").update(boot).digest("hex").slice(0, 8);
-    const found = await DirectoryLock.take(directory, machine);
+    const found = await (process.platform === "win32"
+      ? PipeLock.take(directory)
+      : DirectoryLock.take(directory, machine));
     if (found === "held") throw inUse(directory, "A node");
     const lock = found === "unsupported" ? undefined : found;
     try {
       const name = [boot, randomBytes(16).toString("hex"), hostname()].join("\n");
       await moveIn(directory, name, { ...times, ...(lock === undefined ? {} : { boot }) });
-      await lock?.removeOthers();
-      return new Occupancy(directory, name, lock, times);
+      if (lock instanceof DirectoryLock) await lock.removeOthers();
+      return new Occupancy(directory, name, lock, times, problems);
     } catch (cause) {
       await lock?.release();
       throw cause;
@@ -127,6 +140,12 @@ export class Occupancy {
     const found = await look(path).catch(() => undefined);
     if (found?.name === this.#name) await rm(path, { force: true });
     await this.#lock?.release();
+  }
+
+  async #beat(): Promise<void> {
+    await this.check().catch((cause: unknown) => {
+      if (cause !== this.#error) throw cause; // `lost` reports that one.
+    });
   }
 
   async #look(): Promise<void> {

@@ -19,6 +19,7 @@ import { FaultError } from "../../core/app/errors.js";
 import { Replay } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
+import { nowMs } from "../shared/clock.js";
 import { asNodeError, messageOf, NodeError } from "../shared/errors.js";
 import type { NodeKeys, Readership } from "../shared/membership.js";
 import { RELEASE } from "../shared/release.js";
@@ -50,6 +51,8 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
   const { id, encryption } = own;
   const keys = { suite, app, release: RELEASE, id, encryption, ledgerSecrets: membership.ledgerSecrets };
   const hardState = await dataDir.findHardState();
+  const skip = ({ name }: SnapshotName, why: string): void =>
+    dataDir.observer?.({ type: "snapshot-skipped", name, why, atMs: nowMs() });
   try {
     const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath);
     const files = (await directory.list()).filter(({ committed }) => committed);
@@ -57,7 +60,9 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     const { firstSeqno, lastSeqno } = found;
     const restart = new Restart(keys, { hardState, firstSeqno, lastSeqno, snapshots: files }, purpose);
     for (const name of restart.candidates) {
-      if (restart.handleSnapshot(name, await contentOf(directory, name, owner))) break;
+      const content = await contentOf(directory, name, owner);
+      if (restart.handleSnapshot(name, content)) break;
+      skip(name, content instanceof LedgerError ? content.message : "its state does not fit this node");
     }
     const replay = restart.begin();
     const start = replay.state.ledger.lastSeqno;
@@ -70,7 +75,10 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     }
 
     const snapshots = await SnapshotStore.open(dataDir.snapshotsPath);
-    for (const { name } of ahead) await dataDir.setAside(`snapshots/${name}`);
+    for (const file of ahead) {
+      await dataDir.setAside(`snapshots/${file.name}`);
+      skip(file, `it is ahead of the ledger, which ends with entry ${lastSeqno}. Its name ends with ".ignored" now`);
+    }
     const { storage: ledger } = await found.open();
     if (lastSeqno < firstSeqno) ledger.startAfter(start);
     return { replay, ledger, snapshots };

@@ -6,11 +6,12 @@
  * more. After a failed fdatasync nobody knows which earlier writes the disk lacks, so that error is
  * never handled here.
  */
-import { statfs } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import { type Disk, type DiskFile, nodeDisk } from "@sealane/ledger/files";
 import type { DiskState } from "@sealane/wire/api";
 import { codeOf } from "../shared/errors.js";
+import { Problems } from "../shared/problems.js";
+import { type DiskSpace, diskMeter } from "./disk-space.js";
 
 /**
  * The part of a disk that a node keeps free of clients' writes. At full speed it is used up in some
@@ -34,7 +35,7 @@ const NO_ROOM: ReadonlySet<string> = new Set(["ENOSPC", "EDQUOT", ...NO_DESCRIPT
 export type RoomHandler = (state: DiskState, freeBytes: number, lacksDescriptors: boolean) => void;
 
 export class Room {
-  readonly #path: string;
+  readonly #measure: () => Promise<DiskSpace | undefined>;
   #watching:
     | { readonly handler: RoomHandler; readonly timer: NodeJS.Timeout; readonly end: AbortController }
     | undefined;
@@ -46,8 +47,9 @@ export class Room {
   #told: DiskState = "ok";
 
   /** @param path - The directory of the node. */
-  constructor(path: string) {
-    this.#path = path;
+  constructor(path: string, problems = new Problems()) {
+    const measure = diskMeter(path);
+    this.#measure = () => problems.watch(`see how much room ${path} has`, measure());
   }
 
   /**
@@ -101,11 +103,10 @@ export class Room {
   }
 
   async #look(): Promise<void> {
-    const found = await statfs(this.#path).catch(() => undefined); // A write will report the fault.
+    const found = await this.#measure();
     if (found === undefined) return;
-    const { bavail, blocks, bsize } = found;
-    const reserve = Math.min(RESERVE_BYTES_MAX, RESERVE_FRACTION * blocks * bsize);
-    this.#freeBytes = bavail * bsize;
+    const reserve = Math.min(RESERVE_BYTES_MAX, RESERVE_FRACTION * found.sizeBytes);
+    this.#freeBytes = found.freeBytes;
     this.#isLow = this.#freeBytes < (this.#isLow ? ENOUGH * reserve : reserve);
     this.#tell();
   }

@@ -9,7 +9,8 @@ import { z } from "zod";
 import type { Answer, ClientRequest } from "../../core/app/request.js";
 import type { MovedNode } from "../../core/peers/peers.js";
 import { NodeError } from "../shared/errors.js";
-import { askNode, type NodeTls } from "./ask-node.js";
+import type { Problems } from "../shared/problems.js";
+import { accepted, askNode, type NodeAnswer, type NodeTls } from "./ask-node.js";
 
 const Moved = z.object({ nodes: z.array(z.object({ id: z.string(), nodeAddress: z.string() })) });
 
@@ -25,6 +26,7 @@ export interface AnnounceOptions {
   /** The URLs at which other nodes may be. */
   others(): readonly string[];
   readonly tls: NodeTls;
+  readonly problems: Problems;
   /** Called with the addresses that another node knows. */
   onMoved(nodes: readonly MovedNode[]): void;
   /** Aborted when the node stops. */
@@ -46,10 +48,11 @@ export async function announceAddresses(options: AnnounceOptions): Promise<void>
   }
 }
 
-async function tellOthers({ addresses, others, tls, onMoved, signal }: AnnounceOptions): Promise<void> {
+async function tellOthers({ addresses, others, tls, onMoved, problems, signal }: AnnounceOptions): Promise<void> {
   const request = { method: "POST", path: "/node/moved", body: JSON.stringify(addresses), signal };
   const tell = async (url: string): Promise<void> => {
-    const nodes = await askNode(url, tls, request, readMoved);
+    const report = { to: problems, what: `tell ${url} its new addresses` };
+    const nodes = await askNode(url, tls, { ...request, report }, readMoved);
     if (nodes !== undefined && !signal.aborted) onMoved(nodes);
   };
   while (!signal.aborted) {
@@ -58,21 +61,23 @@ async function tellOthers({ addresses, others, tls, onMoved, signal }: AnnounceO
   }
 }
 
-function readMoved(json: unknown): readonly MovedNode[] {
-  return Moved.parse(json).nodes.map(({ id, nodeAddress }) => {
+function readMoved(answer: NodeAnswer): readonly MovedNode[] {
+  return Moved.parse(accepted(answer)).nodes.map(({ id, nodeAddress }) => {
     parseAddress(nodeAddress);
     return { id: parseNodeId(id), nodeAddress };
   });
 }
 
-async function commitAddresses({ addresses, certificate, ask, signal }: AnnounceOptions): Promise<void> {
+async function commitAddresses({ addresses, certificate, ask, problems, signal }: AnnounceOptions): Promise<void> {
   const body = utf8(JSON.stringify(addresses));
+  const what = "have its new addresses committed";
   while (!signal.aborted) {
     const answer = await ask({ method: "PUT", path: "/node/addresses", body, callerCertificate: certificate });
-    if (answer.status === 200) return;
+    if (answer.status === 200) return problems.worked(what);
     const { error } = parseErrorAnswer(parseJson(answer.body));
     if (!error.retryable && error.code !== "undecided")
       throw new NodeError("bad-address", `${error.message} Start this node at another address.`);
+    if (!signal.aborted) problems.missed(what, error.message);
     await delay(RETRY_MS, undefined, { signal }).catch(() => {}); // The loop ends at the signal.
   }
 }

@@ -23,6 +23,7 @@ import { nowMs } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
 import { messageOf, NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/membership.js";
+import type { Problems } from "../shared/problems.js";
 import { errorCode, WRONG_CERTIFICATE, wrongService } from "./joiner-client.js";
 
 const LIMITS = {
@@ -61,6 +62,8 @@ export interface FetchOptions {
   readonly snapshots: Pick<SnapshotStore, "receive">;
   readonly signal: AbortSignal;
   readonly limits?: Partial<FetchLimits>;
+  /** Hears why a node sends no snapshot. */
+  readonly problems?: Problems | undefined;
 }
 
 export interface FetchedSnapshot {
@@ -143,6 +146,7 @@ class Fetching {
         const had = this.#part?.file.size ?? 0;
         const outcome = await this.#take(url, name);
         if ("file" in outcome) return outcome;
+        this.#options.problems?.missed(`fetch a snapshot from ${url}`, outcome.cause);
         if ((this.#part?.file.size ?? 0) > had) {
           failures = 0;
           patientUntilMs = nowMs() + patienceMs;
@@ -158,14 +162,18 @@ class Fetching {
   }
 
   async #announcedBy(url: string): Promise<SnapshotName | "none" | "unreachable"> {
+    const what = `ask ${url} for a snapshot`;
     try {
       const { statusCode, headers, body } = await this.#ask("HEAD", `${url}${PATH}?since=${this.#options.since}`, {});
       await body.dump();
-      if (statusCode === 404) return "none";
       const name = statusCode === 308 ? nameIn(headers.location) : undefined;
-      return name?.committed === true && name.seqno >= this.#options.since ? name : "unreachable";
+      const isUsable = name?.committed === true && name.seqno >= this.#options.since;
+      if (!isUsable && statusCode !== 404) throw new Error(`its answer ${statusCode} names no usable snapshot`);
+      this.#options.problems?.worked(what);
+      return isUsable ? name : "none";
     } catch (cause) {
       this.#handleFailure(url, cause);
+      this.#options.problems?.missed(what, cause);
       return "unreachable";
     }
   }

@@ -4,13 +4,13 @@
  * a backup cannot read a later primary, and so it never answers.
  */
 import type { TlsIdentity } from "../shared/membership.js";
-import { askNode } from "./ask-node.js";
+import { askNode, type NodeAnswer } from "./ask-node.js";
 
 /**
  * Asks a node for its state. Only 0.1.0 sends one without the field `snapshots`.
  * @param url - `https://host:port` of the node's API.
  * @param serviceCertificate - PEM. Only nodes that this service has endorsed can answer.
- * @returns undefined if the node does not answer.
+ * @returns undefined if the node does not answer. Other requests to that node report why.
  */
 export async function runsFirstRelease(
   url: string,
@@ -18,6 +18,6 @@ export async function runsFirstRelease(
   identity: TlsIdentity | undefined,
   signal: AbortSignal,
 ): Promise<boolean | undefined> {
-  const isFirst = (state: unknown) => "channels" in Object(state) && !("snapshots" in Object(state));
+  const isFirst = ({ json: state }: NodeAnswer) => "channels" in Object(state) && !("snapshots" in Object(state));
   return askNode(url, { serviceCertificate, identity }, { method: "GET", path: "/node/state", signal }, isFirst);
 }

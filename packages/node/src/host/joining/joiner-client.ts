@@ -5,6 +5,7 @@ import { Agent, fetch } from "undici";
 import { deadline } from "../shared/deadline.js";
 import { codeOf, NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/membership.js";
+import type { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
 import { runsFirstRelease } from "./first-release.js";
 
@@ -28,6 +29,8 @@ export interface JoinOptions {
   readonly identity: TlsIdentity;
   readonly request: JoinRequest;
   readonly signal: AbortSignal;
+  /** Hears why the service cannot be asked. */
+  readonly problems?: Problems | undefined;
 }
 
 /**
@@ -61,6 +64,7 @@ export async function joinService(options: JoinOptions): Promise<JoinedNetwork> 
 
 async function ask(options: JoinOptions, dispatcher: Agent): Promise<JoinedNetwork | "pending" | "unreachable"> {
   const signal = deadline(options.signal, REQUEST_TIMEOUT_MS);
+  const what = `ask ${options.url} to let it join`;
   try {
     const response = await fetch(new URL(`/node/join?formats=${RELEASE.formats}`, options.url), {
       method: "POST",
@@ -72,16 +76,18 @@ async function ask(options: JoinOptions, dispatcher: Agent): Promise<JoinedNetwo
     const body: unknown = await response.json();
     if (response.ok) {
       const answer = parseJoinResponse(body);
+      options.problems?.worked(what);
       return answer.status === "trusted" ? answer.network : "pending";
     }
     const { error } = parseErrorAnswer(body);
-    if (error.retryable) return "unreachable";
+    if (error.retryable) throw new Error(error.message);
     const code = error.code === "startup-seqno-old" ? "snapshot-too-old" : "join-refused";
     throw new NodeError(code, `${options.url} refused this node: ${error.message}`);
   } catch (cause) {
     if (cause instanceof NodeError || options.signal.aborted) throw cause;
     const code = errorCode(cause);
     if (WRONG_CERTIFICATE.test(code)) throw wrongService(options.url, code);
+    options.problems?.missed(what, cause);
     return "unreachable";
   }
 }

@@ -22,6 +22,7 @@ import {
   type NodeKeys,
   type TlsIdentity,
 } from "../shared/membership.js";
+import type { Problems } from "../shared/problems.js";
 import { askNetwork } from "./ask-network.js";
 import { fetchSnapshot } from "./fetch-snapshot.js";
 import { joinService } from "./joiner-client.js";
@@ -45,6 +46,7 @@ export interface JoinerOptions {
   readonly record: NodeRecord;
   /** Aborted when the node stops. */
   readonly signal: AbortSignal;
+  readonly problems?: Problems;
 }
 
 export interface JoinTarget {
@@ -115,7 +117,14 @@ export class Joiner {
       const request = { ...this.#request(), startupSeqno: lastSeqno() };
       const enough = deadline(signal, patienceMs);
       try {
-        await joinService({ url, serviceCertificate, identity, request, signal: enough });
+        await joinService({
+          url,
+          serviceCertificate,
+          identity,
+          request,
+          signal: enough,
+          problems: this.#options.problems,
+        });
       } catch (error) {
         if (!(error instanceof NodeError)) throw error;
         if (error.code === "join-refused") break;
@@ -126,7 +135,7 @@ export class Joiner {
   }
 
   async #enter({ serviceCertificate, url, snapshots, since = seqno(0) }: JoinTarget): Promise<Membership> {
-    const { suite, keys, signal } = this.#options;
+    const { suite, keys, signal, problems } = this.#options;
     const identity = this.#identity();
     let oldest = since;
     for (let tries = 1; ; tries++) {
@@ -136,7 +145,7 @@ export class Joiner {
       const obtainedMs = nowMs();
       const request = { ...this.#request(), ...(snapshot && { startupSeqno: seqno(snapshot.seqno) }) };
       try {
-        const network = await joinService({ url, serviceCertificate, identity, request, signal });
+        const network = await joinService({ url, serviceCertificate, identity, request, signal, problems });
         const membership = acceptMembership(suite, keys, pemDecode("CERTIFICATE", serviceCertificate), network);
         if (snapshots === undefined || snapshot === undefined) return membership;
         oldest = seqno(snapshot.seqno + 1);
@@ -162,7 +171,7 @@ export class Joiner {
     snapshots: SnapshotStore,
     { serviceCertificate, url, since }: { serviceCertificate: string; url: string; since: Seqno },
   ): Promise<SnapshotName | undefined> {
-    const { suite, signal } = this.#options;
+    const { suite, signal, problems } = this.#options;
     const anywhere = { first: 1, last: Number.MAX_SAFE_INTEGER };
     const { found } = await snapshots.newest({ ...anywhere, suite, serviceCertificates: [serviceCertificate] });
     const own = found !== undefined && found.seqno >= since ? found : undefined;
@@ -174,6 +183,7 @@ export class Joiner {
       since: own === undefined ? since : seqno(own.seqno + 1),
       signal,
       snapshots,
+      problems,
     });
     if (fetched === undefined) return own;
     await snapshots.keep(fetched);
