@@ -63,18 +63,39 @@ spec:
           env:
             - name: POD
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
-          # The first pod founds the service, and the others join it. A pod that comes back finds its
-          # directory, and continues as the same node.
+          # A pod that finds a node in its directory continues as that node. An empty directory may
+          # be that of a lost volume. So the first pod founds a service only while the ConfigMap has
+          # the key "found". All other pods join, through any pod that is ready.
           command: [/bin/sh, -c]
           args:
             - |
               set -- --data-dir /data/node --node 0.0.0.0:7001 --api 0.0.0.0:8001 --monitor 0.0.0.0:9464 \
                 --published-node "$POD.sealane-nodes:7001" --published-api "$POD.sealane-nodes:8001" \
                 --log-level info --log-json
-              case $POD in
-                *-0) exec sealane start "$@" ;;
-                *) exec sealane join --url https://sealane-0.sealane-nodes:8001 --service-cert /service/service.pem "$@" ;;
-              esac
+              if [ "$POD" = sealane-0 ] && [ -e /service/found ] && [ ! -e /service/service.pem ]; then
+                exec sealane start "$@"
+              fi
+              ready='fetch(process.argv[1], { signal: AbortSignal.timeout(2000) })
+                .then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))'
+              through=
+              for peer in sealane-0 sealane-1 sealane-2; do
+                if [ "$peer" != "$POD" ] && node -e "$ready" "http://$peer.sealane-nodes:9464/ready"; then
+                  through=$peer
+                  break
+                fi
+              done
+              certificate=/service/service.pem
+              if [ -e /data/node/node.json ]; then
+                certificate=/data/node/service.pem
+                through=${through:-sealane-0}
+              elif [ ! -e "$certificate" ]; then
+                echo "This pod has no node, and the ConfigMap sealane-service has no service.pem." >&2
+                exit 1
+              elif [ -z "$through" ]; then
+                echo "This pod has no node, and no other pod is ready to let it join." >&2
+                exit 1
+              fi
+              exec sealane join --url "https://$through.sealane-nodes:8001" --service-cert "$certificate" "$@"
           ports:
             - { name: node, containerPort: 7001 }
             - { name: api, containerPort: 8001 }

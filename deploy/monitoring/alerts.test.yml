@@ -23,6 +23,7 @@ tests:
   - name: a spare has taken the place of a node
     interval: 1m
     input_series:
+      - { series: 'sealane_can_commit{job="sealane", instance="a"}', values: 1x120 }
       - { series: 'sealane_replaced_nodes_total{job="sealane", instance="a"}', values: 0x10 1x90 }
       - { series: 'sealane_replaced_nodes_total{job="sealane", instance="b"}', values: 0x100 }
     promql_expr_test:
@@ -51,9 +52,31 @@ tests:
       - expr: *firing
         eval_time: 2m
         exp_samples: [{ labels: '{alertname="SealaneCannotCommit"}', value: 1 }]
+  - name: on Kubernetes, all pods are gone
+    interval: 15s
+    input_series:
+      - { series: 'up{job="kubernetes-pods", app="sealane", instance="a"}', values: 1x4 stale }
+      - { series: 'up{job="kubernetes-pods", app="other", instance="b"}', values: 0x20 }
+      - { series: 'sealane_can_commit{job="kubernetes-pods", app="sealane", instance="a"}', values: 1x4 stale }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 1m, exp_samples: [] }
+      - expr: *firing
+        eval_time: 3m
+        exp_samples: [{ labels: '{alertname="SealaneNoNodes"}', value: 1 }]
+  - name: on Kubernetes, the pods are there and do not answer
+    interval: 15s
+    input_series:
+      - { series: 'up{job="kubernetes-pods", app="sealane", instance="a"}', values: 0x20 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - { labels: '{alertname="SealaneCannotCommit"}', value: 1 }
+          - { labels: '{alertname="SealaneNodeDown", instance="a"}', value: 1 }
   - name: the newest backup of any node counts
     interval: 1m
     input_series:
+      - { series: 'sealane_can_commit{job="sealane", instance="a"}', values: 1x120 }
       - { series: 'sealane_backup_timestamp_seconds{job="sealane", instance="a"}', values: 0x120 }
       - { series: 'sealane_backup_timestamp_seconds{job="sealane", instance="b"}', values: 0x30 1800x90 }
     promql_expr_test:
@@ -72,6 +95,7 @@ tests:
   - name: each fault of a node has its alert
     interval: 1m
     input_series:
+      - { series: 'sealane_can_commit{job="sealane", instance="a"}', values: 1x120 }
       - { series: 'sealane_peer_behind_entries{job="sealane", instance="a", peer="b"}', values: 20000x20 }
       - { series: 'sealane_role_changes_total{job="sealane", instance="a", role="candidate"}', values: 0+1x20 }
       - { series: 'sealane_disk_free_bytes{job="sealane", instance="a"}', values: 5x20 }
@@ -93,6 +117,7 @@ tests:
       - { series: 'sealane_disk_sync_seconds_bucket{job="sealane", instance="a", le="0.25"}', values: 0+100x20 }
       - { series: 'sealane_disk_sync_seconds_bucket{job="sealane", instance="a", le="+Inf"}', values: 0+100x20 }
       - { series: 'sealane_snapshot_failing{job="sealane", instance="a"}', values: 1x20 }
+      - { series: 'sealane_issuer_failing{job="sealane", instance="a", issuer="i"}', values: 1x20 }
       - { series: 'sealane_migration_failing{job="sealane", instance="a"}', values: 1x20 }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
@@ -107,4 +132,5 @@ tests:
           - { labels: '{alertname="SealaneQueueFilling"}', value: 1 }
           - { labels: '{alertname="SealaneSlowDisk"}', value: 1 }
           - { labels: '{alertname="SealaneSnapshotsFail"}', value: 1 }
+          - { labels: '{alertname="SealaneIssuerFails"}', value: 1 }
           - { labels: '{alertname="SealaneMigrationFailed"}', value: 1 }

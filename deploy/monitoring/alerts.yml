@@ -1,11 +1,22 @@
-# Alert rules for Prometheus. Each alert says what to do. The job must be called "sealane".
+# Alert rules for Prometheus. Each alert says what to do. The nodes must have the label
+# job="sealane" or app="sealane".
 # docs/operations.md has the steps of each task that is named here.
 groups:
   - name: sealane
     rules:
+      - alert: SealaneNoNodes
+        # Pods that are gone have no `up`, so no other alert notices them.
+        expr: absent(sealane_can_commit or up{job="sealane"} or up{app="sealane"})
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Prometheus finds no node at all.
+          action: >-
+            On Kubernetes, `kubectl describe statefulset sealane` says why there are no pods. If the nodes
+            run, check that they have --monitor, and that Prometheus reads them.
       - alert: SealaneCannotCommit
         # A node that does not answer cannot commit either. So this also fires when all are down.
-        expr: max by (job) (sealane_can_commit or 0 * up{job="sealane"}) == 0
+        expr: max by (job) (sealane_can_commit or 0 * up{job="sealane"} or 0 * up{app="sealane"}) == 0
         for: 15s
         labels: { severity: critical }
         annotations:
@@ -14,7 +25,7 @@ groups:
             Run `sealane status`, or ask a node for /ready. It names the nodes that are missing. Start
             them again. Only if a majority is lost for good, see "Recover after the loss of a majority".
       - alert: SealaneNodeDown
-        expr: up{job="sealane"} == 0
+        expr: (up{job="sealane"} or up{app="sealane"}) == 0
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -129,6 +140,15 @@ groups:
           action: >-
             The log of the node has the reason. Without new snapshots, restarts and joins take longer,
             and no chunk may be archived.
+      - alert: SealaneIssuerFails
+        expr: max by (job, issuer) (sealane_issuer_failing) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The primary cannot fetch the keys of the issuer {{ $labels.issuer }}.
+          action: >-
+            The log of the primary has the reason. Known keys stay valid, but callers are refused as soon as
+            the issuer signs with a new key.
       - alert: SealaneMigrationFailed
         expr: sealane_migration_failing == 1
         labels: { severity: critical }

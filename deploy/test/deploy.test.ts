@@ -1,11 +1,12 @@
 /** Checks the files of this folder with the programs and schemas that will read them. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { fileURLToPath } from "node:url";
 import { StatefulSet } from "kubernetes-models/apps/v1";
 import { PodDisruptionBudget } from "kubernetes-models/policy/v1";
 import { Service } from "kubernetes-models/v1";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
@@ -33,6 +34,23 @@ testWith("systemd-analyze")("systemd accepts the unit, and finds little that it 
   const exposure = /exposure level for sealane.service: ([0-9.]+)/.exec(report)?.[1];
   expect(Number(exposure)).toBeLessThan(2);
   expect(spawnSync("systemd-analyze", ["verify", "systemd/sealane.service"], { cwd: ROOT }).status).toBe(0);
+});
+
+testWith("systemd-analyze")("with web.conf, the unit may bind low ports, and little else (needs systemd)", () => {
+  const dir = mkdtempSync(`${tmpdir()}/sealane-unit-`);
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const unit = `${dir}/sealane.service`;
+  cpSync(`${ROOT}/systemd/sealane.service`, unit);
+  cpSync(`${ROOT}/systemd/web.conf`, `${unit}.d/web.conf`);
+  const report = run("systemd-analyze", "security", "--offline=true", "--json=short", unit);
+  const checks: { name: string; set: boolean }[] = JSON.parse(report);
+  const allowed = checks.filter(({ name, set }) => set === false && /Capabilit|PrivateUsers/.test(name));
+  expect(allowed.map(({ name }) => name).sort()).toEqual([
+    "AmbientCapabilities=",
+    expect.stringContaining("BIND_SERVICE"),
+    "PrivateUsers=",
+  ]);
+  expect(spawnSync("systemd-analyze", ["verify", unit], { encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
 });
 
 test("the Kubernetes objects fit the published schemas", () => {

@@ -63,7 +63,7 @@ describe.skipIf(!hasWeed)("with SeaweedFS", { timeout: 120_000 }, () => {
     admin = new S3Client({ endpoint: weed.endpoint, region: "us-east-1", credentials, forcePathStyle: true });
     const patiently = { timeout: 90_000, interval: 250 };
     await vi.waitFor(() => admin.send(new CreateBucketCommand({ Bucket: "backups" })), patiently);
-    await vi.waitFor(() => admin.send(new PutObjectCommand({ Bucket: "backups", Key: "z", Body: "z" })), patiently);
+    await vi.waitFor(() => admin.send(new PutObjectCommand({ Bucket: "backups", Key: "z", Body: LONG })), patiently);
   }, 200_000);
   beforeEach(useSettings);
   afterEach(() => void vi.unstubAllEnvs());
