@@ -3,13 +3,13 @@
  * that also check the requests. If a schema cannot describe itself (Standard JSON Schema), the
  * document allows any value there.
  */
-import { ERROR_CODES, type Schema } from "@sealane/wire/api";
+import { ERROR_CODES } from "@sealane/wire/api";
 import type { App, Route } from "./app.js";
 import type { Authenticator } from "./callers.js";
+import { Components, type Json } from "./openapi-schemas.js";
 
-type Json = Readonly<Record<string, unknown>>;
-
-const TARGET = { target: "draft-2020-12" } as const;
+/** Unions and intersections in a reply are followed this deep. One that names itself has no end. */
+const DEPTH_MAX = 8;
 /** What the node adds to the answer of a write. */
 const WRITTEN = {
   txId: { type: "string", description: "The transaction, as `view.seqno`." },
@@ -37,47 +37,57 @@ const HISTORY_PARAMETERS = ["from", "to", "limit", "order", "consistency"].map((
 const HISTORY = {
   type: "object",
   properties: {
-    changes: { type: "array", items: { type: "object" } },
+    changes: { type: "array", items: { type: "object" }, description: "In the history of one key." },
+    transactions: { type: "array", items: { type: "object" }, description: "In the changes of a map." },
     from: { type: "integer" },
     to: { type: "integer" },
     next: { type: ["integer", "null"] },
   },
-  required: ["changes", "from", "to", "next"],
+  required: ["from", "to", "next"],
 };
 
 export function openApiOf({ name, routes, authenticate }: App): Json {
+  const components = new Components({ Error: ERROR });
   const paths: Record<string, Record<string, Json>> = {};
+  // OpenAPI forbids paths that differ only in the names of their parameters.
+  const firstOfForm = new Map<string, Route>();
   for (const route of routes) {
-    const path = `/${route.segments.map((segment) => segment.replace(/^:(.*)/, "{$1}")).join("/")}`;
-    paths[path] = { ...paths[path], [route.method.toLowerCase()]: operationOf(route, authenticate) };
+    const form = route.segments.map((segment) => (segment.startsWith(":") ? ":" : segment)).join("/");
+    const first = firstOfForm.get(form) ?? route;
+    firstOfForm.set(form, first);
+    const path = `/${first.segments.map((segment) => segment.replace(/^:(.*)/, "{$1}")).join("/")}`;
+    paths[path] = { ...paths[path], [route.method.toLowerCase()]: operationOf(route, first, authenticate, components) };
   }
   return {
     openapi: "3.1.1",
     info: { title: name, version: "1" },
     paths,
     components: {
-      schemas: { Error: ERROR },
+      schemas: components.schemas,
       securitySchemes: Object.fromEntries(authenticate.map((each, index) => [schemeName(index), schemeOf(each)])),
     },
   };
 }
 
-function operationOf(route: Route, authenticate: readonly Authenticator[]): Json {
+/** @param named - The route whose names the parameters of the path have. */
+function operationOf(route: Route, named: Route, authenticate: readonly Authenticator[], components: Components): Json {
   const { isOpen, params, query, body } = route.description;
-  const inPath = propertiesOf(params);
-  const inQuery = propertiesOf(query);
+  const inPath = fieldsOf(components.describe(params, "input"), components);
+  const inQuery = fieldsOf(components.describe(query, "input"), components);
   const proofs = authenticate.map((_, index) => ({ [schemeName(index)]: [] }));
   return {
     parameters: [
-      ...route.params.map(([, each]) => parameter("path", each, inPath.properties[each] ?? { type: "string" }, true)),
+      ...route.params.map(([, each], index) =>
+        parameter("path", named.params[index]?.[1] ?? each, inPath.properties[each] ?? { type: "string" }, true),
+      ),
       ...Object.entries(inQuery.properties).map(([each, schema]) =>
         parameter("query", each, schema, inQuery.required.includes(each)),
       ),
       ...(route.type === "history" ? HISTORY_PARAMETERS : []),
     ],
-    ...(body !== undefined && { requestBody: { required: true, content: jsonOf(schemaOf(body, "input")) } }),
+    ...(body !== undefined && { requestBody: { required: true, content: jsonOf(components.describe(body, "input")) } }),
     responses: {
-      "2XX": { description: "The answer.", content: jsonOf(replyOf(route)) },
+      "2XX": { description: "The answer.", content: jsonOf(replyOf(route, components)) },
       default: { description: "An error.", content: jsonOf({ $ref: "#/components/schemas/Error" }) },
     },
     // An empty requirement stands for a request that does not say who sends it.
@@ -85,13 +95,31 @@ function operationOf(route: Route, authenticate: readonly Authenticator[]): Json
   };
 }
 
-function replyOf({ type, description: { reply } }: Route): Json {
+function replyOf({ type, description: { reply } }: Route, components: Components): Json {
   if (type === "history") return HISTORY;
-  const schema = reply === undefined ? {} : schemaOf(reply, "output");
-  if (type === "read") return schema;
-  const { properties = {}, required = [], ...others } = schema as { properties?: Json; required?: string[] };
-  const names = new Set([...required, ...Object.keys(WRITTEN)]);
-  return { type: "object", ...others, properties: { ...WRITTEN, ...properties }, required: [...names] };
+  const schema = components.describe(reply, "output");
+  return type === "read" ? schema : asWritten(schema, components, DEPTH_MAX);
+}
+
+/** Adds the node's fields to the reply of a write. In a union, each alternative gets them. */
+function asWritten(schema: Json, components: Components, depth: number): Json {
+  const { anyOf, oneOf, allOf, ...own } = depth > 0 ? components.resolve(schema) : {};
+  const each = (parts: unknown): Json[] => [parts].flat().map((part) => asWritten(Object(part), components, depth - 1));
+  // The node's fields can make two alternatives alike, so `oneOf` would be wrong.
+  if ((anyOf ?? oneOf) !== undefined) return { anyOf: each(anyOf ?? oneOf) };
+  if (allOf !== undefined) return { allOf: each(allOf) };
+  if (own.$ref !== undefined) return asWritten(own, components, depth - 1);
+  // Any other reply, such as null, adds no named field to the answer.
+  const { propertyNames, maxProperties, ...object } = own.type === "object" ? own : {};
+  const { properties, required } = fieldsOf(object, components);
+  const mayLackStatus = properties.status !== undefined && !required.includes("status");
+  const status = mayLackStatus ? { anyOf: [properties.status, WRITTEN.status] } : (properties.status ?? WRITTEN.status);
+  return {
+    ...object,
+    type: "object",
+    properties: { ...properties, txId: WRITTEN.txId, status },
+    required: [...new Set([...required, ...Object.keys(WRITTEN)])],
+  };
 }
 
 function parameter(place: "path" | "query", name: string, schema: unknown, required: boolean): Json {
@@ -102,18 +130,11 @@ function jsonOf(schema: Json): Json {
   return { "application/json": { schema } };
 }
 
-function propertiesOf(schema: Schema | undefined): { readonly properties: Json; readonly required: readonly string[] } {
-  const described = schema === undefined ? {} : schemaOf(schema, "input");
-  return { properties: {}, required: [], ...described };
-}
-
-function schemaOf(schema: Schema, side: "input" | "output"): Json {
-  try {
-    const { $schema, ...described } = schema["~standard"].jsonSchema?.[side](TARGET) ?? {};
-    return described;
-  } catch {
-    return {}; // JSON Schema has no words for it.
-  }
+function fieldsOf(
+  schema: Json,
+  components: Components,
+): { readonly properties: Json; readonly required: readonly string[] } {
+  return { properties: {}, required: [], ...components.resolve(schema) };
 }
 
 function schemeName(index: number): string {
