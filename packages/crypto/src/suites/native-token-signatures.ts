@@ -18,9 +18,14 @@ interface Algorithm {
  */
 const ALGORITHMS: ReadonlyMap<string, Algorithm> = new Map([
   ["RS256", { kty: "RSA", hash: "sha256", padding: constants.RSA_PKCS1_PADDING }],
+  ["RS384", { kty: "RSA", hash: "sha384", padding: constants.RSA_PKCS1_PADDING }],
+  ["RS512", { kty: "RSA", hash: "sha512", padding: constants.RSA_PKCS1_PADDING }],
   ["PS256", { kty: "RSA", hash: "sha256", padding: constants.RSA_PKCS1_PSS_PADDING }],
+  ["PS384", { kty: "RSA", hash: "sha384", padding: constants.RSA_PKCS1_PSS_PADDING }],
+  ["PS512", { kty: "RSA", hash: "sha512", padding: constants.RSA_PKCS1_PSS_PADDING }],
   ["ES256", { kty: "EC", crv: "P-256", hash: "sha256" }],
   ["ES384", { kty: "EC", crv: "P-384", hash: "sha384" }],
+  ["ES512", { kty: "EC", crv: "P-521", hash: "sha512" }],
   ["EdDSA", { kty: "OKP", crv: "Ed25519" }],
   ["Ed25519", { kty: "OKP", crv: "Ed25519" }],
 ]);

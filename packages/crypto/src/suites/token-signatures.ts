@@ -21,8 +21,8 @@ export interface PublicJwk {
 
 export interface TokenSignatures {
   /**
-   * @param algorithm - The `alg` of the token: RS256, PS256, ES256, ES384, or EdDSA with Ed25519.
-   *   An RSA key needs at least 2,048 bits.
+   * @param algorithm - The `alg` of the token: RS, PS or ES with 256, 384 or 512, or EdDSA with
+   *   Ed25519. An RSA key needs at least 2,048 bits.
    * @returns false for every failure, also when the key is not for this algorithm.
    */
   verify(algorithm: string, key: PublicJwk, message: Uint8Array, signature: Uint8Array): boolean;
