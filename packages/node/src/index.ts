@@ -24,6 +24,7 @@ export {
   type HistoryHandler,
   type HistoryRange,
   history,
+  type JwtChoices,
   type JwtOptions,
   jwt,
   type KeyChanges,

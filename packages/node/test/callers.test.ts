@@ -2,11 +2,11 @@
  * For each kind of endpoint and each way to prove who calls: what a caller gets who has everything
  * right, and what a caller gets with each thing that can be wrong.
  */
-import { createSelfSigned, type KeyPair, pemDecode } from "@sealane/crypto";
+import { createSelfSigned, type KeyPair, pemDecode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite, nativeTokenSignatures as tokens } from "@sealane/crypto/native";
 import { map, utf8Text } from "@sealane/kv";
 import { fromUtf8, hex, utf8 } from "@sealane/wire";
-import { type Credential, parseIssuerKeys, type User } from "@sealane/wire/api";
+import { type Credential, memberPass, memberPassBytes, parseIssuerKeys, type User } from "@sealane/wire/api";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
@@ -79,6 +79,10 @@ class Service {
     this.#node = new LoneCore({}, { type: "new", members }, undefined, { app, tokens });
     this.#node.core.handle({ type: "clock", wallMs: NOW_MS }, 0);
     this.#node.settle();
+  }
+
+  get id(): string {
+    return spkiHash(suite, this.#node.service.keyPair.publicKey.spki);
   }
 
   get nodeKeys(): KeyPair {
@@ -229,14 +233,17 @@ describe("a caller with a token", async () => {
     expect(answerTo(changing, await own.token(claims))).toBe(UNKNOWN);
   });
 
-  it.each(["RS256", "PS256", "ES384", "EdDSA", "Ed25519"])("can have a signature with %s", async (algorithm) => {
-    const issuer = await newIssuerKey(algorithm);
-    const trusting = new Service("notes");
-    trusting.setIssuerKeys({ kty: "RSA", n: "AQAB", e: "AQAB", use: "enc" }, issuer.jwk);
-    expect(answerTo(trusting, await issuer.token(claims))).toBe(OK);
-    trusting.setIssuerKeys({ ...issuer.jwk, alg: "HS256" });
-    expect(answerTo(trusting, await issuer.token(claims))).toBe(UNKNOWN);
-  });
+  it.each(["RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES384", "ES512", "EdDSA", "Ed25519"])(
+    "can have a signature with %s",
+    async (algorithm) => {
+      const issuer = await newIssuerKey(algorithm);
+      const trusting = new Service("notes");
+      trusting.setIssuerKeys({ kty: "RSA", n: "AQAB", e: "AQAB", use: "enc" }, issuer.jwk);
+      expect(answerTo(trusting, await issuer.token(claims))).toBe(OK);
+      trusting.setIssuerKeys({ ...issuer.jwk, alg: "HS256" });
+      expect(answerTo(trusting, await issuer.token(claims))).toBe(UNKNOWN);
+    },
+  );
 
   it("must name its key if the issuer has several, so a forged one costs no check with each", async () => {
     const several = new Service("notes");
@@ -263,7 +270,8 @@ describe("a caller whom the application recognizes by itself", () => {
 });
 
 describe("a service with callers shows nothing of itself unless its application says so", () => {
-  const member = readMember(suite, selfSigned(suite.generateKeyPair("P-256")).cert);
+  const memberKeys = suite.generateKeyPair("P-256");
+  const member = readMember(suite, selfSigned(memberKeys).cert);
   const INSPECTED = [
     "/node/state",
     "/node/network",
@@ -293,6 +301,41 @@ describe("a service with callers shows nothing of itself unless its application 
     expect(look(service, { headers: { user: "eve:auditor" } })).toEqual(new Set([200]));
     expect(look(service, certificateOf(selfSigned(suite.generateKeyPair("P-256")).cert))).toEqual(new Set([401]));
     expect(look(new Service("notes", { inspect: everyone }), {})).toEqual(new Set([200]));
+  });
+
+  describe("a member's pass", () => {
+    const passOf = (serviceId: string, endMs: number, { privateKey } = memberKeys, id: string = member.id): Proof => ({
+      headers: { "member-pass": memberPass(id, endMs, suite.sign(privateKey, memberPassBytes(serviceId, endMs))) },
+    });
+    const stranger = suite.generateKeyPair("P-256");
+
+    it("lets its holder look, and opens no endpoint", () => {
+      const service = new Service("notes", {}, [member]);
+      const pass = passOf(service.id, NOW_MS + 1);
+      expect([look(service, pass), answerTo(service, pass)]).toEqual([new Set([200]), UNKNOWN]);
+    });
+
+    it.each<[string, (id: string) => Proof]>([
+      ["has ended", (id) => passOf(id, NOW_MS)],
+      ["lasts longer than 7 days", (id) => passOf(id, NOW_MS + 8 * 86_400_000)],
+      ["is not signed", (id) => passOf(id, NOW_MS + 1, stranger)],
+      ["is not signed", () => passOf("0a".repeat(32), NOW_MS + 1)],
+      ["belongs to no member", (id) => passOf(id, NOW_MS + 1, stranger, spkiHash(suite, stranger.publicKey.spki))],
+      ["is not a member's pass", () => ({ headers: { "member-pass": "a.b.c" } })],
+    ])("is refused: %s", (why, pass) => {
+      const service = new Service("notes", {}, [member]);
+      const { status, body } = service.ask("GET", "/node/state", pass(service.id));
+      expect([status, body.error.message]).toEqual([401, expect.stringContaining(why)]);
+    });
+
+    it("still counts while forged ones have used up the checks of this second", () => {
+      const service = new Service("notes", {}, [member]);
+      const [pass, forged] = [passOf(service.id, NOW_MS + 1), passOf(service.id, NOW_MS + 1, stranger)];
+      const statuses = [pass, ...Array(20).fill(forged), pass].map(
+        (each) => service.ask("GET", "/node/state", each).status,
+      );
+      expect(statuses).toEqual([200, ...Array(19).fill(401), 503, 200]);
+    });
   });
 });
 

@@ -3,11 +3,12 @@
  * key, while the service loses its primary. All nodes must decide alike.
  */
 import { createServer } from "node:http";
+import { connect } from "@sealane/client";
 import { map, utf8Text } from "@sealane/kv";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 import { Agent, fetch } from "undici";
 import { expect, onTestFinished, test } from "vitest";
-import { defineApp, jwt, type RunningNode, read, role, write } from "../src/index.js";
+import { defineApp, jwt, type NodeEvent, type RunningNode, read, role, write } from "../src/index.js";
 import { startCluster } from "../src/testing.js";
 
 const notes = map("notes", { key: utf8Text, value: utf8Text });
@@ -44,12 +45,12 @@ class Issuer {
   }
 
   /** Publishes a new key instead of all others. @returns what signs tokens with it. */
-  async rotate() {
+  async rotate(kid?: string) {
     const { publicKey, privateKey } = await generateKeyPair("ES256");
-    this.#keys = [{ ...(await exportJWK(publicKey)), use: "sig" }];
+    this.#keys = [{ ...(await exportJWK(publicKey)), use: "sig", kid }];
     return (audience = "notes", roles = ["editor"], expires = "1h"): Promise<string> =>
       new SignJWT({ roles })
-        .setProtectedHeader({ alg: "ES256" })
+        .setProtectedHeader({ alg: "ES256", ...(kid !== undefined && { kid }) })
         .setIssuer(this.#url)
         .setSubject("ada")
         .setAudience(audience)
@@ -110,4 +111,40 @@ test("the ledger has the keys of an issuer, so all nodes decide alike", async ()
   await allAnswer(200, await second());
   await allAnswer(401, await first());
   expect(nodes).toHaveLength(2);
+});
+
+test("no call fails when an issuer begins to sign with a new key, and a failing issuer shows", async () => {
+  const issuer = await Issuer.listen();
+  const app = defineApp({
+    name: "notes",
+    authenticate: [jwt({ issuer: issuer.url, audience: "notes" })],
+    endpoints: { "GET /me": read({ allow: role("editor"), handler: (_state, { caller }) => caller.roles }) },
+  });
+  const events: NodeEvent[] = [];
+  const cluster = await startCluster({
+    app,
+    nodes: 2,
+    observer: (event) => event.type === "issuer" && events.push(event),
+  });
+  onTestFinished(() => cluster.stop());
+  const backup = cluster.nodes.find((node) => node.state().role !== "primary");
+  const ask = async (token: string, consistency: string, timeoutMs = 60_000) => {
+    const headers = () => ({ authorization: `Bearer ${token}` });
+    const client = connect({ ...cluster, urls: [backup?.apiUrl ?? ""], headers, timeoutMs });
+    return client.call("GET /me", { query: { consistency } }).finally(() => client.close());
+  };
+
+  const early = await (await issuer.rotate("early"))();
+  issuer.disappear();
+  const problem = `${issuer.url}/.well-known/openid-configuration cannot be used: it answered with status 503.`;
+  await expect(ask(early, "serializable", 3_000)).rejects.toThrow(problem);
+  expect(events[0]).toMatchObject({ issuer: issuer.url, state: "failed", problem });
+
+  // The backup answers the first read by itself, and forwards the second.
+  for (const consistency of ["serializable", "linearizable"]) {
+    const sign = await issuer.rotate(consistency);
+    expect(await ask(await sign(), consistency)).toEqual(["editor"]);
+  }
+  expect(events.at(-1)).toMatchObject({ state: "fetched" });
+  await expect(ask(early, "serializable")).rejects.toMatchObject({ code: "unauthenticated" });
 });

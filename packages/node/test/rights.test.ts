@@ -189,6 +189,7 @@ async function requestsTo(
       body: { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 },
     },
     "PUT /node/promise": { path: "/node/promise", body: { view: 2, round: 1, forMs: 1_000 } },
+    "PUT /node/issuer": { path: "/node/issuer", body: { issuer: "https://login.example.com" } },
     "GET /node/commit": { path: "/node/commit" },
     "GET /node/upgrade": { path: "/node/upgrade" },
     "GET /governance": { path: "/governance" },

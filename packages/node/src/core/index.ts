@@ -51,7 +51,7 @@ export {
 } from "./app/endpoint.js";
 export { type FaultCode, FaultError, RequestError } from "./app/errors.js";
 export { expireAt } from "./app/expiry.js";
-export { type JwtOptions, jwt } from "./app/jwt.js";
+export { type JwtChoices, type JwtOptions, jwt } from "./app/jwt.js";
 export { type EntryMigration, type Migration, type MigrationContext, migration } from "./app/migrations.js";
 export type { Random } from "./app/random.js";
 export { recordsApp } from "./app/records-app.js";

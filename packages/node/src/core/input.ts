@@ -36,6 +36,8 @@ export type Input =
   | { readonly type: "bound"; readonly formats: number }
   /** The host has fetched the keys with which an issuer signs tokens. It does so regularly. */
   | { readonly type: "issuer-keys"; readonly issuer: string; readonly keys: IssuerKeys }
+  /** A fetch has ended, and its keys were handed in. If it has failed, `problem` says why. */
+  | { readonly type: "issuer-fetched"; readonly issuer: string; readonly problem?: string | undefined }
   /**
    * One node's answer to an `inquire` output: the `nodes` of its `GET /node/network`. `from` is the
    * id of the node whose key TLS has proven, if the host knows it.

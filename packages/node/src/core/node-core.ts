@@ -157,6 +157,9 @@ export class NodeCore {
       case "issuer-keys":
         this.#recordKeys(input, nowMs);
         break;
+      case "issuer-fetched":
+        this.#requests.issuers.handleFetched(input.issuer, input.problem);
+        break;
       case "moved":
         for (const { id, nodeAddress } of input.nodes) this.#peers.handleMoved(id, nodeAddress, false);
         break;
@@ -195,6 +198,14 @@ export class NodeCore {
   /** @returns the next output. The last one of a turn is `wait`. */
   pollOutput(): Output {
     return this.#outputs.shift() ?? this.#sessions.pollOutput() ?? { type: "wait", untilMs: this.#waitUntilMs };
+  }
+
+  /**
+   * With `fetchesKeys`, the host calls this after each turn.
+   * @returns an issuer whose keys the host must fetch now. It then hands in `issuer-fetched`.
+   */
+  pollWantedIssuer(): string | undefined {
+    return this.#requests.issuers.pollWanted();
   }
 
   /** Whether this node works on a call of the session with this number. */

@@ -1,24 +1,77 @@
-import { createServer } from "node:http";
-import { expect, it, onTestFinished } from "vitest";
-import { followIssuer } from "./issuer-keys.js";
+import { createServer, type RequestListener } from "node:http";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { fetchIssuerKeys, IssuerFollower } from "./issuer-keys.js";
 
-it("hands in the keys again without another question, in case the primary could not record them", async () => {
-  const asked: unknown[] = [];
-  const server = createServer(({ url, headers: { host } }, response) => {
-    asked.push(url);
-    response.end(JSON.stringify(url === "/keys" ? { keys: [] } : { jwks_uri: `http://${host}/keys` }));
-  });
+const CONFIGURATION = "/.well-known/openid-configuration";
+const KEY = { kty: "OKP", crv: "Ed25519", x: "AAAA" };
+const never = new AbortController().signal;
+
+async function serve(listener: RequestListener) {
+  const server = createServer(listener);
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   onTestFinished(() => void server.close().closeAllConnections());
   const address = server.address();
-  const issuer = `http://127.0.0.1:${typeof address === "object" ? address?.port : ""}`;
+  return { server, url: `http://127.0.0.1:${typeof address === "object" ? address?.port : ""}` };
+}
 
-  const end = new AbortController();
-  const taken: unknown[] = [];
-  const take = (keys: unknown): void => {
-    if (taken.push(keys) === 2) end.abort();
+function issuerWith(keys: readonly object[], asked: unknown[] = []): RequestListener {
+  return ({ url, headers: { host } }, response) => {
+    asked.push(url);
+    if (url === "/moved") response.writeHead(302, { location: "/keys" });
+    response.end(JSON.stringify(url === "/keys" ? { keys } : { jwks_uri: `http://${host}/moved` }));
   };
-  await followIssuer(issuer, () => true, take, end.signal);
-  expect(taken).toEqual([{ keys: [] }, { keys: [] }]);
-  expect(asked).toHaveLength(2); // its configuration and its keys
+}
+
+it("hands in the keys again without another question, and asks again when somebody wants it", async () => {
+  const asked: unknown[] = [];
+  const { url } = await serve(issuerWith([], asked));
+  const end = new AbortController();
+  const seen: string[] = [];
+  const follower = new IssuerFollower(url, {
+    leads: () => seen.length < 5,
+    take: () => seen.push(`keys after ${asked.length}`) === 3 && follower.fetchNow(),
+    onFetched: (problem) => seen.push(problem ?? "fetched") === 5 && follower.fetchNow(),
+    onIdle: () => end.abort(),
+  });
+  await follower.follow(end.signal);
+  expect(seen).toEqual(["keys after 3", "fetched", "keys after 3", "keys after 6", "fetched"]);
+});
+
+it("takes localhost, follows a redirect, and does not count keys for encryption", async () => {
+  const { url } = await serve(issuerWith([...Array(40).fill({ ...KEY, use: "enc" }), KEY]));
+  expect(await fetchIssuerKeys(`${url.replace("127.0.0.1", "localhost")}/`, never)).toEqual({ keys: [KEY] });
+});
+
+it.each<[string, RequestListener]>([
+  ["it answered with status 404", (_, response) => response.writeHead(404).end()],
+  ["its answer is not JSON", (_, response) => response.end("<html>")],
+  ['its answer has no "jwks_uri"', (_, response) => response.end("null")],
+  ["it redirects more than 3 times", (_, response) => response.writeHead(307, { location: "/again" }).end()],
+  [
+    "http://127.0.0.2 does not use HTTPS",
+    (_, response) => response.writeHead(307, { location: "http://127.0.0.2" }).end(),
+  ],
+  ["other side closed", ({ socket }) => socket.destroy()],
+])("says why it has no keys: %s", async (why, listener) => {
+  const { url } = await serve(listener);
+  await expect(fetchIssuerKeys(url, never)).rejects.toThrow(`${url}${CONFIGURATION} cannot be used: ${why}.`);
+});
+
+it("says that an issuer has too many keys", async () => {
+  const { url } = await serve(issuerWith(Array(33).fill(KEY)));
+  await expect(fetchIssuerKeys(url, never)).rejects.toThrow(/moved cannot be used: .*"keys".*32/);
+});
+
+it("goes through the proxy that the environment names", async () => {
+  const { server, url } = await serve(() => {});
+  const tunnels: unknown[] = [];
+  server.on("connect", (request, socket) => {
+    tunnels.push(request.url);
+    socket.end("HTTP/1.1 403 Forbidden\r\n\r\n");
+  });
+  for (const name of ["https_proxy", "HTTPS_PROXY"]) vi.stubEnv(name, url);
+  for (const name of ["no_proxy", "NO_PROXY"]) vi.stubEnv(name, "");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await expect(fetchIssuerKeys("https://127.0.0.2:8443", never)).rejects.toThrow(/Proxy response \(403\)/);
+  expect(tunnels).toEqual(["127.0.0.2:8443"]);
 });

@@ -4,11 +4,12 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { type IssuerKeys, parseIssuerKeys } from "@sealane/wire/api";
-import { Agent, fetch } from "undici";
+import { Agent, type Dispatcher, EnvHttpProxyAgent, fetch } from "undici";
 import { nowMs } from "./shared/clock.js";
 import { deadline } from "./shared/deadline.js";
+import { codeOf, messageOf } from "./shared/errors.js";
 
-/** Issuers announce a new key long before they use it. */
+/** A key that an issuer has withdrawn counts for at most this long, while the issuer answers. */
 const REFRESH_MS = 5 * 60_000;
 /** When an issuer does not answer, the node asks again after this many ms. */
 const RETRY_MS = 10_000;
@@ -16,55 +17,139 @@ const TIMEOUT_MS = 10_000;
 /** How often a node looks whether it leads, and a primary hands in the keys that it has. */
 const LOOK_MS = 1_000;
 const ANSWER_BYTES_MAX = 256 * 1024;
+const REDIRECTS_MAX = 3;
+const CAUSES_MAX = 4;
+const THIS_MACHINE = ["127.0.0.1", "localhost", "[::1]"];
+/** The codes with which OpenSSL says that it does not know who signed a certificate. */
+const UNKNOWN_AUTHORITY = /SELF_SIGNED_CERT|^UNABLE_TO_/;
+
+export interface IssuerHandlers {
+  leads(): boolean;
+  /**
+   * Gets the keys again and again, because a busy primary refuses to record them, and an election
+   * can undo what it has recorded.
+   */
+  take(keys: IssuerKeys): void;
+  /** Called after each fetch. @param problem - Why it has failed, as a sentence. */
+  onFetched(problem: string | undefined): void;
+  /** Called when this node stops fetching, because it no longer leads. */
+  onIdle(): void;
+}
 
 /**
  * Fetches the keys again and again while this node leads, because only the primary records them. A
  * new primary fetches them at once.
- * @param take - Gets the keys again and again, because a busy primary refuses to record them, and
- *   an election can undo what it has recorded.
- * @param signal - Ends it. Then the promise resolves.
  */
-export async function followIssuer(
-  issuer: string,
-  leads: () => boolean,
-  take: (keys: IssuerKeys) => void,
-  signal: AbortSignal,
-): Promise<void> {
-  let keys: IssuerKeys | undefined;
-  for (let dueMs = 0; !signal.aborted; ) {
-    if (!leads()) [dueMs, keys] = [0, undefined];
-    else if (nowMs() >= dueMs) {
-      const fetched = await fetchIssuerKeys(issuer, signal).catch(() => undefined);
-      keys = fetched ?? keys;
-      dueMs = nowMs() + (fetched === undefined ? RETRY_MS : REFRESH_MS);
+export class IssuerFollower {
+  readonly #issuer: string;
+  readonly #handlers: IssuerHandlers;
+  /** Aborted when somebody wants a fetch before it is due. */
+  #wanted = new AbortController();
+
+  constructor(issuer: string, handlers: IssuerHandlers) {
+    this.#issuer = issuer;
+    this.#handlers = handlers;
+  }
+
+  fetchNow(): void {
+    this.#wanted.abort();
+  }
+
+  /** Resolves when `signal` is aborted. */
+  async follow(signal: AbortSignal): Promise<void> {
+    const { leads, take, onFetched, onIdle } = this.#handlers;
+    signal.addEventListener("abort", () => this.#wanted.abort(), { once: true });
+    let keys: IssuerKeys | undefined;
+    for (let dueMs = 0; !signal.aborted; ) {
+      const isDue = this.#wanted.signal.aborted || nowMs() >= dueMs;
+      this.#wanted = new AbortController();
+      if (!leads()) {
+        if (dueMs > 0) onIdle();
+        [dueMs, keys] = [0, undefined];
+      } else if (isDue) {
+        const fetched = await fetchIssuerKeys(this.#issuer, signal).catch(messageOf);
+        if (signal.aborted) return;
+        const problem = typeof fetched === "string" ? fetched : undefined;
+        if (typeof fetched !== "string") keys = fetched;
+        if (keys !== undefined) take(keys);
+        onFetched(problem);
+        dueMs = nowMs() + (problem === undefined ? REFRESH_MS : RETRY_MS);
+      } else if (keys !== undefined) take(keys);
+      // This rejects only to end the pause early.
+      await delay(LOOK_MS, undefined, { signal: this.#wanted.signal, ref: false }).catch(() => {});
     }
-    if (keys !== undefined) take(keys);
-    await delay(LOOK_MS, undefined, { signal, ref: false }).catch(() => {});
   }
 }
 
-/** @throws an error when the issuer does not answer as it should. */
+/** @throws an error whose message is a sentence with the address and the reason. */
 export async function fetchIssuerKeys(issuer: string, signal: AbortSignal): Promise<IssuerKeys> {
-  const configuration = await getJson(`${issuer.replace(/\/$/, "")}/.well-known/openid-configuration`, signal);
-  if (typeof configuration !== "object" || configuration === null || !("jwks_uri" in configuration)) {
-    throw new TypeError(`${issuer} does not say where its keys are`);
-  }
-  return parseIssuerKeys(await getJson(String(configuration.jwks_uri), signal));
-}
-
-/**
- * Anyone on the way could change an answer without TLS, so that is only for tests on one machine.
- */
-async function getJson(address: string, signal: AbortSignal): Promise<unknown> {
-  const { protocol, hostname } = new URL(address);
-  if (protocol !== "https:" && hostname !== "127.0.0.1") throw new TypeError(`${address} does not use HTTPS`);
-  const dispatcher = new Agent({ maxResponseSize: ANSWER_BYTES_MAX });
+  const address = `${issuer.replace(/\/$/, "")}/.well-known/openid-configuration`;
+  const isLocal = URL.canParse(issuer) && THIS_MACHINE.includes(new URL(issuer).hostname);
+  const limits = { maxResponseSize: ANSWER_BYTES_MAX };
+  const dispatcher = isLocal ? new Agent(limits) : new EnvHttpProxyAgent(limits);
   try {
-    const within = deadline(signal, TIMEOUT_MS);
-    const response = await fetch(address, { dispatcher, signal: within, redirect: "error" });
-    if (!response.ok) throw new TypeError(`${address} answered ${response.status}`);
-    return await response.json();
+    const asking = { dispatcher, isLocal, signal };
+    const keysAddress = await read(address, asking, ({ jwks_uri }) => {
+      if (typeof jwks_uri === "string") return jwks_uri;
+      throw new TypeError('its answer has no "jwks_uri"');
+    });
+    return await read(keysAddress, asking, signingKeys);
   } finally {
     await dispatcher.destroy();
   }
+}
+
+/** Keys for encryption must not count towards the limit. */
+function signingKeys({ keys }: Readonly<Record<string, unknown>>): IssuerKeys {
+  const signing = Array.isArray(keys) ? keys.filter((key) => Object(key).use !== "enc") : keys;
+  return parseIssuerKeys({ keys: signing });
+}
+
+interface Asking {
+  readonly dispatcher: Dispatcher;
+  /** Whether the issuer is on this machine. */
+  readonly isLocal: boolean;
+  readonly signal: AbortSignal;
+}
+
+async function read<T>(
+  address: string,
+  asking: Asking,
+  parse: (json: Readonly<Record<string, unknown>>) => T,
+): Promise<T> {
+  const signal = deadline(asking.signal, TIMEOUT_MS);
+  try {
+    return parse(Object(await getJson(new URL(address), { ...asking, signal })));
+  } catch (cause) {
+    const why = signal.aborted ? `it did not answer within ${TIMEOUT_MS / 1_000} s` : reasonOf(cause);
+    throw new TypeError(`${address} cannot be used: ${why}.`, { cause });
+  }
+}
+
+/** Anyone on the way could change an answer without TLS. So each step of a redirect needs it. */
+async function getJson(first: URL, { dispatcher, isLocal, signal }: Asking): Promise<unknown> {
+  for (let [url, redirects] = [first, 0]; redirects <= REDIRECTS_MAX; redirects += 1) {
+    if (url.protocol !== "https:" && !(isLocal && THIS_MACHINE.includes(url.hostname))) {
+      throw new TypeError(`${url.origin} does not use HTTPS`);
+    }
+    const response = await fetch(url, { dispatcher, signal, redirect: "manual" });
+    if (response.ok) return response.json();
+    await response.body?.cancel();
+    const location = response.status < 400 ? response.headers.get("location") : null;
+    if (location === null) throw new TypeError(`it answered with status ${response.status}`);
+    url = new URL(location, url);
+  }
+  throw new TypeError(`it redirects more than ${REDIRECTS_MAX} times`);
+}
+
+/** `fetch` says only "fetch failed". The reason is its last cause. */
+function reasonOf(error: unknown): string {
+  if (error instanceof SyntaxError) return "its answer is not JSON";
+  let cause = error;
+  for (let depth = 0; depth < CAUSES_MAX && error instanceof TypeError; depth += 1)
+    cause = Object(cause).cause ?? cause;
+  const code = codeOf(cause);
+  if (UNKNOWN_AUTHORITY.test(code))
+    return "its certificate is from an unknown authority, which NODE_EXTRA_CA_CERTS can name";
+  return messageOf(cause).replace(/\.$/, "") || code;
 }

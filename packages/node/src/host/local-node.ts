@@ -10,7 +10,6 @@ import type { Frame, FrameVerdict } from "@sealane/transport";
 import { type NodeId, parseAddress, seqno, utf8, view } from "@sealane/wire";
 import {
   countsForMajorities,
-  type IssuerKeys,
   type NetworkNode,
   type NodeState,
   standingOf,
@@ -18,6 +17,7 @@ import {
 } from "@sealane/wire/api";
 import type { Headers } from "@sealane/wire/session";
 import { RequestError } from "../core/app/errors.js";
+import { methodNotAllowed, refuseConditions } from "../core/app/http.js";
 import { type Answer, refusal } from "../core/app/request.js";
 import type { CertificateOutput } from "../core/log/log-output.js";
 import { NodeCore } from "../core/node-core.js";
@@ -32,7 +32,7 @@ import type { SessionOpener } from "./api/session-server.js";
 import { NodeRecord } from "./directory/node-record.js";
 import type { SnapshotStore } from "./directory/snapshot-store.js";
 import { Storage } from "./directory/storage.js";
-import { followIssuer } from "./issuer-keys.js";
+import { IssuerFollower } from "./issuer-keys.js";
 import { askNetwork } from "./joining/ask-network.js";
 import { runsFirstRelease } from "./joining/first-release.js";
 import { NodeHost } from "./node-host.js";
@@ -50,6 +50,7 @@ import {
   type TlsIdentity,
   tlsIdentity,
 } from "./shared/membership.js";
+import { Problems } from "./shared/problems.js";
 import { RELEASE } from "./shared/release.js";
 import { readWebCertificate, watchWebCertificate } from "./web-certificate.js";
 
@@ -77,6 +78,7 @@ export class LocalNode implements RunningNode {
   readonly #stopping = new AbortController();
   readonly #startedMs = nowMs();
   readonly #ports: Ports;
+  readonly #issuers: ReadonlyMap<string, IssuerFollower>;
   readonly setup: NodeSetup;
   readonly record: NodeRecord;
   readonly nodeId: NodeId;
@@ -107,10 +109,7 @@ export class LocalNode implements RunningNode {
     const { web } = setup;
     if (web !== undefined) watchWebCertificate(web, () => void this.#renewWeb(web), this.stopping);
     void setup.dataDir.lost.then((error) => this.fail(error));
-    for (const issuer of setup.app.issuers) {
-      const take = (keys: IssuerKeys): void => this.#host?.handleIssuerKeys(issuer, keys);
-      void followIssuer(issuer, () => this.#host?.leads === true, take, this.stopping);
-    }
+    this.#issuers = new Map(setup.app.issuers.map((issuer) => [issuer, this.#follow(issuer)]));
     const stop = (): void => void this.stop();
     setup.signal?.addEventListener("abort", stop, { once: true });
     this.stopping.addEventListener("abort", () => setup.signal?.removeEventListener("abort", stop));
@@ -185,6 +184,7 @@ export class LocalNode implements RunningNode {
     this.#ports.setCertificate(membership);
     this.serviceCertificate = pemEncode("CERTIFICATE", membership.service.certificate);
     const hardState = "replay" in start ? start.replay.hardState : NOTHING_YET;
+    const problems = new Problems(observer);
     this.#host = new NodeHost(
       {
         core,
@@ -193,16 +193,36 @@ export class LocalNode implements RunningNode {
         snapshots,
         room: dataDir.room,
         observer,
-        askNetwork: (address) => askNetwork(address, this.serviceCertificate ?? "", this.#identity, this.stopping),
+        problems,
+        askNetwork: (address) =>
+          askNetwork(address, this.serviceCertificate ?? "", this.#identity, this.stopping, problems),
         showsSnapshots: typeof this.setup.app.inspect !== "function",
         onReady: () => this.#ready.resolve(),
         onRetired: () => void this.#noteRetired(),
         onFailed: (error) => this.fail(error),
         onCertificate: (issued) => this.#renew(issued),
+        fetchKeys: (issuer) => this.#issuers.get(issuer)?.fetchNow(),
       },
       (handlers) => new Storage(ledger, dataDir, hardState, nowMs, handlers),
     );
     this.#watchForFirstRelease().catch((cause: unknown) => this.fail(cause));
+  }
+
+  #follow(issuer: string): IssuerFollower {
+    const { observer } = this.setup;
+    const follower = new IssuerFollower(issuer, {
+      leads: () => this.#host?.leads === true,
+      take: (keys) => this.#host?.handleIssuerKeys(issuer, keys),
+      onFetched: (problem) => {
+        this.#host?.handleIssuerFetched(issuer, problem);
+        const outcome =
+          problem === undefined ? ({ state: "fetched" } as const) : ({ state: "failed", problem } as const);
+        observer?.({ type: "issuer", issuer, ...outcome, atMs: nowMs() });
+      },
+      onIdle: () => observer?.({ type: "issuer", issuer, state: "idle", atMs: nowMs() }),
+    });
+    follower.follow(this.stopping).catch((cause: unknown) => this.fail(cause));
+    return follower;
   }
 
   /** Tells the observer about each peer that runs release 0.1.0, while there can be one. */
@@ -250,6 +270,7 @@ export class LocalNode implements RunningNode {
       ...(replaceAfterMs !== undefined && { replaceAfterMs }),
       development,
       tokens,
+      fetchesKeys: true,
       observe: observer !== undefined,
     };
     return new NodeCore({ ...membership, ...voting, ...settings, ...keys, nodeAddress, apiAddress, start }, nowMs());
@@ -358,6 +379,7 @@ export class LocalNode implements RunningNode {
   async handleRequest(request: ApiRequest, gone?: AbortSignal): Promise<Answer | FileAnswer> {
     const host = this.#host;
     const route = hostRouteOf(request.path);
+    if (route !== undefined) refuseConditions(request.method, request.headers, false);
     switch (route) {
       case "GET /health":
         return healthy(request);
@@ -367,10 +389,14 @@ export class LocalNode implements RunningNode {
       case "GET /node/snapshot/:name":
         if (request.way === "web") return NOT_FOR_PAGES;
         return host?.handleSnapshotRequest(request) ?? notTrusted();
-      case undefined:
-        if (host !== undefined) return host.handleRequest({ ...request, headers: this.#headersOf(request) }, gone);
-        if (request.path !== "/node/state" || request.method !== "GET") return notTrusted();
+      case undefined: {
+        // RFC 9110 §9.3.2: HEAD is GET. The server leaves out the body.
+        const method = request.method === "HEAD" ? "GET" : request.method;
+        if (host !== undefined)
+          return host.handleRequest({ ...request, method, headers: this.#headersOf(request) }, gone);
+        if (request.path !== "/node/state" || method !== "GET") return notTrusted();
         return { status: 200, body: utf8(JSON.stringify(this.state())) };
+      }
       default:
         return route satisfies never;
     }
@@ -396,7 +422,7 @@ function pendingState(nodeId: NodeId, uptimeMs: number): NodeState {
 
 function healthy({ method }: ApiRequest): Answer {
   if (method === "GET" || method === "HEAD") return { status: 200, body: HEALTHY };
-  return refusal(new RequestError("method-not-allowed", `This path does not take ${method}.`));
+  return refusal(methodNotAllowed(method, ["GET"]));
 }
 
 function notTrusted(): Answer {

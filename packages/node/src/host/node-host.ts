@@ -27,8 +27,9 @@ import type { Storage, StorageHandlers } from "./directory/storage.js";
 import type { AskedNetwork } from "./joining/ask-network.js";
 import { nowMs } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
-import { asNodeError, type NodeError } from "./shared/errors.js";
+import { asNodeError, codeOf, type NodeError } from "./shared/errors.js";
 import { nodeIdIn } from "./shared/node-id-in.js";
+import type { Problems } from "./shared/problems.js";
 
 /** Node.js fires a timer at once if its delay is too long. The core never needs more than this. */
 const TIMER_MS_MAX = 60_000;
@@ -42,6 +43,7 @@ export interface HostParts {
   readonly snapshots: SnapshotStore;
   readonly room: Room;
   readonly observer: ((event: NodeEvent) => void) | undefined;
+  readonly problems: Problems;
   /**
    * Asks the node at an API address which nodes the service has, and what time it is.
    * @returns undefined if there is no valid answer.
@@ -56,6 +58,8 @@ export interface HostParts {
   /** Called after each turn once the service has removed the node and no longer needs it. */
   readonly onRetired: () => void;
   onFailed(error: NodeError): void;
+  /** Fetches the keys of an issuer of tokens now. */
+  fetchKeys(issuer: string): void;
 }
 
 export class NodeHost {
@@ -155,6 +159,10 @@ export class NodeHost {
     this.#handle({ type: "issuer-keys", issuer, keys });
   }
 
+  handleIssuerFetched(issuer: string, problem: string | undefined): void {
+    this.#handle({ type: "issuer-fetched", issuer, problem });
+  }
+
   /**
    * Answers a client. The core limits how long that takes.
    * @param gone - Aborted when the client disconnects. Then the promise never settles.
@@ -232,8 +240,9 @@ export class NodeHost {
       core.handle({ type: "flush" }, nowMs());
       this.#carryOutAll();
       return true;
-    } catch {
-      return false; // The node is stopping anyway.
+    } catch (cause) {
+      this.#parts.problems.failed("answer its open requests while it stops", cause);
+      return false;
     }
   }
 
@@ -283,6 +292,8 @@ export class NodeHost {
       core.handle({ type: "flush" }, this.#now());
       this.#dueMs = this.#carryOutAll();
       this.#wait();
+      for (let issuer = core.pollWantedIssuer(); issuer; issuer = core.pollWantedIssuer())
+        this.#parts.fetchKeys(issuer);
       if (core.role !== "primary" && core.replication.primary !== undefined) this.#left?.resolve();
       if (core.isReady) {
         if (!this.#comparesClocks) this.#beginToCompareClocks();
@@ -383,9 +394,13 @@ export class NodeHost {
   }
 
   async #read({ id, from, through, bytesMax }: Extract<Output, { type: "read" }>): Promise<void> {
-    const { ledger } = this.#parts;
+    const { ledger, problems } = this.#parts;
     // If reading fails, the core gets no entries, as if they were lost.
-    const entries = await ledger.read(from, through, bytesMax).catch(() => []);
+    const reading = ledger.read(from, through, bytesMax).catch((cause: unknown) => {
+      if (codeOf(cause) === "not-found") return []; // They were rolled back or archived.
+      throw cause;
+    });
+    const entries = (await problems.watch("read its ledger", reading)) ?? [];
     this.#handle({ type: "entries", id, entries, firstHeld: ledger.firstSeqno });
   }
 

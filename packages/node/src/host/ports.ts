@@ -6,6 +6,7 @@ import { formatAddress } from "@sealane/wire";
 import type { QueueState } from "../core/state/vitals.js";
 import { type ApiHandlers, ApiServer } from "./api/api-server.js";
 import { connectionsForEach } from "./api/descriptors.js";
+import { challengeOf } from "./api/http-forms.js";
 import { WebPages } from "./api/web-pages.js";
 import type { Whereabouts } from "./directory/node-record.js";
 import { linkWatch } from "./link-watch.js";
@@ -62,8 +63,9 @@ export class Ports {
       const identity =
         certificate === undefined ? waiting() : tlsIdentity(suite, keys, ...chainOf(certificate, introduction));
       const connectionsMax = connectionsForEach(web === undefined ? 1 : 2);
-      api = await ApiServer.listen({ ...setup.api, connectionsMax }, identity, handlers);
-      const webApi = web && (await ApiServer.listen({ ...web, pages, connectionsMax }, undefined, handlers));
+      const common = { connectionsMax, challenge: challengeOf(app), problems: new Problems(setup.observer) };
+      api = await ApiServer.listen({ ...setup.api, ...common }, identity, handlers);
+      const webApi = web && (await ApiServer.listen({ ...web, ...common, pages }, undefined, handlers));
       const ports = new Ports(setup, transport, api, webApi);
       if (webIdentity !== undefined) ports.setWebCertificate(webIdentity);
       return ports;

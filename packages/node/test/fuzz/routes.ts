@@ -53,6 +53,7 @@ const SERVICE_REQUESTS = {
   "POST /node/moved": ["/node/moved", { nodeAddress: "a:1", apiAddress: "b:2" }],
   "PUT /node/release": ["/node/release", { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 }],
   "PUT /node/promise": ["/node/promise", { view: 2, round: 1, forMs: 1_000 }],
+  "PUT /node/issuer": ["/node/issuer", { issuer: "https://login.example.com" }],
   "GET /node/commit": ["/node/commit"],
   "GET /node/upgrade": ["/node/upgrade?consistency=serializable"],
   "GET /governance": ["/governance?consistency=serializable"],

@@ -5,10 +5,11 @@
 import type { IndexedMap } from "@sealane/kv";
 import type { ApplicationTypes } from "@sealane/wire/api";
 import { CALL_ID, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/session";
-import { type Authenticator, type Everyone, everyone, type Rule } from "./callers.js";
+import { type Authenticator, type Everyone, everyone, MEMBER_PASS, type Rule } from "./callers.js";
 import { endpointsOf, type HandlersByKind } from "./deprecated.js";
-import type { Endpoint, HistoryEndpoint, ReadEndpoint, WriteEndpoint } from "./endpoint.js";
+import type { Description, Endpoint, HistoryEndpoint, ReadEndpoint, WriteEndpoint } from "./endpoint.js";
 import { IDEMPOTENCY_KEY } from "./first-answers.js";
+import { CONDITIONS } from "./http.js";
 import { checkMigrations, type Migration } from "./migrations.js";
 import { ENDPOINTS, HOST_ROUTES, type Right, SERVICE_ROUTES } from "./rights.js";
 import { patternOf, type RoutePattern, Router } from "./routing.js";
@@ -36,6 +37,8 @@ export interface App<Endpoints = unknown> extends ApplicationTypes<Endpoints> {
 /** A route with the rule that says who may use it. */
 export interface GuardedRoute extends RoutePattern {
   readonly right: Right;
+  /** Only the endpoints of an application have one. */
+  readonly description?: Description;
 }
 
 export type Route = ReadRoute | WriteRoute | HistoryRoute;
@@ -132,7 +135,9 @@ export function defineApp<
       CALL_ID,
       WRITE_AFTER,
       WRITE_SINCE,
-      TRACE_PARENT,
+      ...TRACE_CONTEXT,
+      ...CONDITIONS,
+      MEMBER_PASS,
       ...authenticate.flatMap((authenticator) => authenticator.headers ?? []),
     ]),
   ];
@@ -154,8 +159,8 @@ export function defineApp<
   };
 }
 
-/** Joins what a node does for a request to the trace of its client (W3C Trace Context). */
-const TRACE_PARENT = "traceparent";
+/** These join what a node does for a request to the trace of its client (W3C Trace Context). */
+const TRACE_CONTEXT = ["traceparent", "tracestate"];
 
 const HeaderName = /^[a-z][0-9a-z_-]*$/;
 

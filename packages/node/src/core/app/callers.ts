@@ -37,6 +37,21 @@ export interface AuthenticationContext {
   readonly suite: Pick<CryptoSuite, "sha256">;
   /** Undefined where there is no `node:crypto`. */
   readonly tokens?: TokenSignatures | undefined;
+  /**
+   * Tells the node that a token names a key of its issuer that is not on record.
+   * @returns the refusal for a caller who should come again, because the key may be new.
+   */
+  readonly unknownKey?: (issuer: string, kid: string | undefined) => RequestError | undefined;
+}
+
+/** The header with which a member proves itself to look into the service. */
+export const MEMBER_PASS = "member-pass";
+
+/** An authenticator refuses a proof that a later one may take, such as a token for another name. */
+export class NotMine extends RequestError {
+  constructor(message: string) {
+    super("unauthenticated", message);
+  }
 }
 
 /** One way to prove who sends a request. `clientCertificate`, `apiKey` and `jwt` make one. */
@@ -100,10 +115,17 @@ export function identify(
   credentials: Credentials,
   context: AuthenticationContext,
 ): Caller | undefined {
+  let refusal: NotMine | undefined;
   for (const authenticator of authenticators) {
-    const caller = atOnce(authenticator.identify(credentials, context));
-    if (caller !== undefined) return caller;
+    try {
+      const caller = atOnce(authenticator.identify(credentials, context));
+      if (caller !== undefined) return caller;
+    } catch (error) {
+      if (!(error instanceof NotMine)) throw error;
+      refusal ??= error;
+    }
   }
+  if (refusal !== undefined) throw refusal;
   return undefined;
 }
 

@@ -2,7 +2,7 @@
  * Checks the parameters after `?`. A parameter that comes more than once is a list, and only a
  * schema can ask for one.
  */
-import { applySchema, type Schema } from "@sealane/wire/api";
+import { applySchema, type Schema, schemaResult } from "@sealane/wire/api";
 import { malformed } from "./errors.js";
 
 type Texts = Readonly<Record<string, string>>;
@@ -38,7 +38,7 @@ export function checkedQuery<Output>(schema: Schema<unknown, Output>, query: Tex
 
 /** The parameters that a schema refuses as a whole, and not for one of their items. */
 function wrongNames(schema: Schema<unknown, unknown>, query: object): readonly string[] {
-  const result = schema["~standard"].validate(query);
+  const result = schemaResult(schema, query);
   if (result instanceof Promise) {
     result.catch(() => {}); // `applySchema` has reported that the schema is asynchronous
     return [];
@@ -57,7 +57,7 @@ export function refuseLists(lists: Lists, hasSchema: boolean): void {
   if (name !== undefined) throw malformed(`The parameter ${quoted(name)} is given more than once. Give it once.`);
 }
 
-/** @throws RequestError `malformed` for a parameter that is neither the node's nor among `known`. */
+/** @throws RequestError `malformed` for a parameter that is neither the node's nor in `known`. */
 export function refuseUnknown(query: Texts, known: readonly string[]): void {
   for (const name in query) {
     if (known.includes(name) || NODE_PARAMETERS.includes(name)) continue;

@@ -13,7 +13,7 @@ export type Sender =
   | "anybody"
   /**
    * Anyone whom the application lets look into the service (`inspect` in `defineApp`). Members and
-   * trusted nodes always may. TLS proves their keys.
+   * trusted nodes always may. TLS proves their keys, and a member may show a pass instead.
    */
   | "inspector"
   /** Anyone whom the application accepts. Its handlers decide. */
@@ -37,7 +37,7 @@ export type Way = "client" | "web" | "forwarded";
 /**
  * The most that a request can cost a node before its sender has proven anything. Each step includes
  * the ones before it: an answer from `memory`, the check of a `signature`, a read from `files`, an
- * `entry` in the ledger.
+ * `entry` in the ledger. A token or a member's pass adds the check of its signature.
  */
 export type Cost = "memory" | "signature" | "files" | "entry";
 
@@ -82,6 +82,8 @@ export const SERVICE_ROUTES = {
   "PUT /node/release": { sender: "node", ways: ["forwarded"], cost: "memory" },
   /** A backup tells the primary for how long it refuses votes, so that a lease can rest on that. */
   "PUT /node/promise": { sender: "node", ways: ["forwarded"], cost: "memory" },
+  /** A backup has met a token with an unknown key, and asks the primary to fetch the keys. */
+  "PUT /node/issuer": { sender: "node", ways: ["forwarded"], cost: "memory" },
   /** A backup asks the primary for its last committed transaction, to answer linearizable reads. */
   "GET /node/commit": { sender: "node", ways: ["forwarded"], cost: "memory" },
   "GET /node/upgrade": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },

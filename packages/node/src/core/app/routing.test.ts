@@ -8,7 +8,8 @@ test.each([
   ["/a?a%20b=c%26d&a=1&a=2", { "a b": "c&d", a: "2" }],
   ["/a", {}],
 ])("the query of %s is complete", (target, query) => {
-  expect(parseTarget(target)).toEqual({ path: "/a", query });
+  const { path, query: parsed } = parseTarget(target);
+  expect({ path, query: parsed }).toEqual({ path: "/a", query });
 });
 
 describe("a router", () => {

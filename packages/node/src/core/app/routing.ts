@@ -111,7 +111,7 @@ const NO_QUERY: Readonly<Record<string, string>> = {};
 
 /**
  * Splits a request target into its path and its query parameters. In the query, `+` is a space, as
- * forms and `URLSearchParams` write it (WHATWG URL §5.1).
+ * forms and `URLSearchParams` write it (WHATWG URL Standard, section 5.1).
  * @returns in `lists` the parameters that come more than once. `query` has their last values.
  */
 export function parseTarget(target: string): {

@@ -3,8 +3,6 @@
  * or forwards it to the primary. Every request gets exactly one answer, at its deadline at the
  * latest.
  */
-import { CertificateError } from "@sealane/crypto";
-import type { Reader } from "@sealane/kv";
 import type { ServiceSigner } from "@sealane/ledger/append";
 import { type NodeId, parseTxId, type TxId, type View } from "@sealane/wire";
 import { type NetworkNode, type NodeState, parseJson, parseTxStatusResponse } from "@sealane/wire/api";
@@ -13,6 +11,8 @@ import type { Call, Headers, Reply } from "@sealane/wire/session";
 import type { Route } from "../app/app.js";
 import { refuseBody } from "../app/endpoint.js";
 import { malformed, RequestError } from "../app/errors.js";
+import { refuseConditions } from "../app/http.js";
+import { refuseLists, refuseUnknown } from "../app/query.js";
 import {
   type Answering,
   type ClientRequest,
@@ -23,7 +23,7 @@ import {
   refusal,
 } from "../app/request.js";
 import type { Way } from "../app/rights.js";
-import { nameOf, parseTarget, Router } from "../app/routing.js";
+import { hasDotSegment, nameOf, parseTarget, Router } from "../app/routing.js";
 import { WaitingJoiners } from "../governance/waiting-joiners.js";
 import type { EntryReads } from "../log/entry-reads.js";
 import type { LogOutput } from "../log/log-output.js";
@@ -32,7 +32,6 @@ import type { EventOutput, NodeEvent } from "../peers/node-event.js";
 import type { Peers } from "../peers/peers.js";
 import type { Releases } from "../peers/releases.js";
 import type { CoreConfig } from "../state/config.js";
-import { memberCertificates, nodeInfos } from "../state/tables.js";
 import type { QueueState } from "../state/vitals.js";
 import { CallerKeys } from "./caller-keys.js";
 import { CommitWaiters } from "./commit-waiters.js";
@@ -40,6 +39,8 @@ import { Execution } from "./execution.js";
 import { Forwarder } from "./forwarder.js";
 import { Histories } from "./histories.js";
 import { changesQuery } from "./history-query.js";
+import { Inspectors } from "./inspectors.js";
+import { IssuerFetches } from "./issuer-fetches.js";
 import { JoinerEndpoint } from "./joiner-endpoint.js";
 import { type ReadWaiter, ReadWaiters } from "./read-waiters.js";
 import { Receipts } from "./receipts.js";
@@ -61,6 +62,10 @@ const HEARS_NO_NEWS = new RequestError(
   "no-quorum",
   "This node knows no primary, so it does not hear what is committed. Watch at another node.",
 );
+
+/** The client would resolve the new address, and arrive at another endpoint. */
+const NO_REDIRECT =
+  'A path with "." or ".." as a part, or with a backslash, cannot be redirected. Send it to the primary.';
 
 const NO_HEADERS: Headers = {};
 const NO_BODY = new Uint8Array();
@@ -92,6 +97,8 @@ export class ClientRequests {
   readonly #parts: readonly { readonly waitUntilMs: number; handleTick(nowMs: number): void }[];
   readonly #waitingJoiners = new WaitingJoiners();
   readonly #callers: CallerKeys;
+  readonly #inspectors: Inspectors;
+  readonly issuers: IssuerFetches;
   readonly #outputs: (RespondOutput | EventOutput)[] = [];
   /** Undefined when nobody observes the node. */
   readonly #observe: ((event: NodeEvent) => void) | undefined;
@@ -106,7 +113,13 @@ export class ClientRequests {
     this.#log = log;
     this.#callers = new CallerKeys(config.suite);
     const observe = (event: NodeEvent): void => this.#observe?.(event);
-    this.#execution = new Execution(config, { log, reads: this.#reads, observe });
+    const issuers = new IssuerFetches(config.fetchesKeys === true ? config.app.issuers : [], {
+      log,
+      askPrimary: (body, answer, nowMs) => this.askPrimary("PUT", "/node/issuer", body, answer, nowMs),
+    });
+    this.issuers = issuers;
+    this.#execution = new Execution(config, { log, reads: this.#reads, issuers, observe });
+    this.#inspectors = new Inspectors(config, { log, callers: this.#callers, execution: this.#execution });
     this.#writes = new Writes(log, this.#commits, this.#execution, config);
     this.#forwarder = new Forwarder(config, { log, peers }, this.#observe);
     this.#receipts = new Receipts(log, entryReads);
@@ -120,7 +133,7 @@ export class ClientRequests {
       observe,
     });
     this.#router = new Router([
-      ...serviceRoutes(config, log, { joiners: this.#waitingJoiners, peers, releases, state }),
+      ...serviceRoutes(config, log, { joiners: this.#waitingJoiners, peers, releases, issuers, state }),
       ...config.app.routes,
     ]);
   }
@@ -239,6 +252,7 @@ export class ClientRequests {
         break;
       case "role":
         this.#forwarder.handleView(this.#log.replica.view);
+        this.issuers.handleRole();
         break;
     }
   }
@@ -266,14 +280,15 @@ export class ClientRequests {
     from?: NodeId,
     executed: (txId: TxId) => void = () => {},
   ): void {
-    const { path, query: asked } = parseTarget(request.path);
+    const { path, query: asked, lists } = parseTarget(request.path);
     const query = request.from === undefined ? asked : { ...asked, from: `${request.from}` };
     const { route, params } = this.#router.find(request.method, path);
     const { right } = route;
     const { headers = NO_HEADERS, body, callerCertificate } = request;
     if (from === undefined) {
       this.#observe?.({
-        ...{ type: "asked", id: request.id, route: nameOf(route), atMs: nowMs },
+        ...{ type: "asked", id: request.id, route: nameOf(route), path, atMs: nowMs },
+        ...(headers.tracestate !== undefined && { tracestate: headers.tracestate }),
         ...(headers.traceparent !== undefined && { traceparent: headers.traceparent }),
       });
     }
@@ -288,11 +303,13 @@ export class ClientRequests {
     }
     const node = right.sender === "node" ? (from ?? this.#nodeWith(callerCertificate)) : undefined;
     const target = `${request.method} ${request.path}`;
-    const input = { target, params, query, headers, body, callerCertificate, node };
-    const { inspect } = this.#config.app;
+    const input = { target, params, query, lists, headers, body, callerCertificate, node };
+    const { description } = route;
+    if (lists !== undefined) refuseLists(lists, description?.query !== undefined);
+    if ("parameters" in route) refuseUnknown(asked, route.parameters);
+    refuseConditions(request.method, headers, description?.isConditional === true);
     const requireInspector = (): void => {
-      if (right.sender !== "inspector" || typeof inspect !== "function") return;
-      if (!this.#isInsider(callerCertificate, path)) this.#execution.requireCaller(inspect, input, nowMs);
+      if (right.sender === "inspector") this.#inspectors.require(input, path, nowMs);
     };
     requireInspector();
     const toPrimary = (): void => {
@@ -301,6 +318,7 @@ export class ClientRequests {
       // only its own requests and those without a client certificate.
       const mayForward = right.sender === "node" ? node === this.#config.id : callerCertificate === undefined;
       if (mayForward) this.#forwarder.forward(request, answer, nowMs);
+      else if (hasDotSegment(path)) throw malformed(NO_REDIRECT);
       else answer(this.#forwarder.redirect(request.path));
     };
     switch (route.type) {
@@ -408,21 +426,6 @@ export class ClientRequests {
     return { keyPair, issuer, subject: SIGNATURE_SUBJECT, issuedAt };
   }
 
-  /** Whether TLS has proven the key of a member or a node. */
-  #isInsider(certificate: Uint8Array | undefined, path: string): boolean {
-    if (certificate === undefined) return false;
-    const state = this.#log.store.read("latest");
-    try {
-      const { id } = this.#callers.of(certificate);
-      const status = state.map(nodeInfos).get(id)?.status;
-      // A removed node must be able to learn that it was removed.
-      return status === "Trusted" || (status !== undefined && path === "/node/network") || isMember(state, id);
-    } catch (error) {
-      if (error instanceof CertificateError) return false; // Callers may have keys of any kind.
-      throw error;
-    }
-  }
-
   #deadlineMs(nowMs: number): number {
     return nowMs + this.#config.timing.commitTimeoutMs;
   }
@@ -431,10 +434,6 @@ export class ClientRequests {
   #nodeWith(certificate: Uint8Array | undefined): NodeId | undefined {
     return certificate === undefined ? undefined : this.#callers.of(certificate).id;
   }
-}
-
-function isMember(state: Reader, id: string): boolean {
-  return state.map(memberCertificates).has(id);
 }
 
 /** Reads `?consistency=`. As in etcd, a read is linearizable unless it asks for less. */

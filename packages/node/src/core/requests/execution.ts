@@ -18,6 +18,7 @@ import {
   withDetails,
 } from "../app/endpoint.js";
 import { failureText, RequestError, toRequestError } from "../app/errors.js";
+import { unknownIssuer } from "../app/jwt.js";
 import { ApplicationFit, type Fit } from "../app/migrations.js";
 import { Random } from "../app/random.js";
 import { type Answer, type Answering, guard, jsonAnswer, refusal } from "../app/request.js";
@@ -25,6 +26,7 @@ import { nameOf } from "../app/routing.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { NodeEvent } from "../peers/node-event.js";
 import type { CoreConfig } from "../state/config.js";
+import type { IssuerFetches } from "./issuer-fetches.js";
 import type { ReadWaiter, ReadWaiters } from "./read-waiters.js";
 
 export type ExecutionConfig = Pick<CoreConfig, "app" | "suite" | "timing" | "development" | "tokens">;
@@ -32,6 +34,7 @@ export type ExecutionConfig = Pick<CoreConfig, "app" | "suite" | "timing" | "dev
 export interface ExecutionParts {
   readonly log: ReplicatedLog;
   readonly reads: ReadWaiters;
+  readonly issuers: IssuerFetches;
   readonly observe: (event: NodeEvent) => void;
 }
 
@@ -60,7 +63,8 @@ export class Execution {
       const { body, details } = withDetails(
         route.run(state, request, this.circumstances(route, state, request, nowMs)),
       );
-      return jsonAnswer(details.status ?? 200, body);
+      const given = jsonAnswer(details.status ?? 200, body);
+      return details.headers === undefined ? given : { ...given, headers: details.headers };
     };
     answer(this.orExplain(route, nowMs, run));
   }
@@ -84,15 +88,27 @@ export class Execution {
     );
   }
 
-  #identify(state: Reader, request: RoutedRequest, nowMs: number): Caller | undefined {
+  /** @param isOpen - Whether the request may do without a caller. */
+  #identify(state: Reader, request: RoutedRequest, isOpen: boolean, nowMs: number): Caller | undefined {
     const { app, suite, tokens } = this.#config;
-    return identify(app.authenticate, request, { state, now: this.#parts.log.timeOfDay.at(nowMs), suite, tokens });
+    const { log, issuers } = this.#parts;
+    const unknownKey = (issuer: string, kid: string | undefined) => issuers.handleUnknownKey(issuer, kid, nowMs);
+    const caller = identify(app.authenticate, request, {
+      state,
+      now: log.timeOfDay.at(nowMs),
+      suite,
+      tokens,
+      unknownKey,
+    });
+    const why = caller === undefined && !isOpen ? unknownIssuer(request.headers.authorization, app.issuers) : undefined;
+    if (why !== undefined) throw why;
+    return caller;
   }
 
   /** @throws RequestError `unauthenticated`, `forbidden`. */
   requireCaller(rule: Rule, request: RoutedRequest, nowMs: number): void {
     const state = this.#parts.log.store.read("latest");
-    requireAllowed(rule, state, this.#identify(state, request, nowMs), request.params);
+    requireAllowed(rule, state, this.#identify(state, request, false, nowMs), request.params);
   }
 
   /**
@@ -104,7 +120,8 @@ export class Execution {
     const now = this.#parts.log.timeOfDay.at(nowMs);
     const fit = route.right.sender === "user" ? this.#fit.in(state) : "fits";
     if (fit !== "fits") throw unfit(fit);
-    const caller = route.right.sender === "user" ? this.#identify(state, request, nowMs) : undefined;
+    const isOpen = route.description?.isOpen ?? true;
+    const caller = route.right.sender === "user" ? this.#identify(state, request, isOpen, nowMs) : undefined;
     return { caller, now, random: this.#random, suite: this.#config.suite };
   }
 

@@ -30,6 +30,7 @@ import type { Releases } from "../peers/releases.js";
 import type { CoreConfig } from "../state/config.js";
 import { memberCertificates, nodeInfos } from "../state/tables.js";
 import { entriesQuery, entryQuery, type HistoryQuery } from "./history-query.js";
+import type { IssuerFetches } from "./issuer-fetches.js";
 
 /** An answer from this node's memory. */
 interface LocalAnswer {
@@ -51,11 +52,20 @@ type Handler =
   | { readonly type: "join" }
   | { readonly type: "receipt" };
 
-export type ServiceRoute = GuardedRoute & Handler;
+export type ServiceRoute = GuardedRoute & Handler & { readonly parameters: readonly string[] };
+
+/** The parameters that a route takes after `?`, besides those that every route takes. */
+const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
+  "GET /tx": ["from", "to", "limit", "order", "watch"],
+  "GET /tx/:txId/receipt": ["form"],
+  "POST /node/join": ["formats"],
+  "GET /governance/users": ["after"],
+} satisfies Partial<Record<keyof typeof SERVICE_ROUTES, unknown>>;
 
 export interface ServiceParts {
   readonly joiners: WaitingJoiners;
   readonly releases: Releases;
+  readonly issuers: IssuerFetches;
   readonly peers: Pick<Peers, "handleMoved" | "moved">;
   state(nowMs: number): NodeState;
 }
@@ -64,7 +74,7 @@ export interface ServiceParts {
 export function serviceRoutes(
   config: CoreConfig,
   log: ReplicatedLog,
-  { joiners, peers, releases, state }: ServiceParts,
+  { joiners, peers, releases, issuers, state }: ServiceParts,
 ): readonly ServiceRoute[] {
   const { suite } = config;
   const { shownMaps } = config.app;
@@ -132,6 +142,7 @@ export function serviceRoutes(
         return {};
       },
     },
+    "PUT /node/issuer": { type: "service", run: ({ body }, nowMs) => issuers.handleQuestion(body, nowMs) },
     "GET /node/commit": {
       type: "read",
       run() {
@@ -170,6 +181,7 @@ export function serviceRoutes(
   return Object.entries(SERVICE_ROUTES).map(([name, right]) => ({
     ...patternOf(name),
     right,
+    parameters: PARAMETERS[name] ?? [],
     // `Object.entries` returns exactly these keys.
     ...handlers[name as keyof typeof SERVICE_ROUTES],
   }));

@@ -16,6 +16,7 @@ import { type Circumstances, type RoutedRequest, type WriteEndpoint, withDetails
 import { conflict, overloaded, RequestError, undecided } from "../app/errors.js";
 import { beginWithEnds } from "../app/expiry.js";
 import { type FirstAnswer, firstAnswer, keyedRequest, rememberAnswer } from "../app/first-answers.js";
+import { allowsBody, TX_ID_HEADER } from "../app/http.js";
 import { type Answer, type Answering, jsonAnswer, refusal } from "../app/request.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { CoreConfig } from "../state/config.js";
@@ -115,9 +116,6 @@ export class Writes {
     }
     const { body, details } = withDetails(returned);
     const { status = 200, txId, claimsDigest } = details;
-    // This throws if JSON has no form for the reply, as for a BigInt. Later, the write could no
-    // longer be refused.
-    if (body !== undefined) JSON.stringify(body);
     if (keyed !== undefined) rememberAnswer(tx, keyed, { body, status, txId }, this.#answersBytesMax);
     if (write !== undefined && (tx.hasChanges || isRepeated)) recordWrite(tx, write, "executed");
 
@@ -224,7 +222,10 @@ export class Writes {
 type Reply = (status: "committed" | "pending") => Answer;
 
 function replyWith(httpStatus: number, body: object | undefined, txId: TxId): Reply {
-  return (status) => jsonAnswer(httpStatus, { status, ...body, txId: formatTxId(txId) });
+  return (status) => {
+    const answer = jsonAnswer(httpStatus, { status, ...body, txId: formatTxId(txId) });
+    return allowsBody(httpStatus) ? answer : { ...answer, headers: { [TX_ID_HEADER]: formatTxId(txId) } };
+  };
 }
 
 function isRefusal(error: unknown, codes: ReadonlySet<string>): error is RequestError {

@@ -25,6 +25,8 @@ export interface CoreConfig extends Voting {
   readonly encryption?: EncryptionKey;
   /** Checks the tokens of the application's callers. Without it, every token is refused. */
   readonly tokens?: TokenSignatures;
+  /** Whether the host fetches the keys of issuers when `pollWantedIssuer` asks for it. */
+  readonly fetchesKeys?: boolean;
   /** Where other nodes find this node: `host:port`. */
   readonly nodeAddress: string;
   readonly apiAddress: string;

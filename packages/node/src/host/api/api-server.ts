@@ -2,19 +2,23 @@
  * The HTTPS server of a node. It uses the server of Node.js without a framework, because the
  * request and response objects of a framework would cost more CPU than the rest of a write.
  */
-import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
+import { type IncomingHttpHeaders, type IncomingMessage, type ServerResponse, STATUS_CODES } from "node:http";
 import { createServer, type Server } from "node:https";
 import type { Socket } from "node:net";
-import { Readable } from "node:stream";
+import { type Duplex, Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import type { SecureContextOptions } from "node:tls";
 import { RequestError } from "../../core/app/errors.js";
+import { allowsBody } from "../../core/app/http.js";
 import { type Answer, BODY_BYTES_MAX, BODY_TOO_LARGE, type ClientRequest, refusal } from "../../core/app/request.js";
 import type { QueueState } from "../../core/state/vitals.js";
 import { deadline } from "../shared/deadline.js";
 import { codeOf, NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/membership.js";
+import type { Problems } from "../shared/problems.js";
 import { ApiGuests, CONNECTIONS_MAX, SHORT_BODY_BYTES } from "./api-guests.js";
 import { callerOf, refuseForeignPage } from "./caller.js";
+import { checkHeaders, headersOf, NO_STORE, OWN_CHALLENGE, plainBody, targetOf, unreadable } from "./http-forms.js";
 import { type SessionOpener, SessionServer } from "./session-server.js";
 import type { WebPages } from "./web-pages.js";
 
@@ -24,7 +28,11 @@ const HANDSHAKE_TIMEOUT_MS = 10_000;
 const REQUEST_TIMEOUT_MS = 30_000;
 /** The server looks for requests that are too slow at this interval, in ms. */
 const SLOW_REQUESTS_EVERY_MS = 2_000;
-const KEEP_ALIVE_MS = 30_000;
+/**
+ * A load balancer must close an idle connection first, or its next request can meet the close. Most
+ * wait 60 s.
+ */
+const KEEP_ALIVE_MS = 75_000;
 /**
  * A client that reads nothing of a long answer for this many ms is disconnected. Short answers fit
  * into the buffers of the operating system.
@@ -35,9 +43,8 @@ const SEND_TIMEOUT_MS = 30_000;
  * time again, it closes the connection.
  */
 const SILENCE_MS = 15_000;
+const ACCEPT = "accept connections from clients";
 const LONG_ANSWER_BYTES = 64 * 1024;
-/** A path may hold the printable characters of ASCII, except the space. */
-const Target = /^\/[!-~]{0,4095}$/;
 const Json = /^application\/json *(;|$)/i;
 
 export interface ApiRequest extends Omit<ClientRequest, "id" | "headers"> {
@@ -58,7 +65,7 @@ export interface FileAnswer {
   done(): void;
 }
 
-/** @param gone - Aborted if the client disconnects before the answer. Only given for `GET`. */
+/** @param gone - Aborted if the client disconnects before the answer. Only given for reads. */
 export type ApiHandler = (request: ApiRequest, gone?: AbortSignal) => Promise<Answer | FileAnswer>;
 
 export interface ApiHandlers {
@@ -72,6 +79,13 @@ export interface Listening {
   readonly port: number;
   /** Given for the port for web pages. */
   readonly pages?: WebPages;
+  readonly problems?: Problems;
+  /** The header `www-authenticate` of a 401. */
+  readonly challenge?: string;
+  /** An idle connection closes after this many ms. */
+  readonly idleMs?: number | undefined;
+  /** The oldest version of TLS that clients may use. Default: 1.3. */
+  readonly tlsMin?: "1.2" | "1.3" | undefined;
 }
 
 export interface ApiTimeouts {
@@ -89,15 +103,18 @@ export class ApiServer {
   readonly #handler: ApiHandler;
   readonly #sendMs: number;
   readonly #pages: WebPages | undefined;
+  readonly #challenge: string;
+  readonly #tlsMin: Listening["tlsMin"];
   #isOpen: boolean;
 
   private constructor(
-    pages: WebPages | undefined,
+    { pages, connectionsMax = CONNECTIONS_MAX, challenge = OWN_CHALLENGE, idleMs = KEEP_ALIVE_MS, tlsMin }: Listening,
     identity: TlsIdentity | undefined,
     { handleRequest, openSession }: ApiHandlers,
     { handshakeMs, sendMs, silenceMs }: ApiTimeouts,
-    connectionsMax: number,
   ) {
+    this.#challenge = challenge;
+    this.#tlsMin = tlsMin;
     this.#guests = new ApiGuests(connectionsMax);
     this.#handler = handleRequest;
     this.#sendMs = sendMs;
@@ -105,7 +122,7 @@ export class ApiServer {
     this.#isOpen = identity !== undefined;
     this.#server = createServer(
       {
-        ...(identity && secureContext(identity)),
+        ...(identity && secureContext(identity, tlsMin)),
         // Joiners show self-signed certificates. The core decides what a certificate is worth.
         requestCert: pages === undefined,
         rejectUnauthorized: false,
@@ -113,11 +130,12 @@ export class ApiServer {
         headersTimeout: handshakeMs,
         requestTimeout: REQUEST_TIMEOUT_MS,
         connectionsCheckingInterval: SLOW_REQUESTS_EVERY_MS,
-        keepAliveTimeout: KEEP_ALIVE_MS,
+        keepAliveTimeout: idleMs,
       },
       (incoming, response) => void this.#serve(incoming, response),
     );
     this.#server.maxConnections = connectionsMax;
+    this.#server.on("clientError", (error, socket) => this.#refuseUnreadable(error, socket));
     const sessions = new SessionServer(this.#guests, openSession, silenceMs, pages);
     this.#server.on("upgrade", (incoming, socket: Socket, head) => sessions.handleUpgrade(incoming, socket, head));
     // The server's own listener starts TLS. Ours runs first and decides whether that happens.
@@ -138,13 +156,13 @@ export class ApiServer {
    * @throws NodeError `address-in-use`, `bad-address`.
    */
   static async listen(
-    { pages, connectionsMax = CONNECTIONS_MAX, ...address }: Listening,
+    options: Listening,
     identity: TlsIdentity | undefined,
     handlers: ApiHandlers,
     timeouts = TIMEOUTS,
   ): Promise<ApiServer> {
-    const api = new ApiServer(pages, identity, handlers, timeouts, connectionsMax);
-    await listening(api.#server, address);
+    const api = new ApiServer(options, identity, handlers, timeouts);
+    await listening(api.#server, options);
     return api;
   }
 
@@ -159,7 +177,7 @@ export class ApiServer {
 
   /** Sets the certificate for new connections, and opens the port to clients. */
   setIdentity(identity: TlsIdentity): void {
-    this.#server.setSecureContext(secureContext(identity));
+    this.#server.setSecureContext(secureContext(identity, this.#tlsMin));
     this.#isOpen = true;
   }
 
@@ -176,12 +194,12 @@ export class ApiServer {
   async #serve(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
     this.#pages?.permitReading(incoming, response);
     try {
-      const gone = incoming.method === "GET" ? goneSignal(response) : undefined;
+      const gone = incoming.method === "GET" || incoming.method === "HEAD" ? goneSignal(response) : undefined;
       const answer = await this.#answer(incoming, gone).finally(() => this.#guests.handleAnswer(incoming.socket));
       if ("pieces" in answer) await sendFile(response, answer);
-      else send(response, answer, this.#sendMs);
+      else this.#send(response, answer);
     } catch (error) {
-      send(response, refusal(error instanceof RequestError ? error : FAILED), this.#sendMs);
+      this.#send(response, refusal(error instanceof RequestError ? error : FAILED));
       // Read and ignore the rest of a refused body. If the connection were closed instead, the
       // client would lose the answer.
       incoming.resume();
@@ -190,16 +208,36 @@ export class ApiServer {
 
   async #answer(incoming: IncomingMessage, gone: AbortSignal | undefined): Promise<Answer | FileAnswer> {
     const pages = this.#pages;
-    const { method = "", url: path = "", socket } = incoming;
-    if (!Target.test(path)) {
-      throw new RequestError("malformed", "The path of the request is too long, or has characters other than ASCII.");
-    }
+    const { method = "", socket } = incoming;
+    const path = targetOf(incoming);
     if (pages !== undefined && method === "OPTIONS") return pages.preflight(incoming);
     checkOrigin(incoming, pages);
+    checkHeaders(incoming);
     const headers = pages === undefined ? incoming.headers : { ...incoming.headers, cookie: undefined };
-    const body = await readBody(incoming, this.#guests);
+    const body = plainBody(await readBody(incoming, this.#guests));
     this.#guests.handleRequest(socket);
     return this.#handler({ method, path, headers, body, ...callerOf(incoming, pages) }, gone);
+  }
+
+  #send(response: ServerResponse, answer: Answer): void {
+    if (response.headersSent || response.destroyed) return;
+    const { status, body } = answer;
+    // A client that does not read must not keep a long answer in memory forever.
+    if (body.length > LONG_ANSWER_BYTES) response.setTimeout(this.#sendMs, () => response.destroy());
+    response.writeHead(status, headersOf(answer, this.#challenge));
+    response.end(allowsBody(status) ? body : undefined);
+  }
+
+  /** Node.js would answer with a status alone. */
+  #refuseUnreadable(error: Error, socket: Duplex): void {
+    const refused = unreadable(codeOf(error));
+    // The refusal must not land in the middle of an earlier answer.
+    if (refused !== undefined && socket.writable && socket.writableLength === 0) {
+      const { status, body } = refusal(refused);
+      const head = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nconnection: close\r\ncache-control: no-store\r\ncontent-type: application/json`;
+      socket.write(Buffer.concat([Buffer.from(`${head}\r\ncontent-length: ${body.length}\r\n\r\n`), body]));
+    }
+    socket.destroy();
   }
 }
 
@@ -292,7 +330,7 @@ const BODIES_FULL = new RequestError(
 async function sendFile(response: ServerResponse, answer: FileAnswer) {
   const { status, headers, bytes, pieces, timeoutMs, givesWay, done } = answer;
   try {
-    response.writeHead(status, { ...headers, "content-length": bytes });
+    response.writeHead(status, { ...NO_STORE, ...headers, "content-length": bytes });
     await pipeline(Readable.from(pieces), response, {
       signal: deadline(givesWay, timeoutMs),
     });
@@ -303,28 +341,19 @@ async function sendFile(response: ServerResponse, answer: FileAnswer) {
   }
 }
 
-function send(
-  response: ServerResponse,
-  { status, body, contentType, location, headers }: Answer,
-  sendTimeoutMs: number,
-): void {
-  if (response.headersSent || response.destroyed) return;
-  // A client that does not read must not keep a long answer in memory forever.
-  if (body.length > LONG_ANSWER_BYTES) response.setTimeout(sendTimeoutMs, () => response.destroy());
-  response.writeHead(status, {
-    ...headers,
-    "content-type": contentType ?? "application/json",
-    "content-length": body.length,
-    ...(location !== undefined && { location }),
-  });
-  response.end(body);
+/** Of TLS 1.2, only the ciphers with forward secrecy and authenticated encryption are allowed. */
+function secureContext({ certificate, privateKey }: TlsIdentity, tlsMin: Listening["tlsMin"]): SecureContextOptions {
+  const identity = { key: privateKey, cert: certificate };
+  return tlsMin === "1.2"
+    ? {
+        ...identity,
+        minVersion: "TLSv1.2",
+        ciphers: "TLS_AES_256_GCM_SHA384:TLS_AES_128_GCM_SHA256:ECDHE+AESGCM:ECDHE+CHACHA20",
+      }
+    : { ...identity, minVersion: "TLSv1.3" };
 }
 
-function secureContext({ certificate, privateKey }: TlsIdentity) {
-  return { key: privateKey, cert: certificate, minVersion: "TLSv1.3" } as const;
-}
-
-function listening(server: Server, { host, port }: { readonly host: string; readonly port: number }): Promise<void> {
+function listening(server: Server, { host, port, problems }: Listening): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once("error", (cause) => {
       const taken = codeOf(cause) === "EADDRINUSE";
@@ -336,7 +365,9 @@ function listening(server: Server, { host, port }: { readonly host: string; read
     server.listen({ host, port }, () => {
       server.removeAllListeners("error");
       // From now on only single connections fail, and those close by themselves.
-      server.on("error", () => {});
+      server
+        .on("error", (cause) => problems?.failed(ACCEPT, cause))
+        .on("secureConnection", () => problems?.worked(ACCEPT));
       resolve();
     });
   });

@@ -6,6 +6,7 @@
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { remoteNetwork, utf8 } from "@sealane/wire";
 import { RequestError } from "../../core/app/errors.js";
+import { methodNotAllowed } from "../../core/app/http.js";
 import type { Answer } from "../../core/app/request.js";
 import { parseTarget } from "../../core/app/routing.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
@@ -45,9 +46,7 @@ export class SnapshotEndpoint {
   async handle(request: Omit<ApiRequest, "body">): Promise<Answer | FileAnswer> {
     const { method } = request;
     const { path, query } = parseTarget(request.path);
-    if (method !== "GET" && method !== "HEAD") {
-      throw new RequestError("method-not-allowed", `This path does not take ${method}.`);
-    }
+    if (method !== "GET" && method !== "HEAD") throw methodNotAllowed(method, ["GET"]);
     return path === PATH ? this.#redirect(query.since) : this.#file(path.slice(PATH.length + 1), request);
   }
 
@@ -65,7 +64,8 @@ export class SnapshotEndpoint {
     const size = parseSnapshotName(name)?.committed === true ? await this.#store.size(name) : undefined;
     if (size === undefined)
       throw new RequestError("not-found", "This node no longer has this snapshot. Ask for the newest one.");
-    const part = rangeIn(asked.range, size);
+    // RFC 9110 §13.1.5: the file has no validator, so this condition is false.
+    const part = asked["if-range"] === undefined ? rangeIn(asked.range, size) : undefined;
     const headers = { "content-type": "application/octet-stream", "accept-ranges": "bytes" };
     if (part === "unsatisfiable") {
       return { status: 416, body: utf8("{}"), headers: { "content-range": `bytes */${size}` } };

@@ -8,6 +8,7 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { RequestError } from "../../core/app/errors.js";
+import { TX_ID_HEADER } from "../../core/app/http.js";
 import type { Answer } from "../../core/app/request.js";
 
 /** Browsers remember a permission for this many seconds. Chromium takes no longer time. */
@@ -27,7 +28,7 @@ export class WebPages {
     if (wrong !== undefined) throw new TypeError(`"${wrong}" is not the origin of a site, as https://app.example.com`);
     this.#origins = new Set(origins);
     this.#permission = {
-      "access-control-allow-methods": "GET, POST, PUT, PATCH, DELETE",
+      "access-control-allow-methods": "GET, HEAD, POST, PUT, PATCH, DELETE",
       "access-control-allow-headers": ["content-type", ...headers.filter((name) => name !== "cookie")].join(", "),
       "access-control-max-age": `${PERMISSION_S}`,
     };
@@ -40,7 +41,9 @@ export class WebPages {
   /** Lets the page read the answer, if it comes from one of the sites. */
   permitReading({ headers: { origin } }: IncomingMessage, response: ServerResponse): void {
     response.setHeader("vary", "origin");
-    if (origin !== undefined && this.allows(origin)) response.setHeader("access-control-allow-origin", origin);
+    if (origin === undefined || !this.allows(origin)) return;
+    response.setHeader("access-control-allow-origin", origin);
+    response.setHeader("access-control-expose-headers", `etag, retry-after, ${TX_ID_HEADER}`);
   }
 
   /**
