@@ -2,13 +2,10 @@
  * Finds nodes that ask to join a service. Only the primary knows such a node until a member votes
  * for it.
  */
-import { type Client, ClientError, connect } from "@sealane/client";
+import { type Client, ClientError } from "@sealane/client";
 import type { NetworkNode, NetworkState } from "@sealane/wire/api";
+import type { Service } from "./connection.js";
 
-/**
- * The primary's published address may be unreachable from here. Then we give up after this time.
- */
-const PRIMARY_TIMEOUT_MS = 5_000;
 /** A joining node repeats its request at least every 5 s. */
 const PATIENCE_MS = 10_000;
 const LOOK_AGAIN_MS = 250;
@@ -17,21 +14,13 @@ const LOOK_AGAIN_MS = 250;
  * Returns the network as the node behind `client` sees it. If the primary can be reached, this
  * includes the nodes that ask to join.
  */
-export async function networkWithJoiners(client: Client, serviceCertificate: string): Promise<NetworkState> {
+export async function networkWithJoiners(client: Client, service: Service): Promise<NetworkState> {
   const [{ nodeId }, network] = await Promise.all([client.state(), client.network()]);
   if (network.primaryApi === null || network.primary === nodeId) return network;
-  const urls = [`https://${network.primaryApi}`];
-  const primary = connect({ urls, serviceCertificate, timeoutMs: PRIMARY_TIMEOUT_MS });
-  try {
-    const joiners = (await primary.network()).nodes.filter(({ status }) => status === "pending");
-    const nodes = new Map<string, NetworkNode>([...network.nodes, ...joiners].map((node) => [node.id, node]));
-    return { ...network, nodes: [...nodes.values()] };
-  } catch (error) {
-    if (error instanceof ClientError) return network;
-    throw error;
-  } finally {
-    primary.close();
-  }
+  const known = await service.askPrimary(network.primaryApi, (primary) => primary.network());
+  const joiners = known?.nodes.filter(({ status }) => status === "pending") ?? [];
+  const nodes = new Map<string, NetworkNode>([...network.nodes, ...joiners].map((node) => [node.id, node]));
+  return { ...network, nodes: [...nodes.values()] };
 }
 
 /**
@@ -51,8 +40,8 @@ export async function untilFound<T>(attempt: () => Promise<T>): Promise<T> {
 }
 
 /** @throws {ClientError} `not-found` if the node is not in the service and does not ask to join. */
-export async function findNode(client: Client, serviceCertificate: string, id: string): Promise<NetworkNode> {
-  const { nodes } = await networkWithJoiners(client, serviceCertificate);
+export async function findNode(client: Client, service: Service, id: string): Promise<NetworkNode> {
+  const { nodes } = await networkWithJoiners(client, service);
   const node = nodes.find((known) => known.id === id);
   if (node !== undefined) return node;
   const message = `No node ${id} asks to join. Start it with "sealane join" and run this command again.`;

@@ -4,7 +4,7 @@
  * any text. All commands run in one shell. Each machine of the page has a network of its own.
  */
 import { spawn, spawnSync } from "node:child_process";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -62,6 +62,18 @@ function stepsIn(page: string): Step[] {
   return steps;
 }
 
+/** Writes the application of the page, beside a package `sealane` that leads to this build. */
+async function writeApplication(dir: string, source: string): Promise<void> {
+  const installed = join(dir, "node_modules", "sealane");
+  await mkdir(installed, { recursive: true });
+  await writeFile(join(installed, "package.json"), JSON.stringify({ exports: { "./*": "./*.mjs" } }));
+  for (const name of ["kv", "node"]) {
+    const built = new URL(`../../../packages/${name}/dist/index.js`, import.meta.url);
+    await writeFile(join(installed, `${name}.mjs`), `export * from ${JSON.stringify(built.href)};`);
+  }
+  await writeFile(join(dir, "ships.mjs"), source);
+}
+
 /** Matches the output of a step. Other output is shown in the failure. */
 function matching({ output }: Step): unknown {
   const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
@@ -75,7 +87,9 @@ test("every command of the operations page prints what the page says", { timeout
   if (!hasNetwork) skip("unshare or ip cannot make a network here. Install util-linux and iproute2, or run as root");
   const dir = await mkdtemp(join(tmpdir(), "sealane-operations-"));
   onTestFinished(() => rm(dir, { recursive: true }));
-  const steps = stepsIn(await readFile(PAGE, "utf8"));
+  const page = await readFile(PAGE, "utf8");
+  const steps = stepsIn(page);
+  await writeApplication(dir, /^```js\n(.*?)^```$/ms.exec(page)?.[1] ?? "");
   const programs = { sealane: `#!/bin/sh\nexec "${process.execPath}" "${MAIN}" "$@"\n`, on: ON };
   for (const [name, text] of Object.entries(programs)) await writeFile(join(dir, name), text, { mode: 0o755 });
   // A command in braces runs in the shell itself, so its variables stay.

@@ -36,6 +36,7 @@ const COMMANDS = [
   "rotate-secret",
   "rotate-service-key",
   "member list",
+  "member pass",
   "member add",
   "member replace",
   "member remove",

@@ -43,7 +43,6 @@ export function addBallot(program: Command, io: Io): void {
     )
     .argument("<ballot-id>", SHOWN_ID, ballotName)
     .option("--digest", "print only the digest that the member signs")
-    .option("--member <file>", "the certificate or public key of the member who signs, in PEM")
     .option("--json", "print the ballot as one JSON line");
   addServiceOptions(show)
     .addHelpText("after", "\nExample:\n  $ sealane ballot show 3f2a91c0d1e2 --service-cert service.pem")

@@ -4,7 +4,7 @@ import { writeJson } from "@sealane/wire/api";
 import type { Command } from "commander";
 import type { Io } from "../io.js";
 import { storedKey } from "../values.js";
-import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
+import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface GetOptions extends ServiceOptions {
   readonly serializable?: boolean;
@@ -19,7 +19,7 @@ export function addGet(program: Command, io: Io): void {
     .argument("<key>", "the record's key", storedKey)
     .option("--serializable", "read from one node, even without a quorum; the value may be outdated")
     .option("--json", "print key, value and transaction id as one JSON line");
-  addServiceOptions(command)
+  addUserOptions(command)
     .addHelpText("after", "\nExample:\n  $ sealane get ship-1 --service-cert service.pem")
     .action(async (key: string, options: GetOptions) => {
       const consistency = options.serializable === true ? "serializable" : "linearizable";

@@ -6,7 +6,7 @@ import { type Command, Option } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { storedKey, txId, wholeNumber } from "../values.js";
-import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
+import { addServiceOptions, addUserOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface RangeFlags extends ServiceOptions {
   readonly from?: number;
@@ -37,7 +37,7 @@ export function addHistory(program: Command, io: Io): void {
     .summary("print the changes of a record")
     .description("Print every committed change of one record: the transaction and the value as JSON.")
     .argument("<key>", "the record's key", storedKey);
-  addServiceOptions(addRangeOptions(key))
+  addUserOptions(addRangeOptions(key))
     .addHelpText(
       "after",
       "\nExample:\n  $ sealane history key ship-1 --newest-first --limit 3 --service-cert service.pem",

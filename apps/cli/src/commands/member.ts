@@ -4,6 +4,7 @@ import { castVote } from "../governance/cast-vote.js";
 import { addVoteOptions, type VoteOptions } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
 import { memberId, wholeNumber } from "../values.js";
+import { addPass } from "./member-pass.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface AddOptions extends VoteOptions {
@@ -105,6 +106,8 @@ export function addMember(program: Command, io: Io): void {
         outcome: () => `any ${count} members with a share can recover the ledger secrets`,
       }),
     );
+
+  addPass(member, io);
 }
 
 function addEncryptionKey(command: Command): Command {

@@ -4,7 +4,7 @@ import { exactJson } from "../append/lines.js";
 import { EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { recordKey } from "../values.js";
-import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
+import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface PutFlags extends ServiceOptions {
   readonly json?: boolean;
@@ -23,7 +23,7 @@ export function addPut(program: Command, io: Io): void {
     .argument("<key>", "the record's key", recordKey)
     .argument("<value>", "the value as JSON", (text) => exactJson(text, "the value", HINT, EXIT_USAGE))
     .option("--json", "print the answer as one JSON line");
-  addServiceOptions(command)
+  addUserOptions(command)
     .addHelpText("after", `\nExample:\n  $ sealane put ship-1 '{"name":"Vega"}' --service-cert service.pem`)
     .action(async (key: string, value: unknown, flags: PutFlags) => {
       const answer = await withService(flags, (client) => client.put(key, value));

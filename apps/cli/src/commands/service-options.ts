@@ -1,22 +1,18 @@
-/** The flags of every command that talks to a service, and the connection to it. */
+/** The flags of every command that talks to a service. `connection.ts` makes the connection. */
 import type { Client } from "@sealane/client";
 import { type Command, Option } from "commander";
-import type { CertificateFile } from "../inputs.js";
-import { collect, nodeUrl, wholeNumber } from "../values.js";
+import type { Service, ServiceOptions } from "../connection.js";
+import { duration } from "../durations.js";
+import { collect, nodeUrl } from "../values.js";
 
-export interface ServiceOptions {
-  readonly url?: readonly string[];
-  readonly serviceCert: string;
-  readonly timeout: number;
-  readonly clientCert?: string;
-  readonly clientKey?: string;
-}
+export type { ServiceOptions };
 
 const URL_DEFAULT = "https://127.0.0.1:8001";
 const TIMEOUT_MS_DEFAULT = 30_000;
 const TIMEOUT_MS_MAX = 3_600_000;
 
-export function addServiceOptions(command: Command): Command {
+/** Adds the flags of a command that uses the application. */
+export function addUserOptions(command: Command): Command {
   return command
     .addOption(
       new Option("--url <url>", `a node's address; repeat it to use several nodes (default: "${URL_DEFAULT}")`)
@@ -26,9 +22,32 @@ export function addServiceOptions(command: Command): Command {
     .addOption(
       serviceCertOption("the service certificate in PEM; the command trusts only its nodes").makeOptionMandatory(),
     )
-    .option("--client-cert <file>", "a certificate in PEM that proves who you are, such as a member's")
-    .option("--client-key <file>", "the private key of that certificate, in PEM")
+    .option("--client-cert <file>", "a certificate that proves who you are")
+    .option("--client-key <file>", "the private key of that certificate")
+    .option("--user-api-key <file>", "a file with the API key that proves who you are")
+    .option("--user-token <file>", "a file with a token of your identity provider")
     .addOption(timeoutOption("give up on a request after this time, including all retries"));
+}
+
+/** Adds the flags of a command that looks into the service, as members may always do. */
+export function addServiceOptions(command: Command): Command {
+  addMemberOptions(command).option("--member-pass <file>", "a file with a pass from `sealane member pass`");
+  return addUserOptions(command);
+}
+
+export function addMemberOptions(command: Command): Command {
+  return command
+    .option("--member-key <file>", "a member's private key")
+    .option("--member <file>", "the member's certificate or public key, if the private key is elsewhere")
+    .option("--sign-with <command>", "a command that signs: it gets the digest on stdin and prints the signature")
+    .hook("preAction", () => preferTypedKey(command));
+}
+
+/** A key from the environment gives way to one on the command line. */
+function preferTypedKey(command: Command): void {
+  const ways = ["memberKey", "signWith"];
+  const others = ways.filter((name) => command.getOptionValueSource(name) !== "cli");
+  if (others.length < ways.length) for (const name of others) command.setOptionValue(name, undefined);
 }
 
 export function serviceCertOption(description: string): Option {
@@ -36,38 +55,16 @@ export function serviceCertOption(description: string): Option {
 }
 
 export function timeoutOption(description: string): Option {
-  return new Option("--timeout <ms>", description)
-    .argParser(wholeNumber(1, TIMEOUT_MS_MAX))
-    .default(TIMEOUT_MS_DEFAULT);
+  return new Option("--timeout <duration>", description)
+    .argParser(duration(1, TIMEOUT_MS_MAX))
+    .default(TIMEOUT_MS_DEFAULT, "30s");
 }
 
 /** Connects as the flags say, runs `work`, and closes the connection. */
 export async function withService<T>(
   options: ServiceOptions,
-  work: (client: Client, service: CertificateFile) => Promise<T>,
+  work: (client: Client, service: Service) => Promise<T>,
 ): Promise<T> {
-  const { nativeSuite, readCertificate } = await import("../inputs.js");
-  const service = await readCertificate(nativeSuite, options.serviceCert, "the service certificate");
-  const { connect } = await import("@sealane/client");
-  const { url: urls = [URL_DEFAULT], timeout: timeoutMs } = options;
-  const clientCertificate = await clientCertificateOf(options);
-  const client = connect({ urls, serviceCertificate: service.pem, timeoutMs, clientCertificate, numbers: "exact" });
-  try {
-    return await work(client, service);
-  } finally {
-    client.close();
-  }
-}
-
-async function clientCertificateOf({ clientCert, clientKey }: ServiceOptions) {
-  if (clientCert === undefined && clientKey === undefined) return undefined;
-  const { CliError, EXIT_USAGE } = await import("../cli-error.js");
-  if (clientCert === undefined || clientKey === undefined) {
-    throw new CliError("--client-cert and --client-key belong together: give both", { exitCode: EXIT_USAGE });
-  }
-  const { readText } = await import("../inputs.js");
-  return {
-    certificate: await readText(clientCert, "your certificate"),
-    privateKey: await readText(clientKey, "your private key"),
-  };
+  const { withConnection } = await import("../connection.js");
+  return withConnection(options.url ?? [URL_DEFAULT], options, work);
 }

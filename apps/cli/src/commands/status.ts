@@ -33,8 +33,9 @@ export function addStatus(program: Command, io: Io): void {
     .addHelpText("after", "\nExample:\n  $ sealane status --url https://127.0.0.1:8002 --service-cert service.pem")
     .action(async (options: StatusOptions) => {
       const { networkWithJoiners } = await import("../joining-nodes.js");
-      const { node, network, upgrade, pem } = await withService(options, async (client, { pem }) => {
-        const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, pem)]);
+      const { node, network, upgrade, pem } = await withService(options, async (client, service) => {
+        const { pem } = service;
+        const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
         return { node, network, upgrade: standingOf(node).canCommit ? await upgradeOf(client) : undefined, pem };
       });
       const { endingCertificate, isCurrentService, NEW_SERVICE_KEY } = await import("../governance/preview.js");

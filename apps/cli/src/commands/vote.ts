@@ -27,10 +27,10 @@ export function addTrust(program: Command, io: Io): void {
     .addHelpText("after", `\nExample:\n  $ sealane trust 3f…e1 ${EXAMPLE_FLAGS}`)
     .action((node: NodeId, options: VoteOptions & { readonly spare?: true }) =>
       castVote(io, options, {
-        action: async (client, serviceCertificate) => {
+        action: async (client, service) => {
           const { findNode } = await import("../joining-nodes.js");
           const { parseAddress } = await import("@sealane/wire");
-          const { apiAddress } = await findNode(client, serviceCertificate, node);
+          const { apiAddress } = await findNode(client, service, node);
           const type = options.spare ? "trust-spare" : "trust-node";
           return { type, nodeId: node, host: parseAddress(apiAddress).host };
         },
@@ -116,9 +116,9 @@ export function addRotateServiceKey(program: Command, io: Io): void {
     .addHelpText("after", `\nExample:\n  $ sealane rotate-service-key ${EXAMPLE_FLAGS}`)
     .action((options: VoteOptions) =>
       castVote(io, options, {
-        action: async (_client, serviceCertificate) => {
+        action: async (_client, { pem }) => {
           const { serviceIdOf } = await import("../governance/preview.js");
-          return { type: "rotate-service-key", current: serviceIdOf(serviceCertificate) };
+          return { type: "rotate-service-key", current: serviceIdOf(pem) };
         },
         outcome: () => "the service has a new key. Give the new service.pem from a node's directory to all clients",
       }),

@@ -1,21 +1,18 @@
 /** Warns of a change of nodes that the service would refuse, because too few nodes answer. */
-import { type Client, ClientError } from "@sealane/client";
+import type { Client } from "@sealane/client";
 import { countsForMajorities, type GovernanceAction, type NodeState, standingOf } from "@sealane/wire/api";
-import { type ServiceOptions, withService } from "../commands/service-options.js";
-
-/** The primary's published address may be unreachable from here. */
-const PRIMARY_TIMEOUT_MS = 5_000;
+import type { Service } from "../connection.js";
 
 /** @returns undefined if there is nothing to say. */
 export async function majorityWarning(
   client: Client,
-  options: ServiceOptions,
+  service: Service,
   action: GovernanceAction,
 ): Promise<string | undefined> {
   if (action.type !== "remove-node" && action.type !== "trust-spare") return undefined;
   const own = await client.state();
   if (!own.nodes.some((node) => node.id === action.nodeId && countsForMajorities(node))) return undefined;
-  const state = own.role === "primary" ? own : await stateOfPrimary(own, options);
+  const state = own.role === "primary" ? own : await stateOfPrimary(own, service);
   if (state?.role !== "primary") {
     return "the primary did not say which nodes answer. Check with `sealane status` that the others can do without this node";
   }
@@ -27,14 +24,7 @@ export async function majorityWarning(
 }
 
 /** Only the primary hears from all nodes. */
-async function stateOfPrimary({ primary, nodes }: NodeState, options: ServiceOptions): Promise<NodeState | undefined> {
+async function stateOfPrimary({ primary, nodes }: NodeState, service: Service): Promise<NodeState | undefined> {
   const address = nodes.find(({ id }) => id === primary)?.apiAddress;
-  if (address === undefined) return undefined;
-  const timeout = Math.min(options.timeout, PRIMARY_TIMEOUT_MS);
-  try {
-    return await withService({ ...options, url: [`https://${address}`], timeout }, (client) => client.state());
-  } catch (error) {
-    if (error instanceof ClientError) return undefined;
-    throw error;
-  }
+  return address === undefined ? undefined : service.askPrimary(address, (client) => client.state());
 }

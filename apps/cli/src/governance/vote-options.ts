@@ -4,6 +4,7 @@ import type { GovernanceAction } from "@sealane/wire/api";
 import { type Command, InvalidArgumentError } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { addServiceOptions, type ServiceOptions } from "../commands/service-options.js";
+import type { Service } from "../connection.js";
 import type { SignerOptions } from "./signer.js";
 
 export interface VoteOptions extends ServiceOptions, SignerOptions {
@@ -15,7 +16,7 @@ export interface VoteOptions extends ServiceOptions, SignerOptions {
 
 export interface Vote {
   /** Returns the action of the ballot, which may depend on the state of the service. */
-  action(client: Client, serviceCertificate: string): Promise<GovernanceAction>;
+  action(client: Client, service: Service): Promise<GovernanceAction>;
   /** Says what has changed once enough members have voted. */
   outcome(action: GovernanceAction): string;
 }
@@ -28,24 +29,40 @@ export function addVoteOptions(command: Command): Command {
 }
 
 export function addSignerOptions(command: Command): Command {
-  command
-    .option("--member-key <file>", "a member's private key in PEM")
-    .option("--member <file>", "the member's certificate or public key in PEM, if the private key is elsewhere")
-    .option("--sign-with <command>", "a command that signs: it gets the digest on stdin and prints the signature")
+  return addSigningOptions(addServiceOptions(command)).option("--json", "print the answer as one JSON line");
+}
+
+/** Adds the flags for a key on another machine, and demands one way to sign. */
+export function addSigningOptions(command: Command): Command {
+  return command
     .option("--digest", "print the digest that the member signs, and send nothing")
     .option("--signature <file>", "the signature of such a digest")
     .option("--signed-at <time>", "the time that came with the digest", time)
-    .option("--json", "print the answer as one JSON line")
-    .hook("preAction", () => checkSigner(command.opts<VoteOptions>()));
-  return addServiceOptions(command);
+    .hook("preAction", () => checkSigner(command));
 }
 
 /** @throws {CliError} unless the options say in exactly one way how to sign. */
-function checkSigner({ digest, preview, memberKey, signWith, signature }: VoteOptions): void {
+function checkSigner(command: Command): void {
+  const { digest, preview, signature, signedAt } = command.opts<VoteOptions>();
   if (digest === true || preview === true) return;
-  if ([memberKey, signWith, signature].filter((given) => given !== undefined).length === 1) return;
-  const message = "give one of --member-key, --sign-with and --signature, so that the ballot can be signed";
-  throw new CliError(message, { exitCode: EXIT_USAGE });
+  const given = ["memberKey", "signWith", "signature"].filter((name) => command.getOptionValue(name) !== undefined);
+  const typed = given.filter((name) => command.getOptionValueSource(name) === "cli");
+  if ((typed.length > 0 ? typed : given).length !== 1) {
+    throw usage("give one of --member-key, --sign-with and --signature, so that the member can sign");
+  }
+  if (signature !== undefined && signedAt === undefined) {
+    throw usage("--signed-at is missing. Give the time that was printed with the digest");
+  }
+}
+
+/** With `--signature`, a key from the environment only proves who asks. It does not sign. */
+export function signerIn<Options extends SignerOptions>(options: Options): Omit<Options, "memberKey" | "signWith"> {
+  const { memberKey, signWith, ...others } = options;
+  return options.signature === undefined ? options : others;
+}
+
+function usage(message: string): CliError {
+  return new CliError(message, { exitCode: EXIT_USAGE });
 }
 
 /** A time as `Date.toISOString` writes it. @returns ms since 1970. */

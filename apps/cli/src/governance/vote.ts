@@ -1,8 +1,8 @@
 /** Casts a member's vote as the flags say, or shows what the vote would change. */
 import type { Client } from "@sealane/client";
-import { hex } from "@sealane/wire";
 import { actionName, type Ballot, type GovernanceAction } from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
+import type { Service } from "../connection.js";
 import type { CertificateFile } from "../inputs.js";
 import type { Io } from "../io.js";
 import { untilFound } from "../joining-nodes.js";
@@ -16,28 +16,29 @@ import {
   moreMembers,
   NEW_SERVICE_KEY,
 } from "./preview.js";
+import { printDigest } from "./print-digest.js";
 import { digestOf, type Signer, withSigner } from "./signer.js";
-import type { Vote, VoteOptions } from "./vote-options.js";
+import { signerIn, type Vote, type VoteOptions } from "./vote-options.js";
 
 export async function vote(
   io: Io,
   options: VoteOptions,
   client: Client,
-  service: CertificateFile,
+  service: Service,
   { action: actionNow, outcome }: Vote,
 ): Promise<void> {
   if (options.preview === true || options.digest === true) {
     await requireCurrentCertificate(client, service);
-    const action = await actionNow(client, service.pem);
-    if (options.digest === true) await printDigest(io, options, service, action);
-    else await printPreview(io, options, client, action);
+    const action = await actionNow(client, service);
+    if (options.digest === true) await printBallotDigest(io, options, service, action);
+    else await printPreview(io, service, client, action);
     return;
   }
-  const [answer, action] = await withSigner(options, service.certificate, async (signer) => {
+  const [answer, action] = await withSigner(signerIn(options), service.certificate, async (signer) => {
     await requireCurrentCertificate(client, service);
     const sign = once(signer, options.withdraw);
     return untilFound(async () => {
-      const action = await actionNow(client, service.pem);
+      const action = await actionNow(client, service);
       return [await client.ballot(await sign(action)), action] as const;
     });
   });
@@ -71,16 +72,15 @@ async function nextStep(client: Client, action: GovernanceAction): Promise<strin
   return `${moreMembers(missing)} must sign within 7 days${guest}. They run: sealane ballot sign ${ballotId(action)}`;
 }
 
-async function printPreview(io: Io, options: VoteOptions, client: Client, action: GovernanceAction): Promise<void> {
+async function printPreview(io: Io, service: Service, client: Client, action: GovernanceAction): Promise<void> {
   const state = await client.governance();
   await io.printLine(`this vote is to ${changeText(action, state)}`);
   for (const line of effectLines(action, state)) await io.printLine(`  ${line}`);
-  const warning = await majorityWarning(client, options, action);
+  const warning = await majorityWarning(client, service, action);
   if (warning !== undefined) await io.printLine(`  warning:   ${warning}`);
 }
 
-/** The digest goes to stdout, so that a script can hand it on. */
-async function printDigest(
+async function printBallotDigest(
   io: Io,
   options: VoteOptions,
   service: CertificateFile,
@@ -88,10 +88,5 @@ async function printDigest(
 ): Promise<void> {
   const signedAtMs = options.signedAt ?? Date.now();
   const ballot = { action, signedAtMs, ...(options.withdraw === true && { withdrawn: true as const }) };
-  const { digest, hash } = await digestOf(options, service.certificate, ballot);
-  await io.printLine(hex(digest));
-  io.warnLine(
-    `sealane: sign this ${hash} digest with the key of ${options.member}, and store the signature in a file. Then run the same command ` +
-      `with --signature FILE --signed-at ${new Date(signedAtMs).toISOString()} instead of --digest.`,
-  );
+  await printDigest(io, await digestOf(options, service.certificate, ballot), options.member, signedAtMs);
 }

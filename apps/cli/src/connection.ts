@@ -1,0 +1,124 @@
+/** Connects a command to a service, with the proof of who asks that its flags name. */
+import { type Client, ClientError, type ConnectOptions, connect } from "@sealane/client";
+import { shownPath } from "@sealane/crypto/files";
+import { CliError, EXIT_USAGE } from "./cli-error.js";
+import { durationText } from "./durations.js";
+import { type CertificateFile, nativeSuite, readCertificate, readClientCertificate, readText } from "./inputs.js";
+import { sentenceOf } from "./sentence.js";
+
+export interface ServiceOptions {
+  readonly url?: readonly string[];
+  readonly serviceCert: string;
+  readonly timeout: number;
+  readonly clientCert?: string;
+  readonly clientKey?: string;
+  readonly userApiKey?: string;
+  readonly userToken?: string;
+  readonly memberKey?: string;
+  readonly member?: string;
+  readonly signWith?: string;
+  readonly memberPass?: string;
+}
+
+export interface Service extends CertificateFile {
+  /**
+   * Asks the primary at its published address, with the same proof.
+   * @returns undefined if it gives no answer. That address may be unreachable from here.
+   */
+  askPrimary<T>(address: string, ask: (client: Client) => Promise<T>): Promise<T | undefined>;
+}
+
+const PRIMARY_TIMEOUT_MS = 5_000;
+/** The pass of a command stays in its memory. A day outlasts a wrong clock and a long watch. */
+const PASS_MS = 86_400_000;
+const NO_PROOF =
+  "this service answers only those who prove who they are. A member adds --member-key, or --sign-with and --member. " +
+  "A user adds --user-api-key, --user-token, or --client-cert and --client-key";
+
+/** @throws {CliError} for wrong flags or files, and what `work` throws. */
+export async function withConnection<T>(
+  urls: readonly string[],
+  options: ServiceOptions,
+  work: (client: Client, service: Service) => Promise<T>,
+): Promise<T> {
+  const file = await readCertificate(nativeSuite, options.serviceCert, "the service certificate");
+  const headers = await headersOf(options);
+  const clientCertificate = await clientCertificateOf(options);
+  const common = { serviceCertificate: file.pem, clientCertificate, headers: () => headers, numbers: "exact" } as const;
+  const askPrimary: Service["askPrimary"] = (address, ask) => {
+    const timeoutMs = Math.min(options.timeout, PRIMARY_TIMEOUT_MS);
+    return using({ ...common, urls: [`https://${address}`], timeoutMs }, ask).catch((error: unknown) => {
+      if (error instanceof ClientError) return undefined;
+      throw error;
+    });
+  };
+  const run = async (client: Client): Promise<T> => {
+    // A token may ask for a PIN for each signature, so the key signs a pass only if it must.
+    const canSign = options.memberKey !== undefined || options.signWith !== undefined;
+    if (canSign && (await isShutOut(client))) {
+      const { signedPass } = await import("./governance/pass.js");
+      headers["member-pass"] = await signedPass(options, file.certificate, Date.now() + PASS_MS);
+    }
+    return work(client, { ...file, askPrimary });
+  };
+  try {
+    return await using({ ...common, urls, timeoutMs: options.timeout }, run);
+  } catch (cause) {
+    const hasProof = clientCertificate !== undefined || Object.keys(headers).length > 0;
+    if (!hasProof && isRefusal(cause, "unauthenticated")) throw new CliError(NO_PROOF, { cause });
+    if (!isRefusal(cause, "timeout")) throw cause;
+    throw new CliError(`${sentenceOf(cause)} The command has waited ${durationText(options.timeout)} (--timeout)`, {
+      cause,
+    });
+  }
+}
+
+async function using<T>(options: ConnectOptions, work: (client: Client) => Promise<T>): Promise<T> {
+  const client = connect(options);
+  try {
+    return await work(client);
+  } finally {
+    client.close();
+  }
+}
+
+async function isShutOut(client: Client): Promise<boolean> {
+  try {
+    await client.network();
+    return false;
+  } catch (error) {
+    if (isRefusal(error, "unauthenticated") || isRefusal(error, "forbidden")) return true;
+    throw error;
+  }
+}
+
+function isRefusal(error: unknown, code: ClientError["code"]): boolean {
+  return error instanceof ClientError && error.code === code;
+}
+
+async function headersOf({ userApiKey, userToken, memberPass }: ServiceOptions): Promise<Record<string, string>> {
+  return {
+    ...(userApiKey !== undefined && { "x-api-key": await readLine(userApiKey, "an API key") }),
+    ...(userToken !== undefined && {
+      authorization: `Bearer ${(await readLine(userToken, "a token")).replace(/^Bearer +/i, "")}`,
+    }),
+    ...(memberPass !== undefined && { "member-pass": await readLine(memberPass, "a member's pass") }),
+  };
+}
+
+async function readLine(path: string, what: string): Promise<string> {
+  const line = (await readText(path, what)).trim();
+  if (/^[ -~]+$/.test(line)) return line;
+  throw new CliError(`${shownPath(path)} is not ${what}: expected one line in ASCII`);
+}
+
+async function clientCertificateOf({
+  clientCert,
+  clientKey,
+}: ServiceOptions): Promise<ConnectOptions["clientCertificate"]> {
+  if (clientCert === undefined && clientKey === undefined) return undefined;
+  if (clientCert === undefined || clientKey === undefined) {
+    throw new CliError("--client-cert and --client-key belong together: give both", { exitCode: EXIT_USAGE });
+  }
+  return readClientCertificate(clientCert, clientKey);
+}
