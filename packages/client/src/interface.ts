@@ -68,6 +68,8 @@ export interface ConnectOptions {
 export interface ClientCertificate {
   readonly certificate: string;
   readonly privateKey: string;
+  /** For an encrypted key. */
+  readonly passphrase?: string | undefined;
 }
 
 /** What a request consists of, besides its method and path. */

@@ -66,7 +66,7 @@ describe("client.receipt", () => {
     const otherCertificate = pemEncode("CERTIFICATE", other.certificate);
     expect(await codeOf(good, "2.1", { serviceCertificate: otherCertificate })).toBe("bad-receipt");
     expect(await codeOf(good, "2.1", { claims: utf8("other claims") })).toBe("bad-receipt");
-    expect(await codeOf(good, "2.1", { serviceCertificate: "no certificate" })).toBe("bad-receipt");
+    expect(await codeOf(good, "2.1", { serviceCertificate: "no certificate" })).toBe("malformed");
     expect(await codeOf(clientOf({ [JSON_PATH]: "{}" }), "2.1")).toBe("bad-receipt");
     expect(await codeOf(clientOf({ [JSON_PATH]: new Uint8Array(0) }), "2.1")).toBe("bad-receipt");
     // This receipt is valid, but it belongs to another transaction.

@@ -1,13 +1,11 @@
 /** Connections in Node: `ws` for sessions, and undici for `fetch`. Both trust one certificate. */
 import type { Socket } from "node:net";
-import { createSecureContext } from "node:tls";
 import { SESSION_PROTOCOL } from "@sealane/wire/session";
 import type { Agent } from "undici";
 import { WebSocket } from "ws";
 import type { Fetch, OpenSocket, Platform } from "../carriers/platform.js";
-import { malformed } from "../errors.js";
 import type { ConnectOptions } from "../interface.js";
-import { checkHost, distrust } from "./certificates.js";
+import { checkHost, distrust, tlsCertificates } from "./certificates.js";
 
 /** Enough for a record of 1 MiB in escaped JSON, and for the state of a thousand nodes. */
 const ANSWER_BYTES_MAX = 8 * 1024 * 1024;
@@ -17,23 +15,14 @@ const CLOSE_TIMEOUT_MS = 1_000;
 /** Without sessions, each connection carries one request at a time. */
 const CONNECTIONS_MAX = 16;
 
-/** @throws {ClientError} `malformed` when TLS cannot use the client's certificate. */
-export function nodePlatform({ serviceCertificate, clientCertificate, fetch: ownFetch }: ConnectOptions): Platform {
+/** @throws {ClientError} `malformed` when a certificate or the key is invalid. */
+export function nodePlatform(options: ConnectOptions): Platform {
   const tls = {
     minVersion: "TLSv1.3",
     checkServerIdentity: checkHost,
-    ...(serviceCertificate !== undefined && { ca: serviceCertificate }),
-    ...(clientCertificate && { cert: clientCertificate.certificate, key: clientCertificate.privateKey }),
+    // A `fetch` of the caller makes its own connections.
+    ...(options.fetch === undefined && tlsCertificates(options)),
   } as const;
-  try {
-    // Otherwise each connection would fail, as if no node could be reached.
-    if (clientCertificate && ownFetch === undefined) createSecureContext(tls);
-  } catch (cause) {
-    throw malformed(
-      "TLS cannot use `clientCertificate`. Pass a certificate and its unencrypted key, both as PEM",
-      cause,
-    );
-  }
   let agent: Agent | undefined;
   const fetch: Fetch = async (url, init) => {
     // Most programs need only sessions, and undici takes a while to load.
