@@ -81,7 +81,7 @@ test("a file that is mended after a typo has each line in the ledger once", asyn
 
 test.each([
   ["bytes", (more: number) => JSON.stringify("a".repeat(1024 * 1024 - 2 + more))],
-  ["values", (more: number) => JSON.stringify(Array(32_765 + more).fill(0))],
+  ["values", (more: number) => JSON.stringify(Array(131_069 + more).fill(0))],
 ])("nothing is sent after a line with more %s than a node takes", async (prefix, line) => {
   const { code, err } = await append(prefix, ["1", line(0), line(1), "4", "5"].join("\n"));
   expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(/line 3 .* before it: 2\./) });

@@ -136,7 +136,7 @@ export class ServiceClient implements Client {
     const query = [...(options.commit === "async" ? ["commit=async"] : []), ...conditionOf(options.if)].join("&");
     const path = recordPath(recordKey(key)) + (query === "" ? "" : `?${query}`);
     const text = jsonText(value);
-    const question = write("PUT", path, `{"value":${text}}`, readPutAnswer);
+    const question = write("PUT", path, `{"value":${text}}`, json(parsePutAnswer));
     return this.#writer.write(question, deadline, async (txId, status, wasRepeated) => {
       if (!wasRepeated) return { txId, status, created: false };
       const { results } = await batchAnswerOf(
@@ -181,7 +181,7 @@ export class ServiceClient implements Client {
       const { done } = await this.history(key, { ...this.#restOf(deadline), from: seqno, to: seqno }).next();
       return { txId, status, removed: !done };
     };
-    return (await this.#writer.write(write("DELETE", path, "", readRemoved), deadline, lost)).removed;
+    return (await this.#writer.write(write("DELETE", path, "", json(parseRemoveAnswer)), deadline, lost)).removed;
   }
 
   async *list({ prefix, after, order, ...options }: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
@@ -230,29 +230,29 @@ export class ServiceClient implements Client {
   }
 
   entries(options: RangeOptions = {}): AsyncGenerator<HistoricalEntry, void, undefined> {
-    return pages("/tx", options, this.#book(readEntries, options), ({ entries }) => entries);
+    return pages("/tx", options, this.#book(json(parseEntriesPage), options), ({ entries }) => entries);
   }
 
   async entry(txId: string, options: CallOptions = {}): Promise<HistoricalEntry> {
-    const entry = await this.#get(`/tx/${txIdText(txId)}/entry`, readEntry, options);
+    const entry = await this.#get(`/tx/${txIdText(txId)}/entry`, json(parseHistoricalEntry), options);
     if (entry.txId === txId) return entry;
     throw new ClientError("bad-answer", `a node sent the entry of ${entry.txId}, not of ${txId}`, { retryable: false });
   }
 
   async state(options: CallOptions = {}): Promise<NodeState> {
-    return this.#get("/node/state", readNodeState, options);
+    return this.#get("/node/state", json(parseNodeState), options);
   }
 
   async network(options: CallOptions = {}): Promise<NetworkState> {
-    return this.#get("/node/network", readNetworkState, options);
+    return this.#get("/node/network", json(parseNetworkState), options);
   }
 
   async governance(options: CallOptions = {}): Promise<GovernanceState> {
-    return this.#get("/governance", readGovernanceState, options);
+    return this.#get("/governance", json(parseGovernanceState), options);
   }
 
   async ballot(ballot: Ballot, options: CallOptions = {}): Promise<BallotAnswer> {
-    const question = write("POST", "/governance/ballots", jsonText(ballot), readBallotAnswer);
+    const question = write("POST", "/governance/ballots", jsonText(ballot), json(parseBallotAnswer));
     return this.#writer.write(question, this.#deadline(options));
   }
 
@@ -286,15 +286,6 @@ export class ServiceClient implements Client {
 function json<T>(parse: (value: unknown) => T): (reply: Reply) => T {
   return ({ body }) => parse(parseJson(body));
 }
-
-const readPutAnswer = json(parsePutAnswer);
-const readRemoved = json(parseRemoveAnswer);
-const readEntries = json(parseEntriesPage);
-const readEntry = json(parseHistoricalEntry);
-const readNodeState = json(parseNodeState);
-const readNetworkState = json(parseNetworkState);
-const readGovernanceState = json(parseGovernanceState);
-const readBallotAnswer = json(parseBallotAnswer);
 
 /** HTTP allows no body with 204 and 205. A session still carries it. */
 function hasBody({ status, body }: Reply): boolean {

@@ -259,8 +259,7 @@ function readAnswer<T>({ read }: Question<T>, origin: string, reply: Reply): T {
   try {
     return read(reply);
   } catch (cause) {
-    // JSON that nests too deep overflows the stack.
-    if (!(cause instanceof WireError || cause instanceof RangeError)) throw cause;
+    if (!(cause instanceof WireError)) throw cause;
     const message = `${origin} sent an invalid answer: ${cause.message}`;
     throw new ClientError("bad-answer", message, { retryable: false, status: reply.status, cause });
   }

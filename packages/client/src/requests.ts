@@ -37,7 +37,7 @@ export function write<T>(
 export function requestTo(endpoint: string, { params, query, headers, body }: CallRequest): Request {
   const [method = "", pattern = "", ...rest] = `${endpoint}`.split(" ");
   if (rest.length > 0 || LEADS_ELSEWHERE.test(pattern)) {
-    throw malformed('an endpoint has the form "METHOD /path/:name". Pass the parts that change in `params`');
+    throw malformed('an endpoint has the form "METHOD /path/:name"');
   }
   const parts = pattern.split("/").map((part) => {
     if (!part.startsWith(":")) return part;
@@ -112,26 +112,24 @@ export function txIdText(txId: string): string {
   }
 }
 
-/** Programs without types also pass a `Map`, `Headers` or `URLSearchParams`, or a promise. */
-function entriesOf(given: unknown, what: string): (readonly [string, unknown])[] {
-  const all = Object(given ?? {});
-  if (typeof all.then === "function" || typeof given === "string") throw malformed(`\`${what}\` must be an object`);
-  if (!(Symbol.iterator in all)) return Object.entries(all);
-  return Array.from(all, (pair: unknown) => [textOf(Object(pair)[0], what), Object(pair)[1]]);
+/** A promise, a `Map` or `Headers` would look empty. */
+function entriesOf(given: unknown, what: string): [string, unknown][] {
+  const all = Object(given);
+  if (all instanceof Promise || all[Symbol.iterator]) throw malformed(`\`${what}\` must be a plain object`);
+  return Object.entries(all);
 }
 
+/** Programs without types also pass numbers, or an object that knows its text, such as an id. */
 function textOf(value: unknown, name: string): string {
-  if (/^(string|number|bigint|boolean)$/.test(typeof value)) return `${value}`;
-  // A class can say what its text is, as `URL` and `Decimal` do.
-  const { toString: own } = Object(value);
-  if (typeof value === "object" && typeof own === "function" && own !== Object.prototype.toString)
-    return own.call(value);
-  throw malformed(`"${name}" must be a text`);
+  const text = Object(value).toString?.();
+  if (typeof value !== "string" && (text === undefined || text.startsWith("[object ")))
+    throw malformed(`"${name}" must be a text`);
+  return text;
 }
 
 function escaped(value: unknown, name: string): string {
   const text = textOf(value, name);
-  if (/\p{Cs}/u.test(text)) throw malformed(`"${name}" has half of a surrogate pair, which UTF-8 cannot represent`);
+  if (/\p{Cs}/u.test(text)) throw malformed(`"${name}" is not well-formed Unicode`);
   // `fetch` would escape the quote, and a redirect must name the path that the client asked for.
   return encodeURIComponent(text).replaceAll("'", "%27");
 }

@@ -1,4 +1,5 @@
 /** Keys, numbers, users and conditions as other programs send them. */
+import { pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { json, map, utf8Text } from "@sealane/kv";
 import { fromUtf8, hex, utf8 } from "@sealane/wire";
@@ -6,15 +7,17 @@ import type { User } from "@sealane/wire/api";
 import { describe, expect, it } from "vitest";
 import * as yup from "yup";
 import { z } from "zod";
+import { type Member, readMember } from "../src/core/index.js";
 import type { CoreConfig } from "../src/core/state/config.js";
 import { apiKey, authenticated, defineApp, everyone, jwt, putUser, read, write } from "../src/index.js";
 import { LoneCore } from "./lone-core.js";
+import { selfSigned, signedBy } from "./support.js";
 
 /** A service in which nodes of 0.2.0 may take part. */
 const BEFORE = { release: { name: "0.2.0", formats: 2 } };
 
-function service(config: Partial<CoreConfig> = {}) {
-  const lone = new LoneCore({}, undefined, undefined, config);
+function service(config: Partial<CoreConfig> = {}, members: readonly Member[] = []) {
+  const lone = new LoneCore({}, { type: "new", members }, undefined, config);
   lone.settle();
   function ask(target: string, body = "", headers: Record<string, string> = {}) {
     const [method = "", path = ""] = target.split(" ");
@@ -194,6 +197,17 @@ describe("users", () => {
     ask.lone.settle();
     expect([add(ask, "grace@example.org", "g"), me("a").status]).toEqual([409, 401]);
     expect(me("z").json).toEqual({ id: "Zoë@example.com", roles: ["admin:read"] });
+  });
+
+  it("are in no ballot that 0.2.0 cannot read, until the service uses formats 3", () => {
+    const key = suite.generateKeyPair("P-384");
+    const old = service(BEFORE, [readMember(suite, selfSigned(key).cert)]);
+    old.lone.core.handle({ type: "clock", wallMs: Date.now() }, 0);
+    const node = { serviceCertificate: pemEncode("CERTIFICATE", old.lone.service.certificate) };
+    const remove = (userId: string) =>
+      old("POST /governance/ballots", JSON.stringify(signedBy(key, { type: "remove-user", userId }, { node })));
+    expect(remove("ada@example.org").text).toContain("shows formats 3");
+    expect(remove("ada").status).toBe(200);
   });
 
   it("get no role that 0.2.0 cannot read, until the service uses formats 3", () => {

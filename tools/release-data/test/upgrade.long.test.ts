@@ -63,6 +63,11 @@ test.each(RELEASES.filter((each) => each !== FIRST_RELEASE))(
 
     await replace(second, TODAY); // a backup of an earlier primary
     await replace(first, TODAY); // the primary
+    // No node takes what the earlier release could not read.
+    for (const client of clients.slice(urls.length)) {
+      await expect(client.put("Zoë", 1)).rejects.toMatchObject({ code: "malformed" });
+      await expect(client.put("id", 2n ** 63n)).rejects.toMatchObject({ code: "malformed" });
+    }
     await replace(second, earlier); // a node can go back
     await replace(third, TODAY);
     await replace(second, TODAY);

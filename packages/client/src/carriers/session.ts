@@ -75,17 +75,13 @@ export class Session implements Holder {
   constructor(config: SessionConfig) {
     this.#config = config;
     const { origin, clock, openSocket } = config;
+    this.#socket = openSocket(origin.replace("http", "ws") + SESSION_PATH, {
+      opened: () => this.#handleOpen(),
+      received: (bytes) => this.#handleMessage(bytes),
+      closed: (end) => this.#end(end),
+    });
+    // This comes last, so that no timer is left if there is no socket.
     this.#cancelTimer = clock.after(OPEN_TIMEOUT_MS, () => this.#handleSilence(), true);
-    try {
-      this.#socket = openSocket(origin.replace("http", "ws") + SESSION_PATH, {
-        opened: () => this.#handleOpen(),
-        received: (bytes) => this.#handleMessage(bytes),
-        closed: (end) => this.#end(end),
-      });
-    } catch (error) {
-      this.#cancelTimer();
-      throw error;
-    }
   }
 
   carry(attempt: Attempt): void {

@@ -183,6 +183,9 @@ export function decoders(world: LoneCore): Target[] {
     text("fromBase64", [wire.base64(some(90))], wire.fromBase64),
     bytes("fromUtf8", [utf8("Wega, Véga, 織女星")], wire.fromUtf8),
     request("parseExactJson", { a: [1, { b: null }] }, (value) => value),
+    text("parseJsonNumbers", ['{"a":[9007199254740993,"1e5",0.10000000000000001e-3]}'], (json) =>
+      wire.parseJsonNumbers(json, wire.exactNumber),
+    ),
     answer("parseJson", { a: [1, { b: null }] }, (value) => value),
     answer("parseErrorAnswer", { error }, wire.parseErrorAnswer),
     answer("parseRecordAnswer", shown("/records/ship"), wire.parseRecordAnswer),

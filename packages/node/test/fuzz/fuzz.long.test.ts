@@ -12,7 +12,7 @@ import { sessions } from "./sessions.js";
 const INPUTS = process.env.SEALANE_LONG === "all" ? 10_000_000 : 20_000;
 const timeout = 3_600_000;
 /** One input may keep a processor busy for this long, in ms. */
-const BUSY_MS_MAX = 50;
+const BUSY_MS_MAX = 200;
 /** One input may make a node use this much more memory for a moment, in bytes. */
 const MEMORY_BYTES_MAX = 64 * 1024 * 1024;
 

@@ -2,7 +2,6 @@
  * The types of an application, as its clients see them. Nothing here exists when the program runs:
  * a client imports only the type of the application, and no line of its code.
  */
-import type { Decimal } from "./json-numbers.js";
 import type { Schema } from "./schema.js";
 
 /** What a client sends to an endpoint, and what it gets back. */
@@ -73,11 +72,9 @@ export interface MapChanges<Key, Value> {
   readonly next: number | null;
 }
 
-/** What is left of a value after it was written as JSON and read again. */
-export type Serialized<T> = T extends bigint | Decimal
-  ? T | number
-  : T extends { toJSON(): infer Text }
-    ? Text
-    : T extends object
-      ? { [Key in keyof T]: Serialized<T[Key]> }
-      : T;
+/** What is left of a value after `JSON.stringify` and `JSON.parse`. */
+export type Serialized<T> = T extends { toJSON(): infer Text }
+  ? Text
+  : T extends object
+    ? { [Key in keyof T]: Serialized<T[Key]> }
+    : T;

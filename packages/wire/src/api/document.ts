@@ -32,6 +32,7 @@ export function parseJson(text: string | Uint8Array): unknown {
  * Makes the parse function of a document. It takes what `JSON.parse` returned and throws
  * `WireError` `malformed` when the shape does not fit.
  */
+/* @__NO_SIDE_EFFECTS__ */
 export function documentParser<T>(name: string, shape: Shape<T>): (value: unknown) => T {
   return (value) => {
     try {
@@ -52,6 +53,7 @@ function sentence(name: string, { message, path, unknownField }: Misfit): string
   return where === "" ? `the ${name} is wrong: ${message}` : `the field "${where}" of the ${name} is wrong: ${message}`;
 }
 
+/* @__NO_SIDE_EFFECTS__ */
 function passes(parse: (value: string) => unknown): (value: string) => boolean {
   return (value) => {
     try {
@@ -84,6 +86,7 @@ export const PrivateKeyPem = pem("PRIVATE KEY");
 export const PublicKeyPem = pem("PUBLIC KEY");
 
 /** Base64 of `bytesMin` to `bytesMax` bytes. */
+/* @__NO_SIDE_EFFECTS__ */
 export function base64Text(bytesMin: number, bytesMax: number): Shape<string> {
   const check = (value: string): void => {
     const { length } = fromBase64(value);
@@ -97,6 +100,7 @@ export function base64Text(bytesMin: number, bytesMax: number): Shape<string> {
  * Base64 of at most `bytesMax` bytes. Unlike the texts above, the parsed document contains the
  * bytes: they may be many, and should be decoded only once.
  */
+/* @__NO_SIDE_EFFECTS__ */
 export function base64Bytes(bytesMax: number): Shape<Uint8Array> {
   const encoded = text(4 * Math.ceil(bytesMax / 3));
   return (value) => {
@@ -109,6 +113,7 @@ export function base64Bytes(bytesMax: number): Shape<Uint8Array> {
 }
 
 /** Checks only the outer form of a PEM text. The crypto package reads what is inside. */
+/* @__NO_SIDE_EFFECTS__ */
 function pem(label: string): Shape<string> {
   const form = new RegExp(`^-----BEGIN ${label}-----\\r?\\n[A-Za-z0-9+/=\\r\\n]+-----END ${label}-----\\r?\\n?$`);
   return text(PEM_CHARS_MAX, (value) => form.test(value), `expected a PEM text "${label}"`);

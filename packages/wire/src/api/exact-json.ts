@@ -13,8 +13,8 @@ import { Decimal, endOfString, type NumberReader, onlyNumber, parseJsonNumbers }
 
 /**
  * The most values in one text. Arrays, objects and member names count too. V8 needs up to 1 µs for
- * each, so a node parses, encodes and stores the worst text in about a quarter of a second. A track
- * of 11,000 points with five fields each fits.
+ * each, so a node parses, encodes and stores the worst text within 200 ms. A track of 11,000
+ * points with five fields each fits.
  */
 export const JSON_VALUES_MAX = 131_072;
 /**
@@ -23,6 +23,8 @@ export const JSON_VALUES_MAX = 131_072;
  */
 export const JSON_TEXT_DEPTH_MAX = 101;
 
+/** Without an exponent, a shorter number is within the range of a double. */
+const RANGE_DIGITS = 300;
 /** Matches a number, `true`, `false` or `null`: everything up to the next special character. */
 const SCALAR = /[^\t\n\r ,:"[\]{}]+/y;
 
@@ -93,6 +95,7 @@ function survey(text: string): number {
 
 /** Most programs could not read a number outside this range, so nobody may store one. */
 function inRange(text: string): string {
+  if (text.length < RANGE_DIGITS && !/e/i.test(text)) return text;
   const number = Number(text);
   const becameZero = number === 0 && /^[-.0]*[1-9]/.test(text);
   if (Number.isFinite(number) && !becameZero) return text;

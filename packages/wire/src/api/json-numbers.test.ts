@@ -93,6 +93,12 @@ test("damaged JSON is refused, or read as JSON.parse reads it but for the digits
   expect(read).toBeGreaterThan(100);
 });
 
+test("a long number is found at any depth", () => {
+  let value = parseJsonNumbers(`${"[".repeat(20_000)}9007199254740993${"]".repeat(20_000)}`, exactNumber);
+  while (Array.isArray(value)) [value] = value;
+  expect(value).toBe(9007199254740993n);
+});
+
 test("a Decimal holds only a number, so it cannot add anything to the JSON around it", () => {
   for (const text of ["", "1,2", '1,"admin":true', "NaN", "01", "1.", "1\n"])
     expect(() => new Decimal(text)).toThrow(RangeError);

@@ -34,8 +34,11 @@ export class Decimal {
     return this.text;
   }
 
-  /** `JSON.stringify` cannot write the number, so it writes a string with all digits. */
-  toJSON(): string {
+  /**
+   * `JSON.stringify` cannot write the number, so it writes a string with all digits. The type is
+   * what a client gets when a handler returns a `Decimal`, because `Serialized` takes it from here.
+   */
+  toJSON(): string | number | bigint | Decimal {
     return this.text;
   }
 
@@ -91,16 +94,23 @@ export function parseJsonNumbers(text: string, read: NumberReader): unknown {
   return kept.length === 0 ? value : restore(value, JSON.parse(marked + text.slice(copied)), kept);
 }
 
-/** A mark is a string where the first value has a number. So no string can pass for one. */
+/**
+ * A mark is a string where the first value has a number. So no string can pass for one. The search
+ * has a list of its own, because deep nesting would overflow the stack.
+ */
 function restore(value: unknown, marked: unknown, kept: readonly unknown[]): unknown {
-  if (typeof value === "number") return typeof marked === "string" ? kept[Number(marked)] : value;
-  if (typeof value !== "object" || value === null) return value;
-  // Both come from `JSON.parse` and have the same members, so they can be read by name.
-  const [members, marks] = [value as Record<string, unknown>, marked as Record<string, unknown>];
-  for (const name of Array.isArray(value) ? value.keys() : Object.keys(value)) {
-    members[name] = restore(members[name], marks[name], kept);
+  const root = [value];
+  const open: [object, unknown][] = [[root, [marked]]];
+  for (let pair = open.pop(); pair !== undefined; pair = open.pop()) {
+    // Both come from `JSON.parse` and have the same members, so they can be read by name.
+    const [members, marks] = pair as [Record<string, unknown>, Record<string, unknown>];
+    for (const name of Array.isArray(members) ? members.keys() : Object.keys(members)) {
+      const [member, mark] = [members[name], marks[name]];
+      if (typeof member === "number" && typeof mark === "string") members[name] = kept[Number(mark)];
+      else if (typeof member === "object" && member !== null) open.push([member, mark]);
+    }
   }
-  return value;
+  return root[0];
 }
 
 /**

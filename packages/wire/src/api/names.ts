@@ -19,7 +19,7 @@ const DOTS = /^(\.\.?|(%2E){1,2})$/i;
 
 /** Says what a name looks like. It completes a sentence such as "A key has …". */
 export function nameRule(charsMax: number): string {
-  return `1 to ${charsMax} characters, without control characters, direction marks, or spaces at its ends`;
+  return `1 to ${charsMax} characters, without control characters, direction marks, or leading or trailing spaces`;
 }
 
 /** What `isRecordKey` demands. It completes the sentence "A key has …". */

@@ -3,7 +3,8 @@
  * throws at the first mistake.
  *
  * Schema libraries can do this too, but web pages load this code with the client, and the smallest
- * of them is half as long as all of the client (docs/decisions/0054-small-bundles.md).
+ * of them is half as long as all of the client (docs/decisions/0054-small-bundles.md). The
+ * annotations let bundlers leave out the shapes that a page does not use.
  */
 
 export interface Shape<T> {
@@ -42,6 +43,7 @@ export class Misfit extends Error {
 }
 
 /** An object with these fields and no others. */
+/* @__NO_SIDE_EFFECTS__ */
 export function object<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
   return (value) => {
     const given = record(value);
@@ -54,6 +56,7 @@ export function object<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
 }
 
 /** An object with these fields, which may have others too. */
+/* @__NO_SIDE_EFFECTS__ */
 export function openObject<F extends Fields>(fields: F): Shape<ObjectOf<F> & Readonly<Record<string, unknown>>> {
   return (value) => {
     const given = record(value);
@@ -65,6 +68,7 @@ export function openObject<F extends Fields>(fields: F): Shape<ObjectOf<F> & Rea
  * One of several objects. The text in the field `tag` says which one.
  * @param variants - The other fields of each object, by that text.
  */
+/* @__NO_SIDE_EFFECTS__ */
 export function variant<Tag extends string, V extends Readonly<Record<string, Fields>>>(
   tag: Tag,
   variants: V,
@@ -79,14 +83,17 @@ export function variant<Tag extends string, V extends Readonly<Record<string, Fi
 }
 
 /** A field that an object may leave out. */
+/* @__NO_SIDE_EFFECTS__ */
 export function optional<T>(shape: Shape<T>): OptionalShape<T> {
   return Object.assign((value: unknown) => shape(value), { isOptional: true } as const);
 }
 
+/* @__NO_SIDE_EFFECTS__ */
 export function nullable<T>(shape: Shape<T>): Shape<T | null> {
   return (value) => (value === null ? null : shape(value));
 }
 
+/* @__NO_SIDE_EFFECTS__ */
 export function list<T>(item: Shape<T>, countMax: number, countMin = 0): Shape<readonly T[]> {
   const count = countMin === countMax ? countMax : `${countMin} to ${countMax}`;
   return (value) => {
@@ -97,6 +104,7 @@ export function list<T>(item: Shape<T>, countMax: number, countMin = 0): Shape<r
   };
 }
 
+/* @__NO_SIDE_EFFECTS__ */
 export function oneOf<T extends string | number | boolean>(...values: readonly T[]): Shape<T> {
   return (value) => {
     const found = values.find((each) => each === value);
@@ -106,6 +114,7 @@ export function oneOf<T extends string | number | boolean>(...values: readonly T
 }
 
 /** @param accepts - Gets a text of at most `charsMax` characters. */
+/* @__NO_SIDE_EFFECTS__ */
 export function text(charsMax: number, accepts?: (value: string) => boolean, expected?: string): Shape<string> {
   return (value) => {
     if (typeof value !== "string" || value.length > charsMax) {
@@ -116,6 +125,7 @@ export function text(charsMax: number, accepts?: (value: string) => boolean, exp
   };
 }
 
+/* @__NO_SIDE_EFFECTS__ */
 export function integer(min = 0, max: number = Number.MAX_SAFE_INTEGER): Shape<number> {
   return (value) => {
     if (typeof value === "number" && Number.isInteger(value) && value >= min && value <= max) return value;

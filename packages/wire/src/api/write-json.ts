@@ -25,7 +25,7 @@ export function writeJson(value: unknown, missingItem?: "null"): string {
   }
 
   function within(name: string | number, part: unknown): string | undefined {
-    if (path.push(name) > DEPTH_MAX) refuse("a value that contains itself, or nests so deep");
+    if (path.push(name) > DEPTH_MAX) refuse("a value that contains itself");
     const text = write(part) ?? (typeof name === "number" ? (missingItem ?? refuse("undefined")) : undefined);
     path.pop();
     return text;
@@ -39,7 +39,7 @@ export function writeJson(value: unknown, missingItem?: "null"): string {
     if (part === undefined) return undefined;
     if (Array.isArray(part)) return `[${Array.from(part, (item, index) => within(index, item)).join()}]`;
     const kind = Object.prototype.toString.call(part).slice("[object ".length, -1);
-    if (kind === "String" || kind === "Boolean" || kind === "Null") return JSON.stringify(part);
+    if (/^(String|Boolean|Null)$/.test(kind)) return JSON.stringify(part);
     if (kind === "BigInt") return `${part}`;
     if (kind === "Number") {
       if (!Number.isFinite(Number(part))) refuse(`${part}`);

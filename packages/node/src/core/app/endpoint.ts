@@ -447,7 +447,7 @@ function acceptWith(
     const params = paramsSchema === undefined ? raw.params : applySchema(paramsSchema, raw.params, "path");
     if (rule !== undefined) requireAllowed(rule, state, caller, params);
     const query = querySchema === undefined ? raw.query : checkedQuery(querySchema, ownQuery(raw.query), raw.lists);
-    const body = readBody(bodySchema, raw.body, definition.numbers && ((text) => storableNumber(state, text)));
+    const body = readBody(bodySchema, raw.body, definition.numbers && storableNumbers(state));
     const request = { caller, params, query, body, now, random };
     return definition.conditional === true ? { ...request, conditions: conditionsIn(raw.headers) } : request;
   };
@@ -497,12 +497,16 @@ function sendable(returned: unknown): unknown {
 }
 
 /** While nodes of 0.2.0 may read it, a number must be one that they would have stored. */
-function storableNumber(state: Reader, text: string): ReturnType<NumberReader> {
-  const exact = exactNumber(text);
-  if (typeof exact === "number" || takesAnyData(state)) return exact;
-  const plain = plainNumber(text);
-  if (typeof plain !== "number") assertTakesAnyData(state, "numbers with more digits than a double keeps");
-  return plain;
+function storableNumbers(state: Reader): NumberReader {
+  // Most bodies have no long number, and some have thousands.
+  let takesAny: boolean | undefined;
+  return (text) => {
+    takesAny ??= takesAnyData(state);
+    if (takesAny) return exactNumber(text);
+    const plain = plainNumber(text);
+    if (typeof plain !== "number") assertTakesAnyData(state, "numbers with more digits than a double keeps");
+    return plain;
+  };
 }
 
 function readBody(schema: Optional<AnySchema>, body: Uint8Array, readNumber: Optional<NumberReader>): unknown {
