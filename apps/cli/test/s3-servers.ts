@@ -71,10 +71,12 @@ export function forward(
 ): void {
   const { method, headers, url = "" } = from;
   const path = url.replace(/^http:\/\/[^/]+/, "");
-  const passed = request(endpoint, { method, headers, path }, async (answer) => {
-    const body = Buffer.concat(await answer.toArray());
+  const passed = request(endpoint, { method, headers, path }, (answer) => {
     to.writeHead(answer.statusCode ?? 502, answer.headers).flushHeaders();
-    send(body);
+    answer.toArray().then(
+      (pieces) => send(Buffer.concat(pieces)),
+      () => to.destroy(),
+    );
   });
   from.pipe(passed).on("error", () => to.destroy());
 }
