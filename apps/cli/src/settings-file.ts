@@ -29,7 +29,7 @@ export async function readSettingsFile(path: string): Promise<Map<string, readon
 
 /** @throws {CliError} */
 export function parseSettings(text: string, path: string): Map<string, readonly Value[]> {
-  if (text.split(/[[{]|- +(?=- )/).length > BRACKETS_MAX) throw usage(`${path} ${FORM}`);
+  if (text.split(/[[{]|[-?:] +(?=[-?:] )/).length > BRACKETS_MAX) throw usage(`${path} ${FORM}`);
   // The parser's own search for repeated names takes quadratic time.
   const document = parseDocument(text.replace(/\r\n?/g, "\n"), { uniqueKeys: false, prettyErrors: false });
   const [fault] = [...document.errors, ...document.warnings];

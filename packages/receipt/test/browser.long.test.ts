@@ -100,6 +100,25 @@ if (launch === undefined) {
     await page.close();
   });
 
+  test("files as Windows PowerShell writes them", async () => {
+    const { page } = await open(address);
+    const { receipt, servicePem } = receiptWorld();
+    const file = (name: string, content: string) => ({
+      name,
+      mimeType: "",
+      buffer: Buffer.from(`\uFEFF${content}\r\n`, "utf16le"),
+    });
+    const input = page.locator("input[type=file]");
+    await input.setInputFiles([file("notes.txt", "no receipt")]);
+    await page.getByText("None of these files is a receipt").waitFor();
+    await input.setInputFiles([
+      file("service.pem", `subject=a\n${servicePem}`),
+      file("receipt.json", JSON.stringify(receipt(3).json)),
+    ]);
+    await page.getByText("This page trusts this service").waitFor();
+    await page.close();
+  });
+
   test("a receipt that loads slowly does not replace the result of a newer check", async () => {
     const { page } = await open(address);
     const { receipt, servicePem } = receiptWorld();

@@ -84,3 +84,26 @@ test.skipIf(!existsSync(folder))("accepts receipts of real CCF services", async 
   }
   expect(checked).toBeGreaterThan(0);
 });
+
+test("a receipt and a certificate hold in every form in which people save them", async () => {
+  const wrapped = Buffer.from(cose).toString("base64").replace(/.{76}/g, "$&\r\n");
+  const receipts = [text, wrapped, JSON.stringify(json, null, 2)].flatMap((each) => [
+    each,
+    Buffer.from(`\uFEFF${each}\n`),
+    Buffer.from(`\uFEFF${each}\r\n`, "utf16le"),
+    Buffer.from(each, "utf16le").swap16(),
+  ]);
+  for (const receipt of receipts) expect(await judge(() => ({ receipt }), servicePem)).toMatchObject({ holds: true });
+  const der = fromBase64(servicePem.replace(/-.*-|\n/g, ""));
+  const indented = `\n${servicePem.replace(/^/gm, "    ")}`;
+  for (const service of [der, indented, json.cert + servicePem, receiptWorld().servicePem + servicePem]) {
+    for (const receipt of [text, cose])
+      expect(await judge(() => ({ receipt, service }))).toMatchObject({ holds: true });
+  }
+});
+
+test("an invalid certificate says nothing about the receipt", async () => {
+  const verdict = await judge(() => ({ receipt: text }), servicePem.slice(0, 200));
+  expect(verdict).toMatchObject({ holds: false, title: "The receipt was not checked" });
+  expect(verdict.parts).toEqual([{ holds: false, text: expect.stringContaining("certificate is invalid: a block") }]);
+});
