@@ -110,7 +110,8 @@ function textOf(option: Option, { typed, meant }: Value, where: string): string 
   if (option.flags.includes("<command>")) return typed; // it is for a shell
   const text = takesPath(option) ? pathOf(typed, where) : meant;
   if (TEMPLATE.test(text) && !existsSync(text)) throw usage(`${where} has a placeholder that was not filled in`);
-  if (!takesPath(option)) return text;
+  if (!takesPath(option))
+    return option.argChoices?.find((choice) => choice.toLowerCase() === text.toLowerCase()) ?? text;
   if (/^\s|\s$|\p{Cc}/u.test(text) && !existsSync(text)) {
     throw usage(`${where} has a line break, or a space at its start or end. Remove it`);
   }

@@ -166,6 +166,9 @@ describe.skipIf(!has("openssl"))("files from OpenSSL", () => {
     expect((await client.receipt(txId)).facts.form).toBe("json");
     await expect(client.receipt(txId, { serviceCertificate: "a" })).rejects.toMatchObject({ code: "malformed" });
     client.close();
+    const blind = connect({ ...options, serviceCertificate: text("ada.key") });
+    await expect(blind.get("b")).rejects.toThrow("`serviceCertificate` is invalid: it holds EC PRIVATE KEY");
+    blind.close();
 
     const joined = await startNode({
       dataDir: file("node1"),

@@ -108,8 +108,18 @@ test("paths stay as typed, and ~ is the home directory", async () => {
 });
 
 test("a variable turns on a switch, and an empty one is not set", () => {
-  const env = { SEALANE_LOG_JSON: "true", SEALANE_APP: "", SEALANE_DATA_DIR: "", SEALANE_HEARTBEAT: "1s\r" };
-  expect(byName(readVariables(joinCommand(), env))).toEqual({ "log-json": true, heartbeat: 1_000 });
+  const env = {
+    SEALANE_LOG_JSON: "true",
+    SEALANE_APP: "",
+    SEALANE_DATA_DIR: "",
+    SEALANE_HEARTBEAT: "1s\r",
+    SEALANE_LOG_LEVEL: "INFO",
+  };
+  expect(byName(readVariables(joinCommand(), env))).toEqual({
+    "log-json": true,
+    heartbeat: 1_000,
+    "log-level": "info",
+  });
 });
 
 test("no variable confirms a recovery", async () => {

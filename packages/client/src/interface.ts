@@ -64,11 +64,11 @@ export interface ConnectOptions {
   readonly clock?: Clock | undefined;
 }
 
-/** Both parts are PEM. */
+/** Both parts are PEM. The certificate may come with its authorities, in any order. */
 export interface ClientCertificate {
   readonly certificate: string;
   readonly privateKey: string;
-  /** For an encrypted key. */
+  /** Opens an encrypted key. */
   readonly passphrase?: string | undefined;
 }
 

@@ -22,6 +22,7 @@ export async function verifyReceiptFile(io: Io, path: string, flags: VerifyRecei
   const { pem } = await readCertificate(nativeSuite, flags.serviceCert, "the service certificate");
   const claims = await readClaims(flags.claims);
   const receipt = await readInput(path, "a receipt", (bytes) => bytes, RECEIPT_BYTES_MAX);
+  if (receipt.length === 0) throw new CliError(`"${path}" is empty. Get the receipt again`);
   const facts = await verify(receipt, pem, claims);
   if (flags.json === true) await io.printLine(JSON.stringify(facts, bytesAsHex));
   else for (const line of factLines(facts)) await io.printLine(line);

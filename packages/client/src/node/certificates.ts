@@ -1,10 +1,10 @@
 /** Decides whom the client trusts in Node and what it shows, and reads the errors of TLS. */
-import { checkServerIdentity, type PeerCertificate } from "node:tls";
+import { checkServerIdentity, createSecureContext, type PeerCertificate } from "node:tls";
 import { pemEncode } from "@sealane/crypto";
 import { readTlsIdentity } from "@sealane/crypto/files";
 import { InputError, readCertificates } from "@sealane/crypto/input";
-import { ClientError, type Distrust } from "../errors.js";
-import type { ConnectOptions } from "../interface.js";
+import { type Distrust, malformed } from "../errors.js";
+import type { ClientCertificate } from "../interface.js";
 
 /**
  * The names of this machine. A node that listens at `127.0.0.1` has a certificate for that name
@@ -15,28 +15,35 @@ const LOOPBACK = ["127.0.0.1", "localhost", "::1"];
 const CAUSES_MAX = 8;
 
 /**
- * Reads the certificates and the key of the options, for `node:tls`.
- * @throws {ClientError} `malformed` if one cannot be used.
+ * Reads the option `serviceCertificate` for `node:tls`. An invalid one trusts no server, and the
+ * first call then says why. `connect` does not throw, because earlier releases did not.
  */
-export function tlsCertificates({ serviceCertificate, clientCertificate }: ConnectOptions): {
+export function trustIn(given: string | undefined): {
   readonly ca?: string[];
-  readonly cert?: string;
-  readonly key?: string;
+  readonly distrust: typeof distrust;
 } {
-  const ca = serviceCertificate && readOption("serviceCertificate", () => readCertificates(serviceCertificate));
-  const own = clientCertificate && readOption("clientCertificate", () => readTlsIdentity(clientCertificate));
-  return {
-    ...(ca && { ca: ca.map((der) => pemEncode("CERTIFICATE", der)) }),
-    ...(own && { cert: own.certificate, key: own.privateKey }),
-  };
-}
-
-function readOption<T>(name: string, read: () => T): T {
+  if (given === undefined || given === "") return { distrust };
   try {
-    return read();
+    return { ca: readCertificates(given).map((der) => pemEncode("CERTIFICATE", der)), distrust };
   } catch (cause) {
     if (!(cause instanceof InputError)) throw cause;
-    throw new ClientError("malformed", `\`${name}\` is invalid: ${cause.message}`, { retryable: false, cause });
+    const invalid = { mayEnd: false, reason: `The option \`serviceCertificate\` is invalid: ${cause.message}` };
+    // An empty list replaces the authorities of Node.
+    return { ca: [], distrust: (error) => distrust(error) && invalid };
+  }
+}
+
+/**
+ * Reads the option `clientCertificate` for `node:tls`.
+ * @throws {ClientError} `malformed`. Otherwise each connection would fail, as if no node ran.
+ */
+export function identityIn(given: ClientCertificate): { readonly cert: string; readonly key: string } {
+  try {
+    const { certificate: cert, privateKey: key } = readTlsIdentity(given);
+    createSecureContext({ cert, key }); // Throws for a weak key.
+    return { cert, key };
+  } catch (cause) {
+    throw malformed(`\`clientCertificate\` is invalid: ${cause instanceof Error ? cause.message : ""}`, cause);
   }
 }
 

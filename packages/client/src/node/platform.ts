@@ -5,7 +5,7 @@ import type { Agent } from "undici";
 import { WebSocket } from "ws";
 import type { Fetch, OpenSocket, Platform } from "../carriers/platform.js";
 import type { ConnectOptions } from "../interface.js";
-import { checkHost, distrust, tlsCertificates } from "./certificates.js";
+import { checkHost, identityIn, trustIn } from "./certificates.js";
 
 /** Enough for a record of 1 MiB in escaped JSON, and for the state of a thousand nodes. */
 const ANSWER_BYTES_MAX = 8 * 1024 * 1024;
@@ -15,13 +15,14 @@ const CLOSE_TIMEOUT_MS = 1_000;
 /** Without sessions, each connection carries one request at a time. */
 const CONNECTIONS_MAX = 16;
 
-/** @throws {ClientError} `malformed` when a certificate or the key is invalid. */
-export function nodePlatform(options: ConnectOptions): Platform {
+/** @throws {ClientError} `malformed` when TLS cannot use the client's certificate. */
+export function nodePlatform({ serviceCertificate, clientCertificate, fetch: ownFetch }: ConnectOptions): Platform {
+  const { distrust, ...trust } = trustIn(serviceCertificate);
   const tls = {
     minVersion: "TLSv1.3",
     checkServerIdentity: checkHost,
-    // A `fetch` of the caller makes its own connections.
-    ...(options.fetch === undefined && tlsCertificates(options)),
+    ...trust,
+    ...(clientCertificate && ownFetch === undefined && identityIn(clientCertificate)),
   } as const;
   let agent: Agent | undefined;
   const fetch: Fetch = async (url, init) => {
