@@ -71,7 +71,6 @@ catalog:
   proxy-from-env: 2.1.0
   qr: 0.7.0
   qrcode-generator: 2.0.4
-  s3rver: 3.7.1
   typedoc: 0.28.20
   typedoc-plugin-markdown: 4.14.1
   vitepress: 1.6.4

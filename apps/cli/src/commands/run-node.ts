@@ -269,10 +269,10 @@ async function announce(
     await io.printLine("");
     await io.printLine("The node runs until you press Ctrl-C. Try it in another terminal:");
     if (flags.app === undefined) {
-      await io.printLine(`  export SEALANE_URL=${node.apiUrl} SEALANE_SERVICE_CERT=${certificate}`);
+      await io.printLine(`  export SEALANE_URL=${shellWord(node.apiUrl)} SEALANE_SERVICE_CERT=${certificate}`);
       await io.printLine(`  sealane put ship-1 '{"name":"Vega"}'`);
       await io.printLine("  sealane get ship-1");
-    } else await io.printLine(`  curl --cacert ${certificate} ${node.apiUrl}/openapi.json`);
+    } else await io.printLine(`  curl --cacert ${certificate} ${shellWord(`${node.apiUrl}/openapi.json`)}`);
   }
   if (phase === "pending") {
     await io.printLine("");
@@ -287,8 +287,8 @@ async function announce(
 }
 
 /** The command with which a member trusts this node. */
-function trustCommand({ nodeId }: RunningNode, serviceCertificate = "service.pem", url = "https://…"): string {
-  const service = `--service-cert ${shellWord(serviceCertificate)} --url ${url}`;
+function trustCommand({ nodeId }: RunningNode, serviceCertificate = "service.pem", url?: string): string {
+  const service = `--service-cert ${shellWord(serviceCertificate)} --url ${url === undefined ? "https://…" : shellWord(url)}`;
   return `sealane trust ${nodeId} --member-key MEMBER_KEY.pem ${service}`;
 }
 
