@@ -59,7 +59,7 @@ const app = defineApp({
       allow: everyone,
       handler(tx, { query: { status } }) {
         tx.map(things).put("a", "half done");
-        return status === undefined ? { amount: 1n } : detailed({}, { status: Number(status) });
+        return status === undefined ? { amount: new Set([1]) } : detailed({}, { status: Number(status) });
       },
     }),
     "POST /refused": write({

@@ -3,11 +3,11 @@ import { describe, expect, it } from "vitest";
 import { members, World } from "../../../test/core/governance-world.js";
 import { recordsApp } from "../app/records-app.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
-import { formatsIn } from "../state/formats.js";
+import { FORMATS_NEWEST, formatsIn } from "../state/formats.js";
 import { Releases } from "./releases.js";
 
 const timing = { electionTimeoutMs: 1_000, heartbeatMs: 100, commitTimeoutMs: 1_000 };
-const NEXT = { name: "next", formats: 3 };
+const NEXT = { name: "next", formats: FORMATS_NEWEST + 1 };
 
 /** A primary with the next release, whose service has another member and a spare. */
 class Bench {
@@ -82,14 +82,14 @@ class Bench {
 describe("new formats", () => {
   it("do not wait for a dead spare", () => {
     const bench = new Bench();
-    expect(bench.run(4_000, bench.member)).toBe(2);
+    expect(bench.run(4_000, bench.member)).toBe(FORMATS_NEWEST);
     expect(bench.releases.state().next?.waitsFor).toEqual([bench.spare]);
-    expect(bench.run(20_000, bench.member)).toBe(3);
+    expect(bench.run(20_000, bench.member)).toBe(FORMATS_NEWEST + 1);
   });
 
   it("wait for a dead member", () => {
     const bench = new Bench();
-    expect(bench.run(60_000, bench.spare)).toBe(2);
+    expect(bench.run(60_000, bench.spare)).toBe(FORMATS_NEWEST);
     expect(bench.releases.state().next?.waitsFor).toEqual([bench.member]);
   });
 });
