@@ -1,13 +1,15 @@
 /** Reads the YAML of a file of settings. Each setting is a text, or a list of texts. */
 import { readInputFile } from "@sealane/crypto/files";
 import { decodeText, InputError } from "@sealane/crypto/input";
-import { type Document, isAlias, isMap, isScalar, isSeq, parseDocument } from "yaml";
+import { isAlias, isMap, isNode, isScalar, isSeq, parseDocument } from "yaml";
 import { CliError, EXIT_USAGE } from "./cli-error.js";
 
 /** The example with all its comments has 4 kB. This leaves room for 1,024 members, in UTF-16. */
 const FILE_BYTES_MAX = 256 * 1024;
 /** The parser takes long for deep nesting, and no setting has any. */
 const BRACKETS_MAX = 1_000;
+/** Each of 1,024 members has two files. Aliases could multiply the values of a small file. */
+const VALUES_MAX = 4_096;
 const FORM = 'must have lines such as "data-dir: /var/lib/sealane"';
 
 export interface Value {
@@ -42,22 +44,31 @@ export function parseSettings(text: string, path: string): Map<string, readonly 
   const settings = new Map<string, readonly Value[]>();
   if (contents === null || (isScalar(contents) && contents.value === null)) return settings;
   if (!isMap(contents)) throw usage(`${path} ${FORM}`);
+  // The parser would search the whole file for each alias.
+  const anchors = new Map<string, unknown>();
+  const resolve = (node: unknown): unknown => {
+    if (isAlias(node)) return anchors.get(node.source);
+    if (isNode(node) && node.anchor !== undefined) anchors.set(node.anchor, node);
+    return node;
+  };
+  let count = 0;
   for (const { key, value } of contents.items) {
     if (!isScalar(key)) throw usage(`${path} ${FORM}`);
     const name = String(key.value);
     if (settings.has(name)) throw usage(`${path}: ${name} is there twice. Keep one, or write a list`);
-    const node = isAlias(value) ? value.resolve(document) : value;
+    const node = resolve(value);
     const items = isSeq(node) ? node.items : [node];
+    count += items.length;
+    if (count > VALUES_MAX) throw usage(`${path} has more than ${VALUES_MAX} values`);
     settings.set(
       name,
-      items.map((item) => valueIn(document, item, `${path}: ${name}`)),
+      items.map((item) => valueIn(resolve(item), `${path}: ${name}`)),
     );
   }
   return settings;
 }
 
-function valueIn(document: Document, item: unknown, where: string): Value {
-  const node = isAlias(item) ? item.resolve(document) : item;
+function valueIn(node: unknown, where: string): Value {
   if (isMap(node) || isSeq(node)) {
     throw usage(`${where} is nested, or a template that was not filled in. Write its value after the colon`);
   }

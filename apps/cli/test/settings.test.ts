@@ -168,3 +168,10 @@ test("any text gives settings or a sentence", () => {
   fc.assert(fc.property(fc.string({ unit, maxLength: 20 }), check), { numRuns: 500 });
   for (const deep of ["[", "{a: ", "- ", "? "]) check(deep.repeat(50_000));
 });
+
+test("aliases work, and cannot multiply the work", () => {
+  expect(parseSettings("api: &a x\nweb: *a", "a.yaml").get("web")).toEqual([{ typed: "x", meant: "x" }]);
+  const names = Array.from({ length: 100 }, (_, index) => `n${index}: *list`);
+  const text = [`list: &list [${"x,".repeat(100)}]`, ...names].join("\n");
+  expect(() => parseSettings(text, "a.yaml")).toThrow("more than 4096 values");
+});
