@@ -42,7 +42,7 @@ function ask(node: LoneCore, method: string, path: string) {
 
 test.each([
   ["throws", () => Object(undefined).missing.field, /^TypeError: Cannot read/],
-  ["returns what JSON cannot represent", () => ({ count: 1n }), /^TypeError: .*BigInt/],
+  ["returns what JSON cannot represent", () => ({ count: new Set([1]) }), /^TypeError: .*Set in the field "count"/],
   ["is async", async () => ({ count: 1 }), /^TypeError: this function returned a promise/],
   ["is async and throws", async () => Promise.reject(new Error("too late")), /^TypeError: this function returned a/],
 ])("a handler that %s changes nothing, and the operator learns why", (_what, mistake, why) => {
