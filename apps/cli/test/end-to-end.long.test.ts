@@ -239,9 +239,9 @@ async function verifyOffline(key: string): Promise<void> {
   expect((await stat(recovered)).mode & 0o777).toBe(0o600);
   expect(await command(recover)).toMatchObject({ code: 1, stderr: expect.stringMatching(ONE_LINE) });
   for (const [wrong, part] of [
-    [join(dir, "n0", "member0.private.pem"), "decrypts no share"], // the member's key for ballots
+    [join(dir, "n0", "member0.private.pem"), "must be RSA with 2,048 bits"], // the member's key for ballots
     [join(dir, "n0", "service.pem"), "is not a private encryption key"],
-    [await strangersKey(), "decrypts no share"],
+    [await strangersKey(), "must be RSA with 2,048 bits"],
     [join(dir, "none.pem"), "none.pem"],
   ] as const) {
     const other = ["ledger", "recover-secrets", join(dir, "n1"), "--encryption-key", wrong, "--out", join(dir, "x")];
