@@ -241,7 +241,7 @@ async function verifyOffline(key: string): Promise<void> {
   for (const [wrong, part] of [
     [join(dir, "n0", "member0.private.pem"), "must be RSA with 2,048 bits"], // the member's key for ballots
     [join(dir, "n0", "service.pem"), "is not a private encryption key"],
-    [await strangersKey(), "must be RSA with 2,048 bits"],
+    [await strangersKey(), "decrypts no share"],
     [join(dir, "none.pem"), "none.pem"],
   ] as const) {
     const other = ["ledger", "recover-secrets", join(dir, "n1"), "--encryption-key", wrong, "--out", join(dir, "x")];
