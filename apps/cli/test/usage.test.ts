@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -5,7 +6,14 @@ import { join } from "node:path";
 import { createServiceIdentity, pemEncode } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { command, ONE_LINE } from "./fake-io.js";
+import { command as commandWith, ONE_LINE } from "./fake-io.js";
+
+/** No command here may connect. One that does by mistake reaches this server, and no other. */
+const trap = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
+await once(trap, "listening");
+afterAll(() => void trap.close());
+const TRAP = { SEALANE_URL: `https://127.0.0.1:${Object(trap.address()).port}`, SEALANE_TIMEOUT: "100" };
+const command = (args: readonly string[]) => commandWith(args, "", args[0] === "join" ? {} : TRAP);
 
 let dir = "";
 beforeAll(async () => {

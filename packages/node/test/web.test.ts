@@ -8,7 +8,7 @@ import { Agent, request } from "undici";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { authenticated, defineApp, everyone, read, startNode, write } from "../src/index.js";
-import { found, renewWebCertificate, sharedByTests, temporaryDir, webPort } from "./support.js";
+import { found, renewWebCertificate, sharedByTests, temporaryDir, type WatchedNode, webPort } from "./support.js";
 
 const OWN = "https://app.example.com";
 const FOREIGN = "https://evil.example";
@@ -119,4 +119,18 @@ it("a node does not start without a valid certificate or with an invalid origin"
   await expect(start({ certificateFile: "/nowhere" })).rejects.toEqual(bad);
   for (const origin of ["*", "null", "app.example.com", `${OWN}/`])
     await expect(start({ origins: [origin] })).rejects.toThrow(TypeError);
+});
+
+it("the port for web pages takes TLS 1.2 and keeps connections longer only if it is told to", async () => {
+  const { web, certificate: ca } = await webPort(OWN);
+  const ask = async ({ node }: WatchedNode, tls: object) => {
+    const dispatcher = new Agent({ connect: { ca, ...tls } });
+    onTestFinished(() => dispatcher.destroy());
+    return (await request(`https://${node.webAddress}/health`, { dispatcher })).headers["keep-alive"];
+  };
+  const [usual, told] = await Promise.all([found({ web }), found({ web: { ...web, tlsMin: "1.2", idleMs: 620_000 } })]);
+  const old = { maxVersion: "TLSv1.2" };
+  expect([await ask(usual, {}), await ask(told, old)]).toEqual(["timeout=75", "timeout=620"]);
+  await expect(ask(usual, old)).rejects.toThrow(/protocol version/);
+  await expect(ask(told, { ...old, ciphers: "ECDHE-ECDSA-AES128-SHA" })).rejects.toThrow(/handshake failure/);
 });

@@ -23,6 +23,8 @@ export interface NodeFlags {
   readonly webCert?: string;
   readonly webKey?: string;
   readonly webOrigin?: readonly string[];
+  readonly webIdle?: number;
+  readonly webTlsMin?: "1.2" | "1.3";
   readonly app?: string;
   readonly monitor?: ListenAddress;
   readonly logLevel?: LogLevel;
@@ -60,10 +62,11 @@ export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
 }
 
 /** @throws {CliError} unless there are all flags for web pages or none. */
-export function webOptions({ web, webCert, webKey, webOrigin }: Partial<NodeFlags>): WebOptions | undefined {
-  if (web === undefined && webCert === undefined && webKey === undefined && webOrigin === undefined) return undefined;
+export function webOptions(flags: Partial<NodeFlags>): WebOptions | undefined {
+  const { web, webCert, webKey, webOrigin, webIdle: idleMs, webTlsMin: tlsMin } = flags;
+  if ([web, webCert, webKey, webOrigin, idleMs, tlsMin].every((flag) => flag === undefined)) return undefined;
   if (web !== undefined && webCert !== undefined && webKey !== undefined && webOrigin !== undefined)
-    return { ...web, certificateFile: webCert, keyFile: webKey, origins: webOrigin };
+    return { ...web, certificateFile: webCert, keyFile: webKey, origins: webOrigin, idleMs, tlsMin };
   throw usage("a port for web pages needs all four of --web, --web-cert, --web-key and --web-origin");
 }
 

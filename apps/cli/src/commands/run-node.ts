@@ -79,6 +79,17 @@ export function addNodeOptions(command: Command): Command {
       collect(pageOrigin),
     )
     .option(
+      "--web-idle <duration>",
+      "close idle connections of --web after this time; a proxy must close them first (default: 75s)",
+      duration(1_000, 3_600_000),
+    )
+    .addOption(
+      new Option("--web-tls-min <version>", "the oldest version of TLS that --web takes (default: 1.3)").choices([
+        "1.2",
+        "1.3",
+      ]),
+    )
+    .option(
       "--monitor <host:port>",
       "where to answer /live, /ready and /metrics, over plain HTTP for your monitoring (default: nowhere)",
       listenAddress,

@@ -28,6 +28,10 @@ export interface WebOptions {
   readonly keyFile: string;
   /** The sites whose pages may use this port, such as `https://app.example.com`. */
   readonly origins: readonly string[];
+  /** An idle connection closes after this many ms. A proxy must close it first. Default: 75 s. */
+  readonly idleMs?: number | undefined;
+  /** The oldest version of TLS that this port takes. Some proxies know only 1.2. Default: 1.3. */
+  readonly tlsMin?: "1.2" | "1.3" | undefined;
 }
 
 export interface NodeSetup {
