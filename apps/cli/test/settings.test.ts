@@ -40,6 +40,7 @@ test("the example has every setting, and is valid once its comments are taken aw
     "<percent>": "5",
     "<url>": "https://a:1",
     "<origin>": "https://a",
+    "<version>": "1.2",
     "<level>": "info",
   };
   const lines = out.filter((line) => /^#[a-z]/.test(line)).map((line) => line.slice(1));

@@ -3,8 +3,10 @@
  * to start from. `exportedDecoders` finds their names, so a test can tell when one is missing here.
  */
 import { readFileSync } from "node:fs";
+import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import * as crypto from "@sealane/crypto";
+import * as supplied from "@sealane/crypto/input";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import * as ledger from "@sealane/ledger";
 import { parseEntryHeader, splitEntries } from "@sealane/ledger/append";
@@ -43,6 +45,7 @@ export function isRefusal(error: unknown): boolean {
     error instanceof wire.WireError ||
     error instanceof crypto.CertificateError ||
     error instanceof crypto.CryptoError ||
+    error instanceof supplied.InputError ||
     error instanceof ledger.LedgerError ||
     error instanceof ReceiptError
   );
@@ -99,6 +102,9 @@ export function decoders(world: LoneCore): Target[] {
   const shown = (path: string): unknown => wire.parseJson(ask(path));
   const network = wire.parseNetworkState(shown("/node/network"));
   const { serviceCertificate } = network;
+  const texts = (["utf8", "utf16le"] as const).map(
+    (encoding) => new Uint8Array(Buffer.from('\uFEFF["Zoë"]\r\n', encoding)),
+  );
   const certificate = crypto.pemDecode("CERTIFICATE", serviceCertificate);
   const { spki } = world.keyPair.publicKey;
   const release = { release: "0.2.0", formats: 2, boundTo: 1, migrations: 0 };
@@ -229,6 +235,16 @@ export function decoders(world: LoneCore): Target[] {
     bytes("parseCertificate", [certificate], (input) => crypto.parseCertificate(suite, input), 0.1),
     bytes("importPublicKey", [spki], suite.importPublicKey, 1),
     bytes("signatureFromDer", [crypto.signatureToDer(signature)], (input) => crypto.signatureFromDer(input, "P-384")),
+    bytes("decodeAscii", texts, supplied.decodeAscii, 1),
+    bytes("decodeText", texts, supplied.decodeText),
+    bytes(
+      "decodeTextStream",
+      texts,
+      async (input) => {
+        for await (const _ of supplied.decodeTextStream(Readable.from([input.subarray(0, 3), input.subarray(3)])));
+      },
+      1,
+    ),
     text("pemDecode", [serviceCertificate], (pem) => crypto.pemDecode("CERTIFICATE", pem)),
     bytes(
       "parseEntryHeader",
