@@ -121,6 +121,25 @@ describe("an endpoint", () => {
     expect(ask("GET /things/b")).toMatchObject(refusal(404, "not-found"));
   });
 
+  it.each([
+    ["GET", { "Cache-Control": "max-age=5" }, 200],
+    ["GET", { "x-name": "Zoë" }, 500],
+    ["GET", { "x-name": "a\r\nx-other: b" }, 500],
+    ["GET", { "x name": "a" }, 500],
+    ["GET", { "x-name": "a", "X-Name": "b" }, 500],
+    ["GET", { "x-name": "a".repeat(20_000) }, 500],
+    ["GET", { "Content-Length": "2" }, 500],
+    ["PUT", { "x-name": "a" }, 500],
+  ])("answers only with headers that can be sent: case %#", (method, headers, status) => {
+    const definition = { allow: everyone, handler: () => detailed({}, { headers }) } as const;
+    const app = defineApp({ name: "headers", endpoints: { "GET /a": read(definition), "PUT /a": write(definition) } });
+    expect(node({ app }).ask(`${method} /a`).status).toBe(status);
+  });
+
+  it("writes the names of its headers in lower case", () => {
+    expect(detailed({}, { headers: { ETag: '"1"' } }).details.headers).toEqual({ etag: '"1"' });
+  });
+
   it("gets what its schemas return", () => {
     expect(ask("POST /sums/1?times=3&commit=async", { body: { amount: 5 } })).toMatchObject({
       status: 201,

@@ -26,6 +26,7 @@ import { atOnce } from "./at-once.js";
 import { type Caller, type Credentials, type Everyone, type Rule, requireAllowed } from "./callers.js";
 import { type Conditions, conditionsIn } from "./conditions.js";
 import { malformed, RequestError } from "./errors.js";
+import { replyHeaders } from "./http.js";
 import { checkedQuery, type Lists } from "./query.js";
 import type { Random } from "./random.js";
 import { answerText } from "./request.js";
@@ -389,7 +390,10 @@ export interface ReplyDetails {
    * Ignored when the handler writes nothing.
    */
   readonly claimsDigest?: Uint8Array;
-  /** Further headers of the answer to a read, such as `etag`. Their names are in lower case. */
+  /**
+   * Further headers of the answer to a read, such as `etag`: at most 16, with 8,192 characters of
+   * printable ASCII in all. A write cannot have any.
+   */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -399,18 +403,18 @@ export class DetailedReply<Body> {
   readonly details: ReplyDetails;
 
   constructor(body: Body, details: ReplyDetails) {
-    const { status = 200 } = details;
+    const { status = 200, headers } = details;
     if (!(Number.isInteger(status) && status >= 200 && status <= 599)) {
       throw new RangeError(`a reply has an HTTP status from 200 to 599, not ${status}`);
     }
     this.body = body;
-    this.details = details;
+    this.details = headers === undefined ? details : { ...details, headers: replyHeaders(headers) };
   }
 }
 
 /**
  * Adds details to the answer of a write.
- * @throws {RangeError} for an invalid status.
+ * @throws {RangeError} for an invalid status or header.
  * @example
  * return detailed({ id }, { status: 201 });
  */
@@ -488,7 +492,8 @@ function checkedWrite(schema: Optional<AnySchema>, returned: unknown): unknown {
  * @throws {TypeError} when JSON cannot keep the answer.
  */
 function sendable(returned: unknown): unknown {
-  const { body } = withDetails(returned);
+  const { body, details } = withDetails(returned);
+  if (details.headers !== undefined) throw new TypeError("only the answer to a read can have headers");
   if (body === undefined || body === null) return returned;
   answerText(body);
   // The node copies the members, which leaves the `toJSON` of a class behind.

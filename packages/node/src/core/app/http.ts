@@ -1,4 +1,5 @@
 /** What HTTP (RFC 9110) demands of a node's answers, whichever route gives them. */
+import { checkCall } from "@sealane/wire/session";
 import { malformed, RequestError } from "./errors.js";
 
 type Headers = Readonly<Record<string, string>>;
@@ -10,6 +11,32 @@ export const TX_ID_HEADER = "sealane-tx-id";
 const VERSION_CONDITIONS = ["if-match", "if-none-match"];
 /** All conditions of RFC 9110 §13.1 that can hold a request back. */
 export const CONDITIONS: readonly string[] = [...VERSION_CONDITIONS, "if-unmodified-since"];
+
+/** These say how an answer travels. A handler that set one would break the connection. */
+const NODE_HEADERS =
+  /^(connection|content-(encoding|length)|keep-alive|te|trailer|transfer-encoding|upgrade|sealane-.*)$/;
+/** Half of what a reply between nodes may have, so that the node's own headers fit too. */
+const HEADERS_CHARS_MAX = 8_192;
+const HEADERS_MAX = 16;
+
+/**
+ * Checks a handler's headers while it runs. Later, nothing could turn the mistake into an answer.
+ * @returns them with names in lower case.
+ * @throws {RangeError} for headers that HTTP, a session or another node cannot carry.
+ */
+export function replyHeaders(given: Headers): Headers {
+  const pairs = Object.entries(given).map(([name, value]) => [name.toLowerCase(), `${value}`] as const);
+  const headers = Object.fromEntries(pairs);
+  if (Object.keys(headers).length < pairs.length) throw new RangeError("a reply has a header twice");
+  if (pairs.length > HEADERS_MAX || pairs.flat().join("").length > HEADERS_CHARS_MAX) {
+    throw new RangeError(`a reply has at most ${HEADERS_MAX} headers, with ${HEADERS_CHARS_MAX} characters in all`);
+  }
+  const own = pairs.find(([name]) => NODE_HEADERS.test(name));
+  if (own !== undefined) throw new RangeError(`only the node sets the header "${own[0]}"`);
+  const wrong = checkCall({ method: "GET", path: "/", headers });
+  if (wrong !== undefined) throw new RangeError(wrong);
+  return headers;
+}
 
 /** A refusal whose code alone does not decide its status and headers. */
 export class HttpError extends RequestError {
