@@ -22,6 +22,7 @@ test("dates, toJSON, classes and undefined members are written as by JSON.string
   expect(writeJson(value)).toBe(JSON.stringify(value));
   expect(writeJson([-0, 2n ** 64n, new Decimal("1.10")])).toBe("[-0,18446744073709551616,1.10]");
   expect(writeJson([undefined], "null")).toBe("[null]");
+  expect(writeJson({ id: 1, show() {} }, "null")).toBe('{"id":1}');
 });
 
 const loop: unknown[] = [];

@@ -13,6 +13,7 @@ const DEPTH_MAX = 1_000;
  * Returns what `JSON.stringify` returns: it calls `toJSON`, and leaves out members that are
  * undefined. It also writes a `bigint`, a `Decimal` and -0.
  * @param missingItem - What to write for an item of an array that is undefined. Default: refuse it.
+ *   With `null`, a function counts as undefined, because a handler's answer may have methods.
  * @throws {WireError} `malformed` for a value that JSON cannot keep. The message names the field.
  */
 export function writeJson(value: unknown, missingItem?: "null"): string {
@@ -36,7 +37,7 @@ export function writeJson(value: unknown, missingItem?: "null"): string {
     if (given instanceof Date && Number.isNaN(given.getTime())) refuse("an invalid Date");
     const { toJSON } = Object(given);
     const part: unknown = typeof toJSON === "function" ? toJSON.call(given, `${path.at(-1) ?? ""}`) : given;
-    if (part === undefined) return undefined;
+    if (part === undefined || (typeof part === "function" && missingItem !== undefined)) return undefined;
     if (Array.isArray(part)) return `[${Array.from(part, (item, index) => within(index, item)).join()}]`;
     const kind = Object.prototype.toString.call(part).slice("[object ".length, -1);
     if (/^(String|Boolean|Null)$/.test(kind)) return JSON.stringify(part);
