@@ -185,6 +185,14 @@ describe("users", () => {
     return ask(`PUT /users/${encodeURIComponent(id)}`, JSON.stringify({ roles, credentials })).status;
   }
 
+  it("have no invisible character in an id or a role, unless a script needs it", () => {
+    const ask = service({ app });
+    for (const name of ["ada\u200b", "a\u00adda", "a\u200dda", "Zoë\u2060", "\u3164", "ada\ufe0f"]) {
+      expect([add(ask, name, "x"), add(ask, "a", "x", name)]).toEqual([400, 400]);
+    }
+    expect(add(ask, "\u0639\u0644\u06cc\u200c\u0631\u0636\u0627", "x", "\u2764\ufe0f")).toBe(200);
+  });
+
   it("have ids and roles of any text, but not the id of a token's caller", () => {
     const ask = service({ app });
     const me = (key: string) => ask("GET /me", "", { "x-api-key": key });

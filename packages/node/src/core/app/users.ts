@@ -25,6 +25,11 @@ import { assertTakesAnyData } from "./service-formats.js";
 /** The ids and roles that nodes of 0.2.0 can read. */
 const ASCII_ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 const ASCII_ROLE = /^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$/;
+/**
+ * Characters that show nothing. Some scripts and emoji need joiners and variation selectors, but
+ * never after a character in ASCII or at the start.
+ */
+const INVISIBLE = /(?![\u200c\u200d]|\p{VS})\p{DI}|(?:^|[ -~])\p{DI}/u;
 
 const users = map("public:sealane.gov.users", { key: utf8Text, value: json(parseUser) });
 /** Maps a credential to the id of its user. */
@@ -83,6 +88,9 @@ export function assertMayPut(state: Reader, id: string, { roles, credentials }: 
   // Otherwise two users, or two roles, could look the same.
   if ([id, ...roles].some((name) => name !== name.normalize())) {
     throw malformed("Write the id and the roles of a user in the Unicode form NFC, in which ë is one character.");
+  }
+  if ([id, ...roles].some((name) => INVISIBLE.test(name))) {
+    throw malformed("The id or a role has an invisible character, such as U+200B. Type it again.");
   }
   assertMayStore(state, roles);
   const issuer = issuerOf(state, id);
