@@ -2,6 +2,7 @@
  * A node in this process, from the opening of its ports until it stops. `ServiceEntry` gives it its
  * `Membership`. While the node takes part in its service, `NodeHost` runs its core.
  */
+
 import { setTimeout as delay } from "node:timers/promises";
 import { pemEncode } from "@sealane/crypto";
 import { nativeTokenSignatures as tokens } from "@sealane/crypto/native";
@@ -15,7 +16,6 @@ import {
   standingOf,
   type UpgradeState,
 } from "@sealane/wire/api";
-import type { Headers } from "@sealane/wire/session";
 import { RequestError } from "../core/app/errors.js";
 import { methodNotAllowed, refuseConditions } from "../core/app/http.js";
 import { type Answer, refusal } from "../core/app/request.js";
@@ -28,6 +28,7 @@ import type { Vitals } from "../core/state/vitals.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
 import { forOldClient } from "./api/deprecated.js";
 import { hostRouteOf } from "./api/host-routes.js";
+import { headersNamed } from "./api/http-forms.js";
 import type { SessionOpener } from "./api/session-server.js";
 import { NodeRecord } from "./directory/node-record.js";
 import type { SnapshotStore } from "./directory/snapshot-store.js";
@@ -366,16 +367,6 @@ export class LocalNode implements RunningNode {
 
   openSession: SessionOpener = (caller, link) => this.#host?.openSession(caller, link);
 
-  /** The headers that the application reads. */
-  #headersOf({ headers }: ApiRequest): Headers {
-    const read: Record<string, string> = {};
-    for (const name of this.setup.app.headers) {
-      const value = headers[name];
-      if (value !== undefined) read[name] = String(value);
-    }
-    return read;
-  }
-
   async handleRequest(request: ApiRequest, gone?: AbortSignal): Promise<Answer | FileAnswer> {
     const host = this.#host;
     const route = hostRouteOf(request.path);
@@ -393,7 +384,10 @@ export class LocalNode implements RunningNode {
         // RFC 9110 §9.3.2: HEAD is GET. The server leaves out the body.
         const method = request.method === "HEAD" ? "GET" : request.method;
         if (host !== undefined)
-          return host.handleRequest({ ...request, method, headers: this.#headersOf(request) }, gone);
+          return host.handleRequest(
+            { ...request, method, headers: headersNamed(this.setup.app.headers, request.headers) },
+            gone,
+          );
         if (request.path !== "/node/state" || method !== "GET") return notTrusted();
         return { status: 200, body: utf8(JSON.stringify(this.state())) };
       }

@@ -2,7 +2,7 @@
  * Translates between HTTP as other programs speak it (RFC 9110, 9111 and 9112) and the one form of
  * requests and answers that the core knows.
  */
-import type { IncomingMessage, OutgoingHttpHeaders } from "node:http";
+import type { IncomingHttpHeaders, IncomingMessage, OutgoingHttpHeaders } from "node:http";
 import { decodeText, InputError } from "@sealane/crypto/input";
 import { utf8 } from "@sealane/wire";
 import type { App } from "../../core/app/app.js";
@@ -47,6 +47,21 @@ export function checkHeaders({ headers, rawHeaders }: IncomingMessage): void {
   if (rawHeaders.filter((name, index) => index % 2 === 0 && name.toLowerCase() === "authorization").length > 1) {
     throw malformed('The header "authorization" is given more than once. Give it once.');
   }
+}
+
+/**
+ * Picks the headers that the application reads. A `tracestate` never fails a request: it may have
+ * tabs, and a receiver may discard an invalid one (W3C Trace Context, section 3.3).
+ */
+export function headersNamed(names: readonly string[], headers: IncomingHttpHeaders): Record<string, string> {
+  const read: Record<string, string> = {};
+  for (const name of names) {
+    const value = headers[name];
+    if (value === undefined) continue;
+    if (name !== "tracestate") read[name] = String(value);
+    else if (/^[\t -~]*$/.test(String(value))) read[name] = String(value).replaceAll("\t", " ");
+  }
+  return read;
 }
 
 /**
