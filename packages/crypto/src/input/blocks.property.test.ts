@@ -125,3 +125,10 @@ test.each([
     looksLikeKey(input);
   }
 });
+
+test("a token and a member's pass count as keys, so that no message shows them", () => {
+  const pass = `${"a1".repeat(32)}.1798275168964.${"b2".repeat(96)}\n`;
+  for (const text of [pass, "eyJhbGci.eyJpc3Mi.c2ln", "Bearer eyJhbGci.eyJpc3Mi.c2ln"]) {
+    expect(looksLikeKey(text)).toBe(true);
+  }
+});

@@ -15,7 +15,9 @@ export function readBlocks(input: Uint8Array | string): Block[] {
 
 /** Whether a text that should be a name or a path holds a key or a token. Never print it. */
 export function looksLikeKey(text: string): boolean {
-  if (/-----BEGIN |PRIVATE KEY-----|"(d|key)"\s*:\s*"[\w-]{40}|^eyJ[\w-]+\.eyJ/.test(text)) return true;
+  if (/-----BEGIN |PRIVATE KEY-----|"(d|key)"\s*:\s*"[\w-]{40}/.test(text)) return true;
+  // These are a JSON Web Token, also as the value of its header, and a member's pass.
+  if (/^\s*(Bearer +)?eyJ[\w-]+\.eyJ|^\s*[0-9a-f]{64}\.\d+\.[0-9a-f]{128}/.test(text)) return true;
   // In base64, "LS0tLS1CRUdJT" is "-----BEGIN". A key in DER begins with a sequence and a version.
   if (text.includes("LS0tLS1CRUdJT") || /\bM([A-H].CAQ[AE]|IG.AgE[AB]|II...IBA)[\w+/\s]{40}/.test(text)) return true;
   try {
