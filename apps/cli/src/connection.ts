@@ -32,8 +32,8 @@ const PRIMARY_TIMEOUT_MS = 5_000;
 /** The pass of a command stays in its memory. A day outlasts a wrong clock and a long watch. */
 const PASS_MS = 86_400_000;
 const NO_PROOF =
-  "this service answers only those who prove who they are. A member adds --member-key, or --sign-with and --member. " +
-  "A user adds --user-api-key, --user-token, or --client-cert and --client-key";
+  "this service answers only those who prove who they are. A member adds --member-key, --sign-with and --member, " +
+  "or --member-pass with a file from `sealane member pass`. A user adds --user-api-key, --user-token, or --client-cert and --client-key";
 
 /** @throws {CliError} for wrong flags or files, and what `work` throws. */
 export async function withConnection<T>(

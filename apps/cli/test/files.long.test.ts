@@ -189,6 +189,16 @@ describe.skipIf(!has("openssl"))("files from OpenSSL", () => {
     expect(existsSync(file("never"))).toBe(false);
   });
 
+  test.each([
+    ["~/old", "./~/old"],
+    ["01", "1"],
+  ])("the setting %s is refused where 0.2.0 has made the directory %s", (typed, made) => {
+    const check = `${shellWord(process.execPath)} ${shellWord(MAIN)} config check old.yaml 2>&1 || true`;
+    expect(sh(`mkdir -p ${made}; echo 'data-dir: ${typed}' > old.yaml; ${check}`)).toContain(
+      `data-dir is ambiguous, because "${made}" exists`,
+    );
+  });
+
   test("a node that continues names the options that it cannot follow, and follows the others", async () => {
     const run = async (...flags: string[]) => {
       const again = await started(
@@ -202,6 +212,8 @@ describe.skipIf(!has("openssl"))("files from OpenSSL", () => {
     expect(other.stderr).toMatch(
       /^\{.*does not use --member-cert: only a vote.*\}\n\{.*--curve: its service keeps the curve P-256/m,
     );
+    const moved = await run("--api", "127.0.0.2:0");
+    expect(moved.stderr).toContain("does not use the host of --api: with port 0 it stays at 127.0.0.1:");
     const same = await run("--curve", "P-256", "--published-node", "127.0.0.1:1");
     expect(same.stderr).not.toContain("does not use");
     expect(JSON.parse(same.stdout)).toMatchObject({ nodeAddress: "127.0.0.1:1" });

@@ -33,7 +33,8 @@ export function addConfig(program: Command, io: Io): void {
       for (const option of command.options) {
         if (option.mandatory && !all.has(option)) await io.printLine(`still needed: ${option.flags}`);
       }
-      await io.printLine(`${path} is valid for sealane ${command.name()}: ${settings.size} settings`);
+      const count = settings.size === 1 ? "1 setting" : `${settings.size} settings`;
+      await io.printLine(`${path} is valid for sealane ${command.name()}: ${count}`);
     });
   group
     .command("example")
