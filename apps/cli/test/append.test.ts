@@ -79,6 +79,23 @@ test("a file that is mended after a typo has each line in the ledger once", asyn
   expect(await command(["append", file])).toMatchObject({ code: 0, out: { length: 3 } });
 });
 
+test("a table is checked whole, gets its keys from a column, and is written once", async () => {
+  const file = join(dir, "people.csv");
+  const args = ["append", file, "--key-column", "mail", "--number-columns", "id"];
+  const before = node.state().lastSeqno;
+  const rows = "mail;id\r\nada@example.org;1234567890123456789\r\n";
+  await writeFile(file, `${rows}ada@example.org;2\r\n`);
+  expect(await command(args)).toMatchObject({ code: 1, err: expect.stringMatching(/line 3 repeats.* Nothing was/) });
+  await writeFile(file, `${rows}Zoë;2\r\n`);
+  const { out } = await command([...args, "--dry-run"]);
+  expect(out[1]).toBe('{"key":"Zoë","value":{"mail":"Zoë","id":2}}');
+  expect(node.state().lastSeqno).toBe(before);
+  const first = await command(args);
+  expect(first).toMatchObject({ code: 0, out: { length: 2 } });
+  expect(await command(args)).toEqual(first);
+  expect((await command(["get", "ada@example.org"])).out.join("")).toContain("1234567890123456789");
+});
+
 test.each([
   ["bytes", (more: number) => JSON.stringify("a".repeat(1024 * 1024 - 2 + more))],
   ["values", (more: number) => JSON.stringify(Array(131_069 + more).fill(0))],

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import { inBatches } from "./batches.js";
-import type { JsonLine } from "./lines.js";
 import type { KeyedRecord } from "./pipeline.js";
+import type { InputRecord } from "./reader.js";
 
 const BOUNDS = { recordsMax: 3, bytesMax: 100 };
 
 /** @param bytes - With its key and the characters around both. */
-function record(line: number, bytes = 10): JsonLine {
+function record(line: number, bytes = 10): InputRecord {
   return { line, value: line, bytes: bytes - '["k-1",],'.length };
 }
 
-async function* group(lines: Iterable<JsonLine>): AsyncGenerator<Iterable<JsonLine>, void, undefined> {
+async function* group(lines: Iterable<InputRecord>): AsyncGenerator<Iterable<InputRecord>, void, undefined> {
   yield lines;
 }
 
@@ -30,7 +30,7 @@ test("a batch ends at its bounds, and the first record goes alone", async () => 
 
 test("records do not wait for an idle input", async () => {
   let wake = (): void => {};
-  async function* slow(): AsyncGenerator<JsonLine[], void, undefined> {
+  async function* slow(): AsyncGenerator<InputRecord[], void, undefined> {
     yield [1, 2, 3].map((line) => record(line));
     await new Promise<void>((resolve) => {
       wake = resolve;
@@ -45,7 +45,7 @@ test("records do not wait for an idle input", async () => {
 });
 
 test("when the input fails, the records before that come first", async () => {
-  function* broken(): Generator<JsonLine, void, undefined> {
+  function* broken(): Generator<InputRecord, void, undefined> {
     yield* [1, 2, 3].map((line) => record(line));
     throw new Error("line 4 is not JSON");
   }

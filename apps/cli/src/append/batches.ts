@@ -1,7 +1,8 @@
 /** Gathers records into batches, each for one request. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { JsonLine } from "./lines.js";
+import { keyOf } from "./keys.js";
 import type { KeyedRecord } from "./pipeline.js";
+import type { InputRecord } from "./reader.js";
 
 export interface BatchBounds {
   /** At least 1. */
@@ -20,7 +21,7 @@ const PAIR_BYTES = 4;
  * @throws what the input throws, after it has yielded the records before that.
  */
 export async function* inBatches(
-  groups: AsyncIterable<Iterable<JsonLine>>,
+  groups: AsyncIterable<Iterable<InputRecord>>,
   prefix: string,
   { recordsMax, bytesMax }: BatchBounds,
 ): AsyncGenerator<readonly KeyedRecord[], void, undefined> {
@@ -39,8 +40,9 @@ export async function* inBatches(
       if (batch.length > 0 && (await Promise.race([reading, nextTurn("idle")])) === "idle") yield take();
       const next = await reading;
       if (next.done === true) return;
-      for (const { line, value, bytes } of next.value) {
-        const key = `${prefix}-${line}`;
+      for (const record of next.value) {
+        const { line, value, bytes } = record;
+        const key = keyOf(record, prefix);
         const pairBytes = Buffer.byteLength(JSON.stringify(key)) + bytes + PAIR_BYTES;
         if (batch.length > 0 && batchBytes + pairBytes > bytesMax) yield take();
         batch.push({ line, key, value });

@@ -1,20 +1,23 @@
-/** `sealane append`: writes each line of an NDJSON file as one record. */
-import { BATCH_RECORDS_MAX } from "@sealane/wire/api";
+/** `sealane append`: writes the records of a JSON or CSV file. */
+
+import { safeText, shellWord } from "@sealane/wire";
+import { BATCH_RECORDS_MAX, writeJson } from "@sealane/wire/api";
 import type { Command } from "commander";
 import { inBatches } from "../append/batches.js";
-import { readLines } from "../append/lines.js";
 import { appendInOrder, type KeyedRecord, type Outcome, type Pipeline } from "../append/pipeline.js";
 import { progress } from "../append/progress.js";
 import { putBatch } from "../append/put-batch.js";
+import type { ReadOptions } from "../append/reader.js";
 import { openSource, type Source } from "../append/source.js";
 import { CliError, errorCode } from "../cli-error.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
 import { sentenceOf } from "../sentence.js";
 import { keyPrefix, wholeNumber } from "../values.js";
-import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
+import { addReadOptions } from "./append-options.js";
+import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
 
-interface AppendOptions extends ServiceOptions {
-  readonly prefix?: string;
+interface AppendOptions extends ServiceOptions, ReadOptions {
+  readonly dryRun?: boolean;
   readonly inFlight: number;
 }
 
@@ -32,8 +35,8 @@ export function addAppend(program: Command, io: Io): void {
     .command("append")
     .summary("write records from a file")
     .description(
-      "Write each line of newline-delimited JSON as one record. Prints the transaction id and the key of each committed record, in the order of " +
-        "the lines. The key is PREFIX-LINE. You can run the command again with the same prefix: it writes nothing twice, and never replaces other data.",
+      "Write the records of a file: JSON lines, indented JSON, a JSON array, CSV or TSV, also in gzip. Prints the transaction id and the key of each committed record, in the order of " +
+        "the lines. The key is PREFIX-N, where N is the line, or the place in an array or a table. You can run the command again with the same prefix: it writes nothing twice, and never replaces other data.",
     )
     .argument("[file]", "the file, or - for stdin", "-")
     .option(
@@ -43,18 +46,39 @@ export function addAppend(program: Command, io: Io): void {
     )
     .option(
       "--in-flight <n>",
-      `how many requests run at the same time; each writes up to ${BATCH_RECORDS_MAX} lines`,
+      `how many requests run at the same time; each writes up to ${BATCH_RECORDS_MAX} records`,
       wholeNumber(1, IN_FLIGHT_MAX),
       IN_FLIGHT_DEFAULT,
     );
-  addServiceOptions(command)
+  addReadOptions(command)
+    .option("--dry-run", "print each key and value as JSON, and write nothing; this needs no service")
+    .on("option:dry-run", () => {
+      for (const option of command.options) option.makeOptionMandatory(false);
+    });
+  addUserOptions(command)
     .addHelpText("after", "\nExample:\n  $ sealane append records.ndjson --service-cert service.pem > transactions.txt")
-    .action((file: string, options: AppendOptions) => append(io, file, options));
+    .action((file: string, options: AppendOptions) => (options.dryRun ? dryRun : append)(io, file, options));
+}
+
+async function dryRun(io: Io, file: string, options: AppendOptions): Promise<void> {
+  const source = await openSource(file, io, options);
+  const prefix = options.prefix ?? source.prefix;
+  try {
+    for await (const batch of inBatches(source.records, prefix, BATCH_BOUNDS)) {
+      const lines = batch.map(({ key, value }) =>
+        safeText(`{"key":${JSON.stringify(key)},"value":${writeJson(value)}}`),
+      );
+      if (!(await io.printLine(lines.join("\n")))) return;
+    }
+  } finally {
+    await source.close();
+  }
 }
 
 async function append(io: Io, file: string, options: AppendOptions): Promise<void> {
-  const source = await openSource(file, io);
+  const source = await openSource(file, io, options);
   const prefix = options.prefix ?? source.prefix;
+  const advice = adviceFor(options, prefix);
   const stopping = new AbortController();
   let stoppedBy: StopSignal | undefined;
   const ignoreSignals = io.onStopSignal((signal) => {
@@ -68,10 +92,10 @@ async function append(io: Io, file: string, options: AppendOptions): Promise<voi
       return appendSource(io, source, { prefix, put, inFlightMax: options.inFlight, signal: stopping.signal });
     });
     if (stoppedBy !== undefined) {
-      const message = `stopped. Committed records: ${outcome.committed}. ${again(prefix)}`;
+      const message = `stopped. Committed records: ${outcome.committed}. ${advice.again}`;
       throw new CliError(message, { exitCode: signalExitCode(stoppedBy) });
     }
-    throwFailure(outcome, source, prefix);
+    throwFailure(outcome, source, advice);
   } finally {
     ignoreSignals();
     await source.close();
@@ -89,7 +113,7 @@ export interface AppendTask {
 export async function appendSource(io: Io, source: Source, task: AppendTask): Promise<Outcome> {
   const bar = progress(io, source.linesTotal);
   try {
-    return await appendInOrder(inBatches(readLines(source.chunks), task.prefix, BATCH_BOUNDS), {
+    return await appendInOrder(inBatches(source.records, task.prefix, BATCH_BOUNDS), {
       ...task,
       put: firstAlone(task.put),
       async emit(committed) {
@@ -120,32 +144,42 @@ function firstAlone(put: AppendTask["put"]): AppendTask["put"] {
   };
 }
 
-function throwFailure({ failed, inputError, committed }: Outcome, { name }: Source, prefix: string): void {
+function throwFailure({ failed, inputError, committed }: Outcome, { name }: Source, advice: Advice): void {
   if (failed !== undefined) {
     const { record, error } = failed;
-    throw new CliError(`line ${record.line} of ${name} ${fateOf(record, error, prefix)}`, { cause: error });
+    throw new CliError(`line ${record.line} of ${name} ${fateOf(record, error, advice)}`, { cause: error });
   }
   if (inputError !== undefined) {
     const reason = withoutFullStop(sentenceOf(inputError));
-    const message = `${name}: ${reason}. Committed records before it: ${committed}. The later lines were not sent. Mend that line. ${again(prefix)}`;
+    const message = `${name}: ${reason}. Committed records before it: ${committed}. The later lines were not sent. Mend that line. ${advice.again}`;
     throw new CliError(message, { cause: inputError });
   }
 }
 
-function fateOf({ key }: KeyedRecord, error: unknown, prefix: string): string {
+function fateOf({ key }: KeyedRecord, error: unknown, advice: Advice): string {
   const txId: unknown = Reflect.get(Object(error), "txId");
   switch (errorCode(error)) {
     case "conflict":
-      return `was not written, because the record ${key} already has another value. Choose another --prefix`;
+      return `was not written, because the record ${key} already has another value. ${advice.conflict}`;
     case "undecided":
-      return `is undecided: ${typeof txId === "string" ? txId : "it"} may still commit. ${again(prefix)}`;
+      return `is undecided: ${typeof txId === "string" ? txId : "it"} may still commit. ${advice.again}`;
     default:
-      return `was not written: ${withoutFullStop(sentenceOf(error))}. ${again(prefix)}`;
+      return `was not written: ${withoutFullStop(sentenceOf(error))}. ${advice.again}`;
   }
 }
 
-function again(prefix: string): string {
-  return `To continue, run the command again with --prefix ${prefix}; no line is written twice`;
+interface Advice {
+  readonly again: string;
+  readonly conflict: string;
+}
+
+function adviceFor({ keyColumn }: AppendOptions, prefix: string): Advice {
+  const how = keyColumn === undefined ? ` with --prefix ${shellWord(prefix)}` : "";
+  return {
+    again: `To continue, run the command again${how}; no line is written twice`,
+    conflict:
+      keyColumn === undefined ? "Choose another --prefix" : "Remove that line, or change the record with `sealane put`",
+  };
 }
 
 function withoutFullStop(sentence: string): string {

@@ -1,6 +1,6 @@
 /** `sealane put`: writes one record. */
 import type { Command } from "commander";
-import { exactJson } from "../append/lines.js";
+import { exactJson } from "../append/value.js";
 import { EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { recordKey } from "../values.js";

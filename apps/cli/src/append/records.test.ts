@@ -1,0 +1,216 @@
+import { gzipSync } from "node:zlib";
+import { writeJson } from "@sealane/wire/api";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { chunksOf } from "../../test/fake-io.js";
+import { CliError } from "../cli-error.js";
+import { keyOf } from "./keys.js";
+import { RECORD_CHARS_MAX } from "./reader.js";
+import { type Reading, readRecords } from "./records.js";
+import { unpacked } from "./text.js";
+
+type Options = Partial<Reading>;
+type Input = string | Uint8Array;
+const RUNS = { seed: 26, numRuns: process.env.SEALANE_LONG ? 20_000 : 200 };
+const CSV = { format: "csv" } as const;
+
+/** @param size - The bytes in each chunk. */
+async function read(input: Input, options: Options = {}, size = 65_536) {
+  const bytes = Buffer.from(input);
+  const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, index) =>
+    bytes.subarray(index * size, (index + 1) * size),
+  );
+  const result = { keys: [] as string[], values: [] as string[], notes: [] as string[], error: "" };
+  try {
+    for await (const group of readRecords(unpacked(chunksOf(...chunks)), {
+      ...options,
+      note: (note) => result.notes.push(note),
+    })) {
+      for (const record of group) {
+        result.keys.push(keyOf(record, "k"));
+        result.values.push(writeJson(record.value));
+      }
+    }
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    result.error = error.message;
+  }
+  return result;
+}
+
+const AB = '{"a":"x","b":"y"}';
+test.each<[Input, Options, string, string]>([
+  ['1\r\n\r\n \t\n[2]\r\r\n"ä"', {}, '1 [2] "ä"', "k-1 k-4 k-5"],
+  ["1\r2\r", {}, "1 2", "k-1 k-2"],
+  ["\ufeff1\n\ufeff2\n", {}, "1 2", "k-1 k-2"],
+  ["\n\n", {}, "", ""],
+  ["[1,2]\n[3]\n", {}, "[1,2] [3]", "k-1 k-2"],
+  ["[1,2]\n[3]\n", { format: "array" }, "1 2 3", "k-1 k-2 k-3"],
+  ["[1,\n[2], 99999999999999.99]", {}, "1 [2] 99999999999999.99", "k-1 k-2 k-3"],
+  ["[\n1\n]\n[\n2\n]", { format: "json" }, "[1] [2]", "k-1 k-4"],
+  ['{}\n{\n"a": "]"\n}\n3', {}, '{} {"a":"]"} 3', "k-1 k-2 k-5"],
+  ['[{"id":1234567890123456789}]', { keyColumn: "id" }, '{"id":1234567890123456789}', "1234567890123456789"],
+  ["a,b\nx,y", { keyColumn: "b", prefix: "p" }, AB, "p-y"],
+  ["sep=:\na:b\nx:y", {}, AB, "k-1"],
+  ["Report, March\n\na;;b;\n;;;\nx;;y;\n", {}, AB, "k-1"],
+  ["a,b\nx,y\n\ufeffa,b\nx,y\n", {}, `${AB} ${AB}`, "k-1 k-2"],
+  ['"odd" title,1\na,b\nx,y', { headerRow: 2 }, AB, "k-1"],
+  ["x,y", { columns: ["a", "b"] }, AB, "k-1"],
+  ["a,b\nx,y\nTotal,1", { totals: "skip" }, AB, "k-1"],
+  ['a,b\n007,5" disk', {}, '{"a":"007","b":"5\\" disk"}', "k-1"],
+  [
+    "a;b\n99999999999999,99;",
+    { numberColumns: ["a", "b"], decimal: "comma" },
+    '{"a":99999999999999.99,"b":null}',
+    "k-1",
+  ],
+  ['a\n"[1,true]"', { jsonColumns: ["a"] }, '{"a":[1,true]}', "k-1"],
+  [Buffer.from("a,b\n\x80,\xeb", "latin1"), { encoding: "windows-1252" }, '{"a":"€","b":"ë"}', "k-1"],
+])("%j with %j is read", async (input, options, values, keys) => {
+  for (const size of [1, 1000]) {
+    const result = await read(input, options, size);
+    expect([result.error, result.values.join(" "), result.keys.join(" ")]).toEqual(["", values, keys]);
+  }
+});
+
+test.each<[string, string]>([
+  ["[1,2]\n", "ONE record. To write each item of the array as a record, add --format array"],
+  ["Report\n\na,b\nx,y", "skipped the title on line 1."],
+  ["Ada,London\nZoë,Paris", 'line 1 is the header, with "Ada", "London"'],
+  ["a,b\nx,y\na,b", "skipped line 3"],
+])("%j gets a note", async (input, note) => {
+  expect((await read(input)).notes.join("\n")).toContain(note);
+});
+
+test.each<[Input, Options, RegExp]>([
+  ["1\n{'a': 1}", {}, /line 2 is not JSON. Put names and texts in double quotes/],
+  ['1\n{"a": 1,\n{}', {}, /line 2 is not JSON/],
+  ['{"a": 1\n{}', {}, /line 1 is not JSON. A comma or a bracket/],
+  ["1\n1 2", {}, /line 2 is not JSON/],
+  ["hello\nworld", {}, /line 1 is not JSON.*--format csv/],
+  ['{"a":NaN}', {}, /line 1 .* no NaN/],
+  ["1e999", {}, /line 1 cannot be stored exactly/],
+  ["[\n1,\n]", {}, /line 3 .* extra comma/],
+  ["[\n1,\n2", {}, /not closed/],
+  ["[\n1\n]\n[\n2\n]", {}, /line 4 .*--format json/],
+  ["{}", { decimal: "comma" }, /--decimal is for tables/],
+  ["PK\x03\x04", {}, /zip file/],
+  [gzipSync("1\n2\n").subarray(0, -3), {}, /cut off/],
+  [Buffer.concat([gzipSync("1\n"), Buffer.from("\x002\n")]), {}, /damaged/],
+  [Buffer.from("a,b\nZo\xeb,x", "latin1"), {}, /line 2 is not UTF-8.*--encoding windows-1252/],
+  ["a,a\nx,y", {}, /line 1 has the column "a" twice/],
+  ["1,Ada\n2,Zoë", {}, /line 1 looks like data.*--columns/],
+  ['a,b\r\n"x\r\nx",y\r\nz', {}, /line 4 has 1 of 2 cells/],
+  ["a,b\nx,y,z", CSV, /line 2 has text in column 3/],
+  ["a;b,c\nx;1,5", {}, /--delimiter/],
+  ["a,b\nx,1\nTotal,1", {}, /line 3 .*--totals/],
+  ['a,b\nx,y\n"x,y\nx,y', {}, /line 3 .* never closed/],
+  ['a,b\nx,y\nx, "y"', {}, /line 3 .* outside the quotes/],
+  ["a;b\n1,5;x", { numberColumns: ["a"] }, /"a" on line 2 .*--decimal comma/],
+  ["a;b\n1.234;x", { numberColumns: ["a"] }, /thousands/],
+  ["a;b\n1.234,5;x", { numberColumns: ["a"], decimal: "comma" }, /not a plain number/],
+  ['a,b\n"1,""c"":2",x', { jsonColumns: ["a"] }, /"a" on line 2 is not JSON/],
+  ["a,b\nx,y", { keyColumn: "c" }, /no column "c"/],
+  ["a,b\nx,y\nx,z", { keyColumn: "a" }, /line 3 repeats the key "x" of line 2/],
+  ["a,b\n..,y", { keyColumn: "a" }, /line 2 has an invalid key/],
+  ['{"a":null}', { keyColumn: "a" }, /line 1 has no text or number/],
+])("%j with %j is refused", async (input, options, message) => {
+  for (const size of [1, 1000]) expect((await read(input, options, size)).error).toMatch(message);
+});
+
+test("a record may have exactly the maximum length", async () => {
+  expect((await read(`${"1".padEnd(RECORD_CHARS_MAX)}\n2`)).values).toEqual(["1", "2"]);
+  expect((await read(`${"1".padEnd(RECORD_CHARS_MAX + 1)}\n2`)).error).toContain("line 1 is longer than");
+});
+
+test.each([
+  ['"', "x"],
+  ['[\n"', "x"],
+  ["a,b\nx,y\n", ","],
+  ['a,b\nx,y\n"', "x\n"],
+])("an endless record after %j is refused", async (start, filler) => {
+  async function* endless(): AsyncGenerator<Uint8Array> {
+    yield Buffer.from(start);
+    for (;;) yield Buffer.alloc(1 << 20, filler);
+  }
+  const reading = async (): Promise<void> => {
+    for await (const group of readRecords(endless(), { note() {} })) Array.from(group);
+  };
+  await expect(reading()).rejects.toThrow("is longer than");
+});
+
+test("gzip that expands hugely is refused", async () => {
+  const member = gzipSync(Buffer.alloc(1 << 20, " "));
+  const input = Buffer.concat([gzipSync("1\n"), ...Array(300).fill(member)]);
+  expect((await read(input)).error).toContain("expands more than");
+});
+
+test.each(["1\n", "[1]\n", 'a,b\n"x",y\n', "a;b\rx;y\r"])(
+  "the record of %j does not wait for more input",
+  async (text) => {
+    async function* live(): AsyncGenerator<Uint8Array> {
+      yield Buffer.from(text);
+      await new Promise(() => {});
+    }
+    const { value } = await readRecords(unpacked(live()), { note() {} }).next();
+    expect([...(value ?? [])].length).toBe(1);
+  },
+);
+
+const cell = fc.string({ unit: fc.constantFrom(...'aë😀 ,;\t"\r\n\\]}1'), maxLength: 6 });
+const table = fc.array(fc.record({ id: cell.map((text) => `x${text}`), name: cell }), { minLength: 1, maxLength: 5 });
+const saving = fc.record({
+  lineEnd: fc.constantFrom("\n", "\r\n"),
+  mark: fc.constantFrom("", "\ufeff"),
+  encoding: fc.constantFrom("utf8" as const, "utf16le" as const),
+  gzipCut: fc.option(fc.nat(40)),
+  size: fc.integer({ min: 1, max: 100 }),
+});
+
+test("any way to write the same content, cut into any pieces, gives the same records", async () => {
+  const form = fc.constantFrom("lines", "documents", "array", ",", ";", "\t");
+  const property = fc.asyncProperty(table, form, fc.boolean(), saving, async (rows, form, hasTitle, how) => {
+    const indented = (value: unknown): string[] => JSON.stringify(value, null, 2).split("\n");
+    const quoted = (text: string): string =>
+      /["\r\n]/.test(text) || text.includes(form) ? `"${text.replaceAll('"', '""')}"` : text;
+    const lines = {
+      lines: rows.map((row) => JSON.stringify(row)),
+      documents: rows.flatMap(indented),
+      array: indented(rows),
+    }[form as string] ?? [
+      ...(hasTitle ? ["Report", ""] : []),
+      `id${form}name`,
+      ...rows.map(({ id, name }) => quoted(id) + form + quoted(name)),
+    ];
+    const bytes = Buffer.from(how.mark + lines.join(how.lineEnd), how.encoding);
+    const cut = how.gzipCut;
+    const input =
+      cut === null ? bytes : Buffer.concat([gzipSync(bytes.subarray(0, cut)), gzipSync(bytes.subarray(cut))]);
+    const { values, error } = await read(input, {}, how.size);
+    expect({ values, error }).toEqual({ values: rows.map((row) => JSON.stringify(row)), error: "" });
+  });
+  await fc.assert(property, RUNS);
+});
+
+test("any text gives records or a message, and the same in any pieces", async () => {
+  const text = fc.string({
+    unit: fc.constantFrom(...'[]{}",;\t:\\ \r\n\n1a\ufeff', '"a"', "a,b\n", "sep=", "[\n"),
+    maxLength: 14,
+  });
+  const format = fc.constantFrom<Options>({}, CSV, { format: "array" }, { format: "json" }, { keyColumn: "a" });
+  const property = fc.asyncProperty(text, format, fc.integer({ min: 1, max: 5 }), async (input, options, size) => {
+    expect(await read(input, options, size)).toEqual(await read(input, options));
+  });
+  await fc.assert(property, RUNS);
+});
+
+test("an array gives exactly the items that JSON.parse finds, or is refused as JSON.parse refuses it", async () => {
+  const text = fc.string({ unit: fc.constantFrom(..."[]{},,\n\r 11", '"a":', '"]"', "[]"), maxLength: 7 });
+  const property = fc.asyncProperty(text, async (inner) => {
+    fc.pre(!/\]\s*\[/.test(inner));
+    const { values, error } = await read(`[${inner}]`, { format: "array" });
+    if (error === "") expect(`[${values}]`).toBe(JSON.stringify(JSON.parse(`[${inner}]`)));
+    else expect(() => JSON.parse(`[${inner}]`)).toThrow();
+  });
+  await fc.assert(property, RUNS);
+});

@@ -1,0 +1,175 @@
+/** Reads CSV and TSV. Each row becomes an object with the names of the header. */
+import { safeText } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
+import { type Layout, LayoutFinder } from "./layout.js";
+import type { InputRecord, Note, Reader, ReadOptions } from "./reader.js";
+import { isFilled, type Row, Rows } from "./rows.js";
+import { exactJson, recordValue } from "./value.js";
+
+/** A number, a date, a time or an e-mail address is data, and hardly the name of a column. */
+const DATA = /^(?:[-+]?\d[-\d.,:/ TZ+]*|[^\s@]+@[^\s@.]+\.\S+)$/;
+const TOTAL = /^(?:(?:grand |sub-?)?totals?|sum|summe|gesamt|gesamtsumme|totaal|totale):?$/i;
+const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?$/;
+/** Where cells are not separated by commas, 1.234 may be more than a thousand. */
+const MAY_BE_THOUSANDS = /^-?[1-9]\d{0,2}\.\d{3}$/;
+const NAMES_SHOWN_MAX = 3;
+
+export class TableReader implements Reader {
+  readonly #options: ReadOptions;
+  readonly #note: Note;
+  readonly #isGuess: boolean;
+  readonly #finder: LayoutFinder;
+  /** The text that came before the layout was known. */
+  #head = "";
+  #rows: Rows | undefined;
+  #delimiter = ",";
+  /** A column without a name has "". It must be empty. */
+  #names: readonly string[] | undefined;
+  #count = 0;
+
+  /** @param isGuess - Nothing but the content says that the input is a table. */
+  constructor(options: ReadOptions, isGuess: boolean, note: Note) {
+    this.#options = options;
+    this.#isGuess = isGuess;
+    this.#note = note;
+    this.#finder = new LayoutFinder(options);
+  }
+
+  *read(piece: string): Generator<InputRecord, void, undefined> {
+    if (this.#rows !== undefined) return yield* this.#records(this.#rows.read(piece));
+    this.#head += piece;
+    const layout = this.#finder.read(piece);
+    if (layout !== undefined) yield* this.#begin(layout);
+  }
+
+  *end(): Generator<InputRecord, void, undefined> {
+    if (this.#rows === undefined) yield* this.#begin(this.#finder.end());
+    yield* this.#records(this.#rows?.end() ?? []);
+    if (this.#count === 0) this.#note("the table has no rows below its header");
+  }
+
+  #begin({ delimiter, firstLine, hasSepLine, isCertain }: Layout): Iterable<InputRecord> {
+    const head = this.#head;
+    if (this.#isGuess && !isCertain) {
+      const line = head.slice(0, head.search(/\S/)).split("\n").length;
+      throw new CliError(
+        `line ${line} is not JSON. Put names and texts in double quotes. For a table, add --format csv`,
+      );
+    }
+    const above = head.split(/\r\n?|\n/, firstLine - 1);
+    const titles = above.flatMap((text, index) =>
+      /[^\s,;"]/.test(text) && !(hasSepLine && index === 0) ? [index + 1] : [],
+    );
+    const isGiven = this.#options.headerRow !== undefined;
+    if (titles.length > 0 && !isGiven) {
+      this.#note(`skipped the title on line ${titles.join(", ")}. If that is wrong, add --header-row`);
+    }
+    this.#head = "";
+    this.#delimiter = delimiter;
+    this.#rows = new Rows(delimiter, firstLine);
+    if (this.#options.columns !== undefined) this.#names = this.#checked(this.#options.columns, "--columns");
+    return this.#records(this.#rows.read(head));
+  }
+
+  *#records(rows: Iterable<Row>): Generator<InputRecord, void, undefined> {
+    for (const row of rows) {
+      if (this.#names === undefined) this.#names = this.#header(row);
+      else if (this.#isData(row, this.#names)) yield this.#record(row, this.#names);
+    }
+  }
+
+  #header({ line, cells }: Row): readonly string[] {
+    const names = cells.map((cell) => cell.trim());
+    if (this.#options.headerRow === undefined && names.some((name) => name.length < 300 && DATA.test(name))) {
+      throw new CliError(
+        `line ${line} looks like data, not like a header. Name the columns with --columns, or the header's line with --header-row`,
+      );
+    }
+    if (names.some((name, index) => name !== "" && name !== cells[index])) {
+      this.#note(`dropped the spaces around the names on line ${line}. Other cells keep their spaces`);
+    }
+    const checked = this.#checked(names, `the header on line ${line}`);
+    // Nothing tells a header from a first row of plain words, so the user must see the choice.
+    if (this.#options.headerRow === undefined) {
+      const shown = checked.slice(0, NAMES_SHOWN_MAX).map(quoted).join(", ");
+      this.#note(`line ${line} is the header, with ${shown}${checked.length > NAMES_SHOWN_MAX ? " and more" : ""}`);
+    }
+    return checked;
+  }
+
+  #checked(names: readonly string[], where: string): readonly string[] {
+    const known = new Set<string>();
+    for (const name of names) {
+      if (name !== "" && known.has(name))
+        throw new CliError(`${where} has the column ${quoted(name)} twice. Rename one`);
+      known.add(name);
+    }
+    const { keyColumn, numberColumns = [], jsonColumns = [] } = this.#options;
+    const missing = [...numberColumns, ...jsonColumns, keyColumn].find(
+      (name) => name !== undefined && !known.has(name),
+    );
+    if (missing === undefined) return names.slice(0, names.findLastIndex(isFilled) + 1);
+    throw new CliError(`${where} has no column ${quoted(missing)}. Check its spelling, and --header-row`);
+  }
+
+  #isData({ line, cells }: Row, names: readonly string[]): boolean {
+    if (names.length > 1 && names.every((name, index) => cells[index]?.trim() === name)) {
+      this.#note(`skipped line ${line}, which repeats the header`);
+      return false;
+    }
+    const { totals } = this.#options;
+    if (totals === "keep" || names.length === 1 || !TOTAL.test(cells.find(isFilled)?.trim() ?? "")) return true;
+    if (totals === undefined)
+      throw new CliError(`line ${line} looks like a row of totals. Add --totals skip or --totals keep`);
+    this.#note(`skipped the totals on line ${line}`);
+    return false;
+  }
+
+  #record({ line, cells }: Row, names: readonly string[]): InputRecord {
+    const advice = "If the header is on another line, add --header-row";
+    if (cells.length < names.length) {
+      throw new CliError(
+        `line ${line} has ${cells.length} of ${names.length} cells. Complete or remove the row. ${advice}`,
+      );
+    }
+    const members: string[] = [];
+    for (const [index, cell] of cells.entries()) {
+      const name = names[index];
+      if (name) members.push(`${JSON.stringify(name)}:${this.#json(cell, name, line)}`);
+      else if (isFilled(cell)) {
+        throw new CliError(
+          `line ${line} has text in column ${index + 1}, which has no name. Name it, or quote the cell that contains the delimiter. ${advice}`,
+        );
+      }
+    }
+    const text = `{${members.join(",")}}`;
+    this.#count += 1;
+    return { line, place: this.#count, value: recordValue(text, `line ${line}`), bytes: Buffer.byteLength(text) };
+  }
+
+  #json(cell: string, name: string, line: number): string {
+    const { numberColumns, jsonColumns, decimal } = this.#options;
+    const isNumber = numberColumns?.includes(name);
+    if (!isNumber && !jsonColumns?.includes(name)) return JSON.stringify(cell);
+    const where = `the column ${quoted(name)} on line ${line}`;
+    const text = cell.trim();
+    if (text === "") return "null";
+    if (!isNumber) {
+      exactJson(text, where);
+      return text;
+    }
+    if (decimal === undefined && this.#delimiter !== "," && MAY_BE_THOUSANDS.test(text)) {
+      throw new CliError(`${where} has a point that may separate thousands. Remove it, or add --decimal point`);
+    }
+    const number = decimal === "comma" ? text.replace(",", ".") : text;
+    if (NUMBER.test(number) && !(decimal === "comma" && text.includes("."))) return number;
+    const example = decimal === "comma" ? "-1234,5" : "-1234.5 (for -1234,5, add --decimal comma)";
+    throw new CliError(
+      `${where} is not a plain number such as ${example}. Remove units, leading zeros and separators of thousands`,
+    );
+  }
+}
+
+function quoted(name: string): string {
+  return `"${safeText(name.slice(0, 80))}"`;
+}
