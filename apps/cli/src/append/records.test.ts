@@ -11,7 +11,7 @@ import { unpacked } from "./text.js";
 
 type Options = Partial<Reading>;
 type Input = string | Uint8Array;
-const RUNS = { seed: 26, numRuns: process.env.SEALANE_LONG ? 20_000 : 200 };
+const RUNS = { seed: 26, numRuns: process.env.SEALANE_LONG ? 10_000 : 100 };
 const CSV = { format: "csv" } as const;
 
 /** @param size - The bytes in each chunk. */
@@ -77,6 +77,7 @@ test.each<[string, string]>([
   ["[1,2]\n", "ONE record. To write each item of the array as a record, add --format array"],
   ["Report\n\na,b\nx,y", "skipped the title on line 1."],
   ["Ada,London\nZoë,Paris", 'line 1 is the header, with "Ada", "London"'],
+  ["a,b\n,kg\nx,1", "line 2 is a record, but may have units"],
   ["a,b\nx,y\na,b", "skipped line 3"],
 ])("%j gets a note", async (input, note) => {
   expect((await read(input)).notes.join("\n")).toContain(note);

@@ -8,6 +8,7 @@ import { exactJson, recordValue } from "./value.js";
 
 /** A number, a date, a time or an e-mail address is data, and hardly the name of a column. */
 const DATA = /^(?:[-+]?\d[-\d.,:/ TZ+]*|[^\s@]+@[^\s@.]+\.\S+)$/;
+const DATA_CHARS_MAX = 300;
 const TOTAL = /^(?:(?:grand |sub-?)?totals?|sum|summe|gesamt|gesamtsumme|totaal|totale):?$/i;
 const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?$/;
 /** Where cells are not separated by commas, 1.234 may be more than a thousand. */
@@ -25,6 +26,7 @@ export class TableReader implements Reader {
   #delimiter = ",";
   /** A column without a name has "". It must be empty. */
   #names: readonly string[] | undefined;
+  #firstRow: Row | undefined;
   #count = 0;
 
   /** @param isGuess - Nothing but the content says that the input is a table. */
@@ -74,13 +76,13 @@ export class TableReader implements Reader {
   *#records(rows: Iterable<Row>): Generator<InputRecord, void, undefined> {
     for (const row of rows) {
       if (this.#names === undefined) this.#names = this.#header(row);
-      else if (this.#isData(row, this.#names)) yield this.#record(row, this.#names);
+      else if (this.#isRecord(row, this.#names)) yield this.#record(row, this.#names);
     }
   }
 
   #header({ line, cells }: Row): readonly string[] {
     const names = cells.map((cell) => cell.trim());
-    if (this.#options.headerRow === undefined && names.some((name) => name.length < 300 && DATA.test(name))) {
+    if (this.#options.headerRow === undefined && names.some(isData)) {
       throw new CliError(
         `line ${line} looks like data, not like a header. Name the columns with --columns, or the header's line with --header-row`,
       );
@@ -112,7 +114,7 @@ export class TableReader implements Reader {
     throw new CliError(`${where} has no column ${quoted(missing)}. Check its spelling, and --header-row`);
   }
 
-  #isData({ line, cells }: Row, names: readonly string[]): boolean {
+  #isRecord({ line, cells }: Row, names: readonly string[]): boolean {
     if (names.length > 1 && names.every((name, index) => cells[index]?.trim() === name)) {
       this.#note(`skipped line ${line}, which repeats the header`);
       return false;
@@ -144,6 +146,10 @@ export class TableReader implements Reader {
     }
     const text = `{${members.join(",")}}`;
     this.#count += 1;
+    if (this.#count === 1) this.#firstRow = { line, cells };
+    if (this.#count === 2 && this.#firstRow !== undefined && hasUnits(this.#firstRow.cells, cells)) {
+      this.#note(`line ${this.#firstRow.line} is a record, but may have units or more names. If so, remove it`);
+    }
     return { line, place: this.#count, value: recordValue(text, `line ${line}`), bytes: Buffer.byteLength(text) };
   }
 
@@ -168,6 +174,15 @@ export class TableReader implements Reader {
       `${where} is not a plain number such as ${example}. Remove units, leading zeros and separators of thousands`,
     );
   }
+}
+
+/** Whether a row has no data, but words where the next row has data. */
+function hasUnits(cells: readonly string[], next: readonly string[]): boolean {
+  return !cells.some(isData) && cells.some((cell, index) => isFilled(cell) && isData(next[index] ?? ""));
+}
+
+function isData(cell: string): boolean {
+  return cell.length < DATA_CHARS_MAX && DATA.test(cell.trim());
 }
 
 function quoted(name: string): string {

@@ -43,6 +43,7 @@ export function isJson(text: string): boolean {
 
 function hintFor(text: string): string {
   const bare = text.slice(0, 65_536).replace(/"(?:[^"\\]|\\.)*"?/gs, '""');
+  if (bare.includes("```")) return "Remove the fence of Markdown";
   if (/\b(NaN|Infinity)\b/.test(bare)) return "JSON has no NaN or Infinity: write null or a text";
   if (/,\s*([\]}]|$)/.test(bare)) return "Remove the comma after the last value";
   if (/\/[/*]|#/.test(bare)) return "Remove the comment";
