@@ -72,7 +72,10 @@ export class LayoutFinder {
     this.#lines += 1;
     this.#trials ??= this.#start(text);
     for (const trial of this.#trials) advance(trial, text);
-    const fitting = this.#trials.filter(({ fits }) => fits);
+    // The lines within a quoted cell may look like a table of their own. The earlier header wins.
+    const open = this.#trials.filter(({ fits, rows, error }) => fits || (rows.isInQuotes && error === undefined));
+    const top = Math.min(...open.map(({ header }) => header?.line ?? Number.POSITIVE_INFINITY));
+    const fitting = open.filter(({ fits, header }) => fits && header?.line === top);
     // Texts often have commas, but hardly ever the same number of tabs.
     const best = fitting.find(({ delimiter }) => delimiter === "\t") ?? fitting[0];
     if (best !== undefined && best.delimiter !== "\t" && fitting.length > 1) {

@@ -51,6 +51,7 @@ test.each<[Input, Options, string, string]>([
   ['{}\n{\n"a": "]"\n}\n3', {}, '{} {"a":"]"} 3', "k-1 k-2 k-5"],
   ['[{"id":1234567890123456789}]', { keyColumn: "id" }, '{"id":1234567890123456789}', "1234567890123456789"],
   ["a,b\nx,y", { keyColumn: "b", prefix: "p" }, AB, "p-y"],
+  ['a,b\nx,"\n;p;q\n;r;s\n"', {}, '{"a":"x","b":"\\n;p;q\\n;r;s\\n"}', "k-1"],
   ["sep=:\na:b\nx:y", {}, AB, "k-1"],
   ["Report, March\n\na;;b;\n;;;\nx;;y;\n", {}, AB, "k-1"],
   ["a,b\nx,y\n\ufeffa,b\nx,y\n", {}, `${AB} ${AB}`, "k-1 k-2"],

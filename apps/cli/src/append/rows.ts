@@ -31,6 +31,10 @@ export class Rows {
     this.#skipBefore = skipBefore;
   }
 
+  get isInQuotes(): boolean {
+    return this.#state === "quoted";
+  }
+
   /** Yields the rows that the piece completes, except those without any text. */
   *read(piece: string): Generator<Row, void, undefined> {
     let start = 0;
