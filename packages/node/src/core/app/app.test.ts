@@ -129,6 +129,7 @@ describe("an endpoint", () => {
     ["GET", { "x-name": "a", "X-Name": "b" }, 500],
     ["GET", { "x-name": "a".repeat(20_000) }, 500],
     ["GET", { "Content-Length": "2" }, 500],
+    ["GET", { "content-type": "text/csv" }, 500],
     ["PUT", { "x-name": "a" }, 500],
   ])("answers only with headers that can be sent: case %#", (method, headers, status) => {
     const definition = { allow: everyone, handler: () => detailed({}, { headers }) } as const;

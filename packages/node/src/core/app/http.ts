@@ -12,9 +12,9 @@ const VERSION_CONDITIONS = ["if-match", "if-none-match"];
 /** All conditions of RFC 9110 §13.1 that can hold a request back. */
 export const CONDITIONS: readonly string[] = [...VERSION_CONDITIONS, "if-unmodified-since"];
 
-/** These say how an answer travels. A handler that set one would break the connection. */
+/** These say how an answer travels, and that it is JSON. Only the node knows that. */
 const NODE_HEADERS =
-  /^(connection|content-(encoding|length)|keep-alive|te|trailer|transfer-encoding|upgrade|sealane-.*)$/;
+  /^(connection|content-(encoding|length|type)|keep-alive|te|trailer|transfer-encoding|upgrade|sealane-.*)$/;
 /** Half of what a reply between nodes may have, so that the node's own headers fit too. */
 const HEADERS_CHARS_MAX = 8_192;
 const HEADERS_MAX = 16;
