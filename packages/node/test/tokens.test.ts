@@ -142,6 +142,7 @@ it("a refusal names what is wrong with the token", async () => {
   expect(service.ask(foreign, "/open")).toEqual({});
   expect(service.ask(await signed({ ...ada, aud: undefined }))).toMatch(/^401 This token names no audience.*"client"/);
   expect(service.ask(await signed({ ...ada, sub: undefined }))).toMatch(/^401 This token has no valid claim "sub"/);
+  expect(service.ask(await signed({ ...ada, sub: "a\ud800" }))).toMatch(/^401 This token has no valid claim "sub"/);
   expect(service.ask("a..b.c.d")).toMatch(/^401 This token is encrypted/);
   const shared = await new SignJWT({ ...ada, exp: 60 }).setProtectedHeader({ alg: "HS256" }).sign(new Uint8Array(32));
   expect(service.ask(shared)).toMatch(/^401 This token has the algorithm "HS256"/);

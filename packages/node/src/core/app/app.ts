@@ -39,6 +39,8 @@ export interface GuardedRoute extends RoutePattern {
   readonly right: Right;
   /** Only the endpoints of an application have one. */
   readonly description?: Description;
+  /** The names that it takes after `?`, besides those of the node. Undefined if it takes any. */
+  readonly parameters?: readonly string[];
 }
 
 export type Route = ReadRoute | WriteRoute | HistoryRoute;

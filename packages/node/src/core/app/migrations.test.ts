@@ -10,13 +10,13 @@ it("only the operator hears why a migration failed, because the reason may quote
     endpoints: {},
     migrations: [
       migration("count", () => {
-        throw new Error("ada owes 7");
+        throw new Error("zora owes 7");
       }),
     ],
   });
   const lone = new LoneCore({}, undefined, undefined, { app, observe: true });
   const events = lone.settle().flatMap((output) => (output.type === "event" ? [output.event] : []));
-  const failure = expect.stringContaining("ada owes 7");
+  const failure = expect.stringContaining("zora owes 7");
   expect(events).toContainEqual(expect.objectContaining({ type: "migration", name: "count", failure }));
 
   const request = { id: 0, method: "GET", path: "/node/upgrade", body: new Uint8Array(0) };
@@ -24,5 +24,5 @@ it("only the operator hears why a migration failed, because the reason may quote
   const answer = lone.settle().find((output) => output.type === "respond");
   const text = fromUtf8(answer?.body ?? request.body);
   expect(JSON.parse(text)).toMatchObject({ application: { current: "count", failure: expect.any(String) } });
-  expect(text).not.toContain("ada");
+  expect(text).not.toContain("zora");
 });

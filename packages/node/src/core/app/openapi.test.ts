@@ -160,3 +160,14 @@ it("a named schema stands once, and one path has one form", () => {
   const { get, put } = document.paths["/a/{id}"];
   expect([...get.parameters, ...put.parameters].map(({ name }) => name)).toEqual(["id", "limit", "id"]);
 });
+
+it("names the parameters of the records", () => {
+  const { get, post } = JSON.parse(JSON.stringify(openApiOf(recordsApp))).paths["/records"];
+  expect([...get.parameters, ...post.parameters].map(({ name }) => name)).toEqual([
+    "prefix",
+    "after",
+    "limit",
+    "order",
+    "if",
+  ]);
+});

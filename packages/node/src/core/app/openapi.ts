@@ -31,9 +31,7 @@ const ERROR = {
   },
   required: ["error"],
 };
-const HISTORY_PARAMETERS = ["from", "to", "limit", "order", "consistency"].map((name) =>
-  parameter("query", name, {}, false),
-);
+const HISTORY_PARAMETERS = ["from", "to", "limit", "order", "consistency"];
 const HISTORY = {
   type: "object",
   properties: {
@@ -83,7 +81,9 @@ function operationOf(route: Route, named: Route, authenticate: readonly Authenti
       ...Object.entries(inQuery.properties).map(([each, schema]) =>
         parameter("query", each, schema, inQuery.required.includes(each)),
       ),
-      ...(route.type === "history" ? HISTORY_PARAMETERS : []),
+      ...(route.parameters ?? (route.type === "history" ? HISTORY_PARAMETERS : [])).map((each) =>
+        parameter("query", each, { type: "string" }, false),
+      ),
     ],
     ...(body !== undefined && { requestBody: { required: true, content: jsonOf(components.describe(body, "input")) } }),
     responses: {

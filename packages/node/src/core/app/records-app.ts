@@ -15,7 +15,7 @@ import { everyone } from "./callers.js";
 import { assertHolds, entityTag, isUnmodified } from "./conditions.js";
 import { changes, detailed, history, read, write } from "./endpoint.js";
 import { conflict, malformed, RequestError } from "./errors.js";
-import { refuseUnknown } from "./query.js";
+import { nameOf } from "./routing.js";
 import { assertTakesAnyData } from "./service-formats.js";
 
 /** The most records in one list. It also ends after this many bytes, and one more record. */
@@ -26,16 +26,20 @@ const VALUE_BYTES_MAX = 1_048_576;
 /** The keys that nodes of 0.2.0 can read and remove. */
 const ASCII_KEY = /^[A-Za-z0-9._~-]+$/;
 
-/** The parameters after `?` that each kind of request takes, besides those of the node. */
-const LIST = ["prefix", "after", "limit", "order"];
-const HISTORY = ["from", "to", "limit", "order", "watch"];
-const CHANGES = ["prefix", ...HISTORY];
-const WRITE = ["if"];
+const RANGE = ["from", "to", "limit", "order", "watch"];
+/** The parameters after `?`. Others are refused, so a mistyped condition or prefix is not ignored. */
+const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
+  "GET /records": ["prefix", "after", "limit", "order"],
+  "GET /changes": ["prefix", ...RANGE],
+  "GET /records/:key/history": RANGE,
+  "PUT /records/:key": ["if"],
+  "DELETE /records/:key": ["if"],
+  "POST /records": ["if"],
+};
 
 const records = map("records", { key: utf8Text, value: json((value) => value, { numbers: "exact" }) });
 
-/** Anyone may read and write all records. It is for trying Sealane, and for private networks. */
-export const recordsApp = defineApp({
+const app = defineApp({
   name: "records",
   inspect: everyone,
   endpoints: {
@@ -46,7 +50,7 @@ export const recordsApp = defineApp({
     "GET /records": read({
       allow: everyone,
       handler(state, { query }) {
-        const { prefix = "", after, limit, order } = only(LIST, query);
+        const { prefix = "", after, limit, order } = query;
         const reverse = isDescending(order);
         const most = pageSize(limit);
         const from = after === undefined ? {} : { [reverse ? "lt" : "gt"]: utf8(after) };
@@ -66,13 +70,12 @@ export const recordsApp = defineApp({
     "GET /changes": changes({
       allow: everyone,
       map: records,
-      prefix: ({ query }) => only(CHANGES, query).prefix ?? "",
+      prefix: ({ query }) => query.prefix ?? "",
     }),
     "GET /records/:key": read({
       allow: everyone,
       conditional: true,
-      handler(state, { params, query, conditions }) {
-        only([], query);
+      handler(state, { params, conditions }) {
         const key = storedKey(params.key);
         const record = state.map(records);
         const txId = record.versionOf(key);
@@ -85,10 +88,7 @@ export const recordsApp = defineApp({
     "GET /records/:key/history": history({
       allow: everyone,
       map: records,
-      key({ params, query }) {
-        only(HISTORY, query);
-        return storedKey(params.key);
-      },
+      key: ({ params }) => storedKey(params.key),
     }),
     /**
      * A client may repeat a write. If the key already has this value, nothing is written, and the
@@ -102,7 +102,6 @@ export const recordsApp = defineApp({
       numbers: "exact",
       conditional: true,
       handler(tx, { params, query, body, conditions }) {
-        only(WRITE, query);
         const key = recordKey(params.key);
         if (conditions !== undefined) assertHolds(conditions, tx.map(records).versionOf(key));
         const outcome = store(tx, key, body.value, conditionOf(query.if));
@@ -115,7 +114,6 @@ export const recordsApp = defineApp({
       allow: everyone,
       conditional: true,
       handler(tx, { params, query, conditions }) {
-        only(WRITE, query);
         const key = storedKey(params.key);
         const version = tx.map(records).versionOf(key);
         if (conditions !== undefined) assertHolds(conditions, version);
@@ -134,7 +132,7 @@ export const recordsApp = defineApp({
       body: z.strictObject({ records: z.array(z.unknown()).max(BATCH_RECORDS_MAX) }),
       numbers: "exact",
       handler(tx, { query, body }) {
-        const condition = conditionOf(only(WRITE, query).if);
+        const condition = conditionOf(query.if);
         if (typeof condition === "object") throw malformed('A batch takes only "?if=absent".');
         const keys = new Set<string>();
         const results = body.records.map((item, index): BatchResult => {
@@ -150,6 +148,12 @@ export const recordsApp = defineApp({
     }),
   },
 });
+
+/** Anyone may read and write all records. It is for trying Sealane, and for private networks. */
+export const recordsApp: typeof app = {
+  ...app,
+  routes: app.routes.map((route) => ({ ...route, parameters: PARAMETERS[nameOf(route)] ?? [] })),
+};
 
 /** Thousands of answers can wait for their commit, so their items share these objects. */
 const WRITTEN = { result: "written" } as const;
@@ -211,12 +215,6 @@ function notFound(state: Reader, key: string): RequestError {
   const hint =
     form === undefined ? "" : ` One has the same text in the Unicode form ${form}. Send the key in that form.`;
   return new RequestError("not-found", `No record has the key ${key}.${hint}`);
-}
-
-/** A mistyped condition or prefix must not be ignored. */
-function only<Query extends object>(known: readonly string[], query: Query): Query {
-  refuseUnknown(query as Readonly<Record<string, string>>, known); // it reads only the names
-  return query;
 }
 
 function pageSize(text = "100"): number {

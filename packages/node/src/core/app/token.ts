@@ -6,7 +6,11 @@ import { z } from "zod";
 const Head = z.object({ alg: z.string(), kid: z.string().optional(), crit: z.never().optional() });
 const Claims = z.looseObject({
   iss: z.string(),
-  sub: z.string().min(1).max(255),
+  /** It goes into the ledger, which holds only whole characters. */
+  sub: z
+    .string()
+    .max(255)
+    .regex(/^[^\p{Cc}\p{Cs}]+$/u),
   aud: z.union([z.string(), z.array(z.string())]).optional(),
   /** In seconds since 1970, as all times in a token. */
   exp: z.number(),

@@ -306,7 +306,7 @@ export class ClientRequests {
     const input = { target, params, query, lists, headers, body, callerCertificate, node };
     const { description } = route;
     if (lists !== undefined) refuseLists(lists, description?.query !== undefined);
-    if ("parameters" in route) refuseUnknown(asked, route.parameters);
+    if (route.parameters !== undefined) refuseUnknown(asked, route.parameters);
     refuseConditions(request.method, headers, description?.isConditional === true);
     const requireInspector = (): void => {
       if (right.sender === "inspector") this.#inspectors.require(input, path, nowMs);

@@ -52,7 +52,7 @@ type Handler =
   | { readonly type: "join" }
   | { readonly type: "receipt" };
 
-export type ServiceRoute = GuardedRoute & Handler & { readonly parameters: readonly string[] };
+export type ServiceRoute = GuardedRoute & Handler;
 
 /** The parameters that a route takes after `?`, besides those that every route takes. */
 const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
