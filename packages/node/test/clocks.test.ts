@@ -7,7 +7,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
 import { fromUtf8, utf8 } from "@sealane/wire";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
-import { defineApp } from "../src/core/app/app.js";
+import { defineApp } from "../src/app/app.js";
 import { ApiServer } from "../src/host/api/api-server.js";
 import { LoneCore } from "./lone-core.js";
 import {

@@ -2,7 +2,7 @@
 import { type CertificateTimes, endorse, type KeyPair } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { type NodeId, seqno, utf8 } from "@sealane/wire";
-import { recordsApp } from "../src/core/app/records-app.js";
+import { recordsApp } from "../src/app/records-app.js";
 import { NodeCore } from "../src/core/node-core.js";
 import type { Output } from "../src/core/output.js";
 import type { CoreConfig, Start } from "../src/core/state/config.js";

@@ -2,7 +2,7 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { base64 } from "@sealane/wire";
 import { expect, it } from "vitest";
-import { ENDPOINTS, SERVICE_ROUTES } from "../src/core/app/rights.js";
+import { ENDPOINTS, SERVICE_ROUTES } from "../src/base/rights.js";
 import { readMember } from "../src/core/state/identity.js";
 import { LoneCore } from "./lone-core.js";
 import { selfSigned } from "./support.js";

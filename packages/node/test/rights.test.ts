@@ -30,7 +30,7 @@ import {
   SERVICE_ROUTES,
   type Sender,
   type Way,
-} from "../src/core/app/rights.js";
+} from "../src/base/rights.js";
 import { nodeIdOf } from "../src/core/state/identity.js";
 import { authenticated, defineApp, everyone, history, type RunningNode, read, write } from "../src/index.js";
 import { BareNode, request } from "./bare-node.js";

@@ -4,7 +4,7 @@ import { fromUtf8 } from "@sealane/wire";
 import { parseIssuerKeys } from "@sealane/wire/api";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 import { describe, expect, it } from "vitest";
-import { FETCH_EVERY_MS } from "../src/core/requests/issuer-fetches.js";
+import { FETCH_EVERY_MS } from "../src/core/features/application/issuer-keys.js";
 import { type Authenticator, authenticated, defineApp, everyone, jwt, read } from "../src/index.js";
 import { LoneCore } from "./lone-core.js";
 

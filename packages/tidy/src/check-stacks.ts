@@ -7,7 +7,6 @@ import type { Repository, Violation } from "./repository.js";
 
 /** The subfolders of a folder, the lowest first. Sources beside them may import all of them. */
 const STACKS: Readonly<Record<string, readonly string[]>> = {
-  "packages/node/src/core": ["app", "state", "governance", "log", "peers", "requests", "sessions"],
   "packages/node/src/host": ["shared", "directory", "api", "joining"],
 };
 

@@ -128,8 +128,9 @@ async function routes(checkout: Checkout): Promise<readonly string[]> {
   const named = ({ method, segments }: Route): string => `${method} /${segments.join("/")}`;
   const { recordsApp } = await core<{ recordsApp: { routes: readonly Route[] } }>("index");
   const records = recordsApp.routes.map(named);
-  if (has(checkout, "packages/node/src/core/app/rights.ts")) {
-    const tables = await core<{ HOST_ROUTES: object; SERVICE_ROUTES: object }>("app/rights");
+  const rights = ["base/rights", "core/app/rights"].find((name) => has(checkout, `packages/node/src/${name}.ts`));
+  if (rights !== undefined) {
+    const tables = await load<{ HOST_ROUTES: object; SERVICE_ROUTES: object }>(checkout, "packages/node", rights);
     return [...records, ...Object.keys(tables.HOST_ROUTES), ...Object.keys(tables.SERVICE_ROUTES)];
   }
   // Release 0.1.0 has no tables. Its host compares paths by hand.

@@ -14,7 +14,7 @@
  */
 export type { FrameVerdict } from "@sealane/channel";
 export type { HistoryRange, KeyChanges, MapChanges } from "@sealane/wire/api";
-export { type App, defineApp } from "./app/app.js";
+export { type App, defineApp } from "../app/app.js";
 export {
   type AuthenticationContext,
   type Authenticator,
@@ -27,7 +27,7 @@ export {
   everyone,
   type Rule,
   role,
-} from "./app/callers.js";
+} from "../app/callers.js";
 export {
   type EndpointReply,
   type HistoryHandler,
@@ -36,7 +36,7 @@ export {
   type ReadHandler,
   validity,
   type WriteEndpoint,
-} from "./app/deprecated.js";
+} from "../app/deprecated.js";
 export {
   changes,
   DetailedReply,
@@ -48,15 +48,13 @@ export {
   read,
   type WriteResult,
   write,
-} from "./app/endpoint.js";
-export { type FaultCode, FaultError, RequestError } from "./app/errors.js";
-export { expireAt } from "./app/expiry.js";
-export { type JwtChoices, type JwtOptions, jwt } from "./app/jwt.js";
-export { type EntryMigration, type Migration, type MigrationContext, migration } from "./app/migrations.js";
-export type { Random } from "./app/random.js";
-export { recordsApp } from "./app/records-app.js";
-export type { ClientRequest } from "./app/request.js";
-export { type Scheduled, scheduledRuns } from "./app/schedule.js";
+} from "../app/endpoint.js";
+export { expireAt } from "../app/expiry.js";
+export { type JwtChoices, type JwtOptions, jwt } from "../app/jwt.js";
+export { type EntryMigration, type Migration, type MigrationContext, migration } from "../app/migrations.js";
+export type { Random } from "../app/random.js";
+export { recordsApp } from "../app/records-app.js";
+export { type Scheduled, scheduledRuns } from "../app/schedule.js";
 export {
   apiKey,
   clientCertificate,
@@ -66,13 +64,16 @@ export {
   type TestUser,
   userWith,
   userWithKey,
-} from "./app/users.js";
+} from "../app/users.js";
+export { type FaultCode, FaultError, RequestError } from "../base/errors.js";
+export type { Direction, NodeEvent } from "../base/events.js";
+export type { ClientRequest } from "../base/request.js";
+export type { QueueState, Vitals } from "../base/vitals.js";
+export type { Replication } from "./features/membership/node-state.js";
 export type { Input } from "./input.js";
 export type { Role } from "./log/standing.js";
 export { NodeCore } from "./node-core.js";
 export type { Output } from "./output.js";
-export type { Direction, NodeEvent } from "./peers/node-event.js";
-export type { Replication } from "./requests/node-state.js";
 export { ClockComparisons } from "./state/clock-comparisons.js";
 export {
   type CoreConfig,
@@ -99,4 +100,3 @@ export { type HardState, Replay } from "./state/replay.js";
 export { Restart, type StoredNode, type StoredSnapshot } from "./state/restart.js";
 export { SnapshotState, type StartSnapshot } from "./state/snapshot-state.js";
 export { CLOCKS_DIFFER_MS_MAX } from "./state/time-of-day.js";
-export type { QueueState, Vitals } from "./state/vitals.js";

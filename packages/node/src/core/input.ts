@@ -1,8 +1,8 @@
 /** What the host hands in to `NodeCore`. */
 import type { NodeId, Seqno } from "@sealane/wire";
 import type { DiskState, IssuerKeys, NetworkNode } from "@sealane/wire/api";
-import type { ClientRequest } from "./app/request.js";
-import type { SessionInput } from "./sessions/sessions.js";
+import type { ClientRequest } from "../base/request.js";
+import type { SessionInput } from "./requests/sessions.js";
 
 export type Input =
   /** Time has passed. Hand this in no later than the time of the last `wait` output. */

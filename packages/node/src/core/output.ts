@@ -1,13 +1,13 @@
 /** What `NodeCore` asks of the host. The host carries the outputs out in their order. */
 import type { Seqno } from "@sealane/wire";
-import type { RespondOutput } from "./app/request.js";
+import type { EventOutput } from "../base/events.js";
+import type { RespondOutput } from "../base/request.js";
+import type { BindOutput } from "./features/upgrades/releases.js";
 import type { ReadOutput } from "./log/entry-reads.js";
 import type { CertificateOutput, StorageOutput } from "./log/log-output.js";
 import type { SnapshotOutput } from "./log/snapshots.js";
-import type { EventOutput } from "./peers/node-event.js";
 import type { PeerAddressOutput, TransmitOutput } from "./peers/peers.js";
-import type { BindOutput } from "./peers/releases.js";
-import type { SessionOutput } from "./sessions/sessions.js";
+import type { SessionOutput } from "./requests/sessions.js";
 
 export type Output =
   | StorageOutput

@@ -16,15 +16,15 @@ import {
   standingOf,
   type UpgradeState,
 } from "@sealane/wire/api";
-import { RequestError } from "../core/app/errors.js";
-import { methodNotAllowed, refuseConditions } from "../core/app/http.js";
-import { type Answer, refusal } from "../core/app/request.js";
+import { RequestError } from "../base/errors.js";
+import { methodNotAllowed, refuseConditions } from "../base/http.js";
+import { type Answer, refusal } from "../base/request.js";
+import type { Vitals } from "../base/vitals.js";
 import type { CertificateOutput } from "../core/log/log-output.js";
 import { NodeCore } from "../core/node-core.js";
 import type { Start } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import { NOTHING_YET } from "../core/state/restart.js";
-import type { Vitals } from "../core/state/vitals.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
 import { forOldClient } from "./api/deprecated.js";
 import { hostRouteOf } from "./api/host-routes.js";

@@ -1,7 +1,7 @@
 /** Everything that a node needs to start. */
 import type { CryptoSuite } from "@sealane/crypto";
-import type { App } from "../core/app/app.js";
-import type { NodeEvent } from "../core/peers/node-event.js";
+import type { App } from "../app/app.js";
+import type { NodeEvent } from "../base/events.js";
 import type { SigningLimits, Timing, Voting } from "../core/state/config.js";
 import type { DataDir } from "./directory/data-dir.js";
 import type { NodeKeys } from "./shared/membership.js";

@@ -1,6 +1,6 @@
 /** Tells copies of this package apart. A project can have two, such as `sealane` and this one. */
-import type { App } from "../core/app/app.js";
-import { ENDPOINTS } from "../core/app/rights.js";
+import type { App } from "../app/app.js";
+import { ENDPOINTS } from "../base/rights.js";
 
 /**
  * Whether `defineApp` of this very copy of the package made the application. Only this copy knows

@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { type Frame, type FrameVerdict, TransportError } from "@sealane/transport";
 import { BUFFER_BYTES_MAX, type TcpTransport, tcp } from "@sealane/transport/tcp";
 import { formatAddress } from "@sealane/wire";
-import type { QueueState } from "../core/state/vitals.js";
+import type { QueueState } from "../base/vitals.js";
 import { type ApiHandlers, ApiServer } from "./api/api-server.js";
 import { connectionsForEach } from "./api/descriptors.js";
 import { challengeOf } from "./api/http-forms.js";

@@ -1,7 +1,7 @@
 /** What `startNode` returns. */
 import type { NodeId } from "@sealane/wire";
 import type { NodeState, UpgradeState } from "@sealane/wire/api";
-import type { Vitals } from "../core/state/vitals.js";
+import type { Vitals } from "../base/vitals.js";
 
 /**
  * `service` is the one that clients know, `node` the one that this node shows them, and `web` the

@@ -6,11 +6,11 @@ import { Store, type Transaction } from "@sealane/kv";
 import type { LedgerSecret } from "@sealane/ledger";
 import { base64, fromBase64, type NodeId, seqno, view, type WriteSet } from "@sealane/wire";
 import { type BallotAnswer, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
-import { type BallotContext, castBallot } from "../../src/core/governance/cast-ballot.js";
-import { genesisOf } from "../../src/core/governance/genesis.js";
-import type { Liveness } from "../../src/core/governance/living-majority.js";
-import { admitNode, assertMayAsk, recordAddresses } from "../../src/core/governance/node-records.js";
-import { WaitingJoiners } from "../../src/core/governance/waiting-joiners.js";
+import { type BallotContext, castBallot } from "../../src/core/features/governance/cast-ballot.js";
+import { genesisOf } from "../../src/core/features/governance/genesis.js";
+import type { Liveness } from "../../src/core/features/membership/living-majority.js";
+import { admitNode, assertMayAsk, recordAddresses } from "../../src/core/features/membership/node-records.js";
+import { WaitingJoiners } from "../../src/core/features/membership/waiting-joiners.js";
 import {
   ALWAYS,
   endorseNode,

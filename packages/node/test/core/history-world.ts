@@ -5,10 +5,10 @@ import { decodeEntry, LedgerSecrets } from "@sealane/ledger";
 import { Ledger } from "@sealane/ledger/append";
 import { type Seqno, seqno, type TxId, utf8, view } from "@sealane/wire";
 import { parseJson, parseKeyHistoryPage } from "@sealane/wire/api";
-import type { Answer } from "../../src/core/app/request.js";
+import type { Answer } from "../../src/base/request.js";
+import { Histories } from "../../src/core/features/past/histories.js";
+import { changesQuery, type HistoryQuery } from "../../src/core/features/past/history-query.js";
 import { EntryReads } from "../../src/core/log/entry-reads.js";
-import { Histories } from "../../src/core/requests/histories.js";
-import { changesQuery, type HistoryQuery } from "../../src/core/requests/history-query.js";
 import { outputsOf } from "../outputs-of.js";
 
 export const V2 = view(2);

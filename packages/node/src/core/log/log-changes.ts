@@ -5,7 +5,7 @@
 import { type DecodedEntry, LedgerError } from "@sealane/ledger";
 import type { LedgerEntry } from "@sealane/ledger/append";
 import type { NodeId, Seqno, WriteSet } from "@sealane/wire";
-import { FaultError } from "../app/errors.js";
+import { FaultError } from "../../base/errors.js";
 import type { LogState } from "../state/log-state.js";
 import { touchesNodes } from "../state/tables.js";
 import type { LogOutput } from "./log-output.js";

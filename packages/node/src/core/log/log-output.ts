@@ -6,10 +6,10 @@ import type { Output as ReplicaOutput } from "@sealane/consensus";
 import type { LedgerEntry } from "@sealane/ledger/append";
 import type { NodeId, Seqno } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
-import type { FailureOutput } from "../app/schedule.js";
+import type { FailureOutput } from "../../app/schedule.js";
+import type { MigrationOutput } from "../features/upgrades/migrator.js";
 import type { KeptSecret } from "../state/known-secrets.js";
 import type { HardState } from "../state/replay.js";
-import type { MigrationOutput } from "./migrator.js";
 import type { SnapshotOutput } from "./snapshots.js";
 
 /** Tasks for the host's storage, which carries them out in this order. */

@@ -3,7 +3,7 @@ import { Replica, type RestoredState, reachOf } from "@sealane/consensus";
 import type { CryptoSuite } from "@sealane/crypto";
 import { type NodeId, seqno, type View, view } from "@sealane/wire";
 import { Reader } from "@sealane/wire/codec";
-import { FaultError } from "../app/errors.js";
+import { FaultError } from "../../base/errors.js";
 import type { CoreConfig } from "../state/config.js";
 import type { LogEntry } from "../state/log-state.js";
 import type { Replay } from "../state/replay.js";

@@ -4,7 +4,7 @@
  * must be remembered.
  */
 import { type Seqno, seqno } from "@sealane/wire";
-import type { QueueState } from "../state/vitals.js";
+import type { QueueState } from "../../base/vitals.js";
 
 /**
  * Enough for some seconds of writes at full speed. Beyond it the primary asks clients to try again

@@ -10,9 +10,9 @@ import {
   encodeConsensus,
   FRAME_CONSENSUS,
 } from "@sealane/wire/messages";
+import { headerEvent, type NodeEvent } from "../../base/events.js";
 import type { EntryReads } from "../log/entry-reads.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
-import { headerEvent, type NodeEvent } from "./node-event.js";
 import type { Payload, Payloads } from "./payloads.js";
 import type { Peers, TransmitOutput } from "./peers.js";
 

@@ -3,7 +3,7 @@ import type { KeyPair } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { NodeId } from "@sealane/wire";
 import { expect, it } from "vitest";
-import { recordsApp } from "../app/records-app.js";
+import { recordsApp } from "../../app/records-app.js";
 import { SIGNING_DEFAULTS } from "../state/config.js";
 import { endorseNode, newServiceKeys, nodeIdOf, type ServiceKeys } from "../state/identity.js";
 import { Peers } from "./peers.js";

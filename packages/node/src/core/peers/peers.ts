@@ -8,11 +8,11 @@ import { EndorsementCache } from "@sealane/crypto";
 import type { NodeId } from "@sealane/wire";
 import type { NetworkNode, PeerState } from "@sealane/wire/api";
 import { FRAME_CONSENSUS, type FRAME_FORWARDED, type FrameType } from "@sealane/wire/messages";
-import type { PeerStanding } from "../app/rights.js";
+import type { EventOutput, NodeEvent } from "../../base/events.js";
+import type { PeerStanding } from "../../base/rights.js";
 import type { CoreConfig } from "../state/config.js";
 import { nodeCurves } from "../state/identity.js";
 import type { CurrentService } from "../state/known-services.js";
-import type { EventOutput, NodeEvent } from "./node-event.js";
 
 /** A channel that is idle for this many election timeouts is closed (docs/spec/channel.md §6). */
 const IDLE_ELECTION_TIMEOUTS = 4;

@@ -4,7 +4,7 @@
  */
 import { type CryptoSuite, type PublicKey, parseCertificate } from "@sealane/crypto";
 import { hex, type NodeId } from "@sealane/wire";
-import { WAITING_MAX } from "../governance/waiting-joiners.js";
+import { WAITING_MAX } from "../features/membership/waiting-joiners.js";
 import { nodeIdOf } from "../state/identity.js";
 
 /** How many certificates are remembered: twice as many as there can be waiting joiners. */

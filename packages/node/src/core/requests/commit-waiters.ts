@@ -9,7 +9,7 @@
  */
 import type { Seqno, TxId } from "@sealane/wire";
 import type { TxStatus } from "@sealane/wire/api";
-import type { QueueState } from "../state/vitals.js";
+import type { QueueState } from "../../base/vitals.js";
 
 export type CommitOutcome = "committed" | "lost" | "deadline" | "ended";
 

@@ -7,8 +7,8 @@
  */
 import type { Reader } from "@sealane/kv";
 import { ERROR_MESSAGE_CHARS_MAX } from "@sealane/wire/api";
-import type { GuardedRoute, HistoryRoute } from "../app/app.js";
-import { type Caller, identify, type Rule, requireAllowed } from "../app/callers.js";
+import type { GuardedRoute, HistoryRoute } from "../../app/app.js";
+import { type Caller, identify, type Rule, requireAllowed } from "../../app/callers.js";
 import {
   type Circumstances,
   type KeyHistory,
@@ -16,17 +16,17 @@ import {
   type ReadEndpoint,
   type RoutedRequest,
   withDetails,
-} from "../app/endpoint.js";
-import { failureText, RequestError, toRequestError } from "../app/errors.js";
-import { unknownIssuer } from "../app/jwt.js";
-import { ApplicationFit, type Fit } from "../app/migrations.js";
-import { Random } from "../app/random.js";
-import { type Answer, type Answering, guard, jsonAnswer, refusal } from "../app/request.js";
-import { nameOf } from "../app/routing.js";
+} from "../../app/endpoint.js";
+import { unknownIssuer } from "../../app/jwt.js";
+import { ApplicationFit, type Fit } from "../../app/migrations.js";
+import { Random } from "../../app/random.js";
+import { failureText, RequestError, toRequestError } from "../../base/errors.js";
+import type { NodeEvent } from "../../base/events.js";
+import { type Answer, type Answering, guard, jsonAnswer, refusal } from "../../base/request.js";
+import { nameOf } from "../../base/routing.js";
+import type { IssuerFetches } from "../features/application/issuer-keys.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
-import type { NodeEvent } from "../peers/node-event.js";
 import type { CoreConfig } from "../state/config.js";
-import type { IssuerFetches } from "./issuer-fetches.js";
 import type { ReadWaiter, ReadWaiters } from "./read-waiters.js";
 
 export type ExecutionConfig = Pick<CoreConfig, "app" | "suite" | "timing" | "development" | "tokens">;

@@ -4,7 +4,7 @@ import { fromUtf8, type NodeId, parseNodeId, seqno, utf8, view } from "@sealane/
 import { decodeForwardedHeader } from "@sealane/wire/messages";
 import { type Call, decodeCalls, decodeReplies, type Reply } from "@sealane/wire/session";
 import { describe, expect, it } from "vitest";
-import type { Answering, ClientRequest } from "../app/request.js";
+import type { Answering, ClientRequest } from "../../base/request.js";
 import { FORWARDED_MAX, Forwarder, RECORD_BYTES_MAX, WAITING_BYTES_MAX, type WaitingCall } from "./forwarder.js";
 
 const OWN = parseNodeId("a".repeat(64));

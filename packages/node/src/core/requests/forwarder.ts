@@ -11,14 +11,14 @@ import { formatTxId, fromUtf8, type NodeId, parseTxId, type TxId, utf8, type Vie
 import { Reader } from "@sealane/wire/codec";
 import { encodeForwardedHeader, type ForwardedHeader, FRAME_FORWARDED } from "@sealane/wire/messages";
 import { type Call, checkCall, encodeCalls, encodeReplies, listsOf, type Reply } from "@sealane/wire/session";
-import { malformed, overloaded, RequestError, undecided } from "../app/errors.js";
-import { type Answer, type Answering, type ClientRequest, jsonAnswer, refusal } from "../app/request.js";
+import { malformed, overloaded, RequestError, undecided } from "../../base/errors.js";
+import { forwardedEvent, type NodeEvent } from "../../base/events.js";
+import { type Answer, type Answering, type ClientRequest, jsonAnswer, refusal } from "../../base/request.js";
+import type { QueueState } from "../../base/vitals.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
-import { forwardedEvent, type NodeEvent } from "../peers/node-event.js";
 import type { Peers } from "../peers/peers.js";
 import type { CoreConfig } from "../state/config.js";
 import { nodeInfos } from "../state/tables.js";
-import type { QueueState } from "../state/vitals.js";
 import { OpenRequests } from "./open-requests.js";
 import { READ_AGAIN } from "./read-waiters.js";
 

@@ -1,13 +1,13 @@
 /** Decides who may look into a service whose application does not allow it to everyone. */
 import { CertificateError } from "@sealane/crypto";
-import { MEMBER_PASS, type Rule } from "../app/callers.js";
-import type { RoutedRequest } from "../app/endpoint.js";
-import { MemberPasses } from "../governance/member-pass.js";
+import { MEMBER_PASS, type Rule } from "../../app/callers.js";
+import type { RoutedRequest } from "../../app/endpoint.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { CoreConfig } from "../state/config.js";
 import { memberCertificates, nodeInfos } from "../state/tables.js";
 import type { CallerKeys } from "./caller-keys.js";
 import type { Execution } from "./execution.js";
+import { MemberPasses } from "./member-passes.js";
 
 export interface InspectorParts {
   readonly log: ReplicatedLog;

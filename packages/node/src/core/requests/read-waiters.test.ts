@@ -1,6 +1,6 @@
 import { seqno } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
-import type { RequestError } from "../app/errors.js";
+import type { RequestError } from "../../base/errors.js";
 import { ReadWaiters } from "./read-waiters.js";
 
 function waiting(...deadlines: readonly number[]) {

@@ -6,8 +6,8 @@
  */
 import type { ReadRefusal } from "@sealane/consensus";
 import type { Seqno } from "@sealane/wire";
-import { overloaded, RequestError } from "../app/errors.js";
-import type { QueueState } from "../state/vitals.js";
+import { overloaded, RequestError } from "../../base/errors.js";
+import type { QueueState } from "../../base/vitals.js";
 import { OpenRequests } from "./open-requests.js";
 
 export interface ReadWaiter {

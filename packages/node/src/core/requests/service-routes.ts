@@ -11,26 +11,26 @@ import {
   parseNodeRelease,
   type TxStatusResponse,
 } from "@sealane/wire/api";
-import type { GuardedRoute } from "../app/app.js";
-import type { ReadEndpoint, RoutedRequest, WriteEndpoint } from "../app/endpoint.js";
-import { RequestError } from "../app/errors.js";
-import { openApiOf } from "../app/openapi.js";
-import { SERVICE_ROUTES } from "../app/rights.js";
-import { patternOf } from "../app/routing.js";
-import { listUsers } from "../app/users.js";
-import { castBallot } from "../governance/cast-ballot.js";
-import { committedGovernance } from "../governance/governance-state.js";
-import { type Liveness, livenessAfter } from "../governance/living-majority.js";
-import { recordAddresses } from "../governance/node-records.js";
-import type { WaitingJoiners } from "../governance/waiting-joiners.js";
+import type { GuardedRoute } from "../../app/app.js";
+import type { ReadEndpoint, RoutedRequest, WriteEndpoint } from "../../app/endpoint.js";
+import { openApiOf } from "../../app/openapi.js";
+import { listUsers } from "../../app/users.js";
+import { RequestError } from "../../base/errors.js";
+import { SERVICE_ROUTES } from "../../base/rights.js";
+import { patternOf } from "../../base/routing.js";
+import type { IssuerFetches } from "../features/application/issuer-keys.js";
+import { castBallot } from "../features/governance/cast-ballot.js";
+import { committedGovernance } from "../features/governance/governance-state.js";
+import { type Liveness, livenessAfter } from "../features/membership/living-majority.js";
+import { recordAddresses } from "../features/membership/node-records.js";
+import type { WaitingJoiners } from "../features/membership/waiting-joiners.js";
+import { entriesQuery, entryQuery, type HistoryQuery } from "../features/past/history-query.js";
+import type { Releases } from "../features/upgrades/releases.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Peers } from "../peers/peers.js";
-import { parsePromise } from "../peers/promises.js";
-import type { Releases } from "../peers/releases.js";
 import type { CoreConfig } from "../state/config.js";
 import { memberCertificates, nodeInfos } from "../state/tables.js";
-import { entriesQuery, entryQuery, type HistoryQuery } from "./history-query.js";
-import type { IssuerFetches } from "./issuer-fetches.js";
+import { parsePromise } from "./promises.js";
 
 /** An answer from this node's memory. */
 interface LocalAnswer {

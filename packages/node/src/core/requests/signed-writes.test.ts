@@ -1,6 +1,6 @@
 import { type View, view } from "@sealane/wire";
 import { beforeEach, expect, it } from "vitest";
-import type { Answer } from "../app/request.js";
+import type { Answer } from "../../base/request.js";
 import { CHECKED_PER_TURN_MAX, SIGNED_BODY_BYTES_MAX, SIGNED_WAITING_MAX, SignedWrites } from "./signed-writes.js";
 
 const V2 = view(2);

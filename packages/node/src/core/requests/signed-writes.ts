@@ -4,9 +4,9 @@
  * begins only a few in each turn, and the others wait.
  */
 import type { View } from "@sealane/wire";
-import { overloaded, RequestError } from "../app/errors.js";
-import { type Answering, guard } from "../app/request.js";
-import type { QueueState } from "../state/vitals.js";
+import { overloaded, RequestError } from "../../base/errors.js";
+import { type Answering, guard } from "../../base/request.js";
+import type { QueueState } from "../../base/vitals.js";
 
 /** Together these keep the node busy for up to 10 ms. */
 export const CHECKED_PER_TURN_MAX = 4;

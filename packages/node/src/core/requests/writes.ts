@@ -10,14 +10,14 @@
  */
 import type { Transaction } from "@sealane/kv";
 import { formatTxId, type TxId } from "@sealane/wire";
-import type { GuardedRoute } from "../app/app.js";
-import { callerOfEntry } from "../app/callers.js";
-import { type Circumstances, type RoutedRequest, type WriteEndpoint, withDetails } from "../app/endpoint.js";
-import { conflict, overloaded, RequestError, undecided } from "../app/errors.js";
-import { beginWithEnds } from "../app/expiry.js";
-import { type FirstAnswer, firstAnswer, keyedRequest, rememberAnswer } from "../app/first-answers.js";
-import { allowsBody, TX_ID_HEADER } from "../app/http.js";
-import { type Answer, type Answering, jsonAnswer, refusal } from "../app/request.js";
+import type { GuardedRoute } from "../../app/app.js";
+import { callerOfEntry } from "../../app/callers.js";
+import { type Circumstances, type RoutedRequest, type WriteEndpoint, withDetails } from "../../app/endpoint.js";
+import { beginWithEnds } from "../../app/expiry.js";
+import { type FirstAnswer, firstAnswer, keyedRequest, rememberAnswer } from "../../app/first-answers.js";
+import { conflict, overloaded, RequestError, undecided } from "../../base/errors.js";
+import { allowsBody, TX_ID_HEADER } from "../../base/http.js";
+import { type Answer, type Answering, jsonAnswer, refusal } from "../../base/request.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { CoreConfig } from "../state/config.js";
 import { SINGLE } from "../state/tables.js";

@@ -3,7 +3,7 @@ import type { CryptoSuite, KeyPair, TokenSignatures } from "@sealane/crypto";
 import type { LedgerSecret } from "@sealane/ledger";
 import type { NodeId, View } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
-import type { App } from "../app/app.js";
+import type { App } from "../../app/app.js";
 import type { Release } from "./formats.js";
 import type { ServiceKeys, ShareHolding } from "./identity.js";
 import type { EncryptionKey } from "./known-secrets.js";

@@ -7,8 +7,8 @@
  * write what they wrote before.
  */
 import type { Reader } from "@sealane/kv";
-import { FaultError } from "../app/errors.js";
-import { type Formats, formatsIn } from "../app/service-formats.js";
+import { FaultError } from "../../base/errors.js";
+import { type Formats, formatsIn } from "../../base/service-formats.js";
 
 export { formatsIn };
 

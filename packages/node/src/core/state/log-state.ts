@@ -9,7 +9,7 @@ import { type BuiltReceipt, type DecodedEntry, LedgerError, type LedgerSecret, r
 import { Ledger, type LedgerEntry, type ServiceSigner, splitEntries } from "@sealane/ledger/append";
 import type { SnapshotInput } from "@sealane/ledger/snapshot";
 import { formatTxId, type NodeId, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
-import type { App } from "../app/app.js";
+import type { App } from "../../app/app.js";
 import { assertKnown, type Release, THIS_RELEASE } from "./formats.js";
 import { type EncryptionKey, KnownSecrets } from "./known-secrets.js";
 import { SnapshotSpacing } from "./snapshot-spacing.js";

@@ -3,7 +3,7 @@ import { LogReplay, type RestoredState } from "@sealane/consensus";
 import type { Reader } from "@sealane/kv";
 import { LedgerError } from "@sealane/ledger";
 import { NodeId, type Seqno, type View } from "@sealane/wire";
-import { FaultError } from "../app/errors.js";
+import { FaultError } from "../../base/errors.js";
 import { assertKnown, THIS_RELEASE } from "./formats.js";
 import { type KeptSecret, KnownSecrets } from "./known-secrets.js";
 import { type LogKeys, LogState, logEntry } from "./log-state.js";

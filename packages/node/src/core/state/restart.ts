@@ -4,7 +4,7 @@
  */
 import { LedgerError } from "@sealane/ledger";
 import { type NodeId, type Seqno, seqno, view } from "@sealane/wire";
-import { FaultError } from "../app/errors.js";
+import { FaultError } from "../../base/errors.js";
 import { type HardState, Replay } from "./replay.js";
 import type { StartSnapshot } from "./snapshot-state.js";
 

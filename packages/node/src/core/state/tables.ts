@@ -11,7 +11,7 @@ import { SNAPSHOT_EVIDENCE_TABLE } from "@sealane/ledger/snapshot";
 import { NodeId, Seqno, View, type WriteSet } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
 import { z } from "zod";
-import { Formats, serviceFormats } from "../app/service-formats.js";
+import { Formats, serviceFormats } from "../../base/service-formats.js";
 
 /** The key in tables with only one value: eight zero bytes. */
 export const SINGLE = 0;

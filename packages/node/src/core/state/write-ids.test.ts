@@ -4,9 +4,9 @@ import { fromUtf8, seqno, utf8 } from "@sealane/wire";
 import { expect, it } from "vitest";
 
 import { LoneCore } from "../../../test/lone-core.js";
-import type { Authenticator } from "../app/callers.js";
-import { RequestError } from "../app/errors.js";
-import { recordsApp } from "../app/records-app.js";
+import type { Authenticator } from "../../app/callers.js";
+import { recordsApp } from "../../app/records-app.js";
+import { RequestError } from "../../base/errors.js";
 import { RECENT_WRITES_MAX } from "./recent-writes.js";
 import { recordWrite, WriteIds } from "./write-ids.js";
 

@@ -10,8 +10,8 @@
  * A session can keep a node busy for as long as it likes. So with too many sessions, the host with
  * the most loses one: an idle one, or else its oldest.
  */
-import { FairPlaces } from "../../core/requests/fair-places.js";
-import type { QueueState } from "../../core/state/vitals.js";
+import { FairPlaces } from "../../base/fair-places.js";
+import type { QueueState } from "../../base/vitals.js";
 
 /** The most connections, if the process may open enough files. Node.js closes further ones. */
 export const CONNECTIONS_MAX = 4_096;

@@ -1,8 +1,8 @@
 /** What the connection and the headers of a request tell about its client. */
 import type { IncomingMessage } from "node:http";
 import { TLSSocket } from "node:tls";
-import { RequestError } from "../../core/app/errors.js";
-import type { Caller } from "../../core/app/request.js";
+import { RequestError } from "../../base/errors.js";
+import type { Caller } from "../../base/request.js";
 import type { WebPages } from "./web-pages.js";
 
 /** @param pages - Given at the port for web pages. */

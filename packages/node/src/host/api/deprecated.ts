@@ -5,8 +5,8 @@
 import { utf8 } from "@sealane/wire";
 import { parseErrorAnswer, parseJson } from "@sealane/wire/api";
 import { WRITE_ID } from "@sealane/wire/session";
-import { IDEMPOTENCY_KEY } from "../../core/app/first-answers.js";
-import { type Answer, jsonAnswer } from "../../core/app/request.js";
+import { IDEMPOTENCY_KEY } from "../../app/first-answers.js";
+import { type Answer, jsonAnswer } from "../../base/request.js";
 import type { ApiRequest } from "./api-server.js";
 
 const UNDECIDED_STATUS = 504;

@@ -1,7 +1,7 @@
 /** Recognizes requests that the host answers without the core. */
 
-import { HOST_ROUTES } from "../../core/app/rights.js";
-import { patternOf } from "../../core/app/routing.js";
+import { HOST_ROUTES } from "../../base/rights.js";
+import { patternOf } from "../../base/routing.js";
 
 export type HostRoute = keyof typeof HOST_ROUTES;
 

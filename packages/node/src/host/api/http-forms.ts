@@ -5,10 +5,10 @@
 import type { IncomingHttpHeaders, IncomingMessage, OutgoingHttpHeaders } from "node:http";
 import { decodeText, InputError } from "@sealane/crypto/input";
 import { utf8 } from "@sealane/wire";
-import type { App } from "../../core/app/app.js";
-import { malformed, RequestError } from "../../core/app/errors.js";
-import { allowsBody, withStatus } from "../../core/app/http.js";
-import { type Answer, BODY_BYTES_MAX, BODY_TOO_LARGE } from "../../core/app/request.js";
+import type { App } from "../../app/app.js";
+import { malformed, RequestError } from "../../base/errors.js";
+import { allowsBody, withStatus } from "../../base/http.js";
+import { type Answer, BODY_BYTES_MAX, BODY_TOO_LARGE } from "../../base/request.js";
 
 const TARGET_CHARS_MAX = 4_096;
 /** A path, in the printable characters of ASCII except the space. */

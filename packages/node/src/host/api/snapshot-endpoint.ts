@@ -5,10 +5,10 @@
  */
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { remoteNetwork, utf8 } from "@sealane/wire";
-import { RequestError } from "../../core/app/errors.js";
-import { methodNotAllowed } from "../../core/app/http.js";
-import type { Answer } from "../../core/app/request.js";
-import { parseTarget } from "../../core/app/routing.js";
+import { RequestError } from "../../base/errors.js";
+import { methodNotAllowed } from "../../base/http.js";
+import type { Answer } from "../../base/request.js";
+import { parseTarget } from "../../base/routing.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
 import type { ApiRequest, FileAnswer } from "./api-server.js";

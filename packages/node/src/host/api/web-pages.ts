@@ -7,9 +7,9 @@
  * certificate, drops cookies, and never sends `access-control-allow-credentials`.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { RequestError } from "../../core/app/errors.js";
-import { TX_ID_HEADER } from "../../core/app/http.js";
-import type { Answer } from "../../core/app/request.js";
+import { RequestError } from "../../base/errors.js";
+import { TX_ID_HEADER } from "../../base/http.js";
+import type { Answer } from "../../base/request.js";
 
 /** Browsers remember a permission for this many seconds. Chromium takes no longer time. */
 const PERMISSION_S = 7_200;

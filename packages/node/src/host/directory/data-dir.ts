@@ -20,7 +20,7 @@ import { dirname, join, resolve } from "node:path";
 import { nodeDisk } from "@sealane/ledger/files";
 import type { View } from "@sealane/wire";
 import type { z } from "zod";
-import type { NodeEvent } from "../../core/peers/node-event.js";
+import type { NodeEvent } from "../../base/events.js";
 import { assertKnown } from "../../core/state/formats.js";
 import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { HardState } from "../../core/state/replay.js";

@@ -14,8 +14,8 @@ import {
 } from "@sealane/ledger/files";
 import { type SnapshotName, verifySnapshotFile } from "@sealane/ledger/snapshot";
 import { seqno } from "@sealane/wire";
-import type { App } from "../../core/app/app.js";
-import { FaultError } from "../../core/app/errors.js";
+import type { App } from "../../app/app.js";
+import { FaultError } from "../../base/errors.js";
 import { Replay } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";

@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { parseAddress, parseNodeId, utf8 } from "@sealane/wire";
 import { type NodeAddresses, parseErrorAnswer, parseJson } from "@sealane/wire/api";
 import { z } from "zod";
-import type { Answer, ClientRequest } from "../../core/app/request.js";
+import type { Answer, ClientRequest } from "../../base/request.js";
 import type { MovedNode } from "../../core/peers/peers.js";
 import { NodeError } from "../shared/errors.js";
 import type { Problems } from "../shared/problems.js";

@@ -1,6 +1,6 @@
 /** Why a node could not start, or has stopped. */
 import type { NodeId } from "@sealane/wire";
-import { FaultError } from "../../core/app/errors.js";
+import { FaultError } from "../../base/errors.js";
 
 export type NodeErrorCode =
   /** The port is taken. Choose another one. */

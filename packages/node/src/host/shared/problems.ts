@@ -2,7 +2,7 @@
  * Tells the observer about work in the background that fails, where no caller gets the error. Such
  * work is tried again and again, so the observer hears once that it fails, and once that it works.
  */
-import type { NodeEvent } from "../../core/peers/node-event.js";
+import type { NodeEvent } from "../../base/events.js";
 import { nowMs } from "./clock.js";
 import { codeOf, messageOf } from "./errors.js";
 

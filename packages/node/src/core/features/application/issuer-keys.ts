@@ -1,0 +1,133 @@
+/**
+ * Decides what happens to a token whose key is not on record. Its issuer may have begun to use a
+ * new key, so the primary's host fetches the keys. Until it has, the caller hears to come again.
+ * Only a key that is still unknown after a fetch makes a token invalid.
+ *
+ * Anyone can send such tokens. So they cause at most one fetch in `FETCH_EVERY_MS`, and a backup
+ * has at most one question about an issuer under way.
+ */
+import { utf8 } from "@sealane/wire";
+import { applySchema, parseJson } from "@sealane/wire/api";
+import { z } from "zod";
+import { keysNamed } from "../../../app/jwt.js";
+import { RequestError } from "../../../base/errors.js";
+import type { Answering } from "../../../base/request.js";
+import type { ReplicatedLog } from "../../log/replicated-log.js";
+
+export const FETCH_EVERY_MS = 5_000;
+/** A node remembers this many unknown keys of an issuer, and this many characters of each name. */
+const UNKNOWN_MAX = 32;
+const KID_CHARS_MAX = 257;
+const PROBLEM_CHARS_MAX = 500;
+
+const Question = z.object({ issuer: z.string() });
+const Standing = z.object({ checkedAgoMs: z.number().optional(), problem: z.string().optional() });
+type Standing = z.infer<typeof Standing>;
+
+export interface IssuerFetchParts {
+  readonly log: Pick<ReplicatedLog, "store" | "standing">;
+  /** Sends `PUT /node/issuer`. */
+  askPrimary(body: Uint8Array, answer: Answering, nowMs: number): void;
+}
+
+class Issuer {
+  /** When each unknown key was first seen. The oldest comes first. */
+  readonly unknown = new Map<string, number>();
+  isAsking = false;
+  askedMs = Number.NEGATIVE_INFINITY;
+  /** The record has all keys that the issuer published at this time. */
+  checkedMs: number | undefined;
+  /** Why the last fetch failed. */
+  problem: string | undefined;
+}
+
+export class IssuerFetches {
+  readonly #parts: IssuerFetchParts;
+  readonly #issuers: ReadonlyMap<string, Issuer>;
+  readonly #wanted: string[] = [];
+
+  /** @param issuers - Those whose keys the host fetches when asked. */
+  constructor(issuers: readonly string[], parts: IssuerFetchParts) {
+    this.#parts = parts;
+    this.#issuers = new Map(issuers.map((url) => [url, new Issuer()]));
+  }
+
+  pollWanted(): string | undefined {
+    return this.#wanted.shift();
+  }
+
+  /** @returns the refusal for a caller who should come again; undefined if the token is invalid. */
+  handleUnknownKey(url: string, kid: string | undefined, nowMs: number): RequestError | undefined {
+    const issuer = this.#issuers.get(url);
+    if (issuer === undefined) return undefined;
+    const isRecorded = keysNamed(this.#parts.log.store.read("latest"), url, kid).length > 0;
+    if (isRecorded) return comeAgain(url); // The entry with the key is not committed yet.
+    const name = kid?.slice(0, KID_CHARS_MAX) ?? "";
+    const seenMs = issuer.unknown.get(name) ?? nowMs;
+    issuer.unknown.set(name, seenMs);
+    const [oldest = ""] = issuer.unknown.keys();
+    if (issuer.unknown.size > UNKNOWN_MAX) issuer.unknown.delete(oldest);
+    this.#ask(url, issuer, nowMs);
+    if (issuer.problem !== undefined) {
+      const why = `This service cannot check this token, because it cannot get the keys of its issuer. ${issuer.problem}`;
+      return new RequestError("overloaded", `${why} Tell its operator.`);
+    }
+    return issuer.checkedMs !== undefined && issuer.checkedMs >= seenMs ? undefined : comeAgain(url);
+  }
+
+  /** Answers `PUT /node/issuer`: a backup has met an unknown key. */
+  handleQuestion(body: Uint8Array, nowMs: number): Standing {
+    const { issuer: url } = applySchema(Question, parseJson(body), "body");
+    const issuer = this.#issuers.get(url);
+    if (issuer === undefined || this.#parts.log.standing.role !== "primary") return {};
+    this.#ask(url, issuer, nowMs);
+    const { checkedMs, problem } = issuer;
+    return { checkedAgoMs: checkedMs === undefined ? undefined : nowMs - checkedMs, problem };
+  }
+
+  /** The host has tried to fetch the keys, because it was asked to or because it was time. */
+  handleFetched(url: string, problem: string | undefined): void {
+    const issuer = this.#issuers.get(url);
+    if (issuer === undefined) return;
+    issuer.problem = problem?.slice(0, PROBLEM_CHARS_MAX);
+    if (issuer.isAsking && problem === undefined) issuer.checkedMs = issuer.askedMs;
+    issuer.isAsking = false;
+  }
+
+  /** The host of a former primary no longer fetches. */
+  handleRole(): void {
+    for (const issuer of this.#issuers.values()) [issuer.isAsking, issuer.problem] = [false, undefined];
+  }
+
+  #ask(url: string, issuer: Issuer, nowMs: number): void {
+    const leads = this.#parts.log.standing.role === "primary";
+    if (issuer.isAsking || (leads && nowMs < issuer.askedMs + FETCH_EVERY_MS)) return;
+    [issuer.isAsking, issuer.askedMs] = [true, nowMs];
+    if (leads) {
+      this.#wanted.push(url);
+      return;
+    }
+    const handleAnswer: Answering = ({ status, body }) => {
+      issuer.isAsking = false;
+      // A primary of 0.2.0 fetches only by its clock, so the caller would wait in vain.
+      const { checkedAgoMs, problem }: Standing = status === 404 ? { checkedAgoMs: 0 } : standingIn(status, body);
+      if (checkedAgoMs !== undefined) issuer.checkedMs = nowMs - checkedAgoMs;
+      issuer.problem = problem?.slice(0, PROBLEM_CHARS_MAX);
+    };
+    this.#parts.askPrimary(utf8(JSON.stringify({ issuer: url })), handleAnswer, nowMs);
+  }
+}
+
+function standingIn(status: number, body: Uint8Array): Standing {
+  try {
+    if (status === 200) return Standing.parse(parseJson(body));
+  } catch {
+    // An invalid answer says as little as a refusal.
+  }
+  return { problem: "Only the primary fetches them, and this node got no answer from it." };
+}
+
+function comeAgain(issuer: string): RequestError {
+  const why = `This token names a key that the service does not know yet. It asks ${issuer} for its keys.`;
+  return new RequestError("overloaded", `${why} Send this request again in a moment.`);
+}

@@ -1,0 +1,94 @@
+/**
+ * Replaces certificates that expire, those of nodes and of the service itself. Earlier versions of
+ * Sealane issued them, and took the validity period from the primary's clock, which may have been
+ * wrong (decision 0036). The primary replaces them without being asked. This changes neither keys
+ * nor hosts.
+ *
+ * Clients that know the old service certificate can use the service until that certificate ends.
+ */
+import { type CryptoSuite, endorseService, parseCertificate, pemDecode, pemEncode } from "@sealane/crypto";
+import type { Store } from "@sealane/kv";
+import type { NodeId, WriteSet } from "@sealane/wire";
+import { ALWAYS } from "../../state/identity.js";
+import type { KnownServices } from "../../state/known-services.js";
+import {
+  configuration,
+  endorsedCertificates,
+  formerServices,
+  nodeInfos,
+  SINGLE,
+  serviceInfo,
+  snapshotEvidences,
+} from "../../state/tables.js";
+import { renewCertificate } from "../membership/node-records.js";
+
+const NOTHING: WriteSet = [];
+
+export class Renewals {
+  readonly #suite: CryptoSuite;
+  readonly #services: Pick<KnownServices, "in">;
+  /**
+   * The nodes whose certificates this primary has not checked yet. Undefined before the first
+   * check.
+   */
+  #unseen: NodeId[] | undefined;
+
+  constructor(suite: CryptoSuite, services: Pick<KnownServices, "in">) {
+    this.#suite = suite;
+    this.#services = services;
+  }
+
+  /**
+   * Whether this primary has checked all certificates that are older than its own view. It issues
+   * later ones itself.
+   */
+  get isDone(): boolean {
+    return this.#unseen?.length === 0;
+  }
+
+  /**
+   * This node is not the primary. Another node may now issue certificates, so this node must check
+   * all of them again when it becomes primary.
+   */
+  handleNoPrimary(): void {
+    this.#unseen = undefined;
+  }
+
+  /**
+   * Checks one certificate. Call it once in each turn, as reading a certificate takes about 2 ms.
+   * @returns the writes that replace it; empty when it never expires.
+   */
+  take(store: Store): WriteSet {
+    if (this.isDone) return NOTHING;
+    const latest = store.read("latest");
+    const service = latest.map(serviceInfo).get(SINGLE)?.cert;
+    if (this.#unseen === undefined && service !== undefined && !this.#isAlwaysValid(service)) {
+      return this.#renewService(store);
+    }
+    this.#unseen ??= [...(latest.map(configuration).get(SINGLE)?.nodes ?? [])];
+    const node = this.#unseen.pop();
+    if (node === undefined) return NOTHING;
+    const certificate = latest.map(endorsedCertificates).get(node);
+    const info = latest.map(nodeInfos).get(node);
+    if (certificate === undefined || info === undefined || this.#isAlwaysValid(certificate)) return NOTHING;
+    const tx = store.begin();
+    renewCertificate(tx, node, info, { suite: this.#suite, service: this.#services.in(latest) });
+    return tx.writeSet();
+  }
+
+  /** The new certificate has the same key and name, so what the old one has issued stays valid. */
+  #renewService(store: Store): WriteSet {
+    const tx = store.begin();
+    const service = this.#services.in(tx);
+    const pathLength = tx.map(formerServices).size;
+    const renewed = endorseService(this.#suite, service, service.certificate, { pathLength, ...ALWAYS });
+    tx.map(serviceInfo).put(SINGLE, { cert: pemEncode("CERTIFICATE", renewed), status: "Open" });
+    tx.map(snapshotEvidences).delete(SINGLE); // a new snapshot is due, which this certificate proves
+    return tx.writeSet();
+  }
+
+  #isAlwaysValid(pem: string): boolean {
+    const { notBefore, notAfter } = parseCertificate(this.#suite, pemDecode("CERTIFICATE", pem));
+    return notBefore <= ALWAYS.notBefore && notAfter >= ALWAYS.notAfter;
+  }
+}

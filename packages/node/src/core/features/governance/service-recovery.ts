@@ -1,0 +1,70 @@
+/**
+ * Continues a service with one of its nodes after a majority was lost for good
+ * (docs/spec/consensus.md §12.3 and docs/spec/ledger.md §11.3). The service gets a new identity,
+ * because the lost nodes may still run elsewhere, and nobody must mistake one service for the
+ * other.
+ */
+import { endorseService, parseCertificate, pemDecode, pemEncode, spkiHash } from "@sealane/crypto";
+import type { Store } from "@sealane/kv";
+import type { LedgerSecret } from "@sealane/ledger";
+import type { WriteSet } from "@sealane/wire";
+import { FaultError } from "../../../base/errors.js";
+import type { CoreConfig } from "../../state/config.js";
+import { ALWAYS } from "../../state/identity.js";
+import {
+  configuration,
+  endorsedCertificates,
+  formerServices,
+  nodeInfos,
+  SINGLE,
+  serviceInfo,
+  serviceRotation,
+  snapshotEvidences,
+} from "../../state/tables.js";
+import { forgetAllBallots } from "./ballots.js";
+import { onlyNode } from "./genesis.js";
+import { writeShares } from "./member-shares.js";
+
+/**
+ * The first transaction of a recovered service. It records the new identity and the previous one,
+ * removes all nodes but this one, and contains the members' shares of the new ledger secret.
+ * @throws FaultError `nothing-to-recover`.
+ */
+export function recoveryOf(
+  config: CoreConfig,
+  store: Store,
+  secrets: { readonly previous: LedgerSecret; readonly current: LedgerSecret },
+): WriteSet {
+  const { id, suite, service, certificate, start } = config;
+  const tx = store.begin();
+  const infos = tx.map(nodeInfos);
+  for (const [other, info] of [...infos.entries()]) {
+    if (other !== id) infos.put(other, { ...info, status: "Retired", retired_committed: true });
+  }
+  const isKnown = infos.has(id) || (start.type === "recover" && start.fromBackup === true);
+  const former = tx.map(serviceInfo).get(SINGLE)?.cert;
+  if (!isKnown || former === undefined) {
+    throw new FaultError(
+      "nothing-to-recover",
+      "The signed entries of this node's ledger do not name this node. Recover the service from another node.",
+    );
+  }
+  infos.put(id, onlyNode(config));
+  tx.map(endorsedCertificates).put(id, pemEncode("CERTIFICATE", certificate));
+  tx.map(configuration).put(SINGLE, { nodes: [id] });
+  tx.map(serviceInfo).put(SINGLE, { cert: pemEncode("CERTIFICATE", service.certificate), status: "Open" });
+  forgetAllBallots(tx);
+  tx.map(serviceRotation).delete(SINGLE);
+  // Without this record, a new snapshot is soon due. The new identity will prove it.
+  tx.map(snapshotEvidences).delete(SINGLE);
+
+  const der = pemDecode("CERTIFICATE", former);
+  const formerId = spkiHash(suite, parseCertificate(suite, der).publicKey.spki);
+  const earlier = tx.map(formerServices).size;
+  // The lost nodes still have the former key, and the ledger shows this certificate to everyone.
+  const endorsed = endorseService(suite, service, der, { pathLength: earlier, notForTls: true, ...ALWAYS });
+  if (config.encryption !== undefined)
+    writeShares(tx, suite, config.encryption.wrapping, secrets.current, secrets.previous);
+  tx.map(formerServices).put(formerId, { until: store.lastSeqno, cert: pemEncode("CERTIFICATE", endorsed) });
+  return tx.writeSet();
+}

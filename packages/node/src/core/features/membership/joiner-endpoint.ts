@@ -1,0 +1,203 @@
+/**
+ * Answers the nodes that ask to join (docs/spec/ledger.md §12).
+ *
+ * A node that may join receives the service's private key and ledger secrets. So only a node that
+ * the consortium trusts gets this answer, and only if it proves in TLS that it holds the trusted
+ * key. Once the node has joined, nobody gets this answer again: a node key that is stolen later
+ * must not reveal the secrets.
+ */
+import { pemEncode } from "@sealane/crypto";
+import { base64, equalBytes, fromBase64, type NodeId, type Seqno, seqno } from "@sealane/wire";
+import { type JoinRequest, type JoinResponse, parseExactJson, parseJoinRequest } from "@sealane/wire/api";
+import type { RoutedRequest } from "../../../app/endpoint.js";
+import { conflict, RequestError } from "../../../base/errors.js";
+import type { NodeEvent } from "../../../base/events.js";
+import { type Answer, type Answering, guard, jsonAnswer } from "../../../base/request.js";
+import type { EntryReads } from "../../log/entry-reads.js";
+import type { ReplicatedLog } from "../../log/replicated-log.js";
+import type { CallerKeys } from "../../requests/caller-keys.js";
+import type { CoreConfig } from "../../state/config.js";
+import { nodeCurves } from "../../state/identity.js";
+import { endorsedCertificates, nodeInfos, SINGLE, serviceFormats, shownNodes } from "../../state/tables.js";
+import { assertMayAsk } from "./node-records.js";
+import type { WaitingJoiners } from "./waiting-joiners.js";
+
+/**
+ * At most this many joiners wait for a read from files, because each read may bring a large entry.
+ * Further ones are answered without that check. If such a node cannot be served after all, it joins
+ * again with a newer snapshot. If they were refused instead, strangers could keep joiners out.
+ */
+const READS_MAX = 16;
+
+export interface JoinerEndpointParts {
+  readonly log: ReplicatedLog;
+  readonly entryReads: EntryReads;
+  readonly callers: CallerKeys;
+  readonly waiting: WaitingJoiners;
+  readonly observe: (event: NodeEvent) => void;
+}
+
+export class JoinerEndpoint {
+  readonly #config: CoreConfig;
+  readonly #parts: JoinerEndpointParts;
+  #reading = 0;
+
+  constructor(config: CoreConfig, parts: JoinerEndpointParts) {
+    this.#config = config;
+    this.#parts = parts;
+  }
+
+  /**
+   * @throws RequestError `forbidden` when the client does not prove that it holds the joiner's key,
+   * or when the service does not allow the curve of that key. Also WireError, CertificateError and
+   * CryptoError.
+   */
+  handleRequest(input: RoutedRequest, remoteAddress: string | undefined, answer: Answering, nowMs: number): void {
+    const request = parseJoinRequest(parseExactJson(input.body));
+    const id = this.#provenId(request, input.callerCertificate);
+    this.#requireFormats(input.query.formats);
+    this.#whenChecked(
+      request.startupSeqno ?? seqno(0),
+      (canServe, atMs) =>
+        guard(answer, () => answer(this.#answer(id, request, { remoteAddress, target: input.target }, canServe, atMs))),
+      nowMs,
+    );
+  }
+
+  /**
+   * @param known - The newest formats that the joiner knows. Only release 0.1.0 does not say it.
+   */
+  #requireFormats(known: string | undefined): void {
+    if (known === undefined) {
+      throw conflict(
+        "The joining node runs Sealane 0.1.0, which cannot work together with later releases. " +
+          "Stop all nodes that run it, upgrade them, and start them again.",
+      );
+    }
+    const needs = this.#parts.log.store.read("latest").map(serviceFormats).get(SINGLE);
+    if (needs === undefined || Number(known) >= needs.formats) return;
+    throw conflict(
+      `This service uses formats ${needs.formats}, which the release of Sealane on the joining node does not know. ` +
+        `Install Sealane ${needs.release} or later there, and start the node again.`,
+    );
+  }
+
+  #provenId({ publicKey }: JoinRequest, certificate: Uint8Array | undefined): NodeId {
+    const caller = certificate === undefined ? undefined : this.#parts.callers.of(certificate);
+    if (caller === undefined || !equalBytes(caller.publicKey.spki, fromBase64(publicKey))) {
+      throw new RequestError(
+        "forbidden",
+        "The client certificate is not for the key in this request. Send the request with a certificate for that key.",
+      );
+    }
+    const curves = nodeCurves(this.#parts.log.service.keyPair.publicKey.curve);
+    if (curves.includes(caller.publicKey.curve)) return caller.id;
+    throw new RequestError(
+      "forbidden",
+      `This service does not accept node keys on ${caller.publicKey.curve}. Use a key on ${curves.join(" or ")}.`,
+    );
+  }
+
+  /**
+   * Finds out whether this node can send the joiner all entries after its snapshot. This node may
+   * itself have started from a snapshot, or its oldest files may have been archived. If it has the
+   * first of those entries, it has them all.
+   * @param startupSeqno - The seqno of the joiner's snapshot; 0 without one.
+   * @param then - Called once, now or when the host has read the entry.
+   */
+  #whenChecked(startupSeqno: Seqno, then: (canServe: boolean, nowMs: number) => void, nowMs: number): void {
+    const { log, entryReads } = this.#parts;
+    const first = seqno(startupSeqno + 1);
+    const isInMemory = first > log.replica.lastSeqno || log.state.entryAt(first) !== undefined;
+    if (isInMemory || this.#reading >= READS_MAX) {
+      then(true, nowMs);
+      return;
+    }
+    this.#reading += 1;
+    entryReads.read({ from: first, through: first, bytesMax: 1 }, (entries, readMs) => {
+      this.#reading -= 1;
+      then(entries.length > 0, readMs);
+    });
+  }
+
+  /**
+   * Any node can let a trusted joiner in. It sends other joiners to the primary, which remembers
+   * them until members decide.
+   * @throws RequestError `conflict` when the joiner was removed or has joined already;
+   * `startup-seqno-old` when this node cannot serve it; `no-quorum` when no primary is known.
+   */
+  #answer(
+    id: NodeId,
+    request: JoinRequest,
+    { remoteAddress, target }: { readonly remoteAddress: string | undefined; readonly target: string },
+    canServe: boolean,
+    nowMs: number,
+  ): Answer {
+    const { log, waiting, observe } = this.#parts;
+    const admission = this.#admission(id);
+    if (admission !== undefined) {
+      if (!canServe) throw tooOld(request);
+      return jsonAnswer(200, admission);
+    }
+    const latest = log.store.read("latest");
+    if (log.standing.role !== "primary") {
+      const primary = log.state.nodes.find((node) => node.id === log.replica.primary);
+      if (primary === undefined) {
+        throw new RequestError("no-quorum", "This node knows no primary that could take the request. Ask again.");
+      }
+      return jsonAnswer(308, {}, `https://${primary.apiAddress}${target.slice("POST ".length)}`);
+    }
+    if (!canServe) throw tooOld(request);
+    assertMayAsk(latest, id, request, log.state.nodes);
+    const { apiAddress } = request;
+    if (waiting.add(id, request, remoteAddress, nowMs)) observe({ type: "joiner", id, apiAddress, atMs: nowMs });
+    return jsonAnswer(200, { status: "pending", nodeId: id } satisfies JoinResponse);
+  }
+
+  /**
+   * Makes the answer that lets a node in, or undefined when the node is not trusted yet.
+   *
+   * The entry that trusts the node must be signed, but need not be committed. With one node and one
+   * joiner it can commit only after the joiner takes part, because both configurations count
+   * (docs/spec/consensus.md §10.1).
+   */
+  #admission(id: NodeId): JoinResponse | undefined {
+    const { suite } = this.#config;
+    const { replica, state, store, service } = this.#parts.log;
+    const latest = store.read("latest");
+    const info = latest.map(nodeInfos).get(id);
+    if (info?.status !== "Trusted") return undefined;
+    if (info.joined) {
+      throw conflict("This node has joined already. Start it with its own directory, or join with a new directory.");
+    }
+    const trustedIn = latest.map(nodeInfos).versionOf(id);
+    const certificate = latest.map(endorsedCertificates).get(id);
+    if (trustedIn === undefined || certificate === undefined) return undefined;
+    if (trustedIn.seqno > replica.lastCommittableSeqno) return undefined;
+    return {
+      status: "trusted",
+      nodeId: id,
+      network: {
+        serviceCertificate: pemEncode("CERTIFICATE", service.certificate),
+        servicePrivateKey: pemEncode("PRIVATE KEY", suite.exportPrivateKey(service.keyPair.privateKey)),
+        endorsedCertificate: certificate,
+        // The joiner's snapshot may be newer than the entry that brought a secret, so the joiner
+        // gets all secrets that cannot be rolled back. It learns later ones from the ledger.
+        ledgerSecrets: state.secrets.kept
+          .filter(({ from }) => from <= Math.max(trustedIn.seqno, replica.commitSeqno + 1))
+          .map(({ from, key }) => ({ from, key: base64(key) })),
+        nodes: shownNodes(state.nodes),
+        trustSeqno: trustedIn.seqno,
+        view: replica.view,
+      },
+    };
+  }
+}
+
+function tooOld({ startupSeqno = seqno(0) }: JoinRequest): RequestError {
+  const what = startupSeqno === 0 ? "the first entry of the ledger" : `entry ${startupSeqno + 1}`;
+  return new RequestError(
+    "startup-seqno-old",
+    `This node no longer holds ${what}. Join with a newer snapshot, which GET /node/snapshot returns.`,
+  );
+}

@@ -1,0 +1,265 @@
+/**
+ * Upgrades the formats of the service (docs/spec/node.md §7). Every node tells the primary again
+ * and again which release it runs. When all have known newer formats for long enough, the primary
+ * asks them to bind their directories: from then on, no earlier release can start there. When all
+ * are bound, one entry of the ledger switches the service to the new formats.
+ *
+ * A report counts only for a short time. So a node that is down, or that went back to an earlier
+ * release, holds the switch up. A node that lies harms only itself: it cannot follow the others.
+ *
+ * Nobody waits for a node that counts for no majority and has been silent for long, such as a dead
+ * spare. If it returns with an earlier release, it stops at the entry with the new formats, and
+ * says which release it needs.
+ */
+import type { Reader } from "@sealane/kv";
+import { type NodeId, WireError } from "@sealane/wire";
+import { type Binding, type NodeRelease, parseBinding, parseJson, type UpgradeState } from "@sealane/wire/api";
+import { migrationProgress } from "../../../app/migrations.js";
+import type { Answer } from "../../../base/request.js";
+import type { ReplicatedLog } from "../../log/replicated-log.js";
+import type { CoreConfig } from "../../state/config.js";
+import { formatsIn, type Release, THIS_RELEASE } from "../../state/formats.js";
+import { type Formats, isTakingPart, type RecordedNode, SINGLE, serviceFormats } from "../../state/tables.js";
+import { REPLACE_AFTER_MS } from "../membership/replacements.js";
+
+/** A node reports to the primary once in this many heartbeats. */
+const REPORT_HEARTBEATS = 20;
+/** A report counts for this many times as long. */
+const REPORTS_MISSED_MAX = 3;
+/** Long enough to see how a new release works under load. */
+const UPGRADE_AFTER_MS = 3_600_000;
+
+/**
+ * Note in the node's directory that it needs a release that knows these formats. Then hand in
+ * `bound`.
+ */
+export interface BindOutput {
+  readonly type: "bind";
+  readonly needs: Formats;
+}
+
+/** The service uses other formats than before. */
+export interface FormatsOutput {
+  readonly type: "formats";
+  readonly formats: number;
+}
+
+interface Report {
+  readonly release: NodeRelease;
+  readonly untilMs: number;
+}
+
+type ReleasesConfig = Pick<
+  CoreConfig,
+  "id" | "app" | "release" | "start" | "timing" | "upgradeAfterMs" | "replaceAfterMs" | "development"
+>;
+
+export class Releases {
+  readonly #config: ReleasesConfig;
+  readonly #log: ReplicatedLog;
+  readonly #own: Release;
+  readonly #everyMs: number;
+  readonly #upgradeAfterMs: number;
+  readonly #reports = new Map<NodeId, Report>();
+  readonly #outputs: (BindOutput | FormatsOutput)[] = [];
+  /** What the service used when this node last looked. */
+  #used: number | undefined;
+  /** The formats to which the directory is bound, and those that the host is writing there. */
+  #boundTo: number;
+  #bindingTo: number;
+  /** The time of the last turn. */
+  #nowMs = 0;
+  /** When to look again whether there is something to do. */
+  #lookMs = Number.NEGATIVE_INFINITY;
+  /** The primary that has this node's last report, and when it gets the next one. */
+  #reportedTo: string | undefined;
+  #reportMs = 0;
+  /** On the primary: the formats that all nodes know, since when, and whether they must bind. */
+  #next: { readonly formats: number; readonly sinceMs: number; isDue: boolean } | undefined;
+
+  constructor(config: ReleasesConfig, log: ReplicatedLog) {
+    const { start, release = THIS_RELEASE, timing, upgradeAfterMs = UPGRADE_AFTER_MS } = config;
+    this.#config = config;
+    this.#log = log;
+    this.#own = release;
+    this.#everyMs = REPORT_HEARTBEATS * timing.heartbeatMs;
+    this.#upgradeAfterMs = upgradeAfterMs;
+    this.#boundTo = ("replay" in start ? start.replay.hardState.needs?.formats : undefined) ?? 1;
+    this.#bindingTo = this.#boundTo;
+  }
+
+  pollOutput(): BindOutput | FormatsOutput | undefined {
+    return this.#outputs.shift();
+  }
+
+  get waitUntilMs(): number {
+    return Math.min(this.#lookMs, this.#reportMs);
+  }
+
+  /** On the primary: another node says what it runs. */
+  handleReport(id: NodeId, release: NodeRelease, nowMs: number): Binding {
+    const known = this.#reports.get(id)?.release;
+    this.#reports.set(id, { release, untilMs: nowMs + REPORTS_MISSED_MAX * this.#everyMs });
+    if (known?.boundTo !== release.boundTo || known.formats !== release.formats) this.#lookMs = nowMs;
+    return { bindTo: this.#next?.isDue ? this.#next.formats : 1 };
+  }
+
+  /** The primary's answer to a report. Earlier releases do not know such reports. */
+  handleAnswer({ status, body }: Answer): void {
+    if (status !== 200) return;
+    try {
+      this.#bind(parseBinding(parseJson(body)).bindTo);
+    } catch (error) {
+      if (!(error instanceof WireError)) throw error;
+    }
+  }
+
+  /** The directory is bound. The primary should hear it at once. */
+  handleBound(formats: number): void {
+    this.#boundTo = formats;
+    this.#reportedTo = undefined;
+    this.#lookMs = Number.NEGATIVE_INFINITY;
+  }
+
+  /** @returns what to tell the primary now; undefined when nothing is due. */
+  takeReport(nowMs: number): NodeRelease | undefined {
+    const { replica, standing } = this.#log;
+    const { primary, view } = replica;
+    if (primary === undefined || primary === this.#config.id || !(standing.isMember || standing.isSpare)) {
+      this.#reportMs = Number.POSITIVE_INFINITY;
+      this.#reportedTo = undefined;
+      return undefined;
+    }
+    const to = `${view} ${primary}`;
+    if (this.#reportedTo === to && nowMs < this.#reportMs) return undefined;
+    this.#reportedTo = to;
+    this.#reportMs = nowMs + this.#everyMs;
+    return this.#ownReport;
+  }
+
+  /** Call this in every turn. */
+  handleTurn(nowMs: number): void {
+    this.#nowMs = nowMs;
+    if (nowMs < this.#lookMs) return;
+    this.#lookMs = nowMs + this.#everyMs;
+    const latest = this.#log.store.read("latest");
+    const formats = formatsIn(latest);
+    if (this.#used !== undefined && this.#used !== formats) this.#outputs.push({ type: "formats", formats });
+    this.#used = formats;
+    this.#bind(formats);
+    if (this.#log.standing.role !== "primary") this.#next = undefined;
+    else {
+      this.#upgrade(latest, nowMs);
+      this.#handOver(latest, nowMs);
+    }
+  }
+
+  /** What the primary knows. A backup knows only its own release. */
+  state(): UpgradeState {
+    const nowMs = this.#nowMs;
+    const latest = this.#log.store.read("latest");
+    const formats = formatsIn(latest);
+    const nodes = this.#takingPart.map(({ id }) => ({ id, release: this.#releaseOf(id, nowMs) ?? null }));
+    const awaited = this.#awaited(nowMs);
+    const newest = Math.max(...nodes.map(({ release }) => release?.formats ?? 1));
+    const sinceMs = this.#next?.sinceMs ?? nowMs;
+    const { done, current } = migrationProgress(latest);
+    const { failure } = this.#log.migrator;
+    return {
+      formats,
+      nodes,
+      next:
+        newest <= formats
+          ? null
+          : {
+              formats: newest,
+              waitsFor: awaited.filter((id) => (this.#releaseOf(id, nowMs)?.formats ?? 1) < newest),
+              inMs: Math.max(0, Math.ceil(sinceMs + this.#upgradeAfterMs - nowMs)),
+            },
+      application: {
+        migrations: done.length,
+        current:
+          current?.name ?? (failure === undefined ? null : (this.#config.app.migrations[done.length]?.name ?? null)),
+        // The failure may quote data, and strangers can read this answer.
+        failure: failure === undefined || this.#config.development ? (failure ?? null) : "see the log of the primary",
+      },
+    };
+  }
+
+  get #ownReport(): NodeRelease {
+    const { name, formats } = this.#own;
+    return { release: name, formats, boundTo: this.#boundTo, migrations: this.#config.app.migrations.length };
+  }
+
+  /** A node that was removed takes part until the service no longer needs it. */
+  get #takingPart(): readonly RecordedNode[] {
+    return this.#log.state.nodes.filter(isTakingPart);
+  }
+
+  /** The nodes that must know the new formats before the service uses them. */
+  #awaited(nowMs: number): readonly NodeId[] {
+    const { replaceAfterMs = REPLACE_AFTER_MS } = this.#config;
+    const { peers } = this.#log.replica;
+    const silent = new Set(
+      peers.filter(({ lastAckMs }) => nowMs - lastAckMs >= replaceAfterMs).map(({ node }) => node),
+    );
+    return this.#takingPart.filter(({ id, learns }) => !(learns && silent.has(id))).map(({ id }) => id);
+  }
+
+  #releaseOf(id: NodeId, nowMs: number): NodeRelease | undefined {
+    if (id === this.#config.id) return this.#ownReport;
+    const report = this.#reports.get(id);
+    return report === undefined || report.untilMs < nowMs ? undefined : report.release;
+  }
+
+  #bind(formats: number): void {
+    if (formats <= this.#bindingTo || formats > this.#own.formats) return;
+    this.#bindingTo = formats;
+    this.#outputs.push({ type: "bind", needs: { formats, release: this.#own.name } });
+  }
+
+  #upgrade(latest: Reader, nowMs: number): void {
+    const ids = this.#awaited(nowMs);
+    for (const id of this.#reports.keys()) if (!ids.includes(id)) this.#reports.delete(id);
+    const releases = ids.map((id) => this.#releaseOf(id, nowMs));
+    const formats = Math.min(...releases.map((release) => release?.formats ?? 1));
+    if (formats <= formatsIn(latest)) {
+      this.#next = undefined;
+      return;
+    }
+    if (this.#next?.formats !== formats) this.#next = { formats, sinceMs: nowMs, isDue: false };
+    const dueMs = this.#next.sinceMs + this.#upgradeAfterMs;
+    if (nowMs < dueMs) {
+      this.#lookMs = Math.min(this.#lookMs, dueMs);
+      return;
+    }
+    this.#next.isDue = true;
+    this.#bind(formats);
+    if (releases.some((release) => (release?.boundTo ?? 1) < formats) || this.#log.refusesWrites) return;
+    const tx = this.#log.store.begin();
+    tx.map(serviceFormats).put(SINGLE, { formats, release: this.#own.name });
+    this.#log.append(tx.writeSet(), nowMs);
+    this.#next = undefined;
+    this.#lookMs = nowMs;
+  }
+
+  /**
+   * If this primary cannot run the application, it makes a node the primary that can. So a service
+   * keeps working while only some of its nodes have a new application.
+   */
+  #handOver(latest: Reader, nowMs: number): void {
+    if (this.#log.migrator.canRun(latest)) return;
+    const { done, current } = migrationProgress(latest);
+    const begun = done.length + Number(current !== undefined);
+    const isBehind = this.#log.migrator.fit(latest) === "behind";
+    // A spare cannot lead.
+    const members = this.#log.replica.configurations.at(-1)?.nodes ?? [];
+    const able = members.find((id) => {
+      const migrations = this.#releaseOf(id, nowMs)?.migrations;
+      if (id === this.#config.id || migrations === undefined) return false;
+      // If a migration cannot run here, only a node without it can help.
+      return isBehind ? migrations >= begun : migrations === done.length && current === undefined;
+    });
+    if (able !== undefined) this.#log.handOver(able, nowMs);
+  }
+}

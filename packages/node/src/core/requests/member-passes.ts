@@ -1,0 +1,72 @@
+/** Checks the passes with which members look into a service. `@sealane/wire/api` has the format. */
+import type { CryptoSuite } from "@sealane/crypto";
+import type { Reader } from "@sealane/kv";
+import { fromHex } from "@sealane/wire";
+import { memberPassBytes } from "@sealane/wire/api";
+import { overloaded, RequestError } from "../../base/errors.js";
+import { readMember } from "../state/identity.js";
+import { memberCertificates } from "../state/tables.js";
+
+/** The longest life of a pass. A ballot stays open as long. */
+const PASS_MS_MAX = 7 * 86_400_000;
+/** The member's clock may be ahead by this many ms. */
+const CLOCK_SKEW_MS = 3_600_000;
+/** Anyone can name a member. So a node checks at most this many signatures of passes a second. */
+const CHECKS_MAX = 20;
+/** A node remembers this many passes that it has checked. */
+const KNOWN_MAX = 1_024;
+const PASS = /^([0-9a-f]{64})\.([0-9]{1,15})\.([0-9a-f]{128}|[0-9a-f]{192})$/;
+
+export class MemberPasses {
+  readonly #suite: CryptoSuite;
+  /** The service id for which each pass has a right signature. The oldest comes first. */
+  readonly #known = new Map<string, string>();
+  #second = 0;
+  #checks = 0;
+
+  constructor(suite: CryptoSuite) {
+    this.#suite = suite;
+  }
+
+  /**
+   * @param now - The time of day, in ms since 1970.
+   * @throws RequestError `unauthenticated`, `overloaded`.
+   */
+  require(pass: string, state: Reader, serviceId: string, now: number): void {
+    const [, memberId = "", end, signature = ""] = PASS.exec(pass) ?? [];
+    if (end === undefined) throw refused('This is not a member\'s pass. Make one with "sealane member pass".');
+    const certificate = state.map(memberCertificates).get(memberId);
+    if (certificate === undefined)
+      throw refused(`The key ${memberId} belongs to no member of this service. Use a member's key.`);
+    const endMs = Number(end);
+    if (now >= endMs)
+      throw refused("This member's pass has ended. Make a new one, and check the clock of your machine.");
+    if (endMs > now + PASS_MS_MAX + CLOCK_SKEW_MS) {
+      throw refused(
+        "This member's pass lasts longer than 7 days. Make a shorter one, and check the clock of your machine.",
+      );
+    }
+    if (this.#known.get(pass) === serviceId) return;
+    this.#spendCheck(now);
+    const { publicKey } = readMember(this.#suite, certificate);
+    if (!this.#suite.verify(publicKey, memberPassBytes(serviceId, endMs), fromHex(signature))) {
+      throw refused(
+        "This member's pass is not signed for the current key of this service. Get the current service.pem from a node, and make a new pass.",
+      );
+    }
+    this.#known.set(pass, serviceId);
+    const [oldest = ""] = this.#known.keys();
+    if (this.#known.size > KNOWN_MAX) this.#known.delete(oldest);
+  }
+
+  #spendCheck(now: number): void {
+    const second = Math.floor(now / 1_000);
+    if (second !== this.#second) [this.#second, this.#checks] = [second, 0];
+    this.#checks += 1;
+    if (this.#checks > CHECKS_MAX) throw overloaded("This node has checked too many passes in this second.");
+  }
+}
+
+function refused(why: string): RequestError {
+  return new RequestError("unauthenticated", why);
+}
