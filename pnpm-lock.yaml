@@ -358,7 +358,7 @@ importers:
         version: 3.1193.0
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/cli-progress':
         specifier: 'catalog:'
         version: 3.11.6
@@ -394,7 +394,7 @@ importers:
         version: link:../../packages/sim
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -455,7 +455,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -479,7 +479,7 @@ importers:
         version: link:../../packages/sim
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -570,7 +570,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../packages/tidy
+        version: link:../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -610,7 +610,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -635,7 +635,7 @@ importers:
         version: link:../../packages/sim
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -666,7 +666,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -703,7 +703,7 @@ importers:
         version: link:../../packages/sim
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -734,7 +734,7 @@ importers:
         version: link:../../packages/sim
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -768,7 +768,7 @@ importers:
         version: link:../../packages/sim
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -787,7 +787,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@stryker-mutator/core':
         specifier: 'catalog:'
         version: 9.6.1(@types/node@20.19.43)(supports-color@10.2.2)
@@ -824,7 +824,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -849,7 +849,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@stryker-mutator/core':
         specifier: 'catalog:'
         version: 9.6.1(@types/node@20.19.43)(supports-color@10.2.2)
@@ -889,7 +889,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -908,7 +908,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -936,7 +936,7 @@ importers:
         version: 2.4.0
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@stryker-mutator/core':
         specifier: 'catalog:'
         version: 9.6.1(@types/node@20.19.43)(supports-color@10.2.2)
@@ -976,7 +976,7 @@ importers:
         version: 2.12.2(@opentelemetry/api@1.10.0)
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1025,7 +1025,7 @@ importers:
         version: link:../client
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1071,7 +1071,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1132,7 +1132,7 @@ importers:
         version: link:../client
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1152,25 +1152,6 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
 
-  packages/tidy:
-    dependencies:
-      vite:
-        specifier: 'catalog:'
-        version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 20.19.43
-      fast-check:
-        specifier: 'catalog:'
-        version: 4.10.2
-      typescript:
-        specifier: 'catalog:'
-        version: 7.0.2
-      vitest:
-        specifier: 'catalog:'
-        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
-
   packages/transport:
     dependencies:
       '@sealane/wire':
@@ -1179,7 +1160,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1198,7 +1179,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../../tools/tidy
       '@stryker-mutator/core':
         specifier: 'catalog:'
         version: 9.6.1(@types/node@20.19.43)(supports-color@10.2.2)
@@ -1235,7 +1216,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1257,7 +1238,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1279,7 +1260,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1291,7 +1272,7 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1321,7 +1302,7 @@ importers:
         version: link:../../packages/node
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1391,7 +1372,7 @@ importers:
         version: link:../../packages/sim
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../tidy
       '@sealane/transport':
         specifier: workspace:*
         version: link:../../packages/transport
@@ -1449,10 +1430,29 @@ importers:
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
-        version: link:../../packages/tidy
+        version: link:../tidy
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
+  tools/tidy:
+    dependencies:
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      typescript:
+        specifier: 'catalog:'
+        version: 7.0.2
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))

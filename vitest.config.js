@@ -1,6 +1,6 @@
 /** Runs the tests of all packages in one process, which loads every source once. */
 import { mergeConfig } from "vitest/config";
-import shared from "./packages/tidy/src/vitest.js";
+import shared from "./tools/tidy/src/support/vitest.js";
 
 const folders = "{bench,deploy,{packages,apps,examples,tools}/*}";
 export default mergeConfig(

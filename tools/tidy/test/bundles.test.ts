@@ -2,13 +2,13 @@
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { bundleForWeb } from "../src/bundle.js";
+import { bundleForWeb } from "../src/support/bundle.js";
 
 test.each([
   ["client", 25],
   ["consensus", 20],
 ])("@sealane/%s has at most %d kB after gzip", async (name, kilobytesMax) => {
-  const folder = fileURLToPath(new URL(`../../${name}`, import.meta.url));
+  const folder = fileURLToPath(new URL(`../../../packages/${name}`, import.meta.url));
   const bundle = await bundleForWeb(`export * from "@sealane/${name}"`, folder);
   expect(bundle).not.toMatch(/["']node:/);
   const kilobytes = gzipSync(bundle).length / 1_000;

@@ -3,11 +3,11 @@
  */
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { checkCycles, checkDeadSources, checkImportTable, checkIndexes } from "../src/check-imports.js";
-import { checkDependencies, checkReadmes, checkVersions } from "../src/check-packages.js";
-import { checkFocusedTests, checkPurity, checkReminders } from "../src/check-sources.js";
-import { checkStacks } from "../src/check-stacks.js";
-import { isSource, readRepository } from "../src/repository.js";
+import { checkCycles, checkDeadSources, checkImportTable, checkIndexes } from "../src/checks/check-imports.js";
+import { checkDependencies, checkReadmes, checkVersions } from "../src/checks/check-packages.js";
+import { checkFocusedTests, checkPurity, checkReminders } from "../src/checks/check-sources.js";
+import { checkStacks } from "../src/checks/check-stacks.js";
+import { isSource, readRepository } from "../src/checks/repository.js";
 
 const repository = readRepository(fileURLToPath(new URL("../../..", import.meta.url)));
 

@@ -3,8 +3,8 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { checkCitations, checkLinks, checkWidth } from "../src/check-texts.js";
-import { readRepository } from "../src/repository.js";
+import { checkCitations, checkLinks, checkWidth } from "../src/checks/check-texts.js";
+import { readRepository } from "../src/checks/repository.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const repository = readRepository(root);

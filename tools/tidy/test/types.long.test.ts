@@ -3,8 +3,8 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { typeErrors } from "../src/examples.js";
-import { readRepository } from "../src/repository.js";
+import { readRepository } from "../src/checks/repository.js";
+import { typeErrors } from "../src/support/examples.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 
@@ -13,7 +13,7 @@ test("the tests of public types hold", async () => {
     .filter(([file, text]) => file.endsWith(".test.ts") && /expectTypeOf[(<]|\/\/ @ts-expect-error/.test(text))
     .map(([file]) => file);
   expect(files.length).toBeGreaterThan(2);
-  const folder = path.join(root, "packages/tidy/.sealane/types");
+  const folder = path.join(root, "tools/tidy/.sealane/types");
   const config = {
     extends: "../../tsconfig.test.json",
     compilerOptions: { customConditions: ["source"], rootDir: root },

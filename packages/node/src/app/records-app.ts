@@ -27,7 +27,7 @@ const VALUE_BYTES_MAX = 1_048_576;
 const ASCII_KEY = /^[A-Za-z0-9._~-]+$/;
 
 const RANGE = ["from", "to", "limit", "order", "watch"];
-/** The parameters after `?`. Others are refused, so a mistyped condition or prefix is not ignored. */
+/** The parameters after `?`. Others are refused, so no mistyped condition is ignored. */
 const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   "GET /records": ["prefix", "after", "limit", "order"],
   "GET /changes": ["prefix", ...RANGE],

@@ -1,71 +1,11 @@
 /**
  * Entry point `@sealane/node/core`: a node without its sockets, files and clock. It runs wherever
- * its crypto suite runs.
- *
- * `node-core.ts` connects the parts. They lie in folders, and a folder imports only from those
- * before it in this list:
- * 1. `app`: what an application defines, and who may ask for what.
- * 2. `state`: the result of all log entries, in memory: ledger, maps and secrets.
- * 3. `governance`: transactions that change who belongs to the service.
- * 4. `log`: the replicated log.
- * 5. `peers`: the other nodes, and the messages to them.
- * 6. `requests`: clients' requests, from their route to their answer.
- * 7. `sessions`: connections on which a client has many requests under way.
+ * its crypto suite runs. `node-core.ts` connects the parts, and `docs/architecture.md` has the map.
  */
+
 export type { FrameVerdict } from "@sealane/channel";
-export type { HistoryRange, KeyChanges, MapChanges } from "@sealane/wire/api";
-export { type App, defineApp } from "../app/app.js";
-export {
-  type AuthenticationContext,
-  type Authenticator,
-  any,
-  authenticated,
-  type Caller,
-  type Credentials,
-  callerOfEntry,
-  type Everyone,
-  everyone,
-  type Rule,
-  role,
-} from "../app/callers.js";
-export {
-  type EndpointReply,
-  type HistoryHandler,
-  type KeyHistory,
-  keyHistory,
-  type ReadHandler,
-  validity,
-  type WriteEndpoint,
-} from "../app/deprecated.js";
-export {
-  changes,
-  DetailedReply,
-  detailed,
-  type Endpoint,
-  type EndpointRequest,
-  history,
-  type ReplyDetails,
-  read,
-  type WriteResult,
-  write,
-} from "../app/endpoint.js";
-export { expireAt } from "../app/expiry.js";
-export { type JwtChoices, type JwtOptions, jwt } from "../app/jwt.js";
-export { type EntryMigration, type Migration, type MigrationContext, migration } from "../app/migrations.js";
-export type { Random } from "../app/random.js";
-export { recordsApp } from "../app/records-app.js";
-export { type Scheduled, scheduledRuns } from "../app/schedule.js";
-export {
-  apiKey,
-  clientCertificate,
-  listUsers,
-  putUser,
-  removeUser,
-  type TestUser,
-  userWith,
-  userWithKey,
-} from "../app/users.js";
-export { type FaultCode, FaultError, RequestError } from "../base/errors.js";
+export * from "../app/index.js";
+export { type FaultCode, FaultError } from "../base/errors.js";
 export type { Direction, NodeEvent } from "../base/events.js";
 export type { ClientRequest } from "../base/request.js";
 export type { QueueState, Vitals } from "../base/vitals.js";

@@ -254,6 +254,17 @@ export class NodeCore {
     return status === "Trusted" || status === "Pending";
   }
 
+  /**
+   * Decides who may fetch a snapshot.
+   * @param certificate - DER. TLS has proven its key.
+   * @returns undefined if this client may not.
+   */
+  snapshotSender(certificate: Uint8Array | undefined): "node" | "anybody" | undefined {
+    const id = this.#requests.idOf(certificate);
+    if (id !== undefined && this.isOnRecord(id)) return "node";
+    return typeof this.#config.app.inspect === "function" ? undefined : "anybody";
+  }
+
   /** Whether this node was removed from its service. It can never take part again. */
   get isRetired(): boolean {
     return this.#log.standing.isRetired;

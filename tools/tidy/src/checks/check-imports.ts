@@ -53,8 +53,8 @@ function refuse(file: string, folder: string, part: Part, { specifier, target }:
     if (!path.posix.join(path.posix.dirname(file), specifier).startsWith(`${folder}/src/`)) {
       return `"${specifier}" is not a source of this package`;
     }
-    const outside = part.closed === true && !(target ?? "").startsWith(`${folder}/${part.folder}/`);
-    return outside ? `"${specifier}" is not in ${part.folder}` : undefined;
+    const isInside = part.closed?.some((inner) => target?.startsWith(`${folder}/${inner}/`)) ?? true;
+    return isInside ? undefined : `"${specifier}" is not in ${part.closed?.join(" or ")}`;
   }
   if (specifier.startsWith("node:")) {
     return part.node === "all" || part.node.includes(specifier)
@@ -82,8 +82,8 @@ export function checkIndexes(repository: Repository): readonly Violation[] {
     if (!file.endsWith("/index.ts")) continue;
     walk(parse(file, repository.get(file) ?? ""), (node) => {
       if (node.type !== "ExportAllDeclaration") return;
-      // The deprecated names have a list of their own.
-      if (/"value":"\.\/deprecated[./]/.test(JSON.stringify(node.source))) return;
+      // The deprecated names have a list of their own, and so has another entry point.
+      if (/"value":"(\.\/deprecated[./]|\.\.?\/\w+\/index\.js")/.test(JSON.stringify(node.source))) return;
       violations.push(`${file}: export each name instead of "*"`);
     });
   }
@@ -100,6 +100,6 @@ export function checkDeadSources(repository: Repository, table: Table = IMPORT_T
   const graph = importGraph(repository);
   const parts = partsOfSources(graph, table);
   return [...graph.keys()]
-    .filter((file) => file.startsWith("packages/") && !file.startsWith("packages/tidy/") && !parts.has(file))
+    .filter((file) => file.startsWith("packages/") && !parts.has(file))
     .map((file) => `${file}: no entry point uses it; move helpers of tests to test/`);
 }

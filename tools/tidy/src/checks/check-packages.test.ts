@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { tsBlocks } from "../support/ts-blocks.js";
 import { checkDependencies, checkReadmes, checkVersions } from "./check-packages.js";
-import { tsBlocks } from "./ts-blocks.js";
 
 test.each(["1.2.3", "^1.2.3", "*", "workspace:*"])("finds version %s of an npm package", (version) => {
   const manifest = JSON.stringify({ dependencies: { zod: version } });

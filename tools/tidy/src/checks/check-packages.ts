@@ -86,7 +86,7 @@ export function checkReadmes(repository: Repository): readonly Violation[] {
     if (!repository.has(`${folder}/README.md`)) violations.push(`${folder}: there is no README.md`);
     // The READMEs of other folders show commands instead of code. Tidy's example is `runReadme`
     // itself.
-    if (!folder.startsWith("packages/") || folder === "packages/tidy") continue;
+    if (!folder.startsWith("packages/")) continue;
     const test = repository.get(`${folder}/test/readme.test.ts`) ?? "";
     if (!test.includes("runReadme(new URL(")) {
       violations.push(`${folder}: test/readme.test.ts does not run the README's examples`);

@@ -54,7 +54,7 @@ export function checkReminders(repository: Repository): readonly Violation[] {
   const violations: Violation[] = [];
   for (const [file, text] of repository) {
     // This package is skipped, because it must contain the words.
-    if (!/\.tsx?$/.test(file) || file.startsWith("packages/tidy/")) continue;
+    if (!/\.tsx?$/.test(file) || file.startsWith("tools/tidy/")) continue;
     for (const [index, line] of text.split("\n").entries()) {
       const word = REMINDER.exec(line)?.[1];
       if (word !== undefined) violations.push(`${file}:${index + 1}: ${word} without an issue number`);

@@ -124,5 +124,5 @@ export function checkWidth(repository: Repository): readonly Violation[] {
 
 /** This file and its test contain wrong references on purpose. */
 function isOwnExample(file: string): boolean {
-  return /^packages\/tidy\/src\/check-texts(\.test)?\.ts$/.test(file);
+  return /^tools\/tidy\/src\/checks\/check-texts(\.test)?\.ts$/.test(file);
 }

@@ -20,8 +20,8 @@ export interface Part {
   readonly pure: boolean;
   /** All sources in this folder belong to the part. */
   readonly folder?: string;
-  /** Sources in the folder must not import sources outside it. */
-  readonly closed?: boolean;
+  /** Its sources may import only the sources in these folders. */
+  readonly closed?: readonly string[];
 }
 
 /** Everything that nodes and clients send each other. */
@@ -158,7 +158,13 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       node: "all" as const,
       pure: false,
     })),
-    { ...pure(PURE_PACKAGES, ["zod"]), entry: "src/core/index.ts", folder: "src/core", closed: true },
+    {
+      ...pure(PURE_PACKAGES, ["zod"]),
+      entry: "src/core/index.ts",
+      folder: "src/core",
+      closed: ["src/base", "src/app", "src/core"],
+    },
+    { ...pure(PURE_PACKAGES, ["zod"]), entry: "src/app/index.ts", closed: ["src/base", "src/app"] },
   ],
   "packages/monitor": [
     {
@@ -202,9 +208,6 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       pure: false,
       folder: "src/page",
     },
-  ],
-  "packages/tidy": [
-    { entry: "src/readme.ts", workspace: [], npm: ["fast-check", "vite", "vitest"], node: "all", pure: false },
   ],
   "apps/cli": [
     {

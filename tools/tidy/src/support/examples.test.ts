@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { typeErrors, writeExamples } from "./examples.js";
 
-const folder = fileURLToPath(new URL("../.sealane/examples-test", import.meta.url));
+const folder = fileURLToPath(new URL("../../.sealane/examples-test", import.meta.url));
 
 test("writes each example as a module, and removes old ones", () => {
   writeExamples(folder, ["one();", "two();"]);

@@ -426,6 +426,14 @@ export class ClientRequests {
     return { keyPair, issuer, subject: SIGNATURE_SUBJECT, issuedAt };
   }
 
+  idOf(certificate: Uint8Array | undefined): NodeId | undefined {
+    try {
+      return this.#nodeWith(certificate);
+    } catch {
+      return undefined; // Callers may have keys of any kind.
+    }
+  }
+
   #deadlineMs(nowMs: number): number {
     return nowMs + this.#config.timing.commitTimeoutMs;
   }

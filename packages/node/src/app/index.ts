@@ -1,0 +1,58 @@
+/**
+ * Entry point `@sealane/node/app`: all that the author of an application needs. It does no I/O, so
+ * it also runs in a browser. The other entry points of this package have these names too.
+ */
+
+export type { HistoryRange, KeyChanges, MapChanges } from "@sealane/wire/api";
+export { RequestError } from "../base/errors.js";
+export { type App, defineApp } from "./app.js";
+export {
+  type AuthenticationContext,
+  type Authenticator,
+  any,
+  authenticated,
+  type Caller,
+  type Credentials,
+  callerOfEntry,
+  type Everyone,
+  everyone,
+  type Rule,
+  role,
+} from "./callers.js";
+export {
+  type EndpointReply,
+  type HistoryHandler,
+  type KeyHistory,
+  keyHistory,
+  type ReadHandler,
+  validity,
+  type WriteEndpoint,
+} from "./deprecated.js";
+export {
+  changes,
+  DetailedReply,
+  detailed,
+  type Endpoint,
+  type EndpointRequest,
+  history,
+  type ReplyDetails,
+  read,
+  type WriteResult,
+  write,
+} from "./endpoint.js";
+export { expireAt } from "./expiry.js";
+export { type JwtChoices, type JwtOptions, jwt } from "./jwt.js";
+export { type EntryMigration, type Migration, type MigrationContext, migration } from "./migrations.js";
+export type { Random } from "./random.js";
+export { recordsApp } from "./records-app.js";
+export { type Scheduled, scheduledRuns } from "./schedule.js";
+export {
+  apiKey,
+  clientCertificate,
+  listUsers,
+  putUser,
+  removeUser,
+  type TestUser,
+  userWith,
+  userWithKey,
+} from "./users.js";
