@@ -1,6 +1,6 @@
 /** The programs that each release shows to its users run on today's code, and fit today's types. */
 import { execFile } from "node:child_process";
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -29,8 +29,9 @@ describe.each(versionsWith("texts"))("%s", (version) => {
     writeFileSync(path.join(folder, "index.html"), "");
   });
 
-  // An example throws an error when something is wrong.
-  test.each(files.filter((file) => /^texts\/|\/readme\//.test(file)))("%s runs", run);
+  // An example that calls the reader's own service can only be compiled.
+  const callsService = (file: string) => readFileSync(recordPath(version, file), "utf8").includes("node0/service.pem");
+  test.each(files.filter((file) => /^texts\/|\/readme\//.test(file) && !callsService(file)))("%s runs", run);
 
   // Each of these files registers its own tests.
   describe.each(files.filter((file) => file.endsWith(".test.ts")))("%s", run);

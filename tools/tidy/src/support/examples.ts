@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
+import { recordResults } from "./results.js";
 
 /** The compiler can be slow while other tests run on the same machine. */
 const COMPILER_MS_MAX = 300_000;
@@ -26,7 +27,7 @@ export function writeExamples(folder: string, blocks: readonly string[]): readon
     const name = /^\/\/ ([a-z-]+)\.ts\n/.exec(block)?.[1] ?? `example-${index + 1}`;
     const file = path.join(folder, `${name}.ts`);
     // `sealane/kv` is `@sealane/kv`, as people install it.
-    const code = block.replaceAll('from "sealane/', 'from "@sealane/');
+    const code = recordResults(block).replaceAll('from "sealane/', 'from "@sealane/');
     // Without an import or export, the file would be a script, which cannot use `await`.
     writeFileSync(file, `${code}\nexport {};\n`);
     return file;
