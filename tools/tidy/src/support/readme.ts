@@ -53,8 +53,8 @@ export function runReadme(url: URL, packageUrl = new URL(".", url)): void {
 }
 
 /**
- * Registers one test that runs, in order, all examples of a page that call a service. They share one
- * real service, whose addresses and certificate replace those in the text.
+ * Registers one test that runs, in order, all examples of a page that call a service. They share
+ * one real service, whose addresses and certificate replace those in the text.
  * @param start - Starts the service. `load` imports an example by its name, such as `bank`.
  */
 export function runWithService(
