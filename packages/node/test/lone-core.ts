@@ -3,9 +3,10 @@ import { type CertificateTimes, endorse, type KeyPair } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { type NodeId, seqno, utf8 } from "@sealane/wire";
 import { recordsApp } from "../src/app/records-app.js";
+import type { CoreConfig } from "../src/core/config.js";
 import { NodeCore } from "../src/core/node-core.js";
 import type { Output } from "../src/core/output.js";
-import type { CoreConfig, Start } from "../src/core/state/config.js";
+import type { Start } from "../src/core/state/config.js";
 import { SIGNING_DEFAULTS, type SigningLimits } from "../src/core/state/config.js";
 import { ALWAYS, newServiceKeys, nodeIdOf, type ServiceKeys } from "../src/core/state/identity.js";
 

@@ -121,15 +121,20 @@ async function world() {
 }
 type World = Awaited<ReturnType<typeof world>>;
 
-const NOBODY: Thief = { has: "nothing", is: ["anybody", "inspector"] };
+const NOBODY: Thief = { has: "nothing", is: ["anybody", "inspector", "recorded"] };
 
 function thievesIn({ trusted, removed, pending, member }: World): readonly Thief[] {
   return [
     NOBODY,
-    { has: "a pending node's key", is: ["anybody", "inspector", "joiner"], tls: selfSigned(pending), signer: pending },
+    {
+      has: "a pending node's key",
+      is: ["anybody", "inspector", "recorded", "joiner"],
+      tls: selfSigned(pending),
+      signer: pending,
+    },
     {
       has: "a trusted node's key",
-      is: ["anybody", "inspector", "node"],
+      is: ["anybody", "inspector", "recorded", "node"],
       tls: selfSigned(trusted.keyPair),
       signer: trusted.keyPair,
       node: trusted,
@@ -137,14 +142,19 @@ function thievesIn({ trusted, removed, pending, member }: World): readonly Thief
     },
     {
       has: "a removed node's key",
-      is: ["anybody", "inspector"],
+      is: ["anybody", "inspector", "recorded"],
       tls: selfSigned(removed.keyPair),
       signer: removed.keyPair,
       node: removed,
       standing: "removed",
     },
-    { has: "a member's key", is: ["anybody", "inspector", "member"], tls: selfSigned(member), signer: member },
-    { has: "a user's key", is: ["anybody", "inspector", "user"], tls: userTls, signer: user },
+    {
+      has: "a member's key",
+      is: ["anybody", "inspector", "recorded", "member"],
+      tls: selfSigned(member),
+      signer: member,
+    },
+    { has: "a user's key", is: ["anybody", "inspector", "recorded", "user"], tls: userTls, signer: user },
   ];
 }
 

@@ -6,7 +6,8 @@ import { LoneCore } from "../../test/lone-core.js";
 import { conflict, RequestError } from "../base/errors.js";
 import { type App, defineApp } from "./app.js";
 import { type Authenticator, any, everyone, type Rule, role } from "./callers.js";
-import { detailed, history, read, write } from "./endpoint.js";
+import { history, read, write } from "./endpoint.js";
+import { detailed } from "./reply.js";
 
 const things = map("things", { key: utf8Text, value: utf8Text });
 const Amount = z.strictObject({ amount: z.int() });

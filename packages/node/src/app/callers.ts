@@ -5,7 +5,7 @@
  * whom it allows. Nothing is open unless it says `everyone`.
  */
 import type { CryptoSuite, TokenSignatures } from "@sealane/crypto";
-import { map, type Reader, u64, utf8Text } from "@sealane/kv";
+import type { Reader } from "@sealane/kv";
 import type { Headers } from "@sealane/wire/session";
 import { RequestError } from "../base/errors.js";
 import { atOnce } from "./at-once.js";
@@ -66,12 +66,6 @@ export interface Authenticator {
    */
   identify(credentials: Credentials, context: AuthenticationContext): Caller | undefined;
 }
-
-/**
- * Says who caused an entry. Every entry that a known caller has caused writes the caller's id to
- * the key 0. So the history of this one key names the callers of all entries.
- */
-export const callerOfEntry = map("sealane.caller", { key: u64, value: utf8Text });
 
 /**
  * Says whether a caller may use an endpoint. `Params` are the parameters in the endpoint's path.

@@ -1,18 +1,16 @@
 /** What `@sealane/node/core` offered in release 0.1.0, on top of today's endpoints. */
 import type { MapHandle, Reader, Transaction } from "@sealane/kv";
 import type { z } from "zod";
+import { type RoutedRequest, refuseBody } from "./accept.js";
 import { atOnce } from "./at-once.js";
 import { everyone } from "./callers.js";
 import {
-  detailed,
   type Endpoint,
   type KeyHistory as HistoryOfKey,
-  type ReplyDetails,
-  type RoutedRequest,
-  refuseBody,
   type WriteEndpoint as WritingEndpoint,
   write,
 } from "./endpoint.js";
+import { detailed, type ReplyDetails } from "./reply.js";
 
 /** What a handler of release 0.1.0 knows about a request. */
 interface PlainRequest<Body> {

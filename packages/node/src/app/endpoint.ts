@@ -4,54 +4,22 @@
  * A handler is a function of the maps and the request. It also gets the time and random values from
  * there. So a simulation repeats it exactly.
  */
-import type { CryptoSuite } from "@sealane/crypto";
 import type { MapHandle, Reader, Transaction } from "@sealane/kv";
-import type { NodeId, TxId } from "@sealane/wire";
-import {
-  applySchema,
-  exactNumber,
-  type HistoryRange,
-  type InputOf,
-  type KeyChanges,
-  type MapChanges,
-  type NumberReader,
-  type OutputOf,
-  type PathParams,
-  parseExactJson,
-  plainNumber,
-  type Schema,
-  type Serialized,
+import type {
+  HistoryRange,
+  InputOf,
+  KeyChanges,
+  MapChanges,
+  OutputOf,
+  PathParams,
+  Schema,
+  Serialized,
 } from "@sealane/wire/api";
-import { malformed, RequestError } from "../base/errors.js";
-import { replyHeaders } from "../base/http.js";
-import { checkedQuery, type Lists } from "../base/query.js";
-import { answerText } from "../base/request.js";
-import { assertTakesAnyData, takesAnyData } from "../base/service-formats.js";
+import { RequestError } from "../base/errors.js";
+import { acceptWith, type Circumstances, type EndpointRequest, type RoutedRequest } from "./accept.js";
 import { atOnce } from "./at-once.js";
-import { type Caller, type Credentials, type Everyone, type Rule, requireAllowed } from "./callers.js";
-import { type Conditions, conditionsIn } from "./conditions.js";
-import type { Random } from "./random.js";
-
-/** What a handler knows about a request. */
-export interface EndpointRequest<Params = unknown, Query = unknown, Body = unknown, Who = Caller | undefined> {
-  /** Who sends the request. Undefined only if the endpoint allows `everyone`. */
-  readonly caller: Who;
-  /** The `:name` parts of the path, percent-decoded. */
-  readonly params: Params;
-  /** The parameters after `?`, decoded. One may come twice only if the schema takes a list. */
-  readonly query: Query;
-  /** The JSON body, as its schema returned it. Undefined without a schema. */
-  readonly body: Body;
-  /**
-   * The time of day, in ms since 1970. Use it instead of `Date.now()`. The machine's clock can
-   * jump, and each node has its own.
-   */
-  readonly now: number;
-  /** Use it instead of `Math.random()` and `crypto`. */
-  readonly random: Random;
-  /** The headers `If-Match` and `If-None-Match`. Only a `conditional` endpoint gets them. */
-  readonly conditions?: Conditions | undefined;
-}
+import type { Caller, Everyone, Rule } from "./callers.js";
+import { checked, checkedWrite, type DetailedReply, sendable } from "./reply.js";
 
 /** Any value, as a query without a schema has them. */
 type Texts = Readonly<Record<string, string | undefined>>;
@@ -116,27 +84,6 @@ type Answer<Value, More> = Value extends object
 
 /** The same type, as editors should show it. */
 type Flat<T> = { [Key in keyof T]: T[Key] };
-
-/** A request with its route, before anything else in it was checked. */
-export interface RoutedRequest extends Credentials {
-  /** Method and path with the query, as received. */
-  readonly target: string;
-  readonly params: Readonly<Record<string, string>>;
-  readonly query: Readonly<Record<string, string>>;
-  /** All values of the parameters that came more than once. */
-  readonly lists?: Lists | undefined;
-  readonly body: Uint8Array;
-  /**
-   * The node that sent the request for itself, not for a client. Only requests to routes for nodes
-   * have this field. TLS or the node's channel has proven the node's key.
-   */
-  readonly node?: NodeId | undefined;
-}
-
-/** Who sends a request, and what else an endpoint needs to answer it. */
-export interface Circumstances extends Pick<EndpointRequest, "caller" | "now" | "random"> {
-  readonly suite: Pick<CryptoSuite, "sha256">;
-}
 
 /**
  * An endpoint of an application. `read`, `write` and `history` make one.
@@ -374,153 +321,15 @@ export function changes<Path, K, V, Nobody = never, Params extends Optional<AnyS
   };
 }
 
-/** What the node should know about an answer besides its body. */
-export interface ReplyDetails {
-  /** HTTP status, 200 to 599. Default: 200. */
-  readonly status?: number;
-  /**
-   * The transaction to name in the answer. Default: the one that just ran. A repeated write that
-   * changes nothing can name the first one instead.
-   */
-  readonly txId?: TxId | undefined;
-  /**
-   * SHA-256 (32 bytes) of the application's claims about a write. The format of the claims is up to
-   * the application. Anyone who knows the claims can check them with the transaction's receipt. The
-   * digest is public in the ledger, so add random bytes to claims that somebody could guess.
-   * Ignored when the handler writes nothing.
-   */
-  readonly claimsDigest?: Uint8Array;
-  /**
-   * Further headers of the answer to a read, such as `etag`: at most 16, with 8,192 characters of
-   * printable ASCII in all. A write cannot have any.
-   */
-  readonly headers?: Readonly<Record<string, string>>;
-}
-
-/** The answer of a write, with details for the node. `detailed` makes it. */
-export class DetailedReply<Body> {
-  readonly body: Body;
-  readonly details: ReplyDetails;
-
-  constructor(body: Body, details: ReplyDetails) {
-    const { status = 200, headers } = details;
-    if (!(Number.isInteger(status) && status >= 200 && status <= 599)) {
-      throw new RangeError(`a reply has an HTTP status from 200 to 599, not ${status}`);
-    }
-    this.body = body;
-    this.details = headers === undefined ? details : { ...details, headers: replyHeaders(headers) };
-  }
-}
-
-/**
- * Adds details to the answer of a write.
- * @throws {RangeError} for an invalid status or header.
- * @example
- * return detailed({ id }, { status: 201 });
- */
-export function detailed<Body>(body: Body, details: ReplyDetails): DetailedReply<Body> {
-  return new DetailedReply(body, details);
-}
-
-/** Splits what a handler has returned. */
-export function withDetails(returned: unknown): { readonly body: object | undefined; readonly details: ReplyDetails } {
-  // The type of `write` lets handlers return only objects, or nothing.
-  return returned instanceof DetailedReply ? returned : { body: returned as object | undefined, details: {} };
-}
-
 type Handler<State> = (state: State, request: EndpointRequest) => unknown;
-type Accept = (state: Reader, request: RoutedRequest, circumstances: Circumstances) => EndpointRequest;
-
-/**
- * Makes the function that checks a request: first who sends it, then its body, which can be large.
- * All decisions that do not depend on the request are made here, once.
- */
-function acceptWith(
-  definition: {
-    readonly allow: unknown;
-    readonly params?: Optional<AnySchema>;
-    readonly query?: Optional<AnySchema>;
-    readonly numbers?: "exact";
-    readonly conditional?: boolean;
-  },
-  bodySchema: Optional<AnySchema>,
-): Accept {
-  const { params: paramsSchema, query: querySchema } = definition;
-  const rule = typeof definition.allow === "function" ? (definition.allow as Rule) : undefined;
-  return (state, raw, { caller, now, random }) => {
-    const params = paramsSchema === undefined ? raw.params : applySchema(paramsSchema, raw.params, "path");
-    if (rule !== undefined) requireAllowed(rule, state, caller, params);
-    const query = querySchema === undefined ? raw.query : checkedQuery(querySchema, ownQuery(raw.query), raw.lists);
-    const body = readBody(bodySchema, raw.body, definition.numbers && storableNumbers(state));
-    const request = { caller, params, query, body, now, random };
-    return definition.conditional === true ? { ...request, conditions: conditionsIn(raw.headers) } : request;
-  };
-}
-
-/** Leaves out what the node itself reads, so that a strict schema can refuse unknown names. */
-function ownQuery({ commit, consistency, ...own }: RoutedRequest["query"]): RoutedRequest["query"] {
-  return own;
-}
 
 function describe({
   allow,
   conditional,
-  ...schemas
+  params,
+  query,
+  body,
+  reply,
 }: { readonly allow: unknown; readonly conditional?: boolean } & Omit<Description, "isOpen">): Description {
-  const { params, query, body, reply } = schemas;
   return { isOpen: typeof allow !== "function", isConditional: conditional === true, params, query, body, reply };
-}
-
-/** @throws {TypeError} when a handler returned something else than its endpoint says. */
-function checked(schema: Optional<AnySchema>, value: unknown): unknown {
-  if (schema === undefined) return value;
-  try {
-    return applySchema(schema, value, "reply");
-  } catch (error) {
-    // This is the application's mistake. A WireError would blame the client.
-    throw new TypeError(error instanceof Error ? error.message : "the reply is wrong", { cause: error });
-  }
-}
-
-function checkedWrite(schema: Optional<AnySchema>, returned: unknown): unknown {
-  if (schema === undefined || !(returned instanceof DetailedReply)) return checked(schema, returned);
-  return detailed(checked(schema, returned.body), returned.details);
-}
-
-/**
- * The node writes the answer after the commit. Then it could no longer refuse the write.
- * @throws {TypeError} when JSON cannot keep the answer.
- */
-function sendable(returned: unknown): unknown {
-  const { body, details } = withDetails(returned);
-  if (details.headers !== undefined) throw new TypeError("only the answer to a read can have headers");
-  if (body === undefined || body === null) return returned;
-  answerText(body);
-  // The node copies the members, which leaves the `toJSON` of a class behind.
-  if (Object.getPrototypeOf(body) !== Object.prototype) answerText({ ...body });
-  return returned;
-}
-
-/** While nodes of 0.2.0 may read it, a number must be one that they would have stored. */
-function storableNumbers(state: Reader): NumberReader {
-  // Most bodies have no long number, and some have thousands.
-  let takesAny: boolean | undefined;
-  return (text) => {
-    takesAny ??= takesAnyData(state);
-    if (takesAny) return exactNumber(text);
-    const plain = plainNumber(text);
-    if (typeof plain !== "number") assertTakesAnyData(state, "numbers with more digits than a double keeps");
-    return plain;
-  };
-}
-
-function readBody(schema: Optional<AnySchema>, body: Uint8Array, readNumber: Optional<NumberReader>): unknown {
-  if (schema !== undefined) return applySchema(schema, parseExactJson(body, readNumber), "body");
-  refuseBody(body);
-  return undefined;
-}
-
-/** @throws RequestError `malformed` when there is a body. */
-export function refuseBody(body: Uint8Array): void {
-  if (body.length > 0) throw malformed("This request takes no body. Send it without one.");
 }

@@ -10,7 +10,7 @@ import { z } from "zod";
 import { conflict, malformed } from "../base/errors.js";
 import { withStatus } from "../base/http.js";
 import { answerText } from "../base/request.js";
-import type { Circumstances, RoutedRequest } from "./endpoint.js";
+import type { Circumstances, RoutedRequest } from "./accept.js";
 
 /** The name of the header in which a client sends its key. */
 export const IDEMPOTENCY_KEY = "idempotency-key";

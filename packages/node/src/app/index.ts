@@ -5,6 +5,8 @@
 
 export type { HistoryRange, KeyChanges, MapChanges } from "@sealane/wire/api";
 export { RequestError } from "../base/errors.js";
+export { callerOfEntry } from "../base/tables.js";
+export type { EndpointRequest } from "./accept.js";
 export { type App, defineApp } from "./app.js";
 export {
   type AuthenticationContext,
@@ -13,7 +15,6 @@ export {
   authenticated,
   type Caller,
   type Credentials,
-  callerOfEntry,
   type Everyone,
   everyone,
   type Rule,
@@ -28,23 +29,13 @@ export {
   validity,
   type WriteEndpoint,
 } from "./deprecated.js";
-export {
-  changes,
-  DetailedReply,
-  detailed,
-  type Endpoint,
-  type EndpointRequest,
-  history,
-  type ReplyDetails,
-  read,
-  type WriteResult,
-  write,
-} from "./endpoint.js";
+export { changes, type Endpoint, history, read, type WriteResult, write } from "./endpoint.js";
 export { expireAt } from "./expiry.js";
 export { type JwtChoices, type JwtOptions, jwt } from "./jwt.js";
 export { type EntryMigration, type Migration, type MigrationContext, migration } from "./migrations.js";
 export type { Random } from "./random.js";
 export { recordsApp } from "./records-app.js";
+export { DetailedReply, detailed, type ReplyDetails } from "./reply.js";
 export { type Scheduled, scheduledRuns } from "./schedule.js";
 export {
   apiKey,

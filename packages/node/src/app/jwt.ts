@@ -5,8 +5,7 @@
  * The ledger holds the issuer's public keys. So every node accepts the same tokens, and a node that
  * cannot reach the issuer accepts them too.
  */
-import { json, map, type Reader, type Store, utf8Text } from "@sealane/kv";
-import type { WriteSet } from "@sealane/wire";
+import { json, map, type Reader, utf8Text } from "@sealane/kv";
 import { type IssuerKeys, parseIssuerKeys } from "@sealane/wire/api";
 import { RequestError } from "../base/errors.js";
 import { type AuthenticationContext, type Authenticator, NotMine } from "./callers.js";
@@ -24,7 +23,7 @@ const CLIENT_CLAIMS = ["azp", "client_id", "appid", "cid"];
 /** A message quotes this many characters of a text from a token. */
 const QUOTED_CHARS_MAX = 200;
 
-const keysOfIssuers = map("public:sealane.gov.issuers", { key: utf8Text, value: json(parseIssuerKeys) });
+export const keysOfIssuers = map("public:sealane.gov.issuers", { key: utf8Text, value: json(parseIssuerKeys) });
 
 export interface JwtOptions {
   /**
@@ -93,15 +92,6 @@ export function unknownIssuer(authorization: string | undefined, issuers: readon
       ? "This service takes no tokens. Send the credentials of one of its users."
       : `This token is from ${quoted(token.claims.iss)}, which this service does not know. Log in at ${issuers.slice(0, 3).join(" or ")}.`;
   return new RequestError("unauthenticated", why);
-}
-
-/** @returns what an entry must write so that these keys are on record. Empty if they are. */
-export function issuerKeysChange(store: Store, issuer: string, keys: IssuerKeys): WriteSet {
-  const before = store.read("latest").map(keysOfIssuers).get(issuer);
-  if (JSON.stringify(before) === JSON.stringify(keys)) return [];
-  const tx = store.begin();
-  tx.map(keysOfIssuers).put(issuer, keys);
-  return tx.writeSet();
 }
 
 /** The keys on record that may have signed a token with this `kid`. */

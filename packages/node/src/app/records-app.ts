@@ -12,11 +12,12 @@ import {
 import { z } from "zod";
 import { conflict, malformed, RequestError } from "../base/errors.js";
 import { nameOf } from "../base/routing.js";
-import { assertTakesAnyData } from "../base/service-formats.js";
+import { assertTakesAnyData } from "../base/tables.js";
 import { defineApp } from "./app.js";
 import { everyone } from "./callers.js";
 import { assertHolds, entityTag, isUnmodified } from "./conditions.js";
-import { changes, detailed, history, read, write } from "./endpoint.js";
+import { changes, history, read, write } from "./endpoint.js";
+import { detailed } from "./reply.js";
 
 /** The most records in one list. It also ends after this many bytes, and one more record. */
 const PAGE_RECORDS_MAX = 1_000;

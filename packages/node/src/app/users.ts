@@ -19,7 +19,7 @@ import {
   type UsersPage,
 } from "@sealane/wire/api";
 import { conflict, malformed, RequestError } from "../base/errors.js";
-import { assertTakesAnyData } from "../base/service-formats.js";
+import { assertTakesAnyData } from "../base/tables.js";
 import type { AuthenticationContext, Authenticator, Caller } from "./callers.js";
 
 /** The ids and roles that nodes of 0.2.0 can read. */

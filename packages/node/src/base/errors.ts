@@ -177,7 +177,7 @@ export type FaultCode =
 /**
  * The node would risk its state if it continued. The host stops the node and prints the message.
  * - `primary-fault`: the entries from two other nodes do not fit this node's ledger, so its own
- * ledger is wrong (decision 0005). Or the node cannot open a new ledger secret.
+ * ledger is wrong (docs/spec/consensus.md §8.5). Or the node cannot open a new ledger secret.
  * - `ledger-damaged`: the ledger on disk does not verify.
  * - `nothing-to-recover`: this node's ledger is not enough to recover the service.
  * - `views-used-up`: the ledger leaves no view number for a recovered service.

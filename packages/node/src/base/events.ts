@@ -2,16 +2,29 @@
  * What an observer of a node sees. Events hold only what anyone can read on the wire, never a key
  * or a plaintext. Only the paths of requests and the failures of an application say more.
  */
+
 import type { TransferOutcome } from "@sealane/consensus";
+import type { LedgerErrorCode } from "@sealane/ledger";
 import type { NodeId, Seqno, TxId, View } from "@sealane/wire";
 import type { DiskState } from "@sealane/wire/api";
 import type { ConsensusMessage, ForwardedHeader } from "@sealane/wire/messages";
-import type { SnapshotProblem } from "../core/log/snapshots.js";
-import type { Role } from "../core/log/standing.js";
 
 export type Direction = "sent" | "received";
 
-export type NodeEvent = { readonly atMs: number } & (
+export type Role = "primary" | "backup" | "candidate" | "none";
+
+/**
+ * Why there is no snapshot.
+ * - `storage-failed`: the disk refused it.
+ * - `too-large`: the state does not fit into a snapshot.
+ * - `differs`: the ledger has another digest for the snapshot at this seqno.
+ * - `no-receipt`: the evidence is committed, but no receipt could be made in time.
+ */
+export type SnapshotProblem = LedgerErrorCode | "differs" | "no-receipt";
+
+export type NodeEvent = { readonly atMs: number } & Happening;
+
+export type Happening =
   | { readonly type: "exchange"; readonly peer: NodeId; readonly step: string; readonly direction: Direction }
   | {
       readonly type: "header";
@@ -125,8 +138,7 @@ export type NodeEvent = { readonly atMs: number } & (
   | { readonly type: "disk"; readonly state: DiskState; readonly freeBytes: number; readonly lacksDescriptors?: true }
   /** The disk has made entries or a vote durable. */
   | { readonly type: "synced"; readonly durationMs: number }
-  | { readonly type: "commit"; readonly txId: TxId }
-);
+  | { readonly type: "commit"; readonly txId: TxId };
 
 export interface EventOutput {
   readonly type: "event";
@@ -140,8 +152,7 @@ export function headerEvent(
   message: ConsensusMessage,
   bytes: number,
   entries: number,
-  atMs: number,
-): NodeEvent {
+): Happening {
   const { type: kind, view } = message;
   const range =
     message.type === "append-entries"
@@ -149,7 +160,7 @@ export function headerEvent(
       : message.type === "append-entries-response"
         ? { seqno: message.lastSeqno }
         : {};
-  return { type: "header", peer, direction, kind, view, ...range, bytes, entries, atMs };
+  return { type: "header", peer, direction, kind, view, ...range, bytes, entries };
 }
 
 /** @param bytes - The size of the whole frame if received, and of the plaintext if sent. */
@@ -159,7 +170,6 @@ export function forwardedEvent(
   what: ForwardedHeader["type"],
   count: number,
   bytes: number,
-  atMs: number,
-): NodeEvent {
-  return { type: "forwarded", peer, direction, what, count, bytes, atMs };
+): Happening {
+  return { type: "forwarded", peer, direction, what, count, bytes };
 }

@@ -69,3 +69,9 @@ export function refuseUnknown(query: Texts, known: readonly string[]): void {
 function quoted(name: string): string {
   return JSON.stringify(name.slice(0, NAME_CHARS_MAX));
 }
+
+/** Reads `?consistency=`. As in etcd, a read is linearizable unless it asks for less. */
+export function isSerializable({ consistency = "linearizable" }: Texts): boolean {
+  if (consistency === "serializable" || consistency === "linearizable") return consistency === "serializable";
+  throw malformed('The parameter "consistency" must be "linearizable" or "serializable".');
+}

@@ -29,10 +29,7 @@ export interface Caller {
 }
 
 export interface ClientRequest extends Caller {
-  /**
-   * The `respond` output carries it back. The host chooses ids from 0 up for HTTPS requests. Calls
-   * of sessions have ids below `NO_CLIENT`.
-   */
+  /** The `respond` output carries it back. The host chooses ids from 0 up. */
   readonly id: number;
   readonly method: string;
   /** Path and query, as received. */

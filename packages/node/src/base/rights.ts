@@ -16,6 +16,8 @@ export type Sender =
    * trusted nodes always may. TLS proves their keys, and a member may show a pass instead.
    */
   | "inspector"
+  /** A node for which members have signed. Anyone, if the application lets everyone inspect. */
+  | "recorded"
   /** Anyone whom the application accepts. Its handlers decide. */
   | "user"
   /** A member of the consortium. The signature in the body proves it. */
@@ -30,7 +32,7 @@ export type Sender =
  * - directly from the `client`, over HTTPS or a session,
  * - by the port for `web` pages, where only headers can prove who the client is,
  * - `forwarded` by a backup. A backup cannot prove who its client is, so a forwarded request does
- *   not name the client (decision 0030).
+ *   not name the client (docs/design.md#callers-and-rights).
  */
 export type Way = "client" | "web" | "forwarded";
 
@@ -54,15 +56,15 @@ export interface Right {
 export const PREFLIGHT = { sender: "anybody", ways: ["web"], cost: "memory" } as const satisfies Right;
 
 /**
- * Routes that the host answers without the core. Sessions do not have them. Where `GET` is allowed,
- * `HEAD` is too.
+ * Routes that the host answers. It asks the core who may have a snapshot. Sessions do not have
+ * these routes.
  */
 export const HOST_ROUTES = {
   "GET /health": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
   /** Opens a session. Each call on it needs the right to its own route. */
   "GET /node/session": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
-  "GET /node/snapshot": { sender: "inspector", ways: ["client"], cost: "files" },
-  "GET /node/snapshot/:name": { sender: "inspector", ways: ["client"], cost: "files" },
+  "GET /node/snapshot": { sender: "recorded", ways: ["client"], cost: "files" },
+  "GET /node/snapshot/:name": { sender: "recorded", ways: ["client"], cost: "files" },
 } as const satisfies Record<string, Right>;
 
 /** Routes that the core answers for every application. */
@@ -94,7 +96,8 @@ export const SERVICE_ROUTES = {
 
 /**
  * The endpoints of an application, by their kind in `defineApp`. For a read, the primary also asks
- * the other nodes whether it still leads. All reads that wait share this question (decision 0043).
+ * the other nodes whether it still leads. All reads that wait share this question
+ * (docs/spec/consensus.md §7.6).
  */
 export const ENDPOINTS = {
   read: { sender: "user", ways: ["client", "web", "forwarded"], cost: "memory" },
@@ -104,8 +107,8 @@ export const ENDPOINTS = {
 
 /**
  * What another node is to this one. A `trusted` node is in the service's records. An `unrecorded`
- * one may be missing there because this node is behind (decision 0016). A `removed` one was
- * removed a moment ago. Any other node has no channel, and its messages are dropped unopened.
+ * one may be missing there because this node is behind (docs/spec/node.md §1.1). A `removed` one
+ * was removed a moment ago. Any other node has no channel, and its messages are dropped unopened.
  */
 export type PeerStanding = "trusted" | "unrecorded" | "removed";
 

@@ -6,23 +6,15 @@
 export type { FrameVerdict } from "@sealane/channel";
 export * from "../app/index.js";
 export { type FaultCode, FaultError } from "../base/errors.js";
-export type { Direction, NodeEvent } from "../base/events.js";
+export type { Direction, NodeEvent, Role } from "../base/events.js";
 export type { ClientRequest } from "../base/request.js";
 export type { QueueState, Vitals } from "../base/vitals.js";
-export type { Replication } from "./features/membership/node-state.js";
+export type { CoreConfig } from "./config.js";
 export type { Input } from "./input.js";
-export type { Role } from "./log/standing.js";
-export { NodeCore } from "./node-core.js";
+export { NodeCore, type Replication } from "./node-core.js";
 export type { Output } from "./output.js";
 export { ClockComparisons } from "./state/clock-comparisons.js";
-export {
-  type CoreConfig,
-  SIGNING_DEFAULTS,
-  type SigningLimits,
-  type Start,
-  type Timing,
-  type Voting,
-} from "./state/config.js";
+export { SIGNING_DEFAULTS, type SigningLimits, type Start, type Timing, type Voting } from "./state/config.js";
 export { type Release, THIS_RELEASE } from "./state/formats.js";
 export {
   ALWAYS,
@@ -36,7 +28,7 @@ export {
 } from "./state/identity.js";
 export type { EncryptionKey, KeptSecret } from "./state/known-secrets.js";
 export type { LogKeys } from "./state/log-state.js";
+export { CLOCKS_DIFFER_MS_MAX } from "./state/machine.js";
 export { type HardState, Replay } from "./state/replay.js";
 export { Restart, type StoredNode, type StoredSnapshot } from "./state/restart.js";
 export { SnapshotState, type StartSnapshot } from "./state/snapshot-state.js";
-export { CLOCKS_DIFFER_MS_MAX } from "./state/time-of-day.js";

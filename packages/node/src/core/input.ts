@@ -1,8 +1,7 @@
 /** What the host hands in to `NodeCore`. */
 import type { NodeId, Seqno } from "@sealane/wire";
 import type { DiskState, IssuerKeys, NetworkNode } from "@sealane/wire/api";
-import type { ClientRequest } from "../base/request.js";
-import type { SessionInput } from "./requests/sessions.js";
+import type { Caller, ClientRequest } from "../base/request.js";
 
 export type Input =
   /** Time has passed. Hand this in no later than the time of the last `wait` output. */
@@ -61,3 +60,11 @@ export type Input =
       /** The first entry that the files hold. */
       readonly firstHeld?: Seqno;
     };
+
+/** The host chooses the number of a session, and never uses it again. */
+export type SessionInput =
+  | { readonly type: "session-opened"; readonly session: number; readonly caller: Caller }
+  | { readonly type: "session-message"; readonly session: number; readonly message: Uint8Array }
+  /** The client does not read what the node sends, or reads again. Meanwhile its replies wait. */
+  | { readonly type: "session-blocked"; readonly session: number; readonly isBlocked: boolean }
+  | { readonly type: "session-closed"; readonly session: number };

@@ -1,11 +1,12 @@
 /** What `NodeCore` asks of the host. The host carries the outputs out in their order. */
-import type { Seqno } from "@sealane/wire";
+
 import type { EventOutput } from "../base/events.js";
 import type { RespondOutput } from "../base/request.js";
+import type { InquireOutput } from "./features/membership/inquiry.js";
+import type { SnapshotCommittedOutput } from "./features/past/past.js";
 import type { BindOutput } from "./features/upgrades/releases.js";
 import type { ReadOutput } from "./log/entry-reads.js";
-import type { CertificateOutput, StorageOutput } from "./log/log-output.js";
-import type { SnapshotOutput } from "./log/snapshots.js";
+import type { CertificateOutput, SnapshotOutput, StorageOutput } from "./log/log-output.js";
 import type { PeerAddressOutput, TransmitOutput } from "./peers/peers.js";
 import type { SessionOutput } from "./requests/sessions.js";
 
@@ -13,29 +14,13 @@ export type Output =
   | StorageOutput
   | CertificateOutput
   | ReadOutput
-  /**
-   * The host stores snapshots in this order too, but they need not wait for a `StorageOutput`.
-   */
-  | Extract<SnapshotOutput, { type: "snapshot-piece" | "snapshot-dropped" }>
-  /**
-   * Append the receipt (JSON, UTF-8) to the file of the snapshot at `seqno`, and keep the file for
-   * good. Then hand in `snapshot-stored`. `evidence` is the entry that proves the snapshot.
-   */
-  | {
-      readonly type: "snapshot-committed";
-      readonly seqno: Seqno;
-      readonly evidence: Seqno;
-      readonly receipt: Uint8Array;
-    }
+  /** The host stores snapshots in this order too, but they need not wait for storage. */
+  | SnapshotOutput
+  | SnapshotCommittedOutput
   | BindOutput
   | TransmitOutput
   | PeerAddressOutput
-  /**
-   * This node has heard from no primary for a long time. Ask the nodes at these API addresses for
-   * `GET /node/network`, over TLS that trusts only the service certificate. Hand in each answer as
-   * `network`.
-   */
-  | { readonly type: "inquire"; readonly addresses: readonly string[] }
+  | InquireOutput
   | RespondOutput
   | SessionOutput
   | EventOutput

@@ -1,14 +1,16 @@
 /** A log of 200 committed entries, questions about it, and a host that reads entries from files. */
+
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { json, map, utf8Text } from "@sealane/kv";
 import { decodeEntry, LedgerSecrets } from "@sealane/ledger";
 import { Ledger } from "@sealane/ledger/append";
 import { type Seqno, seqno, type TxId, utf8, view } from "@sealane/wire";
 import { parseJson, parseKeyHistoryPage } from "@sealane/wire/api";
+import { OutputQueue } from "../../src/base/outputs.js";
 import type { Answer } from "../../src/base/request.js";
 import { Histories } from "../../src/core/features/past/histories.js";
 import { changesQuery, type HistoryQuery } from "../../src/core/features/past/history-query.js";
-import { EntryReads } from "../../src/core/log/entry-reads.js";
+import { EntryReads, type ReadOutput } from "../../src/core/log/entry-reads.js";
 import { outputsOf } from "../outputs-of.js";
 
 export const V2 = view(2);
@@ -79,7 +81,8 @@ interface Setting {
 }
 
 export class HistoryWorld {
-  readonly entryReads = new EntryReads();
+  readonly reads = new OutputQueue<ReadOutput>();
+  readonly entryReads = new EntryReads(this.reads);
   readonly histories: Histories;
   readonly answers = new Map<number, Answer>();
   readonly #setting: Setting;
@@ -138,7 +141,7 @@ export class HistoryWorld {
 
   #readFiles(readMax: number): void {
     const { filesFrom, files } = this.#setting;
-    for (const { id, from, through } of outputsOf(this.entryReads)) {
+    for (const { id, from, through } of outputsOf(this.reads)) {
       const read = from < filesFrom ? [] : files.slice(from - 1, Math.min(through, from - 1 + readMax));
       this.entryReads.handleEntries(id, read, 0, seqno(filesFrom));
     }

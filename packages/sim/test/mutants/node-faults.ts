@@ -42,7 +42,7 @@ export const NODE_FAULTS: readonly Fault[] = [
     "no truncation",
     "storage is not told what was rolled back",
     "log/log-changes",
-    'this.#emit({ type: "truncate", to });',
+    'this.#outputs.push({ type: "truncate", to });',
     "",
   ),
   fault(

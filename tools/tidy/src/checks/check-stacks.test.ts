@@ -12,3 +12,15 @@ test.each([
   const repository = new Map(Object.entries(files).map(([name, text]) => [`packages/a/src/${name}`, text]));
   expect(checkStacks(repository, STACKS)).toHaveLength(count);
 });
+
+test.each(["app/app.ts", "core/config.ts", "core/features/past/past.ts"])(
+  "the node's log must not import %s",
+  (name) => {
+    const source = `import type { X } from "../../${name.replace(".ts", ".js")}";`;
+    const files = new Map([
+      ["packages/node/src/core/log/x.ts", source],
+      [`packages/node/src/${name}`, ""],
+    ]);
+    expect(checkStacks(files)).toHaveLength(1);
+  },
+);

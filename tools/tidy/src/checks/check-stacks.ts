@@ -5,8 +5,25 @@
 import { importGraph } from "./import-graph.js";
 import type { Repository, Violation } from "./repository.js";
 
-/** The subfolders of a folder, the lowest first. Sources beside them may import all of them. */
+/**
+ * The subfolders and files of a folder, the lowest first. Other sources beside them may import all
+ * of them. The log stands below the application and the features, so it can know neither.
+ */
 const STACKS: Readonly<Record<string, readonly string[]>> = {
+  "packages/node/src": [
+    "base",
+    "core/state",
+    "core/log",
+    "core/peers",
+    "app",
+    "core/config.ts",
+    "core/input.ts",
+    "core/feature.ts",
+    "core/requests",
+    "core/features",
+    "core",
+    "host",
+  ],
   "packages/node/src/host": ["shared", "directory", "api", "joining"],
 };
 
@@ -30,6 +47,7 @@ export function checkStacks(repository: Repository, stacks = STACKS): readonly V
 /** @returns undefined when a file is outside of the stack; -1 when its folder is not listed. */
 function layerOf(file: string, root: string, layers: readonly string[]): number | undefined {
   if (!file.startsWith(`${root}/`)) return undefined;
-  const [folder = "", ...rest] = file.slice(root.length + 1).split("/");
-  return rest.length === 0 ? layers.length : layers.indexOf(folder);
+  const path = `${file.slice(root.length + 1)}/`;
+  const layer = layers.findIndex((name) => path.startsWith(`${name}/`));
+  return layer === -1 && path.split("/").length === 2 ? layers.length : layer;
 }

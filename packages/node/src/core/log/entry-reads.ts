@@ -4,6 +4,7 @@
  * how many reads it has open, because each read can return up to `bytesMax` bytes.
  */
 import type { Seqno } from "@sealane/wire";
+import type { Outputs } from "../../base/outputs.js";
 
 /**
  * Asks the host to read the entries from `from` to `through`, both included. The host returns as
@@ -29,8 +30,12 @@ type Done = (entries: readonly Uint8Array[], nowMs: number, firstHeld: Seqno | u
 
 export class EntryReads {
   readonly #open = new Map<number, Done>();
-  readonly #outputs: ReadOutput[] = [];
+  readonly #outputs: Outputs<ReadOutput>;
   #nextId = 0;
+
+  constructor(outputs: Outputs<ReadOutput>) {
+    this.#outputs = outputs;
+  }
 
   read(range: EntryRange, done: Done): void {
     const id = this.#nextId++;
@@ -42,9 +47,5 @@ export class EntryReads {
     const done = this.#open.get(id);
     this.#open.delete(id);
     done?.(entries, nowMs, firstHeld);
-  }
-
-  pollOutput(): ReadOutput | undefined {
-    return this.#outputs.shift();
   }
 }

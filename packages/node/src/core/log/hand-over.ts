@@ -19,9 +19,9 @@ export class HandOver {
   /** @returns whom this primary should ask now. */
   next(replica: Pick<Replica, "configurations" | "peers" | "transferringTo">, nowMs: number): NodeId | undefined {
     if (replica.transferringTo !== undefined || nowMs < this.#pausesUntilMs) return undefined;
-    const members = replica.configurations.at(-1)?.nodes ?? [];
+    const voters = replica.configurations.at(-1)?.nodes ?? [];
     const [best] = replica.peers
-      .filter(({ node }) => members.includes(node) && !this.#asked.has(node))
+      .filter(({ node }) => voters.includes(node) && !this.#asked.has(node))
       .sort((a, b) => b.matchSeqno - a.matchSeqno || b.lastAckMs - a.lastAckMs);
     if (best === undefined) {
       this.#asked.clear();

@@ -8,7 +8,7 @@ import type { NodeId, Seqno, WriteSet } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
 import type { LogState } from "../state/log-state.js";
 import { touchesNodes } from "../state/tables.js";
-import type { LogOutput } from "./log-output.js";
+import type { LogListeners } from "./log-output.js";
 import { Misfits } from "./misfits.js";
 import type { PendingAppends } from "./pending-appends.js";
 import type { Snapshots } from "./snapshots.js";
@@ -20,13 +20,15 @@ export class LogChanges {
   readonly #snapshots: Snapshots;
   readonly #pending: PendingAppends;
   readonly #misfits = new Misfits();
-  readonly #emit: (output: LogOutput) => void;
+  readonly #outputs: LogListeners["outputs"];
+  readonly #tell: LogListeners["tell"];
 
-  constructor(state: LogState, snapshots: Snapshots, pending: PendingAppends, emit: (output: LogOutput) => void) {
+  constructor(state: LogState, snapshots: Snapshots, pending: PendingAppends, { outputs, tell }: LogListeners) {
     this.#state = state;
     this.#snapshots = snapshots;
     this.#pending = pending;
-    this.#emit = emit;
+    this.#outputs = outputs;
+    this.#tell = tell;
   }
 
   /** Applies an entry that this primary has just appended to the ledger. */
@@ -50,16 +52,14 @@ export class LogChanges {
     } catch (cause) {
       if (!(cause instanceof LedgerError)) throw cause;
       if (cause.code !== "no-secret" && !this.#misfits.handleMisfit(from)) {
-        this.#emit({ type: "misfit", from, code: cause.code });
+        this.#outputs.observe?.({ type: "rejected", peer: from, code: cause.code });
         return false;
       }
       const which = `${entry.view}.${entry.seqno}`;
       throw new FaultError(
         "primary-fault",
         `This node cannot follow the primary after entry ${which}: ${cause.message}. Replace this node.`,
-        {
-          cause,
-        },
+        { cause },
       );
     }
   }
@@ -70,9 +70,9 @@ export class LogChanges {
     if (this.#state.rollback(to)) this.#emitSecrets();
     this.uncommitted.handleRollback(to);
     this.#snapshots.handleRollback(to);
-    this.#emit({ type: "truncate", to });
-    this.#emit({ type: "rolled-back", to, signedTo });
-    this.#emit({ type: "membership" });
+    this.#outputs.push({ type: "truncate", to });
+    this.#tell({ type: "rolled-back", to, signedTo });
+    this.#tell({ type: "membership" });
   }
 
   /** @param reconfigures - Whether this commit brings a configuration into force. */
@@ -81,7 +81,8 @@ export class LogChanges {
     this.#captureSnapshots(seqno);
     this.#state.compact(seqno);
     this.uncommitted.handleCommit(seqno);
-    this.#emit({ type: "commit", seqno, reconfigures });
+    this.#outputs.push({ type: "commit", seqno, reconfigures });
+    this.#tell({ type: "commit", seqno });
   }
 
   /** Gives storage the ledger secrets, before any entry that is encrypted with a new one. */
@@ -93,7 +94,7 @@ export class LogChanges {
   /** Gives storage all pending entries. */
   store(): void {
     const entries = this.#pending.take();
-    if (entries.length > 0) this.#emit({ type: "append", entries });
+    if (entries.length > 0) this.#outputs.push({ type: "append", entries });
   }
 
   #handleAppended(entry: LedgerEntry, secretsChanged: boolean, writeSet: WriteSet): void {
@@ -101,11 +102,11 @@ export class LogChanges {
     this.#pending.add(entry);
     this.uncommitted.handleAppend(entry);
     if (secretsChanged) this.keepSecrets();
-    if (touchesNodes(writeSet)) this.#emit({ type: "membership" });
+    if (touchesNodes(writeSet)) this.#tell({ type: "membership" });
   }
 
   #emitSecrets(): void {
-    this.#emit({ type: "secrets", secrets: this.#state.secrets.kept });
+    this.#outputs.push({ type: "secrets", secrets: this.#state.secrets.kept });
   }
 
   /** A snapshot needs the state right at the end of a chunk, so the commit stops there. */

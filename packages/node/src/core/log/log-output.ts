@@ -1,16 +1,11 @@
-/**
- * What the log leaves for others to do, in order. Outputs for the host's storage pass through
- * `NodeCore` unchanged. The others tell the rest of the core what happened.
- */
+/** What the log asks of the host, and the events with which it tells the rest of the core. */
 import type { Output as ReplicaOutput } from "@sealane/consensus";
 import type { LedgerEntry } from "@sealane/ledger/append";
-import type { NodeId, Seqno } from "@sealane/wire";
+import type { NodeId, Seqno, TxId } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
-import type { FailureOutput } from "../../app/schedule.js";
-import type { MigrationOutput } from "../features/upgrades/migrator.js";
+import type { Outputs } from "../../base/outputs.js";
 import type { KeptSecret } from "../state/known-secrets.js";
 import type { HardState } from "../state/replay.js";
-import type { SnapshotOutput } from "./snapshots.js";
 
 /** Tasks for the host's storage, which carries them out in this order. */
 export type StorageOutput =
@@ -44,12 +39,24 @@ export interface CertificateOutput {
   readonly introduction?: Uint8Array;
 }
 
-export type LogOutput =
-  | StorageOutput
-  | CertificateOutput
-  | SnapshotOutput
-  | MigrationOutput
-  | FailureOutput
+export type SnapshotOutput =
+  /**
+   * Append these bytes to the file of the snapshot at `seqno`, then hand in `snapshot-stored`. The
+   * first piece creates the file.
+   */
+  | { readonly type: "snapshot-piece"; readonly seqno: Seqno; readonly bytes: Uint8Array }
+  /** Nobody needs this snapshot. Remove its file. */
+  | { readonly type: "snapshot-dropped"; readonly seqno: Seqno };
+
+/** Where the results of the log go. */
+export interface LogListeners {
+  readonly outputs: Outputs<StorageOutput | CertificateOutput | SnapshotOutput>;
+  /** Must not enter the log before the current call to it has returned. */
+  readonly tell: (event: LogEvent) => void;
+}
+
+export type LogEvent =
+  | { readonly type: "commit"; readonly seqno: Seqno }
   | { readonly type: "send"; readonly to: NodeId; readonly message: ConsensusMessage }
   /**
    * Entries after `to` were rolled back. `signedTo` is the last signature that the log held before.
@@ -60,9 +67,6 @@ export type LogOutput =
   | { readonly type: "role" }
   /** The node records, or the set of nodes that replicate, may have changed. */
   | { readonly type: "membership" }
-  /**
-   * An entry that the node `from` sent does not fit this node's ledger, so the unsigned entries
-   * were dropped. `code` comes from the `LedgerError`.
-   */
-  | { readonly type: "misfit"; readonly from: NodeId; readonly code: string }
-  | Extract<ReplicaOutput, { type: "read-ready" | "read-refused" | "transfer" | "view-refused" }>;
+  /** The evidence of the snapshot at `seqno` is committed. Its receipt will complete the file. */
+  | { readonly type: "snapshot-proven"; readonly seqno: Seqno; readonly evidence: TxId }
+  | Extract<ReplicaOutput, { type: "read-ready" | "read-refused" | "cleanup-retired" }>;

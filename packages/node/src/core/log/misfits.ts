@@ -1,8 +1,8 @@
 /**
  * Decides who is at fault when entries do not fit this node's ledger: their sender, or this node
- * (decision 0005). One sender proves nothing, because a thief may hold its key. This node is
- * at fault only if two senders agree. Each of them must have sent all entries since the last
- * signature.
+ * (docs/spec/consensus.md §8.5). One sender proves nothing, because a thief may hold its key. This
+ * node is at fault only if two senders agree. Each of them must have sent all entries since the
+ * last signature.
  */
 import type { NodeId } from "@sealane/wire";
 

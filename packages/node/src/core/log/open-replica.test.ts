@@ -3,7 +3,7 @@ import { type Entry, replayLog } from "@sealane/consensus";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { type NodeId, seqno, VIEW_MAX, view } from "@sealane/wire";
 import { expect, test } from "vitest";
-import type { CoreConfig } from "../state/config.js";
+import type { CoreConfig } from "../config.js";
 import type { Replay } from "../state/replay.js";
 import { openReplica } from "./open-replica.js";
 

@@ -4,7 +4,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { type NodeId, seqno, type View, view } from "@sealane/wire";
 import { Reader } from "@sealane/wire/codec";
 import { FaultError } from "../../base/errors.js";
-import type { CoreConfig } from "../state/config.js";
+import type { LogConfig } from "../state/config.js";
 import type { LogEntry } from "../state/log-state.js";
 import type { Replay } from "../state/replay.js";
 
@@ -33,7 +33,7 @@ const JOIN_VIEW = view(1);
  * @throws FaultError `views-used-up` when no view number is left for a recovered service.
  */
 export function openReplica(
-  config: CoreConfig,
+  config: LogConfig,
   nowMs: number,
   take: (entry: LogEntry, from: NodeId) => boolean,
 ): Replica<LogEntry> {

@@ -1,7 +1,7 @@
 import { seqno } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
+import { bareLog } from "../../../test/core/bare-log.js";
 import { LoneCore } from "../../../test/lone-core.js";
-import { ReplicatedLog } from "./replicated-log.js";
 
 class World extends LoneCore {
   #puts = 0;
@@ -66,7 +66,7 @@ it("a commit says whether it brings a configuration into force", () => {
 });
 
 it("a node that was removed in the middle of a snapshot asks for no more turns", () => {
-  const log = new ReplicatedLog(new LoneCore().config, 0);
+  const log = bareLog(new LoneCore().config);
   const state = { seqno: seqno(1), leaf: new Uint8Array(32), viewHistory: [1], maps: [] };
   log.snapshots.capture(log.state.secrets.current, state);
   expect(log.waitUntilMs).toBe(0);

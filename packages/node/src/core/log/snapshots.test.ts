@@ -6,6 +6,8 @@ import { snapshotEvidence } from "@sealane/ledger/snapshot";
 import { concatBytes, type Seqno, seqno, utf8, view, type WriteSet } from "@sealane/wire";
 import { expect, it } from "vitest";
 import { outputsOf } from "../../../test/outputs-of.js";
+import { OutputQueue } from "../../base/outputs.js";
+import type { LogEvent, SnapshotOutput } from "./log-output.js";
 import { QUICK_STEPS, SNAPSHOT_STEP_MS, Snapshots } from "./snapshots.js";
 
 const V2 = view(2);
@@ -17,7 +19,9 @@ const secrets = new LedgerSecrets([{ from: seqno(1), key: suite.randomBytes(32) 
  */
 class World {
   readonly store = new Store();
-  readonly snapshots = new Snapshots(suite, { store: this.store, isWorthSnapshot: true }, 8);
+  readonly queue = new OutputQueue<SnapshotOutput | LogEvent>(true);
+  readonly listeners = { outputs: this.queue, tell: (event: LogEvent) => this.queue.push(event) };
+  readonly snapshots = new Snapshots(suite, { store: this.store, isWorthSnapshot: true }, this.listeners, 8);
   /** What the host has stored, by the seqno of the snapshot. */
   readonly files = new Map<number, Uint8Array>();
   /** Why the host cannot store anything. */
@@ -65,7 +69,7 @@ class World {
   }
 
   #carryOut(): void {
-    for (const output of outputsOf(this.snapshots)) {
+    for (const output of outputsOf(this.queue)) {
       if (output.type === "snapshot-piece") {
         const { seqno: at, bytes } = output;
         if (this.diskFailure === undefined) {
@@ -73,7 +77,7 @@ class World {
         } else this.files.delete(at);
         expect(this.snapshots.dueMs).toBe(Number.POSITIVE_INFINITY); // one piece at a time
         this.snapshots.handleStored(at, this.diskFailure);
-      } else this.outputs.push(output);
+      } else this.outputs.push(output.type === "event" ? { ...output.event, atMs: undefined } : output);
     }
   }
 

@@ -17,38 +17,14 @@
  * fit into a snapshot, the node waits for twice as many entries before each new attempt.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { LedgerError, type LedgerErrorCode, type LedgerSecrets } from "@sealane/ledger";
+import { LedgerError, type LedgerSecrets } from "@sealane/ledger";
 import { FLAG_CHUNK_ENDS_AFTER, type LedgerEntry } from "@sealane/ledger/append";
 import { type SnapshotDigest, type SnapshotInput, snapshotSteps } from "@sealane/ledger/snapshot";
 import { hex, type Seqno, seqno, type TxId } from "@sealane/wire";
+import type { SnapshotProblem } from "../../base/events.js";
 import type { LogState } from "../state/log-state.js";
 import { SINGLE, snapshotEvidences } from "../state/tables.js";
-
-/**
- * Why there is no snapshot.
- * - `storage-failed`: the disk refused it.
- * - `too-large`: the state does not fit into a snapshot.
- * - `differs`: the ledger has another digest for the snapshot at this seqno.
- * - `no-receipt`: the evidence is committed, but no receipt could be made in time.
- */
-export type SnapshotProblem = LedgerErrorCode | "differs" | "no-receipt";
-
-export type SnapshotOutput =
-  /**
-   * Append these bytes to the file of the snapshot at `seqno`, then hand in `snapshot-stored`. The
-   * first piece creates the file.
-   */
-  | { readonly type: "snapshot-piece"; readonly seqno: Seqno; readonly bytes: Uint8Array }
-  /** Nobody needs this snapshot. Remove its file. */
-  | { readonly type: "snapshot-dropped"; readonly seqno: Seqno }
-  /** The evidence is committed. Its receipt will complete the file. */
-  | { readonly type: "snapshot-proven"; readonly seqno: Seqno; readonly evidence: TxId }
-  | {
-      readonly type: "snapshot-failed";
-      readonly seqno: Seqno;
-      readonly problem: SnapshotProblem;
-      readonly message: string;
-    };
+import type { LogListeners } from "./log-output.js";
 
 type Phase =
   | { readonly type: "idle" }
@@ -65,7 +41,7 @@ const IDLE: Phase = { type: "idle" };
 /**
  * The time from one step of a snapshot to the next, at least. A step takes about 1 ms. All nodes
  * encode at the same time, and a write needs several turns on each. With a step in every turn, each
- * write would wait for many steps. A longer time costs memory (decision 0040).
+ * write would wait for many steps. A longer time costs memory (docs/spec/ledger.md §10.4).
  */
 export const SNAPSHOT_STEP_MS = 4;
 /** So many first steps do not wait. They are enough for a state of about 1 MB. */
@@ -76,7 +52,7 @@ export class Snapshots {
   readonly #state: Pick<LogState, "store" | "isWorthSnapshot">;
   /** The least number of entries between two snapshots; `Infinity` for no snapshots. */
   readonly #every: number;
-  readonly #outputs: SnapshotOutput[] = [];
+  readonly #listeners: LogListeners;
   #phase: Phase = IDLE;
   /** The steps of the current snapshot so far, and when the next one may begin. */
   #stepCount = 0;
@@ -101,17 +77,15 @@ export class Snapshots {
   constructor(
     suite: CryptoSuite,
     state: Pick<LogState, "store" | "isWorthSnapshot">,
+    listeners: LogListeners,
     every: number | undefined,
     last = seqno(0),
   ) {
     this.#suite = suite;
     this.#state = state;
+    this.#listeners = listeners;
     this.#every = every ?? Number.POSITIVE_INFINITY;
     this.#last = last;
-  }
-
-  pollOutput(): SnapshotOutput | undefined {
-    return this.#outputs.shift();
   }
 
   /** The newest snapshot of this node, and the problem with the last attempt, if any. */
@@ -195,7 +169,7 @@ export class Snapshots {
       return;
     }
     this.#phase = { type: "proven", seqno: at };
-    this.#outputs.push({ type: "snapshot-proven", seqno: at, evidence });
+    this.#listeners.tell({ type: "snapshot-proven", seqno: at, evidence });
   }
 
   /**
@@ -237,7 +211,7 @@ export class Snapshots {
         this.#failures = 0;
       } else if (step.value !== undefined && !this.#isLost) {
         this.#isStoring = true;
-        this.#outputs.push({ type: "snapshot-piece", seqno: at, bytes: step.value });
+        this.#listeners.outputs.push({ type: "snapshot-piece", seqno: at, bytes: step.value });
       }
     } catch (error) {
       if (!(error instanceof LedgerError)) throw error;
@@ -268,12 +242,12 @@ export class Snapshots {
 
   #drop(at: Seqno): void {
     this.#phase = IDLE;
-    if (!this.#isLost) this.#outputs.push({ type: "snapshot-dropped", seqno: at });
+    if (!this.#isLost) this.#listeners.outputs.push({ type: "snapshot-dropped", seqno: at });
   }
 
   #tellFailure(at: Seqno, problem: SnapshotProblem, message: string): void {
     this.#problem = problem;
-    this.#outputs.push({ type: "snapshot-failed", seqno: at, problem, message });
+    this.#listeners.outputs.observe?.({ type: "snapshot-failed", seqno: at, problem, message });
   }
 
   #isFar(at: Seqno, state: "latest" | "committed"): boolean {

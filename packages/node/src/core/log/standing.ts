@@ -4,8 +4,7 @@
  */
 import type { Replica, Role as ReplicaRole } from "@sealane/consensus";
 import type { NodeId } from "@sealane/wire";
-
-export type Role = "primary" | "backup" | "candidate" | "none";
+import type { Role } from "../../base/events.js";
 
 export class Standing {
   readonly #id: NodeId;
@@ -44,7 +43,7 @@ export class Standing {
    * Whether this node is in a configuration that is in force. A joining node is in one as soon as
    * it has received the entry that trusts it.
    */
-  get isMember(): boolean {
+  get isVoter(): boolean {
     return this.#replica.activeNodes.includes(this.#id);
   }
 
@@ -61,7 +60,7 @@ export class Standing {
   get phase(): "joining" | "active" | "spare" | "retiring" | "retired" {
     if (this.isRetired) return "retired";
     if (this.#replica.retirementPhase !== undefined) return "retiring";
-    if (this.isMember) return "active";
+    if (this.isVoter) return "active";
     return this.#recordedAsSpare() ? "spare" : "joining";
   }
 

@@ -6,7 +6,7 @@
 import type { FrameVerdict } from "@sealane/channel";
 import { type DecodedEntry, LedgerError } from "@sealane/ledger";
 import { entriesDigest, splitEntries } from "@sealane/ledger/append";
-import { equalBytes, type NodeId, type Seqno, seqno, WireError } from "@sealane/wire";
+import { equalBytes, type NodeId, type Seqno, seqno, type View, WireError } from "@sealane/wire";
 import {
   consensusHeaderBytes,
   decodeConsensus,
@@ -17,30 +17,31 @@ import {
   FRAME_FORWARDED,
   type FrameType,
 } from "@sealane/wire/messages";
-import { decodeCalls, decodeReplies } from "@sealane/wire/session";
-import { forwardedEvent, headerEvent, type NodeEvent } from "../../base/events.js";
+import { type Call, decodeCalls, decodeReplies, type Reply } from "@sealane/wire/session";
+import { forwardedEvent, headerEvent } from "../../base/events.js";
+import type { Outputs } from "../../base/outputs.js";
 import { MESSAGES, type PeerStanding } from "../../base/rights.js";
-import type { JoinedNodes } from "../features/membership/joined-nodes.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
-import type { ClientRequests } from "../requests/dispatch.js";
-import type { CoreConfig } from "../state/config.js";
+import type { LogConfig } from "../state/config.js";
+import { nodeInfos } from "../state/tables.js";
 import type { Peers } from "./peers.js";
 
 export interface FrameParts {
-  readonly peers: Pick<Peers, "handleExchange" | "open" | "standingOf">;
-  readonly log: Pick<ReplicatedLog, "state" | "handleMessage">;
-  readonly joined: Pick<JoinedNodes, "handleAcknowledgement">;
-  readonly requests: Pick<ClientRequests, "handleCalls" | "handleReplies">;
-  /** Undefined when nobody observes the node. */
-  readonly observe: ((event: NodeEvent) => void) | undefined;
+  readonly peers: Peers;
+  readonly log: ReplicatedLog;
+  readonly requests: {
+    handleCalls(from: NodeId, view: View, calls: readonly Call[], nowMs: number): void;
+    handleReplies(from: NodeId, replies: readonly Reply[]): void;
+  };
+  readonly observe: Outputs["observe"];
 }
 
 export class Frames {
-  readonly #suite: CoreConfig["suite"];
+  readonly #config: Pick<LogConfig, "id" | "suite">;
   readonly #parts: FrameParts;
 
-  constructor(suite: CoreConfig["suite"], parts: FrameParts) {
-    this.#suite = suite;
+  constructor(config: Pick<LogConfig, "id" | "suite">, parts: FrameParts) {
+    this.#config = config;
     this.#parts = parts;
   }
 
@@ -57,6 +58,7 @@ export class Frames {
     stranger: string | undefined,
   ): FrameVerdict {
     const { peers, observe } = this.#parts;
+    if (!peers.has(from) && !(frameType === FRAME_CHANNEL && this.#admits(from, nowMs))) return "unproven";
     if (frameType === FRAME_CHANNEL) return peers.handleExchange(from, payload, nowMs, stranger);
     try {
       return frameType === FRAME_CONSENSUS
@@ -64,13 +66,23 @@ export class Frames {
         : this.#openForwarded(from, payload, nowMs);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      observe?.({ type: "rejected", peer: from, code: error.code, atMs: nowMs });
+      observe?.({ type: "rejected", peer: from, code: error.code });
       return "unproven";
     }
   }
 
+  /**
+   * Whether to open a channel to a node that has no record here. While this node knows no primary,
+   * that node may be the primary (docs/spec/node.md §1.1).
+   */
+  #admits(from: NodeId, nowMs: number): boolean {
+    const { log, peers } = this.#parts;
+    if (from === this.#config.id || log.standing.isRetired || log.replica.primary !== undefined) return false;
+    return !log.store.read("latest").map(nodeInfos).has(from) && peers.admit(from, nowMs);
+  }
+
   #openConsensus(from: NodeId, payload: Uint8Array, nowMs: number): FrameVerdict {
-    const { peers, log, joined, observe } = this.#parts;
+    const { peers, log, observe } = this.#parts;
     const headerBytes = consensusHeaderBytes(payload);
     const opened = peers.open(from, FRAME_CONSENSUS, headerBytes, payload, nowMs);
     if (opened === undefined) return "unproven";
@@ -83,12 +95,11 @@ export class Frames {
     if (decoded === undefined) {
       // The header is authentic, but the entries after it were changed on the way. The peer will
       // send them again, as if the frame was lost.
-      observe?.({ type: "rejected", peer: from, code: "entries-digest", atMs: nowMs });
+      observe?.({ type: "rejected", peer: from, code: "entries-digest" });
       return "authentic";
     }
-    observe?.(headerEvent(from, "received", message, payload.length, decoded.length, nowMs));
+    observe?.(headerEvent(from, "received", message, payload.length, decoded.length));
     log.handleMessage(from, message, decoded, nowMs);
-    if (message.type === "append-entries-response" && message.success) joined.handleAcknowledgement(from, nowMs);
     return "authentic";
   }
 
@@ -97,8 +108,8 @@ export class Frames {
     try {
       const entries = splitEntries(bytes);
       const decoded = this.#parts.log.state.secrets.decodeAll(entries, first);
-      const digests = entries.map((entry, index) => decoded[index]?.writeSetDigest ?? this.#suite.sha256(entry));
-      return equalBytes(entriesDigest(this.#suite, digests), digest) ? decoded : undefined;
+      const digests = entries.map((entry, index) => decoded[index]?.writeSetDigest ?? this.#config.suite.sha256(entry));
+      return equalBytes(entriesDigest(this.#config.suite, digests), digest) ? decoded : undefined;
     } catch (error) {
       if (error instanceof LedgerError) return undefined;
       throw error;
@@ -111,8 +122,7 @@ export class Frames {
     if (opened === undefined) return "unproven";
     const { type, view } = decodeForwardedHeader(opened.header);
     if (!this.#isTakenFrom(MESSAGES.forwarded[type], from)) return "authentic";
-    const observed = (count: number): void =>
-      observe?.(forwardedEvent(from, "received", type, count, payload.length, nowMs));
+    const observed = (count: number): void => observe?.(forwardedEvent(from, "received", type, count, payload.length));
     if (type === "calls") {
       const calls = decodeCalls(opened.plaintext);
       observed(calls.length);

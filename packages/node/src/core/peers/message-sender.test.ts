@@ -1,9 +1,11 @@
 import { NodeId, seqno, view } from "@sealane/wire";
 import { type AppendEntries, decodeConsensus } from "@sealane/wire/messages";
 import { describe, expect, it } from "vitest";
-import { EntryReads } from "../log/entry-reads.js";
-import { MessageSender, type SenderParts } from "./message-sender.js";
+import { OutputQueue } from "../../base/outputs.js";
+import { EntryReads, type ReadOutput } from "../log/entry-reads.js";
+import { MessageSender } from "./message-sender.js";
 import type { Payload } from "./payloads.js";
+import type { TransmitOutput } from "./peers.js";
 
 const peer = NodeId.parse("a".repeat(64));
 const other = NodeId.parse("b".repeat(64));
@@ -21,8 +23,9 @@ const MESSAGE: AppendEntries = {
 /** A primary in view 3. Its entries are in files, and its channels have keys. */
 class World {
   readonly replica = { role: "primary" as "primary" | "backup", view: view(3) };
-  readonly entryReads = new EntryReads();
-  readonly sent: Parameters<SenderParts["transmit"]>[0][] = [];
+  readonly reads = new OutputQueue<ReadOutput>();
+  readonly entryReads = new EntryReads(this.reads);
+  readonly sent: TransmitOutput[] = [];
   inMemory: Payload | undefined;
   isBeforeMemory = true;
   hasKeys = true;
@@ -35,8 +38,7 @@ class World {
     },
     peers: { seal: () => (this.hasKeys ? new Uint8Array(24) : undefined) },
     entryReads: this.entryReads,
-    transmit: (output) => this.sent.push(output),
-    observe: undefined,
+    outputs: { push: (output) => this.sent.push(output), observe: undefined, later: () => {} },
   });
 
   /** The entries of each message that was sent. */
@@ -55,29 +57,29 @@ describe("MessageSender", () => {
     world.inMemory = payload(0);
     world.sender.send(peer, MESSAGE, 0);
     expect(world.entries).toEqual([ENTRIES]);
-    expect(world.entryReads.pollOutput()).toBeUndefined();
+    expect(world.reads.pollOutput()).toBeUndefined();
   });
 
   it("reads entries from files for one message per peer at a time", () => {
     const world = new World();
     for (const to of [peer, peer, other]) world.sender.send(to, MESSAGE, 0);
-    const asked = [world.entryReads.pollOutput(), world.entryReads.pollOutput()];
+    const asked = [world.reads.pollOutput(), world.reads.pollOutput()];
     expect(asked).toMatchObject([
       { id: 0, from: 5, through: 6 },
       { id: 1, from: 5, through: 6 },
     ]);
-    expect(world.entryReads.pollOutput()).toBeUndefined();
+    expect(world.reads.pollOutput()).toBeUndefined();
     world.entryReads.handleEntries(0, ENTRIES, 1);
     expect(world.sent.map(({ to }) => to)).toEqual([peer]);
     expect(world.entries).toEqual([ENTRIES]);
     world.sender.send(peer, MESSAGE, 2);
-    expect(world.entryReads.pollOutput()).toMatchObject({ id: 2 });
+    expect(world.reads.pollOutput()).toMatchObject({ id: 2 });
   });
 
   it("sends as many entries as a read returns, and names only those", () => {
     const world = new World();
     world.sender.send(peer, MESSAGE, 0);
-    world.entryReads.handleEntries(world.entryReads.pollOutput()?.id ?? -1, ENTRIES.slice(0, 1), 0);
+    world.entryReads.handleEntries(world.reads.pollOutput()?.id ?? -1, ENTRIES.slice(0, 1), 0);
     expect(world.entries).toEqual([ENTRIES.slice(0, 1)]);
     const { message } = decodeConsensus(world.sent[0]?.parts[0] ?? new Uint8Array(0));
     expect(message).toMatchObject({ type: "append-entries", prevSeqno: 4, seqno: 5 });
@@ -87,7 +89,7 @@ describe("MessageSender", () => {
     const world = new World();
     const readFor = (entries: readonly Uint8Array[]): void => {
       world.sender.send(peer, MESSAGE, 0);
-      world.entryReads.handleEntries(world.entryReads.pollOutput()?.id ?? -1, entries, 0);
+      world.entryReads.handleEntries(world.reads.pollOutput()?.id ?? -1, entries, 0);
     };
     readFor([]);
     readFor([...ENTRIES, ...ENTRIES]);
@@ -105,7 +107,7 @@ describe("MessageSender", () => {
     const world = new World();
     world.isBeforeMemory = false;
     world.sender.send(peer, MESSAGE, 0);
-    expect([world.sent, world.entryReads.pollOutput()]).toEqual([[], undefined]);
+    expect([world.sent, world.reads.pollOutput()]).toEqual([[], undefined]);
   });
 
   it("sends nothing while the channel has no keys", () => {

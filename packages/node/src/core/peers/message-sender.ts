@@ -10,7 +10,8 @@ import {
   encodeConsensus,
   FRAME_CONSENSUS,
 } from "@sealane/wire/messages";
-import { headerEvent, type NodeEvent } from "../../base/events.js";
+import { headerEvent } from "../../base/events.js";
+import type { Outputs } from "../../base/outputs.js";
 import type { EntryReads } from "../log/entry-reads.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Payload, Payloads } from "./payloads.js";
@@ -24,13 +25,7 @@ export interface SenderParts {
   readonly payloads: Pick<Payloads, "of" | "from" | "isBeforeMemory">;
   readonly peers: Pick<Peers, "seal">;
   readonly entryReads: Pick<EntryReads, "read">;
-  /**
-   * Called at once for each frame. The last message of a key exchange must leave before any record
-   * that is sealed with the new keys.
-   */
-  readonly transmit: (output: TransmitOutput) => void;
-  /** Undefined when nobody observes the node. */
-  readonly observe: ((event: NodeEvent) => void) | undefined;
+  readonly outputs: Outputs<TransmitOutput>;
 }
 
 export class MessageSender {
@@ -64,7 +59,7 @@ export class MessageSender {
     const payload = message.type === "append-entries" ? this.#parts.payloads.of(message) : undefined;
     if (digest !== undefined && (payload === undefined || !equalBytes(payload.digest, digest))) return;
     const parts = [header, trailer, ...(payload?.entries ?? [])];
-    this.#parts.transmit({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
+    this.#parts.outputs.push({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
   }
 
   /**
@@ -96,7 +91,7 @@ export class MessageSender {
     const parts = [header, trailer, ...(payload?.entries ?? [])];
     const bytes = parts.reduce((sum, part) => sum + part.length, 0);
     const count = message.type === "append-entries" ? message.seqno - message.prevSeqno : 0;
-    this.#parts.observe?.(headerEvent(to, "sent", message, bytes, count, nowMs));
-    this.#parts.transmit({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
+    this.#parts.outputs.observe?.(headerEvent(to, "sent", message, bytes, count));
+    this.#parts.outputs.push({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
   }
 }

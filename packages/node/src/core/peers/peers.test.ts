@@ -4,6 +4,8 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { NodeId } from "@sealane/wire";
 import { expect, it } from "vitest";
 import { recordsApp } from "../../app/records-app.js";
+import { OutputQueue } from "../../base/outputs.js";
+import type { Output } from "../output.js";
 import { SIGNING_DEFAULTS } from "../state/config.js";
 import { endorseNode, newServiceKeys, nodeIdOf, type ServiceKeys } from "../state/identity.js";
 import { Peers } from "./peers.js";
@@ -22,6 +24,7 @@ function newNode(): { readonly id: NodeId; readonly keyPair: KeyPair; certificat
 
 /** This node, after the service got a new key. */
 const own = newNode();
+let outputs = new OutputQueue<Output>();
 function peersAfterRotation(): Peers {
   const certificate = own.certificateFrom(service);
   const addresses = { nodeAddress: "127.0.0.1:1", apiAddress: "127.0.0.1:2" };
@@ -34,7 +37,8 @@ function peersAfterRotation(): Peers {
     serviceCertificate: old.certificate,
     certificate: own.certificateFrom(old),
   };
-  return new Peers(config, { certificate: { der: certificate }, service: { ...service, previous } });
+  outputs = new OutputQueue();
+  return new Peers(config, { certificate, service: { ...service, previous } }, outputs, () => {});
 }
 
 /**
@@ -52,7 +56,7 @@ function canTalk(peers: Peers, { id, keyPair, certificateFrom }: ReturnType<type
   const init = channel.pollOutput();
   if (init.type !== "transmit") throw new Error("an initiator sends an init first");
   peers.handleExchange(id, init.parts[0] ?? new Uint8Array(0), 0, undefined);
-  for (let output = peers.pollOutput(); output !== undefined; output = peers.pollOutput()) {
+  for (let output = outputs.pollOutput(); output !== undefined; output = outputs.pollOutput()) {
     if (output.type !== "transmit") continue;
     channel.handleFrame(output.parts[0] ?? new Uint8Array(0), 0, undefined);
     return channel.describe(0).lastError === null;

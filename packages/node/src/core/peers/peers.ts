@@ -8,9 +8,9 @@ import { EndorsementCache } from "@sealane/crypto";
 import type { NodeId } from "@sealane/wire";
 import type { NetworkNode, PeerState } from "@sealane/wire/api";
 import { FRAME_CONSENSUS, type FRAME_FORWARDED, type FrameType } from "@sealane/wire/messages";
-import type { EventOutput, NodeEvent } from "../../base/events.js";
+import type { Outputs } from "../../base/outputs.js";
 import type { PeerStanding } from "../../base/rights.js";
-import type { CoreConfig } from "../state/config.js";
+import type { LogConfig } from "../state/config.js";
 import { nodeCurves } from "../state/identity.js";
 import type { CurrentService } from "../state/known-services.js";
 
@@ -67,47 +67,39 @@ export interface PeerAddressOutput {
 
 export type MovedNode = Pick<NetworkNode, "id" | "nodeAddress">;
 
-export type PeerOutput =
-  | TransmitOutput
-  | PeerAddressOutput
-  | EventOutput
-  /**
-   * The channel now has keys and has sealed a header that waited for them. Attach its entries and
-   * send it.
-   */
-  | { readonly type: "sealed-header"; readonly to: NodeId; readonly header: Uint8Array; readonly trailer: Uint8Array };
+type PeerOutput = TransmitOutput | PeerAddressOutput;
+/** The channel now has keys, and has sealed a header that waited for them. */
+type Sealed = (to: NodeId, header: Uint8Array, trailer: Uint8Array) => void;
 
 /** Both may change while the node runs. */
 export interface Identities {
-  /** This node's certificate. */
-  readonly certificate: { readonly der: Uint8Array };
+  /** This node's certificate, DER. */
+  readonly certificate: Uint8Array;
   readonly service: CurrentService;
 }
 
 export class Peers {
-  readonly #config: CoreConfig;
+  readonly #config: LogConfig;
   readonly #self: ChannelSelf;
   readonly #peers = new Map<NodeId, Peer>();
   readonly #cache = new EndorsementCache();
-  readonly #outputs: PeerOutput[] = [];
+  readonly #outputs: Outputs<PeerOutput>;
+  readonly #onSealed: Sealed;
   readonly #identities: Identities;
 
-  constructor(config: CoreConfig, identities: Identities) {
+  constructor(config: LogConfig, identities: Identities, outputs: Outputs<PeerOutput>, onSealed: Sealed) {
     const { id, keyPair } = config;
-    const { certificate } = identities;
     this.#config = config;
     this.#identities = identities;
+    this.#outputs = outputs;
+    this.#onSealed = onSealed;
     this.#self = {
       id,
       keyPair,
       get certificate() {
-        return certificate.der;
+        return identities.certificate;
       },
     };
-  }
-
-  pollOutput(): PeerOutput | undefined {
-    return this.#outputs.shift();
   }
 
   /**
@@ -162,7 +154,7 @@ export class Peers {
   initiateAll(nowMs: number): void {
     for (const [id, { channel }] of this.#peers) {
       channel.initiate(nowMs);
-      this.#drain(id, nowMs);
+      this.#drain(id);
     }
   }
 
@@ -205,7 +197,7 @@ export class Peers {
    */
   seal(to: NodeId, header: Uint8Array, nowMs: number): Uint8Array | undefined {
     const trailer = this.#peers.get(to)?.channel.seal(header, nowMs);
-    this.#drain(to, nowMs);
+    this.#drain(to);
     return trailer;
   }
 
@@ -218,7 +210,7 @@ export class Peers {
     if (record !== "refused" && record !== "queued") {
       this.#outputs.push({ type: "transmit", to, frameType, parts: [header, record] });
     }
-    this.#drain(to, nowMs);
+    this.#drain(to);
     return record !== "refused";
   }
 
@@ -228,7 +220,7 @@ export class Peers {
    */
   handleExchange(from: NodeId, payload: Uint8Array, nowMs: number, stranger: string | undefined): FrameVerdict {
     const verdict = this.#peers.get(from)?.channel.handleFrame(payload, nowMs, stranger) ?? "unproven";
-    this.#drain(from, nowMs);
+    this.#drain(from);
     return verdict;
   }
 
@@ -247,7 +239,7 @@ export class Peers {
       // This node is still catching up, and needs the peer longer.
       peer.leavesMs = nowMs + LEAVING_ELECTION_TIMEOUTS * this.#config.timing.electionTimeoutMs;
     }
-    this.#drain(from, nowMs);
+    this.#drain(from);
     return opened;
   }
 
@@ -260,7 +252,7 @@ export class Peers {
       }
       channel.handleTick(nowMs);
       if (nowMs - (channel.lastActivityMs ?? nowMs) > idleMs) channel.close();
-      this.#drain(id, nowMs);
+      this.#drain(id);
     }
   }
 
@@ -306,7 +298,7 @@ export class Peers {
     });
   }
 
-  #drain(id: NodeId, nowMs: number): void {
+  #drain(id: NodeId): void {
     const peer = this.#peers.get(id);
     if (peer === undefined) return;
     let output = peer.channel.pollOutput();
@@ -316,11 +308,11 @@ export class Peers {
           this.#transmit(id, output.frameType, output.parts);
           break;
         case "rejected":
-          this.#observe({ type: "rejected", peer: id, code: output.code, atMs: nowMs });
+          this.#outputs.observe?.({ type: "rejected", peer: id, code: output.code });
           break;
         case "exchange": {
           const direction = output.step.endsWith("sent") ? "sent" : "received";
-          this.#observe({ type: "exchange", peer: id, step: output.step, direction, atMs: nowMs });
+          this.#outputs.observe?.({ type: "exchange", peer: id, step: output.step, direction });
           break;
         }
         case "established": // observers see it as a change of state
@@ -330,28 +322,24 @@ export class Peers {
       }
     }
     peer.waitUntilMs = output.type === "wait" ? output.untilMs : Number.POSITIVE_INFINITY;
-    this.#observeState(id, peer, nowMs);
+    this.#observeState(id, peer);
   }
 
   #transmit(to: NodeId, frameType: FrameType, parts: readonly Uint8Array[]): void {
     const [header, trailer] = parts;
     if (frameType === FRAME_CONSENSUS && header !== undefined && trailer !== undefined) {
-      this.#outputs.push({ type: "sealed-header", to, header, trailer });
+      this.#onSealed(to, header, trailer);
     } else {
       this.#outputs.push({ type: "transmit", to, frameType, parts });
     }
   }
 
-  #observeState(id: NodeId, peer: Peer, nowMs: number): void {
-    if (!this.#config.observe) return;
+  #observeState(id: NodeId, peer: Peer): void {
+    const { observe } = this.#outputs;
+    if (observe === undefined) return;
     const { state, isOpen: open } = peer.channel;
     const shown = `${state} ${open}`;
-    if (shown === peer.shown) return;
+    if (shown !== peer.shown) observe({ type: "channel", peer: id, state, open });
     peer.shown = shown;
-    this.#observe({ type: "channel", peer: id, state, open, atMs: nowMs });
-  }
-
-  #observe(event: NodeEvent): void {
-    if (this.#config.observe) this.#outputs.push({ type: "event", event });
   }
 }

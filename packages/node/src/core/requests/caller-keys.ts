@@ -2,13 +2,12 @@
  * Remembers the keys in clients' certificates. A joiner sends the same certificate four times a
  * second, and parsing it takes longer than the rest of the request.
  */
-import { type CryptoSuite, type PublicKey, parseCertificate } from "@sealane/crypto";
+import { CertificateError, type CryptoSuite, type PublicKey, parseCertificate } from "@sealane/crypto";
 import { hex, type NodeId } from "@sealane/wire";
-import { WAITING_MAX } from "../features/membership/waiting-joiners.js";
 import { nodeIdOf } from "../state/identity.js";
 
 /** How many certificates are remembered: twice as many as there can be waiting joiners. */
-const CALLERS_MAX = 2 * WAITING_MAX;
+const CALLERS_MAX = 512;
 
 export interface CallerKey {
   readonly id: NodeId;
@@ -33,6 +32,16 @@ export class CallerKeys {
     const [oldest] = this.#known.keys();
     if (this.#known.size > CALLERS_MAX && oldest !== undefined) this.#known.delete(oldest);
     return key;
+  }
+
+  /** The id of the key that TLS has proven. Undefined also for a kind of key that no node has. */
+  idOf(certificate: Uint8Array | undefined): NodeId | undefined {
+    try {
+      return certificate && this.of(certificate).id;
+    } catch (error) {
+      if (error instanceof CertificateError) return undefined;
+      throw error;
+    }
   }
 
   #read(certificate: Uint8Array): CallerKey {

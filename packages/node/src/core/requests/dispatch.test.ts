@@ -1,82 +1,48 @@
-import { nativeSuite as suite } from "@sealane/crypto/native";
-import { parseNodeId, seqno, utf8, view } from "@sealane/wire";
-import { parseJson, parseNodeState } from "@sealane/wire/api";
-import { FRAME_FORWARDED } from "@sealane/wire/messages";
-import { decodeReplies } from "@sealane/wire/session";
-import { describe, expect, it } from "vitest";
-import { recordsApp } from "../../app/records-app.js";
-import { genesisOf } from "../features/governance/genesis.js";
-import { Releases } from "../features/upgrades/releases.js";
-import { EntryReads } from "../log/entry-reads.js";
-import { ReplicatedLog } from "../log/replicated-log.js";
+import { parseNodeId, utf8, view } from "@sealane/wire";
+import { parseJson } from "@sealane/wire/api";
+import { encodeForwardedHeader, FRAME_FORWARDED } from "@sealane/wire/messages";
+import { decodeReplies, encodeCalls } from "@sealane/wire/session";
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { LoneCore } from "../../../test/lone-core.js";
 import { Peers } from "../peers/peers.js";
-import type { CoreConfig, Start } from "../state/config.js";
-import { SIGNING_DEFAULTS } from "../state/config.js";
-import { endorseNode, newServiceKeys, nodeIdOf } from "../state/identity.js";
-import { ClientRequests } from "./dispatch.js";
+import type { Start } from "../state/config.js";
 
 const peer = parseNodeId("ab".repeat(32));
-const keyPair = suite.generateKeyPair("P-256");
-const service = newServiceKeys(suite);
-const id = nodeIdOf(suite, keyPair.publicKey);
-const TIMEOUT_MS = 3_000;
+afterEach(() => void vi.restoreAllMocks());
 
-/** Records forwarded messages before they are encrypted. */
-class SentPeers extends Peers {
-  readonly sent: Uint8Array[] = [];
-
-  override sendEncrypted(_to: unknown, frameType: number, _header: unknown, plaintext: Uint8Array): boolean {
-    expect(frameType).toBe(FRAME_FORWARDED);
-    this.sent.push(plaintext);
-    return true;
-  }
-}
-
-class World {
-  readonly peers: SentPeers;
-  readonly requests: ClientRequests;
-  readonly log: ReplicatedLog;
+/** A node with a trusted peer. Their channel protects nothing. */
+class World extends LoneCore {
+  readonly #sent = vi.spyOn(Peers.prototype, "sendEncrypted").mockReturnValue(true);
 
   constructor(start: Start) {
-    const config: CoreConfig = {
-      ...{ suite, app: recordsApp, id, keyPair, service },
-      certificate: endorseNode(suite, service, { id, publicKey: keyPair.publicKey, hosts: [] }),
-      ledgerSecrets: [{ from: seqno(1), key: suite.randomBytes(32) }],
-      nodeAddress: "127.0.0.1:1",
-      apiAddress: "127.0.0.1:2",
-      start,
-      timing: { electionTimeoutMs: 5_000, heartbeatMs: 100, commitTimeoutMs: TIMEOUT_MS },
-      signing: SIGNING_DEFAULTS,
-      observe: false,
-    };
-    const log = new ReplicatedLog(config, 0);
-    this.log = log;
-    if (start.type === "new") log.append(genesisOf(config, start, log.store), 0);
-    this.peers = new SentPeers(config, log);
-    this.requests = new ClientRequests(
-      config,
-      { log, peers: this.peers, entryReads: new EntryReads(), releases: new Releases(config, log) },
-      () => parseNodeState({}),
-    );
+    super({}, start);
+    vi.spyOn(Peers.prototype, "has").mockReturnValue(true);
+    vi.spyOn(Peers.prototype, "standingOf").mockReturnValue("trusted");
+    this.settle();
   }
 
-  ask(requestId: number, path: string): void {
-    this.requests.handleRequest({ id: requestId, method: "GET", path, body: new Uint8Array(0) }, 0);
-  }
-
-  /** Another node in this node's view forwards requests, given as method, path and body. */
+  /** The peer forwards requests, given as method, path and body. */
   forwarded(requests: readonly (readonly [method: string, path: string, body?: string])[], behind = 0): void {
     const calls = requests.map(([method, path, body = ""], id) => ({
-      ...{ id, method, path, headers: {} },
+      id,
+      method,
+      path,
+      headers: {},
       body: utf8(body),
     }));
-    this.requests.handleCalls(peer, view(this.log.replica.view - behind), calls, 0);
-    this.requests.handleFlush(0);
+    const header = encodeForwardedHeader({ type: "calls", view: view(this.core.replication.view - behind) });
+    vi.spyOn(Peers.prototype, "open").mockReturnValue({
+      header,
+      plaintext: encodeCalls(calls),
+      rest: new Uint8Array(),
+    });
+    this.core.handleFrame(peer, FRAME_FORWARDED, header, 0);
+    this.turn();
   }
 
   /** The answers to the other node, as status or error code, for each record. */
   get records(): unknown[][] {
-    return this.peers.sent.map((record) =>
+    return this.#sent.mock.calls.map(([, , , record]) =>
       decodeReplies(record).map(({ status, body }) => Object(parseJson(body)).error?.code ?? status),
     );
   }
@@ -114,9 +80,9 @@ describe("a request that another node has forwarded", () => {
   it("has no effect if it comes from an earlier view", () => {
     const primary = new World({ type: "new", members: [] });
     const write = ["PUT", "/records/a?commit=async", '{"value":1}'] as const;
-    const before = primary.log.lastTxId;
+    const before = primary.core.replication.lastSeqno;
     primary.forwarded([write], 1);
-    expect([primary.records, primary.log.lastTxId]).toEqual([[["no-primary"]], before]);
+    expect([primary.records, primary.core.replication.lastSeqno]).toEqual([[["no-primary"]], before]);
     primary.forwarded([write]);
     expect(primary.records[1]).toEqual([200]);
   });

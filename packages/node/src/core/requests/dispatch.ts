@@ -3,17 +3,13 @@
  * or forwards it to the primary. Every request gets exactly one answer, at its deadline at the
  * latest.
  */
-import type { ServiceSigner } from "@sealane/ledger/append";
-import { type NodeId, parseTxId, type TxId, type View } from "@sealane/wire";
-import { type NetworkNode, type NodeState, parseJson, parseTxStatusResponse } from "@sealane/wire/api";
+import type { NodeId, TxId, View } from "@sealane/wire";
 import { CERTIFICATE_BYTES_MAX } from "@sealane/wire/channel";
 import type { Call, Headers, Reply } from "@sealane/wire/session";
-import type { Route } from "../../app/app.js";
-import { refuseBody } from "../../app/endpoint.js";
+import { type RoutedRequest, refuseBody } from "../../app/accept.js";
 import { malformed, RequestError } from "../../base/errors.js";
-import type { EventOutput, NodeEvent } from "../../base/events.js";
 import { refuseConditions } from "../../base/http.js";
-import { refuseLists, refuseUnknown } from "../../base/query.js";
+import { isSerializable, refuseLists, refuseUnknown } from "../../base/query.js";
 import {
   type Answering,
   type ClientRequest,
@@ -21,153 +17,85 @@ import {
   jsonAnswer,
   NO_CLIENT,
   type RespondOutput,
-  refusal,
 } from "../../base/request.js";
-import type { Way } from "../../base/rights.js";
-import { hasDotSegment, nameOf, parseTarget, Router } from "../../base/routing.js";
-import type { QueueState } from "../../base/vitals.js";
-import { IssuerFetches } from "../features/application/issuer-keys.js";
-import { JoinerEndpoint } from "../features/membership/joiner-endpoint.js";
-import { WaitingJoiners } from "../features/membership/waiting-joiners.js";
-import { Histories } from "../features/past/histories.js";
-import { changesQuery } from "../features/past/history-query.js";
-import { Receipts } from "../features/past/receipts.js";
-import type { Releases } from "../features/upgrades/releases.js";
-import type { EntryReads } from "../log/entry-reads.js";
-import type { LogOutput } from "../log/log-output.js";
-import type { ReplicatedLog } from "../log/replicated-log.js";
-import type { Peers } from "../peers/peers.js";
-import type { CoreConfig } from "../state/config.js";
-import { CallerKeys } from "./caller-keys.js";
+import { SERVICE_ROUTES, type Way } from "../../base/rights.js";
+import { hasDotSegment, nameOf, parseTarget, patternOf, Router } from "../../base/routing.js";
+import type { Feature, Handler, Listeners, Route, Waiting } from "../feature.js";
 import { CommitWaiters } from "./commit-waiters.js";
-import { Execution } from "./execution.js";
-import { Forwarder } from "./forwarder.js";
 import { Inspectors } from "./inspectors.js";
-import { type ReadWaiter, ReadWaiters } from "./read-waiters.js";
-import { type ServiceRoute, serviceRoutes } from "./service-routes.js";
+import type { NodeParts } from "./node-parts.js";
+import { Sessions } from "./sessions.js";
 import { primaryChanged, SIGNED_BODY_BYTES_MAX, SignedWrites } from "./signed-writes.js";
 import { Writes } from "./writes.js";
-
-/** A removed node answers only questions about itself, because its data is out of date. */
-const RETIRED = "This node was removed from its service. Send this request to another node.";
 
 const WRONG_WAY: Readonly<Record<Way, string>> = {
   client: "Only the nodes of the service send this request to each other.",
   web: "The port for web pages does not take this request. Send it to the port for clients.",
   forwarded: "A backup may not forward this request. Send it to this node directly.",
 };
-
-/** Without this, a client could wait for ever at a node that is cut off. */
-const HEARS_NO_NEWS = new RequestError(
-  "no-quorum",
-  "This node knows no primary, so it does not hear what is committed. Watch at another node.",
-);
-
+/** A removed node answers only questions about itself, because its data is out of date. */
+const RETIRED = "This node was removed from its service. Send this request to another node.";
 /** The client would resolve the new address, and arrive at another endpoint. */
 const NO_REDIRECT =
   'A path with "." or ".." as a part, or with a backslash, cannot be redirected. Send it to the primary.';
-
+const LARGE_CERTIFICATE = `The client certificate has more than ${CERTIFICATE_BYTES_MAX} bytes. Use a smaller one.`;
 const NO_HEADERS: Headers = {};
-const NO_BODY = new Uint8Array();
 
-/** What the service signs in a receipt in COSE form. */
-const SIGNATURE_SUBJECT = "sealane/ledger/signature";
-
-export interface RequestParts {
-  readonly log: ReplicatedLog;
-  readonly peers: Peers;
-  readonly entryReads: EntryReads;
-  readonly releases: Releases;
-}
-
-export class ClientRequests {
-  readonly #config: CoreConfig;
-  readonly #log: ReplicatedLog;
-  readonly #router: Router<ServiceRoute | Route>;
+export class Dispatch implements Feature {
+  readonly sessions: Sessions;
+  readonly waiting: readonly Waiting[];
+  readonly #parts: NodeParts<RespondOutput>;
+  readonly #router: Router<Route>;
+  readonly #inspectors: Inspectors;
   readonly #commits = new CommitWaiters();
-  readonly #reads = new ReadWaiters();
-  readonly #execution: Execution;
   readonly #writes: Writes;
   readonly #signedWrites = new SignedWrites();
-  readonly #forwarder: Forwarder;
-  readonly #receipts: Receipts;
-  readonly #histories: Histories;
-  readonly #joiners: JoinerEndpoint;
-  /** The parts in which requests wait. */
-  readonly #parts: readonly { readonly waitUntilMs: number; handleTick(nowMs: number): void }[];
-  readonly #waitingJoiners = new WaitingJoiners();
-  readonly #callers: CallerKeys;
-  readonly #inspectors: Inspectors;
-  readonly issuers: IssuerFetches;
-  readonly #outputs: (RespondOutput | EventOutput)[] = [];
-  /** Undefined when nobody observes the node. */
-  readonly #observe: ((event: NodeEvent) => void) | undefined;
+  /** The parts of the features in which requests may wait. */
+  readonly #holders: readonly Waiting[];
 
-  constructor(
-    config: CoreConfig,
-    { log, peers, entryReads, releases }: RequestParts,
-    state: (nowMs: number) => NodeState,
-  ) {
-    this.#config = config;
-    this.#observe = config.observe ? (event) => this.#outputs.push({ type: "event", event }) : undefined;
-    this.#log = log;
-    this.#callers = new CallerKeys(config.suite);
-    const observe = (event: NodeEvent): void => this.#observe?.(event);
-    const issuers = new IssuerFetches(config.fetchesKeys === true ? config.app.issuers : [], {
-      log,
-      askPrimary: (body, answer, nowMs) => this.askPrimary("PUT", "/node/issuer", body, answer, nowMs),
-    });
-    this.issuers = issuers;
-    this.#execution = new Execution(config, { log, reads: this.#reads, issuers, observe });
-    this.#inspectors = new Inspectors(config, { log, callers: this.#callers, execution: this.#execution });
-    this.#writes = new Writes(log, this.#commits, this.#execution, config);
-    this.#forwarder = new Forwarder(config, { log, peers }, this.#observe);
-    this.#receipts = new Receipts(log, entryReads);
-    this.#histories = new Histories(log, entryReads);
-    this.#parts = [this.#commits, this.#reads, this.#receipts, this.#histories, this.#forwarder];
-    this.#joiners = new JoinerEndpoint(config, {
-      log,
-      entryReads,
-      callers: this.#callers,
-      waiting: this.#waitingJoiners,
-      observe,
-    });
-    this.#router = new Router([
-      ...serviceRoutes(config, log, { joiners: this.#waitingJoiners, peers, releases, issuers, state }),
-      ...config.app.routes,
-    ]);
+  constructor(parts: NodeParts<RespondOutput>, features: readonly Feature[]) {
+    this.#parts = parts;
+    this.#router = routerOf(features);
+    this.#inspectors = new Inspectors(parts);
+    this.#writes = new Writes(parts, this.#commits);
+    this.#holders = features.flatMap(({ waiting = [] }) => waiting);
+    this.sessions = new Sessions(this, parts.outputs);
+    this.waiting = [this.sessions, this.#commits, this.#signedWrites, parts.forwarder];
   }
 
-  pollOutput(): RespondOutput | EventOutput | undefined {
-    return this.#outputs.shift();
-  }
+  readonly on: Listeners = {
+    request: ({ request }, nowMs) => this.handleRequest(request, this.#responding(request.id), nowMs),
+    gone: ({ id }) => void this.handleGone(id),
+    "session-opened": (input, nowMs) => this.sessions.handle(input, nowMs),
+    "session-message": (input, nowMs) => this.sessions.handle(input, nowMs),
+    "session-blocked": (input, nowMs) => this.sessions.handle(input, nowMs),
+    "session-closed": (input, nowMs) => this.sessions.handle(input, nowMs),
+    commit: ({ seqno }) => this.#commits.handleCommit(seqno, (txId) => this.#parts.log.replica.status(txId)),
+    "rolled-back": ({ to, signedTo }) => this.#commits.handleRollback(to, signedTo),
+    role: () => {
+      const { forwarder, log } = this.#parts;
+      forwarder.handleView(log.replica.view);
+      if (log.standing.isRetired) this.#end();
+    },
+    stop: () => {
+      this.#end();
+      this.#parts.outputs.later(() => this.sessions.handleEnd());
+    },
+    flush: (_, nowMs) => {
+      const { config, forwarder, log } = this.#parts;
+      this.sessions.handleFlush(nowMs);
+      this.#signedWrites.handleFlush(log.standing.role === "primary" ? log.replica.view : undefined, nowMs);
+      for (const { request, answer } of forwarder.takeOwn()) {
+        guard(answer, () => this.#dispatch(request, answer, nowMs, config.id));
+      }
+      forwarder.handleFlush(nowMs);
+    },
+  };
 
-  /**
-   * Returns the recorded nodes. The primary adds those that ask to join, because only it knows
-   * them.
-   */
-  withJoiners(recorded: readonly NetworkNode[]): readonly NetworkNode[] {
-    return this.#log.standing.role === "primary" ? this.#waitingJoiners.shownWith(recorded) : recorded;
-  }
-
-  get queues(): readonly QueueState[] {
-    const { queues } = this.#forwarder;
-    const parts = [this.#commits, this.#reads, this.#signedWrites, this.#receipts, this.#histories];
-    return [...parts.map(({ queue }) => queue), ...queues];
-  }
-
-  get waitUntilMs(): number {
-    return Math.min(this.#signedWrites.waitUntilMs, ...this.#parts.map((part) => part.waitUntilMs));
-  }
-
-  handleRequest(request: ClientRequest, nowMs: number): void {
-    const answer = this.#answering(request.id);
-    guard(answer, () => this.#dispatch(request, answer, nowMs));
-  }
-
-  /** The result can wait for long. It must not keep the request's body in memory. */
-  #answering(id: number): Answering {
-    return (given) => this.#outputs.push({ type: "respond", id, ...given });
+  /** Takes a request of a client of this node. */
+  handleRequest(request: ClientRequest, answer: Answering, nowMs: number): void {
+    const observed = this.#observed(request.id, answer);
+    guard(observed, () => this.#dispatch(request, observed, nowMs));
   }
 
   /**
@@ -175,40 +103,7 @@ export class ClientRequests {
    * @returns whether the request has ended. Otherwise its answer still comes.
    */
   handleGone(id: number): boolean {
-    return this.#histories.handleGone(id);
-  }
-
-  /** Call this once in each turn, before the entries of the turn are sent. */
-  handleFlush(nowMs: number): void {
-    this.#histories.handleFlush();
-    const { standing, replica } = this.#log;
-    this.#signedWrites.handleFlush(standing.role === "primary" ? replica.view : undefined, nowMs);
-    for (const { request, answer } of this.#forwarder.takeOwn()) {
-      guard(answer, () => this.#dispatch(request, answer, nowMs, this.#config.id));
-    }
-    this.#forwarder.handleFlush(nowMs);
-  }
-
-  /**
-   * Sends the answers to requests that other nodes have forwarded. Those nodes give up all such
-   * requests when they hear of a new view.
-   */
-  sendReplies(nowMs: number): void {
-    this.#forwarder.sendReplies(nowMs);
-  }
-
-  /**
-   * Gets a receipt for the node itself.
-   * @param done - Called once with the receipt as JSON in UTF-8; with undefined when there is none.
-   */
-  askReceipt(txId: TxId, nowMs: number, done: (receipt: Uint8Array | undefined) => void): void {
-    const answer: Answering = ({ status, body }) => done(status === 200 ? body : undefined);
-    guard(answer, () => this.#receipts.handleRequest(txId, undefined, answer, this.#deadlineMs(nowMs)));
-  }
-
-  /** Sends a request of this node to the primary. */
-  askPrimary(method: string, path: string, body: Uint8Array, answer: Answering, nowMs: number): void {
-    guard(answer, () => this.#forwarder.forward({ id: NO_CLIENT, method, path, body }, answer, nowMs));
+    return this.#holders.some((part) => part.handleGone?.(id));
   }
 
   /**
@@ -217,55 +112,40 @@ export class ClientRequests {
    * outcome of their writes is unknown. So writes from an earlier view must not take effect later.
    */
   handleCalls(from: NodeId, view: View, calls: readonly Call[], nowMs: number): void {
+    const { forwarder, log } = this.#parts;
     for (const call of calls) {
       const received = { from, callId: call.id };
-      const answer: Answering = (given) => this.#forwarder.respond(received, given);
+      const answer: Answering = (given) => forwarder.respond(received, given);
       guard(answer, () => {
-        if (view !== this.#log.replica.view) throw primaryChanged();
-        const executed = (txId: TxId): void => this.#forwarder.noteExecuted(received, txId);
+        if (view !== log.replica.view) throw primaryChanged();
+        const executed = (txId: TxId): void => forwarder.noteExecuted(received, txId);
         this.#dispatch({ ...call, id: NO_CLIENT }, answer, nowMs, from, executed);
       });
     }
   }
 
   handleReplies(from: NodeId, replies: readonly Reply[]): void {
-    this.#forwarder.handleReplies(from, replies);
+    this.#parts.forwarder.handleReplies(from, replies);
   }
 
-  /** Answers the requests that waited for this decision of the log. */
-  handleLogOutput(output: LogOutput): void {
-    switch (output.type) {
-      case "commit":
-        this.#commits.handleCommit(output.seqno, (txId) => this.#log.replica.status(txId));
-        this.#reads.handleCommit(output.seqno);
-        this.#receipts.handleCommit();
-        this.#histories.handleCommit();
-        break;
-      case "rolled-back":
-        this.#commits.handleRollback(output.to, output.signedTo);
-        break;
-      case "read-ready":
-        this.#reads.handleReady(output.token);
-        break;
-      case "read-refused":
-        this.#reads.handleRefused(output.token, output.reason);
-        break;
-      case "role":
-        this.#forwarder.handleView(this.#log.replica.view);
-        this.issuers.handleRole();
-        break;
-    }
+  /** These two callbacks can wait for long. They must not keep the request's body in memory. */
+  #responding(id: number): Answering {
+    return (given) => this.#parts.outputs.push({ type: "respond", id, ...given });
   }
 
-  handleTick(nowMs: number): void {
-    this.#waitingJoiners.handleTick(nowMs);
-    for (const part of this.#parts) part.handleTick(nowMs);
+  #observed(id: number, answer: Answering): Answering {
+    const { observe } = this.#parts.outputs;
+    if (observe === undefined) return answer;
+    return (given) => {
+      observe({ type: "answered", id, status: given.status });
+      answer(given);
+    };
   }
 
   /** This node stops or was removed. It will not learn whether the open writes commit. */
-  handleEnd(): void {
+  #end(): void {
     this.#commits.handleEnd();
-    this.#forwarder.handleEnd();
+    this.#parts.forwarder.handleEnd();
   }
 
   /**
@@ -280,173 +160,70 @@ export class ClientRequests {
     from?: NodeId,
     executed: (txId: TxId) => void = () => {},
   ): void {
-    const { path, query: asked, lists } = parseTarget(request.path);
-    const query = request.from === undefined ? asked : { ...asked, from: `${request.from}` };
-    const { route, params } = this.#router.find(request.method, path);
-    const { right } = route;
-    const { headers = NO_HEADERS, body, callerCertificate } = request;
-    if (from === undefined) {
-      this.#observe?.({
-        ...{ type: "asked", id: request.id, route: nameOf(route), path, atMs: nowMs },
-        ...(headers.tracestate !== undefined && { tracestate: headers.tracestate }),
-        ...(headers.traceparent !== undefined && { traceparent: headers.traceparent }),
-      });
-    }
-    const way = from === undefined ? (request.way ?? "client") : "forwarded";
-    if (!right.ways.includes(way)) throw new RequestError("forbidden", WRONG_WAY[way]);
-    if (this.#log.standing.isRetired && route.type !== "service") throw new RequestError("retired", RETIRED);
-    if ((callerCertificate?.length ?? 0) > CERTIFICATE_BYTES_MAX) {
-      throw new RequestError(
-        "too-large",
-        `The client certificate has more than ${CERTIFICATE_BYTES_MAX} bytes. Use a smaller one.`,
-      );
-    }
-    const node = right.sender === "node" ? (from ?? this.#nodeWith(callerCertificate)) : undefined;
-    const target = `${request.method} ${request.path}`;
-    const input = { target, params, query, lists, headers, body, callerCertificate, node };
-    const { description } = route;
-    if (lists !== undefined) refuseLists(lists, description?.query !== undefined);
-    if (route.parameters !== undefined) refuseUnknown(asked, route.parameters);
-    refuseConditions(request.method, headers, description?.isConditional === true);
-    const requireInspector = (): void => {
-      if (right.sender === "inspector") this.#inspectors.require(input, path, nowMs);
+    const { config, execution, forwarder, log } = this.#parts;
+    const { route, input, path } = this.#route(request, from);
+    const requireRight = (): void => {
+      if (route.right.sender === "inspector") this.#inspectors.require(input, path, nowMs);
     };
-    requireInspector();
-    const toPrimary = (): void => {
+    requireRight();
+    if (route.type === "read") refuseBody(input.body); // now, because a read that waits would keep it
+    if (route.type === "local") answer(jsonAnswer(200, route.run(input, nowMs)));
+    else if (route.type === "later") {
+      route.run(input, { id: request.id, remoteAddress: request.remoteAddress, answer, requireRight }, nowMs);
+    } else if (route.type === "read" && isSerializable(input.query)) execution.read(route, input, answer, nowMs);
+    else if (log.standing.role !== "primary") {
       if (from !== undefined) throw primaryChanged();
       // The primary cannot check what a client proved to this node in TLS. So this node forwards
       // only its own requests and those without a client certificate.
-      const mayForward = right.sender === "node" ? node === this.#config.id : callerCertificate === undefined;
-      if (mayForward) this.#forwarder.forward(request, answer, nowMs);
+      const mayForward = route.right.sender === "node" ? input.node === config.id : !input.callerCertificate;
+      if (mayForward) forwarder.forward(request, answer, nowMs);
       else if (hasDotSegment(path)) throw malformed(NO_REDIRECT);
-      else answer(this.#forwarder.redirect(request.path));
-    };
-    switch (route.type) {
-      case "service":
-        answer(jsonAnswer(200, route.run(input, nowMs)));
-        break;
-      case "read":
-        refuseBody(body); // now, because a read that waits would keep it in memory
-        if (isSerializable(query.consistency)) this.#execution.read(route, input, answer, nowMs);
-        else if (this.#log.standing.role === "primary") this.#execution.readNewest(route, input, answer, nowMs);
-        else toPrimary();
-        break;
-      case "join":
-        this.#joiners.handleRequest(input, request.remoteAddress, answer, nowMs);
-        break;
-      case "receipt":
-        this.#receipts.handleRequest(
-          parseTxId(params.txId ?? ""),
-          this.#signerOf(query.form, nowMs),
-          answer,
-          this.#deadlineMs(nowMs),
-        );
-        break;
-      case "entry":
-      case "entries":
-      case "history": {
-        const { id, remoteAddress } = request;
-        const ask = (): void => {
-          const question =
-            route.type === "history"
-              ? changesQuery(this.#execution.historyOf(route, input, nowMs), query)
-              : route.run(input);
-          if (question.watchedFrom !== undefined && this.#log.replica.primary === undefined) throw HEARS_NO_NEWS;
-          const askedAt = this.#log.replica.commitSeqno;
-          // A page can wait for later entries. Its reader may have lost the right meanwhile.
-          const answerIfAllowed: Answering = (page) =>
-            guard(answer, () => {
-              if (page.status === 200 && this.#log.replica.commitSeqno > askedAt) {
-                if (route.type === "history") this.#execution.historyOf(route, input, nowMs);
-                else requireInspector();
-              }
-              answer(page);
-            });
-          this.#histories.handleRequest(id, question, answerIfAllowed, this.#deadlineMs(nowMs), remoteAddress);
-        };
-        const endsNow = route.type !== "entry" && query.to === undefined && query.watch !== "true";
-        if (isSerializable(query.consistency) || !endsNow) ask();
-        else {
-          refuseBody(body); // as for a read
-          this.#whenNewest(ask, answer, nowMs);
-        }
-        break;
-      }
-      case "write":
-        if (this.#log.standing.role === "primary") {
-          const listener = { answer, executed };
-          if (right.cost === "signature") {
-            // A copy, because the body of a call would keep the whole message in memory.
-            const kept = { ...input, body: body.slice(0, SIGNED_BODY_BYTES_MAX + 1) };
-            const begin = (atMs: number) => this.#writes.write(route, kept, listener, atMs);
-            this.#signedWrites.add({ view: this.#log.replica.view, answer, begin }, body.length, nowMs);
-          } else this.#writes.write(route, input, listener, nowMs);
-        } else toPrimary();
-        break;
-      default:
-        route satisfies never;
+      else answer(forwarder.redirect(request.path));
+    } else if (route.type === "read") execution.readNewest(route, input, answer, nowMs);
+    else if (route.right.cost !== "signature") this.#writes.write(route, input, { answer, executed }, nowMs);
+    else {
+      // A copy, because the body of a call would keep the whole message in memory.
+      const kept = { ...input, body: input.body.slice(0, SIGNED_BODY_BYTES_MAX + 1) };
+      const begin = (atMs: number) => this.#writes.write(route, kept, { answer, executed }, atMs);
+      this.#signedWrites.add({ view: log.replica.view, answer, begin }, input.body.length, nowMs);
     }
   }
 
-  /**
-   * Calls `ready` once this node has committed every write that was answered before now. Only the
-   * primary knows them, and only while it leads. So a backup asks it for its last committed
-   * transaction, and waits for the commit of that one. etcd calls this ReadIndex.
-   */
-  #whenNewest(ready: () => void, answer: Answering, nowMs: number): void {
-    const waiter: ReadWaiter = {
-      deadlineMs: this.#deadlineMs(nowMs),
-      ready: () => guard(answer, ready),
-      refuse: (error) => answer(refusal(error)),
-    };
-    if (this.#log.standing.role === "primary") {
-      this.#log.read(this.#reads.add(waiter), nowMs);
-      return;
+  /** Finds the route, and refuses what does not fit it. @throws RequestError. */
+  #route(request: ClientRequest, from: NodeId | undefined): { route: Route; input: RoutedRequest; path: string } {
+    const { callers, log, outputs } = this.#parts;
+    const { id, method, headers = NO_HEADERS, body, callerCertificate } = request;
+    const { path, query: asked, lists } = parseTarget(request.path);
+    const { route, params } = this.#router.find(method, path);
+    const { right, description, parameters } = route;
+    if (from === undefined) {
+      const { traceparent, tracestate } = headers;
+      const trace = traceparent === undefined ? undefined : { traceparent, ...(tracestate && { tracestate }) };
+      outputs.observe?.({ type: "asked", id, route: nameOf(route), path, ...trace });
     }
-    const handleNewest: Answering = (given) => {
-      // A primary of the release before this one does not know the question. Such a release answers
-      // from its own commit.
-      if (given.status === 404) waiter.ready();
-      else if (given.status !== 200) answer(given);
-      else {
-        const { txId } = parseTxStatusResponse(parseJson(given.body));
-        this.#reads.addBehind(parseTxId(txId).seqno, waiter);
-        this.#reads.handleCommit(this.#log.replica.commitSeqno);
-      }
-    };
-    this.askPrimary("GET", "/node/commit", NO_BODY, (given) => guard(answer, () => handleNewest(given)), nowMs);
-  }
-
-  /** Who signs a receipt in this form. A receipt in JSON has the signature of a node. */
-  #signerOf(form = "json", nowMs: number): ServiceSigner | undefined {
-    if (form === "json") return undefined;
-    if (form !== "cose") throw malformed('The parameter "form" must be "json" or "cose".');
-    const { keyPair, id: issuer } = this.#log.committedService;
-    const issuedAt = Math.floor(this.#log.timeOfDay.at(nowMs) / 1_000);
-    return { keyPair, issuer, subject: SIGNATURE_SUBJECT, issuedAt };
-  }
-
-  idOf(certificate: Uint8Array | undefined): NodeId | undefined {
-    try {
-      return this.#nodeWith(certificate);
-    } catch {
-      return undefined; // Callers may have keys of any kind.
-    }
-  }
-
-  #deadlineMs(nowMs: number): number {
-    return nowMs + this.#config.timing.commitTimeoutMs;
-  }
-
-  /** The node whose key the client holds, as TLS has proven. */
-  #nodeWith(certificate: Uint8Array | undefined): NodeId | undefined {
-    return certificate === undefined ? undefined : this.#callers.of(certificate).id;
+    const way = from === undefined ? (request.way ?? "client") : "forwarded";
+    if (!right.ways.includes(way)) throw new RequestError("forbidden", WRONG_WAY[way]);
+    if (log.standing.isRetired && route.type !== "local") throw new RequestError("retired", RETIRED);
+    if ((callerCertificate?.length ?? 0) > CERTIFICATE_BYTES_MAX)
+      throw new RequestError("too-large", LARGE_CERTIFICATE);
+    if (lists !== undefined) refuseLists(lists, description?.query !== undefined);
+    if (parameters !== undefined) refuseUnknown(asked, parameters);
+    refuseConditions(method, headers, description?.isConditional === true);
+    const node =
+      right.sender === "node" ? (from ?? (callerCertificate && callers.of(callerCertificate).id)) : undefined;
+    const query = request.from === undefined ? asked : { ...asked, from: `${request.from}` };
+    const target = `${method} ${request.path}`;
+    return { route, path, input: { target, params, query, lists, headers, body, callerCertificate, node } };
   }
 }
 
-/** Reads `?consistency=`. As in etcd, a read is linearizable unless it asks for less. */
-function isSerializable(consistency = "linearizable"): boolean {
-  if (consistency === "serializable") return true;
-  if (consistency === "linearizable") return false;
-  throw malformed('The parameter "consistency" must be "linearizable" or "serializable".');
+/** Makes one route for each row of the table of rights, so the node serves nothing without one. */
+function routerOf(features: readonly Feature[]): Router<Route> {
+  const handlers = new Map<string, Handler>(features.flatMap(({ routes = {} }) => Object.entries(routes)));
+  const routes = Object.entries(SERVICE_ROUTES).map(([name, right]): Route => {
+    const handler = handlers.get(name);
+    if (handler === undefined) throw new TypeError(`no feature answers ${name}`);
+    return { ...patternOf(name), right, parameters: [], ...handler };
+  });
+  return new Router([...routes, ...features.flatMap(({ endpoints = [] }) => endpoints)]);
 }

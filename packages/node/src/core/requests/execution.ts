@@ -6,49 +6,47 @@
  * that this state is the newest.
  */
 import type { Reader } from "@sealane/kv";
-import { ERROR_MESSAGE_CHARS_MAX } from "@sealane/wire/api";
+import { parseTxId } from "@sealane/wire";
+import { ERROR_MESSAGE_CHARS_MAX, parseErrorAnswer, parseJson, parseTxStatusResponse } from "@sealane/wire/api";
+import type { Circumstances, RoutedRequest } from "../../app/accept.js";
 import type { GuardedRoute, HistoryRoute } from "../../app/app.js";
 import { type Caller, identify, type Rule, requireAllowed } from "../../app/callers.js";
-import {
-  type Circumstances,
-  type KeyHistory,
-  type MapHistory,
-  type ReadEndpoint,
-  type RoutedRequest,
-  withDetails,
-} from "../../app/endpoint.js";
+import type { KeyHistory, MapHistory, ReadEndpoint } from "../../app/endpoint.js";
 import { unknownIssuer } from "../../app/jwt.js";
 import { ApplicationFit, type Fit } from "../../app/migrations.js";
 import { Random } from "../../app/random.js";
+import { withDetails } from "../../app/reply.js";
 import { failureText, RequestError, toRequestError } from "../../base/errors.js";
-import type { NodeEvent } from "../../base/events.js";
+import type { Outputs } from "../../base/outputs.js";
 import { type Answer, type Answering, guard, jsonAnswer, refusal } from "../../base/request.js";
 import { nameOf } from "../../base/routing.js";
-import type { IssuerFetches } from "../features/application/issuer-keys.js";
+import type { CoreConfig } from "../config.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
-import type { CoreConfig } from "../state/config.js";
-import type { ReadWaiter, ReadWaiters } from "./read-waiters.js";
-
-export type ExecutionConfig = Pick<CoreConfig, "app" | "suite" | "timing" | "development" | "tokens">;
+import type { Machine } from "../state/machine.js";
+import type { Forwarder } from "./forwarder.js";
+import { type ReadWaiter, ReadWaiters } from "./read-waiters.js";
 
 export interface ExecutionParts {
+  readonly config: CoreConfig;
+  readonly outputs: Outputs;
+  readonly machine: Machine;
   readonly log: ReplicatedLog;
-  readonly reads: ReadWaiters;
-  readonly issuers: IssuerFetches;
-  readonly observe: (event: NodeEvent) => void;
+  readonly forwarder: Forwarder;
+  readonly issuers: {
+    handleUnknownKey(issuer: string, kid: string | undefined, nowMs: number): RequestError | undefined;
+  };
 }
 
 export class Execution {
-  readonly #config: ExecutionConfig;
+  readonly waiters = new ReadWaiters();
   readonly #parts: ExecutionParts;
   readonly #random: Random;
   readonly #fit: ApplicationFit;
 
-  constructor(config: ExecutionConfig, parts: ExecutionParts) {
-    this.#config = config;
+  constructor(parts: ExecutionParts) {
     this.#parts = parts;
-    this.#random = new Random(config.suite);
-    this.#fit = new ApplicationFit(config.app);
+    this.#random = new Random(parts.config.suite);
+    this.#fit = new ApplicationFit(parts.config.app);
   }
 
   /** Reads what this node knows to be committed. Other nodes may know of newer commits. */
@@ -66,7 +64,7 @@ export class Execution {
       const given = jsonAnswer(details.status ?? 200, body);
       return details.headers === undefined ? given : { ...given, headers: details.headers };
     };
-    answer(this.orExplain(route, nowMs, run));
+    answer(this.orExplain(route, run));
   }
 
   /** Reads on the primary. The read sees every write that was answered before it began. */
@@ -83,19 +81,17 @@ export class Execution {
   /** What a client asks for the history of. */
   historyOf(route: HistoryRoute, request: RoutedRequest, nowMs: number): KeyHistory | MapHistory {
     const state = this.#parts.log.store.read("committed");
-    return this.orExplain(route, nowMs, () =>
-      route.run(state, request, this.circumstances(route, state, request, nowMs)),
-    );
+    return this.orExplain(route, () => route.run(state, request, this.circumstances(route, state, request, nowMs)));
   }
 
   /** @param isOpen - Whether the request may do without a caller. */
   #identify(state: Reader, request: RoutedRequest, isOpen: boolean, nowMs: number): Caller | undefined {
-    const { app, suite, tokens } = this.#config;
-    const { log, issuers } = this.#parts;
+    const { app, suite, tokens } = this.#parts.config;
+    const { machine, issuers } = this.#parts;
     const unknownKey = (issuer: string, kid: string | undefined) => issuers.handleUnknownKey(issuer, kid, nowMs);
     const caller = identify(app.authenticate, request, {
       state,
-      now: log.timeOfDay.at(nowMs),
+      now: machine.timeOfDay(nowMs),
       suite,
       tokens,
       unknownKey,
@@ -117,37 +113,57 @@ export class Execution {
    * does not fit the data.
    */
   circumstances(route: GuardedRoute, state: Reader, request: RoutedRequest, nowMs: number): Circumstances {
-    const now = this.#parts.log.timeOfDay.at(nowMs);
+    const now = this.#parts.machine.timeOfDay(nowMs);
     const fit = route.right.sender === "user" ? this.#fit.in(state) : "fits";
     if (fit !== "fits") throw unfit(fit);
     const isOpen = route.description?.isOpen ?? true;
     const caller = route.right.sender === "user" ? this.#identify(state, request, isOpen, nowMs) : undefined;
-    return { caller, now, random: this.#random, suite: this.#config.suite };
+    return { caller, now, random: this.#random, suite: this.#parts.config.suite };
   }
 
   /**
    * Tells the operator why the application failed. In production, clients see nothing of it, but in
    * development they do.
    */
-  orExplain<T>(route: GuardedRoute, nowMs: number, run: () => T): T {
+  orExplain<T>(route: GuardedRoute, run: () => T): T {
     try {
       return run();
     } catch (error) {
       if (toRequestError(error).code !== "internal") throw error;
       const [what, why] = [nameOf(route), failureText(error)];
-      this.#parts.observe({ type: "application-failed", what, why, atMs: nowMs });
-      if (!this.#config.development) throw error;
+      this.#parts.outputs.observe?.({ type: "application-failed", what, why });
+      if (!this.#parts.config.development) throw error;
       throw new RequestError("internal", `${what} failed. ${why}`.slice(0, ERROR_MESSAGE_CHARS_MAX));
     }
   }
 
   /**
-   * Calls `ready` once the primary has confirmed that no newer state is committed elsewhere.
+   * Calls `ready` once this node has committed every write that was answered before now. Only the
+   * primary knows them, and only while it leads. So a backup asks it for its last committed
+   * transaction, and waits for the commit of that one. etcd calls this ReadIndex.
    * @throws RequestError `overloaded`.
    */
   whenNewest({ ready, refuse }: Omit<ReadWaiter, "deadlineMs">, nowMs: number): void {
-    const deadlineMs = nowMs + this.#config.timing.commitTimeoutMs;
-    this.#parts.log.read(this.#parts.reads.add({ deadlineMs, ready, refuse }), nowMs);
+    const { config, log, forwarder } = this.#parts;
+    const waiter = { deadlineMs: nowMs + config.timing.commitTimeoutMs, ready, refuse };
+    if (log.standing.role === "primary") {
+      log.read(this.waiters.add(waiter), nowMs);
+      return;
+    }
+    forwarder.ask("GET /node/commit", undefined, nowMs, ({ status, body }) => {
+      // A primary from before this route existed leaves a backup with its own commit.
+      if (status === 404) return ready();
+      try {
+        if (status !== 200) {
+          const { code, message } = parseErrorAnswer(parseJson(body)).error;
+          throw new RequestError(code, message);
+        }
+        this.waiters.addBehind(parseTxId(parseTxStatusResponse(parseJson(body)).txId).seqno, waiter);
+        this.waiters.handleCommit(log.replica.commitSeqno);
+      } catch (error) {
+        refuse(toRequestError(error));
+      }
+    });
   }
 }
 

@@ -12,12 +12,22 @@ import { Reader } from "@sealane/wire/codec";
 import { encodeForwardedHeader, type ForwardedHeader, FRAME_FORWARDED } from "@sealane/wire/messages";
 import { type Call, checkCall, encodeCalls, encodeReplies, listsOf, type Reply } from "@sealane/wire/session";
 import { malformed, overloaded, RequestError, undecided } from "../../base/errors.js";
-import { forwardedEvent, type NodeEvent } from "../../base/events.js";
-import { type Answer, type Answering, type ClientRequest, jsonAnswer, refusal } from "../../base/request.js";
+import { forwardedEvent } from "../../base/events.js";
+import type { Outputs } from "../../base/outputs.js";
+import {
+  type Answer,
+  type Answering,
+  type ClientRequest,
+  guard,
+  jsonAnswer,
+  NO_CLIENT,
+  refusal,
+} from "../../base/request.js";
+import type { SERVICE_ROUTES } from "../../base/rights.js";
 import type { QueueState } from "../../base/vitals.js";
+import type { CoreConfig } from "../config.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Peers } from "../peers/peers.js";
-import type { CoreConfig } from "../state/config.js";
 import { nodeInfos } from "../state/tables.js";
 import { OpenRequests } from "./open-requests.js";
 import { READ_AGAIN } from "./read-waiters.js";
@@ -86,7 +96,7 @@ export class Forwarder {
   readonly #config: ForwarderConfig;
   readonly #log: ForwarderParts["log"];
   readonly #peers: ForwarderParts["peers"];
-  readonly #observe: ((event: NodeEvent) => void) | undefined;
+  readonly #observe: Outputs["observe"];
   /** By call id, oldest first, so their views ascend. */
   readonly #sent: OpenRequests<SentCall>;
   /** Requests that wait for the end of the turn, and for a live primary. */
@@ -96,7 +106,7 @@ export class Forwarder {
   /** On the primary: the replies of this turn, by the backup that gets them. */
   readonly #replies = new Map<NodeId, Reply[]>();
 
-  constructor(config: ForwarderConfig, { log, peers }: ForwarderParts, observe?: (event: NodeEvent) => void) {
+  constructor(config: ForwarderConfig, { log, peers }: ForwarderParts, observe?: Outputs["observe"]) {
     this.#config = config;
     this.#log = log;
     this.#peers = peers;
@@ -105,7 +115,7 @@ export class Forwarder {
     this.#sent = new OpenRequests(new Reader(config.suite.randomBytes(4)).u32() * FORWARDED_MAX);
   }
 
-  get queues(): readonly QueueState[] {
+  get queue(): readonly QueueState[] {
     return [
       { name: "forwarded", length: this.#sent.size + this.#waiting.size, limit: FORWARDED_MAX },
       { name: "forwarded_bytes", length: this.#waitingBytes, limit: WAITING_BYTES_MAX },
@@ -140,9 +150,16 @@ export class Forwarder {
     this.#waiting.add({ request: { ...request, body }, answer, deadlineMs });
   }
 
+  /** Sends a request of this node itself to the primary. @param body - JSON, if there is one. */
+  ask(route: keyof typeof SERVICE_ROUTES, body: object | undefined, nowMs: number, answer: Answering): void {
+    const [method = "", path = ""] = route.split(" ");
+    const request = { id: NO_CLIENT, method, path, body: utf8(JSON.stringify(body) ?? "") };
+    guard(answer, () => this.forward(request, answer, nowMs));
+  }
+
   /**
    * Redirects a client to the primary, which must check the client's certificate itself
-   * (decision 0030).
+   * (docs/design.md#callers-and-rights).
    * @param path - With the query.
    */
   redirect(path: string): Answer {
@@ -273,7 +290,7 @@ export class Forwarder {
   #send(to: NodeId, type: ForwardedHeader["type"], count: number, body: Uint8Array, nowMs: number): boolean {
     const header = encodeForwardedHeader({ type, view: this.#log.replica.view });
     const sent = this.#peers.sendEncrypted(to, FRAME_FORWARDED, header, body, nowMs);
-    if (sent) this.#observe?.(forwardedEvent(to, "sent", type, count, body.length, nowMs));
+    if (sent) this.#observe?.(forwardedEvent(to, "sent", type, count, body.length));
     return sent;
   }
 }

@@ -11,7 +11,8 @@ import {
   WATCH_REPLIES_MAX,
 } from "@sealane/wire/session";
 import { describe, expect, it } from "vitest";
-import { type Answer, BODY_BYTES_MAX, type ClientRequest, jsonAnswer } from "../../base/request.js";
+import { OutputQueue } from "../../base/outputs.js";
+import { type Answer, type Answering, BODY_BYTES_MAX, type ClientRequest, jsonAnswer } from "../../base/request.js";
 import { TURN_CALLS_MAX } from "./call-queue.js";
 import { CALL_BYTES_MAX, type SessionOutput, Sessions, UNREAD_BYTES_MAX, WATCH_SILENCE_MS } from "./sessions.js";
 
@@ -23,13 +24,21 @@ class World {
   readonly gone: number[] = [];
   /** Requests that end when their client goes away. */
   readonly droppable = new Set<number>();
-  readonly sessions = new Sessions({
-    handleRequest: (request) => this.requests.push(request),
-    handleGone: (id) => {
-      this.gone.push(id);
-      return this.droppable.has(id);
+  readonly #answers: Answering[] = [];
+  readonly #queue = new OutputQueue<never>();
+  readonly sessions = new Sessions(
+    {
+      handleRequest: (request, answer) => {
+        this.requests.push(request);
+        this.#answers.push(answer);
+      },
+      handleGone: (id) => {
+        this.gone.push(id);
+        return this.droppable.has(id);
+      },
     },
-  });
+    this.#queue,
+  );
 
   constructor() {
     this.sessions.handle({ type: "session-opened", session: 1, caller: CALLER }, 0);
@@ -56,8 +65,13 @@ class World {
 
   /** Answers the request with this index. */
   answer(index: number, body: Uint8Array = utf8("{}"), watch?: Answer["watch"], nowMs = 0): void {
-    const id = this.requests[index]?.id ?? 0;
-    this.sessions.handleAnswer({ type: "respond", id, status: 200, body, ...(watch && { watch }) }, nowMs);
+    this.give(index, { status: 200, body, ...(watch && { watch }) }, nowMs);
+  }
+
+  give(index: number, answer: Answer, nowMs = 0): void {
+    this.#queue.beginInput(nowMs);
+    this.#answers[index]?.(answer);
+    this.#queue.endInput();
   }
 
   block(isBlocked: boolean): void {
@@ -66,7 +80,7 @@ class World {
 
   outputs(): SessionOutput[] {
     const outputs: SessionOutput[] = [];
-    for (let output = this.sessions.pollOutput(); output !== undefined; output = this.sessions.pollOutput()) {
+    for (let output = this.sessions.nextMessage(); output !== undefined; output = this.sessions.nextMessage()) {
       outputs.push(output);
     }
     return outputs;
@@ -103,9 +117,8 @@ it("each call is a request of the session's client, and all answers of a turn le
 it("a reply names its type and its place when they are not the usual ones", () => {
   const world = new World();
   world.call({ id: 1 });
-  const { id = 0 } = world.requests[0] ?? {};
   const answer = { ...jsonAnswer(307, {}, "https://a.example/b"), contentType: "application/cose" };
-  world.sessions.handleAnswer({ type: "respond", id, ...answer }, 0);
+  world.give(0, answer);
   const headers = { location: "https://a.example/b", "content-type": "application/cose" };
   expect(world.messages()).toMatchObject([[{ status: 307, headers }]]);
 });

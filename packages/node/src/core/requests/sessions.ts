@@ -19,17 +19,19 @@ import {
   WATCH_REPLIES_MAX,
 } from "@sealane/wire/session";
 import { overloaded, RequestError } from "../../base/errors.js";
+import type { Outputs } from "../../base/outputs.js";
 import {
   type Answer,
+  type Answering,
   BODY_BYTES_MAX,
   BODY_TOO_LARGE,
   type Caller,
   type ClientRequest,
   NO_CLIENT,
-  type RespondOutput,
   refusal,
 } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
+import type { SessionInput } from "../input.js";
 import { CallQueue } from "./call-queue.js";
 
 /**
@@ -52,14 +54,6 @@ const REPLY_HEAD_BYTES = 32;
 /** RFC 6455 §5.5: a close frame has room for this many bytes after its code. */
 const REASON_BYTES_MAX = 123;
 
-/** The host chooses the number of a session, and never uses it again. */
-export type SessionInput =
-  | { readonly type: "session-opened"; readonly session: number; readonly caller: Caller }
-  | { readonly type: "session-message"; readonly session: number; readonly message: Uint8Array }
-  /** The client does not read what the node sends, or reads again. Meanwhile its replies wait. */
-  | { readonly type: "session-blocked"; readonly session: number; readonly isBlocked: boolean }
-  | { readonly type: "session-closed"; readonly session: number };
-
 export type SessionOutput =
   | { readonly type: "session-message"; readonly session: number; readonly message: Uint8Array }
   /** Close the connection with this code (`SESSION_END`) and reason. */
@@ -67,7 +61,7 @@ export type SessionOutput =
 
 /** The part of the node that answers requests. */
 export interface Requests {
-  handleRequest(request: ClientRequest, nowMs: number): void;
+  handleRequest(request: ClientRequest, answer: Answering, nowMs: number): void;
   /** @returns whether the request has ended. Otherwise its answer still comes. */
   handleGone(id: number): boolean;
 }
@@ -103,20 +97,23 @@ interface Session {
 
 export class Sessions {
   readonly #requests: Requests;
+  readonly #outputs: Outputs;
   readonly #sessions = new Map<number, Session>();
   readonly #calls = new Map<number, OpenCall>();
   /** Sessions with replies that can leave now. */
   readonly #ready = new Set<Session>();
   readonly #ends: SessionOutput[] = [];
   readonly #queue = new CallQueue();
+  /** These ids differ from those of the host. */
   #nextRequestId = NO_CLIENT - 1;
 
-  constructor(requests: Requests) {
+  constructor(requests: Requests, outputs: Outputs) {
+    this.#outputs = outputs;
     this.#requests = requests;
   }
 
   /** Call this after all other outputs of a turn. Replies depend on them. */
-  pollOutput(): SessionOutput | undefined {
+  nextMessage(): SessionOutput | undefined {
     for (const session of this.#ready) {
       const message = takeMessage(session);
       if (session.replies.length === 0) this.#ready.delete(session);
@@ -138,7 +135,7 @@ export class Sessions {
   handleFlush(nowMs: number): void {
     this.#queue.renew();
     for (let request = this.#queue.next(); request !== undefined; request = this.#queue.next()) {
-      this.#requests.handleRequest(request, nowMs);
+      this.#requests.handleRequest(request, this.#answering(request.id), nowMs);
     }
   }
 
@@ -171,9 +168,13 @@ export class Sessions {
     }
   }
 
-  /** Takes the answer to a call. */
-  handleAnswer(output: RespondOutput, nowMs: number): void {
-    const call = this.#calls.get(output.id);
+  /** The callback can wait for long. It must not keep the request's body in memory. */
+  #answering(requestId: number): Answering {
+    return (answer) => this.#outputs.later((nowMs) => this.#handleAnswer(requestId, answer, nowMs));
+  }
+
+  #handleAnswer(requestId: number, output: Answer, nowMs: number): void {
+    const call = this.#calls.get(requestId);
     if (call === undefined) return; // Its session has ended.
     const { session, read } = call;
     if (read !== undefined && session.replyBytes + output.body.length > UNREAD_BYTES_MAX) this.#finish(call, UNREAD);
@@ -232,7 +233,7 @@ export class Sessions {
     session.callBytes += body.length;
     this.#calls.set(requestId, call);
     const outcome = this.#queue.add(session.number, request);
-    if (outcome === "begins") this.#requests.handleRequest(request, nowMs);
+    if (outcome === "begins") this.#requests.handleRequest(request, this.#answering(request.id), nowMs);
     else if (outcome === "refused") this.#finish(call, QUEUE_FULL);
   }
 
@@ -263,7 +264,7 @@ export class Sessions {
     call.next = undefined;
     call.requestId = this.#nextRequestId--;
     this.#calls.set(call.requestId, call);
-    this.#requests.handleRequest({ ...call.read, id: call.requestId, from }, nowMs);
+    this.#requests.handleRequest({ ...call.read, id: call.requestId, from }, this.#answering(call.requestId), nowMs);
   }
 
   /** The client no longer waits for this call. It gets a reply all the same, to keep count. */

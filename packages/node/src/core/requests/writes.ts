@@ -10,20 +10,22 @@
  */
 import type { Transaction } from "@sealane/kv";
 import { formatTxId, type TxId } from "@sealane/wire";
+import type { Circumstances, RoutedRequest } from "../../app/accept.js";
 import type { GuardedRoute } from "../../app/app.js";
-import { callerOfEntry } from "../../app/callers.js";
-import { type Circumstances, type RoutedRequest, type WriteEndpoint, withDetails } from "../../app/endpoint.js";
+import type { WriteEndpoint } from "../../app/endpoint.js";
 import { beginWithEnds } from "../../app/expiry.js";
 import { type FirstAnswer, firstAnswer, keyedRequest, rememberAnswer } from "../../app/first-answers.js";
+import { withDetails } from "../../app/reply.js";
 import { conflict, overloaded, RequestError, undecided } from "../../base/errors.js";
 import { allowsBody, TX_ID_HEADER } from "../../base/http.js";
 import { type Answer, type Answering, jsonAnswer, refusal } from "../../base/request.js";
+import { callerOfEntry } from "../../base/tables.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
-import type { CoreConfig } from "../state/config.js";
 import { SINGLE } from "../state/tables.js";
 import { type NamedWrite, recordWrite, writeIn } from "../state/write-ids.js";
 import type { CommitOutcome, CommitWaiters } from "./commit-waiters.js";
 import type { Execution } from "./execution.js";
+import type { NodeParts } from "./node-parts.js";
 
 /** A write is refused with these codes because of the data. A repeated write records them. */
 const FINAL: ReadonlySet<string> = new Set(["conflict", "not-found"]);
@@ -39,34 +41,29 @@ export interface WriteListener {
 type Route = GuardedRoute & Pick<WriteEndpoint, "run">;
 
 export class Writes {
+  readonly #parts: NodeParts;
   readonly #log: ReplicatedLog;
   readonly #commits: CommitWaiters;
   readonly #execution: Execution;
   readonly #timeoutMs: number;
-  readonly #answersBytesMax: number | undefined;
 
-  constructor(
-    log: ReplicatedLog,
-    commits: CommitWaiters,
-    execution: Execution,
-    config: Pick<CoreConfig, "timing" | "answersBytesMax">,
-  ) {
-    this.#log = log;
+  constructor(parts: NodeParts, commits: CommitWaiters) {
+    this.#parts = parts;
+    this.#log = parts.log;
     this.#commits = commits;
-    this.#execution = execution;
-    this.#timeoutMs = config.timing.commitTimeoutMs;
-    this.#answersBytesMax = config.answersBytesMax;
+    this.#execution = parts.execution;
+    this.#timeoutMs = parts.config.timing.commitTimeoutMs;
   }
 
   /** @throws RequestError for a refusal that does not depend on the state. */
   write(route: Route, request: RoutedRequest, listener: WriteListener, nowMs: number): void {
     const { length, limit } = this.#commits.queue;
     if (length >= limit) throw overloaded("Too many requests wait for their commit.");
-    if (this.#log.disk !== "ok" && route.right.sender === "user") {
+    if (this.#parts.machine.disk !== "ok" && route.right.sender === "user") {
       throw overloaded("The disk of the primary is nearly full, and another node has to take over.");
     }
     try {
-      this.#execution.orExplain(route, nowMs, () => this.#execute(route, request, listener, nowMs));
+      this.#execution.orExplain(route, () => this.#execute(route, request, listener, nowMs));
     } catch (error) {
       if (!isRefusal(error, FROM_STATE)) throw error;
       this.#answerAsRead(refusal(error), NOT_CONFIRMED, listener.answer, nowMs);
@@ -87,7 +84,7 @@ export class Writes {
       throw write !== undefined && log.state.writeIds.find(write, undefined) === "unknown" ? CANNOT_TELL : error;
     }
     const callerId = circumstances.caller?.id;
-    const keyed = isApplication ? keyedRequest(request, circumstances, log.timeOfDay.isRight) : undefined;
+    const keyed = isApplication ? keyedRequest(request, circumstances, this.#parts.machine.hasRightClock) : undefined;
     const fate = write && log.state.writeIds.find(write, callerId);
     const run = () => route.run(tx, request, circumstances);
     if (fate === "refused") {
@@ -116,7 +113,7 @@ export class Writes {
     }
     const { body, details } = withDetails(returned);
     const { status = 200, txId, claimsDigest } = details;
-    if (keyed !== undefined) rememberAnswer(tx, keyed, { body, status, txId }, this.#answersBytesMax);
+    if (keyed !== undefined) rememberAnswer(tx, keyed, { body, status, txId }, this.#parts.config.answersBytesMax);
     if (write !== undefined && (tx.hasChanges || isRepeated)) recordWrite(tx, write, "executed");
 
     const hasWritten = tx.hasChanges;
@@ -135,11 +132,10 @@ export class Writes {
    * no other attempt was executed, so the client sends it again with the seqno of this answer.
    */
   #tooOld(): RequestError {
-    const { replica } = this.#log;
     return new RequestError(
       "not-held",
       'This node has forgotten ids after "write-since". Send this write again with the seqno of "txId".',
-      { view: replica.viewAt(replica.commitSeqno), seqno: replica.commitSeqno },
+      this.#log.committedTxId,
     );
   }
 

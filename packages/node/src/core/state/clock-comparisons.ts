@@ -2,7 +2,7 @@
  * Decides what the clocks of the other nodes say about this one, and when to ask them again. The
  * median decides, so one wrong clock among three misleads nobody. The host asks and waits.
  */
-import { CLOCKS_DIFFER_MS_MAX } from "./time-of-day.js";
+import { CLOCKS_DIFFER_MS_MAX } from "./machine.js";
 
 /**
  * How often to compare. Clocks drift slowly, and a clock that somebody sets is compared at once.

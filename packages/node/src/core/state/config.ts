@@ -1,32 +1,16 @@
-/** The configuration of a node's core. */
-import type { CryptoSuite, KeyPair, TokenSignatures } from "@sealane/crypto";
-import type { LedgerSecret } from "@sealane/ledger";
-import type { NodeId, View } from "@sealane/wire";
+/** The configuration of a node's log and channels. */
+import type { KeyPair } from "@sealane/crypto";
+import type { View } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
-import type { App } from "../../app/app.js";
-import type { Release } from "./formats.js";
 import type { ServiceKeys, ShareHolding } from "./identity.js";
-import type { EncryptionKey } from "./known-secrets.js";
+import type { LogKeys } from "./log-state.js";
 import type { Replay } from "./replay.js";
 
-export interface CoreConfig extends Voting {
-  readonly suite: CryptoSuite;
-  readonly app: App;
-  readonly id: NodeId;
+export interface LogConfig extends LogKeys, Voting {
   readonly keyPair: KeyPair;
   /** This node's certificate (DER), endorsed by the service. */
   readonly certificate: Uint8Array;
   readonly service: ServiceKeys;
-  /** The secrets with which this node founded the service, or that it received when it joined. */
-  readonly ledgerSecrets: readonly LedgerSecret[];
-  /**
-   * Opens later ledger secrets. If a node has none, the service cannot change its ledger secret.
-   */
-  readonly encryption?: EncryptionKey;
-  /** Checks the tokens of the application's callers. Without it, every token is refused. */
-  readonly tokens?: TokenSignatures;
-  /** Whether the host fetches the keys of issuers when `pollWantedIssuer` asks for it. */
-  readonly fetchesKeys?: boolean;
   /** Where other nodes find this node: `host:port`. */
   readonly nodeAddress: string;
   readonly apiAddress: string;
@@ -38,29 +22,6 @@ export interface CoreConfig extends Voting {
    * same number: a node keeps only snapshots that equal the primary's.
    */
   readonly snapshotEvery?: number;
-  /** What this node tells the others that it runs. Default: this release, without a name. */
-  readonly release?: Release;
-  /**
-   * The service uses new formats when all nodes have known them for this long, in ms. Until then
-   * every node can go back to its earlier release. Default: one hour.
-   */
-  readonly upgradeAfterMs?: number;
-  /**
-   * As primary, this node lets a spare take the place of a node that has been silent for this long,
-   * in ms. Default: five minutes.
-   */
-  readonly replaceAfterMs?: number;
-  /**
-   * The most bytes that remembered answers take. Default: 64 MiB. A simulation sets less, so that a
-   * few writes push answers out.
-   */
-  readonly answersBytesMax?: number;
-  /**
-   * Whether the core tells clients why a handler failed. That may contain secrets. Default: false.
-   */
-  readonly development?: boolean;
-  /** Whether the core gives `event` outputs. They cost a little time for every message. */
-  readonly observe: boolean;
 }
 
 /** How this node starts. */
@@ -113,7 +74,7 @@ export interface Voting {
    * `clockDriftMax` is a fraction in [0, 1): how much faster or slower than true time a clock may
    * run. If a clock drifts more, or stops while its machine sleeps or is moved, reads can be stale.
    * With a lease the primary's role cannot be handed over, and removing the primary takes up to one
-   * election timeout longer (decision 0043).
+   * election timeout longer (docs/spec/consensus.md §7.6).
    */
   readonly readLease?: { readonly clockDriftMax: number };
 }

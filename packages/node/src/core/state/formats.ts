@@ -8,7 +8,7 @@
  */
 import type { Reader } from "@sealane/kv";
 import { FaultError } from "../../base/errors.js";
-import { type Formats, formatsIn } from "../../base/service-formats.js";
+import { type Formats, formatsIn } from "../../base/tables.js";
 
 export { formatsIn };
 

@@ -47,7 +47,8 @@ export interface ShareHolding {
 
 /**
  * All certificates of a service are valid at any time, so a wrong clock cannot shut anyone out
- * (decision 0036). 9999-12-31 means "no well-defined expiration date" (RFC 5280 §4.1.2.5).
+ * (docs/design.md#keys-and-certificates). 9999-12-31 means "no well-defined expiration date" (RFC
+ * 5280 §4.1.2.5).
  */
 export const ALWAYS: CertificateTimes = { notBefore: new Date(0), notAfter: new Date("9999-12-31T23:59:59Z") };
 

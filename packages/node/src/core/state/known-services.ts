@@ -6,7 +6,7 @@
 import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
 import { formatTxId, fromBase64 } from "@sealane/wire";
-import type { CoreConfig } from "./config.js";
+import type { LogConfig } from "./config.js";
 import type { ServiceKeys } from "./identity.js";
 import { SINGLE, serviceInfo, serviceRotation } from "./tables.js";
 
@@ -29,7 +29,7 @@ export interface CurrentService extends ServiceKeys {
 }
 
 export class KnownServices {
-  readonly #config: Pick<CoreConfig, "suite" | "id" | "encryption" | "service">;
+  readonly #config: Pick<LogConfig, "suite" | "id" | "encryption" | "service">;
   readonly #given: CurrentService;
   /**
    * The identities by the transactions that wrote them. Each commit and each key exchange needs
@@ -37,7 +37,7 @@ export class KnownServices {
    */
   readonly #known = new Map<string, CurrentService>();
 
-  constructor(config: Pick<CoreConfig, "suite" | "id" | "encryption" | "service">) {
+  constructor(config: Pick<LogConfig, "suite" | "id" | "encryption" | "service">) {
     this.#config = config;
     this.#given = { ...config.service, previous: undefined };
   }

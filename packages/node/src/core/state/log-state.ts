@@ -4,12 +4,11 @@
  */
 import type { Entry } from "@sealane/consensus";
 import type { CryptoSuite } from "@sealane/crypto";
-import { Store } from "@sealane/kv";
+import { type IndexedMap, Store } from "@sealane/kv";
 import { type BuiltReceipt, type DecodedEntry, LedgerError, type LedgerSecret, receiptOf } from "@sealane/ledger";
 import { Ledger, type LedgerEntry, type ServiceSigner, splitEntries } from "@sealane/ledger/append";
 import type { SnapshotInput } from "@sealane/ledger/snapshot";
 import { formatTxId, type NodeId, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
-import type { App } from "../../app/app.js";
 import { assertKnown, type Release, THIS_RELEASE } from "./formats.js";
 import { type EncryptionKey, KnownSecrets } from "./known-secrets.js";
 import { SnapshotSpacing } from "./snapshot-spacing.js";
@@ -34,7 +33,7 @@ import { WriteIds } from "./write-ids.js";
 export interface LogKeys {
   readonly suite: CryptoSuite;
   /** Without it, the state has no indexes. */
-  readonly app?: Pick<App, "indexedMaps">;
+  readonly app?: { readonly indexedMaps: readonly IndexedMap[] };
   readonly id: NodeId;
   /** The secrets that the node was given. It learns later ones from the log. */
   readonly ledgerSecrets: readonly LedgerSecret[];
@@ -42,7 +41,7 @@ export interface LogKeys {
    * Opens later ledger secrets. If a node has none, the service cannot change its ledger secret.
    */
   readonly encryption?: EncryptionKey;
-  /** Default: this release. */
+  /** What this node tells the others that it runs. Default: this release, without a name. */
   readonly release?: Release;
 }
 

@@ -11,7 +11,7 @@ import { SNAPSHOT_EVIDENCE_TABLE } from "@sealane/ledger/snapshot";
 import { NodeId, Seqno, View, type WriteSet } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
 import { z } from "zod";
-import { Formats, serviceFormats } from "../../base/service-formats.js";
+import { Formats, serviceFormats } from "../../base/tables.js";
 
 /** The key in tables with only one value: eight zero bytes. */
 export const SINGLE = 0;
@@ -30,7 +30,7 @@ const NodeInfo = z.object({
   joined: z.literal(true).optional(),
   /**
    * `true` on a spare (docs/spec/node.md §2.7), and `false` on a former one that members want to
-   * count. Not set on a member of the configuration.
+   * count. Not set on a voter.
    */
   spare: z.boolean().optional(),
   /**
@@ -167,7 +167,7 @@ function table<K, V>(name: string, key: Codec<K>, schema: z.ZodType<V>): MapHand
  * The place of a trusted node in its service. A `learner` joins the configuration when it has
  * caught up. A `leaving` node becomes a spare with the next entry that the primary writes about it.
  */
-export type Place = "learner" | "member" | "leaving" | "spare";
+export type Place = "learner" | "voter" | "leaving" | "spare";
 
 export function placeOf(reader: Reader, id: string, { joined, spare }: NodeInfo): Place {
   if (
@@ -176,7 +176,7 @@ export function placeOf(reader: Reader, id: string, { joined, spare }: NodeInfo)
       .get(SINGLE)
       ?.nodes.some((node) => node === id)
   )
-    return "member";
+    return "voter";
   if (spare !== undefined) return spare ? "spare" : "learner";
   return joined ? "leaving" : "learner";
 }
@@ -205,12 +205,12 @@ const STATUS = { Pending: "pending", Trusted: "trusted", Retired: "retired" } as
 export function networkNodes(latest: Reader, committed: Reader): RecordedNode[] {
   const settled = committed.map(nodeInfos);
   const endorsed = latest.map(endorsedCertificates);
-  const members = latest.map(configuration).get(SINGLE)?.nodes ?? [];
+  const voters = latest.map(configuration).get(SINGLE)?.nodes ?? [];
   const nodes = [...latest.map(nodeInfos).entries()].map(([id, info]): RecordedNode => {
     // A node without a certificate was never trusted, so it never took part.
     const isGone = info.status === "Retired" && (settled.get(id)?.retired_committed === true || !endorsed.has(id));
     const nodeId = NodeId.parse(id);
-    const learns = info.status !== "Pending" && !isGone && !members.includes(nodeId);
+    const learns = info.status !== "Pending" && !isGone && !voters.includes(nodeId);
     return {
       id: nodeId,
       status: STATUS[info.status],

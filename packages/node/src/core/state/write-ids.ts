@@ -7,8 +7,8 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { map, type Transaction, u64, utf8Text } from "@sealane/kv";
 import { type Seqno, utf8, type WriteSet } from "@sealane/wire";
 import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/session";
-import { callerOfEntry } from "../../app/callers.js";
 import { malformed } from "../../base/errors.js";
+import { callerOfEntry } from "../../base/tables.js";
 import { type Fingerprint, RecentWrites } from "./recent-writes.js";
 
 /** The id of the write that caused an entry. The client has chosen it. */

@@ -1,18 +1,21 @@
 /**
- * Decides what happens to a token whose key is not on record. Its issuer may have begun to use a
- * new key, so the primary's host fetches the keys. Until it has, the caller hears to come again.
+ * Records the keys of the issuers of tokens, which the primary's host fetches. A token with an
+ * unknown key causes a fetch, because the key may be new. Meanwhile the caller hears to come again.
  * Only a key that is still unknown after a fetch makes a token invalid.
  *
  * Anyone can send such tokens. So they cause at most one fetch in `FETCH_EVERY_MS`, and a backup
  * has at most one question about an issuer under way.
  */
-import { utf8 } from "@sealane/wire";
-import { applySchema, parseJson } from "@sealane/wire/api";
+
+import type { Store } from "@sealane/kv";
+import type { WriteSet } from "@sealane/wire";
+import { applySchema, type IssuerKeys as Keys, parseJson } from "@sealane/wire/api";
 import { z } from "zod";
-import { keysNamed } from "../../../app/jwt.js";
+import { keysNamed, keysOfIssuers } from "../../../app/jwt.js";
 import { RequestError } from "../../../base/errors.js";
 import type { Answering } from "../../../base/request.js";
-import type { ReplicatedLog } from "../../log/replicated-log.js";
+import type { Duty } from "../../feature.js";
+import type { NodeParts } from "../../requests/node-parts.js";
 
 export const FETCH_EVERY_MS = 5_000;
 /** A node remembers this many unknown keys of an issuer, and this many characters of each name. */
@@ -24,11 +27,7 @@ const Question = z.object({ issuer: z.string() });
 const Standing = z.object({ checkedAgoMs: z.number().optional(), problem: z.string().optional() });
 type Standing = z.infer<typeof Standing>;
 
-export interface IssuerFetchParts {
-  readonly log: Pick<ReplicatedLog, "store" | "standing">;
-  /** Sends `PUT /node/issuer`. */
-  askPrimary(body: Uint8Array, answer: Answering, nowMs: number): void;
-}
+type Parts = Pick<NodeParts, "config" | "log" | "forwarder">;
 
 class Issuer {
   /** When each unknown key was first seen. The oldest comes first. */
@@ -41,15 +40,33 @@ class Issuer {
   problem: string | undefined;
 }
 
-export class IssuerFetches {
-  readonly #parts: IssuerFetchParts;
+export class IssuerKeys implements Duty {
+  readonly #parts: Parts;
+  /** Those whose keys the host fetches when asked. */
   readonly #issuers: ReadonlyMap<string, Issuer>;
   readonly #wanted: string[] = [];
+  /** What the host has brought in this turn. It does so again and again. */
+  readonly #given = new Map<string, Keys>();
 
-  /** @param issuers - Those whose keys the host fetches when asked. */
-  constructor(issuers: readonly string[], parts: IssuerFetchParts) {
+  constructor(parts: Parts) {
+    const { app, fetchesKeys } = parts.config;
     this.#parts = parts;
-    this.#issuers = new Map(issuers.map((url) => [url, new Issuer()]));
+    this.#issuers = new Map(fetchesKeys === true ? app.issuers.map((url) => [url, new Issuer()]) : []);
+  }
+
+  handleKeys(issuer: string, keys: Keys): void {
+    if (this.#parts.log.acceptsWrites) this.#given.set(issuer, keys);
+  }
+
+  take(store: Store): WriteSet {
+    if (this.#given.size === 0) return [];
+    const tx = store.begin();
+    const recorded = tx.map(keysOfIssuers);
+    for (const [issuer, keys] of this.#given) {
+      if (JSON.stringify(recorded.get(issuer)) !== JSON.stringify(keys)) recorded.put(issuer, keys);
+    }
+    this.#given.clear();
+    return tx.writeSet();
   }
 
   pollWanted(): string | undefined {
@@ -61,7 +78,7 @@ export class IssuerFetches {
     const issuer = this.#issuers.get(url);
     if (issuer === undefined) return undefined;
     const isRecorded = keysNamed(this.#parts.log.store.read("latest"), url, kid).length > 0;
-    if (isRecorded) return comeAgain(url); // The entry with the key is not committed yet.
+    if (isRecorded || this.#given.has(url)) return comeAgain(url); // The key may be about to commit.
     const name = kid?.slice(0, KID_CHARS_MAX) ?? "";
     const seenMs = issuer.unknown.get(name) ?? nowMs;
     issuer.unknown.set(name, seenMs);
@@ -96,6 +113,7 @@ export class IssuerFetches {
 
   /** The host of a former primary no longer fetches. */
   handleRole(): void {
+    this.#given.clear();
     for (const issuer of this.#issuers.values()) [issuer.isAsking, issuer.problem] = [false, undefined];
   }
 
@@ -114,7 +132,7 @@ export class IssuerFetches {
       if (checkedAgoMs !== undefined) issuer.checkedMs = nowMs - checkedAgoMs;
       issuer.problem = problem?.slice(0, PROBLEM_CHARS_MAX);
     };
-    this.#parts.askPrimary(utf8(JSON.stringify({ issuer: url })), handleAnswer, nowMs);
+    this.#parts.forwarder.ask("PUT /node/issuer", { issuer: url }, nowMs, handleAnswer);
   }
 }
 

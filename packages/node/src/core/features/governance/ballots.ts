@@ -181,6 +181,8 @@ export function countVotes(
 export class EarlyBallots {
   /** Time between two checks, in ms. */
   static readonly lookMs = 3_600_000;
+  /** A clock that is behind would void ballots. */
+  readonly needsClock = true;
   #dueMs = 0;
 
   take(store: Store, nowMs: number): WriteSet {

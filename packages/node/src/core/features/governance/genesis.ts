@@ -2,7 +2,7 @@
 import { pemEncode } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import { base64, type WriteSet } from "@sealane/wire";
-import type { CoreConfig } from "../../state/config.js";
+import type { CoreConfig } from "../../config.js";
 import { formatsIn, THIS_RELEASE } from "../../state/formats.js";
 import type { ShareHolding } from "../../state/identity.js";
 import {

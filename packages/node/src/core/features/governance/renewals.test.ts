@@ -19,7 +19,7 @@ import { Renewals } from "./renewals.js";
 const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;
 
-/** Earlier versions issued certificates like this, by a clock that may have been wrong. */
+/** Release 0.1.0 issued certificates like this, by a clock that may have been wrong. */
 function yearFrom(beginMs: number): CertificateTimes {
   return { notBefore: new Date(beginMs), notAfter: new Date(beginMs + YEAR_MS) };
 }
@@ -87,10 +87,10 @@ it("a primary checks the certificates of all nodes, and checks again when it lea
     apply(tx.writeSet());
     return id;
   });
-  const renewals = new Renewals(suite, { in: () => ({ ...service, previous: undefined }) });
+  const renewals = new Renewals(suite, { service: { ...service, previous: undefined } });
   const lead = (): number => {
     const before = last;
-    while (!renewals.isDone) apply(renewals.take(store));
+    while (renewals.dueAt === 0) apply(renewals.take(store));
     renewals.handleNoPrimary();
     return last - before;
   };
@@ -100,5 +100,5 @@ it("a primary checks the certificates of all nodes, and checks again when it lea
     const { notBefore, notAfter } = parseCertificate(suite, pemDecode("CERTIFICATE", certificates.get(id) ?? ""));
     expect({ notBefore, notAfter }).toEqual(ALWAYS);
   }
-  expect(renewals.isDone).toBe(false);
+  expect(renewals.dueAt).toBe(0);
 });

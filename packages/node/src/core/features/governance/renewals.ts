@@ -1,16 +1,18 @@
 /**
- * Replaces certificates that expire, those of nodes and of the service itself. Earlier versions of
- * Sealane issued them, and took the validity period from the primary's clock, which may have been
- * wrong (decision 0036). The primary replaces them without being asked. This changes neither keys
- * nor hosts.
+ * Replaces certificates that expire, those of nodes and of the service itself. Release 0.1.0
+ * issued them, and took the validity period from the primary's clock, which may have been
+ * wrong (docs/design.md#keys-and-certificates). The primary replaces them without being asked. This
+ * changes neither keys nor hosts.
  *
  * Clients that know the old service certificate can use the service until that certificate ends.
  */
+
 import { type CryptoSuite, endorseService, parseCertificate, pemDecode, pemEncode } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import type { NodeId, WriteSet } from "@sealane/wire";
+import type { Duty } from "../../feature.js";
+import type { ReplicatedLog } from "../../log/replicated-log.js";
 import { ALWAYS } from "../../state/identity.js";
-import type { KnownServices } from "../../state/known-services.js";
 import {
   configuration,
   endorsedCertificates,
@@ -24,26 +26,23 @@ import { renewCertificate } from "../membership/node-records.js";
 
 const NOTHING: WriteSet = [];
 
-export class Renewals {
+export class Renewals implements Duty {
   readonly #suite: CryptoSuite;
-  readonly #services: Pick<KnownServices, "in">;
+  readonly #log: Pick<ReplicatedLog, "service">;
   /**
    * The nodes whose certificates this primary has not checked yet. Undefined before the first
    * check.
    */
   #unseen: NodeId[] | undefined;
 
-  constructor(suite: CryptoSuite, services: Pick<KnownServices, "in">) {
+  constructor(suite: CryptoSuite, log: Pick<ReplicatedLog, "service">) {
     this.#suite = suite;
-    this.#services = services;
+    this.#log = log;
   }
 
-  /**
-   * Whether this primary has checked all certificates that are older than its own view. It issues
-   * later ones itself.
-   */
-  get isDone(): boolean {
-    return this.#unseen?.length === 0;
+  /** It checks the certificates that are older than its view. It issues later ones itself. */
+  get dueAt(): number {
+    return this.#unseen?.length === 0 ? Number.POSITIVE_INFINITY : 0;
   }
 
   /**
@@ -55,11 +54,11 @@ export class Renewals {
   }
 
   /**
-   * Checks one certificate. Call it once in each turn, as reading a certificate takes about 2 ms.
+   * Checks one certificate in each turn, because replacing it takes a signature.
    * @returns the writes that replace it; empty when it never expires.
    */
   take(store: Store): WriteSet {
-    if (this.isDone) return NOTHING;
+    if (this.#unseen?.length === 0) return NOTHING;
     const latest = store.read("latest");
     const service = latest.map(serviceInfo).get(SINGLE)?.cert;
     if (this.#unseen === undefined && service !== undefined && !this.#isAlwaysValid(service)) {
@@ -72,14 +71,14 @@ export class Renewals {
     const info = latest.map(nodeInfos).get(node);
     if (certificate === undefined || info === undefined || this.#isAlwaysValid(certificate)) return NOTHING;
     const tx = store.begin();
-    renewCertificate(tx, node, info, { suite: this.#suite, service: this.#services.in(latest) });
+    renewCertificate(tx, node, info, { suite: this.#suite, service: this.#log.service });
     return tx.writeSet();
   }
 
   /** The new certificate has the same key and name, so what the old one has issued stays valid. */
   #renewService(store: Store): WriteSet {
     const tx = store.begin();
-    const service = this.#services.in(tx);
+    const { service } = this.#log;
     const pathLength = tx.map(formerServices).size;
     const renewed = endorseService(this.#suite, service, service.certificate, { pathLength, ...ALWAYS });
     tx.map(serviceInfo).put(SINGLE, { cert: pemEncode("CERTIFICATE", renewed), status: "Open" });

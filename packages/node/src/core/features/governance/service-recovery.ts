@@ -9,7 +9,7 @@ import type { Store } from "@sealane/kv";
 import type { LedgerSecret } from "@sealane/ledger";
 import type { WriteSet } from "@sealane/wire";
 import { FaultError } from "../../../base/errors.js";
-import type { CoreConfig } from "../../state/config.js";
+import type { CoreConfig } from "../../config.js";
 import { ALWAYS } from "../../state/identity.js";
 import {
   configuration,

@@ -1,7 +1,9 @@
 import { NodeId } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
 import { describe, expect, it } from "vitest";
-import { Inquiry, peersOf } from "./inquiry.js";
+import { outputsOf } from "../../../../test/outputs-of.js";
+import { OutputQueue } from "../../../base/outputs.js";
+import { type InquireOutput, Inquiry, peersOf } from "./inquiry.js";
 
 const OWN = NodeId.parse("a".repeat(64));
 const B = NodeId.parse("b".repeat(64));
@@ -23,7 +25,7 @@ describe("Inquiry", () => {
       true,
       false,
     ]);
-    expect(inquiry.dueMs).toBe(104_000);
+    expect(inquiry.waitUntilMs).toBe(104_000);
     inquiry.handlePrimary(true, 103_000);
     expect(inquiry.takeDue(200_000)).toBe(false);
   });
@@ -61,10 +63,15 @@ describe("Inquiry", () => {
 
   it("says once who told it of its removal, when they were too few", () => {
     const inquiry = new Inquiry(OWN, 1_000, []);
-    expect(inquiry.takeDoubt()).toEqual([]);
+    const doubt = () => {
+      const outputs = new OutputQueue<InquireOutput>(true);
+      inquiry.ask([], outputs);
+      return [...outputsOf(outputs)].flatMap((output) => Object(output).event?.by ?? []);
+    };
+    expect(doubt()).toEqual([]);
     inquiry.handleNetwork(D, [node(OWN, "retired", true)]);
     inquiry.handleNetwork(B, [node(OWN, "retired", true)]);
-    expect([inquiry.takeDoubt(), inquiry.takeDoubt()]).toEqual([[B, D], []]);
+    expect([doubt(), doubt()]).toEqual([[B, D], []]);
   });
 
   it("names the nodes that take part, and never again one that was removed", () => {

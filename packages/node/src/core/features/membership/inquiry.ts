@@ -13,6 +13,7 @@
  */
 import type { NodeId } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
+import type { Outputs } from "../../../base/outputs.js";
 import { isTakingPart } from "../../state/tables.js";
 
 /**
@@ -24,6 +25,13 @@ const SILENT_ELECTION_TIMEOUTS = 2;
  * removed last.
  */
 const TOLD_MAX = 1_024;
+
+/**
+ * This node has heard from no primary for a long time. Ask the nodes at these API addresses for
+ * `GET /node/network`, over TLS that trusts only the service certificate. Hand in each answer as
+ * `network`.
+ */
+export type InquireOutput = { readonly type: "inquire"; readonly addresses: readonly string[] };
 
 export class Inquiry {
   readonly #id: NodeId;
@@ -49,7 +57,7 @@ export class Inquiry {
     return [...this.#told.values()].filter(isTakingPart);
   }
 
-  get dueMs(): number {
+  get waitUntilMs(): number {
     return this.#dueMs;
   }
 
@@ -74,14 +82,14 @@ export class Inquiry {
 
   /**
    * Whether the service has removed this node and no longer needs it.
-   * @param members - The configuration in this node's log.
+   * @param configured - The configuration in this node's log.
    * @param recorded - What this node's log says about this node.
    */
-  wasRemoved(members: readonly NodeId[], recorded: NetworkNode["status"] | undefined): boolean {
+  wasRemoved(configured: readonly NodeId[], recorded: NetworkNode["status"] | undefined): boolean {
     // The log of a joiner begins with the configurations of long ago. They may be small, and others
     // may have the keys of their nodes. So it counts only once the joiner has read of its own vote.
     const isBehind = recorded === undefined || recorded === "pending";
-    const voters = new Set(isBehind ? this.#first : members);
+    const voters = new Set(isBehind ? this.#first : configured);
     const isRecorded = recorded === "retired";
     if (isRecorded) voters.add(this.#id);
     const votes = [...voters].filter((id) => (id === this.#id ? isRecorded : this.#witnesses.has(id)));
@@ -89,13 +97,23 @@ export class Inquiry {
   }
 
   /**
-   * Call this before asking again. @returns the nodes that said before that this one was removed,
-   * if there are any. They were too few. Empty when it has returned them already.
+   * Asks all nodes that may know. If too few have said before that this node was removed, its
+   * operator hears that once.
+   * @param recorded - The node records in this node's log.
    */
-  takeDoubt(): readonly NodeId[] {
-    if (this.#hasDoubted || this.#witnesses.size === 0) return [];
-    this.#hasDoubted = true;
-    return [...this.#witnesses].sort();
+  ask(recorded: readonly NetworkNode[], outputs: Outputs<InquireOutput>): void {
+    if (!this.#hasDoubted && this.#witnesses.size > 0) {
+      this.#hasDoubted = true;
+      outputs.observe?.({ type: "removal-unconfirmed", by: [...this.#witnesses].sort() });
+    }
+    // Somebody else may have the key of a node that was removed.
+    const ignored = new Set([
+      this.#id,
+      ...recorded.flatMap(({ id, retiredCommitted }) => (retiredCommitted ? id : [])),
+    ]);
+    const others = [...recorded, ...this.told].filter((node) => !ignored.has(node.id) && isTakingPart(node));
+    const addresses = [...new Set(others.map(({ apiAddress }) => apiAddress))];
+    if (addresses.length > 0) outputs.push({ type: "inquire", addresses });
   }
 
   /** A removed node stays removed, even if a node that is behind says otherwise later. */

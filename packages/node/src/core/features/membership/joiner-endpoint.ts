@@ -6,17 +6,15 @@
  * key. Once the node has joined, nobody gets this answer again: a node key that is stolen later
  * must not reveal the secrets.
  */
+
 import { pemEncode } from "@sealane/crypto";
 import { base64, equalBytes, fromBase64, type NodeId, type Seqno, seqno } from "@sealane/wire";
 import { type JoinRequest, type JoinResponse, parseExactJson, parseJoinRequest } from "@sealane/wire/api";
-import type { RoutedRequest } from "../../../app/endpoint.js";
+import type { RoutedRequest } from "../../../app/accept.js";
 import { conflict, RequestError } from "../../../base/errors.js";
-import type { NodeEvent } from "../../../base/events.js";
-import { type Answer, type Answering, guard, jsonAnswer } from "../../../base/request.js";
-import type { EntryReads } from "../../log/entry-reads.js";
-import type { ReplicatedLog } from "../../log/replicated-log.js";
-import type { CallerKeys } from "../../requests/caller-keys.js";
-import type { CoreConfig } from "../../state/config.js";
+import { type Answer, guard, jsonAnswer } from "../../../base/request.js";
+import type { WaitingClient } from "../../feature.js";
+import type { NodeParts } from "../../requests/node-parts.js";
 import { nodeCurves } from "../../state/identity.js";
 import { endorsedCertificates, nodeInfos, SINGLE, serviceFormats, shownNodes } from "../../state/tables.js";
 import { assertMayAsk } from "./node-records.js";
@@ -29,22 +27,14 @@ import type { WaitingJoiners } from "./waiting-joiners.js";
  */
 const READS_MAX = 16;
 
-export interface JoinerEndpointParts {
-  readonly log: ReplicatedLog;
-  readonly entryReads: EntryReads;
-  readonly callers: CallerKeys;
-  readonly waiting: WaitingJoiners;
-  readonly observe: (event: NodeEvent) => void;
-}
-
 export class JoinerEndpoint {
-  readonly #config: CoreConfig;
-  readonly #parts: JoinerEndpointParts;
+  readonly #parts: NodeParts;
+  readonly #waiting: WaitingJoiners;
   #reading = 0;
 
-  constructor(config: CoreConfig, parts: JoinerEndpointParts) {
-    this.#config = config;
+  constructor(parts: NodeParts, waiting: WaitingJoiners) {
     this.#parts = parts;
+    this.#waiting = waiting;
   }
 
   /**
@@ -52,7 +42,7 @@ export class JoinerEndpoint {
    * or when the service does not allow the curve of that key. Also WireError, CertificateError and
    * CryptoError.
    */
-  handleRequest(input: RoutedRequest, remoteAddress: string | undefined, answer: Answering, nowMs: number): void {
+  handleRequest(input: RoutedRequest, { remoteAddress, answer }: WaitingClient, nowMs: number): void {
     const request = parseJoinRequest(parseExactJson(input.body));
     const id = this.#provenId(request, input.callerCertificate);
     this.#requireFormats(input.query.formats);
@@ -133,7 +123,7 @@ export class JoinerEndpoint {
     canServe: boolean,
     nowMs: number,
   ): Answer {
-    const { log, waiting, observe } = this.#parts;
+    const { log, outputs } = this.#parts;
     const admission = this.#admission(id);
     if (admission !== undefined) {
       if (!canServe) throw tooOld(request);
@@ -150,7 +140,7 @@ export class JoinerEndpoint {
     if (!canServe) throw tooOld(request);
     assertMayAsk(latest, id, request, log.state.nodes);
     const { apiAddress } = request;
-    if (waiting.add(id, request, remoteAddress, nowMs)) observe({ type: "joiner", id, apiAddress, atMs: nowMs });
+    if (this.#waiting.add(id, request, remoteAddress, nowMs)) outputs.observe?.({ type: "joiner", id, apiAddress });
     return jsonAnswer(200, { status: "pending", nodeId: id } satisfies JoinResponse);
   }
 
@@ -162,7 +152,7 @@ export class JoinerEndpoint {
    * (docs/spec/consensus.md §10.1).
    */
   #admission(id: NodeId): JoinResponse | undefined {
-    const { suite } = this.#config;
+    const { suite } = this.#parts.config;
     const { replica, state, store, service } = this.#parts.log;
     const latest = store.read("latest");
     const info = latest.map(nodeInfos).get(id);

@@ -142,9 +142,9 @@ export function removeNode(tx: Transaction, id: NodeId, info: NodeInfo): void {
   const place = placeOf(tx, id, info);
   const { spare: _, ...rest } = info;
   // Nothing depends on a learner.
-  const isNeeded = place === "member" || place === "leaving";
+  const isNeeded = place === "voter" || place === "leaving";
   tx.map(nodeInfos).put(id, { ...rest, status: "Retired", ...(isNeeded ? {} : { retired_committed: true }) });
-  if (place === "member") leaveConfiguration(tx, id);
+  if (place === "voter") leaveConfiguration(tx, id);
 }
 
 /**

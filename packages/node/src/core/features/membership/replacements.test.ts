@@ -1,7 +1,8 @@
-import { type NodeId, seqno, view } from "@sealane/wire";
-import { describe, expect, it, vi } from "vitest";
+import type { NodeId } from "@sealane/wire";
+import { describe, expect, it } from "vitest";
 import { World } from "../../../../test/core/governance-world.js";
-import type { ReplicatedLog } from "../../log/replicated-log.js";
+import { OutputQueue } from "../../../base/outputs.js";
+import type { NodeParts } from "../../requests/node-parts.js";
 import { Replacements } from "./replacements.js";
 
 const timing = { electionTimeoutMs: 1_000, heartbeatMs: 100, commitTimeoutMs: 1_000 };
@@ -14,6 +15,7 @@ class Bench {
   readonly lastAckMs: number[] = [0, 0, 0, 0];
   readonly matchSeqno = [LAST, LAST, LAST, LAST];
   readonly replacements: Replacements;
+  readonly outputs = new OutputQueue<never>(true);
   removedNodes: readonly NodeId[] = [];
   commitSeqno = 0;
   nowMs = 0;
@@ -46,22 +48,15 @@ class Bench {
     };
     const log = {
       replica,
-      standing: { role: "primary" },
-      refusesWrites: false,
-      store: this.world.store,
       state: {
         get nodes() {
           return bench.world.nodes();
         },
       },
-      append: vi.fn((writeSet) => {
-        this.world.apply(writeSet);
-        return { view: view(2), seqno: seqno(LAST + 1) };
-      }),
     };
     // Only these parts of the log are used.
     const config = { id: this.world.first.id, timing, replaceAfterMs };
-    this.replacements = new Replacements(config, log as unknown as ReplicatedLog);
+    this.replacements = new Replacements({ config, log, outputs: this.outputs } as unknown as NodeParts);
   }
 
   /** Runs for some time, in which only these nodes answer. @returns who was replaced by whom. */
@@ -70,9 +65,12 @@ class Bench {
     for (const endMs = this.nowMs + durationMs; this.nowMs < endMs; ) {
       this.nowMs += 100;
       for (const at of answering) this.lastAckMs[at] = this.nowMs;
-      const output = this.replacements.handleTick(this.nowMs);
-      if (output !== undefined)
-        replaced.push([output.node, output.by].map((id) => "abcs"[this.ids.indexOf(id)]).join());
+      this.replacements.handleTick(this.nowMs);
+      const writeSet = this.replacements.take(this.world.store, 0, this.nowMs);
+      if (writeSet.length > 0) this.world.apply(writeSet);
+      const event = this.outputs.pollOutput()?.event;
+      if (event?.type === "replaced")
+        replaced.push([event.node, event.by].map((id) => "abcs"[this.ids.indexOf(id)]).join());
     }
     return replaced;
   }

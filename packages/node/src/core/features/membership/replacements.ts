@@ -1,5 +1,5 @@
 /**
- * Lets a spare take the place of a member that has been silent for long (docs/spec/node.md §2.7).
+ * Lets a spare take the place of a voter that has been silent for long (docs/spec/node.md §2.7).
  * Only the primary does this, and only with nodes that members trust. The silent node stays in the
  * service as a spare. So nobody has to vote, and a node that was only cut off can return.
  *
@@ -7,68 +7,80 @@
  * number of nodes that count stays the same, and one that answers takes the place of one that does
  * not. So the service can never lose its majority by this.
  */
-import type { NodeId, TxId } from "@sealane/wire";
-import type { ReplicatedLog } from "../../log/replicated-log.js";
-import type { CoreConfig } from "../../state/config.js";
-import { BEHIND_MAX } from "./joined-nodes.js";
-import { replaceMember } from "./spares.js";
+
+import type { Store } from "@sealane/kv";
+import { type NodeId, seqno, type TxId, type WriteSet } from "@sealane/wire";
+import type { Happening } from "../../../base/events.js";
+import type { Duty } from "../../feature.js";
+import type { NodeParts } from "../../requests/node-parts.js";
+import { BEHIND_MAX } from "./admissions.js";
+import { replaceVoter } from "./spares.js";
 
 /** Longer than a machine needs to start again. CockroachDB waits as long for a silent node. */
 export const REPLACE_AFTER_MS = 300_000;
 
-/** A spare has taken the place of a silent node. That is committed. */
-export interface ReplacedOutput {
-  readonly type: "replaced";
-  readonly node: NodeId;
-  readonly by: NodeId;
-  readonly silentMs: number;
-}
+type Swap = Extract<Happening, { type: "replaced" }>;
+type Parts = Pick<NodeParts, "config" | "log" | "outputs">;
 
-export class Replacements {
-  readonly #config: Pick<CoreConfig, "id" | "timing" | "replaceAfterMs">;
-  readonly #log: ReplicatedLog;
+export class Replacements implements Duty {
+  readonly #parts: Parts;
+  #lookedMs = Number.NEGATIVE_INFINITY;
   #lastTickMs = Number.NEGATIVE_INFINITY;
   /** Silence counts from here on: this node has been at work since then without a break. */
   #awakeSinceMs = 0;
   /** The node to replace, and since when that has been possible. */
   #due: { readonly node: NodeId; readonly sinceMs: number } | undefined;
   /** The last replacement, until it is committed. */
-  #written: { readonly txId: TxId; readonly output: ReplacedOutput } | undefined;
+  #written: { readonly txId: TxId; readonly swap: Swap } | undefined;
 
-  constructor(config: Pick<CoreConfig, "id" | "timing" | "replaceAfterMs">, log: ReplicatedLog) {
-    this.#config = config;
-    this.#log = log;
+  constructor(parts: Parts) {
+    this.#parts = parts;
   }
 
-  /** Call this in every tick. A primary has one with each heartbeat. */
-  handleTick(nowMs: number): ReplacedOutput | undefined {
-    const { electionTimeoutMs } = this.#config.timing;
-    if (nowMs - this.#lastTickMs > electionTimeoutMs) this.#awakeSinceMs = nowMs;
+  /** A primary has a tick with each heartbeat. */
+  handleTick(nowMs: number): void {
+    const { config, log, outputs } = this.#parts;
+    if (nowMs - this.#lastTickMs > config.timing.electionTimeoutMs) this.#awakeSinceMs = nowMs;
     this.#lastTickMs = nowMs;
+    if (this.#written === undefined || log.replica.commitSeqno < this.#written.txId.seqno) return;
+    // A later primary may have rolled the replacement back.
+    if (log.replica.status(this.#written.txId) === "committed") outputs.observe?.(this.#written.swap);
+    this.#written = undefined;
+  }
+
+  take(store: Store, _now: number, nowMs: number): WriteSet {
+    const { config, log } = this.#parts;
+    const { electionTimeoutMs, heartbeatMs } = config.timing;
+    const pauseMs = nowMs - this.#lookedMs;
+    if (pauseMs < heartbeatMs) return [];
+    this.#lookedMs = nowMs;
     const swap = this.#possibleSwap(nowMs);
-    if (swap === undefined) this.#due = undefined;
-    else if (this.#due?.node !== swap.node) this.#due = { node: swap.node, sinceMs: nowMs };
+    const due = pauseMs <= electionTimeoutMs && this.#due?.node === swap?.node ? this.#due : undefined;
+    this.#due = swap && (due ?? { node: swap.node, sinceMs: nowMs });
     // When a network heals, the spare may be heard a moment before the silent node.
-    else if (nowMs - this.#due.sinceMs >= electionTimeoutMs) this.#replace(swap, nowMs);
-    return this.#takeCommitted();
+    if (swap === undefined || due === undefined || nowMs - due.sinceMs < electionTimeoutMs) return [];
+    this.#due = undefined;
+    this.#written = { txId: { view: log.replica.view, seqno: seqno(log.replica.lastSeqno + 1) }, swap };
+    const tx = store.begin();
+    replaceVoter(tx, swap.node, swap.by);
+    return tx.writeSet();
   }
 
   /** @returns the node that has been silent for longest, and the best spare. */
-  #possibleSwap(nowMs: number): ReplacedOutput | undefined {
-    const { replica, standing, state } = this.#log;
-    if (standing.role !== "primary" || this.#log.refusesWrites) return undefined;
+  #possibleSwap(nowMs: number): Swap | undefined {
+    const { replica, state } = this.#parts.log;
     const spares = state.nodes.filter(({ spare }) => spare);
     const [current, next] = replica.configurations;
     // The last change must be complete. Until then, a majority may need the nodes before it.
     const isSettled = next === undefined && replica.removedNodes.length === 0;
     if (spares.length === 0 || current === undefined || !isSettled) return undefined;
-    const { id: own, timing, replaceAfterMs = REPLACE_AFTER_MS } = this.#config;
+    const { id: own, timing, replaceAfterMs = REPLACE_AFTER_MS } = this.#parts.config;
     const answers = ({ lastAckMs }: { readonly lastAckMs: number }): boolean =>
       nowMs - lastAckMs < timing.electionTimeoutMs;
-    const members = replica.peers.filter(({ node }) => current.nodes.includes(node));
-    const answering = members.filter(answers).length + Number(current.nodes.includes(own));
+    const voters = replica.peers.filter(({ node }) => current.nodes.includes(node));
+    const answering = voters.filter(answers).length + Number(current.nodes.includes(own));
     if (answering <= current.nodes.length / 2) return undefined;
-    const [silent] = [...members].sort((a, b) => a.lastAckMs - b.lastAckMs);
+    const [silent] = [...voters].sort((a, b) => a.lastAckMs - b.lastAckMs);
     const [best] = replica.peers
       .filter((peer) => answers(peer) && replica.lastSeqno - peer.matchSeqno <= BEHIND_MAX)
       .filter(({ node }) => spares.some(({ id }) => id === node))
@@ -76,21 +88,5 @@ export class Replacements {
     if (silent === undefined || answers(silent) || best === undefined) return undefined;
     const silentMs = nowMs - Math.max(silent.lastAckMs, this.#awakeSinceMs);
     return silentMs < replaceAfterMs ? undefined : { type: "replaced", node: silent.node, by: best.node, silentMs };
-  }
-
-  #replace(output: ReplacedOutput, nowMs: number): void {
-    const tx = this.#log.store.begin();
-    replaceMember(tx, output.node, output.by);
-    this.#written = { txId: this.#log.append(tx.writeSet(), nowMs), output };
-    this.#due = undefined;
-  }
-
-  /** A later primary may have rolled the replacement back. */
-  #takeCommitted(): ReplacedOutput | undefined {
-    const { replica } = this.#log;
-    const written = this.#written;
-    if (written === undefined || replica.commitSeqno < written.txId.seqno) return undefined;
-    this.#written = undefined;
-    return replica.status(written.txId) === "committed" ? written.output : undefined;
   }
 }

@@ -3,19 +3,19 @@ import { describe, expect, it } from "vitest";
 import { pairOf, service, type World, wrapping } from "../../../../test/core/governance-world.js";
 import { nodeInfos, releasedIn, SINGLE, serviceFormats, serviceRotation } from "../../state/tables.js";
 import { completeRemovals } from "./node-records.js";
-import { replaceMember } from "./spares.js";
+import { replaceVoter } from "./spares.js";
 
 const conflict = expect.objectContaining({ name: "RequestError", code: "conflict" });
 const overloaded = expect.objectContaining({ name: "RequestError", code: "overloaded" });
 
 /** A service of two nodes with a spare. */
-function withSpare(): { world: World; member: NodeId; spare: NodeId } {
+function withSpare(): { world: World; voter: NodeId; spare: NodeId } {
   const world = pairOf();
-  const member = world.configured.find((id) => id !== world.first.id) ?? world.first.id;
+  const voter = world.configured.find((id) => id !== world.first.id) ?? world.first.id;
   const spare = world.join("s");
   expect(world.vote("trust-spare", spare, 0, 1)).toBe(true);
   world.takesPart(spare);
-  return { world, member, spare };
+  return { world, voter, spare };
 }
 
 /** The second entry of a removal. @returns what it releases. */
@@ -35,35 +35,35 @@ describe("a spare", () => {
     expect([world.configured.length, world.standing(spare)]).toEqual([3, "trusted"]);
   });
 
-  it("changes places with a member, which is a spare after the second entry", () => {
-    const { world, member, spare } = withSpare();
-    world.change((tx) => replaceMember(tx, member, spare));
+  it("changes places with a voter, which is a spare after the second entry", () => {
+    const { world, voter, spare } = withSpare();
+    world.change((tx) => replaceVoter(tx, voter, spare));
     expect(world.configured).toEqual([world.first.id, spare].sort());
-    // A majority may still need the member.
-    expect(() => world.vote("trust-node", member, 0)).toThrow(overloaded);
-    expect(complete(world, member)).toEqual({ spares: [member] });
-    expect(complete(world, member)).toEqual({});
-    expect([spare, member].map((id) => world.standing(id))).toEqual(["trusted", "trusted, spare"]);
-    world.change((tx) => replaceMember(tx, spare, member));
-    expect(world.configured).toEqual([world.first.id, member].sort());
+    // A majority may still need the voter.
+    expect(() => world.vote("trust-node", voter, 0)).toThrow(overloaded);
+    expect(complete(world, voter)).toEqual({ spares: [voter] });
+    expect(complete(world, voter)).toEqual({});
+    expect([spare, voter].map((id) => world.standing(id))).toEqual(["trusted", "trusted, spare"]);
+    world.change((tx) => replaceVoter(tx, spare, voter));
+    expect(world.configured).toEqual([world.first.id, voter].sort());
   });
 
   it("is recorded as one only when its removal is committed, even if members vote for its new host before", () => {
-    const { world, member, spare } = withSpare();
-    world.change((tx) => replaceMember(tx, member, spare));
-    world.moves(member, "elsewhere");
-    expect(world.vote("trust-spare", member, 0, 1)).toBe(true);
-    expect(world.hostsOf(member)).toEqual(["elsewhere"]);
-    expect(complete(world, member)).toEqual({ spares: [member] });
+    const { world, voter, spare } = withSpare();
+    world.change((tx) => replaceVoter(tx, voter, spare));
+    world.moves(voter, "elsewhere");
+    expect(world.vote("trust-spare", voter, 0, 1)).toBe(true);
+    expect(world.hostsOf(voter)).toEqual(["elsewhere"]);
+    expect(complete(world, voter)).toEqual({ spares: [voter] });
   });
 
   it("can be removed. One that has just left the configuration may be needed longer", () => {
-    const { world, member, spare } = withSpare();
-    world.change((tx) => replaceMember(tx, member, spare));
-    for (const id of [member, spare]) expect(world.vote("remove-node", id, 0, 1)).toBe(true);
+    const { world, voter, spare } = withSpare();
+    world.change((tx) => replaceVoter(tx, voter, spare));
+    for (const id of [voter, spare]) expect(world.vote("remove-node", id, 0, 1)).toBe(true);
     world.commit();
-    expect(world.standing(member)).toBe("retired");
-    expect(complete(world, member)).toEqual({ retired: [member] });
+    expect(world.standing(voter)).toBe("retired");
+    expect(complete(world, voter)).toEqual({ retired: [voter] });
 
     const other = withSpare();
     other.world.vote("remove-node", other.spare, 0, 1);
@@ -71,7 +71,7 @@ describe("a spare", () => {
     expect(other.world.standing(other.spare)).toBe("retired, gone");
   });
 
-  it("can be a member that members vote out of the configuration, but not the only node", () => {
+  it("can be a voter that members vote out of the configuration, but not the only node", () => {
     const world = pairOf();
     const [id = world.first.id] = world.configured;
     expect(world.vote("trust-spare", id, 0, 1)).toBe(true);
@@ -83,7 +83,7 @@ describe("a spare", () => {
   });
 
   it("gets the new key of the service, and a certificate from it", () => {
-    const { world, member, spare } = withSpare();
+    const { world, voter, spare } = withSpare();
     world.change((tx) => {
       const infos = tx.map(nodeInfos);
       for (const [id, info] of [...infos.entries()]) {
@@ -93,7 +93,7 @@ describe("a spare", () => {
     const rotate = { type: "rotate-service-key", current: service.id } as const;
     expect([0, 1].map((voter) => world.cast(rotate, voter))).toEqual(["open", "accepted"]);
     const { keys = {} } = world.store.read("latest").map(serviceRotation).get(SINGLE) ?? {};
-    expect(Object.keys(keys).sort()).toEqual([world.first.id, member, spare].sort());
+    expect(Object.keys(keys).sort()).toEqual([world.first.id, voter, spare].sort());
   });
 
   it("cannot lead, and needs the formats of this release", () => {

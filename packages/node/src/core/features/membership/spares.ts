@@ -1,9 +1,9 @@
 /**
- * Spares are trusted nodes that follow the log, but count for no majority. When a member of the
- * configuration has been silent for long, the primary lets a spare take its place (`Replacements`).
- * The silent node becomes a spare, so it can return (docs/spec/node.md §2.7).
+ * Spares are trusted nodes that follow the log, but count for no majority. When a voter has been
+ * silent for long, the primary lets a spare take its place (`Replacements`). The silent node
+ * becomes a spare, so it can return (docs/spec/node.md §2.7).
  *
- * A member that becomes a spare first leaves the configuration. Its record changes only with the
+ * A voter that becomes a spare first leaves the configuration. Its record changes only with the
  * second entry of the removal, because a majority may need the node until then
  * (docs/spec/consensus.md §11.3).
  */
@@ -24,7 +24,7 @@ export function assertMayBeSpare(tx: Transaction, id: NodeId, info: NodeInfo): v
         `\`sealane status\` shows formats ${FORMATS_WITH_LEARNERS}.`,
     );
   }
-  if (placeOf(tx, id, info) === "member" && !info.joined) throw overloaded("This node has not caught up yet.");
+  if (placeOf(tx, id, info) === "voter" && !info.joined) throw overloaded("This node has not caught up yet.");
 }
 
 /**
@@ -34,17 +34,17 @@ export function assertMayBeSpare(tx: Transaction, id: NodeId, info: NodeInfo): v
  */
 export function keepAsSpare(tx: Transaction, id: NodeId, info: NodeInfo): void {
   const place = placeOf(tx, id, info);
-  if (place === "member") leaveConfiguration(tx, id);
+  if (place === "voter") leaveConfiguration(tx, id);
   else if (place !== "leaving") tx.map(nodeInfos).put(id, { ...info, status: "Trusted", spare: true });
 }
 
-/** Lets a spare take the place of a member, which leaves the configuration to become a spare. */
-export function replaceMember(tx: Transaction, member: NodeId, spare: NodeId): void {
+/** Lets a spare take the place of a voter, which leaves the configuration to become a spare. */
+export function replaceVoter(tx: Transaction, voter: NodeId, spare: NodeId): void {
   const info = tx.map(nodeInfos).get(spare);
   if (info === undefined) return;
   const { spare: _, ...counting } = info;
   tx.map(nodeInfos).put(spare, counting);
-  leaveConfiguration(tx, member, spare);
+  leaveConfiguration(tx, voter, spare);
 }
 
 /** @param successor - Takes the place of the node in the same entry. */

@@ -240,7 +240,7 @@ describe("parameters", () => {
     const world = new HistoryWorld();
     const id = world.ask(historyOf(1, { from: "9007199254740991", to: "9007199254740991" }));
     world.run();
-    expect([world.answers.size, world.entryReads.pollOutput()]).toEqual([0, undefined]);
+    expect([world.answers.size, world.reads.pollOutput()]).toEqual([0, undefined]);
     world.histories.handleTick(1_000);
     expect(world.answerOf(id)).toBe("timeout");
   });
@@ -249,9 +249,9 @@ describe("parameters", () => {
 describe("many questions", () => {
   const ask = (world: HistoryWorld) =>
     Array.from({ length: 20 }, (_, index) => world.ask(historyOf(index % 3, { limit: "1000" })));
-  const countReads = ({ entryReads }: HistoryWorld): number => {
+  const countReads = ({ reads }: HistoryWorld): number => {
     let count = 0;
-    while (entryReads.pollOutput() !== undefined) count += 1;
+    while (reads.pollOutput() !== undefined) count += 1;
     return count;
   };
 

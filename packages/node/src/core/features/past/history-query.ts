@@ -6,10 +6,10 @@
 import type { DecodedEntry } from "@sealane/ledger";
 import { base64, equalBytes, formatTxId, hex, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import { HISTORY_PAGE_ITEMS_MAX, SHOWN_ENTRY_BYTES_MAX, type TxStatus } from "@sealane/wire/api";
-import { callerOfEntry } from "../../../app/callers.js";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { malformed, RequestError } from "../../../base/errors.js";
 import { answerText } from "../../../base/request.js";
+import { callerOfEntry } from "../../../base/tables.js";
 import type { Page, SeqnoRange } from "./history-scan.js";
 
 /** The number of items on a page, unless the request asks for another. */

@@ -6,8 +6,9 @@ import { fromUtf8, parseNodeId, type Seqno, seqno, type TxId, utf8, view } from 
 import { beforeAll, describe, expect, it } from "vitest";
 import { outputsOf } from "../../../../test/outputs-of.js";
 import { RequestError } from "../../../base/errors.js";
+import { OutputQueue } from "../../../base/outputs.js";
 import type { Answer } from "../../../base/request.js";
-import { EntryReads } from "../../log/entry-reads.js";
+import { EntryReads, type ReadOutput } from "../../log/entry-reads.js";
 import { LogState } from "../../state/log-state.js";
 import { MADE_PER_TURN_MAX, RECEIPTS_MAX, type ReceiptLog, Receipts } from "./receipts.js";
 
@@ -44,7 +45,8 @@ class World {
   /** The first entry in memory. */
   memoryFrom = 1;
   invalid = false;
-  readonly entryReads = new EntryReads();
+  readonly reads = new OutputQueue<ReadOutput>();
+  readonly entryReads = new EntryReads(this.reads);
   readonly receipts: Receipts;
   readonly answers: Answer[] = [];
 
@@ -80,7 +82,7 @@ class World {
   /** Reads entries as the host does, at most `count` at a time. */
   serve(count: number, change: (bytes: Uint8Array) => Uint8Array = (bytes) => bytes): number {
     let reads = 0;
-    for (const read of outputsOf(this.entryReads)) {
+    for (const read of outputsOf(this.reads)) {
       reads += 1;
       const range = entries.slice(read.from - 1, Math.min(read.through, read.from - 1 + count));
       this.entryReads.handleEntries(read.id, range.map(change), 0);
@@ -185,7 +187,7 @@ describe("a broken or hostile host", () => {
     return world.codes;
   };
   const answered = (world: World, given: readonly Uint8Array[]): void => {
-    const read = world.entryReads.pollOutput();
+    const read = world.reads.pollOutput();
     world.entryReads.handleEntries(read?.id ?? -1, given, 0);
   };
 
@@ -236,7 +238,7 @@ describe("many receipts at a time", () => {
     let most = 0;
     while (world.codes.length < 12) {
       const reads = [];
-      for (const read of outputsOf(world.entryReads)) reads.push(read);
+      for (const read of outputsOf(world.reads)) reads.push(read);
       most = Math.max(most, reads.length);
       for (const { id, from, through } of reads)
         world.entryReads.handleEntries(id, entries.slice(from - 1, through), 0);

@@ -2,41 +2,35 @@
  * Runs the migrations of the application on the primary, one transaction in each turn. Until the
  * last one is complete, the node runs nothing else of the application.
  */
-import type { CryptoSuite } from "@sealane/crypto";
+
 import type { Reader, Store } from "@sealane/kv";
 import type { WriteSet } from "@sealane/wire";
 import { beginWithEnds } from "../../../app/expiry.js";
 import { ApplicationFit, type Fit, type Migration, migrateOn, migrationProgress } from "../../../app/migrations.js";
 import { Random } from "../../../app/random.js";
 import { failureText } from "../../../base/errors.js";
+import type { Duty } from "../../feature.js";
+import type { NodeParts } from "../../requests/node-parts.js";
 import { FORMATS_WITH_MIGRATIONS, formatsIn } from "../../state/formats.js";
 
-/** A migration is complete, or has failed. */
-export interface MigrationOutput {
-  readonly type: "migration";
-  readonly name: string;
-  /** Why it failed. It may contain application data. */
-  readonly failure?: string;
-}
-
-export class Migrator {
+export class Migrator implements Duty {
   readonly #migrations: readonly Migration[];
   readonly #fit: ApplicationFit;
   readonly #random: Random;
-  readonly #emit: (output: MigrationOutput) => void;
+  readonly #outputs: NodeParts["outputs"];
   #failure: string | undefined;
   /** Whether the next turn may have more to do. */
-  isBusy = false;
+  #isBusy = false;
 
-  constructor(
-    app: { readonly migrations: readonly Migration[] },
-    suite: Pick<CryptoSuite, "randomBytes">,
-    emit: (output: MigrationOutput) => void,
-  ) {
+  constructor({ config: { app, suite }, outputs }: NodeParts) {
     this.#migrations = app.migrations;
     this.#fit = new ApplicationFit(app);
     this.#random = new Random(suite);
-    this.#emit = emit;
+    this.#outputs = outputs;
+  }
+
+  get dueAt(): number {
+    return this.#isBusy ? 0 : Number.POSITIVE_INFINITY;
   }
 
   /**
@@ -47,10 +41,9 @@ export class Migrator {
     return this.#failure;
   }
 
-  /** This node is not the primary. */
   handleNoPrimary(): void {
     this.#failure = undefined;
-    this.isBusy = false;
+    this.#isBusy = false;
   }
 
   fit(state: Reader): Fit {
@@ -67,19 +60,19 @@ export class Migrator {
   /** @returns the writes of the next transaction; empty when nothing is left to migrate. */
   take(store: Store, now: number): WriteSet {
     const latest = store.read("latest");
-    this.isBusy = this.#fit.in(latest) === "ahead" && this.canRun(latest);
-    const next = this.isBusy ? this.#migrations[migrationProgress(latest).done.length] : undefined;
+    this.#isBusy = this.#fit.in(latest) === "ahead" && this.canRun(latest);
+    const next = this.#isBusy ? this.#migrations[migrationProgress(latest).done.length] : undefined;
     if (next === undefined) return [];
     const tx = beginWithEnds(store);
     try {
       migrateOn(tx, next, { now, random: this.#random });
       const writeSet = tx.writeSet();
-      if (migrationProgress(tx).current === undefined) this.#emit({ type: "migration", name: next.name });
+      if (migrationProgress(tx).current === undefined) this.#outputs.observe?.({ type: "migration", name: next.name });
       return writeSet;
     } catch (error) {
-      this.isBusy = false;
+      this.#isBusy = false;
       this.#failure = failureText(error);
-      this.#emit({ type: "migration", name: next.name, failure: this.#failure });
+      this.#outputs.observe?.({ type: "migration", name: next.name, failure: this.#failure });
       return [];
     }
   }

@@ -1,30 +1,33 @@
-import { type NodeId, seqno, view } from "@sealane/wire";
+import type { NodeId } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
-import { members, World } from "../../../../test/core/governance-world.js";
+import { members, suite, World } from "../../../../test/core/governance-world.js";
 import { recordsApp } from "../../../app/records-app.js";
-import type { ReplicatedLog } from "../../log/replicated-log.js";
+import { OutputQueue } from "../../../base/outputs.js";
+import type { NodeParts } from "../../requests/node-parts.js";
 import { FORMATS_NEWEST, formatsIn } from "../../state/formats.js";
-import { Releases } from "./releases.js";
+import { Migrator } from "./migrator.js";
+import { type BindOutput, Releases } from "./releases.js";
 
 const timing = { electionTimeoutMs: 1_000, heartbeatMs: 100, commitTimeoutMs: 1_000 };
 const NEXT = { name: "next", formats: FORMATS_NEWEST + 1 };
 
-/** A primary with the next release, whose service has another member and a spare. */
+/** A primary with the next release, whose service has another voter and a spare. */
 class Bench {
   readonly world = new World();
-  readonly member = this.world.join("a");
+  readonly voter = this.world.join("a");
   readonly spare = this.world.join("s");
   readonly releases: Releases;
   readonly #lastAckMs = new Map<NodeId, number>();
+  readonly #outputs = new OutputQueue<BindOutput>();
   #boundTo = 1;
   #nowMs = 0;
 
   constructor() {
-    const { world, member, spare } = this;
-    world.vote("trust-node", member, 0, 1);
+    const { world, voter, spare } = this;
+    world.vote("trust-node", voter, 0, 1);
     world.vote("trust-spare", spare, 0, 1);
-    for (const id of [member, spare]) world.takesPart(id);
-    const peers = () => [member, spare].map((node) => ({ node, lastAckMs: this.#lastAckMs.get(node) ?? 0 }));
+    for (const id of [voter, spare]) world.takesPart(id);
+    const peers = () => [voter, spare].map((node) => ({ node, lastAckMs: this.#lastAckMs.get(node) ?? 0 }));
     const log = {
       replica: {
         get peers() {
@@ -32,31 +35,25 @@ class Bench {
         },
       },
       standing: { role: "primary" },
-      refusesWrites: false,
       store: world.store,
-      migrator: { canRun: () => true },
       state: {
         get nodes() {
           return world.nodes();
         },
       },
-      append(writeSet: Parameters<World["apply"]>[0]) {
-        world.apply(writeSet);
-        return { view: view(2), seqno: seqno(1) };
-      },
     };
     const config = {
       id: world.first.id,
+      suite,
       app: recordsApp,
       start: { type: "new", members },
       release: NEXT,
       timing,
     } as const;
     // Only these parts of the log are used.
-    this.releases = new Releases(
-      { ...config, upgradeAfterMs: 10_000, replaceAfterMs: 5_000 },
-      log as unknown as ReplicatedLog,
-    );
+    const settings = { ...config, upgradeAfterMs: 10_000, replaceAfterMs: 5_000 };
+    const parts = { config: settings, log, outputs: this.#outputs } as unknown as NodeParts<BindOutput>;
+    this.releases = new Releases(parts, new Migrator(parts));
   }
 
   /** Runs for some time, in which these nodes answer. @returns the formats of the service. */
@@ -69,7 +66,9 @@ class Bench {
         this.releases.handleReport(id, release, this.#nowMs);
       }
       this.releases.handleTurn(this.#nowMs);
-      for (let output = this.releases.pollOutput(); output !== undefined; output = this.releases.pollOutput()) {
+      const writeSet = this.releases.take(this.world.store, 0, this.#nowMs);
+      if (writeSet.length > 0) this.world.apply(writeSet);
+      for (let output = this.#outputs.pollOutput(); output !== undefined; output = this.#outputs.pollOutput()) {
         if (output.type !== "bind") continue;
         this.#boundTo = output.needs.formats;
         this.releases.handleBound(this.#boundTo);
@@ -82,14 +81,14 @@ class Bench {
 describe("new formats", () => {
   it("do not wait for a dead spare", () => {
     const bench = new Bench();
-    expect(bench.run(4_000, bench.member)).toBe(FORMATS_NEWEST);
+    expect(bench.run(4_000, bench.voter)).toBe(FORMATS_NEWEST);
     expect(bench.releases.state().next?.waitsFor).toEqual([bench.spare]);
-    expect(bench.run(20_000, bench.member)).toBe(FORMATS_NEWEST + 1);
+    expect(bench.run(20_000, bench.voter)).toBe(FORMATS_NEWEST + 1);
   });
 
-  it("wait for a dead member", () => {
+  it("wait for a dead voter", () => {
     const bench = new Bench();
     expect(bench.run(60_000, bench.spare)).toBe(FORMATS_NEWEST);
-    expect(bench.releases.state().next?.waitsFor).toEqual([bench.member]);
+    expect(bench.releases.state().next?.waitsFor).toEqual([bench.voter]);
   });
 });

@@ -11,16 +11,19 @@
  * spare. If it returns with an earlier release, it stops at the entry with the new formats, and
  * says which release it needs.
  */
-import type { Reader } from "@sealane/kv";
-import { type NodeId, WireError } from "@sealane/wire";
+
+import type { Reader, Store } from "@sealane/kv";
+import { type NodeId, WireError, type WriteSet } from "@sealane/wire";
 import { type Binding, type NodeRelease, parseBinding, parseJson, type UpgradeState } from "@sealane/wire/api";
 import { migrationProgress } from "../../../app/migrations.js";
 import type { Answer } from "../../../base/request.js";
+import type { Duty } from "../../feature.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
-import type { CoreConfig } from "../../state/config.js";
+import type { NodeParts } from "../../requests/node-parts.js";
 import { formatsIn, type Release, THIS_RELEASE } from "../../state/formats.js";
 import { type Formats, isTakingPart, type RecordedNode, SINGLE, serviceFormats } from "../../state/tables.js";
 import { REPLACE_AFTER_MS } from "../membership/replacements.js";
+import type { Migrator } from "./migrator.js";
 
 /** A node reports to the primary once in this many heartbeats. */
 const REPORT_HEARTBEATS = 20;
@@ -38,30 +41,20 @@ export interface BindOutput {
   readonly needs: Formats;
 }
 
-/** The service uses other formats than before. */
-export interface FormatsOutput {
-  readonly type: "formats";
-  readonly formats: number;
-}
-
 interface Report {
   readonly release: NodeRelease;
   readonly untilMs: number;
 }
 
-type ReleasesConfig = Pick<
-  CoreConfig,
-  "id" | "app" | "release" | "start" | "timing" | "upgradeAfterMs" | "replaceAfterMs" | "development"
->;
-
-export class Releases {
-  readonly #config: ReleasesConfig;
+export class Releases implements Duty {
+  readonly #config: NodeParts["config"];
+  readonly #migrator: Migrator;
   readonly #log: ReplicatedLog;
   readonly #own: Release;
   readonly #everyMs: number;
   readonly #upgradeAfterMs: number;
   readonly #reports = new Map<NodeId, Report>();
-  readonly #outputs: (BindOutput | FormatsOutput)[] = [];
+  readonly #outputs: NodeParts<BindOutput>["outputs"];
   /** What the service used when this node last looked. */
   #used: number | undefined;
   /** The formats to which the directory is bound, and those that the host is writing there. */
@@ -77,10 +70,12 @@ export class Releases {
   /** On the primary: the formats that all nodes know, since when, and whether they must bind. */
   #next: { readonly formats: number; readonly sinceMs: number; isDue: boolean } | undefined;
 
-  constructor(config: ReleasesConfig, log: ReplicatedLog) {
+  constructor({ config, log, outputs }: NodeParts<BindOutput>, migrator: Migrator) {
     const { start, release = THIS_RELEASE, timing, upgradeAfterMs = UPGRADE_AFTER_MS } = config;
     this.#config = config;
     this.#log = log;
+    this.#outputs = outputs;
+    this.#migrator = migrator;
     this.#own = release;
     this.#everyMs = REPORT_HEARTBEATS * timing.heartbeatMs;
     this.#upgradeAfterMs = upgradeAfterMs;
@@ -88,12 +83,8 @@ export class Releases {
     this.#bindingTo = this.#boundTo;
   }
 
-  pollOutput(): BindOutput | FormatsOutput | undefined {
-    return this.#outputs.shift();
-  }
-
   get waitUntilMs(): number {
-    return Math.min(this.#lookMs, this.#reportMs);
+    return this.#log.standing.isRetired ? Number.POSITIVE_INFINITY : Math.min(this.#lookMs, this.#reportMs);
   }
 
   /** On the primary: another node says what it runs. */
@@ -104,7 +95,7 @@ export class Releases {
     return { bindTo: this.#next?.isDue ? this.#next.formats : 1 };
   }
 
-  /** The primary's answer to a report. Earlier releases do not know such reports. */
+  /** The primary's answer to a report. Release 0.1.0 does not know such reports. */
   handleAnswer({ status, body }: Answer): void {
     if (status !== 200) return;
     try {
@@ -125,7 +116,7 @@ export class Releases {
   takeReport(nowMs: number): NodeRelease | undefined {
     const { replica, standing } = this.#log;
     const { primary, view } = replica;
-    if (primary === undefined || primary === this.#config.id || !(standing.isMember || standing.isSpare)) {
+    if (primary === undefined || primary === this.#config.id || !(standing.isVoter || standing.isSpare)) {
       this.#reportMs = Number.POSITIVE_INFINITY;
       this.#reportedTo = undefined;
       return undefined;
@@ -144,14 +135,28 @@ export class Releases {
     this.#lookMs = nowMs + this.#everyMs;
     const latest = this.#log.store.read("latest");
     const formats = formatsIn(latest);
-    if (this.#used !== undefined && this.#used !== formats) this.#outputs.push({ type: "formats", formats });
+    if (this.#used !== undefined && this.#used !== formats) this.#outputs.observe?.({ type: "formats", formats });
     this.#used = formats;
     this.#bind(formats);
-    if (this.#log.standing.role !== "primary") this.#next = undefined;
-    else {
-      this.#upgrade(latest, nowMs);
-      this.#handOver(latest, nowMs);
-    }
+    if (this.#log.standing.role !== "primary") return;
+    this.#upgrade(latest, nowMs);
+    this.#handOver(latest, nowMs);
+  }
+
+  /** Switches the service to the new formats once all nodes are bound to them. */
+  take(store: Store, _now: number, nowMs: number): WriteSet {
+    if (this.#next?.isDue !== true) return [];
+    const { formats } = this.#next;
+    if (this.#awaited(nowMs).some((id) => (this.#releaseOf(id, nowMs)?.boundTo ?? 1) < formats)) return [];
+    this.#next = undefined;
+    this.#lookMs = nowMs;
+    const tx = store.begin();
+    tx.map(serviceFormats).put(SINGLE, { formats, release: this.#own.name });
+    return tx.writeSet();
+  }
+
+  handleNoPrimary(): void {
+    this.#next = undefined;
   }
 
   /** What the primary knows. A backup knows only its own release. */
@@ -164,7 +169,7 @@ export class Releases {
     const newest = Math.max(...nodes.map(({ release }) => release?.formats ?? 1));
     const sinceMs = this.#next?.sinceMs ?? nowMs;
     const { done, current } = migrationProgress(latest);
-    const { failure } = this.#log.migrator;
+    const { failure } = this.#migrator;
     return {
       formats,
       nodes,
@@ -221,8 +226,7 @@ export class Releases {
   #upgrade(latest: Reader, nowMs: number): void {
     const ids = this.#awaited(nowMs);
     for (const id of this.#reports.keys()) if (!ids.includes(id)) this.#reports.delete(id);
-    const releases = ids.map((id) => this.#releaseOf(id, nowMs));
-    const formats = Math.min(...releases.map((release) => release?.formats ?? 1));
+    const formats = Math.min(...ids.map((id) => this.#releaseOf(id, nowMs)?.formats ?? 1));
     if (formats <= formatsIn(latest)) {
       this.#next = undefined;
       return;
@@ -235,12 +239,6 @@ export class Releases {
     }
     this.#next.isDue = true;
     this.#bind(formats);
-    if (releases.some((release) => (release?.boundTo ?? 1) < formats) || this.#log.refusesWrites) return;
-    const tx = this.#log.store.begin();
-    tx.map(serviceFormats).put(SINGLE, { formats, release: this.#own.name });
-    this.#log.append(tx.writeSet(), nowMs);
-    this.#next = undefined;
-    this.#lookMs = nowMs;
   }
 
   /**
@@ -248,13 +246,13 @@ export class Releases {
    * keeps working while only some of its nodes have a new application.
    */
   #handOver(latest: Reader, nowMs: number): void {
-    if (this.#log.migrator.canRun(latest)) return;
+    if (this.#migrator.canRun(latest)) return;
     const { done, current } = migrationProgress(latest);
     const begun = done.length + Number(current !== undefined);
-    const isBehind = this.#log.migrator.fit(latest) === "behind";
+    const isBehind = this.#migrator.fit(latest) === "behind";
     // A spare cannot lead.
-    const members = this.#log.replica.configurations.at(-1)?.nodes ?? [];
-    const able = members.find((id) => {
+    const voters = this.#log.replica.configurations.at(-1)?.nodes ?? [];
+    const able = voters.find((id) => {
       const migrations = this.#releaseOf(id, nowMs)?.migrations;
       if (id === this.#config.id || migrations === undefined) return false;
       // If a migration cannot run here, only a node without it can help.

@@ -1,20 +1,24 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { base64, type NodeId, type Seqno, seqno, view } from "@sealane/wire";
 import { describe, expect, it, vi } from "vitest";
+import { bareLog } from "../../../../test/core/bare-log.js";
 import { recordsApp } from "../../../app/records-app.js";
-import { ReplicatedLog } from "../../log/replicated-log.js";
+import { OutputQueue } from "../../../base/outputs.js";
+import { FeatureList } from "../../feature-list.js";
+import type { ReplicatedLog } from "../../log/replicated-log.js";
 import { SIGNING_DEFAULTS } from "../../state/config.js";
 import { endorseNode, newServiceKeys, nodeIdOf } from "../../state/identity.js";
+import { Machine } from "../../state/machine.js";
 import { configuration, type NodeInfo, nodeInfos, SINGLE } from "../../state/tables.js";
 import { genesisOf } from "../governance/genesis.js";
-import { JoinedNodes } from "./joined-nodes.js";
+import { Admissions } from "./admissions.js";
 
 /** The log of a service's first node. It has trusted a joiner that has not taken part yet. */
 class World {
   readonly log: ReplicatedLog;
   readonly joiner: NodeId;
   readonly trustedAt: Seqno;
-  readonly joined: JoinedNodes;
+  readonly features: FeatureList;
 
   constructor() {
     const service = newServiceKeys(suite);
@@ -32,7 +36,7 @@ class World {
       signing: SIGNING_DEFAULTS,
       observe: false,
     };
-    this.log = new ReplicatedLog(config, 0);
+    this.log = bareLog(config);
     this.log.append(genesisOf(config, start, this.log.store), 0);
     const joinerKey = suite.generateKeyPair("P-384").publicKey;
     this.joiner = nodeIdOf(suite, joinerKey);
@@ -46,7 +50,7 @@ class World {
     trust.map(nodeInfos).put(this.joiner, record);
     this.trustedAt = this.log.append(trust.writeSet(), 0).seqno;
     this.log.handleFlush(0);
-    this.joined = new JoinedNodes(this.log);
+    this.features = new FeatureList(this.log, new Machine(new OutputQueue()), [{ duties: [new Admissions(this.log)] }]);
   }
 
   get members(): readonly NodeId[] {
@@ -57,7 +61,7 @@ class World {
   acknowledge(lastSeqno: Seqno, nowMs: number, view = this.log.replica.view): void {
     this.log.followLearners(nowMs);
     this.log.handleMessage(this.joiner, { type: "append-entries-response", view, lastSeqno, success: true }, [], nowMs);
-    this.joined.handleAcknowledgement(this.joiner, nowMs);
+    this.features.write(nowMs);
   }
 
   /** Changes the record of the joiner. */
@@ -74,7 +78,7 @@ class World {
   }
 }
 
-describe("JoinedNodes", () => {
+describe("Admissions", () => {
   it("records a node once, when it acknowledges the entry that trusted it", () => {
     const world = new World();
     const { log, trustedAt } = world;
@@ -113,13 +117,13 @@ describe("JoinedNodes", () => {
     expect(world.members).toEqual([...members, joiner].sort());
   });
 
-  it("uses a later acknowledgement if the primary refuses writes at the first", () => {
+  it("waits while the primary refuses writes", () => {
     const world = new World();
-    const refuses = vi.spyOn(world.log, "refusesWrites", "get").mockReturnValue(true);
+    const accepts = vi.spyOn(world.log, "acceptsWrites", "get").mockReturnValue(false);
     world.acknowledge(world.trustedAt, 5);
     expect(world.isOnRecord).toBe(false);
-    refuses.mockReturnValue(false);
-    world.acknowledge(world.trustedAt, 20);
+    accepts.mockRestore();
+    world.features.write(20);
     expect(world.isOnRecord).toBe(true);
   });
 });

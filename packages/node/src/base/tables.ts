@@ -1,5 +1,5 @@
-/** The formats that the service uses, and which data they allow. `state/formats.ts` lists them. */
-import { json, map, type Reader, u64 } from "@sealane/kv";
+/** The two tables that an application shares with the log: callers of entries, and formats. */
+import { json, map, type Reader, u64, utf8Text } from "@sealane/kv";
 import { z } from "zod";
 import { malformed } from "./errors.js";
 
@@ -7,6 +7,12 @@ import { malformed } from "./errors.js";
 const FORMATS_FIRST = 1;
 /** The first formats with Unicode in names, and with long numbers. */
 const FORMATS_WITH_ANY_DATA = 3;
+
+/**
+ * Says who caused an entry. Every entry that a known caller has caused writes the caller's id to
+ * the key 0. So the history of this one key names the callers of all entries.
+ */
+export const callerOfEntry = map("sealane.caller", { key: u64, value: utf8Text });
 
 export const Formats = z.strictObject({
   /** The number of a set of formats. */

@@ -1,11 +1,11 @@
 import { map, rawBytes, TRANSACTION_BYTES_MAX, type Transaction, u64, VALUE_BYTES_MAX } from "@sealane/kv";
 import { fromUtf8 } from "@sealane/wire";
 import { expect, it } from "vitest";
-import { LoneCore } from "../../test/lone-core.js";
-import { defineApp } from "./app.js";
-import { everyone } from "./callers.js";
-import { read, write } from "./endpoint.js";
-import { scheduledRuns } from "./schedule.js";
+import { LoneCore } from "../../../../test/lone-core.js";
+import { defineApp } from "../../../app/app.js";
+import { everyone } from "../../../app/callers.js";
+import { read, write } from "../../../app/endpoint.js";
+import { scheduledRuns } from "../../../app/schedule.js";
 
 const EVERY_MS = 1_000;
 const NOTHING = new Uint8Array(0);

@@ -2,8 +2,8 @@ import { createSelfSigned, type KeyPair } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { parseJson } from "@sealane/wire/api";
 import { describe, expect, it } from "vitest";
-import { LoneCore } from "../../../test/lone-core.js";
-import { ALWAYS } from "../state/identity.js";
+import { LoneCore } from "../../../../test/lone-core.js";
+import { ALWAYS } from "../../state/identity.js";
 
 const addresses = { nodeAddress: "127.0.0.1:3", apiAddress: "sea.example:4" };
 

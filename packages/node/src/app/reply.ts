@@ -1,0 +1,89 @@
+/** What a handler returns, and the checks before the node sends it. */
+import type { TxId } from "@sealane/wire";
+import { applySchema, type Schema } from "@sealane/wire/api";
+import { replyHeaders } from "../base/http.js";
+import { answerText } from "../base/request.js";
+
+/** What the node should know about an answer besides its body. */
+export interface ReplyDetails {
+  /** HTTP status, 200 to 599. Default: 200. */
+  readonly status?: number;
+  /**
+   * The transaction to name in the answer. Default: the one that just ran. A repeated write that
+   * changes nothing can name the first one instead.
+   */
+  readonly txId?: TxId | undefined;
+  /**
+   * SHA-256 (32 bytes) of the application's claims about a write. The format of the claims is up to
+   * the application. Anyone who knows the claims can check them with the transaction's receipt. The
+   * digest is public in the ledger, so add random bytes to claims that somebody could guess.
+   * Ignored when the handler writes nothing.
+   */
+  readonly claimsDigest?: Uint8Array;
+  /**
+   * Further headers of the answer to a read, such as `etag`: at most 16, with 8,192 characters of
+   * printable ASCII in all. A write cannot have any.
+   */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** The answer of a write, with details for the node. `detailed` makes it. */
+export class DetailedReply<Body> {
+  readonly body: Body;
+  readonly details: ReplyDetails;
+
+  constructor(body: Body, details: ReplyDetails) {
+    const { status = 200, headers } = details;
+    if (!(Number.isInteger(status) && status >= 200 && status <= 599)) {
+      throw new RangeError(`a reply has an HTTP status from 200 to 599, not ${status}`);
+    }
+    this.body = body;
+    this.details = headers === undefined ? details : { ...details, headers: replyHeaders(headers) };
+  }
+}
+
+/**
+ * Adds details to the answer of a write.
+ * @throws {RangeError} for an invalid status or header.
+ * @example
+ * return detailed({ id }, { status: 201 });
+ */
+export function detailed<Body>(body: Body, details: ReplyDetails): DetailedReply<Body> {
+  return new DetailedReply(body, details);
+}
+
+/** Splits what a handler has returned. */
+export function withDetails(returned: unknown): { readonly body: object | undefined; readonly details: ReplyDetails } {
+  // The type of `write` lets handlers return only objects, or nothing.
+  return returned instanceof DetailedReply ? returned : { body: returned as object | undefined, details: {} };
+}
+
+/** @throws {TypeError} when a handler returned something else than its endpoint says. */
+export function checked(schema: Schema | undefined, value: unknown): unknown {
+  if (schema === undefined) return value;
+  try {
+    return applySchema(schema, value, "reply");
+  } catch (error) {
+    // This is the application's mistake. A WireError would blame the client.
+    throw new TypeError(error instanceof Error ? error.message : "the reply is wrong", { cause: error });
+  }
+}
+
+export function checkedWrite(schema: Schema | undefined, returned: unknown): unknown {
+  if (schema === undefined || !(returned instanceof DetailedReply)) return checked(schema, returned);
+  return detailed(checked(schema, returned.body), returned.details);
+}
+
+/**
+ * The node writes the answer after the commit. Then it could no longer refuse the write.
+ * @throws {TypeError} when JSON cannot keep the answer.
+ */
+export function sendable(returned: unknown): unknown {
+  const { body, details } = withDetails(returned);
+  if (details.headers !== undefined) throw new TypeError("only the answer to a read can have headers");
+  if (body === undefined || body === null) return returned;
+  answerText(body);
+  // The node copies the members, which leaves the `toJSON` of a class behind.
+  if (Object.getPrototypeOf(body) !== Object.prototype) answerText({ ...body });
+  return returned;
+}

@@ -1,0 +1,45 @@
+/** The one queue into which all parts of a core put what the host must do. */
+import type { EventOutput, Happening } from "./events.js";
+
+/** The queue, as a part sees it. `Output` is what that part may ask of the host. */
+export interface Outputs<Output = never> {
+  push(output: Output): void;
+  /** Tells the node's observer. Undefined when there is none, so that no event is made. */
+  readonly observe: ((happening: Happening) => void) | undefined;
+  /** Runs `work` at the end of the current input. So no part is entered while it is at work. */
+  later(work: (nowMs: number) => void): void;
+}
+
+export class OutputQueue<Output> implements Outputs<Output> {
+  readonly observe: Outputs["observe"];
+  readonly #outputs: (Output | EventOutput)[] = [];
+  readonly #later: ((nowMs: number) => void)[] = [];
+  #nowMs = 0;
+
+  constructor(isObserved = false) {
+    const observe = (happening: Happening): void => {
+      this.#outputs.push({ type: "event", event: Object.assign(happening, { atMs: this.#nowMs }) });
+    };
+    this.observe = isObserved ? observe : undefined;
+  }
+
+  push(output: Output): void {
+    this.#outputs.push(output);
+  }
+
+  later(work: (nowMs: number) => void): void {
+    this.#later.push(work);
+  }
+
+  beginInput(nowMs: number): void {
+    this.#nowMs = nowMs;
+  }
+
+  endInput(): void {
+    for (let work = this.#later.shift(); work !== undefined; work = this.#later.shift()) work(this.#nowMs);
+  }
+
+  pollOutput(): Output | EventOutput | undefined {
+    return this.#outputs.shift();
+  }
+}

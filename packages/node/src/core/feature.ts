@@ -1,0 +1,76 @@
+/**
+ * What a feature of the node consists of. It brings its routes, hears the host's inputs and the
+ * log's events, and may write when its node leads. `node-core.ts` has the list of all features.
+ */
+import type { Store } from "@sealane/kv";
+import type { WriteSet } from "@sealane/wire";
+import type { RoutedRequest } from "../app/accept.js";
+import type { GuardedRoute } from "../app/app.js";
+import type { ReadEndpoint, WriteEndpoint } from "../app/endpoint.js";
+import type { Answering } from "../base/request.js";
+import type { SERVICE_ROUTES } from "../base/rights.js";
+import type { QueueState } from "../base/vitals.js";
+import type { Input } from "./input.js";
+import type { LogEvent } from "./log/log-output.js";
+
+export interface Feature {
+  /** Answers rows of the table of rights. The node has checked the right before. */
+  readonly routes?: { readonly [Name in keyof typeof SERVICE_ROUTES]?: Handler };
+  /** Answers endpoints of the application. */
+  readonly endpoints?: readonly Route[];
+  readonly on?: Listeners;
+  readonly duties?: readonly Duty[];
+  readonly waiting?: readonly Waiting[];
+}
+
+/** `start` comes once, before all else. */
+export type CoreEvent = Input | LogEvent | { readonly type: "start" };
+export type Listeners = { readonly [Event in CoreEvent as Event["type"]]?: (event: Event, nowMs: number) => void };
+
+/** Something that the primary writes by itself. */
+export interface Duty {
+  /**
+   * Called at the end of each turn, and only on a primary that accepts writes.
+   * @param now - The time of day, in ms since 1970. @param nowMs - The timers' clock.
+   * @returns one transaction, which the node appends. Empty if nothing is due.
+   */
+  take(store: Store, now: number, nowMs: number): WriteSet;
+  /** The time of day at which it needs a turn, if no input brings one. 0 means at once. */
+  readonly dueAt?: number;
+  /** It rests while the clock may be wrong. */
+  readonly needsClock?: boolean;
+  /** Called at the end of each turn in which this node is not the primary. */
+  handleNoPrimary?(): void;
+}
+
+/** A part in which something waits. */
+export interface Waiting {
+  /** When it needs a tick, by the timers' clock. */
+  readonly waitUntilMs?: number;
+  /** What the metrics show of it. */
+  readonly queue?: QueueState | readonly QueueState[];
+  handleTick?(nowMs: number): void;
+  /** The client of a request has gone away. @returns whether that has ended the request. */
+  handleGone?(id: number): boolean;
+}
+
+export type Route = GuardedRoute & Handler;
+
+/** A `read` and a `write` run as the application's endpoints do, so a backup forwards them. */
+export type Handler = Pick<GuardedRoute, "parameters"> &
+  (
+    | Pick<ReadEndpoint, "type" | "run">
+    | Pick<WriteEndpoint, "type" | "run">
+    /** Returns JSON from this node's memory. Only such routes still work on a removed node. */
+    | { readonly type: "local"; run(request: RoutedRequest, nowMs: number): object }
+    /** Answers on this node, now or in a later turn. */
+    | { readonly type: "later"; run(request: RoutedRequest, client: WaitingClient, nowMs: number): void }
+  );
+
+export interface WaitingClient {
+  readonly id: number;
+  readonly remoteAddress: string | undefined;
+  readonly answer: Answering;
+  /** Checks the route's right once more. @throws RequestError. */
+  requireRight(): void;
+}

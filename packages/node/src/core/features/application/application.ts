@@ -1,0 +1,30 @@
+/** Serves the application's reads and writes, and does for it what no client asks for. */
+import { openApiOf } from "../../../app/openapi.js";
+import type { Feature } from "../../feature.js";
+import type { NodeParts } from "../../requests/node-parts.js";
+import type { IssuerKeys } from "./issuer-keys.js";
+import { Schedule } from "./schedule.js";
+
+export function application(parts: NodeParts, issuers: IssuerKeys): Feature {
+  const { app } = parts.config;
+  let description: object | undefined;
+  return {
+    endpoints: app.routes.filter((route) => route.type !== "history"),
+    duties: [issuers, new Schedule(parts)],
+    routes: {
+      "GET /openapi.json": {
+        type: "local",
+        run() {
+          description ??= openApiOf(app);
+          return description;
+        },
+      },
+      "PUT /node/issuer": { type: "local", run: ({ body }, nowMs) => issuers.handleQuestion(body, nowMs) },
+    },
+    on: {
+      "issuer-keys": ({ issuer, keys }) => issuers.handleKeys(issuer, keys),
+      "issuer-fetched": ({ issuer, problem }) => issuers.handleFetched(issuer, problem),
+      role: () => issuers.handleRole(),
+    },
+  };
+}

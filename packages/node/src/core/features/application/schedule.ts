@@ -1,0 +1,74 @@
+/**
+ * Runs the scheduled transactions of an application, and removes entries that have ended. Only the
+ * primary does so.
+ *
+ * The transaction that carries out a run also writes when the next one is due. So each run happens
+ * once, whichever node leads. If it is rolled back, the next primary runs it again.
+ */
+import type { Store } from "@sealane/kv";
+import type { WriteSet } from "@sealane/wire";
+import { atOnce } from "../../../app/at-once.js";
+import { beginWithEnds, nextEndMs, removeEnded } from "../../../app/expiry.js";
+import { ApplicationFit } from "../../../app/migrations.js";
+import { Random } from "../../../app/random.js";
+import { type Scheduled, scheduledRuns } from "../../../app/schedule.js";
+import { failureText } from "../../../base/errors.js";
+import type { Duty } from "../../feature.js";
+import type { NodeParts } from "../../requests/node-parts.js";
+
+/**
+ * A run that is due too late is planned anew, because the clock or `everyMs` was larger when it was
+ * planned. But after a small step back of the clock, that would repeat the last run. So a run may
+ * be late by one more period, and by this many ms at least.
+ */
+const STEP_BACK_MS = 60_000;
+
+export class Schedule implements Duty {
+  readonly #scheduled: readonly (readonly [name: string, scheduled: Scheduled])[];
+  readonly #fit: ApplicationFit;
+  readonly #random: Random;
+  readonly #outputs: NodeParts["outputs"];
+  /** A clock that is ahead would end entries too early. */
+  readonly needsClock = true;
+  dueAt = 0;
+
+  constructor({ config: { app, suite }, outputs }: NodeParts) {
+    this.#scheduled = Object.entries(app.scheduled);
+    this.#fit = new ApplicationFit(app);
+    this.#random = new Random(suite);
+    this.#outputs = outputs;
+  }
+
+  take(store: Store, now: number): WriteSet {
+    this.dueAt = nextEndMs(store);
+    if (this.dueAt <= now) return removeEnded(store, now);
+    if (this.#fit.in(store.read("latest")) !== "fits") return [];
+    for (const [name, scheduled] of this.#scheduled) {
+      const dueMs = store.read("latest").map(scheduledRuns).get(name)?.dueMs;
+      const latestMs = now + scheduled.everyMs + Math.max(scheduled.everyMs, STEP_BACK_MS);
+      if (dueMs === undefined || dueMs <= now || dueMs > latestMs) {
+        this.dueAt = now;
+        return this.#run(name, scheduled, store, now, dueMs !== undefined && dueMs <= now);
+      }
+      this.dueAt = Math.min(this.dueAt, dueMs);
+    }
+    return [];
+  }
+
+  /** @param isDue - False when only the next run is to be planned. */
+  #run(name: string, { everyMs, run }: Scheduled, store: Store, now: number, isDue: boolean): WriteSet {
+    const next = { dueMs: (Math.floor(now / everyMs) + 1) * everyMs };
+    const tx = beginWithEnds(store);
+    try {
+      if (isDue) atOnce(run(tx, { now, random: this.#random }));
+      tx.map(scheduledRuns).put(name, next);
+      return tx.writeSet();
+    } catch (error) {
+      const failure = failureText(error);
+      this.#outputs.observe?.({ type: "application-failed", what: `scheduled "${name}"`, why: failure });
+      const failed = store.begin();
+      failed.map(scheduledRuns).put(name, { ...next, failure });
+      return failed.writeSet();
+    }
+  }
+}

@@ -1,0 +1,57 @@
+/**
+ * Admits trusted nodes to the configuration once they have caught up. Until then they only learn,
+ * so a slow or dead joiner never delays a commit (docs/spec/consensus.md §10.2). Spares learn for
+ * as long as nobody needs them.
+ *
+ * A trusted node receives the service's secrets when it joins. It has stored them by the time it
+ * acknowledges the entry that trusts it. So the same transaction marks its record as joined. From
+ * then on, no node gives the secrets to anyone with this node's key, and a thief who steals the key
+ * later cannot get them.
+ */
+import type { Reader, Store } from "@sealane/kv";
+import type { NodeId, Seqno, WriteSet } from "@sealane/wire";
+import type { Duty } from "../../feature.js";
+import type { ReplicatedLog } from "../../log/replicated-log.js";
+import { type NodeInfo, nodeInfos, placeOf, type RecordedNode } from "../../state/tables.js";
+import { admitNode } from "./node-records.js";
+
+/**
+ * A node has caught up when it lacks at most this many entries. It gets them within a fraction of a
+ * second.
+ */
+export const BEHIND_MAX = 1_000;
+
+export class Admissions implements Duty {
+  readonly #log: ReplicatedLog;
+  /** The records from which `#waiting` was made. */
+  #nodes: readonly RecordedNode[] = [];
+  #waiting: readonly { readonly id: NodeId; readonly info: NodeInfo; readonly trustedIn: Seqno }[] = [];
+
+  constructor(log: ReplicatedLog) {
+    this.#log = log;
+  }
+
+  take(store: Store): WriteSet {
+    const { replica, state } = this.#log;
+    if (this.#nodes !== state.nodes) this.#findWaiting(store.read("latest"), state.nodes);
+    const next = this.#waiting.find(({ id, trustedIn }) => {
+      // The replica ignores a late acknowledgement of entries that were rolled back.
+      const acknowledged = replica.peers.find(({ node }) => node === id)?.matchSeqno ?? 0;
+      return acknowledged >= trustedIn && replica.lastSeqno - acknowledged <= BEHIND_MAX;
+    });
+    if (next === undefined) return [];
+    const tx = store.begin();
+    admitNode(tx, next.id, next.info);
+    return tx.writeSet();
+  }
+
+  #findWaiting(latest: Reader, nodes: readonly RecordedNode[]): void {
+    this.#nodes = nodes;
+    this.#waiting = nodes.flatMap(({ id, status }) => {
+      const info = status === "trusted" ? latest.map(nodeInfos).get(id) : undefined;
+      const trustedIn = latest.map(nodeInfos).versionOf(id)?.seqno;
+      if (info === undefined || trustedIn === undefined) return [];
+      return info.joined && placeOf(latest, id, info) !== "learner" ? [] : { id, info, trustedIn };
+    });
+  }
+}
