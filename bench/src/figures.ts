@@ -5,13 +5,15 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, loadavg } from "node:os";
 import { dirname } from "node:path";
-import { measureTable, type Section, verdictTable } from "./measure/report.js";
+import { measureTable, type Section, type Verdict, verdictTable } from "./measure/report.js";
 import type { MillionFigures } from "./million/index.js";
 import { drawLives, lifeTable } from "./million/report.js";
 import { etcdVersion } from "./servers/etcd.js";
 
 const ROOT = new URL("../../", import.meta.url);
-const DOCUMENTS = ["bench/README.md", "docs/performance.md"];
+const PAGE = "docs/performance.md";
+/** The page shows these measures. The others stay in the files. */
+const SHOWN = /^(\w+, \d+ in flight: throughput|write, 256 in flight, 500,000 keys(, long)?: memory.*)$/;
 
 interface Conditions {
   /** When, where and with what the figures were measured, as a sentence. */
@@ -55,21 +57,26 @@ export async function publish(): Promise<void> {
 export async function documents(): Promise<ReadonlyMap<string, string>> {
   const read = async <T>(name: string): Promise<T> =>
     JSON.parse(await readFile(new URL(`docs/performance/${name}.json`, ROOT), "utf8")) as T; // written by `writeFigures`
-  const against = await read<Report>("etcd");
+  const etcd = await read<Report>("etcd");
   const channel = await read<Report>("channel");
-  const ranges = await read<Report>("ranges");
   const million = await read<MillionFigures & Conditions>("million");
-  const texts = new Map<string, string>();
+  const measures = etcd.sections
+    .flatMap((section) => section.measures)
+    .filter(({ what, contestant }) => SHOWN.test(what) && contestant !== "etcd (JSON)");
+  const ratios = verdictsOf(etcd).filter(({ peer }) => peer !== "etcd (JSON)");
+  const channelRatios = verdictsOf(channel).filter(({ peer = "" }) => /^(TLS|TCP)/.test(peer));
   const blocks = new Map([
-    ["etcd", [against.conditions, ...verdictTable(against.sections.flatMap(({ verdicts }) => verdicts))]],
-    ["etcd in full", [against.conditions, ...measureTable(against.sections.flatMap(({ measures }) => measures))]],
-    ["channel", [channel.conditions, ...verdictTable(channel.sections.flatMap(({ verdicts }) => verdicts))]],
-    ["ranges", [ranges.conditions, ...verdictTable(ranges.sections.flatMap(({ verdicts }) => verdicts))]],
+    ["etcd", [etcd.conditions, ...measureTable(measures), "", ...verdictTable(ratios)]],
+    ["channel", [channel.conditions, ...verdictTable(channelRatios)]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
-  for (const path of DOCUMENTS) texts.set(path, fill(await readFile(new URL(path, ROOT), "utf8"), blocks));
+  const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);
   for (const [name, chart] of drawLives(million)) texts.set(`docs/performance/${name}.svg`, chart);
   return texts;
+}
+
+function verdictsOf({ sections }: Report): Verdict[] {
+  return sections.flatMap(({ verdicts }) => verdicts);
 }
 
 /** Replaces what stands between `<!-- figures: NAME -->` and `<!-- end -->`. */

@@ -20,7 +20,7 @@ interface Options {
 }
 
 const program = new Command("pnpm bench").description(
-  "Measure Sealane beside its peers. bench/README.md explains the results.",
+  "Measure Sealane beside its peers. docs/performance.md explains the results.",
 );
 
 bench("etcd", "Sealane beside etcd (default)", { isDefault: true })
@@ -95,7 +95,7 @@ async function print(sections: AsyncIterable<Section>, { quick, json }: Options)
     process.stdout.write(`${formatSection(section)}\n`);
   }
   if (all.length === 0) {
-    program.error("--only matches no line. bench/README.md has their names. Try --only 'write, 64'.");
+    program.error("--only matches no line. docs/performance.md has their names. Try --only 'write, 64'.");
   }
   if (json !== undefined) await writeFigures(json, { conditions, sections: all });
 }

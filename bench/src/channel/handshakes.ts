@@ -1,6 +1,6 @@
 /**
  * Measures handshakes: the cost of the first one and of a reconnect, and how long a handshake
- * blocks the event loop. These are goals H1 to H3.
+ * blocks the event loop.
  */
 import type { Identity } from "../contestants/identity.js";
 import type { ContestantName } from "../contestants/index.js";
@@ -42,14 +42,9 @@ export async function benchHandshakes(identities: readonly Identity[], effort: H
       title: "Handshakes",
       measures: [...measuresOf(what, "CPU ms", cost), ...measuresOf(whatStall, "ms", stall)],
       verdicts: [
-        verdict("H1: first handshake", "TLS", cost.ratio("sealane", "TLS"), 0.9),
-        verdict("H2: reconnect", "TLS", cost.ratio("sealane, known certificate", "TLS"), 0.8),
-        {
-          what: `H3: ${whatStall}, in ms`,
-          contestant: "sealane",
-          result: stall.spread("sealane"),
-          aim: { atMost: 2.5 },
-        },
+        verdict("first handshake", "TLS", cost.ratio("sealane", "TLS")),
+        verdict("reconnect", "TLS", cost.ratio("sealane, known certificate", "TLS")),
+        { what: `${whatStall}, in ms`, contestant: "sealane", result: stall.spread("sealane") },
       ],
       remarks: ["secret-stream and libp2p-noise use X25519 and Ed25519 without certificates."],
     };

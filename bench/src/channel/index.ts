@@ -1,4 +1,4 @@
-/** The goals of a channel and its transport. */
+/** Measures a channel and its transport. */
 import { makeIdentities } from "../contestants/identity.js";
 import type { Section } from "../measure/report.js";
 import { benchHandshakes } from "./handshakes.js";

@@ -1,4 +1,4 @@
-/** Measures streams of entries and small encrypted round trips: goals T1 to T5 and R1. */
+/** Measures streams of entries and small encrypted round trips. */
 import type { Identity } from "../contestants/identity.js";
 import type { ContestantName } from "../contestants/index.js";
 import { type Measure, type Section, type Verdict, verdict } from "../measure/report.js";
@@ -45,17 +45,14 @@ export async function benchStreams(identities: readonly Identity[], effort: Effo
     for (const name of STREAMERS) pairs.set(name, await warmPair(name, identities.slice(0, 2)));
     const measures: Measure[] = [];
     const verdicts: Verdict[] = [];
-    const goals = streamGoals(effort.megabytes);
+    const kinds = streamKinds(effort.megabytes);
     // V8 still compiles during the first ten thousand large frames, so these rounds do not count.
-    for (const goal of goals.slice(0, 1)) await runStreams(pairs, goal, effort.rounds);
-    for (const goal of goals) {
-      const rounds = await runStreams(pairs, goal, effort.rounds);
-      measures.push(...measuresOf(goal.what, "CPU-s/GB", rounds));
-      for (const [peer, atMost] of goal.against) {
-        verdicts.push(verdict(`${goal.id}: ${goal.what}`, peer, rounds.ratio("sealane", peer), atMost));
-      }
-      for (const peer of ["secret-stream", "libp2p-noise"] as const) {
-        verdicts.push(verdict(`T5: ${goal.what}`, peer, rounds.ratio("sealane", peer), 1));
+    for (const kind of kinds.slice(0, 1)) await runStreams(pairs, kind, effort.rounds);
+    for (const kind of kinds) {
+      const rounds = await runStreams(pairs, kind, effort.rounds);
+      measures.push(...measuresOf(kind.what, "CPU-s/GB", rounds));
+      for (const peer of [...kind.against, "secret-stream", "libp2p-noise"] as const) {
+        verdicts.push(verdict(kind.what, peer, rounds.ratio("sealane", peer)));
       }
     }
     for (const flush of ["turn", "request"] as const) {
@@ -64,7 +61,7 @@ export async function benchStreams(identities: readonly Identity[], effort: Effo
       const names = STREAMERS.filter((name) => name !== "TLS, simple");
       const rounds = await Rounds.run(names, effort.rounds, (name) => pairOf(pairs, name).roundTrips(trips));
       measures.push(...measuresOf(what, "CPU us", rounds));
-      if (flush === "turn") verdicts.push(verdict(`R1: ${what}`, "TLS", rounds.ratio("sealane", "TLS"), 1.8));
+      if (flush === "turn") verdicts.push(verdict(what, "TLS", rounds.ratio("sealane", "TLS")));
     }
     return { title: "Streams and round trips", measures, verdicts, remarks: [] };
   } finally {
@@ -72,7 +69,7 @@ export async function benchStreams(identities: readonly Identity[], effort: Effo
   }
 }
 
-/** Goal T4: one source sends to four sinks, each in a process of its own. */
+/** One source sends to four sinks, each in a process of its own. */
 export async function benchReceivers(identities: readonly Identity[], effort: Effort): Promise<Section> {
   const names = ["sealane", "TCP", "TLS", "secret-stream", "libp2p-noise"] as const;
   const pairs = new Map<(typeof names)[number], Pair>();
@@ -90,9 +87,9 @@ export async function benchReceivers(identities: readonly Identity[], effort: Ef
       title: "Several receivers",
       measures: measuresOf(what, "CPU-s/GB", rounds),
       verdicts: [
-        verdict(`T4: ${what}`, "TLS", rounds.ratio("sealane", "TLS"), 0.75),
-        verdict(`T5: ${what}`, "secret-stream", rounds.ratio("sealane", "secret-stream"), 1),
-        verdict(`T5: ${what}`, "libp2p-noise", rounds.ratio("sealane", "libp2p-noise"), 1),
+        verdict(what, "TLS", rounds.ratio("sealane", "TLS")),
+        verdict(what, "secret-stream", rounds.ratio("sealane", "secret-stream")),
+        verdict(what, "libp2p-noise", rounds.ratio("sealane", "libp2p-noise")),
       ],
       remarks: [],
     };
@@ -107,14 +104,13 @@ async function warmPair(name: ContestantName, identities: readonly Identity[]): 
   return pair;
 }
 
-interface StreamGoal {
-  readonly id: string;
+interface StreamKind {
   readonly what: string;
   readonly shape: StreamShape;
-  readonly against: readonly (readonly [Streamer, number])[];
+  readonly against: readonly Streamer[];
 }
 
-function streamGoals(megabytes: number): StreamGoal[] {
+function streamKinds(megabytes: number): StreamKind[] {
   const batch = (itemBytes: number, batchBytes: number): StreamShape => ({
     submit: "batch",
     itemBytes,
@@ -122,17 +118,12 @@ function streamGoals(megabytes: number): StreamGoal[] {
     totalBytes: megabytes * MB,
   });
   const single: StreamShape = { ...batch(256, FRAME_256K), submit: "single" };
-  const t1: StreamGoal["against"] = [
-    ["TLS", 0.55],
-    ["TCP", 1.25],
-  ];
-  const t2: StreamGoal["against"] = [["TLS", 0.65]];
   return [
-    { id: "T1", what: "256 B entries, 256 KiB frames", shape: batch(256, FRAME_256K), against: t1 },
-    { id: "T1", what: "16 KiB entries, 256 KiB frames", shape: batch(16_380, FRAME_256K), against: t1 },
-    { id: "T2", what: "256 B entries, 64 KiB frames", shape: batch(256, FRAME_64K), against: t2 },
-    { id: "T2", what: "16 KiB entries, 64 KiB frames", shape: batch(16_000, FRAME_64K), against: t2 },
-    { id: "T3", what: "256 B entries, one at a time", shape: single, against: [["TLS, simple", 0.5]] },
+    { what: "256 B entries, 256 KiB frames", shape: batch(256, FRAME_256K), against: ["TLS", "TCP"] },
+    { what: "16 KiB entries, 256 KiB frames", shape: batch(16_380, FRAME_256K), against: ["TLS", "TCP"] },
+    { what: "256 B entries, 64 KiB frames", shape: batch(256, FRAME_64K), against: ["TLS"] },
+    { what: "16 KiB entries, 64 KiB frames", shape: batch(16_000, FRAME_64K), against: ["TLS"] },
+    { what: "256 B entries, one at a time", shape: single, against: ["TLS, simple"] },
   ];
 }
 
@@ -151,7 +142,7 @@ const SHARES: Readonly<Record<Streamer, number>> = {
 
 function runStreams(
   pairs: ReadonlyMap<Streamer, Pair>,
-  { shape }: StreamGoal,
+  { shape }: StreamKind,
   rounds: number,
 ): Promise<Rounds<Streamer>> {
   const names = STREAMERS.filter((name) => name !== "TLS, simple" || shape.submit === "single");

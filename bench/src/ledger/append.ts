@@ -10,8 +10,6 @@ import { type Measure, type Section, type Verdict, verdict } from "../measure/re
 import { Rounds } from "../measure/rounds.js";
 import { ENTRY_BYTES, KEYS, newLedger, newSecrets, sizeName, VIEW, writeSets } from "./entries.js";
 
-/** The goal: the cost divided by the cost of the crypto calls alone. */
-const GOAL = 1.3;
 /** The number of entries between two commits, as under load. */
 const COMMIT_EVERY = 500;
 /** Small, so that the ledger frees memory all the time, as in a node that has run for long. */
@@ -38,7 +36,7 @@ export async function benchAppend({ rounds, bytes, entriesMax }: AppendEffort): 
     for (const contestant of result.names) {
       measures.push({ what, contestant, unit: "CPU us", value: result.spread(contestant) });
     }
-    verdicts.push(verdict(what, "its crypto calls", result.ratio("sealane", "its crypto calls"), GOAL));
+    verdicts.push(verdict(what, "its crypto calls", result.ratio("sealane", "its crypto calls")));
   }
   return {
     title: "Appending to a ledger",

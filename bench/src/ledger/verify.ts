@@ -21,15 +21,6 @@ import { spreadOf } from "../measure/statistics.js";
 import { ENTRY_BYTES, sizeName } from "./entries.js";
 import { ENTRIES_PER_SIGNATURE, type MadeLedger, makeLedger } from "./made-ledger.js";
 
-/**
- * The goal: the cost divided by the cost of reading and hashing, or this many megabytes a second,
- * whichever is easier to reach.
- */
-const GOAL = 1.5;
-const GOAL_MB = 300;
-/** The goal: the cost divided by the cost of the crypto calls that no verifier can avoid. */
-const CRYPTO_GOAL = 1.3;
-
 export interface VerifyEffort {
   readonly rounds: number;
   /** The size of the values in each ledger, for at most `entriesMax` entries. */
@@ -61,12 +52,10 @@ export async function benchVerify({ rounds, bytes, entriesMax }: VerifyEffort): 
         measures.push({ what, contestant, unit: "CPU us/entry", value: each });
       }
       for (const name of NAMES.slice(0, 2)) {
-        const fast = spreadOf(result.values(name).map((us) => (GOAL_MB * us) / ledger.bytes));
-        verdicts.push(verdict(`${name}, ${what}: time`, `${GOAL_MB} MB/s`, fast, 1));
-        verdicts.push(verdict(`${name}, ${what}`, "read and hash", result.ratio(name, "read and hash"), GOAL));
+        verdicts.push(verdict(`${name}, ${what}`, "read and hash", result.ratio(name, "read and hash")));
       }
       const bare = result.ratio("verify", "its crypto calls");
-      verdicts.push(verdict(`verify, ${what}`, "its crypto calls", bare, CRYPTO_GOAL));
+      verdicts.push(verdict(`verify, ${what}`, "its crypto calls", bare));
     }
   } finally {
     await rm(dir, { recursive: true, force: true });
@@ -75,9 +64,7 @@ export async function benchVerify({ rounds, bytes, entriesMax }: VerifyEffort): 
     title: "Reading a ledger back",
     measures,
     verdicts,
-    remarks: [
-      `Two P-384 signatures to check every ${ENTRIES_PER_SIGNATURE.toLocaleString("en")} entries. Either of the two goals is enough.`,
-    ],
+    remarks: [`Two P-384 signatures to check every ${ENTRIES_PER_SIGNATURE.toLocaleString("en")} entries.`],
   };
 }
 

@@ -9,10 +9,7 @@ export interface Measure {
   readonly value: Spread;
 }
 
-/** What is wanted of a result. */
-export type Aim = { readonly atMost: number } | { readonly atLeast: number };
-
-/** A result beside its goal. */
+/** A result, usually as a multiple of that of a peer. */
 export interface Verdict {
   readonly what: string;
   readonly contestant: string;
@@ -20,8 +17,6 @@ export interface Verdict {
   readonly peer?: string;
   /** Our result divided by the result of the peer within one round, or our result alone. */
   readonly result: Spread;
-  /** Absent if there is no goal, only the comparison. */
-  readonly aim?: Aim;
 }
 
 export interface Section {
@@ -31,15 +26,9 @@ export interface Section {
   readonly remarks: readonly string[];
 }
 
-/** Judges a cost of Sealane. It should be at most `atMost` times that of the peer. */
-export function verdict(what: string, peer: string, result: Spread, atMost: number): Verdict {
-  return { what, contestant: "sealane", peer, result, aim: { atMost } };
-}
-
-/** @returns undefined if there is no aim. */
-function isMet({ result, aim }: Verdict): boolean | undefined {
-  if (aim === undefined) return undefined;
-  return "atMost" in aim ? result.median <= aim.atMost : result.median >= aim.atLeast;
+/** Compares a cost of Sealane with that of a peer. */
+export function verdict(what: string, peer: string, result: Spread): Verdict {
+  return { what, contestant: "sealane", peer, result };
 }
 
 export function formatSection({ title, measures, verdicts, remarks }: Section): string {
@@ -59,15 +48,10 @@ export function measureTable(measures: readonly Measure[]): string[] {
 /** A Markdown table with a line for each result and peer, and a column for each contestant. */
 export function verdictTable(verdicts: readonly Verdict[]): string[] {
   const rowOf = ({ what, peer }: Verdict) => (peer === undefined ? what : `${what}, against ${peer}`);
-  const marks = { true: " ✓", false: " ✗", undefined: "" };
-  const results = verdicts.map((verdict): Cell => {
-    const text = `${formatSpread(verdict.result)}${marks[`${isMet(verdict)}`]}`;
-    return { row: rowOf(verdict), column: verdict.contestant, text };
+  const cells = verdicts.map((verdict): Cell => {
+    return { row: rowOf(verdict), column: verdict.contestant, text: formatSpread(verdict.result) };
   });
-  const goals = verdicts.map((verdict): Cell => {
-    return { row: rowOf(verdict), column: "goal", text: verdict.aim === undefined ? "" : formatAim(verdict.aim) };
-  });
-  return pivot("result", [...results, ...goals]);
+  return pivot("result", cells);
 }
 
 interface Cell {
@@ -76,23 +60,16 @@ interface Cell {
   readonly text: string;
 }
 
-/** Different texts for the same place stand side by side. */
 function pivot(title: string, cells: readonly Cell[]): string[] {
   const rows = [...new Set(cells.map(({ row }) => row))];
   const columns = [...new Set(cells.map(({ column }) => column))];
   if (rows.length === 0) return [];
-  const textAt = (row: string, column: string): string => {
-    const texts = cells.filter((cell) => cell.row === row && cell.column === column).map(({ text }) => text);
-    return [...new Set(texts)].join(" / ");
-  };
+  const textAt = (row: string, column: string): string =>
+    cells.find((cell) => cell.row === row && cell.column === column)?.text ?? "";
   return table(
     [title, ...columns],
     rows.map((row) => [row, ...columns.map((column) => textAt(row, column))]),
   );
-}
-
-function formatAim(aim: Aim): string {
-  return "atMost" in aim ? `≤ ${aim.atMost}` : `≥ ${aim.atLeast.toLocaleString("en")}`;
 }
 
 export function formatSpread({ median, min, max }: Spread): string {

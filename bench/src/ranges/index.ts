@@ -11,8 +11,6 @@ import { Rounds } from "../measure/rounds.js";
 
 const SIZES = { "10,000 keys": 10_000, "1,000,000 keys": 1_000_000 } as const;
 const LENGTHS = [10, 100, 1_000, 10_000];
-/** The goal: the cost of an entry in the large map, divided by its cost in the small one. */
-const GOAL = 2;
 /** So many keys are written in one transaction. */
 const BATCH = 500;
 /** A prime, so that the order of the index has nothing to do with the order of the keys. */
@@ -48,7 +46,7 @@ export async function benchRanges(quick: boolean): Promise<Section> {
       for (const contestant of result.names)
         measures.push({ what, contestant, unit: "CPU us an entry", value: result.spread(contestant) });
       const ratio = result.ratio("1,000,000 keys", "10,000 keys");
-      verdicts.push({ ...verdict(what, "10,000 keys", ratio, GOAL), contestant: "1,000,000 keys" });
+      verdicts.push({ ...verdict(what, "10,000 keys", ratio), contestant: "1,000,000 keys" });
     }
   }
   return { title: "Ranges", measures, verdicts, remarks: ["Values are JSON of about 100 bytes, and are parsed."] };

@@ -69,7 +69,7 @@ export async function benchRestarts(rounds: number): Promise<Section> {
   return {
     title: "Restart every node under load",
     measures,
-    verdicts: compared.length === 0 ? [] : [verdict(WHAT, etcd.name, spreadOf(compared), 1)],
+    verdicts: compared.length === 0 ? [] : [verdict(WHAT, etcd.name, spreadOf(compared))],
     remarks: ["Both hand the role of their leader over before it stops."],
   };
 }

@@ -10,7 +10,6 @@ import { Rounds } from "../measure/rounds.js";
 import { NODES } from "../servers/field.js";
 import { type SealaneServers, startSealane } from "../servers/sealane.js";
 
-const GOAL = 20_000;
 const CURVES = ["P-384", "P-256"] as const;
 const COMMAND = join(dirname(createRequire(import.meta.url).resolve("@sealane/cli/package.json")), "dist", "main.js");
 
@@ -44,7 +43,7 @@ export function benchAppend({ rounds: count, lines }: AppendEffort): Promise<Sec
       const rounds = await Rounds.run(CURVES, count, append);
       const what = "lines a second of `sealane append`";
       const verdicts = CURVES.map((contestant) => {
-        return { what, contestant, result: rounds.spread(contestant), aim: { atLeast: GOAL } };
+        return { what, contestant, result: rounds.spread(contestant) };
       });
       const remarks = [`\`sealane append\` had ${lines.toLocaleString("en")} lines of 120 B.`];
       return { title: "The command `sealane append`", measures: [], verdicts, remarks };

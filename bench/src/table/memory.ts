@@ -8,13 +8,11 @@ import { startSealane } from "../servers/sealane.js";
 
 const IN_FLIGHT = 256;
 const KEYS = 1_000;
-/** Garbage collection gives no exact figures. */
-const GOAL = 1.05;
 
 export interface MemoryEffort {
   /** These writes fill the lists that have a bound, such as the ids of the latest writes. */
   readonly warmUp: number;
-  /** There must be so many that a few bytes for each one would miss the goal. */
+  /** There must be so many that a few bytes for each one would show. */
   readonly writes: number;
 }
 
@@ -33,7 +31,7 @@ export function benchMemory({ warmUp, writes }: MemoryEffort): Promise<Section> 
       await generator.stop();
       const result = spreadOf(after.map((bytes, node) => bytes / (before[node] ?? 0)));
       const what = `memory in use after ${writes.toLocaleString("en")} more writes to ${KEYS.toLocaleString("en")} keys`;
-      const verdict = { what, contestant: "P-256", peer: "before", result, aim: { atMost: GOAL } };
+      const verdict = { what, contestant: "P-256", peer: "before", result };
       return { title: "Many writes to the same keys", measures: [], verdicts: [verdict], remarks: [] };
     } finally {
       await servers.stop();

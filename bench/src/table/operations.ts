@@ -1,9 +1,9 @@
 /** Single writes and reads beside etcd, with a small and with a large state. */
 import type { Load, LoadResult } from "../load/load-process.js";
-import type { Aim, Measure, Section, Verdict } from "../measure/report.js";
+import type { Measure, Section, Verdict } from "../measure/report.js";
 import { Rounds } from "../measure/rounds.js";
 import { spreadOf } from "../measure/statistics.js";
-import { type ContestantName, Field, type OurName } from "../servers/field.js";
+import { type ContestantName, Field } from "../servers/field.js";
 
 type Metric = Exclude<keyof LoadResult, "operations" | "failures" | "p50Ms">;
 const METRICS: Readonly<Record<Metric, readonly [name: string, unit: string]>> = {
@@ -32,30 +32,11 @@ const LEVELS: readonly Level[] = [
 ];
 const LARGE_LEVELS: readonly Level[] = [...LEVELS, { operation: "put", inFlight: 256, throughSnapshot: true }];
 
-/** What is wanted of a metric, as a multiple of etcd's over gRPC. */
-interface Goal extends Level, Readonly<Record<OurName, Aim>> {
-  readonly state: "small" | "large";
-  readonly metric: Metric;
+/** The metrics of a level that are also shown as multiples of etcd's. */
+function comparedAt(state: "small" | "large", { operation, inFlight }: Level): readonly Metric[] {
+  if (state === "large") return inFlight === 256 ? ["p99Ms", "worstMs", "residentMb", "diskBytes"] : [];
+  return operation === "put" && inFlight >= 64 ? ["serverUs", "perSecond"] : ["serverUs"];
 }
-
-const both = (aim: Aim) => ({ "P-384": aim, "P-256": aim });
-const atMost = (p384: number, p256: number) => ({ "P-384": { atMost: p384 }, "P-256": { atMost: p256 } });
-const small = { state: "small", operation: "put" } as const;
-const large = { state: "large", operation: "put", inFlight: 256 } as const;
-const GOALS: readonly Goal[] = [
-  { ...small, inFlight: 1, metric: "serverUs", ...atMost(4, 2) },
-  { ...small, inFlight: 16, metric: "serverUs", ...atMost(1.5, 1) },
-  { ...small, inFlight: 64, metric: "serverUs", ...atMost(0.9, 0.6) },
-  { ...small, inFlight: 256, metric: "serverUs", ...atMost(0.6, 0.5) },
-  { ...small, inFlight: 64, metric: "perSecond", ...both({ atLeast: 1.3 }) },
-  { ...small, inFlight: 256, metric: "perSecond", ...both({ atLeast: 2 }) },
-  { ...small, operation: "get", inFlight: 1, metric: "serverUs", ...atMost(1, 1) },
-  { ...small, operation: "get", inFlight: 64, metric: "serverUs", ...atMost(0.6, 0.6) },
-  { ...large, metric: "p99Ms", ...atMost(1, 1) },
-  { ...large, metric: "worstMs", ...atMost(1, 1) },
-  { ...large, metric: "residentMb", ...atMost(0.8, 0.8) },
-  { ...large, metric: "diskBytes", ...atMost(1.5, 1.5) },
-];
 
 export interface OperationsEffort {
   readonly rounds: number;
@@ -106,16 +87,15 @@ export async function* benchOperations(effort: OperationsEffort, { only, profile
       await field.fill(keys);
       const measures: Measure[] = [];
       const verdicts: Verdict[] = [];
-      for (const { operation, inFlight, throughSnapshot, name } of levels) {
+      for (const level of levels) {
+        const { operation, inFlight, throughSnapshot, name } = level;
         const load: Load = { operation, inFlight, ms: effort.ms, keys };
         // With one write for each key, the ledger grows by three times the size of the state.
         const rounds = throughSnapshot
           ? Rounds.of(await field.runThroughSnapshot({ ...load, operations: keys }))
           : await Rounds.run(field.names, effort.rounds, (contestant) => field.run(contestant, load));
         measures.push(...measuresOf(name, rounds));
-        const isMeant = (goal: Goal) =>
-          goal.state === state && goal.operation === operation && goal.inFlight === inFlight;
-        verdicts.push(...GOALS.filter(isMeant).flatMap((goal) => verdictsOf(name, goal, rounds)));
+        verdicts.push(...comparedAt(state, level).flatMap((metric) => verdictsOf(name, metric, rounds)));
         if (profile !== undefined) await field.profile(profile, name, load);
       }
       const title = `Single operations, ${keys.toLocaleString("en")} keys`;
@@ -142,8 +122,7 @@ function measuresOf(name: string, rounds: Rounds<ContestantName, LoadResult>): M
   );
 }
 
-function verdictsOf(name: string, goal: Goal, rounds: Rounds<ContestantName, LoadResult>): Verdict[] {
-  const { metric } = goal;
+function verdictsOf(name: string, metric: Metric, rounds: Rounds<ContestantName, LoadResult>): Verdict[] {
   const of = (result: LoadResult): number => result[metric];
   const worst = (contestant: ContestantName): number => rounds.spread(contestant, of).max;
   const what = `${name}: ${METRICS[metric][0]}`;
@@ -156,7 +135,6 @@ function verdictsOf(name: string, goal: Goal, rounds: Rounds<ContestantName, Loa
         peer,
         // A pause does not happen in every round, so only the worst of all rounds can be compared.
         result: metric === "worstMs" ? spreadOf([worst(contestant) / worst(peer)]) : rounds.ratio(contestant, peer, of),
-        ...(peer === "etcd" && { aim: goal[contestant] }),
       })),
     );
 }
