@@ -6,7 +6,7 @@
  * a majority of every active configuration was in its view after that moment. So the primary begins
  * a round: its messages carry a new number, and the acknowledgements return it. A round writes
  * nothing. Reads that arrive while a round is under way share the next one
- * (docs/spec/consensus.md §7.6). docs/decisions/0043-reads-write-nothing.md has the full argument.
+ * (docs/spec/consensus.md §7.6, which has the full argument).
  */
 import { type NodeId, type View, view } from "@sealane/wire";
 import type { Entry, LeasePromise, ReadRefusal } from "./interface.js";

@@ -1,6 +1,6 @@
 /**
  * What messages with very high views can do, if somebody has stolen the key of a node
- * (docs/decisions/0037-views-cannot-run-away.md).
+ * (docs/spec/consensus.md §9.5).
  */
 import { VIEW_MAX, view } from "@sealane/wire";
 import { type ConsensusMessage, ELECTION_PRE_VOTE } from "@sealane/wire/messages";

@@ -1,5 +1,5 @@
 /**
- * The tables of docs/consensus-coverage.md name all planted faults of docs/spec/consensus.md §16,
+ * The tables of docs/spec/consensus.md §16.1 and §16.2 name all planted faults of that section,
  * and only scenarios that exist.
  */
 import { readdirSync, readFileSync } from "node:fs";
@@ -8,11 +8,13 @@ import { expect, test } from "vitest";
 import { FAULTS } from "./mutants/faults.js";
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
-const text = readFileSync(at("../../../docs/consensus-coverage.md"), "utf8");
+const spec = readFileSync(at("../../../docs/spec/consensus.md"), "utf8");
+const text = spec.slice(spec.indexOf("### 16.1 "));
+const tables = text.slice(0, text.indexOf("## 17. "));
 const scenarios = readdirSync(at("../../consensus/scenarios"));
 const faults = FAULTS.map(({ name }) => name);
 /** The names between backticks in each row of the tables. */
-const rows = text.split("\n").flatMap((line) => {
+const rows = tables.split("\n").flatMap((line) => {
   const [, row = "", ...cells] = line.split("|").map((cell) => cell.trim());
   return /^(B?\d+'?)$/.test(row)
     ? [{ row, names: [...cells.join(" ").matchAll(/`([^`]+)`/g)].map(([, name = ""]) => name) }]

@@ -1,7 +1,7 @@
 /**
  * An attacker with a stolen node key pretends to be the primary, and sends real entries with
  * changed flags. A backup can check those flags only when it has the next signature
- * (docs/decisions/0005-entries-checked-first.md).
+ * (docs/spec/consensus.md §8.5).
  */
 import { Channel } from "@sealane/channel";
 import { entriesDigest, FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE } from "@sealane/ledger/append";

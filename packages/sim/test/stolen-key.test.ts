@@ -1,6 +1,6 @@
 /**
  * An attacker with a stolen node key can stop the service, but not for long
- * (docs/decisions/0037-views-cannot-run-away.md).
+ * (docs/spec/consensus.md §9.5).
  */
 import { utf8 } from "@sealane/wire";
 import { describe, expect, it } from "vitest";

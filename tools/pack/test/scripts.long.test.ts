@@ -29,7 +29,7 @@ const SPECIAL: Record<string, readonly [string, RegExp]> = {
 };
 
 const scripts = new Set(["install"]);
-const pages = await sh('git -c safe.directory="$PWD" ls-files "*.md" ":!docs/decisions"', { cwd: ROOT });
+const pages = await sh('git -c safe.directory="$PWD" ls-files "*.md"', { cwd: ROOT });
 for (const page of pages.trim().split("\n")) {
   const code = (await readFile(join(ROOT, page), "utf8")).match(CODE) ?? [];
   for (const [, script] of code.join("\n").matchAll(NAMED)) scripts.add(script);

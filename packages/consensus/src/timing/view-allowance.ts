@@ -1,7 +1,7 @@
 /**
  * Limits how far ahead a view may be for a replica to enter it. In Raft a later view always wins.
  * Without a limit, one message signed with a stolen key could use up all view numbers
- * (docs/decisions/0037-views-cannot-run-away.md).
+ * (docs/spec/consensus.md §9.5).
  *
  * Every view up to `FREE_VIEWS` is allowed at any time, so new nodes and nodes that were away catch
  * up at once. Above that, each view costs one step. One step comes back every `STEP_MS`, and a

@@ -39,7 +39,7 @@ const POLL_MS = 10;
 const REDIRECTED_MS = 20;
 /**
  * If a trusted node is not active after this time, it asks again. A new primary may have rolled
- * back the entry that trusted it (docs/decisions/0003-join-answer-before-commit.md).
+ * back the entry that trusted it (docs/spec/ledger.md §12).
  */
 const TRUST_LOST_MS = 5_000;
 

@@ -49,7 +49,7 @@ const CONVERGENCE_MS = 30_000;
 const UPGRADE_MS = 60_000;
 /**
  * After an attack with far later views, nodes must wait before they may enter those views
- * (docs/decisions/0037-views-cannot-run-away.md).
+ * (docs/spec/consensus.md §9.5).
  */
 const VIEWS_MS = 600_000;
 

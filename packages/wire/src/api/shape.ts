@@ -3,7 +3,7 @@
  * throws at the first mistake.
  *
  * Schema libraries can do this too, but web pages load this code with the client, and the smallest
- * of them is half as long as all of the client (docs/decisions/0054-small-bundles.md). The
+ * of them is half as long as all of the client (docs/design.md#dependencies). The
  * annotations let bundlers leave out the shapes that a page does not use.
  */
 
