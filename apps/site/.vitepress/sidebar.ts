@@ -10,26 +10,16 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
     collapsed,
     items: files.map((file) => ({ text: titleOf(file), link: `/${pageOf(file).replace(/(index)?\.md$/, "")}` })),
   });
-  const guides = [
-    "install",
-    "applications",
-    "operations",
-    "files",
-    "upgrading",
-    "runtimes",
-    "comparisons",
-    "performance",
-    "threat-model",
-    "limits",
-    "glossary",
-  ];
+  const docs = (...names: readonly string[]) => names.map((name) => `docs/${name}.md`);
   return [
-    group("Start here", ["README.md", ...guides.map((name) => `docs/${name}.md`)], false),
+    group("Guides", ["README.md", ...docs("install", "applications", "operations", "upgrading")], false),
+    group("Look up", docs("api", "files", "append", "guarantees", "limits", "glossary"), false),
+    group("Evaluate", docs("threat-model", "performance", "comparisons"), false),
     group("Examples", readmesIn("examples")),
     group("Packages", [...readmesIn("packages"), "apps/cli/README.md"]),
     group("Reference", ["apps/site/reference/README.md"]),
-    group("How it works", ["docs/architecture.md", ...pagesIn("docs/spec")]),
-    group("Decisions", pagesIn("docs/decisions")),
+    group("How it works", docs("architecture", "design", "testing")),
+    group("Specifications", pagesIn("docs/spec")),
   ];
 }
 

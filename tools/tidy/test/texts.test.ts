@@ -13,7 +13,7 @@ test("every section that is cited exists, and is cited with the name of its text
   expect(checkCitations(repository)).toEqual([]);
 });
 
-test("every link, path and decision record that a text names exists", () => {
+test("every link and path that a text names exists", () => {
   expect(checkLinks(repository, (name) => existsSync(path.join(root, name)))).toEqual([]);
 });
 

@@ -33,12 +33,9 @@ test("links lead to files and headings that exist", () => {
   ]);
 });
 
-test("paths and decisions that comments name exist", () => {
-  const files = new Map([SPEC, [SOURCE, "// docs/spec/ledger.md, docs/tree.md, decision 0007"]]);
-  expect(checkLinks(files, (path) => files.has(path))).toEqual([
-    `${SOURCE}: there is no docs/tree.md`,
-    `${SOURCE}: there is no decision 0007`,
-  ]);
+test("paths that comments name exist", () => {
+  const files = new Map([SPEC, [SOURCE, "// docs/spec/ledger.md, docs/tree.md"]]);
+  expect(checkLinks(files, (path) => files.has(path))).toEqual([`${SOURCE}: there is no docs/tree.md`]);
 });
 
 test("wide comments and prose are found, wide code and tables are not", () => {

@@ -48,23 +48,17 @@ function hasSection(document: string, section: string): boolean {
 }
 
 /**
- * Finds links, paths of documents and numbers of decisions that lead nowhere.
+ * Finds links and paths of documents that lead nowhere.
  * @param exists - Whether a path, relative to the root of the repository, is a file or a folder.
  */
 export function checkLinks(repository: Repository, exists: (path: string) => boolean): readonly Violation[] {
   const violations: Violation[] = [];
-  const decisions = new Set(
-    [...repository.keys()].flatMap((file) => /^docs\/decisions\/(\d{4})-/.exec(file)?.[1] ?? []),
-  );
   for (const [file, text] of repository) {
     if (isOwnExample(file)) continue;
     for (const [, name = ""] of text.matchAll(/(?<![\w/.-])(docs\/[\w./-]+\.md)\b/g)) {
       if (!exists(name) && !exists(path.posix.join(path.posix.dirname(file), name))) {
         violations.push(`${file}: there is no ${name}`);
       }
-    }
-    for (const [, number = ""] of text.matchAll(/\bdecisions? (\d{4})\b/gi)) {
-      if (!decisions.has(number)) violations.push(`${file}: there is no decision ${number}`);
     }
     if (!file.endsWith(".md")) continue;
     for (const [, link = ""] of withoutCode(text).matchAll(/(?:\]\(|\bsrc(?:set)?=")([^()\s"]+)[")]/g)) {
