@@ -1,3 +1,0 @@
-import { runReadme } from "@sealane/tidy/readme";
-
-runReadme(new URL("../README.md", import.meta.url));
