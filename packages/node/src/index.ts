@@ -4,18 +4,18 @@ export { CLOCKS_DIFFER_MS_MAX, type NodeEvent, type QueueState, type Vitals, typ
 export { backupSource, lastBackup, noteBackup } from "./host/directory/backup-source.js";
 export { type DiskSpace, diskMeter } from "./host/directory/disk-space.js";
 export { makeDirectory } from "./host/directory/make-directory.js";
-export { checkMembers, type MemberOptions } from "./host/members.js";
-export type { ListenOptions, WebOptions } from "./host/node-setup.js";
 export { isOwnApp } from "./host/own-app.js";
 export type { CertificateName, RunningNode } from "./host/running-node.js";
-export type { RestoreService } from "./host/service-entry.js";
 export { NodeError, type NodeErrorCode } from "./host/shared/errors.js";
-export {
-  holdsNode,
-  type JoinService,
-  type NewService,
-  type NodeOptions,
-  type RecoverService,
-  type ResumeNode,
-  startNode,
-} from "./host/start-node.js";
+export { checkMembers, type MemberOptions } from "./host/start/members.js";
+export type {
+  JoinService,
+  ListenOptions,
+  NewService,
+  NodeOptions,
+  RecoverService,
+  RestoreService,
+  ResumeNode,
+  WebOptions,
+} from "./host/start/options.js";
+export { holdsNode, startNode } from "./host/start-node.js";

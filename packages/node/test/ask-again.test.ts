@@ -4,8 +4,9 @@ import { seqno } from "@sealane/wire";
 import { expect, it } from "vitest";
 import { DataDir } from "../src/host/directory/data-dir.js";
 import { NodeRecord } from "../src/host/directory/node-record.js";
-import { Joiner } from "../src/host/joining/joiner.js";
-import { newNodeKeys } from "../src/host/shared/membership.js";
+import { newNodeKeys } from "../src/host/shared/keyring.js";
+import { Problems } from "../src/host/shared/problems.js";
+import { askAgain } from "../src/host/start/join.js";
 import { found, sharedByTests, temporaryDir } from "./support.js";
 
 const service = sharedByTests(found);
@@ -19,13 +20,16 @@ async function ask(signal: AbortSignal) {
   const [address, dataDir] = [{ host: "127.0.0.1", port: 9 }, new DataDir(await temporaryDir())];
   const unreachable = { nodeAddress: "127.0.0.1:9", apiAddress: "127.0.0.1:9" };
   const record = new NodeRecord(dataDir, { nodeId: keys.id, node: address, api: address, ...unreachable });
-  const done = new Joiner({ suite, keys, dataDir, record, signal }).askAgain({
-    serviceCertificate,
-    nodes: [{ ...first, ...unreachable }, first],
-    lastSeqno: () => seqno(0),
-    patienceMs: 200,
-    signal,
-  });
+  const done = askAgain(
+    { keys, record, signal, problems: new Problems() },
+    {
+      serviceCertificate,
+      nodes: [{ ...first, ...unreachable }, first],
+      lastSeqno: () => seqno(0),
+      patienceMs: 200,
+      signal,
+    },
+  );
   return { id: keys.id, done };
 }
 

@@ -14,7 +14,7 @@ import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { endorseNode, type ServiceKeys, serviceKeys } from "../src/core/state/identity.js";
 import { SnapshotStore } from "../src/host/directory/snapshot-store.js";
 import { type FetchLimits, fetchSnapshot } from "../src/host/joining/fetch-snapshot.js";
-import { joinerIdentity, newNodeKeys } from "../src/host/shared/membership.js";
+import { joinerIdentity, newNodeKeys } from "../src/host/shared/keyring.js";
 import { startNode } from "../src/index.js";
 import { call, found } from "./support.js";
 

@@ -11,7 +11,7 @@ import { describe, expect, it } from "vitest";
 import { DataDir } from "../src/host/directory/data-dir.js";
 import { privateFile } from "../src/host/directory/private-file.js";
 import { joinService } from "../src/host/joining/joiner-client.js";
-import { acceptMembership, joinerIdentity, newNodeKeys } from "../src/host/shared/membership.js";
+import { acceptKeyring, joinerIdentity, newNodeKeys } from "../src/host/shared/keyring.js";
 import {
   cast,
   copyOf,
@@ -178,9 +178,9 @@ async function admitAndStop(first: WatchedNode): Promise<string> {
   await first.until(() => first.node.state().nodes.some(({ id }) => id === keys.id));
   // The joiner may have its answer before the ballot is committed.
   void trust(first, keys.id).catch(() => {});
-  const membership = acceptMembership(suite, keys, pemDecode("CERTIFICATE", serviceCertificate), await network);
+  const keyring = acceptKeyring(suite, keys, pemDecode("CERTIFICATE", serviceCertificate), await network);
   const dataDir = new DataDir(dir);
-  await dataDir.writePrivate(privateFile(suite, keys, membership));
+  await dataDir.writePrivate(privateFile(suite, keys, keyring));
   await dataDir.writeNode({
     version: 1,
     nodeId: keys.id,
@@ -188,9 +188,9 @@ async function admitAndStop(first: WatchedNode): Promise<string> {
     api,
     nodeAddress,
     apiAddress,
-    serviceCertificate: pemEncode("CERTIFICATE", membership.service.certificate),
-    certificate: pemEncode("CERTIFICATE", membership.certificate),
-    nodes: [...membership.nodes],
+    serviceCertificate: pemEncode("CERTIFICATE", keyring.service.certificate),
+    certificate: pemEncode("CERTIFICATE", keyring.certificate),
+    nodes: [...keyring.nodes],
   });
   return dir;
 }

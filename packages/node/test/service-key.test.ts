@@ -10,7 +10,7 @@ import { parseEntriesPage } from "@sealane/wire/api";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { ALWAYS, nodeIdOf } from "../src/core/state/identity.js";
 import { nodeInfos } from "../src/core/state/tables.js";
-import { LocalNode } from "../src/host/local-node.js";
+import { DataDir } from "../src/host/directory/data-dir.js";
 import {
   type Credential,
   call,
@@ -140,12 +140,12 @@ it("a client with the old certificate reaches a node that restarts, as soon as i
   const { before } = await rotate(first);
   await first.node.stop();
   const server = { apiUrl: first.node.apiUrl, serviceCertificate: before };
-  const { listen } = LocalNode;
+  const { findHardState } = DataDir.prototype;
   let early: unknown;
-  const spy = vi.spyOn(LocalNode, "listen").mockImplementation(async (setup) => {
-    const node = await listen(setup);
+  // The node reads this file when its ports are open, and before it reads its ledger.
+  const spy = vi.spyOn(DataDir.prototype, "findHardState").mockImplementation(async function (this: DataDir) {
     early = await call(server, "GET", "/health").catch((error: unknown) => error);
-    return node;
+    return findHardState.call(this);
   });
   onTestFinished(() => spy.mockRestore());
   await resume(first.dir);

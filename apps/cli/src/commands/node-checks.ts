@@ -1,5 +1,6 @@
 /** A node's options, and the checks that need no data directory. `config check` runs them too. */
 import type { NewService, WebOptions } from "@sealane/node";
+import { NODE_DEFAULTS } from "@sealane/node/defaults";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { durationText } from "../durations.js";
 import type { LogLevel } from "../log.js";
@@ -42,15 +43,13 @@ export interface FoundingFlags {
 }
 
 export const MEMBERS_MAX = 1_024;
-const ELECTION_TIMEOUT_MS_DEFAULT = 5_000;
-const HEARTBEAT_MS_DEFAULT = 100;
 /** A node that listens on every address must be told which one others should use. */
 const WILDCARDS = new Set(["0.0.0.0", "::"]);
 
 /** @throws {CliError} if the flags do not fit together, or the files for web pages are invalid. */
 export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
   checkAddresses(flags);
-  const { electionTimeout = ELECTION_TIMEOUT_MS_DEFAULT, heartbeat = HEARTBEAT_MS_DEFAULT } = flags;
+  const { electionTimeout = NODE_DEFAULTS.electionTimeoutMs, heartbeat = NODE_DEFAULTS.heartbeatMs } = flags;
   if (heartbeat >= electionTimeout) {
     const what = `--election-timeout (${durationText(electionTimeout)}) must be longer than --heartbeat (${durationText(heartbeat)})`;
     throw usage(`${what}. A plain number counts milliseconds, so write 5s for five seconds`);

@@ -3,11 +3,12 @@ import { access } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { Logger, Monitor } from "@sealane/monitor";
 import type { NodeOptions, RunningNode } from "@sealane/node";
+import { NODE_DEFAULTS } from "@sealane/node/defaults";
 import { parseAddress, shellWord } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { importLike, readApp } from "../app.js";
 import { CliError, errorCode } from "../cli-error.js";
-import { duration } from "../durations.js";
+import { duration, durationText } from "../durations.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
 import { LOG_LEVELS, makeLogger } from "../log.js";
 import { collect, type ListenAddress, listenAddress, pageOrigin, publishedAddress, wholeNumber } from "../values.js";
@@ -25,6 +26,7 @@ const DRIFT_PERCENT_MAX = 50;
 const YEAR_MS = 365 * 24 * 3_600_000;
 
 export function addNodeOptions(command: Command): Command {
+  const { electionTimeoutMs, heartbeatMs, snapshotEvery, upgradeAfterMs, replaceAfterMs } = NODE_DEFAULTS;
   return command
     .requiredOption(
       "--data-dir <dir>",
@@ -36,10 +38,14 @@ export function addNodeOptions(command: Command): Command {
     .option("--published-api <host:port>", "the address for clients, if it differs from --api", publishedAddress)
     .option(
       "--election-timeout <duration>",
-      "start an election after this time without a primary (default: 5s)",
+      `start an election after this time without a primary (default: ${durationText(electionTimeoutMs)})`,
       duration(1, TIME_MS_MAX),
     )
-    .option("--heartbeat <duration>", "how often a primary sends heartbeats (default: 100ms)", duration(1, TIME_MS_MAX))
+    .option(
+      "--heartbeat <duration>",
+      `how often a primary sends heartbeats (default: ${durationText(heartbeatMs)})`,
+      duration(1, TIME_MS_MAX),
+    )
     .option(
       "--read-lease <percent>",
       "answer reads without asking other nodes. The number is the most that a clock may run fast or slow. " +
@@ -48,17 +54,17 @@ export function addNodeOptions(command: Command): Command {
     )
     .option(
       "--snapshot-every <n>",
-      "take a snapshot after this many entries or more; use the same number on all nodes (default: 10000)",
+      `take a snapshot after this many entries or more; use the same number on all nodes (default: ${snapshotEvery})`,
       wholeNumber(1, Number.MAX_SAFE_INTEGER),
     )
     .option(
       "--upgrade-after <duration>",
-      "use the formats of a new release when all nodes have run it for this time (default: 1h)",
+      `use the formats of a new release when all nodes have run it for this time (default: ${durationText(upgradeAfterMs)})`,
       duration(0, YEAR_MS),
     )
     .option(
       "--replace-after <duration>",
-      "let a spare take the place of a node that has been silent for this time (default: 5m)",
+      `let a spare take the place of a node that has been silent for this time (default: ${durationText(replaceAfterMs)})`,
       duration(1, YEAR_MS),
     )
     .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")

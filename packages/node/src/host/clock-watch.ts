@@ -5,12 +5,12 @@
 import { ClockComparisons } from "../core/state/clock-comparisons.js";
 
 export interface ClockWatchParts {
-  /** The addresses of the other nodes. */
+  /** The URLs of the other nodes. */
   readonly others: () => readonly string[];
   /** Whether this node knows a primary. Without one, it is no surprise that nobody answers. */
   readonly knowsPrimary: () => boolean;
   /** @returns how many ms the clock of that node is ahead of ours; undefined without an answer. */
-  readonly ask: (address: string) => Promise<number | undefined>;
+  readonly ask: (url: string) => Promise<number | undefined>;
   /** @param aheadMs - How far our clock is ahead of the median. 0 if nobody could be asked. */
   readonly onCompared: (aheadMs: number) => void;
 }
@@ -34,8 +34,8 @@ export class ClockWatch {
     clearTimeout(this.#timer);
     const number = ++this.#begun;
     const { others, knowsPrimary, ask, onCompared } = this.#parts;
-    const addresses = others();
-    const answers = addresses.length === 0 ? [] : await Promise.all(addresses.map(ask));
+    const urls = others();
+    const answers = urls.length === 0 ? [] : await Promise.all(urls.map(ask));
     if (number !== this.#begun) return;
     const { aheadMs, againInMs } = comparisons.handleAnswers(answers, knowsPrimary());
     this.#timer = setTimeout(() => void this.#compare(comparisons), againInMs).unref();

@@ -1,5 +1,6 @@
 import { createServer, type RequestListener } from "node:http";
 import { expect, it, onTestFinished, vi } from "vitest";
+import type { Input, Role } from "../core/index.js";
 import { fetchIssuerKeys, IssuerFollower } from "./issuer-keys.js";
 
 const CONFIGURATION = "/.well-known/openid-configuration";
@@ -27,12 +28,18 @@ it("hands in the keys again without another question, and asks again when somebo
   const { url } = await serve(issuerWith([], asked));
   const end = new AbortController();
   const seen: string[] = [];
-  const follower = new IssuerFollower(url, {
-    leads: () => seen.length < 5,
-    take: () => seen.push(`keys after ${asked.length}`) === 3 && follower.fetchNow(),
-    onFetched: (problem) => seen.push(problem ?? "fetched") === 5 && follower.fetchNow(),
-    onIdle: () => end.abort(),
-  });
+  const host = {
+    core: {
+      get role(): Role {
+        return seen.length < 5 ? "primary" : "backup";
+      },
+    },
+    handle(input: Input) {
+      if (input.type === "issuer-keys" && seen.push(`keys after ${asked.length}`) === 3) follower.fetchNow();
+      if (input.type === "issuer-fetched" && seen.push(input.problem ?? "fetched") === 5) follower.fetchNow();
+    },
+  };
+  const follower = new IssuerFollower(url, host, (event) => "state" in event && event.state === "idle" && end.abort());
   await follower.follow(end.signal);
   expect(seen).toEqual(["keys after 3", "fetched", "keys after 3", "keys after 6", "fetched"]);
 });

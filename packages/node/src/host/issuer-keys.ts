@@ -5,6 +5,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type IssuerKeys, parseIssuerKeys } from "@sealane/wire/api";
 import { Agent, type Dispatcher, EnvHttpProxyAgent, fetch } from "undici";
+import type { NodeEvent } from "../base/events.js";
+import type { Input } from "../core/input.js";
+import type { NodeCore } from "../core/node-core.js";
 import { nowMs } from "./shared/clock.js";
 import { deadline } from "./shared/deadline.js";
 import { codeOf, messageOf } from "./shared/errors.js";
@@ -23,17 +26,10 @@ const THIS_MACHINE = ["127.0.0.1", "localhost", "[::1]"];
 /** The codes with which OpenSSL says that it does not know who signed a certificate. */
 const UNKNOWN_AUTHORITY = /SELF_SIGNED_CERT|^UNABLE_TO_/;
 
-export interface IssuerHandlers {
-  leads(): boolean;
-  /**
-   * Gets the keys again and again, because a busy primary refuses to record them, and an election
-   * can undo what it has recorded.
-   */
-  take(keys: IssuerKeys): void;
-  /** Called after each fetch. @param problem - Why it has failed, as a sentence. */
-  onFetched(problem: string | undefined): void;
-  /** Called when this node stops fetching, because it no longer leads. */
-  onIdle(): void;
+/** The node for which the keys are fetched. */
+interface Host {
+  readonly core: Pick<NodeCore, "role">;
+  handle(input: Input): void;
 }
 
 /**
@@ -42,13 +38,15 @@ export interface IssuerHandlers {
  */
 export class IssuerFollower {
   readonly #issuer: string;
-  readonly #handlers: IssuerHandlers;
+  readonly #host: Host;
+  readonly #observer: ((event: NodeEvent) => void) | undefined;
   /** Aborted when somebody wants a fetch before it is due. */
   #wanted = new AbortController();
 
-  constructor(issuer: string, handlers: IssuerHandlers) {
+  constructor(issuer: string, host: Host, observer?: (event: NodeEvent) => void) {
     this.#issuer = issuer;
-    this.#handlers = handlers;
+    this.#host = host;
+    this.#observer = observer;
   }
 
   fetchNow(): void {
@@ -57,22 +55,27 @@ export class IssuerFollower {
 
   /** Resolves when `signal` is aborted. */
   async follow(signal: AbortSignal): Promise<void> {
-    const { leads, take, onFetched, onIdle } = this.#handlers;
+    const [issuer, host] = [this.#issuer, this.#host];
+    // The core gets the keys again and again, because a busy primary refuses to record them, and an
+    // election can undo what it has recorded.
+    const take = (keys: IssuerKeys): void => host.handle({ type: "issuer-keys", issuer, keys });
     signal.addEventListener("abort", () => this.#wanted.abort(), { once: true });
     let keys: IssuerKeys | undefined;
     for (let dueMs = 0; !signal.aborted; ) {
       const isDue = this.#wanted.signal.aborted || nowMs() >= dueMs;
       this.#wanted = new AbortController();
-      if (!leads()) {
-        if (dueMs > 0) onIdle();
+      if (host.core.role !== "primary") {
+        if (dueMs > 0) this.#observer?.({ type: "issuer", issuer, state: "idle", atMs: nowMs() });
         [dueMs, keys] = [0, undefined];
       } else if (isDue) {
-        const fetched = await fetchIssuerKeys(this.#issuer, signal).catch(messageOf);
+        const fetched = await fetchIssuerKeys(issuer, signal).catch(messageOf);
         if (signal.aborted) return;
         const problem = typeof fetched === "string" ? fetched : undefined;
         if (typeof fetched !== "string") keys = fetched;
         if (keys !== undefined) take(keys);
-        onFetched(problem);
+        host.handle({ type: "issuer-fetched", issuer, problem });
+        const outcome = problem === undefined ? { state: "fetched" as const } : { state: "failed" as const, problem };
+        this.#observer?.({ type: "issuer", issuer, ...outcome, atMs: nowMs() });
         dueMs = nowMs() + (problem === undefined ? REFRESH_MS : RETRY_MS);
       } else if (keys !== undefined) take(keys);
       // This rejects only to end the pause early.

@@ -3,67 +3,50 @@
  * Inputs go to the core as they arrive. At the end of each turn the core gets a `flush`, and this
  * class carries out all outputs in their order.
  */
-import type { FileLedger } from "@sealane/ledger/files";
-import type { Frame, FrameVerdict, Transport } from "@sealane/transport";
-import type { Seqno } from "@sealane/wire";
-import type { IssuerKeys, NodeState, UpgradeState } from "@sealane/wire/api";
+import { pemEncode } from "@sealane/crypto";
+import type { Frame, FrameVerdict } from "@sealane/transport";
+import type { NodeState } from "@sealane/wire/api";
 import { SESSION_END } from "@sealane/wire/session";
 import { RequestError } from "../base/errors.js";
-import type { NodeEvent } from "../base/events.js";
 import { type Answer, type Caller, type ClientRequest, refusal } from "../base/request.js";
-import type { Vitals } from "../base/vitals.js";
 import type { Input } from "../core/input.js";
-import type { CertificateOutput } from "../core/log/log-output.js";
 import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
-import type { MovedNode } from "../core/peers/peers.js";
+import { NOTHING_YET } from "../core/state/restart.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { SnapshotEndpoint } from "./api/snapshot-endpoint.js";
 import { ClockWatch } from "./clock-watch.js";
-import type { Room } from "./directory/room.js";
-import type { SnapshotFileOutput, SnapshotStore } from "./directory/snapshot-store.js";
-import type { Storage, StorageHandlers } from "./directory/storage.js";
-import type { AskedNetwork } from "./joining/ask-network.js";
+import type { SnapshotFileOutput } from "./directory/snapshot-store.js";
+import { Storage } from "./directory/storage.js";
+import { IssuerFollower } from "./issuer-keys.js";
+import { askNetwork, otherUrls } from "./joining/ask-network.js";
+import type { Asker } from "./joining/node-client.js";
+import type { Ports } from "./ports.js";
 import { nowMs } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
-import { asNodeError, codeOf, type NodeError } from "./shared/errors.js";
-import { nodeIdIn } from "./shared/node-id-in.js";
-import type { Problems } from "./shared/problems.js";
+import { codeOf } from "./shared/errors.js";
+import { type Keyring, renewedKeyring, tlsIdentity } from "./shared/keyring.js";
+import type { Beginning, Site } from "./start/beginning.js";
 
 /** Node.js fires a timer at once if its delay is too long. The core never needs more than this. */
 const TIMER_MS_MAX = 60_000;
 /** The core learns the time of day again when somebody has changed it by this many ms. */
 const CLOCK_STEP_MS = 1_000;
 
-export interface HostParts {
-  readonly core: NodeCore;
-  readonly transport: Transport;
-  readonly ledger: FileLedger;
-  readonly snapshots: SnapshotStore;
-  readonly room: Room;
-  readonly observer: ((event: NodeEvent) => void) | undefined;
-  readonly problems: Problems;
-  /**
-   * Asks the node at an API address which nodes the service has, and what time it is.
-   * @returns undefined if there is no valid answer.
-   */
-  askNetwork(address: string): Promise<AskedNetwork | undefined>;
-  /** Whether anyone may fetch snapshots, and not only nodes for which members have signed. */
-  readonly showsSnapshots: boolean;
-  /** Called after each turn in which the node takes part in its service. */
-  readonly onReady: () => void;
-  /** Called when the service has a new certificate for the node, or for itself. */
-  onCertificate(issued: CertificateOutput): void;
-  /** Called after each turn once the service has removed the node and no longer needs it. */
-  readonly onRetired: () => void;
-  onFailed(error: NodeError): void;
-  /** Fetches the keys of an issuer of tokens now. */
-  fetchKeys(issuer: string): void;
-}
-
 export class NodeHost {
-  readonly #parts: HostParts;
+  readonly core: NodeCore;
+  /** Resolves when the node takes part in its service. */
+  readonly ready = new Deferred<void>();
+  /** Resolves when the service has removed the node and no longer needs it. */
+  readonly retired = new Deferred<void>();
+  readonly #site: Site;
+  readonly #ports: Ports;
+  readonly #files: Pick<Beginning, "ledger" | "snapshots">;
+  readonly #onFailed: (error: unknown) => void;
+  readonly #stopping = new AbortController();
+  readonly #issuers: ReadonlyMap<string, IssuerFollower>;
+  #keyring: Keyring;
   readonly #storage: Storage;
   readonly #snapshots: SnapshotEndpoint;
   readonly #answers = new Map<number, (answer: Answer) => void>();
@@ -78,57 +61,72 @@ export class NodeHost {
   #dueMs = Number.POSITIVE_INFINITY;
   /** The time of day minus the clock for timers, as the core knows it. At first they are equal. */
   #aheadMs = 0;
-  /** A joiner learns from its log which nodes there are. So this begins when the node is ready. */
-  #comparesClocks = false;
+  /** Clocks are compared once it is true, because a joiner learns from its log which nodes exist. */
+  #isReady = false;
   #stopped = false;
   #left: Deferred<void> | undefined;
   readonly #clocks = new ClockWatch({
-    others: () => {
-      const { nodeId, nodes } = this.state;
-      return nodes.flatMap(({ id, status, apiAddress }) => (status === "trusted" && id !== nodeId ? apiAddress : []));
-    },
-    knowsPrimary: () => this.#parts.core.replication.primary !== undefined,
-    ask: async (address) => (await this.#parts.askNetwork(address))?.aheadMs,
-    onCompared: (aheadMs) => this.#handle({ type: "clock-compared", aheadMs }),
+    others: () => otherUrls(this.state),
+    knowsPrimary: () => this.core.replication.primary !== undefined,
+    ask: async (url) => (await askNetwork(url, this.asker))?.aheadMs,
+    onCompared: (aheadMs) => this.handle({ type: "clock-compared", aheadMs }),
   });
 
-  /** @param makeStorage - Gets the callbacks of this host. */
-  constructor(parts: HostParts, makeStorage: (handlers: StorageHandlers) => Storage) {
-    this.#parts = parts;
-    this.#snapshots = new SnapshotEndpoint(
-      parts.snapshots,
-      () => parts.core.serviceSince,
-      (certificate) => parts.core.isOnRecord(nodeIdIn(certificate)),
-    );
-    this.#storage = makeStorage({
-      onPersisted: (token) => this.#handle({ type: "persisted", token }),
-      onBound: (formats) => this.#handle({ type: "bound", formats }),
-      onSynced: (durationMs) => parts.observer?.({ type: "synced", durationMs, atMs: nowMs() }),
-      onFailed: (error) => this.#fail(error),
+  /** @param onFailed - Must stop this host at once, because the core must get no more input. */
+  constructor(site: Site, ports: Ports, beginning: Beginning, onFailed: (error: unknown) => void) {
+    const { core, keyring, start, ledger, snapshots } = beginning;
+    const { app, observer } = site.settings;
+    this.core = core;
+    this.#site = site;
+    this.#ports = ports;
+    this.#files = { ledger, snapshots };
+    this.#onFailed = onFailed;
+    this.#keyring = keyring;
+    ports.setCertificate(keyring);
+    this.#snapshots = new SnapshotEndpoint(snapshots, core);
+    this.#storage = new Storage(ledger, site.dataDir, "replay" in start ? start.replay.hardState : NOTHING_YET, nowMs, {
+      onPersisted: (token) => this.handle({ type: "persisted", token }),
+      onBound: (formats) => this.handle({ type: "bound", formats }),
+      onSynced: (durationMs) => observer?.({ type: "synced", durationMs, atMs: nowMs() }),
+      onFailed: this.#fail,
     });
-    parts.room.watch((state, freeBytes, lacksDescriptors) => {
-      parts.observer?.({
-        type: "disk",
-        state,
-        freeBytes,
-        ...(lacksDescriptors && { lacksDescriptors }),
-        atMs: nowMs(),
-      });
-      this.#handle({ type: "disk", state });
+    site.dataDir.room.watch((state, freeBytes, lacksDescriptors) => {
+      observer?.({ type: "disk", state, freeBytes, ...(lacksDescriptors && { lacksDescriptors }), atMs: nowMs() });
+      this.handle({ type: "disk", state });
     });
-    this.#handle({ type: "clock-compared", aheadMs: undefined });
+    this.handle({ type: "clock-compared", aheadMs: undefined });
+    this.#issuers = new Map(app.issuers.map((issuer) => [issuer, new IssuerFollower(issuer, this, observer)]));
+    for (const follower of this.#issuers.values()) follower.follow(this.#stopping.signal).catch(this.#fail);
   }
 
   get state(): NodeState {
-    return this.#parts.core.state(nowMs());
+    return this.core.state(nowMs());
   }
 
-  get upgrade(): UpgradeState {
-    return this.#parts.core.upgrade;
+  get keyring(): Keyring {
+    return this.#keyring;
   }
 
-  get vitals(): Vitals {
-    return this.#parts.core.vitals;
+  /** PEM. */
+  get serviceCertificate(): string {
+    return pemEncode("CERTIFICATE", this.#keyring.service.certificate);
+  }
+
+  /** This node, as it asks other nodes. */
+  get asker(): Asker {
+    const { settings, keys, problems } = this.#site;
+    const identity = tlsIdentity(settings.suite, keys, this.#keyring.certificate);
+    return { serviceCertificate: this.serviceCertificate, identity, signal: this.#stopping.signal, problems };
+  }
+
+  /** Writes the certificates to `node.json`, and whether the service has removed this node. */
+  noteKeyring(): Promise<void> {
+    const standing = () => (this.state.phase === "retired" ? "retired" : "trusted");
+    return this.#site.record.noteTrusted(this.#keyring, standing);
+  }
+
+  handle(input: Input): void {
+    this.#give((core, timerMs) => core.handle(input, timerMs));
   }
 
   handleFrame({ from, type, payload, stranger }: Frame): FrameVerdict {
@@ -137,30 +135,7 @@ export class NodeHost {
 
   /** @throws RequestError if the snapshot does not exist, or cannot be sent now. */
   handleSnapshotRequest(request: ApiRequest): Promise<Answer | FileAnswer> {
-    if (this.#stopped) return Promise.resolve(stoppingAnswer());
-    const { core, showsSnapshots } = this.#parts;
-    const { callerCertificate } = request;
-    if (showsSnapshots || (callerCertificate && core.isOnRecord(nodeIdIn(callerCertificate)))) {
-      return this.#snapshots.handle(request);
-    }
-    // A joiner then asks to join without a snapshot. It gets one when members have signed for it.
-    throw new RequestError("not-found", "This node shows its snapshots only to nodes of the service.");
-  }
-
-  get leads(): boolean {
-    return this.#parts.core.role === "primary";
-  }
-
-  handleMoved(nodes: readonly MovedNode[]): void {
-    this.#handle({ type: "moved", nodes });
-  }
-
-  handleIssuerKeys(issuer: string, keys: IssuerKeys): void {
-    this.#handle({ type: "issuer-keys", issuer, keys });
-  }
-
-  handleIssuerFetched(issuer: string, problem: string | undefined): void {
-    this.#handle({ type: "issuer-fetched", issuer, problem });
+    return this.#stopped ? Promise.resolve(stoppingAnswer()) : this.#snapshots.handle(request);
   }
 
   /**
@@ -173,28 +148,28 @@ export class NodeHost {
     return new Promise((resolve) => {
       this.#answers.set(id, resolve);
       gone?.addEventListener("abort", () => {
-        if (this.#answers.delete(id)) this.#handle({ type: "gone", id });
+        if (this.#answers.delete(id)) this.handle({ type: "gone", id });
       });
-      this.#handle({ type: "request", request: { ...request, id } });
+      this.handle({ type: "request", request: { ...request, id } });
     });
   }
 
   /** @returns undefined if this node is stopping. */
   openSession(caller: Caller, link: SessionLink): OpenSession | undefined {
     if (this.#stopped) return undefined;
-    const { core } = this.#parts;
+    const { core } = this;
     const session = this.#nextSession++;
     this.#sessions.set(session, link);
-    this.#handle({ type: "session-opened", session, caller });
+    this.handle({ type: "session-opened", session, caller });
     return {
       get isBusy() {
         return core.isBusy(session);
       },
-      handleMessage: (message) => this.#handle({ type: "session-message", session, message }),
-      handleBlocked: (isBlocked) => this.#handle({ type: "session-blocked", session, isBlocked }),
+      handleMessage: (message) => this.handle({ type: "session-message", session, message }),
+      handleBlocked: (isBlocked) => this.handle({ type: "session-blocked", session, isBlocked }),
       handleClosed: () => {
         this.#sessions.delete(session);
-        this.#handle({ type: "session-closed", session });
+        this.handle({ type: "session-closed", session });
       },
     };
   }
@@ -205,7 +180,7 @@ export class NodeHost {
   leave(): Promise<void> {
     const left = new Deferred<void>();
     this.#left = left;
-    this.#handle({ type: "leave" });
+    this.handle({ type: "leave" });
     return left.promise;
   }
 
@@ -214,6 +189,7 @@ export class NodeHost {
    */
   async stop(): Promise<void> {
     if (!this.#stopped) {
+      this.#stopping.abort();
       const isSound = this.#endCore();
       this.#stopped = true;
       clearTimeout(this.#timer);
@@ -224,8 +200,8 @@ export class NodeHost {
       this.#answers.clear();
       for (const link of this.#sessions.values()) link.end(SESSION_END.stopping, "This node is stopping.");
     }
-    this.#parts.room.end();
-    await this.#parts.snapshots.close();
+    this.#site.dataDir.room.end();
+    await this.#files.snapshots.close();
     await this.#storage.close();
   }
 
@@ -234,20 +210,15 @@ export class NodeHost {
    * @returns false if the core failed.
    */
   #endCore(): boolean {
-    const { core } = this.#parts;
     try {
-      core.handle({ type: "stop" }, nowMs());
-      core.handle({ type: "flush" }, nowMs());
+      this.core.handle({ type: "stop" }, nowMs());
+      this.core.handle({ type: "flush" }, nowMs());
       this.#carryOutAll();
       return true;
     } catch (cause) {
-      this.#parts.problems.failed("answer its open requests while it stops", cause);
+      this.#site.problems.failed("answer its open requests while it stops", cause);
       return false;
     }
-  }
-
-  #handle(input: Input): void {
-    this.#give((core, timerMs) => core.handle(input, timerMs));
   }
 
   /** Gives an input to the core, and makes sure that a turn follows. */
@@ -255,9 +226,9 @@ export class NodeHost {
     if (this.#stopped) return undefined;
     this.#scheduleTurn();
     try {
-      return input(this.#parts.core, this.#now());
+      return input(this.core, this.#now());
     } catch (error) {
-      this.#fail(asNodeError(error));
+      this.#fail(error);
       return undefined;
     }
   }
@@ -271,9 +242,9 @@ export class NodeHost {
     const wallMs = Date.now();
     if (Math.abs(wallMs - timerMs - this.#aheadMs) >= CLOCK_STEP_MS) {
       this.#aheadMs = wallMs - timerMs;
-      this.#parts.core.handle({ type: "clock", wallMs }, timerMs);
-      this.#parts.core.handle({ type: "clock-compared", aheadMs: undefined }, timerMs);
-      if (this.#comparesClocks) void this.#clocks.compare();
+      this.core.handle({ type: "clock", wallMs }, timerMs);
+      this.core.handle({ type: "clock-compared", aheadMs: undefined }, timerMs);
+      if (this.#isReady) void this.#clocks.compare();
     }
     return timerMs;
   }
@@ -287,27 +258,23 @@ export class NodeHost {
   #turn(): void {
     this.#turnIsDue = false;
     if (this.#stopped) return;
-    const { core, onReady, onRetired } = this.#parts;
+    const { core } = this;
     try {
       core.handle({ type: "flush" }, this.#now());
       this.#dueMs = this.#carryOutAll();
       this.#wait();
       for (let issuer = core.pollWantedIssuer(); issuer; issuer = core.pollWantedIssuer())
-        this.#parts.fetchKeys(issuer);
+        this.#issuers.get(issuer)?.fetchNow();
       if (core.role !== "primary" && core.replication.primary !== undefined) this.#left?.resolve();
-      if (core.isReady) {
-        if (!this.#comparesClocks) this.#beginToCompareClocks();
-        onReady();
+      if (core.isReady && !this.#isReady) {
+        this.#isReady = true;
+        void this.#clocks.compare();
+        this.ready.resolve();
       }
-      if (core.isRetired) onRetired();
+      if (core.isRetired) this.retired.resolve();
     } catch (error) {
-      this.#fail(asNodeError(error));
+      this.#fail(error);
     }
-  }
-
-  #beginToCompareClocks(): void {
-    this.#comparesClocks = true;
-    void this.#clocks.compare();
   }
 
   /**
@@ -318,7 +285,7 @@ export class NodeHost {
   #wait(): void {
     const timerMs = nowMs();
     // A timer would wait for 1 ms at least.
-    if (this.#dueMs <= timerMs) setImmediate(() => this.#handle({ type: "tick" }));
+    if (this.#dueMs <= timerMs) setImmediate(() => this.handle({ type: "tick" }));
     if (this.#dueMs <= timerMs || this.#timerMs <= this.#dueMs) return;
     clearTimeout(this.#timer);
     const delayMs = Math.min(this.#dueMs - timerMs, TIMER_MS_MAX);
@@ -332,7 +299,7 @@ export class NodeHost {
   /** @returns the time at which the core wants the next input, if nothing happens before. */
   #carryOutAll(): number {
     for (;;) {
-      const output = this.#parts.core.pollOutput();
+      const output = this.core.pollOutput();
       if (output.type === "wait") return output.untilMs;
       this.#carryOut(output);
     }
@@ -340,10 +307,12 @@ export class NodeHost {
 
   #carryOut(output: Exclude<Output, { type: "wait" }>): void {
     switch (output.type) {
-      case "append":
-        this.#observeAppend(output.entries.at(-1)?.seqno);
+      case "append": {
+        const seqno = output.entries.at(-1)?.seqno;
+        if (seqno !== undefined) this.#site.settings.observer?.({ type: "appended", seqno, atMs: nowMs() });
         this.#storage.handle(output);
         break;
+      }
       case "truncate":
       case "secrets":
       case "persist":
@@ -357,13 +326,15 @@ export class NodeHost {
         void this.#keepSnapshot(output);
         break;
       case "certificate":
-        this.#parts.onCertificate(output);
+        this.#keyring = renewedKeyring(this.#site.settings.suite, this.#keyring, output);
+        this.#ports.setCertificate(this.#keyring);
+        this.noteKeyring().catch(this.#fail);
         break;
       case "transmit":
-        this.#parts.transport.send(output.to, output.frameType, output.parts);
+        this.#ports.transport.send(output.to, output.frameType, output.parts);
         break;
       case "peer":
-        this.#parts.transport.setPeer(output.id, output.address);
+        this.#ports.transport.setPeer(output.id, output.address);
         break;
       case "read":
         void this.#read(output);
@@ -382,47 +353,42 @@ export class NodeHost {
         this.#sessions.get(output.session)?.end(output.code, output.reason);
         break;
       case "event":
-        this.#parts.observer?.(output.event);
+        this.#site.settings.observer?.(output.event);
         break;
       default:
         output satisfies never;
     }
   }
 
-  #observeAppend(seqno: Seqno | undefined): void {
-    if (seqno !== undefined) this.#parts.observer?.({ type: "appended", seqno, atMs: nowMs() });
-  }
-
   async #read({ id, from, through, bytesMax }: Extract<Output, { type: "read" }>): Promise<void> {
-    const { ledger, problems } = this.#parts;
+    const { ledger } = this.#files;
     // If reading fails, the core gets no entries, as if they were lost.
     const reading = ledger.read(from, through, bytesMax).catch((cause: unknown) => {
       if (codeOf(cause) === "not-found") return []; // They were rolled back or archived.
       throw cause;
     });
-    const entries = (await problems.watch("read its ledger", reading)) ?? [];
-    this.#handle({ type: "entries", id, entries, firstHeld: ledger.firstSeqno });
+    const entries = (await this.#site.problems.watch("read its ledger", reading)) ?? [];
+    this.handle({ type: "entries", id, entries, firstHeld: ledger.firstSeqno });
   }
 
   async #keepSnapshot(output: SnapshotFileOutput): Promise<void> {
-    const { room, snapshots } = this.#parts;
     const { seqno } = output;
     // What is left belongs to the ledger.
-    const isRefused = output.type === "snapshot-piece" && room.state !== "ok";
-    const problem = await snapshots.handle(isRefused ? { type: "snapshot-dropped", seqno } : output);
+    const isRefused = output.type === "snapshot-piece" && this.#site.dataDir.room.state !== "ok";
+    const problem = await this.#files.snapshots.handle(isRefused ? { type: "snapshot-dropped", seqno } : output);
     if (output.type === "snapshot-dropped") return;
     const failure = isRefused ? "the disk is nearly full" : problem;
-    this.#handle({ type: "snapshot-stored", seqno, ...(failure === undefined ? {} : { failure }) });
+    this.handle({ type: "snapshot-stored", seqno, ...(failure === undefined ? {} : { failure }) });
   }
 
   async #inquire(address: string): Promise<void> {
-    const asked = await this.#parts.askNetwork(address);
-    if (asked !== undefined) this.#handle({ type: "network", from: asked.from, nodes: asked.nodes });
+    const asked = await askNetwork(`https://${address}`, this.asker);
+    if (asked !== undefined) this.handle({ type: "network", from: asked.from, nodes: asked.nodes });
   }
 
-  #fail(error: NodeError): void {
-    if (!this.#stopped) this.#parts.onFailed(error);
-  }
+  readonly #fail = (error: unknown): void => {
+    if (!this.#stopped) this.#onFailed(error);
+  };
 }
 
 function stoppingAnswer(): Answer {

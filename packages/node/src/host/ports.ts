@@ -10,12 +10,13 @@ import { challengeOf } from "./api/http-forms.js";
 import { WebPages } from "./api/web-pages.js";
 import type { Whereabouts } from "./directory/node-record.js";
 import { linkWatch } from "./link-watch.js";
-import type { ListenOptions, NodeSetup } from "./node-setup.js";
 import type { CertificateName } from "./running-node.js";
-import { NodeError } from "./shared/errors.js";
-import { joinerIdentity, type Membership, type TlsIdentity, tlsIdentity } from "./shared/membership.js";
-import { Problems } from "./shared/problems.js";
-import { readWebCertificate } from "./web-certificate.js";
+import { nowMs } from "./shared/clock.js";
+import { messageOf, NodeError } from "./shared/errors.js";
+import { joinerIdentity, type Keyring, type TlsIdentity, tlsIdentity } from "./shared/keyring.js";
+import type { Site } from "./start/beginning.js";
+import type { ListenOptions, WebOptions } from "./start/options.js";
+import { readWebCertificate, watchWebCertificate } from "./web-certificate.js";
 
 /** Requests that are not finished when a node stops have this many ms left. */
 const STOP_GRACE_MS = 1_000;
@@ -24,33 +25,46 @@ export interface PortHandlers extends ApiHandlers {
   readonly handleFrame: (frame: Frame) => FrameVerdict;
 }
 
+export interface PortOptions {
+  readonly node: ListenOptions;
+  readonly api: ListenOptions;
+  /** A node that has none yet takes no clients. */
+  readonly keyring: Keyring | undefined;
+}
+
+type Setup = Pick<Site, "settings" | "keys" | "problems">;
+
 export class Ports {
   readonly transport: TcpTransport;
   readonly whereabouts: Whereabouts;
-  readonly #setup: NodeSetup;
+  readonly #setup: Setup;
+  readonly #closing = new AbortController();
   readonly #api: ApiServer;
   readonly #web: ApiServer | undefined;
   readonly webAddress: string | undefined;
   readonly certificateEnds = new Map<CertificateName, number>();
 
-  private constructor(setup: NodeSetup, transport: TcpTransport, api: ApiServer, web: ApiServer | undefined) {
+  private constructor(setup: Setup, at: PortOptions, transport: TcpTransport, api: ApiServer, web?: ApiServer) {
+    const { web: pages } = setup.settings;
     this.#setup = setup;
     this.#web = web;
-    this.webAddress = setup.web && web && formatAddress({ host: setup.web.host, port: web.port });
+    this.webAddress = pages && web && formatAddress({ host: pages.host, port: web.port });
+    if (pages !== undefined) watchWebCertificate(pages, () => void this.#renewWeb(pages), this.#closing.signal);
     this.transport = transport;
     this.#api = api;
-    const [node, nodeAddress] = addressesOf(setup.node, transport.address.port);
-    const [listening, apiAddress] = addressesOf(setup.api, api.port);
+    const [node, nodeAddress] = addressesOf(at.node, transport.address.port);
+    const [listening, apiAddress] = addressesOf(at.api, api.port);
     this.whereabouts = { nodeId: setup.keys.id, node, nodeAddress, api: listening, apiAddress };
   }
 
   /** @throws NodeError `address-in-use`, `bad-address`, `bad-certificate`. */
-  static async open(setup: NodeSetup, handlers: PortHandlers): Promise<Ports> {
-    const { suite, keys, certificate, introduction, web, app } = setup;
+  static async open(setup: Setup, at: PortOptions, handlers: PortHandlers): Promise<Ports> {
+    const { keys, problems } = setup;
+    const { suite, web, app, oldClients } = setup.settings;
     const webIdentity = web && (await readWebCertificate(web));
     const pages = new WebPages(web?.origins ?? [], app.headers);
-    const onLink = linkWatch(new Problems(setup.observer));
-    const transport = await tcp({ self: keys.id, listen: setup.node, onFrame: handlers.handleFrame, onLink }).catch(
+    const onLink = linkWatch(problems);
+    const transport = await tcp({ self: keys.id, listen: at.node, onFrame: handlers.handleFrame, onLink }).catch(
       (cause: unknown) => {
         if (!(cause instanceof TransportError)) throw cause;
         const code = cause.code === "address-in-use" ? "address-in-use" : "bad-address";
@@ -59,15 +73,14 @@ export class Ports {
     );
     let api: ApiServer | undefined;
     try {
-      const waiting = () => (setup.oldClients ? joinerIdentity(suite, keys, setup.api.host) : undefined);
-      const identity =
-        certificate === undefined ? waiting() : tlsIdentity(suite, keys, ...chainOf(certificate, introduction));
+      const waiting = () => (oldClients ? joinerIdentity(suite, keys, at.api.host) : undefined);
+      const identity = at.keyring === undefined ? waiting() : identityOf(setup, at.keyring);
       const connectionsMax = connectionsForEach(web === undefined ? 1 : 2);
-      const common = { connectionsMax, challenge: challengeOf(app), problems: new Problems(setup.observer) };
-      api = await ApiServer.listen({ ...setup.api, ...common }, identity, handlers);
+      const common = { connectionsMax, challenge: challengeOf(app), problems };
+      api = await ApiServer.listen({ ...at.api, ...common }, identity, handlers);
       const webApi = web && (await ApiServer.listen({ ...web, ...common, pages }, undefined, handlers));
-      const ports = new Ports(setup, transport, api, webApi);
-      if (webIdentity !== undefined) ports.setWebCertificate(webIdentity);
+      const ports = new Ports(setup, at, transport, api, webApi);
+      if (webIdentity !== undefined) ports.#setWebCertificate(webIdentity);
       return ports;
     } catch (cause) {
       await api?.close(0);
@@ -76,17 +89,25 @@ export class Ports {
     }
   }
 
-  /**
-   * Shows these certificates to clients from now on.
-   * @param introduction - See `Membership`.
-   */
-  setCertificate({ service, certificate, introduction }: Membership): void {
+  /** Shows these certificates to clients from now on. */
+  setCertificate(keyring: Keyring): void {
+    const { service, certificate } = keyring;
     this.certificateEnds.set("service", endOf(service.certificate)).set("node", endOf(certificate));
-    this.#api.setIdentity(tlsIdentity(this.#setup.suite, this.#setup.keys, ...chainOf(certificate, introduction)));
+    this.#api.setIdentity(identityOf(this.#setup, keyring));
   }
 
-  /** Shows web pages this certificate from now on. */
-  setWebCertificate(identity: TlsIdentity): void {
+  /** Uses the new certificate for web pages, or keeps the one before. */
+  async #renewWeb(web: WebOptions): Promise<void> {
+    let problem: string | undefined;
+    try {
+      this.#setWebCertificate(await readWebCertificate(web));
+    } catch (error) {
+      problem = messageOf(error);
+    }
+    this.#setup.settings.observer?.({ type: "web-certificate", problem, atMs: nowMs() });
+  }
+
+  #setWebCertificate(identity: TlsIdentity): void {
     this.#web?.setIdentity(identity);
     this.certificateEnds.set("web", endOf(identity.certificate));
   }
@@ -102,12 +123,13 @@ export class Ports {
   }
 
   async close(): Promise<void> {
+    this.#closing.abort();
     await Promise.all([this.#api.close(STOP_GRACE_MS), this.#web?.close(STOP_GRACE_MS), this.transport.close()]);
   }
 }
 
-function chainOf(certificate: Uint8Array, introduction: Uint8Array | undefined): readonly Uint8Array[] {
-  return introduction === undefined ? [certificate] : [certificate, introduction];
+function identityOf({ settings, keys }: Setup, { certificate, introduction }: Keyring): TlsIdentity {
+  return tlsIdentity(settings.suite, keys, certificate, ...(introduction === undefined ? [] : [introduction]));
 }
 
 /** @param certificate - DER, or the first one of a PEM file. @returns ms since 1970. */

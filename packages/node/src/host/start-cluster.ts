@@ -6,17 +6,19 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
+import { pemDecode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { base64, parseAddress } from "@sealane/wire";
 import { type Ballot, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
-import { Agent, fetch } from "undici";
-import { readMember, type TestUser, userWithKey } from "../core/index.js";
+import { type TestUser, userWithKey } from "../core/index.js";
 import { DataDir } from "./directory/data-dir.js";
 import { keylessError, survey } from "./directory/survey.js";
+import { NodeClient } from "./joining/node-client.js";
 import type { RunningNode } from "./running-node.js";
 import { NodeError } from "./shared/errors.js";
-import { type NodeOptions, startNode } from "./start-node.js";
+import { readService } from "./shared/keyring.js";
+import type { NodeOptions } from "./start/options.js";
+import { startNode } from "./start-node.js";
 
 export interface ClusterOptions extends Omit<NodeOptions, "dataDir" | "service" | "node" | "api" | "signal"> {
   /** How many nodes. Default 3, the smallest service that survives the loss of a node. */
@@ -118,11 +120,9 @@ async function checkDirectories(dir: string, count: number): Promise<void> {
       const what = `${path} lacks member0.private.pem, with which the cluster votes`;
       throw new NodeError("data-dir-damaged", `${what}. Put the file back, or choose a new directory.`);
     }
-    const { serviceCertificate, formerServices = [] } = found.file;
-    const services = [serviceCertificate, ...formerServices].map((pem) => readMember(suite, pem).id);
-    if (index === 0 && found.membership !== undefined) founder = services;
+    if (index === 0 && found.keyring !== undefined) founder = found.serviceIds;
     const mayAskAgain = index > 0 && !found.hasSecrets;
-    if (mayAskAgain || services.some((id) => founder.includes(id))) continue;
+    if (mayAskAgain || found.serviceIds.some((id) => founder.includes(id))) continue;
     const what = `${path} holds a node, but ${join(dir, "node0")} holds no trusted node of its service`;
     throw new NodeError("data-dir-damaged", `${what}. Put the right directories back, or choose a new one.`);
   }
@@ -133,26 +133,22 @@ async function checkDirectories(dir: string, count: number): Promise<void> {
  */
 async function vote({ apiUrl, serviceCertificate = "" }: RunningNode, memberKey: string, action: GovernanceAction) {
   const { privateKey, publicKey } = suite.importPrivateKey(pemDecode("PRIVATE KEY", memberKey));
-  const service = parseCertificate(suite, pemDecode("CERTIFICATE", serviceCertificate));
   const content = { action, signedAtMs: Date.now() };
-  const signature = suite.sign(privateKey, ballotBytes(spkiHash(suite, service.publicKey.spki), content));
+  const signature = suite.sign(privateKey, ballotBytes(readService(suite, serviceCertificate).id, content));
   const ballot: Ballot = { ...content, memberId: spkiHash(suite, publicKey.spki), signature: base64(signature) };
-  const dispatcher = new Agent({ connect: { ca: serviceCertificate } });
   const signal = AbortSignal.timeout(BALLOT_MS_MAX);
+  const client = new NodeClient({ serviceCertificate, signal });
   try {
     for (;;) {
-      const headers = { "content-type": "application/json" };
-      const request = { method: "POST", headers, body: JSON.stringify(ballot), dispatcher, signal };
-      const answer = await fetch(`${apiUrl}/governance/ballots`, request);
-      const text = await answer.text();
-      if (answer.ok) return;
+      const { status, json } = await client.ask(new URL("/governance/ballots", apiUrl), signal, ballot);
+      if (status < 300) return;
       // The service does not know a node before its first request to join.
-      const comesLater = answer.status === 404 || answer.status >= 500;
-      if (!comesLater) throw new Error(`the service refuses the ballot for a node: ${text}`);
+      const comesLater = status === 404 || status >= 500;
+      if (!comesLater) throw new Error(`the service refuses the ballot for a node: ${JSON.stringify(json)}`);
       await delay(RETRY_MS, undefined, { signal });
     }
   } finally {
     suite.wipe(privateKey);
-    await dispatcher.destroy();
+    await client.destroy();
   }
 }

@@ -6,7 +6,7 @@ import { unwatchFile, watchFile } from "node:fs";
 import { createSecureContext } from "node:tls";
 import { readInputFile, readTlsIdentity, shownPath } from "@sealane/crypto/files";
 import { messageOf, NodeError } from "./shared/errors.js";
-import type { TlsIdentity } from "./shared/membership.js";
+import type { TlsIdentity } from "./shared/keyring.js";
 
 /** Works on every file system, and with the symbolic links that tools replace. */
 const LOOK_EVERY_MS = 2_000;

@@ -147,11 +147,7 @@ export function hostRoutes(): Target[] {
     size: async (name: string) => (name === SNAPSHOT ? 100 : undefined),
     pieces: async function* () {},
   };
-  const endpoint = new SnapshotEndpoint(
-    store,
-    () => 1,
-    () => false,
-  );
+  const endpoint = new SnapshotEndpoint(store, { serviceSince: 1, snapshotSender: () => "anybody" });
   const send = async (path: string, range: string): Promise<void> => {
     const route = hostRouteOf(path);
     if (!route?.startsWith("GET /node/snapshot")) return; // These do not get to the endpoint.

@@ -217,6 +217,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/channel",
         "@sealane/channel/v1",
         "@sealane/monitor",
+        "@sealane/node/defaults",
         "@sealane/node/testing",
         "@sealane/sim",
         "@sealane/sim/files",

@@ -14,7 +14,7 @@ import { type Answer, BODY_BYTES_MAX, BODY_TOO_LARGE, type ClientRequest, refusa
 import type { QueueState } from "../../base/vitals.js";
 import { deadline } from "../shared/deadline.js";
 import { codeOf, NodeError } from "../shared/errors.js";
-import type { TlsIdentity } from "../shared/membership.js";
+import type { TlsIdentity } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
 import { ApiGuests, CONNECTIONS_MAX, SHORT_BODY_BYTES } from "./api-guests.js";
 import { callerOf, refuseForeignPage } from "./caller.js";

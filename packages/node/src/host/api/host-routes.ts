@@ -1,12 +1,75 @@
-/** Recognizes requests that the host answers without the core. */
-
+/** Answers the requests that need no core, and gives all others to the host of the core. */
+import { utf8 } from "@sealane/wire";
+import type { NodeState } from "@sealane/wire/api";
+import type { App } from "../../app/app.js";
+import { RequestError } from "../../base/errors.js";
+import { methodNotAllowed, refuseConditions } from "../../base/http.js";
+import { type Answer, type ClientRequest, refusal } from "../../base/request.js";
 import { HOST_ROUTES } from "../../base/rights.js";
 import { patternOf } from "../../base/routing.js";
+import type { ApiHandler, ApiHandlers } from "./api-server.js";
+import { forOldClient } from "./deprecated.js";
+import { headersNamed } from "./http-forms.js";
 
-export type HostRoute = keyof typeof HOST_ROUTES;
+type HostRoute = keyof typeof HOST_ROUTES;
 
 const NAMES = Object.keys(HOST_ROUTES) as HostRoute[]; // The object has no other keys.
 const PATTERNS = NAMES.map((name) => ({ name, ...patternOf(name) }));
+const HEALTHY = utf8('{"status":"ok"}');
+const NO_SESSION = refusal(
+  new RequestError("malformed", "This path only opens sessions. Use a WebSocket, or @sealane/client."),
+);
+const NOT_FOR_PAGES = refusal(
+  new RequestError("forbidden", "The port for web pages has no snapshots. Ask the port for clients."),
+);
+const NOT_TRUSTED = refusal(
+  new RequestError(
+    "not-trusted",
+    "This node does not take part in its service yet. Send this request to another node, or try again later.",
+  ),
+);
+
+interface Host extends Pick<ApiHandlers, "openSession"> {
+  handleRequest(request: Omit<ClientRequest, "id">, gone?: AbortSignal): Promise<Answer>;
+  readonly handleSnapshotRequest: ApiHandler;
+}
+
+/** @param hostOf - Returns undefined while the node does not take part in its service. */
+export function apiHandlers(
+  { app, oldClients = false }: { readonly app: App; readonly oldClients?: boolean },
+  hostOf: () => Host | undefined,
+  stateOf: () => NodeState | undefined,
+): ApiHandlers {
+  const answer: ApiHandler = async (request, gone) => {
+    const host = hostOf();
+    const route = hostRouteOf(request.path);
+    // RFC 9110 §9.3.2: HEAD is GET. The server leaves out the body.
+    const method = request.method === "HEAD" ? "GET" : request.method;
+    if (route !== undefined) refuseConditions(request.method, request.headers, false);
+    switch (route) {
+      case "GET /health":
+        return method === "GET" ? { status: 200, body: HEALTHY } : refusal(methodNotAllowed(method, ["GET"]));
+      case "GET /node/session":
+        return NO_SESSION;
+      case "GET /node/snapshot":
+      case "GET /node/snapshot/:name":
+        return request.way === "web" ? NOT_FOR_PAGES : (host?.handleSnapshotRequest(request) ?? NOT_TRUSTED);
+      case undefined: {
+        const headers = headersNamed(app.headers, request.headers);
+        if (host !== undefined) return host.handleRequest({ ...request, method, headers }, gone);
+        const state = request.path === "/node/state" && method === "GET" ? stateOf() : undefined;
+        return state === undefined ? NOT_TRUSTED : { status: 200, body: utf8(JSON.stringify(state)) };
+      }
+    }
+  };
+  return {
+    async handleRequest(request, gone) {
+      const given = await answer(request, gone);
+      return "pieces" in given ? given : forOldClient(request, given, oldClients);
+    },
+    openSession: (caller, link) => hostOf()?.openSession(caller, link),
+  };
+}
 
 /**
  * Finds the route by the path alone. The route itself refuses other methods.

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { PLACE_MS_MIN, type Place, SENDING_MAX, SENDING_OF_SENDER_MAX, SendingPlaces } from "./sending-places.js";
 
-const known = (): boolean => true;
-const stranger = (): boolean => false;
+const known = true;
+const stranger = false;
 
 /** Each place has another sender. The place with index `i` has sent `i` bytes. */
 async function fullPlaces(isKnown = stranger): Promise<{ places: SendingPlaces; taken: Place[] }> {

@@ -21,11 +21,10 @@ export class SendingPlaces {
 
   /**
    * @param sender - The network that the request came from (`remoteNetwork`).
-   * @param isKnown - Whether a member has signed for the node that asks. This takes a while, so it
-   *   is called only when there are too few places.
+   * @param isKnown - Whether a member has signed for the node that asks.
    * @returns undefined if there is no place now.
    */
-  take(sender: string, isKnown: () => boolean, nowMs: number): Place | undefined {
+  take(sender: string, isKnown: boolean, nowMs: number): Place | undefined {
     const place = new Place(sender, isKnown, nowMs, () => this.#places.delete(place));
     const all = [...this.#places];
     const own = all.filter((other) => other.sender === sender);
@@ -52,20 +51,14 @@ export class Place {
   readonly #lost = new AbortController();
   /** Aborted when another node gets this place. */
   readonly lost: AbortSignal = this.#lost.signal;
-  readonly #isKnown: () => boolean;
-  #known: boolean | undefined;
+  readonly isKnown: boolean;
   #bytes = 0;
 
-  constructor(sender: string, isKnown: () => boolean, nowMs: number, free: () => void) {
+  constructor(sender: string, isKnown: boolean, nowMs: number, free: () => void) {
     this.sender = sender;
     this.sinceMs = nowMs;
     this.free = free;
-    this.#isKnown = isKnown;
-  }
-
-  get isKnown(): boolean {
-    this.#known ??= this.#isKnown();
-    return this.#known;
+    this.isKnown = isKnown;
   }
 
   /** The average number of bytes per ms. */

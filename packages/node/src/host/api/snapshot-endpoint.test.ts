@@ -21,11 +21,7 @@ function endpoint(serviceSince: number): SnapshotEndpoint {
     size: (name: string) => Promise.resolve(name === NAME ? 10 : undefined),
     pieces: bytes,
   };
-  return new SnapshotEndpoint(
-    store,
-    () => serviceSince,
-    () => false,
-  );
+  return new SnapshotEndpoint(store, { serviceSince, snapshotSender: () => "anybody" });
 }
 
 const ask = (since: number, path: string, range?: string) =>

@@ -1,7 +1,6 @@
 /**
  * Answers `GET` and `HEAD` of `/node/snapshot` with a redirect to the newest committed snapshot,
- * and sends the file or a range of it (docs/spec/ledger.md §12). Anyone may fetch it, because its
- * private part is encrypted.
+ * and sends the file or a range of it (docs/spec/ledger.md §12). The core says who may fetch it.
  */
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { remoteNetwork, utf8 } from "@sealane/wire";
@@ -9,6 +8,7 @@ import { RequestError } from "../../base/errors.js";
 import { methodNotAllowed } from "../../base/http.js";
 import type { Answer } from "../../base/request.js";
 import { parseTarget } from "../../base/routing.js";
+import type { NodeCore } from "../../core/node-core.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
 import type { ApiRequest, FileAnswer } from "./api-server.js";
@@ -21,46 +21,43 @@ const SENDING_GRACE_MS = 30_000;
 const Seqno = /^[0-9]{1,15}$/;
 const Range = /^bytes=([0-9]{1,15})-([0-9]{1,15})?$/;
 
+type Store = Pick<SnapshotStore, "newestName" | "size" | "pieces">;
+type Core = Pick<NodeCore, "snapshotSender"> & { readonly serviceSince: number };
+
 export class SnapshotEndpoint {
-  readonly #store: Pick<SnapshotStore, "newestName" | "size" | "pieces">;
-  readonly #serviceSince: () => number;
-  readonly #isKnown: (certificate: Uint8Array) => boolean;
+  readonly #store: Store;
+  readonly #core: Core;
   readonly #places = new SendingPlaces();
 
-  /**
-   * @param serviceSince - The seqno at which the service got its current identity. Joiners refuse
-   *   older snapshots.
-   * @param isKnown - Whether a member has signed for the node that has this certificate.
-   */
-  constructor(
-    store: Pick<SnapshotStore, "newestName" | "size" | "pieces">,
-    serviceSince: () => number,
-    isKnown: (certificate: Uint8Array) => boolean,
-  ) {
+  constructor(store: Store, core: Core) {
     this.#store = store;
-    this.#serviceSince = serviceSince;
-    this.#isKnown = isKnown;
+    this.#core = core;
   }
 
   /** @throws RequestError `not-found`, `method-not-allowed`, `malformed`, `overloaded`. */
   async handle(request: Omit<ApiRequest, "body">): Promise<Answer | FileAnswer> {
-    const { method } = request;
+    const { method, callerCertificate } = request;
+    const sender = this.#core.snapshotSender(callerCertificate);
+    // A joiner then asks to join without a snapshot. It gets one when members have signed for it.
+    if (!sender) throw new RequestError("not-found", "This node shows its snapshots only to nodes of the service.");
     const { path, query } = parseTarget(request.path);
     if (method !== "GET" && method !== "HEAD") throw methodNotAllowed(method, ["GET"]);
-    return path === PATH ? this.#redirect(query.since) : this.#file(path.slice(PATH.length + 1), request);
+    if (path === PATH) return this.#redirect(query.since);
+    return this.#file(path.slice(PATH.length + 1), request, sender === "node");
   }
 
   async #redirect(since = "0"): Promise<Answer> {
     if (!Seqno.test(since)) throw new RequestError("malformed", '"since" must be a sequence number.');
     const name = await this.#store.newestName();
-    if (name === undefined || name.seqno < Math.max(Number(since), this.#serviceSince())) {
+    // Joiners refuse a snapshot from before the current identity of the service.
+    if (name === undefined || name.seqno < Math.max(Number(since), this.#core.serviceSince)) {
       throw new RequestError("not-found", "This node has no such snapshot. Ask another node, or try again later.");
     }
     return { status: 308, body: utf8("{}"), location: `${PATH}/${name.name}` };
   }
 
-  async #file(name: string, request: Omit<ApiRequest, "body">): Promise<FileAnswer | Answer> {
-    const { method, headers: asked, callerCertificate, remoteAddress } = request;
+  async #file(name: string, request: Omit<ApiRequest, "body">, isKnown: boolean): Promise<FileAnswer | Answer> {
+    const { method, headers: asked, remoteAddress } = request;
     const size = parseSnapshotName(name)?.committed === true ? await this.#store.size(name) : undefined;
     if (size === undefined)
       throw new RequestError("not-found", "This node no longer has this snapshot. Ask for the newest one.");
@@ -71,7 +68,6 @@ export class SnapshotEndpoint {
       return { status: 416, body: utf8("{}"), headers: { "content-range": `bytes */${size}` } };
     }
     const { from, bytes } = part ?? { from: 0, bytes: size };
-    const isKnown = (): boolean => callerCertificate !== undefined && this.#isKnown(callerCertificate);
     const place = this.#places.take(remoteNetwork(remoteAddress ?? ""), isKnown, nowMs());
     if (place === undefined) {
       throw new RequestError(

@@ -17,6 +17,7 @@
  */
 import { lstat, open, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { nativeSuite } from "@sealane/crypto/native";
 import { nodeDisk } from "@sealane/ledger/files";
 import type { View } from "@sealane/wire";
 import type { z } from "zod";
@@ -26,12 +27,13 @@ import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { HardState } from "../../core/state/replay.js";
 import { NOTHING_YET } from "../../core/state/restart.js";
 import { codeOf, messageOf, NodeError } from "../shared/errors.js";
+import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
 import { makeDirectory } from "./make-directory.js";
 import { LeaseFile, NodeFile, PrivateFile, StateFile, StateNeeds } from "./node-files.js";
 import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
-import { encodeSecrets } from "./private-file.js";
+import { encodeSecrets, privateFile } from "./private-file.js";
 import { Room } from "./room.js";
 
 const PRIVATE_MODE = 0o600;
@@ -41,13 +43,15 @@ export class DataDir {
   readonly path: string;
   readonly room: Room;
   /** Hears what goes wrong here while no caller waits. */
-  observer: ((event: NodeEvent) => void) | undefined;
-  readonly #problems = new Problems((event) => this.observer?.(event));
+  readonly observer: ((event: NodeEvent) => void) | undefined;
+  readonly #problems: Problems;
   #occupancy: Occupancy | undefined;
   /** What `lease.json` said when it was last read or written. */
   #promisedMs: number | undefined;
 
-  constructor(path: string) {
+  constructor(path: string, observer?: (event: NodeEvent) => void) {
+    this.observer = observer;
+    this.#problems = new Problems(observer);
     this.path = path;
     this.room = new Room(path, this.#problems);
   }
@@ -68,7 +72,7 @@ export class DataDir {
     try {
       await makeDirectory(resolve(this.ledgerPath));
       this.#occupancy = await Occupancy.begin(this.path, OCCUPANCY_TIMES, this.#problems);
-      await rm(join(this.path, "node.pid"), { force: true }); // Earlier versions wrote this file.
+      await rm(join(this.path, "node.pid"), { force: true }); // Release 0.1.0 wrote this file.
     } catch (cause) {
       if (cause instanceof NodeError) throw cause;
       throw cannotUse(this.path, "written", cause);
@@ -102,6 +106,10 @@ export class DataDir {
 
   writePrivate(file: PrivateFile): Promise<void> {
     return this.#writeJson("node.private.json", file, PRIVATE_MODE);
+  }
+
+  writeKeys(keys: NodeKeys, keyring?: Keyring): Promise<void> {
+    return this.writePrivate(privateFile(nativeSuite, keys, keyring));
   }
 
   async writeLedgerSecrets(secrets: readonly KeptSecret[]): Promise<void> {

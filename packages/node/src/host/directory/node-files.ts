@@ -68,7 +68,7 @@ export const StateNeeds = z.object({ needs: Formats.loose().optional() });
 
 /** `state.json`. */
 export const StateFile = z.strictObject({
-  /** 2 if the file has `needs`. Releases before 0.2 refuse such a file, but cannot say why. */
+  /** 2 if the file has `needs`. Release 0.1.0 refuses such a file, but cannot say why. */
   version: z.literal([1, 2]),
   /** The node needs a release that knows these formats. */
   needs: Formats.exactOptional(),

@@ -1,7 +1,7 @@
 /** Writes `node.json`. Each write waits for the one before it. */
 import { pemEncode } from "@sealane/crypto";
-import type { NodeId } from "@sealane/wire";
-import type { Membership } from "../shared/membership.js";
+import { type NodeId, parseAddress } from "@sealane/wire";
+import type { Keyring } from "../shared/keyring.js";
 import type { DataDir } from "./data-dir.js";
 import type { NodeFile } from "./node-files.js";
 
@@ -12,12 +12,15 @@ export interface Whereabouts extends Pick<NodeFile, "nodeAddress" | "apiAddress"
 
 export class NodeRecord {
   readonly whereabouts: Whereabouts;
+  /** The host under which clients find the node. */
+  readonly apiHost: string;
   readonly #dataDir: DataDir;
   #last: Promise<void> = Promise.resolve();
 
   constructor(dataDir: DataDir, whereabouts: Whereabouts) {
     this.#dataDir = dataDir;
     this.whereabouts = whereabouts;
+    this.apiHost = parseAddress(whereabouts.apiAddress).host;
   }
 
   /** Resolves when all writes so far have succeeded or failed. */
@@ -26,18 +29,18 @@ export class NodeRecord {
   }
 
   /** Records that this node waits to be trusted. Resolves when that is durable. */
-  noteJoining(serviceCertificate: string, joining: Pick<NodeFile, "joinUrl" | "fromBeginning">): Promise<void> {
-    return this.#write(() => ({ serviceCertificate, ...joining, nodes: [] }));
+  noteJoining(serviceCertificate: string, joinUrl: string, fromBeginning: boolean): Promise<void> {
+    return this.#write(() => ({ serviceCertificate, joinUrl, ...(fromBeginning && { fromBeginning }), nodes: [] }));
   }
 
   /**
-   * Records the membership. Resolves when that is durable.
+   * Records the keyring. Resolves when that is durable.
    * @param standing - Called just before the write, because the service may have removed the node
    * while the write waited.
    */
-  noteMember(
-    { service, certificate, nodes, formerServices = [], introduction }: Membership,
-    standing: () => "member" | "recovering" | "retired" = () => "member",
+  noteTrusted(
+    { service, certificate, nodes, formerServices = [], introduction }: Keyring,
+    standing: () => "trusted" | "recovering" | "retired" = () => "trusted",
   ): Promise<void> {
     return this.#write(() => {
       const current = standing();
@@ -48,7 +51,7 @@ export class NodeRecord {
         ...(formerServices.length > 0 && {
           formerServices: formerServices.map((der) => pemEncode("CERTIFICATE", der)),
         }),
-        ...(current !== "member" && { [current]: true as const }),
+        ...(current !== "trusted" && { [current]: true as const }),
         nodes: [...nodes],
       };
     });

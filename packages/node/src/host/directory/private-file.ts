@@ -3,18 +3,18 @@ import { type CryptoSuite, type KeyWrapping, pemDecode, pemEncode } from "@seala
 import { base64 } from "@sealane/wire";
 import { nodeIdOf, serviceKeys } from "../../core/state/identity.js";
 import type { KeptSecret } from "../../core/state/known-secrets.js";
-import { decodeSecret, type Membership, type NodeKeys, privatePem } from "../shared/membership.js";
+import { decodeSecret, type Keyring, type NodeKeys, privatePem } from "../shared/keyring.js";
 import type { NodeFile, PrivateFile } from "./node-files.js";
 
-export function privateFile(suite: CryptoSuite, node: NodeKeys, membership?: Membership): PrivateFile {
+export function privateFile(suite: CryptoSuite, node: NodeKeys, keyring?: Keyring): PrivateFile {
   return {
     version: 1,
     nodeKey: privatePem(suite, node.keyPair),
     encryptionKey: pemEncode("PRIVATE KEY", node.encryption.privateKey),
     encryptionPublicKey: node.encryption.publicKey,
-    ...(membership && {
-      serviceKey: privatePem(suite, membership.service.keyPair),
-      ledgerSecrets: encodeSecrets(membership.ledgerSecrets),
+    ...(keyring && {
+      serviceKey: privatePem(suite, keyring.service.keyPair),
+      ledgerSecrets: encodeSecrets(keyring.ledgerSecrets),
     }),
   };
 }
@@ -23,13 +23,13 @@ export function encodeSecrets(secrets: readonly KeptSecret[]): NonNullable<Priva
   return secrets.map(({ key, ...secret }) => ({ ...secret, key: base64(key) }));
 }
 
-/** @returns no membership if the node was not trusted yet when it stopped. */
+/** @returns no keyring if the node was not trusted yet when it stopped. */
 export function readKeys(
   suite: CryptoSuite,
   wrapping: KeyWrapping,
   file: PrivateFile,
   known: Pick<NodeFile, "serviceCertificate" | "certificate" | "introduction" | "formerServices" | "nodes">,
-): { readonly node: NodeKeys; readonly membership: Membership | undefined } {
+): { readonly node: NodeKeys; readonly keyring: Keyring | undefined } {
   const keyPair = suite.importPrivateKey(pemDecode("PRIVATE KEY", file.nodeKey));
   const encryption = {
     wrapping,
@@ -39,12 +39,12 @@ export function readKeys(
   const node = { id: nodeIdOf(suite, keyPair.publicKey), keyPair, encryption };
   const { serviceKey, ledgerSecrets } = file;
   if (serviceKey === undefined || ledgerSecrets === undefined || known.certificate === undefined) {
-    return { node, membership: undefined };
+    return { node, keyring: undefined };
   }
   const service = suite.importPrivateKey(pemDecode("PRIVATE KEY", serviceKey));
   return {
     node,
-    membership: {
+    keyring: {
       service: serviceKeys(suite, service, pemDecode("CERTIFICATE", known.serviceCertificate)),
       certificate: pemDecode("CERTIFICATE", known.certificate),
       ledgerSecrets: ledgerSecrets.map(decodeSecret),

@@ -21,7 +21,7 @@ import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
 import { nowMs } from "../shared/clock.js";
 import { asNodeError, messageOf, NodeError } from "../shared/errors.js";
-import type { NodeKeys, Readership } from "../shared/membership.js";
+import type { NodeKeys, ReadingKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import type { DataDir } from "./data-dir.js";
 import { diskWith } from "./room.js";
@@ -32,7 +32,7 @@ export interface Owner {
   readonly suite: CryptoSuite;
   readonly app: App;
   readonly keys: Pick<NodeKeys, "id" | "encryption">;
-  readonly membership: Readership;
+  readonly keyring: ReadingKeys;
 }
 
 export interface ReadBack {
@@ -47,9 +47,9 @@ export interface ReadBack {
  * @throws NodeError `fault` if the files cannot be opened, do not verify, or do not fit together.
  */
 export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover"): Promise<ReadBack> {
-  const { suite, app, keys: own, membership } = owner;
+  const { suite, app, keys: own, keyring } = owner;
   const { id, encryption } = own;
-  const keys = { suite, app, release: RELEASE, id, encryption, ledgerSecrets: membership.ledgerSecrets };
+  const keys = { suite, app, release: RELEASE, id, encryption, ledgerSecrets: keyring.ledgerSecrets };
   const hardState = await dataDir.findHardState();
   const skip = ({ name }: SnapshotName, why: string): void =>
     dataDir.observer?.({ type: "snapshot-skipped", name, why, atMs: nowMs() });
@@ -124,14 +124,14 @@ async function findLedger(
 async function contentOf(
   directory: Pick<SnapshotDirectory, "file">,
   name: SnapshotName,
-  { suite, app, membership }: Owner,
+  { suite, app, keyring }: Owner,
 ): Promise<StartSnapshot | LedgerError> {
-  const services = [membership.service.certificate, ...(membership.formerServices ?? [])];
+  const services = [keyring.service.certificate, ...(keyring.formerServices ?? [])];
   const state = new SnapshotState(app.indexedMaps);
   try {
     const { base } = await verifySnapshotFile(name, await directory.file(name.name), {
       suite,
-      secrets: new LedgerSecrets(membership.ledgerSecrets),
+      secrets: new LedgerSecrets(keyring.ledgerSecrets),
       serviceCertificates: services.map((der) => pemEncode("CERTIFICATE", der)),
       take: state.take,
     });

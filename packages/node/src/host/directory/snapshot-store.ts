@@ -2,9 +2,9 @@
  * The snapshots of a node on disk. They have their own queue, because nothing waits for a snapshot.
  * If the disk refuses one, the node continues with the older ones.
  */
-import type { CryptoSuite } from "@sealane/crypto";
+import { nativeSuite as suite } from "@sealane/crypto/native";
 import { LedgerError, type LedgerFile, type LedgerSecret, LedgerSecrets } from "@sealane/ledger";
-import { type GrowingSnapshot, SnapshotDirectory, type UnusableSnapshot } from "@sealane/ledger/files";
+import { type GrowingSnapshot, SnapshotDirectory } from "@sealane/ledger/files";
 import { type SnapshotName, takeNothing, verifySnapshotFile } from "@sealane/ledger/snapshot";
 import { seqno } from "@sealane/wire";
 import type { Output } from "../../core/output.js";
@@ -16,29 +16,6 @@ export type SnapshotFileOutput = Extract<
 
 /** The number of committed snapshots to keep. The second is for when the newest is damaged. */
 const KEPT = 2;
-
-/** Which snapshots are acceptable. */
-export interface SnapshotSearch {
-  /**
-   * A ledger that holds the entries `first` to `last` must be able to continue from the snapshot.
-   */
-  readonly first: number;
-  readonly last: number;
-  readonly suite: CryptoSuite;
-  /**
-   * With the secrets, a forged snapshot is refused. Without them, anyone who can choose the claims
-   * of a transaction can forge one.
-   */
-  readonly secrets?: readonly LedgerSecret[];
-  /** PEM. */
-  readonly serviceCertificates: readonly string[];
-}
-
-export interface FoundSnapshot<T> {
-  readonly found: T | undefined;
-  /** Newer snapshots that were skipped. */
-  readonly unusable: readonly UnusableSnapshot[];
-}
 
 export class SnapshotStore {
   readonly #directory: SnapshotDirectory;
@@ -130,14 +107,20 @@ export class SnapshotStore {
     await this.#discard();
   }
 
-  /** Finds the newest acceptable snapshot that verifies. */
-  newest({ first, last, suite, secrets, serviceCertificates }: SnapshotSearch): Promise<FoundSnapshot<SnapshotName>> {
-    const options = { suite, ...(secrets && { secrets: new LedgerSecrets(secrets) }), serviceCertificates };
+  /**
+   * Finds the newest snapshot in a range of seqnos that verifies.
+   * @param serviceCertificate - PEM.
+   * @param secrets - With them, a forged snapshot is refused. Without them, anyone who can choose
+   *   the claims of a transaction can forge one.
+   */
+  async newest(range: { from: number; to: number }, serviceCertificate: string, secrets?: readonly LedgerSecret[]) {
+    const opening = secrets && { secrets: new LedgerSecrets(secrets) };
+    const options = { suite, ...opening, serviceCertificates: [serviceCertificate] };
     const verify = async (file: LedgerFile, name: SnapshotName): Promise<SnapshotName> => {
       await verifySnapshotFile(name, file, { ...options, take: takeNothing });
       return name;
     };
-    return this.#directory.newest(verify, { from: Math.max(1, first - 1), to: last });
+    return (await this.#directory.newest(verify, range)).found;
   }
 
   async #carryOut(output: SnapshotFileOutput): Promise<void> {

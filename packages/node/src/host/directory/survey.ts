@@ -5,9 +5,8 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
-import { readMember } from "../../core/state/identity.js";
 import { codeOf, NodeError } from "../shared/errors.js";
-import type { Membership, NodeKeys } from "../shared/membership.js";
+import { type Keyring, type NodeKeys, readService } from "../shared/keyring.js";
 import { cannotUse, type DataDir } from "./data-dir.js";
 import type { NodeFile } from "./node-files.js";
 import { readKeys } from "./private-file.js";
@@ -21,7 +20,9 @@ export interface HeldNode {
   readonly file: NodeFile;
   readonly keys: NodeKeys;
   /** Undefined until the node has stored that its service trusts it. */
-  readonly membership: Membership | undefined;
+  readonly keyring: Keyring | undefined;
+  /** The id of its service, and then the former ones. */
+  readonly serviceIds: readonly string[];
   /** Whether a service has given the node its secrets. */
   readonly hasSecrets: boolean;
   /**
@@ -59,7 +60,7 @@ export async function survey(dataDir: DataDir): Promise<Survey> {
   }
   if (!names.includes("node.json")) throw damaged(`${path} has the keys of a node, but node.json is missing`, data);
   const node = await readHeldNode(dataDir, data);
-  if (data !== undefined || node.membership === undefined) return node;
+  if (data !== undefined || node.keyring === undefined) return node;
   const isFounder = node.file.nodes.length === 0 && node.file.formerServices === undefined;
   if (!isFounder || ((await dataDir.findHardState())?.view ?? 0) > 0) return node;
   // A founder makes this folder first, and enters a view with its first entries.
@@ -86,21 +87,29 @@ async function readHeldNode(dataDir: DataDir, data: string | undefined): Promise
   const [secret, file] = [await dataDir.readPrivate(), await dataDir.readNode()];
   const both = `node.json and node.private.json in ${dataDir.path}`;
   let read: ReturnType<typeof readKeys>;
-  let services: readonly string[];
+  let serviceIds: readonly string[];
   try {
     read = readKeys(suite, wrapping, secret, file);
-    services = [file.serviceCertificate, ...(file.formerServices ?? [])].map((pem) => readMember(suite, pem).id);
+    serviceIds = [file.serviceCertificate, ...(file.formerServices ?? [])].map((pem) => readService(suite, pem).id);
   } catch {
     // The error has no cause, because that may quote a key.
     throw damaged(`A key or certificate of ${both} is invalid`, data);
   }
-  const { node: keys, membership } = read;
+  const { node: keys, keyring } = read;
   if (keys.id !== file.nodeId) throw damaged(`${both} belong to different nodes`, data);
-  if (membership === undefined && (file.certificate !== undefined || data?.startsWith("ledger/") === true))
+  if (keyring === undefined && (file.certificate !== undefined || data?.startsWith("ledger/") === true))
     throw damaged(`One of ${both} is older than the other files`, data);
   // A node keeps the service key that it was given first, so that may be a former one.
-  const hasOtherKey = membership !== undefined && !services.includes(membership.service.id);
-  return { type: "node", file, keys, membership, hasSecrets: secret.serviceKey !== undefined, hasOtherKey };
+  const hasOtherKey = keyring !== undefined && !serviceIds.includes(keyring.service.id);
+  return {
+    type: "node",
+    file,
+    keys,
+    keyring,
+    serviceIds,
+    hasSecrets: secret.serviceKey !== undefined,
+    hasOtherKey,
+  };
 }
 
 /** Refuses a link to a folder of another node or of a backup. The lock does not reach there. */

@@ -4,80 +4,80 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { parseAddress, parseNodeId, utf8 } from "@sealane/wire";
-import { type NodeAddresses, parseErrorAnswer, parseJson } from "@sealane/wire/api";
+import { type NodeAddresses, type NodeState, parseErrorAnswer, parseJson } from "@sealane/wire/api";
 import { z } from "zod";
 import type { Answer, ClientRequest } from "../../base/request.js";
-import type { MovedNode } from "../../core/peers/peers.js";
+import type { Input } from "../../core/input.js";
 import { NodeError } from "../shared/errors.js";
-import type { Problems } from "../shared/problems.js";
-import { accepted, askNode, type NodeAnswer, type NodeTls } from "./ask-node.js";
+import type { Keyring } from "../shared/keyring.js";
+import { otherUrls } from "./ask-network.js";
+import { type Asker, accepted, askNode, type NodeAnswer } from "./node-client.js";
 
 const Moved = z.object({ nodes: z.array(z.object({ id: z.string(), nodeAddress: z.string() })) });
 
 /** The node waits this many ms before it tries again, for example while there is no primary. */
 const RETRY_MS = 500;
 
-export interface AnnounceOptions {
-  readonly addresses: NodeAddresses;
-  /** The certificate of the node, DER. It proves who sends the addresses. */
-  readonly certificate: Uint8Array;
-  /** Sends a request to this node, as a client would. */
-  ask(request: Omit<ClientRequest, "id">): Promise<Answer>;
-  /** The URLs at which other nodes may be. */
-  others(): readonly string[];
-  readonly tls: NodeTls;
-  readonly problems: Problems;
-  /** Called with the addresses that another node knows. */
-  onMoved(nodes: readonly MovedNode[]): void;
-  /** Aborted when the node stops. */
-  readonly signal: AbortSignal;
+/** The node that has restarted. */
+interface Host {
+  readonly state: NodeState;
+  readonly keyring: Keyring;
+  readonly asker: Asker;
+  handle(input: Input): void;
+  handleRequest(request: Omit<ClientRequest, "id">): Promise<Answer>;
 }
 
 /**
- * Resolves when the addresses are committed, or when the signal aborts.
+ * Resolves when the addresses are committed, or when the node stops.
+ * @param otherUrl - Where another node may be, besides the addresses on record.
  * @throws NodeError `bad-address` if the service refuses the addresses.
  */
-export async function announceAddresses(options: AnnounceOptions): Promise<void> {
+export async function announceAddresses(host: Host, own: NodeAddresses, otherUrl?: string): Promise<void> {
+  const { nodeAddress, apiAddress } = own;
+  const { nodeId, nodes } = host.state;
+  const recorded = nodes.find(({ id }) => id === nodeId);
+  if (recorded === undefined || (recorded.nodeAddress === nodeAddress && recorded.apiAddress === apiAddress)) return;
   const done = new AbortController();
-  const telling = tellOthers({ ...options, signal: done.signal });
+  const telling = tellOthers(host, { nodeAddress, apiAddress }, otherUrl === undefined ? [] : [otherUrl], done.signal);
   try {
-    await commitAddresses(options);
+    await commitAddresses(host, { nodeAddress, apiAddress });
   } finally {
     done.abort();
     await telling;
   }
 }
 
-async function tellOthers({ addresses, others, tls, onMoved, problems, signal }: AnnounceOptions): Promise<void> {
-  const request = { method: "POST", path: "/node/moved", body: JSON.stringify(addresses), signal };
+async function tellOthers(host: Host, body: NodeAddresses, urls: string[], signal: AbortSignal): Promise<void> {
   const tell = async (url: string): Promise<void> => {
-    const report = { to: problems, what: `tell ${url} its new addresses` };
-    const nodes = await askNode(url, tls, { ...request, report }, readMoved);
-    if (nodes !== undefined && !signal.aborted) onMoved(nodes);
+    const request = { path: "/node/moved", body, what: `tell ${url} its new addresses` };
+    const nodes = await askNode(url, { ...host.asker, signal }, request, readMoved);
+    if (nodes !== undefined && !signal.aborted) host.handle({ type: "moved", nodes });
   };
   while (!signal.aborted) {
-    await Promise.all([...new Set(others())].map(tell));
+    await Promise.all([...new Set([...urls, ...otherUrls(host.state)])].map(tell));
     await delay(2 * RETRY_MS, undefined, { signal }).catch(() => {}); // The loop ends at the signal.
   }
 }
 
-function readMoved(answer: NodeAnswer): readonly MovedNode[] {
+function readMoved(answer: NodeAnswer) {
   return Moved.parse(accepted(answer)).nodes.map(({ id, nodeAddress }) => {
     parseAddress(nodeAddress);
     return { id: parseNodeId(id), nodeAddress };
   });
 }
 
-async function commitAddresses({ addresses, certificate, ask, problems, signal }: AnnounceOptions): Promise<void> {
+async function commitAddresses(host: Host, addresses: NodeAddresses): Promise<void> {
+  const { problems, signal } = host.asker;
+  const callerCertificate = host.keyring.certificate;
   const body = utf8(JSON.stringify(addresses));
   const what = "have its new addresses committed";
   while (!signal.aborted) {
-    const answer = await ask({ method: "PUT", path: "/node/addresses", body, callerCertificate: certificate });
-    if (answer.status === 200) return problems.worked(what);
+    const answer = await host.handleRequest({ method: "PUT", path: "/node/addresses", body, callerCertificate });
+    if (answer.status === 200) return problems?.worked(what);
     const { error } = parseErrorAnswer(parseJson(answer.body));
     if (!error.retryable && error.code !== "undecided")
       throw new NodeError("bad-address", `${error.message} Start this node at another address.`);
-    if (!signal.aborted) problems.missed(what, error.message);
+    if (!signal.aborted) problems?.missed(what, error.message);
     await delay(RETRY_MS, undefined, { signal }).catch(() => {}); // The loop ends at the signal.
   }
 }

@@ -1,13 +1,14 @@
 /** Asks another node which nodes the service has, and what time it is. */
+import { parseCertificate } from "@sealane/crypto";
+import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { NodeId } from "@sealane/wire";
 import { type NetworkNode, parseNetworkState } from "@sealane/wire/api";
-import type { TlsIdentity } from "../shared/membership.js";
-import type { Problems } from "../shared/problems.js";
-import { accepted, askNode } from "./ask-node.js";
+import { nodeIdOf } from "../../core/state/identity.js";
+import { type Asker, accepted, askNode } from "./node-client.js";
 
 const HALF_A_SECOND_MS = 500;
 
-export interface AskedNetwork {
+interface AskedNetwork {
   /** The node that answered. TLS has proven its key. Undefined if the runtime does not show it. */
   readonly from: NodeId | undefined;
   readonly nodes: readonly NetworkNode[];
@@ -15,28 +16,20 @@ export interface AskedNetwork {
   readonly aheadMs: number;
 }
 
-/**
- * @param address - `host:port` of the node's API.
- * @param serviceCertificate - PEM. Only nodes that this service has endorsed can answer.
- * @param identity - Proves which node asks. Not every service answers strangers.
- * @param problems - Hears why there is no valid answer.
- * @returns undefined if there is no valid answer. The caller can ask again later.
- */
-export async function askNetwork(
-  address: string,
-  serviceCertificate: string,
-  identity: TlsIdentity | undefined,
-  signal: AbortSignal,
-  problems?: Problems,
-): Promise<AskedNetwork | undefined> {
-  const url = `https://${address}`;
-  const report = problems && { to: problems, what: `ask ${url} for its time and the nodes that it knows` };
-  const request = { method: "GET", path: "/node/network", signal, ...(report && { report }) };
+/** @returns undefined if there is no valid answer. The caller can ask again later. */
+export function askNetwork(url: string, asker: Asker): Promise<AskedNetwork | undefined> {
+  const what = `ask ${url} for its time and the nodes that it knows`;
   const askedMs = Date.now();
-  return askNode(url, { serviceCertificate, identity }, request, (answer) => {
+  return askNode(url, asker, { path: "/node/network", what }, (answer) => {
     const ourMs = (askedMs + Date.now()) / 2;
     const theirMs = Date.parse(answer.date ?? "") + HALF_A_SECOND_MS; // it names whole seconds
     const { nodes } = parseNetworkState(accepted(answer));
-    return { from: answer.from, nodes, aheadMs: Number.isNaN(theirMs) ? 0 : Math.round(theirMs - ourMs) };
+    const from = answer.certificate && nodeIdOf(suite, parseCertificate(suite, answer.certificate).publicKey);
+    return { from, nodes, aheadMs: Number.isNaN(theirMs) ? 0 : Math.round(theirMs - ourMs) };
   });
+}
+
+/** The URLs of the trusted nodes, without that of `nodeId`. */
+export function otherUrls({ nodeId, nodes }: { nodeId?: NodeId; nodes: readonly NetworkNode[] }): string[] {
+  return nodes.flatMap((node) => (node.status === "trusted" && node.id !== nodeId ? `https://${node.apiAddress}` : []));
 }

@@ -17,14 +17,12 @@ import {
   verifySnapshotFile,
 } from "@sealane/ledger/snapshot";
 import type { Seqno } from "@sealane/wire";
-import { Agent, type Dispatcher, request } from "undici";
+import { type Dispatcher, request } from "undici";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
 import { messageOf, NodeError } from "../shared/errors.js";
-import type { TlsIdentity } from "../shared/membership.js";
-import type { Problems } from "../shared/problems.js";
-import { errorCode, WRONG_CERTIFICATE, wrongService } from "./joiner-client.js";
+import { type Asker, errorCode, NodeClient, refuseWrongService } from "./node-client.js";
 
 const LIMITS = {
   /** The size of one range. */
@@ -49,21 +47,15 @@ const RETRY_MS = 100;
 const PATH = "/node/snapshot";
 const ContentRange = /^bytes ([0-9]{1,15})-([0-9]{1,15})\/([0-9]{1,15})$/;
 
-export interface FetchOptions {
+export interface FetchOptions extends Asker {
   readonly suite: CryptoSuite;
   /** `https://host:port` of at least one node of the service, in the order in which to ask them. */
   readonly urls: readonly string[];
-  /** PEM. This service must have endorsed the servers and proven the snapshot. */
-  readonly serviceCertificate: string;
-  readonly identity: TlsIdentity;
   /** The seqno of the oldest acceptable snapshot. */
   readonly since: Seqno;
   /** Where to store the file. */
   readonly snapshots: Pick<SnapshotStore, "receive">;
-  readonly signal: AbortSignal;
   readonly limits?: Partial<FetchLimits>;
-  /** Hears why a node sends no snapshot. */
-  readonly problems?: Problems | undefined;
 }
 
 export interface FetchedSnapshot {
@@ -99,10 +91,7 @@ interface Part {
  *   `aborted`.
  */
 export async function fetchSnapshot(options: FetchOptions): Promise<FetchedSnapshot | undefined> {
-  const { serviceCertificate, identity } = options;
-  const dispatcher = new Agent({
-    connect: { ca: serviceCertificate, cert: identity.certificate, key: identity.privateKey },
-  });
+  const dispatcher = new NodeClient(options, -1);
   const fetching = new Fetching(options, dispatcher);
   try {
     return await fetching.run();
@@ -281,8 +270,7 @@ class Fetching {
    */
   #handleFailure(url: string, cause: unknown): void {
     if (this.#options.signal.aborted) throw cause;
-    const code = errorCode(cause);
-    if (url === this.#options.urls[0] && WRONG_CERTIFICATE.test(code)) throw wrongService(url, code);
+    if (url === this.#options.urls[0]) refuseWrongService(url, cause);
   }
 }
 

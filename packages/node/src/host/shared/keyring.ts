@@ -8,8 +8,11 @@ import {
   parseCertificate,
   pemDecode,
   pemEncode,
+  spkiHash,
   verifyEndorsement,
 } from "@sealane/crypto";
+import { readServiceCertificate } from "@sealane/crypto/files";
+import { InputError } from "@sealane/crypto/input";
 import { fromBase64, type NodeId, seqno, type View } from "@sealane/wire";
 import type { JoinedNetwork, NetworkNode } from "@sealane/wire/api";
 import type { CertificateOutput } from "../../core/log/log-output.js";
@@ -39,7 +42,8 @@ export interface TlsIdentity {
   readonly privateKey: string;
 }
 
-export interface Membership {
+/** What a service gives to a node that it trusts. */
+export interface Keyring {
   readonly service: ServiceKeys;
   /** This node's certificate, endorsed by the service, DER. */
   readonly certificate: Uint8Array;
@@ -57,6 +61,18 @@ export interface Membership {
   readonly introduction?: Uint8Array;
 }
 
+/** Reads the certificate of a service. @throws NodeError `wrong-service` for anything else. */
+export function readService(suite: CryptoSuite, pem: string): { id: string; certificate: string; curve: Curve } {
+  try {
+    const certificate = readServiceCertificate(pem);
+    const { spki, curve } = parseCertificate(suite, pemDecode("CERTIFICATE", certificate)).publicKey;
+    return { id: spkiHash(suite, spki), certificate, curve };
+  } catch (cause) {
+    const reason = cause instanceof InputError ? cause.message : "its key is damaged";
+    throw new NodeError("wrong-service", `The service certificate is invalid: ${reason}.`, { cause });
+  }
+}
+
 /** @param curve - The curve of the service that the node is for. */
 export function newNodeKeys(suite: CryptoSuite, wrapping: KeyWrapping, curve: Curve): NodeKeys {
   const keyPair = suite.generateKeyPair(curve);
@@ -65,7 +81,7 @@ export function newNodeKeys(suite: CryptoSuite, wrapping: KeyWrapping, curve: Cu
 }
 
 /** Makes the keys of a new service, on the same curve as the key of its first node. */
-export function foundService(suite: CryptoSuite, node: NodeKeys, apiHost: string): Membership {
+export function foundService(suite: CryptoSuite, node: NodeKeys, apiHost: string): Keyring {
   const publicKey = node.keyPair.publicKey;
   const service = newServiceKeys(suite, { curve: publicKey.curve });
   return {
@@ -77,12 +93,12 @@ export function foundService(suite: CryptoSuite, node: NodeKeys, apiHost: string
 }
 
 /** What a node needs to read the ledger of its service, without the service key. */
-export interface Readership extends Pick<Membership, "ledgerSecrets" | "formerServices"> {
+export interface ReadingKeys extends Pick<Keyring, "ledgerSecrets" | "formerServices"> {
   readonly service: Pick<ServiceKeys, "certificate">;
 }
 
 /** Makes a new identity for a service that continues with this node alone. */
-export function recoverService(suite: CryptoSuite, node: NodeKeys, before: Readership, apiHost: string): Membership {
+export function recoverService(suite: CryptoSuite, node: NodeKeys, before: ReadingKeys, apiHost: string): Keyring {
   const formerServices = [...(before.formerServices ?? []), before.service.certificate];
   const { curve } = parseCertificate(suite, before.service.certificate).publicKey;
   const service = newServiceKeys(suite, { curve, former: formerServices.length });
@@ -97,12 +113,7 @@ export function recoverService(suite: CryptoSuite, node: NodeKeys, before: Reade
  * @param pinned - The service certificate, DER.
  * @throws NodeError `wrong-service`.
  */
-export function acceptMembership(
-  suite: CryptoSuite,
-  node: NodeKeys,
-  pinned: Uint8Array,
-  network: JoinedNetwork,
-): Membership {
+export function acceptKeyring(suite: CryptoSuite, node: NodeKeys, pinned: Uint8Array, network: JoinedNetwork): Keyring {
   try {
     const service = suite.importPrivateKey(pemDecode("PRIVATE KEY", network.servicePrivateKey));
     const certificate = pemDecode("CERTIFICATE", network.endorsedCertificate);
@@ -136,11 +147,11 @@ export function tlsIdentity(suite: CryptoSuite, node: NodeKeys, ...chain: readon
  * Follows new certificates of the node and of the service. `service.keyPair` stays the key that the
  * node was given, because the ledger has later ones.
  */
-export function renewedMembership(
+export function renewedKeyring(
   suite: CryptoSuite,
-  { introduction: _, ...before }: Membership,
+  { introduction: _, ...before }: Keyring,
   { certificate, serviceCertificate, introduction }: Omit<CertificateOutput, "type">,
-): Membership {
+): Keyring {
   const { service, formerServices = [] } = before;
   const isNewService = !suite.equal(service.certificate, serviceCertificate);
   return {

@@ -5,10 +5,10 @@ import { readEncryptionKey, readMemberKey, readPrivateKey } from "@sealane/crypt
 import { InputError } from "@sealane/crypto/input";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { MEMBERS_MAX } from "@sealane/wire/api";
-import { ALWAYS, type Member, readMember } from "../core/state/identity.js";
-import type { DataDir } from "./directory/data-dir.js";
-import { NodeError } from "./shared/errors.js";
-import { privatePem } from "./shared/membership.js";
+import { ALWAYS, type Member, readMember } from "../../core/state/identity.js";
+import type { DataDir } from "../directory/data-dir.js";
+import { NodeError } from "../shared/errors.js";
+import { privatePem } from "../shared/keyring.js";
 
 export interface MemberOptions {
   /** A certificate or a public key, PEM. Only the key in it matters. */

@@ -1,0 +1,208 @@
+/** The options of `startNode`, and the settings that follow from them. */
+import type { Curve } from "@sealane/crypto";
+import { nativeSuite as suite, nativeTokenSignatures as tokens } from "@sealane/crypto/native";
+import type { LedgerSecret } from "@sealane/ledger";
+import type { BackupPlace, RestorePlan } from "@sealane/ledger/backup";
+import type { App } from "../../app/app.js";
+import { recordsApp } from "../../app/records-app.js";
+import { NODE_DEFAULTS } from "../../base/defaults.js";
+import type { NodeEvent } from "../../base/events.js";
+import { type CoreConfig, SIGNING_DEFAULTS, type SigningLimits, type Voting } from "../../core/state/config.js";
+import type { Keyring, NodeKeys } from "../shared/keyring.js";
+import { RELEASE } from "../shared/release.js";
+import type { MemberOptions } from "./members.js";
+
+/** Starts a new service. */
+export interface NewService {
+  readonly type: "new";
+  /**
+   * The members who govern the service, as certificates in PEM. A member with an encryption key
+   * also gets a share of the ledger secrets. Default: one member, whose keys are generated and
+   * written to the directory.
+   */
+  readonly members?: readonly (string | MemberOptions)[];
+  /**
+   * How many members with encryption keys can recover the ledger secrets together, without any
+   * node. Default: more than half of them.
+   */
+  readonly recoveryThreshold?: number;
+  /**
+   * The curve of all keys of the service. Default P-384, as in CCF. On P-256 a signature costs a
+   * tenth of the CPU time. Use it if you commit many single writes.
+   */
+  readonly curve?: Curve;
+}
+
+/**
+ * Joins a service. The node takes part once the members of the service vote to trust it. Until then
+ * it can be started again with another URL or certificate.
+ */
+export interface JoinService {
+  readonly type: "join";
+  /** `https://host:port` of any node of the service. */
+  readonly url: string;
+  /**
+   * The certificate of the service, PEM. The node trusts only servers that this service endorsed.
+   */
+  readonly serviceCertificate: string;
+  /**
+   * Start from the newest snapshot of the service, if there is one, or replay the whole ledger. The
+   * latter takes longer, but the node then holds the whole ledger. Default `"snapshot"`.
+   */
+  readonly from?: "snapshot" | "beginning";
+}
+
+/**
+ * Starts the node in the directory again. It listens where it did before, unless the options say
+ * otherwise. It tells the other nodes about a new address.
+ */
+export interface ResumeNode {
+  readonly type: "resume";
+}
+
+/**
+ * Continues the service with only the node in the directory, after a majority of the nodes was lost
+ * for good. The service keeps everything up to the last signature that this node holds. It loses
+ * what only other nodes had, and those nodes cannot return. The service gets a new certificate,
+ * which clients, members and new nodes need from then on.
+ */
+export interface RecoverService {
+  readonly type: "recover";
+}
+
+/**
+ * Recovers a service from a backup, when all its nodes are lost or its data must go back in time.
+ * The directory must be new, or hold a restore that was interrupted. As with `RecoverService`, the
+ * service gets a new certificate.
+ */
+export interface RestoreService {
+  readonly type: "restore";
+  /** A backup, or the directory of a node that has lost its keys. */
+  readonly backup: Pick<BackupPlace, "files">;
+  /** Where the service continues, from `planRestore`. */
+  readonly plan: RestorePlan;
+  /** The certificate that the service had when it was backed up last, PEM. */
+  readonly serviceCertificate: string;
+  /** Members recover them from the backup with their shares (`recoverSecrets`). */
+  readonly ledgerSecrets: readonly LedgerSecret[];
+}
+
+export interface ListenOptions {
+  /** Where to listen. Port 0 takes a free port. */
+  readonly host: string;
+  readonly port: number;
+  /** `host:port` at which others reach this node, if that is different. */
+  readonly published?: string;
+}
+
+/** A port for web pages, whose certificate browsers trust. */
+export interface WebOptions {
+  /** Where to listen. Port 0 takes a free port. */
+  readonly host: string;
+  readonly port: number;
+  /**
+   * The file of the certificate and its chain, PEM. The node reads both files again when they
+   * change.
+   */
+  readonly certificateFile: string;
+  /** The file of its private key, PEM. */
+  readonly keyFile: string;
+  /** The sites whose pages may use this port, such as `https://app.example.com`. */
+  readonly origins: readonly string[];
+  /** An idle connection closes after this many ms. A proxy must close it first. Default: 75 s. */
+  readonly idleMs?: number | undefined;
+  /** The oldest version of TLS that this port takes. Some proxies know only 1.2. Default: 1.3. */
+  readonly tlsMin?: "1.2" | "1.3" | undefined;
+}
+
+export interface NodeOptions extends Voting {
+  /** The directory with everything that the node stores. It is made if it does not exist. */
+  readonly dataDir: string;
+  /**
+   * How the node begins to take part. A node that is in the directory already continues, also with
+   * `new` and `join`. So a program can always start its node with the same options.
+   */
+  readonly service: NewService | JoinService | ResumeNode | RecoverService | RestoreService;
+  /** Where other nodes connect. Default: a free port of 127.0.0.1. */
+  readonly node?: ListenOptions;
+  /** Where clients connect, over HTTPS. Default: a free port of 127.0.0.1. */
+  readonly api?: ListenOptions;
+  /** Where web pages connect. Give it at each start. Default: nowhere. */
+  readonly web?: WebOptions;
+  /** The application. Must be the same on all nodes. Default: JSON records by key. */
+  readonly app?: App;
+  /** Default 5,000 ms, as in CCF. */
+  readonly electionTimeoutMs?: number;
+  /** Default 100 ms, as in CCF. */
+  readonly heartbeatMs?: number;
+  /** How long a write waits for its commit before its client gets an error. Default 3,000 ms. */
+  readonly commitTimeoutMs?: number;
+  /** When the primary signs the log. By default it does so as soon as a write waits for it. */
+  readonly signing?: Partial<SigningLimits>;
+  /**
+   * The least number of entries between two snapshots. There are more if the state is large.
+   * `Infinity` for no snapshots. Must be the same on all nodes. Default 10,000, as in CCF.
+   */
+  readonly snapshotEvery?: number;
+  /**
+   * When all nodes have run a new release for this long, the service begins to use its formats.
+   * Until then you can go back to the release before. Default 3,600,000 ms, which is one hour.
+   */
+  readonly upgradeAfterMs?: number;
+  /**
+   * While this node is the primary, a spare takes the place of a node that has been silent for this
+   * long. Default 300,000 ms, which is five minutes.
+   */
+  readonly replaceAfterMs?: number;
+  /**
+   * Tells clients why a handler failed, with its stack. That may contain secrets, so use it only in
+   * development. Default false.
+   */
+  readonly development?: boolean;
+  /**
+   * Answers `state()` of clients of release 0.1.0, and opens the port for clients before the node
+   * is trusted. Then `state()` fails in later clients that do not use sessions. Default false.
+   * @deprecated Upgrade those clients.
+   */
+  readonly oldClients?: boolean;
+  /**
+   * Called for each thing that the node does. The node waits for this function, so it must be fast.
+   * Use `startMonitor` of `@sealane/monitor` to get log lines and metrics from it.
+   */
+  readonly observer?: (event: NodeEvent) => void;
+  /** Stops the node when it is aborted. */
+  readonly signal?: AbortSignal;
+}
+
+/** The options with their defaults. The core gets this value as it is. */
+export interface Settings
+  extends Omit<CoreConfig, keyof NodeKeys | keyof Keyring | "nodeAddress" | "apiAddress" | "start">,
+    Pick<NodeOptions, "node" | "api" | "web" | "oldClients" | "observer" | "signal"> {
+  /** Where another node is. A node that has moved needs it if the others have moved too. */
+  readonly otherUrl: string | undefined;
+}
+
+/** @throws {RangeError} unless heartbeats come faster than elections, and the drift is valid. */
+export function settingsOf({ service, ...options }: NodeOptions): Settings {
+  const given: Partial<NodeOptions> = Object.fromEntries(Object.entries(options).filter(([, value]) => value != null));
+  const { electionTimeoutMs, heartbeatMs, commitTimeoutMs, ...rest } = { ...NODE_DEFAULTS, app: recordsApp, ...given };
+  if (!(heartbeatMs > 0 && heartbeatMs < electionTimeoutMs)) {
+    const what = `heartbeatMs (${heartbeatMs}) must be above 0`;
+    throw new RangeError(`${what} and below electionTimeoutMs (${electionTimeoutMs})`);
+  }
+  const { readLease } = given;
+  if (readLease !== undefined && !(readLease.clockDriftMax >= 0 && readLease.clockDriftMax < 1)) {
+    throw new RangeError(`clockDriftMax must be at least 0 and less than 1, not ${readLease.clockDriftMax}`);
+  }
+  return {
+    ...rest,
+    suite,
+    tokens,
+    release: RELEASE,
+    fetchesKeys: true,
+    observe: given.observer !== undefined,
+    timing: { electionTimeoutMs, heartbeatMs, commitTimeoutMs },
+    signing: { ...SIGNING_DEFAULTS, ...given.signing },
+    otherUrl: service.type === "join" ? service.url : undefined,
+  };
+}
