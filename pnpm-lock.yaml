@@ -114,6 +114,9 @@ catalogs:
     csv-parse:
       specifier: 7.0.3
       version: 7.0.3
+    es-module-lexer:
+      specifier: 2.3.2
+      version: 2.3.2
     fast-check:
       specifier: 4.10.2
       version: 4.10.2
@@ -240,6 +243,9 @@ importers:
       csv-parse:
         specifier: 7.0.3
         version: 7.0.3
+      es-module-lexer:
+        specifier: 2.3.2
+        version: 2.3.2
       http-proxy-agent:
         specifier: 9.1.0
         version: 9.1.0(supports-color@10.2.2)
@@ -1120,6 +1126,9 @@ importers:
       '@sealane/wire':
         specifier: workspace:*
         version: link:../wire
+      es-module-lexer:
+        specifier: 'catalog:'
+        version: 2.3.2
       preact:
         specifier: 'catalog:'
         version: 11.2.0

@@ -65,7 +65,10 @@ function pathsOf({ routes }: App): string {
 
 function proxyTo({ urls: [target = ""], serviceCertificate: ca }: Cluster): ProxyOptions {
   return {
-    ...{ target, ca, ws: true, changeOrigin: true },
+    target,
+    ca,
+    ws: true,
+    changeOrigin: true,
     configure: (proxy) => {
       // A node opens sessions only for its own pages. Here these are the pages of Vite.
       proxy.on("proxyReqWs", (request, { headers }) => {

@@ -1,12 +1,13 @@
 /** The command as a process, with files as people have them, a terminal, and a small heap. */
+
 import { execSync, spawn, spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
 import { startNode } from "@sealane/node";
+import { SHARED } from "@sealane/tidy/shared";
 import { shellWord } from "@sealane/wire";
 import { beforeAll, describe, expect, test } from "vitest";
 import { type Finished, finished, launch, MAIN, type StartedNode, sealane, started } from "./command.js";
@@ -240,10 +241,7 @@ describe.skipIf(!has("openssl"))("files from OpenSSL", () => {
   });
 });
 
-const samples = join(
-  process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../shared", import.meta.url)),
-  "inputs",
-);
+const samples = join(SHARED, "inputs");
 
 test.skipIf(!existsSync(samples)).each([
   ["receipt-bom.json", "service-blank-line.pem"],

@@ -3,21 +3,7 @@ import { connect } from "@sealane/client";
 import { Pool } from "undici";
 import type { Target } from "../servers/servers.js";
 import { etcdOverGrpc } from "./etcd-grpc.js";
-
-export interface LoadClient {
-  /** The most records in one call of `putMany`. */
-  readonly batchMax: number;
-  /** Resolves when the write is durable on a majority. */
-  put(key: string, value: string): Promise<unknown>;
-  /** Reads linearizably. */
-  get(key: string): Promise<unknown>;
-  /** Writes many records in one transaction. */
-  putMany(records: readonly (readonly [key: string, value: string])[]): Promise<unknown>;
-  close(): unknown;
-}
-
-/** etcd's default (`--max-txn-ops`). */
-export const ETCD_BATCH_MAX = 128;
+import { ETCD_BATCH_MAX, type LoadClient } from "./load-client.js";
 
 /** @param inFlight - How many operations are under way at the same time, at most. */
 type Connect = (target: Target, inFlight: number) => LoadClient;

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { type Client, credentials, loadPackageDefinition, type ServiceClientConstructor } from "@grpc/grpc-js";
 import { loadSync } from "@grpc/proto-loader";
 import type { Target } from "../servers/servers.js";
-import { ETCD_BATCH_MAX, type LoadClient } from "./clients.js";
+import { ETCD_BATCH_MAX, type LoadClient } from "./load-client.js";
 
 const PROTO = fileURLToPath(new URL("../../src/load/etcd.proto", import.meta.url));
 

@@ -1,7 +1,8 @@
 /** Generates load from a process of its own, and reads what it costs the servers. */
 import { serve } from "../measure/worker.js";
 import { cpuMs, diskBytes, type Target, watchResidentBytes } from "../servers/servers.js";
-import { CLIENTS, type ClientName, type LoadClient } from "./clients.js";
+import { CLIENTS, type ClientName } from "./clients.js";
+import type { LoadClient } from "./load-client.js";
 
 /** Every answer starts the next operation, so the number in flight is constant. */
 export interface Load {

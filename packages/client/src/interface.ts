@@ -164,6 +164,20 @@ export interface ApplicationClient<App> extends Omit<Client, "call"> {
     endpoint: Name,
     ...request: ArgumentsOf<RequestTo<EndpointsOf<App>[Name]>>
   ): Promise<EndpointsOf<App>[Name] extends EndpointTypes ? EndpointsOf<App>[Name]["reply"] : never>;
+  /** @deprecated Only the records application answers this. Use `call`. */
+  put(...call: Parameters<Client["put"]>): ReturnType<Client["put"]>;
+  /** @deprecated Only the records application answers this. Use `call`. */
+  putMany(...call: Parameters<Client["putMany"]>): ReturnType<Client["putMany"]>;
+  /** @deprecated Only the records application answers this. Use `call`. */
+  get(...call: Parameters<Client["get"]>): ReturnType<Client["get"]>;
+  /** @deprecated Only the records application answers this. Use `call`. */
+  remove(...call: Parameters<Client["remove"]>): ReturnType<Client["remove"]>;
+  /** @deprecated Only the records application answers this. Use `call`. */
+  list(...call: Parameters<Client["list"]>): ReturnType<Client["list"]>;
+  /** @deprecated Only the records application answers this. Use `call`. */
+  history(...call: Parameters<Client["history"]>): ReturnType<Client["history"]>;
+  /** @deprecated Only the records application answers this. Use `call`. */
+  changes(...call: Parameters<Client["changes"]>): ReturnType<Client["changes"]>;
 }
 
 /** What an endpoint takes. The parts that it does not need may be left out. */

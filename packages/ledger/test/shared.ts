@@ -2,14 +2,14 @@
  * Finds the real CCF ledgers and the figures that come with them. If they are missing, the lists
  * below are empty, and each test file has one skipped test that says so.
  */
+
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { SHARED } from "@sealane/tidy/shared";
 import { fromHex, seqno } from "@sealane/wire";
 import { LedgerSecrets } from "../src/entry/ledger-secrets.js";
 
-const root = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../shared", import.meta.url));
-const directory = join(root, "ccf-ledgers");
+const directory = join(SHARED, "ccf-ledgers");
 
 export const ccfLedgersPresent = existsSync(join(directory, "expected.json"));
 export const ABSENT = "skipped: the real CCF ledgers are not here (set SEALANE_SHARED)";

@@ -1,6 +1,7 @@
 /** What the element says about true and false receipts. */
+
 import { existsSync, readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { SHARED } from "@sealane/tidy/shared";
 import { fromBase64, seqno, utf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { receiptWorld } from "../../ledger/test/receipts.js";
@@ -62,8 +63,7 @@ interface CcfReceipt {
   readonly cose_service_identity?: number;
 }
 
-const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../shared", import.meta.url));
-const folder = `${shared}/ccf-ledgers/double_sealed_service`;
+const folder = `${SHARED}/ccf-ledgers/double_sealed_service`;
 
 test.skipIf(!existsSync(folder))("accepts receipts of real CCF services", async () => {
   const receipts: readonly CcfReceipt[] = JSON.parse(readFileSync(`${folder}/receipts.json`, "utf8"));

@@ -2,13 +2,12 @@ import { existsSync, readFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { SHARED } from "@sealane/tidy/shared";
 import { expect, test } from "vitest";
 import { conformLedger } from "./conform-ledger.js";
 import { compareJson } from "./differences.js";
 
-const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../shared", import.meta.url));
-const folder = join(shared, "ccf-ledgers");
+const folder = join(SHARED, "ccf-ledgers");
 
 // `pnpm conformance:ledger` compares all ledgers. This one is the smallest with COSE signatures.
 test.skipIf(!existsSync(folder))("a real ledger matches, and a wrong figure is named", async () => {

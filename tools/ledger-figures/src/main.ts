@@ -3,15 +3,14 @@
  * receipts stored beside it. The exit code is 0 if nothing differs. If the folder is missing, the
  * command says so and succeeds.
  */
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { SHARED } from "@sealane/tidy/shared";
 import { conformLedger, type ExpectedLedger } from "./conform-ledger.js";
 import { head, line, type Row } from "./report.js";
 
-/** The folder lies beside the repository, unless SEALANE_SHARED names another one. */
-const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../shared", import.meta.url));
-const folder = join(shared, "ccf-ledgers");
+const folder = join(SHARED, "ccf-ledgers");
 
 if (existsSync(join(folder, "expected.json"))) process.exitCode = await conformAll();
 else

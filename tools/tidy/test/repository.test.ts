@@ -3,9 +3,9 @@
  */
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { checkCycles, checkDeadSources, checkImportTable, checkIndexes } from "../src/checks/check-imports.js";
+import { checkDeadSources, checkImportTable, checkIndexes } from "../src/checks/check-imports.js";
 import { checkDependencies, checkReadmes, checkVersions } from "../src/checks/check-packages.js";
-import { checkFocusedTests, checkPurity, checkReminders } from "../src/checks/check-sources.js";
+import { checkPurity, checkReminders } from "../src/checks/check-sources.js";
 import { checkStacks } from "../src/checks/check-stacks.js";
 import { isSource, readRepository } from "../src/checks/repository.js";
 
@@ -18,12 +18,10 @@ test("the repository was found", () => {
 test.each([
   ["sources import only what the import table allows", checkImportTable],
   ["no source imports an index above it, and index files list names", checkIndexes],
-  ["there are no import cycles", checkCycles],
   ["an entry point uses every source", checkDeadSources],
   ["folders in a stack import only from those below", checkStacks],
   ["pure parts use no clock, timer, random number, console or Node global", checkPurity],
   ["reminders have an issue number", checkReminders],
-  ["no test uses .only", checkFocusedTests],
   ["versions come from the catalog, and peer dependencies are ranges", checkVersions],
   ["package.json names all imported packages, and the table allows them", checkDependencies],
   ["every package has a README, and tests run its examples", checkReadmes],

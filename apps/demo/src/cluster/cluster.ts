@@ -303,7 +303,9 @@ export class Cluster {
       nodePort: ports.node,
       published: proxy.address,
       apiPort: ports.api,
-      ...{ electionTimeoutMs, heartbeatMs, commitTimeoutMs },
+      electionTimeoutMs,
+      heartbeatMs,
+      commitTimeoutMs,
     };
     const node = new ManagedNode(index, settings, {
       changed: () => this.#changed(),

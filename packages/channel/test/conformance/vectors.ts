@@ -2,9 +2,10 @@
  * Reads the recorded exchanges of existing CCF nodes from `vectors/channel-v1.json`, which is
  * beside the repository. The file describes its own form under `_about`.
  */
+
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
+import { SHARED } from "@sealane/tidy/shared";
 
 export type SideName = "A" | "B";
 
@@ -79,8 +80,7 @@ export interface Vectors {
 
 /** Returns the path of the file, which may be missing. */
 export function vectorsFile(): string {
-  const shared = process.env.SEALANE_SHARED ?? path.join(repositoryRoot(), "..", "shared");
-  return path.join(shared, "vectors", "channel-v1.json");
+  return path.join(SHARED, "vectors", "channel-v1.json");
 }
 
 /** Returns undefined if the file is missing. */
@@ -94,18 +94,4 @@ export function identityOf(vectors: Vectors, name: string): Identity {
   const identity = vectors.identities[name];
   if (identity === undefined) throw new Error(`no identity ${name}`);
   return identity;
-}
-
-/**
- * Finds the root of the repository: the first folder above this file with a workspace file. This
- * code runs from `test` and from the build.
- */
-function repositoryRoot(): string {
-  let folder = path.dirname(fileURLToPath(import.meta.url));
-  while (!existsSync(path.join(folder, "pnpm-workspace.yaml"))) {
-    const parent = path.dirname(folder);
-    if (parent === folder) throw new Error("this is not run inside of the repository");
-    folder = parent;
-  }
-  return folder;
 }

@@ -2,9 +2,10 @@
  * Decodes and encodes recorded messages of a CCF channel. The tests are skipped when the recording
  * (channel-v1.json) is not there.
  */
+
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
+import { SHARED } from "@sealane/tidy/shared";
 import { fromHex, hex, WireError } from "@sealane/wire";
 import { decodeHandshakeV1, encodeHandshakeV1 } from "@sealane/wire/channel";
 import {
@@ -39,9 +40,7 @@ interface Vectors {
   }[];
 }
 
-const repository = fileURLToPath(new URL("../../../..", import.meta.url));
-const shared = process.env.SEALANE_SHARED ?? path.join(repository, "..", "shared");
-const file = path.join(shared, "vectors", "channel-v1.json");
+const file = path.join(SHARED, "vectors", "channel-v1.json");
 const available = existsSync(file);
 const title = available ? "" : ` (skipped: no ${file})`;
 

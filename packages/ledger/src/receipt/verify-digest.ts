@@ -3,8 +3,9 @@
  * the receipt of a signature transaction needs this, because it does not contain the children of
  * the root.
  *
- * All inputs are public, so the time may depend on them. It takes some 50 ms. A library would be
- * faster, but five times as long as the rest of the verifier, and web pages load all of it.
+ * All inputs are public, so the time may depend on them. It takes some 50 ms. `@noble/curves`
+ * would be faster, but it is longer than the rest of the verifier. A dynamic import does not help,
+ * because a page in one file, or a client that is bundled into one, must hold the library too.
  */
 import { hex } from "@sealane/wire";
 import type { VerifyingKey } from "./receipt-crypto.js";

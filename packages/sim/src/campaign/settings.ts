@@ -58,7 +58,13 @@ export function shrinkSettings(settings: RunSettings, suites?: MoreSuites): Summ
 function summaryOf(settings: RunSettings, report: Report): Summary {
   const { seed, traceHash, simulatedMs, operations, committed, checks, reached, violation } = report;
   return {
-    ...{ settings, seed, traceHash, simulatedMs, operations, committed, checks },
+    settings,
+    seed,
+    traceHash,
+    simulatedMs,
+    operations,
+    committed,
+    checks,
     reached: Object.fromEntries(reached),
     ...(violation && { violation: { code: violation.code, message: violation.message, atMs: violation.atMs } }),
   };

@@ -491,7 +491,8 @@ export class Cluster {
     const { electionTimeoutMs = usualMs, ...own } = this.#options.settingsOf?.(number) ?? {};
     return {
       suite: this.#suite,
-      ...{ ...this.#current, ...(isOld && before) },
+      ...this.#current,
+      ...(isOld && before),
       id,
       keyPair,
       encryption,

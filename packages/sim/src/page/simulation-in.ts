@@ -1,6 +1,7 @@
 /** Reads a simulation from the text of a module, which came with a link. */
 import * as kv from "@sealane/kv";
 import * as node from "@sealane/node/core";
+import { parse } from "es-module-lexer/js";
 import { defineSimulation, type FailureSearch } from "../simulation/find-failure.js";
 import { Refused } from "../workload/workload.js";
 
@@ -18,15 +19,34 @@ const PACKAGES: Readonly<Record<string, unknown>> = {
  */
 export function simulationIn(source: string): FailureSearch<unknown, unknown> {
   const exported: { default?: FailureSearch<unknown, unknown> } = {};
-  const script = source
-    .replace(/^import \{([^}]*)\} from (".*?");/gm, (_, names: string, from: string) => {
-      return `const {${names.replaceAll(" as ", ": ")}} = load(${from});`;
-    })
-    .replace(/^export default /m, "exported.default = ")
-    .replace(/^export /gm, "");
-  new Function("load", "exported", `"use strict";${script}`)(load, exported);
+  new Function("load", "exported", `"use strict";${scriptOf(source)}`)(load, exported);
   if (exported.default?.app === undefined) throw new Error("Write: export default defineSimulation({ app, … })");
   return exported.default;
+}
+
+/** Replaces each `import` by a call of `load`, and the default export by an assignment. */
+function scriptOf(source: string): string {
+  const [imports, exports] = parse(source);
+  const edits = new Map<number, { readonly end: number; readonly text: string }>();
+  for (const { ss: start, s: name, n, ln: local } of exports) {
+    const list = /^export\s*\{/.test(source.slice(start, name));
+    if (list) edits.set(start, { end: source.indexOf("}", name) + 1, text: "" });
+    else if (n === "default") edits.set(start, { end: name + n.length, text: "exported.default =" });
+    else edits.set(start, { end: start + "export".length, text: "" });
+    if (list && n === "default")
+      edits.set(source.length, { end: source.length, text: `\nexported.default = ${local}` });
+  }
+  for (const { ss: start, se: end, s: name, n: from, d } of imports) {
+    if (d !== -1) continue; // `import()` and `import.meta` are no statements.
+    const names = source.slice(start + "import".length, name - 1).replace(/from\s*$/, "");
+    const pattern = names.replace(/\*\s*as\s/, "").replace(/\sas\s/g, ": ");
+    edits.set(start, { end, text: `const ${pattern.trim() || "{}"} = load(${JSON.stringify(from)});` });
+  }
+  const lastFirst = [...edits].sort(([a], [b]) => b - a);
+  return lastFirst.reduce(
+    (script, [start, { end, text }]) => script.slice(0, start) + text + script.slice(end),
+    source,
+  );
 }
 
 function load(name: string): unknown {

@@ -1,16 +1,16 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { SHARED } from "@sealane/tidy/shared";
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../src/scenario/parse.js";
 import { runScenario } from "../../src/scenario/run.js";
 import { expectedTranscript, Transcript } from "../../src/scenario/transcript.js";
 
-const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../../shared", import.meta.url));
 const OWN = fileURLToPath(new URL("../../../consensus/scenarios", import.meta.url));
 
 describe.each([
-  ["public", join(shared, "raft-scenarios")],
+  ["public", join(SHARED, "raft-scenarios")],
   ["own", OWN],
 ])("the %s scenario files", (_, folder) => {
   if (!existsSync(folder)) {

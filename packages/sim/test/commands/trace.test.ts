@@ -2,16 +2,17 @@
  * Traces have the format of docs/spec/trace.md. Each message in them was sent before it was
  * received or lost.
  */
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { SHARED } from "@sealane/tidy/shared";
 import { describe, expect, test } from "vitest";
 import { runScenario } from "../../src/scenario/run.js";
 import { Trace, type TraceLine } from "../../src/scenario/trace.js";
 
-const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../../shared", import.meta.url));
 const folders = [
-  join(shared, "raft-scenarios"),
+  join(SHARED, "raft-scenarios"),
   fileURLToPath(new URL("../../../consensus/scenarios", import.meta.url)),
 ];
 const files = folders.filter(existsSync).flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));

@@ -59,7 +59,9 @@ function missingNodes({ nodeId, role, primary, nodes, channels }: NodeState): re
   const missing = nodes
     .filter(({ id, status }) => status === "trusted" && id !== nodeId)
     .map(({ id, nodeAddress, spare }) => ({
-      ...{ id, nodeAddress, silentMs: silence.get(id) ?? null },
+      id,
+      nodeAddress,
+      silentMs: silence.get(id) ?? null,
       ...(spare && { spare }),
     }))
     .filter(({ silentMs }) => silentMs === null || silentMs > SILENT_MS_MAX);

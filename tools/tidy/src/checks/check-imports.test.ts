@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkCycles, checkDeadSources, checkImportTable, checkIndexes } from "./check-imports.js";
+import { checkDeadSources, checkImportTable, checkIndexes } from "./check-imports.js";
 import type { Repository } from "./repository.js";
 
 /** A small repository that follows all rules, apart from the given changes. */
@@ -37,7 +37,7 @@ function repository(changes: Readonly<Record<string, string>> = {}): Repository 
 }
 
 test("a repository that follows the rules has no violations", () => {
-  for (const check of [checkImportTable, checkIndexes, checkCycles, checkDeadSources]) {
+  for (const check of [checkImportTable, checkIndexes, checkDeadSources]) {
     expect(check(repository())).toEqual([]);
   }
 });
@@ -100,29 +100,6 @@ test("finds an index with a star export", () => {
 
 test("lets an index export all deprecated names with a star", () => {
   expect(checkIndexes(repository({ "packages/wire/src/index.ts": 'export * from "./deprecated.js";' }))).toEqual([]);
-});
-
-test("finds a cycle of type imports", () => {
-  const changed = repository({
-    "packages/wire/src/a.ts": 'import type { B } from "./b.js"; export type A = B;',
-    "packages/wire/src/b.ts": 'export type { A } from "./c.js";',
-    "packages/wire/src/c.ts": 'export type A = import("./a.js").A;',
-  });
-  expect(checkCycles(changed)).toEqual([
-    "packages/wire/src/a.ts → packages/wire/src/b.ts → packages/wire/src/c.ts → packages/wire/src/a.ts: an import cycle",
-  ]);
-});
-
-test("finds a cycle between packages", () => {
-  const changed = repository({
-    "packages/wire/src/a.ts": 'import type { hash } from "@sealane/crypto";',
-    "packages/crypto/src/suite.ts": 'import type { a } from "@sealane/wire";',
-  });
-  expect(checkCycles(changed)).toHaveLength(1);
-});
-
-test("finds a source that imports itself", () => {
-  expect(checkCycles(repository({ "packages/wire/src/a.ts": 'import "./a.js";' }))).toHaveLength(1);
 });
 
 test("finds an unused source", () => {

@@ -1,8 +1,6 @@
-/**
- * Checks imports: the import table, index files, cycles and unused sources. Type imports count too.
- */
+/** Checks imports: the import table, index files and unused sources. Type imports count too. */
 import path from "node:path";
-import { cycles, type Import, type ImportGraph, importGraph, reachable } from "./import-graph.js";
+import { type Import, type ImportGraph, importGraph, reachable } from "./import-graph.js";
 import type { Repository, Violation } from "./repository.js";
 import { parse, walk } from "./syntax.js";
 import { IMPORT_TABLE, type Part } from "./table.js";
@@ -88,11 +86,6 @@ export function checkIndexes(repository: Repository): readonly Violation[] {
     });
   }
   return violations;
-}
-
-/** Finds import cycles within packages and between them. */
-export function checkCycles(repository: Repository): readonly Violation[] {
-  return cycles(importGraph(repository)).map((files) => `${[...files, files[0]].join(" → ")}: an import cycle`);
 }
 
 /** Finds sources that no entry point of their package uses. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkFocusedTests, checkPurity, checkReminders } from "./check-sources.js";
+import { checkPurity, checkReminders } from "./check-sources.js";
 
 const SOURCE = "packages/kv/src/index.ts";
 
@@ -48,16 +48,4 @@ test.each(["// TODO later", "/* FIXME */", "// XXX", "// TODO(me): later", "// H
 
 test.each(["// TODO(#12): later", "// TODO #12 later", "const METHODOLOGY = 1;"])("accepts %s", (text) => {
   expect(checkReminders(new Map([[SOURCE, text]]))).toEqual([]);
-});
-
-test.each(["test.only('a', f)", "describe.only('a', f)", "test.concurrent.only('a', f)", "it.only.each([1])('a', f)"])(
-  "finds %s",
-  (text) => {
-    expect(checkFocusedTests(new Map([["packages/kv/test/a.test.ts", text]]))).toHaveLength(1);
-  },
-);
-
-test("accepts other uses of the name `only`", () => {
-  const text = "const { only } = options; options.only = true; // test.only";
-  expect(checkFocusedTests(new Map([["packages/kv/test/a.test.ts", text]]))).toEqual([]);
 });

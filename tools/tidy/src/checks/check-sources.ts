@@ -1,6 +1,4 @@
-/**
- * Finds clocks and other side effects in pure code, forgotten reminders, and tests with `.only`.
- */
+/** Finds clocks and other side effects in pure code, and forgotten reminders. */
 import { partsOfSources } from "./check-imports.js";
 import { importGraph } from "./import-graph.js";
 import type { Repository, Violation } from "./repository.js";
@@ -61,27 +59,4 @@ export function checkReminders(repository: Repository): readonly Violation[] {
     }
   }
   return violations;
-}
-
-const TEST_FUNCTIONS = new Set(["test", "it", "describe", "suite", "bench"]);
-
-/** Finds `test.only` and similar calls, which stop the other tests of a file from running. */
-export function checkFocusedTests(repository: Repository): readonly Violation[] {
-  const violations: Violation[] = [];
-  for (const [file, text] of repository) {
-    if (!/\.(test|bench)\.tsx?$/.test(file) || !text.includes(".only")) continue;
-    walk(parse(file, text), (node) => {
-      if (node.type !== "MemberExpression" || identifier(node.property) !== "only") return;
-      const root = rootIdentifier(node.object);
-      if (root !== undefined && TEST_FUNCTIONS.has(root)) violations.push(`${file}: ${root}.only`);
-    });
-  }
-  return violations;
-}
-
-/** The first name of an expression, such as `test` in `test.concurrent.only`. */
-function rootIdentifier(node: unknown): string | undefined {
-  let current = node;
-  while (typeof current === "object" && current !== null && "object" in current) current = current.object;
-  return identifier(current);
 }

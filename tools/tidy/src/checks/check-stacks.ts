@@ -24,7 +24,7 @@ const STACKS: Readonly<Record<string, readonly string[]>> = {
     "core",
     "host",
   ],
-  "packages/node/src/host": ["shared", "directory", "api", "joining"],
+  "packages/node/src/host": ["shared", "directory", "api", "joining", "start"],
 };
 
 /** Finds imports from a higher folder, and folders that their stack does not list. */

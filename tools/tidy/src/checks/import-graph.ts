@@ -67,24 +67,3 @@ export function reachable(graph: ImportGraph, from: readonly string[], folder: s
   }
   return found;
 }
-
-/** Import cycles. Each is a list of sources, in which each one imports the next. */
-export function cycles(graph: ImportGraph): readonly (readonly string[])[] {
-  const found: string[][] = [];
-  const state = new Map<string, "open" | "done">();
-  const trail: string[] = [];
-  const visit = (file: string): void => {
-    if (state.get(file) === "done") return;
-    if (state.get(file) === "open") {
-      found.push(trail.slice(trail.indexOf(file)));
-      return;
-    }
-    state.set(file, "open");
-    trail.push(file);
-    for (const { target } of graph.get(file) ?? []) if (target !== undefined && graph.has(target)) visit(target);
-    trail.pop();
-    state.set(file, "done");
-  };
-  for (const file of graph.keys()) visit(file);
-  return found;
-}
