@@ -96,7 +96,7 @@ function fakeNode(index: number, count: number): NodeView {
     pid: 1000 + index,
     id: String(index).repeat(64),
     phase: "active",
-    isMember: true,
+    isVoter: true,
     role: index === 0 ? "primary" : "backup",
     view: 2,
     lastSeqno: 1342,

@@ -243,9 +243,9 @@ export type Input<E extends Entry = Entry> =
    * count in no quorum. Each input replaces the list.
    */
   | { readonly type: "learners"; readonly nodes: readonly NodeId[] }
-  /** Hand the role of primary to this member. The output `transfer` says how it ended. */
+  /** Hand the role of primary to this voter. The output `transfer` says how it ended. */
   | { readonly type: "transfer"; readonly to: NodeId }
-  /** Allow elections before this node is a signed member. For tests. */
+  /** Allow elections before this node is a signed voter. For tests. */
   | { readonly type: "start-ticking" };
 
 /** Outputs must be carried out in the order in which they are polled. */

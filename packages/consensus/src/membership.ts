@@ -46,7 +46,7 @@ export class Membership<E extends Entry> {
     if (spares.includes(log.id) && !log.configurations.includes(log.id)) this.#standAside();
   }
 
-  /** Learners that left the list keep their record only if they are members now. */
+  /** Learners that left the list keep their record only if they are voters now. */
   setLearners(nodes: readonly NodeId[]): void {
     const { log, peers } = this.#state;
     const needed = new Set([...nodes, ...log.configurations.nodes, ...log.removedNodes.removed]);

@@ -139,7 +139,7 @@ export class Replica<E extends Entry = Entry> {
     return this.#state.log.configurations.nodes;
   }
 
-  /** How far this node's own removal has come. Undefined for a member, and for a learner. */
+  /** How far this node's own removal has come. Undefined for a voter, and for a learner. */
   get retirementPhase(): RetirementPhase | undefined {
     return this.#state.log.retirementPhase;
   }

@@ -119,7 +119,7 @@ const DAY_MS = 86_400_000;
 const WARN_DAYS = 90;
 
 /**
- * Only services of earlier versions have certificates that end. Their nodes have replaced them, but
+ * Only services of release 0.1.0 have certificates that end. Their nodes have replaced them, but
  * clients may still have the old file.
  * @param pinned - The service certificate that the user gave, PEM.
  * @returns what to do; undefined while there is time.

@@ -173,7 +173,7 @@ export class Cluster {
         await this.join(index);
       } catch (error) {
         // Once it is trusted, it counts for the majority, and may still become active.
-        if (!this.#isMember(this.node(index).nodeId)) await this.#dispose(index);
+        if (!this.#isVoter(this.node(index).nodeId)) await this.#dispose(index);
         throw error;
       } finally {
         await this.#remember();
@@ -264,7 +264,7 @@ export class Cluster {
   view(): { readonly nodes: readonly NodeView[]; readonly links: readonly LinkView[] } {
     const nodes = this.indices.map((index) => {
       const node = this.node(index);
-      return { ...node.view((id) => this.indexOf(id)), isMember: this.#isMember(node.nodeId) };
+      return { ...node.view((id) => this.indexOf(id)), isVoter: this.#isVoter(node.nodeId) };
     });
     return { nodes, links: this.#links.among(this.indices) };
   }
@@ -409,7 +409,7 @@ export class Cluster {
   }
 
   /** Whether a node counts for the majority, as far as the node with the longest ledger knows. */
-  #isMember(nodeId: string | undefined): boolean {
+  #isVoter(nodeId: string | undefined): boolean {
     const known = this.#places.flatMap(({ node }) => (node.reported === undefined ? [] : [node.reported]));
     const [newest] = known.sort((a, b) => parseTxId(b.committed).seqno - parseTxId(a.committed).seqno);
     return newest?.nodes.some(({ id, status }) => id === nodeId && status === "trusted") ?? false;

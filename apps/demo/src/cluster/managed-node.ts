@@ -70,7 +70,7 @@ export class ManagedNode {
   }
 
   /** @param indexOf - Finds a node of the cluster by its id. */
-  view(indexOf: (nodeId: string) => number | undefined): Omit<NodeView, "isMember"> {
+  view(indexOf: (nodeId: string) => number | undefined): Omit<NodeView, "isVoter"> {
     const { phase = "unknown", role = "none", view = 0, channels = [] } = this.#state ?? {};
     const { lastSeqno = 0, committed = "0.0" } = this.#reported ?? {};
     return {

@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { LinkView, NodeAction, NodeView } from "../server/feed.js";
 import { demoCommands, joinCommands, killCommands } from "./commands.js";
 import { committedSeqno, nodeName, shortId, whole } from "./format.js";
-import { isUp, links, members, nodeAt, nodes, post, trouble } from "./store.js";
+import { isUp, links, nodeAt, nodes, post, trouble, voters } from "./store.js";
 import { showCommands } from "./terminal.js";
 
 export function Nodes() {
@@ -66,7 +66,7 @@ function Node({ node }: { readonly node: NodeView }) {
     await post(`/api/nodes/${index}/${action}`);
   };
   const remove = () => {
-    if (members.value.length > 1) return act("remove");
+    if (voters.value.length > 1) return act("remove");
     trouble.value = "The last node cannot leave. Add another one first.";
     return Promise.resolve();
   };

@@ -35,7 +35,7 @@ export const trouble = signal<string | null>(null);
 export const nodes = computed(() => cluster.value?.nodes ?? []);
 export const links = computed(() => cluster.value?.links ?? []);
 /** The nodes that count for the majority. */
-export const members = computed(() => nodes.value.filter(({ isMember }) => isMember));
+export const voters = computed(() => nodes.value.filter(({ isVoter }) => isVoter));
 export const primary = computed(() => nodes.value.find((node) => isUp(node) && node.role === "primary"));
 /** A node that can take requests: the primary, if there is one. */
 export const liveNode = computed(() => primary.value ?? nodes.value.find(isUp));

@@ -6,7 +6,7 @@ import { nodeName } from "./format.js";
 import { carryOut } from "./health.js";
 import { addNode, killNode, setLink } from "./nodes.js";
 import { anyRecord, CARGO, writeRecord } from "./record.js";
-import { cluster, isUp, links, liveNode, members, nodes, primary, trouble, when } from "./store.js";
+import { cluster, isUp, links, liveNode, nodes, primary, trouble, voters, when } from "./store.js";
 import { showCommands, Terminal } from "./terminal.js";
 import { readWire } from "./wire.js";
 
@@ -119,7 +119,7 @@ async function join(): Promise<string | undefined> {
 async function write(): Promise<string | undefined> {
   const record = await writeRecord();
   if (record === undefined) return undefined;
-  const all = members.value.length;
+  const all = voters.value.length;
   const needed = Math.floor(all / 2) + 1;
   return `At least ${needed} of ${all} nodes have ${record.key} on disk. No crash of one node can undo it.`;
 }
@@ -178,9 +178,9 @@ async function flip(): Promise<string | undefined> {
 }
 
 async function cut(): Promise<string | undefined> {
-  const down = members.value.find(({ process }) => process === "down");
+  const down = voters.value.find(({ process }) => process === "down");
   if (down !== undefined) await carryOut({ type: "restart", node: down.index });
-  await when(() => members.value.every(isUp) && primary.value !== undefined, STEP_TIMEOUT_MS);
+  await when(() => voters.value.every(isUp) && primary.value !== undefined, STEP_TIMEOUT_MS);
   const index = primary.value?.index;
   const link = links.value.find(({ a, b, cut: isCut }) => !isCut && (a === index || b === index));
   if (link === undefined || index === undefined) {
@@ -189,7 +189,7 @@ async function cut(): Promise<string | undefined> {
   }
   const lonely = nodeName(link.a === index ? link.b : link.a);
   await setLink(link, true);
-  if (members.value.length < 3) return `${lonely} is alone, and so is the primary. Writes wait for the link.`;
+  if (voters.value.length < 3) return `${lonely} is alone, and so is the primary. Writes wait for the link.`;
   const record = await writeRecord();
   if (record === undefined) return undefined;
   return `${lonely} cannot hear the primary. The others are a majority, so ${record.key} was committed without it.`;

@@ -20,7 +20,7 @@ export interface NodeView {
   readonly id: string | null;
   readonly phase: Phase;
   /** Whether members have trusted it, so that it counts for the majority. */
-  readonly isMember: boolean;
+  readonly isVoter: boolean;
   readonly role: Role;
   readonly view: number;
   /** What the node last reported, even if it is down now. */

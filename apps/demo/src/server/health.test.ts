@@ -8,7 +8,7 @@ function cluster(kinds: readonly Kind[], cut: readonly (readonly [number, number
   const nodes = kinds.map((kind, index): NodeView => {
     const isUp = kind === "primary" || kind === "backup";
     return {
-      ...{ index, pid: null, id: null, isMember: true, view: 2, lastSeqno: 0, committed: "0.0", channels: [] },
+      ...{ index, pid: null, id: null, isVoter: true, view: 2, lastSeqno: 0, committed: "0.0", channels: [] },
       ...{ apiUrl: "", nodeAddress: "", publishedAddress: "", dataDir: "", fault: null },
       process: isUp ? "up" : kind,
       phase: isUp ? "active" : "unknown",
@@ -37,7 +37,7 @@ test.each<[readonly Kind[], readonly (readonly [number, number])[], string, unkn
 
 test("a node that members have not trusted does not count", () => {
   const { nodes, links } = cluster(["primary", "backup", "down"]);
-  const withJoiner = nodes.map((node) => ({ ...node, isMember: node.index < 2 }));
+  const withJoiner = nodes.map((node) => ({ ...node, isVoter: node.index < 2 }));
   expect(healthOf({ nodes: withJoiner, links }).text).toBe("Writes commit: 2 of 2 nodes up");
 });
 

@@ -19,13 +19,13 @@ export class Health {
 }
 
 export function healthOf({ nodes, links }: Seen): Omit<HealthView, "sinceMs"> {
-  const members = nodes.filter(({ isMember }) => isMember);
-  const up = members.filter(isUp);
-  const starting = members.find(
+  const voters = nodes.filter(({ isVoter }) => isVoter);
+  const up = voters.filter(isUp);
+  const starting = voters.find(
     ({ process, phase }) => process === "starting" || (process === "up" && phase !== "active"),
   );
-  if (members.length === 0) return busy("Starting", "The first node founds the service.");
-  const needed = Math.floor(members.length / 2) + 1;
+  if (voters.length === 0) return busy("Starting", "The first node founds the service.");
+  const needed = Math.floor(voters.length / 2) + 1;
   const connected = largestGroup(up, links);
   if (connected < needed) {
     if (starting !== undefined) {
@@ -33,17 +33,17 @@ export function healthOf({ nodes, links }: Seen): Omit<HealthView, "sinceMs"> {
     }
     return {
       state: "bad",
-      text: `No quorum: ${connected} of ${members.length} nodes`,
+      text: `No quorum: ${connected} of ${voters.length} nodes`,
       detail: `Writes wait, because ${needed} nodes must store each one.`,
-      remedy: remedyFor(members, links),
+      remedy: remedyFor(voters, links),
     };
   }
   const primary = up.find(({ role }) => role === "primary");
   if (primary === undefined) return busy("The nodes are choosing a primary", "Writes wait for a moment.");
-  const spare = members.length - needed - (members.length - up.length);
+  const spare = voters.length - needed - (voters.length - up.length);
   return {
     state: "good",
-    text: `Writes commit: ${up.length} of ${members.length} nodes up`,
+    text: `Writes commit: ${up.length} of ${voters.length} nodes up`,
     detail: `Node ${primary.index} is the primary. ${spareText(spare)}`,
     remedy: null,
   };
@@ -64,8 +64,8 @@ function largestGroup(up: readonly NodeView[], links: readonly LinkView[]): numb
   return Math.max(0, ...up.map(({ index }) => up.filter((other) => !isCut(index, other.index)).length));
 }
 
-function remedyFor(members: readonly NodeView[], links: readonly LinkView[]): Remedy | null {
-  const down = members.find(({ process }) => process === "down");
+function remedyFor(voters: readonly NodeView[], links: readonly LinkView[]): Remedy | null {
+  const down = voters.find(({ process }) => process === "down");
   if (down !== undefined) return { type: "restart", node: down.index };
   const cut = links.find((link) => link.cut);
   return cut === undefined ? null : { type: "heal", a: cut.a, b: cut.b };

@@ -72,7 +72,7 @@ export class Log {
 
   /**
    * How far the removal of this node has come (docs/spec/consensus.md §11.1). Undefined for a
-   * member, and for a learner.
+   * voter, and for a learner.
    */
   get retirementPhase(): RetirementPhase | undefined {
     if (this.#isRetired) return "retired-committed";
@@ -163,7 +163,7 @@ export class Log {
     released.push(this.removedNodes.commit(to));
     const retired = released.flatMap((each) => each.retired);
     const spares = released.flatMap((each) => each.spares);
-    // In a correct log, no entry retires a member.
+    // In a correct log, no entry retires a voter.
     if (retired.includes(this.id) && !this.configurations.includes(this.id)) this.#isRetired = true;
     if (spares.includes(this.id)) this.#ticking = this.#signedAsMember();
     return { configurationDropped, retired, spares };
@@ -186,10 +186,10 @@ export class Log {
   }
 
   /**
-   * Whether this node was a member when some signature was appended, as far as the log still knows.
+   * Whether this node was a voter when some signature was appended, as far as the log still knows.
    */
   #signedAsMember(): boolean {
-    // A node that is being removed was a member. The others need it until the second entry.
+    // A node that is being removed was a voter. The others need it until the second entry.
     if (this.retirementPhase !== undefined) return true;
     const signatures = [...(this.#commitSeqno > 0 ? [this.#commitSeqno] : []), ...this.committable.all];
     return signatures.some((signature) => {

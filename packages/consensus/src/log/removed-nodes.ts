@@ -45,11 +45,11 @@ export class RemovedNodes {
   /**
    * A configuration is committed.
    * @param removed - The nodes that it removes.
-   * @param members - All its nodes. A node that was removed earlier can be among them.
+   * @param voters - All its nodes. A node that was removed earlier can be among them.
    */
-  reconfigure(removed: readonly NodeId[], members: readonly NodeId[]): void {
+  reconfigure(removed: readonly NodeId[], voters: readonly NodeId[]): void {
     for (const node of removed) this.#removed.add(node);
-    for (const node of members) this.#removed.delete(node);
+    for (const node of voters) this.#removed.delete(node);
   }
 
   /** A second entry was appended. */

@@ -24,9 +24,9 @@ import { SeededRandom } from "../random.js";
 import { checkAgreement } from "./check-agreement.js";
 import { Consortium, type OwnConfig } from "./consortium.js";
 import { Joining, type JoiningWorld, type Trust } from "./joining.js";
-import { Members } from "./members.js";
 import type { NodeObserver } from "./node-observer.js";
 import { Removing, type RemovingWorld } from "./removing.js";
+import { Roster } from "./roster.js";
 import { RunTrace } from "./run-trace.js";
 import {
   type Answer,
@@ -108,7 +108,7 @@ export class Cluster {
   /** The current node at each place. */
   readonly #places: SimulatedNode[] = [];
   readonly #consortium: Consortium;
-  readonly #members = new Members();
+  readonly #roster = new Roster();
   readonly #timeline = new Timeline();
   /** Actions of the cluster's user, such as simulated clients. */
   readonly #agenda = new Timeline();
@@ -134,13 +134,13 @@ export class Cluster {
       calm: { ...NO_FAULTS, ...options.network },
       random: new SeededRandom(options.seed ^ FAULTS_STREAM),
       timeline: this.#timeline,
-      members: this.#members,
+      roster: this.#roster,
       places: this.#places,
       get nowMs() {
         return cluster.#nowMs;
       },
       get newcomers() {
-        return cluster.#members.newcomers;
+        return cluster.#roster.newcomers;
       },
       change: (node) => this.#change(node),
       join: (place) => this.#join(place),
@@ -175,7 +175,7 @@ export class Cluster {
 
   /** The number of nodes that are joining or leaving. */
   get changing(): number {
-    return this.#members.changing;
+    return this.#roster.changing;
   }
 
   /**
@@ -222,7 +222,7 @@ export class Cluster {
     const config = this.#consortium.founderConfig(this.#ownConfig());
     const node = this.#add(config, this.#places.length);
     node.start({ type: "new", members: this.#consortium.members }, this.#nowMs);
-    this.#members.addFounder(node);
+    this.#roster.addFounder(node);
     return node;
   }
 
@@ -425,16 +425,16 @@ export class Cluster {
     const snapshotSince = (since: Seqno): SnapshotFile | undefined => this.#snapshotSince(since);
     const world = Object.assign(this.#requestWorld(), { start, snapshotSince });
     const joining = new Joining(world, this.#ownConfig(), ballot, via);
-    this.#members.addJoining(joining);
+    this.#roster.addJoining(joining);
     return joining;
   }
 
   /**
-   * The newest snapshot of a random node, unless it is damaged. All members must already have its
+   * The newest snapshot of a random node, unless it is damaged. All voters must already have its
    * entries, because a node that starts from it cannot send them (docs/limits.md).
    */
   #snapshotSince(since: Seqno): SnapshotFile | undefined {
-    const { live } = this.#members;
+    const { live } = this.#roster;
     const known = Math.min(...live.map(({ secured }) => secured));
     const files = live.flatMap((node) => {
       const file = node.isUp && !node.isPaused ? node.snapshots.newest : undefined;
@@ -446,9 +446,9 @@ export class Cluster {
   }
 
   #remove(node: SimulatedNode, whenRetired: () => void, via?: SimulatedNode): void {
-    this.#members.addLeaving(node);
+    this.#roster.addLeaving(node);
     const retired = (): void => {
-      this.#members.remove(node);
+      this.#roster.remove(node);
       whenRetired();
     };
     new Removing(this.#requestWorld(node), node, retired, via);
@@ -468,7 +468,7 @@ export class Cluster {
   }
 
   #pickMember(apiAddress: string | undefined, except: SimulatedNode | undefined): SimulatedNode | undefined {
-    const up = this.#members.live.filter((node) => node !== except && node.isUp && !node.isPaused);
+    const up = this.#roster.live.filter((node) => node !== except && node.isUp && !node.isPaused);
     const known = up.find(({ config }) => config.apiAddress === apiAddress);
     return known ?? (up.length === 0 ? undefined : this.random.pick(up));
   }
@@ -523,7 +523,7 @@ export class Cluster {
       observer: this.#options.observer,
       networkAt: (apiAddress) => this.#networkAt(apiAddress),
       timesOfOthers: (self) =>
-        this.#members.live
+        this.#roster.live
           .filter(({ id }) => id !== self)
           .map(({ isUp, isPaused, clock }) => (isUp && !isPaused ? clock.timeOfDay(this.#nowMs) : undefined)),
     });

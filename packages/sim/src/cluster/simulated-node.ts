@@ -69,7 +69,7 @@ export interface SimulatedWorld {
    * Asks the node with this API address for the service's nodes. Undefined if it does not answer.
    */
   networkAt(apiAddress: string): NetworkAnswer | undefined;
-  /** The time of day of each other member; undefined for those that do not answer. */
+  /** The time of day of each other voter; undefined for those that do not answer. */
   timesOfOthers?(self: NodeId): readonly (number | undefined)[];
 }
 

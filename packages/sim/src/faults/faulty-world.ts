@@ -1,7 +1,7 @@
 /** The parts of a running cluster that faults change. */
 import type { InMemoryNetwork, NetworkFaults } from "@sealane/transport";
 import type { Joining } from "../cluster/joining.js";
-import type { Members } from "../cluster/members.js";
+import type { Roster } from "../cluster/roster.js";
 import type { SimulatedNode } from "../cluster/simulated-node.js";
 import type { SeededRandom } from "../random.js";
 import type { Timeline } from "./timeline.js";
@@ -12,7 +12,7 @@ export interface FaultyWorld {
   readonly calm: NetworkFaults;
   readonly random: SeededRandom;
   readonly timeline: Timeline;
-  readonly members: Members;
+  readonly roster: Roster;
   readonly places: readonly SimulatedNode[];
   readonly nowMs: number;
   /** The public keys of the nodes that are joining, in DER. Anyone can read them in the ledger. */

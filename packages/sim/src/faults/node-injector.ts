@@ -1,5 +1,5 @@
 /**
- * Causes faults in processes, disks and clocks, and changes the members of the service.
+ * Causes faults in processes, disks and clocks, and changes the voters of the service.
  *
  * No service could survive two kinds of faults, so this class does not cause them. It does not
  * destroy more nodes than a quorum can lose, and it does not restart a node that has lost synced
@@ -15,11 +15,11 @@ import { KeyThief } from "./key-thief.js";
 import { Restarts } from "./restarts.js";
 
 const NO_LATENCY_MS = [0, 0] as const;
-/** Faults keep the number of members in this range. */
+/** Faults keep the number of voters in this range. */
 const NODES_MIN = 2;
 const NODES_MAX = 7;
 /**
- * Before a fault destroys a node, it waits until a change of members has ended. This is how long it
+ * Before a fault destroys a node, it waits until a change of voters has ended. This is how long it
  * waits at most, and how often it checks.
  */
 const LOSS_WAIT_MS = 3_000;
@@ -79,7 +79,7 @@ export class NodeInjector {
         break;
       case "remove-node":
       case "replace":
-        this.#changeMembers(node, fault);
+        this.#changeVoters(node, fault);
         break;
       default:
         this.#disturbDisk(node, fault);
@@ -88,9 +88,9 @@ export class NodeInjector {
   }
 
   addNode(fault: Extract<MembershipFault, { kind: "add-node" }>): void {
-    const { places, members } = this.#world;
-    if (members.size >= NODES_MAX || !members.canGrow) return;
-    const free = places.findIndex((node) => !members.isMember(node));
+    const { places, roster } = this.#world;
+    if (roster.size >= NODES_MAX || !roster.canGrow) return;
+    const free = places.findIndex((node) => !roster.has(node));
     this.#world.join(free < 0 ? places.length : free);
     this.#counter.count(fault);
   }
@@ -261,13 +261,13 @@ export class NodeInjector {
     this.#counter.count(fault);
   }
 
-  #changeMembers(node: SimulatedNode, fault: Exclude<MembershipFault, { kind: "add-node" }>): void {
-    const { members, places } = this.#world;
+  #changeVoters(node: SimulatedNode, fault: Exclude<MembershipFault, { kind: "add-node" }>): void {
+    const { roster, places } = this.#world;
     if (fault.kind === "remove-node") {
-      if (members.size <= NODES_MIN || !members.canSpare(node)) return;
+      if (roster.size <= NODES_MIN || !roster.canSpare(node)) return;
       this.#remove(node);
       this.#counter.count(fault);
-    } else if (members.canGrow && members.canSpare(node)) {
+    } else if (roster.canGrow && roster.canSpare(node)) {
       this.#world.join(places.indexOf(node)).whenActive(() => this.#remove(node));
       this.#counter.count(fault);
     }
@@ -282,20 +282,20 @@ export class NodeInjector {
   }
 
   /**
-   * Archives the entries that the oldest snapshot covers, unless a member still needs them.
+   * Archives the entries that the oldest snapshot covers, unless a voter still needs them.
    * @returns false when there was nothing to archive.
    */
   #archive({ snapshots, disk }: SimulatedNode): boolean {
     const { oldest } = snapshots;
     if (oldest === undefined || snapshots.isDamaged(oldest)) return false;
-    const held = this.#world.members.live.map(({ secured }) => secured);
+    const held = this.#world.roster.live.map(({ secured }) => secured);
     return disk.ledger.archive(seqno(Math.min(oldest.seqno, disk.hardState.commitSeqno, ...held)));
   }
 
   #damage(node: SimulatedNode, fault: Extract<DiskFault, { forMs: number }>, damage: () => boolean): void {
-    const { members } = this.#world;
-    if (!members.canSpare(node)) return;
-    members.markDamaged(node);
+    const { roster } = this.#world;
+    if (!roster.canSpare(node)) return;
+    roster.markDamaged(node);
     this.#takeDown(node, fault.forMs);
     if (damage()) this.#counter.count(fault);
   }
@@ -358,17 +358,17 @@ export class NodeInjector {
   }
 
   /**
-   * Destroys a node with its data; a new node replaces it later. If members are changing, it waits
+   * Destroys a node with its data; a new node replaces it later. If voters are changing, it waits
    * until the change is complete. Right after a change, the loss of a node is hardest to survive.
    */
   #loseWhenSpared(node: SimulatedNode, fault: NodeFault, downMs: number, waitMs = LOSS_WAIT_MS): void {
-    const { members } = this.#world;
-    if (members.canSpare(node)) {
+    const { roster } = this.#world;
+    if (roster.canSpare(node)) {
       this.#endNode(node);
-      members.lose(node);
+      roster.lose(node);
       this.#counter.count(fault);
       this.#restarts.restartAfter(node, downMs);
-    } else if (!members.isSettled && waitMs > 0) {
+    } else if (!roster.isSettled && waitMs > 0) {
       this.#timers.after(LOSS_POLL_MS, () => {
         if (node.isUp) this.#loseWhenSpared(node, fault, downMs, waitMs - LOSS_POLL_MS);
       });

@@ -40,16 +40,16 @@ export class Restarts {
   }
 
   #restart(node: SimulatedNode): void {
-    const { members, nowMs } = this.#world;
+    const { roster, nowMs } = this.#world;
     this.#dueMs.delete(node);
     if (node.isUp) return;
-    if (!members.isLost(node)) {
+    if (!roster.isLost(node)) {
       const outcome = node.restart(nowMs);
       if (outcome === "unreadable") {
         this.restartAfter(node, RESTART_RETRY_MS);
         return;
       }
-      const wasDamaged = members.endDamaged(node);
+      const wasDamaged = roster.endDamaged(node);
       if (outcome === "up") return;
       if (!wasDamaged) {
         throw new ViolationError(
@@ -57,7 +57,7 @@ export class Restarts {
           `${node.id} cannot restart (${outcome}), although its disk is intact`,
         );
       }
-      members.lose(node);
+      roster.lose(node);
     }
     this.#replaceLost(node);
   }
@@ -67,9 +67,9 @@ export class Restarts {
    * may be larger for a while.
    */
   #replaceLost(node: SimulatedNode): void {
-    const { members, places, random } = this.#world;
+    const { roster, places, random } = this.#world;
     const join = (): Joining => this.#world.join(places.indexOf(node));
-    if (members.canGrow && random.chance(0.5)) join().whenActive(() => this.#world.remove(node, () => {}));
+    if (roster.canGrow && random.chance(0.5)) join().whenActive(() => this.#world.remove(node, () => {}));
     else this.#world.remove(node, join);
   }
 }

@@ -78,8 +78,8 @@ function checkLeaderCompleteness(leader: Observed, { id, replica, log }: Observe
 function checkQuorumLog({ id, replica, log }: Observed, nodes: readonly Observed[]): void {
   const current = replica.configurations[0];
   if (current === undefined) return;
-  const lacking = current.nodes.filter((member) => {
-    const holder = nodes.find((node) => node.id === member);
+  const lacking = current.nodes.filter((voter) => {
+    const holder = nodes.find((node) => node.id === voter);
     return holder === undefined || !holder.log.holdsPrefix(log, replica.commitSeqno);
   });
   if (lacking.length > current.nodes.length / 2) fail("QuorumLogInv", `${id}, commit ${replica.commitSeqno}`);
@@ -88,10 +88,10 @@ function checkQuorumLog({ id, replica, log }: Observed, nodes: readonly Observed
 /** CandidateTermNotInLogInv: no log has an entry of a view in which a candidate can still win. */
 function checkCandidate({ id, replica }: Observed, nodes: readonly Observed[]): void {
   const electable = replica.configurations.every((configuration) => {
-    const voters = configuration.nodes.filter((member) =>
-      nodes.some((node) => node.id === member && node.replica.view === replica.view && node.replica.votedFor === id),
+    const supporters = configuration.nodes.filter((voter) =>
+      nodes.some((node) => node.id === voter && node.replica.view === replica.view && node.replica.votedFor === id),
     );
-    return voters.length > configuration.nodes.length / 2;
+    return supporters.length > configuration.nodes.length / 2;
   });
   if (!electable) return;
   const holder = nodes.find(({ log }) => log.lastOf(replica.view) > 0);
@@ -108,9 +108,9 @@ function checkReplication(nodes: readonly Observed[]): void {
   );
   const { id, replica, log } = greatest;
   const committed = log.configurations.findLast(({ seqno }) => seqno <= replica.commitSeqno);
-  const members = committed?.configuration ?? [];
-  const holders = nodes.filter((node) => members.includes(node.id) && node.log.holdsPrefix(log, replica.commitSeqno));
-  if (members.length > 0 && holders.length <= members.length / 2) {
+  const voters = committed?.configuration ?? [];
+  const holders = nodes.filter((node) => voters.includes(node.id) && node.log.holdsPrefix(log, replica.commitSeqno));
+  if (voters.length > 0 && holders.length <= voters.length / 2) {
     fail("ReplicationInv", `commit ${replica.commitSeqno} of ${id}`);
   }
 }

@@ -87,7 +87,7 @@ export class ObservedLog {
 
   /**
    * The entry up to `end` that last removed `node` from the configurations; 0 when there is none,
-   * because the node never was a member; `Infinity` when it is a member.
+   * because the node never was a voter; `Infinity` when it is a voter.
    */
   removalOf(node: NodeId, end = this.length): number {
     let removal = 0;

@@ -51,8 +51,8 @@ export function checkStep(before: Remembered, node: Observed): void {
     fail("MembershipStateTransitionsProp", `${id} is ${replica.retirementPhase} again`);
   }
   if (before.role === "none" && replica.role === "none" && replica.retirementPhase === undefined) {
-    const member = replica.configurations.some(({ nodes, seqno }) => seqno > 0 && nodes.includes(id));
-    if (member) fail("PendingBecomesFollowerProp", id);
+    const voter = replica.configurations.some(({ nodes, seqno }) => seqno > 0 && nodes.includes(id));
+    if (voter) fail("PendingBecomesFollowerProp", id);
   }
   checkLogChange(before, node);
   if (before.role === "primary" && replica.role === "primary" && before.view === replica.view)

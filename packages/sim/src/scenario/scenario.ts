@@ -56,12 +56,12 @@ export class Scenario {
     for (const id of ids) this.world.create(id, { seqno: seqno(0), nodes: ids });
   }
 
-  /** Replaces members. The new ones are created and connected first. */
+  /** Replaces voters. The new ones are created and connected first. */
   swap(viewText: string | undefined, joining: readonly NodeId[], leaving: readonly NodeId[]): void {
     for (const id of joining) this.world.create(id);
     for (const id of joining) for (const other of this.world.ids) this.world.connect(id, other);
-    const members = this.world.ids.filter((id) => !leaving.includes(id));
-    this.configure(viewText, members);
+    const voters = this.world.ids.filter((id) => !leaving.includes(id));
+    this.configure(viewText, voters);
   }
 
   configure(viewText: string | undefined, nodes: readonly NodeId[]): void {
@@ -133,8 +133,8 @@ export class Scenario {
     for (const configuration of replica.configurations) {
       if (configuration.seqno > commitSeqno) continue;
       const { nodes } = configuration;
-      const holders = nodes.filter((member) => {
-        const other = this.world.has(member) ? this.world.node(member).ledger : [];
+      const holders = nodes.filter((voter) => {
+        const other = this.world.has(voter) ? this.world.node(voter).ledger : [];
         return startsWith(other, committed);
       });
       if (holders.length <= nodes.length / 2) throw new Error(`${id} committed ${commitSeqno} without a majority`);

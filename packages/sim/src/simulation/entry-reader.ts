@@ -9,7 +9,7 @@ import { fromUtf8, NodeId } from "@sealane/wire";
 import { Hash } from "../hash.js";
 import type { StoredEntry } from "../invariants/stored-entry.js";
 
-/** The table in which a node writes the members of the service. */
+/** The table in which a node writes the voters of the service. */
 const CONFIGURATION_TABLE = "public:sealane.gov.configuration";
 
 export class EntryReader {

@@ -1,6 +1,6 @@
 /**
  * Checks that the service recovers after the faults (docs/spec/consensus.md §15.3). Any majority of
- * the members must elect a primary within three election timeouts, and answer all requests. When
+ * the voters must elect a primary within three election timeouts, and answer all requests. When
  * all nodes are connected again, they must agree on all entries.
  */
 import { verifyEndorsement } from "@sealane/crypto";
@@ -119,14 +119,14 @@ function* within(cluster: Cluster, ms: number, what: string, holds: () => boolea
 }
 
 /**
- * Whether all members know that the last configuration is committed. Until then they also need a
+ * Whether all voters know that the last configuration is committed. Until then they also need a
  * majority of the one before, which may have no node to spare (docs/limits.md).
  */
 function isSettled(cluster: Cluster): boolean {
   const [current, next] = newest(cluster)?.replication?.configurations ?? [];
   if (current === undefined || next !== undefined) return false;
-  const members = cluster.places.filter(({ id }) => current.nodes.includes(id));
-  return members.every(({ replication }) => {
+  const voters = cluster.places.filter(({ id }) => current.nodes.includes(id));
+  return voters.every(({ replication }) => {
     const [known, pending] = replication?.configurations ?? [];
     return known?.seqno === current.seqno && pending === undefined;
   });
@@ -161,13 +161,13 @@ function leads(core: readonly SimulatedNode[]): boolean {
   return primary !== undefined && core.every(({ replication }) => replication?.view === primary.replication?.view);
 }
 
-/** Whether all members have committed the same log to its end. */
+/** Whether all voters have committed the same log to its end. */
 function agree(cluster: Cluster): boolean {
   const configurations = newest(cluster)?.replication?.configurations ?? [];
   const up = cluster.places.filter(({ id }) => configurations.some(({ nodes }) => nodes.includes(id)));
-  const members = up.flatMap(({ replication }) => replication ?? []);
-  const [first] = members;
-  return members.every(
+  const voters = up.flatMap(({ replication }) => replication ?? []);
+  const [first] = voters;
+  return voters.every(
     ({ view, lastSeqno, commitSeqno }) =>
       view === first?.view && lastSeqno === first.lastSeqno && commitSeqno === lastSeqno,
   );
@@ -180,9 +180,9 @@ function names(nodes: readonly SimulatedNode[]): string {
 function stateText({ id, replication }: SimulatedNode): string {
   if (replication === undefined) return `${id.slice(0, 8)} is down`;
   const { role, view, commitSeqno, lastSeqno, configurations } = replication;
-  const members = configurations.map(
+  const voters = configurations.map(
     ({ seqno, nodes }) => `${nodes.map((node) => node.slice(0, 8)).join("+")}@${seqno}`,
   );
-  const log = `${commitSeqno} of ${lastSeqno} committed, and counts ${members.join(" and ")}`;
+  const log = `${commitSeqno} of ${lastSeqno} committed, and counts ${voters.join(" and ")}`;
   return `${id.slice(0, 8)} is ${role} in view ${view} with ${log}`;
 }

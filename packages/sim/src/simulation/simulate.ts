@@ -306,7 +306,7 @@ export class Simulation<Input, Output> {
 
   #judge(): void {
     checkStatuses(this.#probe?.answers ?? []);
-    // The members agree by now, but a spare may still be catching up.
+    // The voters agree by now, but a spare may still be catching up.
     const node = newest(this.#cluster);
     const committed = node === undefined ? undefined : this.#checks.committedOf(node.id);
     if (committed === undefined) throw new ViolationError("no-progress", "no node is up at the end");

@@ -6,14 +6,14 @@ import type { NodeId } from "@sealane/wire";
 import type { Joining } from "./joining.js";
 import type { SimulatedNode } from "./simulated-node.js";
 
-export class Members {
-  /** Members and spares that are up, or down for a while. */
+export class Roster {
+  /** Voters and spares that are up, or down for a while. */
   readonly #live = new Set<SimulatedNode>();
-  /** Those that never come back. Members among them count in quorums until they are replaced. */
+  /** Those that never come back. Voters among them count in quorums until they are replaced. */
   readonly #lost = new Set<SimulatedNode>();
   readonly #joining = new Set<Joining>();
   readonly #leaving = new Set<SimulatedNode>();
-  /** Members that are down with a damaged disk. Their restart shows whether they are lost. */
+  /** Voters that are down with a damaged disk. Their restart shows whether they are lost. */
   readonly #damaged = new Set<SimulatedNode>();
 
   get live(): readonly SimulatedNode[] {
@@ -51,7 +51,7 @@ export class Members {
     this.#leaving.add(node);
   }
 
-  /** This node is no longer a member. */
+  /** This node is no longer a voter. */
   remove(node: SimulatedNode): void {
     this.#live.delete(node);
     this.#lost.delete(node);
@@ -67,7 +67,7 @@ export class Members {
     return this.#lost.has(node);
   }
 
-  isMember(node: SimulatedNode): boolean {
+  has(node: SimulatedNode): boolean {
     return this.#live.has(node) || this.#lost.has(node);
   }
 
@@ -96,7 +96,7 @@ export class Members {
     return this.live.some((node) => node.id === id);
   }
 
-  /** Whether the number of healthy members is certain: no node joins, leaves, or may be lost. */
+  /** Whether the number of healthy voters is certain: no node joins, leaves, or may be lost. */
   get isSettled(): boolean {
     return this.changing === 0 && this.#damaged.size === 0 && this.live.every(knowsCommit);
   }
