@@ -61,7 +61,7 @@ export class NodeHost {
   #dueMs = Number.POSITIVE_INFINITY;
   /** The time of day minus the clock for timers, as the core knows it. At first they are equal. */
   #aheadMs = 0;
-  /** Clocks are compared once it is true, because a joiner learns from its log which nodes exist. */
+  /** Clocks are compared from then on, because a joiner learns from its log which nodes exist. */
   #isReady = false;
   #stopped = false;
   #left: Deferred<void> | undefined;
