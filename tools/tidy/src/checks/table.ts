@@ -193,7 +193,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(sim, "src/campaign/main.ts", { node: "all", workspace: [...sim.workspace, "@sealane/crypto/native"] }),
     beside(sim, "src/scenario/main.ts", { node: "all" }),
     beside(sim, "src/vitest.ts", { node: "all", npm: ["vitest"] }),
-    beside(sim, "src/page/main.tsx", { npm: ["@preact/signals", "preact"] }),
+    beside(sim, "src/page/main.tsx", { npm: ["@preact/signals", "es-module-lexer", "preact"] }),
     beside(sim, "src/page/worker.ts", { npm: ["es-module-lexer"] }),
   ],
   "packages/receipt": [
