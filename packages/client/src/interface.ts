@@ -165,19 +165,22 @@ export interface ApplicationClient<App> extends Omit<Client, "call"> {
     ...request: ArgumentsOf<RequestTo<EndpointsOf<App>[Name]>>
   ): Promise<EndpointsOf<App>[Name] extends EndpointTypes ? EndpointsOf<App>[Name]["reply"] : never>;
   /** @deprecated Only the records application answers this. Use `call`. */
-  put(...call: Parameters<Client["put"]>): ReturnType<Client["put"]>;
+  put(key: string, value: unknown, options?: PutOptions): Promise<PutAnswer>;
   /** @deprecated Only the records application answers this. Use `call`. */
-  putMany(...call: Parameters<Client["putMany"]>): ReturnType<Client["putMany"]>;
+  putMany(
+    records: readonly (readonly [key: string, value: unknown])[],
+    options?: PutManyOptions,
+  ): Promise<readonly PutManyResult[]>;
   /** @deprecated Only the records application answers this. Use `call`. */
-  get(...call: Parameters<Client["get"]>): ReturnType<Client["get"]>;
+  get(key: string, options?: GetOptions): Promise<RecordAnswer>;
   /** @deprecated Only the records application answers this. Use `call`. */
-  remove(...call: Parameters<Client["remove"]>): ReturnType<Client["remove"]>;
+  remove(key: string, options?: RemoveOptions): Promise<boolean>;
   /** @deprecated Only the records application answers this. Use `call`. */
-  list(...call: Parameters<Client["list"]>): ReturnType<Client["list"]>;
+  list(options?: ListOptions): AsyncGenerator<RecordAnswer, void, undefined>;
   /** @deprecated Only the records application answers this. Use `call`. */
-  history(...call: Parameters<Client["history"]>): ReturnType<Client["history"]>;
+  history(key: string, options?: RangeOptions): AsyncGenerator<RecordChange, void, undefined>;
   /** @deprecated Only the records application answers this. Use `call`. */
-  changes(...call: Parameters<Client["changes"]>): ReturnType<Client["changes"]>;
+  changes(options?: ChangesOptions): AsyncGenerator<RecordsChange, void, undefined>;
 }
 
 /** What an endpoint takes. The parts that it does not need may be left out. */
