@@ -46,7 +46,7 @@ export function addStatus(program: Command, io: Io): void {
     });
 }
 
-/** @returns undefined when the primary does not answer, or runs a release before 0.2. */
+/** @returns undefined when the primary does not answer, or runs release 0.1.0. */
 async function upgradeOf(client: Client): Promise<UpgradeState | undefined> {
   const { ClientError } = await import("@sealane/client");
   try {
