@@ -212,7 +212,7 @@ describe("replacing all nodes", () => {
 it("three nodes survive a power failure and the loss of one node, right after the third has joined", () => {
   /** Whether the node knows after a restart that the last configuration is committed. */
   const storedCommit = ({ replication, disk }: SimulatedNode): boolean =>
-    (replication?.configurations[0]?.seqno ?? Number.POSITIVE_INFINITY) <= disk.hardState.commitSeqno;
+    (replication?.configurations.at(-1)?.seqno ?? Number.POSITIVE_INFINITY) <= disk.hardState.commitSeqno;
   for (const seed of seeds(6)) {
     const { cluster, nodes } = startCluster(seed, 3, {}, 0);
     cluster.until(() => nodes.every(storedCommit), 3 * 100); // three heartbeats, without a write

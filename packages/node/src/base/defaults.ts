@@ -7,6 +7,8 @@ export const NODE_DEFAULTS = {
   heartbeatMs: 100,
   commitTimeoutMs: 3_000,
   snapshotEvery: 10_000,
+  /** Long enough to see how a new release works under load. */
   upgradeAfterMs: 3_600_000,
+  /** Longer than a machine needs to start again. CockroachDB waits as long for a silent node. */
   replaceAfterMs: 300_000,
 };

@@ -16,7 +16,7 @@ export const BODY_TOO_LARGE = new RequestError("too-large", "The body is too lar
 export const NO_CLIENT = -1;
 
 /** What a node knows about its client. */
-export interface Caller {
+export interface ClientConnection {
   /**
    * The certificate (DER) that the client showed in TLS, self-signed or not. TLS has proven that
    * the client holds its key.
@@ -28,7 +28,7 @@ export interface Caller {
   readonly way?: Extract<Way, "client" | "web">;
 }
 
-export interface ClientRequest extends Caller {
+export interface ClientRequest extends ClientConnection {
   /** The `respond` output carries it back. The host chooses ids from 0 up. */
   readonly id: number;
   readonly method: string;

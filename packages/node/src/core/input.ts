@@ -1,7 +1,7 @@
 /** What the host hands in to `NodeCore`. */
 import type { NodeId, Seqno } from "@sealane/wire";
 import type { DiskState, IssuerKeys, NetworkNode } from "@sealane/wire/api";
-import type { Caller, ClientRequest } from "../base/request.js";
+import type { ClientConnection, ClientRequest } from "../base/request.js";
 
 export type Input =
   /** Time has passed. Hand this in no later than the time of the last `wait` output. */
@@ -63,7 +63,7 @@ export type Input =
 
 /** The host chooses the number of a session, and never uses it again. */
 export type SessionInput =
-  | { readonly type: "session-opened"; readonly session: number; readonly caller: Caller }
+  | { readonly type: "session-opened"; readonly session: number; readonly caller: ClientConnection }
   | { readonly type: "session-message"; readonly session: number; readonly message: Uint8Array }
   /** The client does not read what the node sends, or reads again. Meanwhile its replies wait. */
   | { readonly type: "session-blocked"; readonly session: number; readonly isBlocked: boolean }

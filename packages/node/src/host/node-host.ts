@@ -8,7 +8,7 @@ import type { Frame, FrameVerdict } from "@sealane/transport";
 import type { NodeState } from "@sealane/wire/api";
 import { SESSION_END } from "@sealane/wire/session";
 import { RequestError } from "../base/errors.js";
-import { type Answer, type Caller, type ClientRequest, refusal } from "../base/request.js";
+import { type Answer, type ClientConnection, type ClientRequest, refusal } from "../base/request.js";
 import type { Input } from "../core/input.js";
 import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
@@ -155,7 +155,7 @@ export class NodeHost {
   }
 
   /** @returns undefined if this node is stopping. */
-  openSession(caller: Caller, link: SessionLink): OpenSession | undefined {
+  openSession(caller: ClientConnection, link: SessionLink): OpenSession | undefined {
     if (this.#stopped) return undefined;
     const { core } = this;
     const session = this.#nextSession++;

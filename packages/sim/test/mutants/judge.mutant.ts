@@ -4,6 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { SHARED } from "@sealane/tidy/shared";
 import { expect, test } from "vitest";
 import { InvariantError } from "../../src/invariants/observed.js";
 import { runScenario } from "../../src/scenario/run.js";
@@ -17,9 +18,8 @@ declare module "vitest" {
   }
 }
 
-const shared = process.env.SEALANE_SHARED ?? fileURLToPath(new URL("../../../../../shared", import.meta.url));
 const OWN = fileURLToPath(new URL("../../../consensus/scenarios/", import.meta.url));
-const PUBLIC = `${shared}/raft-scenarios/`;
+const PUBLIC = `${SHARED}/raft-scenarios/`;
 
 const STEPS = 2_000;
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];

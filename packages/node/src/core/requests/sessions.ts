@@ -25,7 +25,7 @@ import {
   type Answering,
   BODY_BYTES_MAX,
   BODY_TOO_LARGE,
-  type Caller,
+  type ClientConnection,
   type ClientRequest,
   NO_CLIENT,
   refusal,
@@ -86,7 +86,7 @@ interface OpenCall {
 
 interface Session {
   readonly number: number;
-  readonly caller: Caller;
+  readonly caller: ClientConnection;
   /** By the client's numbers. */
   readonly calls: Map<number, OpenCall>;
   callBytes: number;
@@ -304,7 +304,7 @@ export class Sessions {
   }
 }
 
-function newSession(number: number, caller: Caller): Session {
+function newSession(number: number, caller: ClientConnection): Session {
   const nothing = { callBytes: 0, replies: [], replyBytes: 0, isBlocked: false };
   return { number, caller, calls: new Map(), ...nothing };
 }

@@ -2,11 +2,11 @@
 import type { IncomingMessage } from "node:http";
 import { TLSSocket } from "node:tls";
 import { RequestError } from "../../base/errors.js";
-import type { Caller } from "../../base/request.js";
+import type { ClientConnection } from "../../base/request.js";
 import type { WebPages } from "./web-pages.js";
 
 /** @param pages - Given at the port for web pages. */
-export function callerOf({ socket }: IncomingMessage, pages: WebPages | undefined): Caller {
+export function callerOf({ socket }: IncomingMessage, pages: WebPages | undefined): ClientConnection {
   const { remoteAddress } = socket;
   if (pages !== undefined) return { remoteAddress, way: "web" };
   const certificate = socket instanceof TLSSocket ? socket.getPeerX509Certificate() : undefined;

@@ -10,7 +10,7 @@ import type { Socket } from "node:net";
 import { SESSION_END, SESSION_MESSAGE_BYTES_MAX, SESSION_PATH, SESSION_PROTOCOL } from "@sealane/wire/session";
 import { type RawData, type WebSocket, WebSocketServer } from "ws";
 import { malformed, RequestError } from "../../base/errors.js";
-import { type Caller, refusal } from "../../base/request.js";
+import { type ClientConnection, refusal } from "../../base/request.js";
 import { parseTarget } from "../../base/routing.js";
 import { type ApiGuests, type GuestSession, SHORT_BODY_BYTES } from "./api-guests.js";
 import { callerOf, certificateEndMs, refuseForeignPage } from "./caller.js";
@@ -58,7 +58,7 @@ export interface OpenSession {
 }
 
 /** @returns undefined if the node takes no sessions now. */
-export type SessionOpener = (caller: Caller, link: SessionLink) => OpenSession | undefined;
+export type SessionOpener = (caller: ClientConnection, link: SessionLink) => OpenSession | undefined;
 
 export class SessionServer {
   readonly #guests: ApiGuests;

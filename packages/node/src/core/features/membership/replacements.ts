@@ -10,14 +10,12 @@
 
 import type { Store } from "@sealane/kv";
 import { type NodeId, seqno, type TxId, type WriteSet } from "@sealane/wire";
+import { NODE_DEFAULTS } from "../../../base/defaults.js";
 import type { Happening } from "../../../base/events.js";
 import type { Duty } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { BEHIND_MAX } from "./admissions.js";
 import { replaceVoter } from "./spares.js";
-
-/** Longer than a machine needs to start again. CockroachDB waits as long for a silent node. */
-export const REPLACE_AFTER_MS = 300_000;
 
 type Swap = Extract<Happening, { type: "replaced" }>;
 type Parts = Pick<NodeParts, "config" | "log" | "outputs">;
@@ -74,7 +72,7 @@ export class Replacements implements Duty {
     // The last change must be complete. Until then, a majority may need the nodes before it.
     const isSettled = next === undefined && replica.removedNodes.length === 0;
     if (spares.length === 0 || current === undefined || !isSettled) return undefined;
-    const { id: own, timing, replaceAfterMs = REPLACE_AFTER_MS } = this.#parts.config;
+    const { id: own, timing, replaceAfterMs = NODE_DEFAULTS.replaceAfterMs } = this.#parts.config;
     const answers = ({ lastAckMs }: { readonly lastAckMs: number }): boolean =>
       nowMs - lastAckMs < timing.electionTimeoutMs;
     const voters = replica.peers.filter(({ node }) => current.nodes.includes(node));

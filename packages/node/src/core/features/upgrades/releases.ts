@@ -16,21 +16,19 @@ import type { Reader, Store } from "@sealane/kv";
 import { type NodeId, WireError, type WriteSet } from "@sealane/wire";
 import { type Binding, type NodeRelease, parseBinding, parseJson, type UpgradeState } from "@sealane/wire/api";
 import { migrationProgress } from "../../../app/migrations.js";
+import { NODE_DEFAULTS } from "../../../base/defaults.js";
 import type { Answer } from "../../../base/request.js";
 import type { Duty } from "../../feature.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { formatsIn, type Release, THIS_RELEASE } from "../../state/formats.js";
 import { type Formats, isTakingPart, type RecordedNode, SINGLE, serviceFormats } from "../../state/tables.js";
-import { REPLACE_AFTER_MS } from "../membership/replacements.js";
 import type { Migrator } from "./migrator.js";
 
 /** A node reports to the primary once in this many heartbeats. */
 const REPORT_HEARTBEATS = 20;
 /** A report counts for this many times as long. */
 const REPORTS_MISSED_MAX = 3;
-/** Long enough to see how a new release works under load. */
-const UPGRADE_AFTER_MS = 3_600_000;
 
 /**
  * Note in the node's directory that it needs a release that knows these formats. Then hand in
@@ -71,7 +69,7 @@ export class Releases implements Duty {
   #next: { readonly formats: number; readonly sinceMs: number; isDue: boolean } | undefined;
 
   constructor({ config, log, outputs }: NodeParts<BindOutput>, migrator: Migrator) {
-    const { start, release = THIS_RELEASE, timing, upgradeAfterMs = UPGRADE_AFTER_MS } = config;
+    const { start, release = THIS_RELEASE, timing, upgradeAfterMs = NODE_DEFAULTS.upgradeAfterMs } = config;
     this.#config = config;
     this.#log = log;
     this.#outputs = outputs;
@@ -203,7 +201,7 @@ export class Releases implements Duty {
 
   /** The nodes that must know the new formats before the service uses them. */
   #awaited(nowMs: number): readonly NodeId[] {
-    const { replaceAfterMs = REPLACE_AFTER_MS } = this.#config;
+    const { replaceAfterMs = NODE_DEFAULTS.replaceAfterMs } = this.#config;
     const { peers } = this.#log.replica;
     const silent = new Set(
       peers.filter(({ lastAckMs }) => nowMs - lastAckMs >= replaceAfterMs).map(({ node }) => node),
