@@ -281,6 +281,19 @@ describe("a joiner ends", () => {
     await joiner.node.closed;
   });
 
+  it("when its caller aborts it while it opens its ports", async () => {
+    const controller = new AbortController();
+    const node = {
+      port: 0,
+      get host() {
+        setImmediate(() => controller.abort());
+        return "localhost"; // Looking this name up takes longer.
+      },
+    };
+    const options = { dataDir: await temporaryDir(), service: { type: "new" as const }, node, signal: controller.signal };
+    await expect(startNode(options)).rejects.toEqual(refused("aborted"));
+  });
+
   it("when its caller aborts it while it founds a service", async () => {
     const controller = new AbortController();
     const service = {

@@ -31,10 +31,10 @@ export type Listeners = { readonly [Event in CoreEvent as Event["type"]]?: (even
 export interface Duty {
   /**
    * Called at the end of each turn, and only on a primary that accepts writes.
-   * @param now - The time of day, in ms since 1970. @param nowMs - The timers' clock.
+   * @param timeOfDay - In ms since 1970. @param nowMs - The timers' clock.
    * @returns one transaction, which the node appends. Empty if nothing is due.
    */
-  take(store: Store, now: number, nowMs: number): WriteSet;
+  take(store: Store, timeOfDay: number, nowMs: number): WriteSet;
   /** The time of day at which it needs a turn, if no input brings one. 0 means at once. */
   readonly dueAt?: number;
   /** It rests while the clock may be wrong. */

@@ -17,7 +17,7 @@ import type { CoreConfig } from "./config.js";
 import type { Feature } from "./feature.js";
 import { FeatureList } from "./feature-list.js";
 import { application } from "./features/application/application.js";
-import { IssuerKeys } from "./features/application/issuer-keys.js";
+import { Issuers } from "./features/application/issuer-keys.js";
 import { governance } from "./features/governance/governance.js";
 import { Membership } from "./features/membership/membership.js";
 import { past } from "./features/past/past.js";
@@ -47,7 +47,7 @@ export class NodeCore {
   readonly #outputs: OutputQueue<Output>;
   readonly #parts: NodeParts<Output>;
   readonly #log: ReplicatedLog;
-  readonly #issuers: IssuerKeys;
+  readonly #issuers: Issuers;
   readonly #membership: Membership;
   readonly #upgrades: ReturnType<typeof upgrades>;
   readonly #dispatch: Dispatch;
@@ -67,13 +67,15 @@ export class NodeCore {
     const payloads = new Payloads(config.suite, log.state.ledger);
     const sender: MessageSender = new MessageSender({ replica: log.replica, payloads, peers, entryReads, outputs });
     const forwarder = new Forwarder(config, { log, peers }, outputs.observe);
-    const issuers = new IssuerKeys({ config, log, forwarder });
+    const issuers = new Issuers({ config, log, forwarder });
     const execution = new Execution({ config, outputs, machine, log, forwarder, issuers });
     const callers = new CallerKeys(config.suite);
     const parts = { config, outputs, machine, log, entryReads, peers, forwarder, execution, callers };
     [this.#outputs, this.#parts, this.#log, this.#issuers] = [outputs, parts, log, issuers];
     this.#membership = new Membership(parts, nowMs);
     this.#upgrades = upgrades(parts);
+    // They hear events and write in this order. The log ticks first, the service is founded before
+    // channels open, and the schedule is planned after every other duty has written.
     const features = [
       groundwork(parts, sender),
       reads(parts),

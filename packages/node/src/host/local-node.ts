@@ -19,7 +19,7 @@ import { deadline } from "./shared/deadline.js";
 import { Deferred } from "./shared/deferred.js";
 import { asNodeError, NodeError, retiredError } from "./shared/errors.js";
 import type { NodeKeys } from "./shared/keyring.js";
-import type { Beginning, Site, Way } from "./start/beginning.js";
+import type { Beginning, Site, Starter } from "./start/beginning.js";
 import { askAgain, becomeTrusted } from "./start/join.js";
 
 /**
@@ -72,7 +72,7 @@ export class LocalNode implements RunningNode {
    * Opens the ports, and starts in the given way.
    * @throws NodeError `aborted`, and those of `Ports.open` and of the way. Nothing runs then.
    */
-  static async start(setup: Setup, listening: PortOptions, way: Way): Promise<LocalNode> {
+  static async start(setup: Setup, listening: PortOptions, way: Starter): Promise<LocalNode> {
     const { settings } = setup;
     if (settings.signal?.aborted) throw new NodeError("aborted", "The node was stopped before it listened.");
     let node: LocalNode | undefined;
@@ -83,11 +83,14 @@ export class LocalNode implements RunningNode {
     });
     node = new LocalNode(setup, ports);
     try {
+      settings.signal?.throwIfAborted(); // Nobody listened while the ports were opened.
       await node.#keepDirectory(node.#enter(way));
       return node;
     } catch (cause) {
+      const wasStopped = node.#site.signal.aborted;
       await node.stop();
-      if (settings.signal?.aborted) throw new NodeError("aborted", "The node was stopped while it started.", { cause });
+      if (settings.signal?.aborted || (wasStopped && !(cause instanceof NodeError)))
+        throw new NodeError("aborted", "The node was stopped while it started.", { cause });
       throw cause instanceof FaultError ? asNodeError(cause) : cause;
     }
   }
@@ -138,7 +141,7 @@ export class LocalNode implements RunningNode {
     return this.#stop;
   }
 
-  async #enter(way: Way): Promise<void> {
+  async #enter(way: Starter): Promise<void> {
     const begun = await way(this.#site);
     if ("core" in begun) return this.#takePart(begun);
     this.#asked = begun.serviceCertificate;

@@ -9,7 +9,7 @@ import type { RunningNode } from "./running-node.js";
 import { NodeError, retiredError } from "./shared/errors.js";
 import { type NodeKeys, newNodeKeys, readService } from "./shared/keyring.js";
 import { Problems } from "./shared/problems.js";
-import type { Site, Way } from "./start/beginning.js";
+import type { Site, Starter } from "./start/beginning.js";
 import { found } from "./start/found.js";
 import { becomeTrusted, join } from "./start/join.js";
 import { checkMembers } from "./start/members.js";
@@ -70,7 +70,7 @@ export async function holdsNode(path: string): Promise<boolean> {
 
 /** What a node does in its directory. */
 interface Plan {
-  readonly way: Way;
+  readonly way: Starter;
   /** The node that is there already. */
   readonly held?: HeldNode;
   /** A new node gets a key on the curve of its service. */
@@ -88,7 +88,7 @@ async function planFor(dataDir: DataDir, service: NodeOptions["service"]): Promi
   const held = await survey(dataDir);
   if (service.type === "restore") {
     // A restore may continue an earlier one. It refuses every entry here that its backup lacks.
-    const way: Way = (site) => restore(site, service);
+    const way: Starter = (site) => restore(site, service);
     if (held.type !== "node") return { way, curve: readService(suite, service.serviceCertificate).curve };
     if (held.file.recovering) return { way, held };
     throw new NodeError("data-dir-in-use", `${path} already holds a node. Choose another directory.`);
@@ -110,7 +110,7 @@ async function planFor(dataDir: DataDir, service: NodeOptions["service"]): Promi
 }
 
 /** @throws NodeError `retired`, `recovery-unfinished`, `data-dir-empty`, `data-dir-damaged`. */
-async function comeBack(site: Site, held: HeldNode, service: NodeOptions["service"]): ReturnType<Way> {
+async function comeBack(site: Site, held: HeldNode, service: NodeOptions["service"]): ReturnType<Starter> {
   const { file, keyring } = held;
   if (service.type === "join" && mayAsk(held, service)) return join(site, service, false);
   if (file.retired) throw retiredError(file.nodeId);

@@ -26,7 +26,7 @@ import { Inspectors } from "./inspectors.js";
 import type { NodeParts } from "./node-parts.js";
 import { Sessions } from "./sessions.js";
 import { primaryChanged, SIGNED_BODY_BYTES_MAX, SignedWrites } from "./signed-writes.js";
-import { Writes } from "./writes.js";
+import { type WriteListener, type WriteRoute, Writes } from "./writes.js";
 
 const WRONG_WAY: Readonly<Record<Way, string>> = {
   client: "Only the nodes of the service send this request to each other.",
@@ -181,12 +181,18 @@ export class Dispatch implements Feature {
       else answer(forwarder.redirect(request.path));
     } else if (route.type === "read") execution.readNewest(route, input, answer, nowMs);
     else if (route.right.cost !== "signature") this.#writes.write(route, input, { answer, executed }, nowMs);
-    else {
-      // A copy, because the body of a call would keep the whole message in memory.
-      const kept = { ...input, body: input.body.slice(0, SIGNED_BODY_BYTES_MAX + 1) };
-      const begin = (atMs: number) => this.#writes.write(route, kept, { answer, executed }, atMs);
-      this.#signedWrites.add({ view: log.replica.view, answer, begin }, input.body.length, nowMs);
-    }
+    else this.#writeSigned(route, input, { answer, executed }, nowMs);
+  }
+
+  /** The write waits with a copy of its body, because that of a call keeps the whole message. */
+  #writeSigned(route: WriteRoute, input: RoutedRequest, listener: WriteListener, nowMs: number): void {
+    const kept = { ...input, body: new Uint8Array(input.body.subarray(0, SIGNED_BODY_BYTES_MAX + 1)) };
+    const begin = (atMs: number) => this.#writes.write(route, kept, listener, atMs);
+    this.#signedWrites.add(
+      { view: this.#parts.log.replica.view, answer: listener.answer, begin },
+      input.body.length,
+      nowMs,
+    );
   }
 
   /** Finds the route, and refuses what does not fit it. @throws RequestError. */
@@ -219,10 +225,10 @@ export class Dispatch implements Feature {
 
 /** Makes one route for each row of the table of rights, so the node serves nothing without one. */
 function routerOf(features: readonly Feature[]): Router<Route> {
-  const handlers = new Map<string, Handler>(features.flatMap(({ routes = {} }) => Object.entries(routes)));
+  const handlers = features.flatMap(({ routes = {} }) => Object.entries<Handler>(routes));
   const routes = Object.entries(SERVICE_ROUTES).map(([name, right]): Route => {
-    const handler = handlers.get(name);
-    if (handler === undefined) throw new TypeError(`no feature answers ${name}`);
+    const [handler, second] = handlers.flatMap(([answered, each]) => (answered === name ? each : []));
+    if (handler === undefined || second !== undefined) throw new TypeError(`exactly one feature must answer ${name}`);
     return { ...patternOf(name), right, parameters: [], ...handler };
   });
   return new Router([...routes, ...features.flatMap(({ endpoints = [] }) => endpoints)]);

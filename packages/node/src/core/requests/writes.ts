@@ -38,7 +38,7 @@ export interface WriteListener {
   readonly executed: (txId: TxId) => void;
 }
 
-type Route = GuardedRoute & Pick<WriteEndpoint, "run">;
+export type WriteRoute = GuardedRoute & Pick<WriteEndpoint, "run">;
 
 export class Writes {
   readonly #parts: NodeParts;
@@ -56,7 +56,7 @@ export class Writes {
   }
 
   /** @throws RequestError for a refusal that does not depend on the state. */
-  write(route: Route, request: RoutedRequest, listener: WriteListener, nowMs: number): void {
+  write(route: WriteRoute, request: RoutedRequest, listener: WriteListener, nowMs: number): void {
     const { length, limit } = this.#commits.queue;
     if (length >= limit) throw overloaded("Too many requests wait for their commit.");
     if (this.#parts.machine.disk !== "ok" && route.right.sender === "user") {
@@ -70,7 +70,7 @@ export class Writes {
     }
   }
 
-  #execute(route: Route, request: RoutedRequest, listener: WriteListener, nowMs: number): void {
+  #execute(route: WriteRoute, request: RoutedRequest, listener: WriteListener, nowMs: number): void {
     const log = this.#log;
     // Ballots and the requests of nodes count once by themselves, so their ids are not recorded.
     const isApplication = route.right.sender === "user";

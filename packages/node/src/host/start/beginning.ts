@@ -32,13 +32,13 @@ export interface Beginning {
 }
 
 /** A node that waits until members trust it. That may take days, so `startNode` does not wait. */
-export interface Waiting {
+export interface Untrusted {
   /** PEM. */
   readonly serviceCertificate: string;
   readonly trusted: Promise<Beginning>;
 }
 
-export type Way = (site: Site) => Promise<Beginning | Waiting>;
+export type Starter = (site: Site) => Promise<Beginning | Untrusted>;
 
 /** Makes the core. Closes the ledger if the core refuses to start from it. */
 export async function begin({ settings, keys, record }: Site, parts: Omit<Beginning, "core">): Promise<Beginning> {

@@ -18,7 +18,7 @@ import { nowMs } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
 import { acceptKeyring, joinerIdentity, type Keyring, readService } from "../shared/keyring.js";
-import { type Beginning, beginEmpty, type Site, type Waiting } from "./beginning.js";
+import { type Beginning, beginEmpty, type Site, type Untrusted } from "./beginning.js";
 import type { JoinService } from "./options.js";
 import { resume } from "./resume.js";
 
@@ -42,7 +42,7 @@ interface JoinTarget extends Omit<JoinService, "type"> {
 }
 
 /** Writes to the directory which service the node asks, and begins to ask. */
-export async function join(site: Site, service: JoinService, isNew: boolean): Promise<Waiting> {
+export async function join(site: Site, service: JoinService, isNew: boolean): Promise<Untrusted> {
   const { keys, dataDir, record } = site;
   const { certificate: serviceCertificate } = readService(suite, service.serviceCertificate);
   if (isNew) await dataDir.makeWay(serviceCertificate);

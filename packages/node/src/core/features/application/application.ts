@@ -2,10 +2,10 @@
 import { openApiOf } from "../../../app/openapi.js";
 import type { Feature } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import type { IssuerKeys } from "./issuer-keys.js";
+import type { Issuers } from "./issuer-keys.js";
 import { Schedule } from "./schedule.js";
 
-export function application(parts: NodeParts, issuers: IssuerKeys): Feature {
+export function application(parts: NodeParts, issuers: Issuers): Feature {
   const { app } = parts.config;
   let description: object | undefined;
   return {

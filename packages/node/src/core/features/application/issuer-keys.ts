@@ -9,7 +9,7 @@
 
 import type { Store } from "@sealane/kv";
 import type { WriteSet } from "@sealane/wire";
-import { applySchema, type IssuerKeys as Keys, parseJson } from "@sealane/wire/api";
+import { applySchema, type IssuerKeys, parseJson } from "@sealane/wire/api";
 import { z } from "zod";
 import { keysNamed, keysOfIssuers } from "../../../app/jwt.js";
 import { RequestError } from "../../../base/errors.js";
@@ -40,13 +40,13 @@ class Issuer {
   problem: string | undefined;
 }
 
-export class IssuerKeys implements Duty {
+export class Issuers implements Duty {
   readonly #parts: Parts;
   /** Those whose keys the host fetches when asked. */
   readonly #issuers: ReadonlyMap<string, Issuer>;
   readonly #wanted: string[] = [];
   /** What the host has brought in this turn. It does so again and again. */
-  readonly #given = new Map<string, Keys>();
+  readonly #given = new Map<string, IssuerKeys>();
 
   constructor(parts: Parts) {
     const { app, fetchesKeys } = parts.config;
@@ -54,7 +54,7 @@ export class IssuerKeys implements Duty {
     this.#issuers = new Map(fetchesKeys === true ? app.issuers.map((url) => [url, new Issuer()]) : []);
   }
 
-  handleKeys(issuer: string, keys: Keys): void {
+  handleKeys(issuer: string, keys: IssuerKeys): void {
     if (this.#parts.log.acceptsWrites) this.#given.set(issuer, keys);
   }
 

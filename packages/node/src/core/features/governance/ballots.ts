@@ -11,10 +11,12 @@
  * accepts a ballot from the future. This ballot would become valid again in a year. `EarlyBallots`
  * cancels such ballots as soon as a primary has the right time.
  */
+
 import type { Reader, Store, Transaction } from "@sealane/kv";
 import type { WriteSet } from "@sealane/wire";
 import { BALLOT_MS, type Ballot } from "@sealane/wire/api";
 import { conflict } from "../../../base/errors.js";
+import type { Duty } from "../../feature.js";
 import {
   type BallotRecord,
   ballots,
@@ -178,21 +180,21 @@ export function countVotes(
 }
 
 /** Marks ballots from the future as `spent`. The primary does this once an hour. */
-export class EarlyBallots {
+export class EarlyBallots implements Duty {
   /** Time between two checks, in ms. */
   static readonly lookMs = 3_600_000;
   /** A clock that is behind would void ballots. */
   readonly needsClock = true;
   #dueMs = 0;
 
-  take(store: Store, nowMs: number): WriteSet {
+  take(store: Store, timeOfDay: number): WriteSet {
     // If the next check is more than `lookMs` away, the clock was set back. Then check now.
-    if (nowMs < this.#dueMs && this.#dueMs <= nowMs + EarlyBallots.lookMs) return [];
-    this.#dueMs = nowMs + EarlyBallots.lookMs;
+    if (timeOfDay < this.#dueMs && this.#dueMs <= timeOfDay + EarlyBallots.lookMs) return [];
+    this.#dueMs = timeOfDay + EarlyBallots.lookMs;
     const tx = store.begin();
     const records = tx.map(ballots);
     for (const [action, record] of [...records.entries()]) {
-      const settled = record.ballots.map((known) => spentIfEarly(known, nowMs));
+      const settled = record.ballots.map((known) => spentIfEarly(known, timeOfDay));
       if (settled.some((known, index) => known !== record.ballots[index])) {
         records.put(action, { ...record, ballots: settled });
       }

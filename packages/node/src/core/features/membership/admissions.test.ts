@@ -50,7 +50,9 @@ class World {
     trust.map(nodeInfos).put(this.joiner, record);
     this.trustedAt = this.log.append(trust.writeSet(), 0).seqno;
     this.log.handleFlush(0);
-    this.features = new FeatureList(this.log, new Machine(new OutputQueue()), [{ duties: [new Admissions(this.log)] }]);
+    this.features = new FeatureList(this.log, new Machine(new OutputQueue()), [
+      { duties: [new Admissions(this.log, 100)] },
+    ]);
   }
 
   get members(): readonly NodeId[] {
@@ -117,13 +119,15 @@ describe("Admissions", () => {
     expect(world.members).toEqual([...members, joiner].sort());
   });
 
-  it("waits while the primary refuses writes", () => {
+  it("waits while the primary refuses writes, and then for a sign that the node still lives", () => {
     const world = new World();
     const accepts = vi.spyOn(world.log, "acceptsWrites", "get").mockReturnValue(false);
     world.acknowledge(world.trustedAt, 5);
     expect(world.isOnRecord).toBe(false);
     accepts.mockRestore();
-    world.features.write(20);
+    world.features.write(500);
+    expect(world.isOnRecord).toBe(false);
+    world.acknowledge(world.trustedAt, 600);
     expect(world.isOnRecord).toBe(true);
   });
 });

@@ -23,21 +23,25 @@ export const BEHIND_MAX = 1_000;
 
 export class Admissions implements Duty {
   readonly #log: ReplicatedLog;
+  readonly #silentMsMax: number;
   /** The records from which `#waiting` was made. */
   #nodes: readonly RecordedNode[] = [];
   #waiting: readonly { readonly id: NodeId; readonly info: NodeInfo; readonly trustedIn: Seqno }[] = [];
 
-  constructor(log: ReplicatedLog) {
+  /** @param silentMsMax - A node that has been silent for longer may have died since. */
+  constructor(log: ReplicatedLog, silentMsMax: number) {
     this.#log = log;
+    this.#silentMsMax = silentMsMax;
   }
 
-  take(store: Store): WriteSet {
+  take(store: Store, _timeOfDay: number, nowMs: number): WriteSet {
     const { replica, state } = this.#log;
     if (this.#nodes !== state.nodes) this.#findWaiting(store.read("latest"), state.nodes);
     const next = this.#waiting.find(({ id, trustedIn }) => {
       // The replica ignores a late acknowledgement of entries that were rolled back.
-      const acknowledged = replica.peers.find(({ node }) => node === id)?.matchSeqno ?? 0;
-      return acknowledged >= trustedIn && replica.lastSeqno - acknowledged <= BEHIND_MAX;
+      const peer = replica.peers.find(({ node }) => node === id);
+      if (peer === undefined || nowMs - peer.lastAckMs > this.#silentMsMax) return false;
+      return peer.matchSeqno >= trustedIn && replica.lastSeqno - peer.matchSeqno <= BEHIND_MAX;
     });
     if (next === undefined) return [];
     const tx = store.begin();

@@ -37,7 +37,7 @@ export class Membership implements Feature {
     this.#startedMs = nowMs;
     this.#inquiry = new Inquiry(id, timing.electionTimeoutMs, "nodes" in start ? start.nodes : []);
     this.#joinerEndpoint = new JoinerEndpoint(parts, this.joiners);
-    this.duties = [this.#retirements, new Admissions(parts.log), replacements];
+    this.duties = [this.#retirements, new Admissions(parts.log, timing.heartbeatMs), replacements];
     this.waiting = [this.joiners, this.#inquiry, replacements];
   }
 

@@ -46,7 +46,7 @@ export class Replacements implements Duty {
     this.#written = undefined;
   }
 
-  take(store: Store, _now: number, nowMs: number): WriteSet {
+  take(store: Store, _timeOfDay: number, nowMs: number): WriteSet {
     const { config, log } = this.#parts;
     const { electionTimeoutMs, heartbeatMs } = config.timing;
     const pauseMs = nowMs - this.#lookedMs;

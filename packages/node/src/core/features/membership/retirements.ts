@@ -4,9 +4,10 @@
  */
 import type { Store } from "@sealane/kv";
 import type { NodeId, WriteSet } from "@sealane/wire";
+import type { Duty } from "../../feature.js";
 import { completeRemovals } from "./node-records.js";
 
-export class Retirements {
+export class Retirements implements Duty {
   /** Removed nodes for which this primary still has to write the second entry. */
   #waiting: readonly NodeId[] = [];
 

@@ -26,7 +26,7 @@ export const RESERVED_MS = 60_000;
 /** At most this many places are reserved. A new one replaces the oldest. */
 export const RESERVED_MAX = 32;
 
-interface Waiting {
+interface Joiner {
   readonly request: JoinRequest;
   readonly sender: string;
   readonly askedMs: number;
@@ -34,7 +34,7 @@ interface Waiting {
 
 export class WaitingJoiners {
   /** The joiner that has been silent longest comes first. */
-  readonly #waiting = new Map<NodeId, Waiting>();
+  readonly #waiting = new Map<NodeId, Joiner>();
   /** The time of the last ballot for each node. The oldest comes first. */
   readonly #reserved = new Map<NodeId, number>();
   /** The timers' clock, which never jumps. */

@@ -85,8 +85,10 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
       },
       "GET /tx/:txId/entry": {
         type: "later",
-        run: ({ params: { txId = "" } }, client, nowMs) =>
-          askNow(entryQuery(parseTxId(txId), shownMaps), client, nowMs),
+        run({ params: { txId = "" }, query }, client, nowMs) {
+          isSerializable(query); // Both values mean the same for one entry, but others are refused.
+          askNow(entryQuery(parseTxId(txId), shownMaps), client, nowMs);
+        },
       },
       "GET /tx/:txId/receipt": {
         type: "later",

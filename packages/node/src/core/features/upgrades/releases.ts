@@ -142,7 +142,7 @@ export class Releases implements Duty {
   }
 
   /** Switches the service to the new formats once all nodes are bound to them. */
-  take(store: Store, _now: number, nowMs: number): WriteSet {
+  take(store: Store, _timeOfDay: number, nowMs: number): WriteSet {
     if (this.#next?.isDue !== true) return [];
     const { formats } = this.#next;
     if (this.#awaited(nowMs).some((id) => (this.#releaseOf(id, nowMs)?.boundTo ?? 1) < formats)) return [];
