@@ -11,3 +11,8 @@ test.each(Array.from({ length: last - first + 1 }, (_, index) => first + index))
     expect(violation?.message).toBeUndefined();
   },
 );
+
+test("a run with the real client repeats with its seed", async () => {
+  const run = () => simulateClients(1, 3_000);
+  expect(await run()).toEqual(await run());
+});

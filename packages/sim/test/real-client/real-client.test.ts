@@ -6,8 +6,3 @@ test("under faults, the real client's writes run once and its answers are true",
   expect(violation).toBeUndefined();
   expect(Object.keys(ends)).toEqual(expect.arrayContaining(["ok", "conflict", "forbidden", "undecided"]));
 });
-
-test("a run with the real client repeats with its seed", async () => {
-  const run = () => simulateClients(1, 3_000);
-  expect(await run()).toEqual(await run());
-});

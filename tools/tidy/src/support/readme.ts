@@ -47,7 +47,8 @@ export function runReadme(url: URL, packageUrl = new URL(".", url)): void {
     if (!callsService(file)) test(`README example ${index + 1} runs`, () => run(file));
   }
 
-  test("the README's examples have no type errors", async () => {
+  // The compiler needs seconds for each page, so `pnpm test:long` runs these files once more.
+  test.runIf(process.env.SEALANE_LONG)("the README's examples have no type errors", async () => {
     expect(await typeErrors(folder)).toEqual([]);
   });
 }
