@@ -14,6 +14,10 @@ import { seqno, utf8, view } from "@sealane/wire";
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc");
 const given = process.argv.slice(2).map(Number);
+if (!given.every((keys) => Number.isSafeInteger(keys) && keys > 0)) {
+  process.stdout.write("Usage: pnpm --filter @sealane/kv bench [KEYS …]\n");
+  process.exit(process.argv.includes("--help") ? 0 : 2);
+}
 const VALUE_BYTES = 100;
 /** So many keys are put in one transaction, as `sealane append` does. */
 const BATCH = 500;
