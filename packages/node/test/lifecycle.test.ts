@@ -290,7 +290,12 @@ describe("a joiner ends", () => {
         return "localhost"; // Looking this name up takes longer.
       },
     };
-    const options = { dataDir: await temporaryDir(), service: { type: "new" as const }, node, signal: controller.signal };
+    const options = {
+      dataDir: await temporaryDir(),
+      service: { type: "new" as const },
+      node,
+      signal: controller.signal,
+    };
     await expect(startNode(options)).rejects.toEqual(refused("aborted"));
   });
 
