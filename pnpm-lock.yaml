@@ -927,6 +927,12 @@ importers:
 
   packages/ledger:
     dependencies:
+      '@noble/curves':
+        specifier: 'catalog:'
+        version: 2.4.0
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.4.0
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../crypto
@@ -937,9 +943,6 @@ importers:
         specifier: 'catalog:'
         version: 6.1.5
     devDependencies:
-      '@noble/curves':
-        specifier: 'catalog:'
-        version: 2.4.0
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../../tools/tidy

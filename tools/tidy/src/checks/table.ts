@@ -135,6 +135,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     { ...ledger, entry: "src/recovery.ts" },
     { ...ledger, entry: "src/receipt.ts" },
     { ...ledger, entry: "src/backup.ts" },
+    { ...ledger, entry: "src/witness.ts", npm: [...ledger.npm, "@noble/curves", "@noble/hashes"] },
     { ...ledger, entry: "src/testing.ts" },
     beside(ledger, "src/files.ts", { node: "all" }),
   ],
@@ -144,7 +145,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(transport, "src/deprecated/testing.ts", { npm: ["vitest"] }),
   ],
   "packages/node": [
-    ...["index", "testing"].map((entry) => ({
+    ...["index", "lock", "testing"].map((entry) => ({
       entry: `src/${entry}.ts`,
       workspace: [
         ...PURE_PACKAGES,
@@ -216,8 +217,10 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         ...APP_WORKSPACE,
         "@sealane/channel",
         "@sealane/channel/v1",
+        "@sealane/ledger/witness",
         "@sealane/monitor",
         "@sealane/node/defaults",
+        "@sealane/node/lock",
         "@sealane/node/testing",
         "@sealane/sim",
         "@sealane/sim/files",
