@@ -134,3 +134,37 @@ tests:
           - { labels: '{alertname="SealaneSnapshotsFail"}', value: 1 }
           - { labels: '{alertname="SealaneIssuerFails"}', value: 1 }
           - { labels: '{alertname="SealaneMigrationFailed"}', value: 1 }
+  - name: one witness refuses, one is away, and one has missed a few checkpoints
+    interval: 1m
+    input_series:
+      - { series: 'sealane_witness_refusing{witness="a"}', values: 0 1x20 }
+      - { series: 'sealane_witness_lagging{witness="a"}', values: 0 1x20 }
+      - { series: 'sealane_witness_refusing{witness="b"}', values: 0x21 }
+      - { series: 'sealane_witness_lagging{witness="b"}', values: 0 1x20 }
+      - { series: 'sealane_witness_refusing{witness="c"}', values: 0x21 }
+      - { series: 'sealane_witness_lagging{witness="c"}', values: 1x9 0 1x10 }
+    promql_expr_test:
+      - expr: count by (alertname, witness) (ALERTS{alertstate="firing", witness!=""})
+        eval_time: 1m
+        exp_samples:
+          - { labels: '{alertname="SealaneWitnessRefuses", witness="a"}', value: 1 }
+      - expr: count by (alertname, witness) (ALERTS{alertstate="firing", witness!=""})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="SealaneWitnessRefuses", witness="a"}', value: 1 }
+          - { labels: '{alertname="SealaneWitnessLags", witness="b"}', value: 1 }
+  - name: one publisher has a contradicting ledger, one is down, and one works
+    interval: 1m
+    input_series:
+      - { series: 'sealane_checkpoint_contradicted{job="sealane-checkpoints", instance="a"}', values: 1x20 }
+      - { series: 'sealane_checkpoint_failing{job="sealane-checkpoints", instance="a"}', values: 1x20 }
+      - { series: 'up{job="sealane-checkpoints", instance="b"}', values: 0x20 }
+      - { series: 'sealane_checkpoint_contradicted{job="sealane-checkpoints", instance="c"}', values: 0x20 }
+      - { series: 'sealane_checkpoint_failing{job="sealane-checkpoints", instance="c"}', values: 0x20 }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", job="sealane-checkpoints"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="SealaneLedgerContradictsLog", instance="a"}', value: 1 }
+          - { labels: '{alertname="SealaneNoCheckpoints", instance="a"}', value: 1 }
+          - { labels: '{alertname="SealaneNoCheckpoints", instance="b"}', value: 1 }

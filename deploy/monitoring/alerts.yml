@@ -156,3 +156,41 @@ groups:
           summary: The application does not run, because a migration has failed on node {{ $labels.instance }}.
           action: >-
             `sealane status` says why. Repair the migration, and start the nodes again with it.
+  # These read the process that publishes checkpoints (docs/witnesses.md).
+  - name: sealane-witnesses
+    rules:
+      - alert: SealaneWitnessRefuses
+        expr: sealane_witness_refusing == 1
+        labels: { severity: critical }
+        annotations:
+          summary: The witness {{ $labels.witness }} refuses to cosign the ledger.
+          action: >-
+            The log of the publisher has the reason. If the witness has seen another or a longer history,
+            keep all disks and backups, and find out who has put an old copy back.
+      - alert: SealaneWitnessLags
+        expr: sealane_witness_lagging == 1 unless sealane_witness_refusing == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The witness {{ $labels.witness }} has not cosigned for 15 minutes.
+          action: >-
+            Check its address in the policy, and ask its owner. Without a quorum of witnesses, new
+            transactions get no proofs. Writes go on.
+      - alert: SealaneLedgerContradictsLog
+        # A node that has just started may lag for a moment.
+        expr: sealane_checkpoint_contradicted == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The ledger lacks or changes entries that {{ $labels.instance }} has published.
+          action: >-
+            Check that the node or backup is up to date. After a restore that lost entries, tell your
+            verifiers, and begin a log with a new origin.
+      - alert: SealaneNoCheckpoints
+        expr: sealane_checkpoint_failing == 1 or up{job="sealane-checkpoints"} == 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The publisher {{ $labels.instance }} makes no checkpoints.
+          action: >-
+            Its log has the reason. No witness protects what is written meanwhile.

@@ -6,3 +6,7 @@ scrape_configs:
   - job_name: sealane
     static_configs:
       - targets: ["10.0.0.1:9464", "10.0.0.2:9464", "10.0.0.3:9464"]
+  # If you publish checkpoints for witnesses:
+  # - job_name: sealane-checkpoints
+  #   static_configs:
+  #     - targets: ["10.0.0.1:9465"]

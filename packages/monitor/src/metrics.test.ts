@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { Metrics, type Reading } from "./metrics.js";
+import { startPublisherMonitor } from "./publisher.js";
 
 const MONITORING = new URL("../../../deploy/monitoring/", import.meta.url);
 
@@ -21,8 +22,14 @@ const READING = {
   certificateEnds: new Map([["web", 0]]),
 } as unknown as Reading;
 
-test.each(["alerts.yml", "grafana-dashboard.json"])("%s uses only metrics that nodes have", async (name) => {
-  const text = await new Metrics().text(READING);
+test.each(["alerts.yml", "grafana-dashboard.json"])("%s uses only metrics that exist", async (name) => {
+  const publisher = await startPublisherMonitor({
+    listen: { host: "127.0.0.1", port: 0 },
+    witnesses: [],
+    onError() {},
+  });
+  onTestFinished(publisher.stop);
+  const text = `${await new Metrics().text(READING)}\n${await (await fetch(`${publisher.url}/metrics`)).text()}`;
   const known = new Set(Array.from(text.matchAll(/^# TYPE (\w+)/gm), ([, metric]) => metric));
   const used = readFileSync(new URL(name, MONITORING), "utf8").match(/\b(sealane|process|nodejs)_\w+/g) ?? [];
   expect(used.length).toBeGreaterThan(10);
