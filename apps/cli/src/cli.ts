@@ -10,6 +10,7 @@ import { CliError, EXIT_FAILURE, EXIT_OK, EXIT_USAGE } from "./cli-error.js";
 import { addAppend } from "./commands/append.js";
 import { addBackup } from "./commands/backup.js";
 import { addBallot } from "./commands/ballot.js";
+import { addCheckpoint } from "./commands/checkpoint.js";
 import { addConfig } from "./commands/config.js";
 import { addDev } from "./commands/dev.js";
 import { addGet } from "./commands/get.js";
@@ -27,6 +28,7 @@ import { addStart } from "./commands/start.js";
 import { addStatus } from "./commands/status.js";
 import { addUser } from "./commands/user.js";
 import { addRemove, addRotateSecret, addRotateServiceKey, addTransfer, addTrust } from "./commands/vote.js";
+import { addWitness } from "./commands/witness.js";
 import { addDeprecated } from "./deprecated/commands.js";
 import type { Io } from "./io.js";
 import { checkPaths, withoutKeys } from "./paths.js";
@@ -37,7 +39,7 @@ import { applySettings } from "./settings.js";
 const COMMANDS: readonly (readonly [heading: string, additions: readonly ((program: Command, io: Io) => void)[]])[] = [
   ["Run nodes:", [addStart, addJoin, addStatus, addRecover, addConfig]],
   ["Write and read records:", [addPut, addGet, addAppend, addHistory]],
-  ["Prove what was written:", [addReceipt, addLedger]],
+  ["Prove what was written:", [addReceipt, addLedger, addCheckpoint, addWitness]],
   ["Keep a copy:", [addBackup, addRestore]],
   ["Write your own application:", [addInit, addDev, addSim]],
   [

@@ -41,7 +41,15 @@ function describe(error: unknown): string {
 }
 
 /** Errors of our packages whose messages users can read as they are. */
-const OUR_ERRORS = new Set(["LedgerError", "WireError", "CryptoError", "CertificateError", "KvError", "FaultError"]);
+const OUR_ERRORS = new Set([
+  "LedgerError",
+  "WireError",
+  "CryptoError",
+  "CertificateError",
+  "KvError",
+  "FaultError",
+  "WitnessError",
+]);
 
 /** What the user can do. The node's own messages do not name the flags of the CLI. */
 const NODE_HINTS: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 /** Backups to a real S3 server. The tests need `weed`, the program of SeaweedFS. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,6 +15,7 @@ import { startNode } from "@sealane/node";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { s3Place } from "../src/backup/s3-place.js";
 import { run } from "../src/cli.js";
+import { s3LogPlace } from "../src/witness/s3-log-place.js";
 import { sealane } from "./command.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
 import { credentials, forward, hasWeed, serve, startProxy, startWeed } from "./s3-servers.js";
@@ -231,6 +232,39 @@ describe.skipIf(!hasWeed)("with SeaweedFS", { timeout: 120_000 }, () => {
       if ((await run(["restore", ...from, "--data-dir", join(dir, "refused"), ...listen], io)) === 0) break;
       expect(io.err.at(-1)).toMatch(new RegExp(`^sealane: the object store at ${host} cannot be used: .*403`));
     }
+  });
+
+  test("publishes checkpoints from a backup to a bucket, and proves a receipt from there", async () => {
+    const cert = ["--service-cert", join(data, "service.pem")];
+    expect(await backUp("s3://backups/for-log")).toMatchObject({ code: 0 });
+    const flags = [
+      "--ledger",
+      "s3://backups/for-log",
+      "--state-dir",
+      join(dir, "publisher"),
+      "--origin",
+      "log",
+      ...cert,
+    ];
+    for (const _ of [1, 2])
+      expect(await command(["checkpoint", "publish", "s3://backups/log", ...flags])).toMatchObject({
+        code: 0,
+        err: "",
+      });
+    const node = await startNode({ dataDir: data, service: { type: "resume" } });
+    onTestFinished(() => node.stop());
+    await node.ready;
+    const receipt = await command(["receipt", "get", node.apiUrl, "2.1", ...cert]);
+    await writeFile(join(dir, "receipt.json"), receipt.out.join("\n"));
+    const proof = await command(["checkpoint", "prove", "s3://backups/log", join(dir, "receipt.json"), ...cert]);
+    expect(proof).toMatchObject({ code: 0, out: expect.arrayContaining(["index 1"]) });
+
+    const place = s3LogPlace("s3://backups/log");
+    await place.removeFolder("tile/0/000.p");
+    expect((await s3Place("s3://backups/log").files()).map(({ name }) => name.replace(/\d+$/, ""))).toEqual([
+      "checkpoint",
+      "tile/entries/000.p/",
+    ]);
   });
 
   test("says what is wrong with the store", async () => {

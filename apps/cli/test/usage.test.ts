@@ -69,6 +69,10 @@ const COMMANDS = [
   "ledger recover-secrets",
   "receipt get",
   "receipt verify",
+  "checkpoint publish",
+  "checkpoint prove",
+  "checkpoint verify",
+  "witness",
   "config check",
   "config example",
 ];

@@ -7,9 +7,8 @@ import { formatTxId } from "@sealane/wire";
 import { CliError, errorCode } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
-import { sentenceOf } from "../sentence.js";
 import { openPlace } from "./place.js";
-import { Repeats } from "./repeats.js";
+import { repeatEvery } from "./repeats.js";
 
 /**
  * A node writes a new service certificate up to a second before it notes the entries that are
@@ -35,45 +34,31 @@ export async function backup(io: Io, target: string, flags: BackupFlags): Promis
   const place = await openPlace(target);
   const source = backupSource(dataDir);
   await runOnce(io, source, place, flags);
-  if (every === undefined) return;
-  const stopping = new AbortController();
-  const ignoreSignals = io.onStopSignal(() => stopping.abort());
-  const repeats = new Repeats();
-  try {
-    for (;;) {
-      await delay(every * 1_000, undefined, { signal: stopping.signal }).catch(() => undefined);
-      if (stopping.signal.aborted) return;
-      try {
-        await runOnce(io, source, place, flags);
-        repeats.handleSuccess();
-      } catch (error) {
-        const sentence = sentenceOf(error);
-        if (repeats.isNews(sentence, performance.now())) io.warnLine(`sealane: ${sentence}`);
-      }
-    }
-  } finally {
-    ignoreSignals();
-  }
+  if (every !== undefined) await repeatEvery(io, every, () => runOnce(io, source, place, flags));
 }
 
 async function runOnce(io: Io, source: BackupSource, place: BackupPlace, flags: BackupFlags): Promise<void> {
   const { dataDir, serviceCert = join(dataDir, "service.pem"), keepSnapshots, json } = flags;
-  const attempt = async (): Promise<BackedUp> => {
-    // Read it each time, because the node writes a new one when the service changes its key.
-    const { pem } = await readCertificate(nativeSuite, serviceCert, "the service certificate");
-    return backUp(source, place, {
+  const done = await withCertificate(serviceCert, (serviceCertificate) =>
+    backUp(source, place, {
       suite: nativeSuite,
-      serviceCertificate: pem,
+      serviceCertificate,
       ...(keepSnapshots !== undefined && { snapshotsKept: keepSnapshots }),
-    });
-  };
-  const done = await attempt().catch(async (error: unknown) => {
+    }),
+  );
+  await noteBackup(dataDir);
+  await io.printLine(json === true ? JSON.stringify(jsonOf(done)) : lineOf(done));
+}
+
+/** Runs work on a node's ledger with the service certificate (PEM) that the file has now. */
+export function withCertificate<T>(path: string, work: (pem: string) => Promise<T>): Promise<T> {
+  // Read it each time, because the node writes a new one when the service changes its key.
+  const attempt = async () => work((await readCertificate(nativeSuite, path, "the service certificate")).pem);
+  return attempt().catch(async (error: unknown) => {
     if (errorCode(error) !== "other-service") throw error;
     await delay(NOTED_MS_MAX);
     return attempt();
   });
-  await noteBackup(dataDir);
-  await io.printLine(json === true ? JSON.stringify(jsonOf(done)) : lineOf(done));
 }
 
 function jsonOf({ written, writtenBytes, last }: BackedUp): object {

@@ -12,14 +12,19 @@ const S3_PACKAGES = "--before=2026-12-18 @aws-sdk/client-s3@3.1193.0 @aws-sdk/li
 /** @throws {CliError} for an invalid address, or when the S3 client is needed but not installed. */
 export async function openPlace(target: string): Promise<BackupPlace> {
   if (!target.startsWith("s3:")) return backupDirectory(target);
-  const { s3Place } = await import("./s3-place.js").catch((cause: unknown) => {
+  const { s3Place } = await import("./s3-place.js").catch(needsS3(target));
+  return s3Place(target);
+}
+
+/** For `catch` after the import of a module that uses the S3 client. */
+export function needsS3(target: string): (cause: unknown) => never {
+  return (cause) => {
     if (errorCode(cause) !== "ERR_MODULE_NOT_FOUND") throw cause;
     throw new CliError(
       `${target} needs the S3 client, which is optional. Run "npm install ${S3_PACKAGES}" where you installed Sealane, with -g if you did so then`,
       { cause },
     );
-  });
-  return s3Place(target);
+  };
 }
 
 /** Opens a backup to read it. @returns undefined if there is none. */

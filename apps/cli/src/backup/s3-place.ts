@@ -21,7 +21,7 @@ const PART_BYTES_MIN = 8 * 1024 * 1024;
 const PARTS_MAX = 10_000;
 
 /** @throws {CliError} unless `url` is `s3://BUCKET` or `s3://BUCKET/PREFIX`. */
-export function s3Place(url: string, { stalledMsMax, pausesMs } = PATIENCE): BackupPlace {
+export function openBucket(url: string, stalledMsMax = PATIENCE.stalledMsMax) {
   const [, Bucket, path = ""] = /^s3:\/\/([^/]+)(?:\/(.*?))?\/*$/.exec(url) ?? [];
   if (Bucket === undefined) throw new CliError(`"${url}" is not s3://BUCKET/PREFIX`, { exitCode: EXIT_USAGE });
   const prefix = path === "" ? "" : `${path}/`;
@@ -33,6 +33,13 @@ export function s3Place(url: string, { stalledMsMax, pausesMs } = PATIENCE): Bac
     if (cause.name === "NoSuchKey") throw Object.assign(new Error(cause.message, { cause }), { code: "ENOENT" });
     throw new CliError(`the object store${where()} cannot be used: ${reasonOf(cause)}`, { cause });
   }
+
+  return { client, Bucket, prefix, report };
+}
+
+/** @throws the errors of `openBucket`. */
+export function s3Place(url: string, { stalledMsMax, pausesMs } = PATIENCE): BackupPlace {
+  const { client, Bucket, prefix, report } = openBucket(url, stalledMsMax);
 
   async function list(): Promise<LedgerFile[]> {
     const files: LedgerFile[] = [];

@@ -1,0 +1,93 @@
+/** `sealane checkpoint`: shows a ledger to witnesses, and proves that they have seen it. */
+import type { Command } from "commander";
+import { duration } from "../durations.js";
+import type { Io } from "../io.js";
+import { listenAddress } from "../values.js";
+import type { ProveFlags, VerifyFlags } from "../witness/proofs.js";
+import type { PublishFlags } from "../witness/publish.js";
+import { serviceCertOption } from "./service-options.js";
+
+const EVERY_S_MAX = 86_400;
+const AGE_S_MAX = 3_650 * 86_400;
+const PUBLISH_EXAMPLE =
+  "\nExample:\n  $ sealane checkpoint publish ./log --ledger ./node0 --state-dir ./publisher --origin example.com/deeds";
+
+export function addCheckpoint(program: Command, io: Io): void {
+  const checkpoint = program
+    .command("checkpoint")
+    .summary("have witnesses sign the ledger's history, and prove it")
+    .description(
+      "Publish checkpoints of a ledger and have witnesses cosign them. Then its operators cannot rewrite it unnoticed.",
+    )
+    .addHelpText("after", PUBLISH_EXAMPLE);
+  const serviceCert = () => serviceCertOption("the certificate of the service that committed the transaction (PEM)");
+
+  checkpoint
+    .command("publish")
+    .summary("publish a checkpoint, and ask the witnesses")
+    .description(
+      "Write a log with one hash for each committed entry, sign its checkpoint, and have witnesses cosign it. Later runs add what is " +
+        "new. The node may run meanwhile, and never waits for this. The files show no keys or values.",
+    )
+    .argument("<place>", "a directory, which is made if it does not exist, or s3://BUCKET/PREFIX")
+    .requiredOption("--ledger <place>", "the directory of a node, or a backup")
+    .requiredOption("--state-dir <dir>", "where it keeps the log's private key and what it has signed")
+    .option("--origin <name>", "the first time: the log's name for ever, such as example.com/deeds")
+    .option("--policy <file>", "the witnesses to ask, with their addresses (default: none)")
+    .addOption(serviceCertOption("the certificate of the service in PEM (default: service.pem of the node)"))
+    .option(
+      "--every <duration>",
+      "run again and again at this interval, such as 30s or 5m, until you stop it",
+      duration(1, EVERY_S_MAX, "s"),
+    )
+    .option("--monitor <host:port>", "with --every: where to answer /live and /metrics, over plain HTTP", listenAddress)
+    .option("--json", "print each result as one JSON line")
+    .addHelpText("after", PUBLISH_EXAMPLE)
+    .action(async (place: string, flags: PublishFlags) => {
+      const { publish } = await import("../witness/publish.js");
+      await publish(io, place, flags);
+    });
+
+  checkpoint
+    .command("prove")
+    .summary("add the witnesses' word to a receipt")
+    .description(
+      "Print a proof that the newest checkpoint contains the transaction of a receipt. The proof includes the receipt.",
+    )
+    .argument("<place>", "the published files: a directory, s3://BUCKET/PREFIX, or an http or https address")
+    .argument("<receipt>", "the file with the receipt")
+    .addOption(serviceCert().makeOptionMandatory())
+    .addHelpText(
+      "after",
+      "\nExample:\n  $ sealane checkpoint prove ./log receipt.json --service-cert service.pem > receipt.tlog-proof",
+    )
+    .action(async (place: string, receipt: string, flags: ProveFlags) => {
+      const { prove } = await import("../witness/proofs.js");
+      await prove(io, place, receipt, flags);
+    });
+
+  checkpoint
+    .command("verify")
+    .summary("check that a quorum of witnesses has seen a transaction")
+    .description(
+      "Check a proof without a network: its receipt, its place in the log, and the signatures that your policy demands.",
+    )
+    .argument("<file>", "the proof")
+    .requiredOption("--policy <file>", "the log and the witnesses that you trust, and how many must have signed")
+    .addOption(serviceCert().makeOptionMandatory())
+    .option(
+      "--max-age <duration>",
+      "demand that a quorum has signed within this time, such as 1h",
+      duration(1, AGE_S_MAX, "s"),
+    )
+    .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction")
+    .option("--json", "print the result as one JSON line")
+    .addHelpText(
+      "after",
+      "\nExample:\n  $ sealane checkpoint verify receipt.tlog-proof --policy policy.txt --service-cert service.pem",
+    )
+    .action(async (file: string, flags: VerifyFlags) => {
+      const { verify } = await import("../witness/proofs.js");
+      await verify(io, file, flags);
+    });
+}

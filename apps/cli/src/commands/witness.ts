@@ -1,0 +1,36 @@
+/** `sealane witness`: cosigns the checkpoints of logs, but never two histories of one. */
+import { type Command, Option } from "commander";
+import type { Io } from "../io.js";
+import { collect, listenAddress } from "../values.js";
+import type { WitnessFlags } from "../witness/run-witness.js";
+
+export function addWitness(program: Command, io: Io): void {
+  program
+    .command("witness")
+    .summary("vouch that somebody's ledger has only one history")
+    .description(
+      "Run a witness. It remembers the newest checkpoint of each log, and cosigns only those that continue it. It sees no data. Run it " +
+        "where the operators of the ledger cannot reach its directory, and give them the key that it prints.",
+    )
+    .requiredOption("--state-dir <dir>", "where it keeps its key and what it has signed; never put an old copy back")
+    .option("--name <name>", "the first time: its name for ever, such as auditor.example.org")
+    .requiredOption(
+      "--log <key>",
+      "the key of a log, as `sealane checkpoint publish` prints it; repeat it for several logs",
+      collect((text) => text),
+    )
+    .addOption(
+      new Option("--listen <host:port>", "where to answer, over plain HTTP")
+        .argParser(listenAddress)
+        .default({ host: "127.0.0.1", port: 7380 }, "127.0.0.1:7380"),
+    )
+    .option("--json", "print its key and address as one JSON line")
+    .addHelpText(
+      "after",
+      "\nExample:\n  $ sealane witness --state-dir ./witness --name auditor.example.org --log LOG_KEY",
+    )
+    .action(async (flags: WitnessFlags) => {
+      const { runWitness } = await import("../witness/run-witness.js");
+      await runWitness(io, flags);
+    });
+}
