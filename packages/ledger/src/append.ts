@@ -25,4 +25,6 @@ export {
   TAG_OFFSET,
 } from "./limits.js";
 export { Ledger, type LedgerEntry, type LedgerOptions, type SignatureEntry } from "./log/ledger.js";
+export type { FormerIdentity } from "./receipt/identities.js";
+export { makeConsistencyReceipt, signIdentities } from "./receipt/vouch.js";
 export { MerkleTree } from "./tree/merkle-tree.js";

@@ -27,6 +27,7 @@ export {
   receiptOf,
   type SourceReceiptOptions,
 } from "./receipt/build-receipt.js";
+export { type ContainsResult, type ReceiptFinding, verifyLedgerContains } from "./verify/contains.js";
 export type {
   Checkpoint,
   LedgerRefused,

@@ -12,3 +12,16 @@ export {
   webCrypto,
 } from "./receipt/receipt-crypto.js";
 export { type VerifyReceiptOptions, verifyReceipt } from "./receipt/verify-receipt.js";
+
+// These compare a receipt with later roots and keys. A bundle that does not use them omits them.
+
+export { type ConfirmedReceipt, type ConfirmReceiptOptions, confirmReceipt } from "./receipt/confirm-receipt.js";
+export {
+  type ConsistencyFacts,
+  isConsistencyReceipt,
+  type VerifyConsistencyOptions,
+  verifyConsistencyReceipt,
+} from "./receipt/consistency-receipt.js";
+export { type ContradictionCode, ContradictionError } from "./receipt/contradiction.js";
+export { type FormerIdentity, requireBeforeEnd, verifyIdentities } from "./receipt/identities.js";
+export { type ReceiptStatement, statementOf } from "./receipt/statement.js";

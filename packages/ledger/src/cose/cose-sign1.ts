@@ -34,6 +34,7 @@ export const CCF_LABEL = "ccf.v1";
 export const TX_ID = "txid";
 export const PROOFS_LABEL = 396;
 export const INCLUSION_PROOFS = -1;
+export const CONSISTENCY_PROOFS = -2;
 export const PROOF_LEAF = 1;
 export const PROOF_PATH = 2;
 
@@ -121,7 +122,7 @@ function readSign1(bytes: Uint8Array): CoseSign1 {
   return { header, protectedBytes, signature, ...(proof === undefined ? {} : { proof }) };
 }
 
-function readHeader(bytes: Uint8Array): CoseHeader {
+export function readHeader(bytes: Uint8Array): CoseHeader {
   const reader = new CborReader(bytes);
   reader.expect("map", 5);
   reader.expectItem(ALGORITHM_LABEL);
@@ -160,7 +161,7 @@ function readProofs(reader: CborReader): CoseProof {
   return readProof(reader.bytes());
 }
 
-function readProof(bytes: Uint8Array): CoseProof {
+export function readProof(bytes: Uint8Array): CoseProof {
   const reader = new CborReader(bytes);
   reader.expect("map", 2);
   reader.expectItem(PROOF_LEAF);

@@ -1,9 +1,11 @@
 /** Writes the COSE forms that `cose-sign1.ts` reads. */
 import { utf8 } from "@sealane/wire";
 import { encode, Tagged } from "cborg";
+import type { ConsistencyProof } from "../tree/consistency.js";
 import {
   ALGORITHM_LABEL,
   CCF_LABEL,
+  CONSISTENCY_PROOFS,
   COSE_SIGN1_TAG,
   type CoseHeader,
   type CoseProof,
@@ -46,10 +48,27 @@ export function encodeCoseSign1({ protectedBytes, signature, proof }: Omit<CoseS
   return encodeCbor(new Tagged(COSE_SIGN1_TAG, [protectedBytes, new Map(unprotected), null, signature]));
 }
 
+/** Encodes a consistency receipt (docs/spec/ledger.md §9.5). */
+export function encodeConsistencyReceipt(
+  { protectedBytes, signature }: Pick<CoseSign1, "protectedBytes" | "signature">,
+  { anchor, path }: ConsistencyProof,
+): Uint8Array {
+  const members: Members = [
+    [PROOF_LEAF, anchor],
+    [PROOF_PATH, pathItems(path)],
+  ];
+  const unprotected = new Map([[PROOFS_LABEL, new Map([[CONSISTENCY_PROOFS, [encodeCbor(new Map(members))]]])]]);
+  return encodeCbor(new Tagged(COSE_SIGN1_TAG, [protectedBytes, unprotected, null, signature]));
+}
+
+function pathItems(path: CoseProof["path"]): unknown[] {
+  return path.map((step) => ("left" in step ? [true, step.left] : [false, step.right]));
+}
+
 function encodeProof({ writeSetDigest, commitEvidence, claimsDigest, path }: CoseProof): Uint8Array {
   const members: Members = [
     [PROOF_LEAF, [writeSetDigest, commitEvidence, claimsDigest]],
-    [PROOF_PATH, path.map((step) => ("left" in step ? [true, step.left] : [false, step.right]))],
+    [PROOF_PATH, pathItems(path)],
   ];
   return encodeCbor(new Map(members));
 }

@@ -40,3 +40,15 @@ export function foldPath(leaf: Uint8Array, path: readonly ProofStep[]): Uint8Arr
     leaf,
   );
 }
+
+/** The proof that the first `older` leaves begin all `leaves`, by the definition in §9.5. */
+export function slowConsistency(
+  leaves: readonly Uint8Array[],
+  older: number,
+): { anchor: Uint8Array; path: ProofStep[] } {
+  if (older === leaves.length) return { anchor: slowRoot(leaves), path: [] };
+  const split = 2 ** Math.ceil(Math.log2(leaves.length) - 1);
+  const [left, right] = [leaves.slice(0, split), leaves.slice(split)];
+  const { anchor, path } = older <= split ? slowConsistency(left, older) : slowConsistency(right, older - split);
+  return { anchor, path: [...path, older <= split ? { right: slowRoot(right) } : { left: slowRoot(left) }] };
+}
