@@ -48,6 +48,7 @@ const PURE_PACKAGES = [
 ];
 const APP_WORKSPACE = [
   "@sealane/client",
+  "@sealane/client/auditor",
   "@sealane/crypto",
   "@sealane/crypto/files",
   "@sealane/crypto/input",
@@ -183,6 +184,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       node: "all",
     }),
     beside(client, "src/browser.ts", {}),
+    beside(client, "src/auditor.ts", {}),
   ],
   "packages/sim": [
     sim,
