@@ -186,6 +186,9 @@ async function requestsTo(
     "GET /tx": { path: "/tx" },
     "GET /tx/:txId": { path: `/tx/${committed}` },
     "GET /tx/:txId/receipt": { path: `/tx/${committed}/receipt` },
+    "GET /tx/:txId/consistency": { path: `/tx/${committed}/consistency` },
+    "GET /node/root": { path: "/node/root" },
+    "GET /node/identities": { path: "/node/identities" },
     "GET /tx/:txId/entry": { path: `/tx/${committed}/entry` },
     "GET /openapi.json": { path: "/openapi.json" },
     "POST /node/join": {

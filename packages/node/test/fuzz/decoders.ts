@@ -10,7 +10,13 @@ import * as supplied from "@sealane/crypto/input";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import * as ledger from "@sealane/ledger";
 import { parseEntryHeader, splitEntries } from "@sealane/ledger/append";
-import { ReceiptError, suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
+import {
+  ReceiptError,
+  suiteCrypto,
+  verifyConsistencyReceipt,
+  verifyIdentities,
+  verifyReceipt,
+} from "@sealane/ledger/receipt";
 import { decodeSnapshot, encodeSnapshot, parseSnapshotName } from "@sealane/ledger/snapshot";
 import * as wireBasics from "@sealane/wire";
 import { type NodeId, seqno, utf8, view } from "@sealane/wire";
@@ -266,5 +272,7 @@ export function decoders(world: LoneCore): Target[] {
       (input) => verifyReceipt(input, anchor),
       0.5,
     ),
+    bytes("verifyConsistencyReceipt", [ask("/node/root")], (input) => verifyConsistencyReceipt(input, anchor), 0.2),
+    bytes("verifyIdentities", [ask("/node/identities")], (input) => verifyIdentities(input, anchor), 0.2),
   ];
 }

@@ -12,6 +12,8 @@ import type { NodeParts } from "../../requests/node-parts.js";
 import { Histories } from "./histories.js";
 import { changesQuery, entriesQuery, entryQuery, type HistoryQuery } from "./history-query.js";
 import { Receipts } from "./receipts.js";
+import { Searches } from "./searches.js";
+import { vouchingRoutes } from "./vouching.js";
 
 /**
  * Append the receipt (JSON, UTF-8) to the file of the snapshot at `seqno`, and keep the file for
@@ -35,6 +37,7 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
   const { commitTimeoutMs } = config.timing;
   const receipts = new Receipts(log, entryReads);
   const histories = new Histories(log, entryReads);
+  const searches = new Searches(log, entryReads);
 
   const askNow = (question: HistoryQuery, client: WaitingClient, nowMs: number): void => {
     const { id, remoteAddress, answer, requireRight } = client;
@@ -71,9 +74,10 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
   });
 
   return {
-    waiting: [receipts, histories],
+    waiting: [receipts, histories, searches],
     endpoints: routes.flatMap((route) => (route.type === "history" ? historyEndpoint(route) : [])),
     routes: {
+      ...vouchingRoutes(parts, searches, (nowMs) => serviceSigner(parts, nowMs)),
       "GET /tx": {
         type: "later",
         parameters: ["from", "to", "limit", "order", "watch"],
@@ -98,7 +102,10 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
       },
     },
     on: {
-      flush: () => histories.handleFlush(),
+      flush() {
+        histories.handleFlush();
+        searches.handleFlush();
+      },
       commit() {
         receipts.handleCommit();
         histories.handleCommit();
@@ -116,9 +123,13 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
 }
 
 /** Who signs a receipt in this form. A receipt in JSON has the signature of a node. */
-function signerOf({ log, machine }: NodeParts, form = "json", nowMs: number): ServiceSigner | undefined {
+function signerOf(parts: NodeParts, form = "json", nowMs: number): ServiceSigner | undefined {
   if (form === "json") return undefined;
   if (form !== "cose") throw malformed('The parameter "form" must be "json" or "cose".');
+  return serviceSigner(parts, nowMs);
+}
+
+function serviceSigner({ log, machine }: NodeParts, nowMs: number): ServiceSigner {
   const { keyPair, id: issuer } = log.committedService;
   return { keyPair, issuer, subject: SIGNATURE_SUBJECT, issuedAt: Math.floor(machine.timeOfDay(nowMs) / 1_000) };
 }
