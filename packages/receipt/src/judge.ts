@@ -46,8 +46,10 @@ export async function judge(find: () => Proof | Promise<Proof>, trusted?: string
     say(
       signature === undefined
         ? `Node ${nodeId?.slice(0, 8)} signed this root, and the service endorsed the node.`
-        : `The service itself signed this root, on ${new Date(signature.issuedAt * 1000).toUTCString()}.`,
+        : `The service itself signed this root. It issued this receipt on ${new Date(signature.issuedAt * 1000).toUTCString()}, which is not the time of the write.`,
     );
+    if (facts.steps.filter(({ type }) => type === "endorsement").length > 1)
+      say("A former key of the service endorsed the node. Anyone who has that key can make such a receipt today.");
     const found = { holds: true, title: id ? `Transaction ${id.view}.${id.seqno} is committed` : "The ledger has it" };
     if (record === undefined) return { ...found, parts, facts };
     const holds = isClaimed || equalBytes(await options.crypto.sha256(record), writeSetDigest ?? leaf);

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
+import { Auditor } from "@sealane/client/auditor";
 import { verifyReceipt, webCrypto } from "@sealane/ledger/receipt";
 import { expect, onTestFinished } from "vitest";
 import { unpack } from "../src/archive.js";
@@ -62,6 +63,7 @@ export async function expectWhole(server: Server, { contents, headers, receipts 
   }
   const client = clientOf(server);
   const crypto = webCrypto(globalThis.crypto.subtle);
+  const auditor = new Auditor(client, { serviceCertificate: server.serviceCertificate ?? "" });
   const utf8 = (text: string) => new TextEncoder().encode(text);
   for (const { txId, serviceCertificate, json, cose, claims } of receipts) {
     const claimed = claims === undefined ? {} : { claims: utf8(claims) };
@@ -72,6 +74,8 @@ export async function expectWhole(server: Server, { contents, headers, receipts 
       const isStored = form === "cose" && (await contentAt(server, `/tx/${txId}/receipt?form=cose`)) === cose;
       const { facts } = await client.receipt(txId, { form, ...claimed, ...(isStored && { serviceCertificate }) });
       expect([facts.transactionId, facts.leaf]).toEqual([before.transactionId, before.leaf]);
+      const { standing, leaf } = await auditor.confirm(stored[form], claimed);
+      expect([standing, leaf]).toEqual(["confirmed", before.leaf]);
     }
   }
 }

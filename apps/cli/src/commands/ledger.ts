@@ -28,6 +28,11 @@ export function addLedger(program: Command, io: Io): void {
     .argument("<dir>", DIRECTORY)
     .option("--secrets <file>", `check the encryption too, with these ledger secrets: ${SECRETS_FORMAT}`)
     .option("--service-cert <file>", "check that the ledger belongs to the service with this certificate (PEM)")
+    .option(
+      "--contains <receipt>",
+      "fail if the ledger is forked or cut off before this receipt; repeat it for several",
+      paths,
+    )
     .option("--json", "print the result as one JSON line")
     .addHelpText("after", "\nExample:\n  $ sealane ledger verify ./node0 --service-cert service.pem")
     .action(async (directory: string, options: VerifyOptions) => {

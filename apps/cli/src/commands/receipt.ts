@@ -27,6 +27,8 @@ export function addReceipt(program: Command, io: Io): void {
     .argument("<from>", "a node's https address, a ledger directory, or a node's data directory")
     .argument("<txid>", "the transaction, such as 2.17", txId)
     .option("--cose", "print the COSE form, which the service itself has signed")
+    .option("--consistency", "from a node: print the proof that today's ledger continues this transaction, in base64")
+    .option("--to <txid>", "with --consistency: prove the ledger up to this transaction instead", txId)
     .addOption(serviceCertOption("from a node: the service certificate in PEM"))
     .addOption(timeoutOption("from a node: give up after this time"))
     .option("--secrets <file>", 'from a directory: the ledger secrets: [{"from_seqno": 1, "key": "<64 hex digits>"}]')
@@ -38,6 +40,12 @@ export function addReceipt(program: Command, io: Io): void {
     )
     .action(async (from: string, transaction: TxId, flags: GetReceiptFlags) => {
       const url = addressIn(from);
+      if (flags.to !== undefined && flags.consistency !== true)
+        throw new CliError("--to needs --consistency", { exitCode: EXIT_USAGE });
+      if (flags.consistency === true && (url === undefined || flags.claims !== undefined)) {
+        const why = "--consistency needs a node's address, because the service signs it, and takes no --claims";
+        throw new CliError(why, { exitCode: EXIT_USAGE });
+      }
       if (url !== undefined) {
         const { askReceipt } = await import("../receipt/ask.js");
         await askReceipt(io, url, transaction, flags);
@@ -58,11 +66,16 @@ export function addReceipt(program: Command, io: Io): void {
       serviceCertOption("the certificate of the service that committed the transaction (PEM)").makeOptionMandatory(),
     )
     .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction")
+    .option(
+      "--with <source>",
+      "check a receipt of any age with the current certificate, using a node's https address, a ledger directory, a consistency receipt or a chain of identities",
+    )
+    .addOption(timeoutOption("with a node: give up after this time"))
     .option("--json", "print each step of the proof, as one JSON line")
     .addHelpText("after", "\nExample:\n  $ sealane receipt verify receipt.json --service-cert service.pem")
     .action(async (file: string, flags: VerifyReceiptFlags) => {
       const { verifyReceiptFile } = await import("../receipt/verify.js");
-      await verifyReceiptFile(io, file, flags);
+      await verifyReceiptFile(io, file, flags, flags.with === undefined ? undefined : addressIn(flags.with));
     });
 }
 

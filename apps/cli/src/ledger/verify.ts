@@ -1,39 +1,64 @@
 /** Checks a whole ledger and prints what it found. */
 import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
-import { type LedgerRefused, type LedgerVerified, verifyLedger } from "@sealane/ledger";
+import { type LedgerRefused, type LedgerVerified, verifyLedger, verifyLedgerContains } from "@sealane/ledger";
 import { formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
+import { findingText, readReceiptFile } from "./contains.js";
 import { openDirectory, openSnapshots } from "./directory.js";
 import { readLedgerSecrets } from "./secrets.js";
 
 export interface VerifyOptions {
   readonly secrets?: string;
   readonly serviceCert?: string;
+  readonly contains?: readonly string[];
   readonly json?: boolean;
 }
 
-/** @throws {CliError} at the first bad entry. */
-export async function verify(io: Io, directory: string, { secrets, serviceCert, json }: VerifyOptions): Promise<void> {
+/** @throws {CliError} at the first bad entry, or if the ledger lacks the history of a receipt. */
+export async function verify(io: Io, directory: string, flags: VerifyOptions): Promise<void> {
+  const { secrets, serviceCert, contains = [], json } = flags;
+  const receipts: Uint8Array[] = [];
+  for (const path of contains) receipts.push(await readReceiptFile(path));
   const source = await openDirectory(directory);
   const keys = secrets === undefined ? undefined : await readLedgerSecrets(secrets);
   const service =
     serviceCert === undefined ? undefined : await readCertificate(nativeSuite, serviceCert, "the service certificate");
   const snapshots = await openSnapshots(directory);
-  const result = await verifyLedger(source, {
+  const options = {
     suite: nativeSuite,
     ...(keys && { secrets: keys }),
     ...(service && { serviceCertificate: service.pem }),
     ...(snapshots !== undefined && { snapshots }),
+  };
+  const checked =
+    receipts.length === 0
+      ? { findings: [], ...(await verifyLedger(source, options)) }
+      : { findings: [], ...(await verifyLedgerContains(source, options, receipts)) };
+  const { findings: found, ...result } = checked;
+  if (!result.ok) {
+    if (json === true) await io.printLine(JSON.stringify(result));
+    throw new CliError(refusal(result));
+  }
+  const findings = found.map((finding, index) => {
+    const file = contains[index] ?? "";
+    const message = findingText(file, finding, result, serviceIdOf(result));
+    return { file, result: finding.type, txId: finding.txId === undefined ? null : formatTxId(finding.txId), message };
   });
-  if (json === true) await io.printLine(JSON.stringify(resultJson(result)));
-  if (!result.ok) throw new CliError(refusal(result));
-  if (json !== true) for (const line of resultLines(result)) await io.printLine(line);
+  const failures = findings.filter((finding) => finding.result !== "contained").map(({ message }) => message);
+  if (json === true) {
+    const about = findings.length === 0 ? {} : { ok: failures.length === 0, contains: findings };
+    await io.printLine(JSON.stringify({ ...resultJson(result), ...about }));
+  }
+  for (const failure of failures.slice(0, -1)) io.warnLine(`sealane: ${failure}.`);
+  const last = failures.at(-1);
+  if (last !== undefined) throw new CliError(last);
+  if (json === true) return;
+  for (const line of [...resultLines(result), ...findings.map(({ message }) => message)]) await io.printLine(line);
 }
 
-function resultJson(result: LedgerVerified | LedgerRefused): object {
-  if (!result.ok) return result;
+function resultJson(result: LedgerVerified): object {
   const { lastSigned, root, checkpoint: _, serviceCertificates: __, ...rest } = result;
   return {
     ...rest,
@@ -73,7 +98,7 @@ export function refusal({ at, code, message }: LedgerRefused): string {
 }
 
 /** The id of the service that signed last. Users compare it with the id that they expect. */
-function serviceIdOf({ serviceCertificate }: LedgerVerified): string | undefined {
+export function serviceIdOf({ serviceCertificate }: LedgerVerified): string | undefined {
   if (serviceCertificate === undefined) return undefined;
   const { publicKey } = parseCertificate(nativeSuite, pemDecode("CERTIFICATE", serviceCertificate));
   return spkiHash(nativeSuite, publicKey.spki);

@@ -1,6 +1,8 @@
 /** Gets a receipt from a node, verifies it and prints it. */
+import { ClientError } from "@sealane/client";
+import { Auditor, ContradictionError } from "@sealane/client/auditor";
 import { base64, formatTxId, fromUtf8, type TxId } from "@sealane/wire";
-import { CliError } from "../cli-error.js";
+import { CliError, errorCode } from "../cli-error.js";
 import { withService } from "../commands/service-options.js";
 import { requireKnown } from "../history/require-known.js";
 import { readClaims } from "../inputs.js";
@@ -18,9 +20,28 @@ export async function askReceipt(io: Io, url: string, txId: TxId, flags: GetRece
   }
   const claims = await readClaims(flags.claims);
   const form = cose === true ? "cose" : "json";
-  const { receipt } = await withService({ url: [url], serviceCert, timeout }, async (client, service) => {
-    await requireKnown(client, formatTxId(txId));
-    return client.receipt(formatTxId(txId), { form, claims, serviceCertificate: service.pem });
+  const id = formatTxId(txId);
+  const line = await withService({ url: [url], serviceCert, timeout }, async (client, { pem: serviceCertificate }) => {
+    const to = flags.to && formatTxId(flags.to);
+    for (const each of to === undefined ? [id] : [id, to]) await requireKnown(client, each);
+    const auditor = new Auditor(client, { serviceCertificate });
+    if (flags.consistency === true) return (await auditor.consistency(id, { to })).receipt;
+    try {
+      const { receipt } = await client.receipt(id, { form, claims, serviceCertificate });
+      return form === "cose" ? base64(receipt) : fromUtf8(receipt);
+    } catch (error) {
+      if (!(error instanceof ClientError) || errorCode(error.cause) !== "not-endorsed") throw error;
+      // The ledger keeps the signature of a node that a former key has endorsed.
+      const receipt = JSON.stringify(await client.call("GET /tx/:txId/receipt", { params: { txId: id } }));
+      const { transactionId } = await auditor.confirm(receipt, { claims });
+      if (transactionId === undefined || formatTxId(transactionId) !== id) throw error;
+      io.warnLine(
+        "sealane: a former key of the service vouches for this receipt. Verify it with --with, or use --cose.",
+      );
+      return receipt;
+    }
+  }).catch((cause: unknown) => {
+    throw cause instanceof ContradictionError ? new CliError(`${cause.message} (${cause.code})`, { cause }) : cause;
   });
-  await io.printLine(form === "cose" ? base64(receipt) : fromUtf8(receipt));
+  await io.printLine(line);
 }

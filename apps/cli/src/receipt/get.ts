@@ -11,6 +11,8 @@ import { readLedgerSecrets } from "../ledger/secrets.js";
 
 export interface GetReceiptFlags {
   readonly cose?: boolean;
+  readonly consistency?: boolean;
+  readonly to?: TxId;
   readonly secrets?: string;
   readonly claims?: string;
   readonly committed?: boolean;
