@@ -12,7 +12,11 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
   });
   const docs = (...names: readonly string[]) => names.map((name) => `docs/${name}.md`);
   return [
-    group("Guides", ["README.md", ...docs("install", "applications", "operations", "witnesses", "upgrading")], false),
+    group(
+      "Guides",
+      ["README.md", ...docs("install", "applications", "operations", "auditor", "witnesses", "upgrading")],
+      false,
+    ),
     group("Look up", docs("api", "files", "append", "guarantees", "limits", "glossary"), false),
     group("Evaluate", docs("threat-model", "performance", "comparisons"), false),
     group("Examples", readmesIn("examples")),
