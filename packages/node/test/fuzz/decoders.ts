@@ -18,6 +18,7 @@ import {
   verifyReceipt,
 } from "@sealane/ledger/receipt";
 import { decodeSnapshot, encodeSnapshot, parseSnapshotName } from "@sealane/ledger/snapshot";
+import * as witness from "@sealane/ledger/witness";
 import * as wireBasics from "@sealane/wire";
 import { type NodeId, seqno, utf8, view } from "@sealane/wire";
 import * as wireApi from "@sealane/wire/api";
@@ -53,6 +54,7 @@ export function isRefusal(error: unknown): boolean {
     error instanceof crypto.CryptoError ||
     error instanceof supplied.InputError ||
     error instanceof ledger.LedgerError ||
+    error instanceof witness.WitnessError ||
     error instanceof ReceiptError
   );
 }
@@ -274,5 +276,21 @@ export function decoders(world: LoneCore): Target[] {
     ),
     bytes("verifyConsistencyReceipt", [ask("/node/root")], (input) => verifyConsistencyReceipt(input, anchor), 0.2),
     bytes("verifyIdentities", [ask("/node/identities")], (input) => verifyIdentities(input, anchor), 0.2),
+    ...witnessDecoders(),
   ];
+}
+
+function witnessDecoders(): Target[] {
+  const log = witness.createSigner("log", "example.com/log", some(32));
+  const signer = witness.createSigner("witness", "auditor.example", new Uint8Array(32).fill(7));
+  const [logKey, witnessKey] = [witness.formatKey(log.key), witness.formatKey(signer.key)];
+  const policy = `log ${logKey}\nwitness a ${witnessKey} https://auditor.example\ngroup g 1 a # one\nquorum g\n`;
+  const asked = witness.formatCosignRequest(0, [], witness.signCheckpoint(log, { size: 3, root: some(32) }));
+  const state = { signer, logs: [log.key], notes: new Map() };
+  return [
+    text("parseKey", [logKey], (key) => witness.parseKey("log", key)),
+    text("parseSigner", [witness.formatSigner(log)], (key) => witness.parseSigner("log", key)),
+    text("parsePolicy", [policy], witness.parsePolicy),
+    text("decideCosigning", [asked], (body) => witness.decideCosigning(state, body, 1)),
+  ].map((target) => ({ ...target, share: 0.2 }));
 }
