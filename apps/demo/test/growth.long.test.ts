@@ -72,11 +72,13 @@ test("a node joins and leaves by ballot, and the page knows how it joined", { ti
   const published = board.view().nodes[0]?.publishedAddress;
   await expect(fetch(`http://${published}/${"x".repeat(100)}`)).rejects.toThrow();
 
+  // The page knows what the nodes have last reported, which may be older than their answers.
+  const health = () => expect.poll(() => board.view().health.text, { timeout: WAIT_MS });
   await board.add();
-  expect(board.view().health.text).toBe("Writes commit: 3 of 3 nodes up");
+  await health().toBe("Writes commit: 3 of 3 nodes up");
   await board.act(1, "remove");
   expect(cluster.indices).toEqual([0, 2]);
-  expect(board.view().health.text).toBe("Writes commit: 2 of 2 nodes up");
+  await health().toBe("Writes commit: 2 of 2 nodes up");
   await cluster.client(2).put("ship", "Vega");
   await cluster.close();
 
