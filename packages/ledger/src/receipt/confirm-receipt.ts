@@ -23,7 +23,7 @@ export interface ConfirmReceiptOptions extends VerifyReceiptOptions {
 export interface ConfirmedReceipt extends Omit<ReceiptStatement, "signed"> {
   /**
    * - `current`: the given service signed the receipt, or endorsed the node that did.
-   * - `confirmed`: the given service signed a ledger that contains it, whoever signed the receipt.
+   * - `confirmed`: the given service signed a ledger that contains it. Its own signer is ignored.
    * - `former`: only a former key vouches for it. **A thief of that key could have made it.**
    */
   readonly standing: "current" | "confirmed" | "former";

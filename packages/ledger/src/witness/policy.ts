@@ -4,7 +4,7 @@ import type { Cosignature } from "./checkpoint.js";
 import { WitnessError } from "./errors.js";
 import { type KeyRole, type NoteKey, parseKey } from "./keys.js";
 
-/** Of logs, witnesses and groups together. */
+/** A policy has at most this many logs, witnesses and groups in all. */
 const ITEMS_MAX = 256;
 
 export interface PolicyWitness {

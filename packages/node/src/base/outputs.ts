@@ -4,7 +4,7 @@ import type { EventOutput, Happening } from "./events.js";
 /** The queue, as a part sees it. `Output` is what that part may ask of the host. */
 export interface Outputs<Output = never> {
   push(output: Output): void;
-  /** Tells the node's observer. Undefined when there is none, so that no event is made. */
+  /** Tells the node's observer. Without an observer it is undefined, and no event is made. */
   readonly observe: ((happening: Happening) => void) | undefined;
   /** Runs `work` at the end of the current input. So no part is entered while it is at work. */
   later(work: (nowMs: number) => void): void;

@@ -341,7 +341,7 @@ async function sendFile(response: ServerResponse, answer: FileAnswer) {
   }
 }
 
-/** Of TLS 1.2, only the ciphers with forward secrecy and authenticated encryption are allowed. */
+/** With TLS 1.2, a cipher must have forward secrecy and authenticated encryption. */
 function secureContext({ certificate, privateKey }: TlsIdentity, tlsMin: Listening["tlsMin"]): SecureContextOptions {
   const identity = { key: privateKey, cert: certificate };
   return tlsMin === "1.2"
