@@ -26,10 +26,13 @@ export { NOTE_BYTES_MAX } from "./witness/note.js";
 export { type PolicyWitness, parsePolicy, quorumTime, type WitnessPolicy } from "./witness/policy.js";
 export {
   buildWitnessProof,
+  type QuorumOptions,
   type VerifyWitnessProofOptions,
   verifyWitnessProof,
   WITNESS_PROOF_BYTES_MAX,
+  type WitnessedCheckpoint,
   type WitnessedFacts,
 } from "./witness/proof.js";
 export { decideCosigning, formatCosignRequest, type WitnessDecision, type WitnessState } from "./witness/protocol.js";
 export { type LogPlace, type LogSource, TileReader } from "./witness/tiles.js";
+export { type LedgerRoot, verifyWitnessedRoot } from "./witness/witnessed-root.js";

@@ -23,16 +23,21 @@ export const WITNESS_PROOF_BYTES_MAX = 2 * RECEIPT_BYTES_MAX + NOTE_BYTES_MAX;
 /** A cosignature from further in the future would stay recent for too long. */
 const CLOCK_AHEAD_S_MAX = 300;
 
-export interface VerifyWitnessProofOptions extends VerifyReceiptOptions {
+export interface QuorumOptions {
   readonly policy: WitnessPolicy;
   /** Demands that a whole quorum has signed in the `ageMax` seconds before `now` (Unix time). */
   readonly recent?: { readonly now: number; readonly ageMax: number };
 }
 
-/** Times are in seconds since 1970, by the clocks of the witnesses. */
-export interface WitnessedFacts {
+export interface VerifyWitnessProofOptions extends VerifyReceiptOptions, QuorumOptions {}
+
+export interface WitnessedFacts extends WitnessedCheckpoint {
   readonly transactionId: TxId;
   readonly receipt: ReceiptFacts;
+}
+
+/** Times are in seconds since 1970, by the clocks of the witnesses. */
+export interface WitnessedCheckpoint {
   readonly checkpoint: LogCheckpoint;
   /** The witnesses of the policy that have signed, under their names in the policy. */
   readonly cosignatures: readonly { readonly witness: string; readonly time: number }[];
@@ -52,9 +57,7 @@ export async function buildWitnessProof(
 ): Promise<string> {
   const facts = await verifyReceipt(receipt, options);
   const txId = transactionOf(facts);
-  const file = await log.read("checkpoint");
-  if (file === undefined) throw new WitnessError("not-published", 'the place has no file "checkpoint"');
-  const note = fromUtf8(file);
+  const note = await readNote(log);
   const checkpoint = parseCheckpoint(note);
   if (txId.seqno >= checkpoint.size) {
     const what = `the checkpoint ends with entry ${checkpoint.size - 1}, before transaction ${formatTxId(txId)}`;
@@ -114,11 +117,16 @@ export function parseProof(proof: string): Proof {
 export function verifyEntry(
   { index, path, note }: Proof,
   entry: Uint8Array,
-  { policy, recent }: Pick<VerifyWitnessProofOptions, "policy" | "recent">,
-): Omit<WitnessedFacts, "transactionId" | "receipt"> {
-  const checkpoint = parseCheckpoint(note);
-  if (!isIncluded(checkpoint, index, hashEntry(entry), path))
+  options: QuorumOptions,
+): WitnessedCheckpoint {
+  if (!isIncluded(parseCheckpoint(note), index, hashEntry(entry), path))
     throw new WitnessError("not-included", "the checkpoint does not contain the transaction");
+  return verifyQuorum(note, options);
+}
+
+/** Checks that a log of the policy and a quorum of its witnesses have signed a checkpoint. */
+export function verifyQuorum(note: string, { policy, recent }: QuorumOptions): WitnessedCheckpoint {
+  const checkpoint = parseCheckpoint(note);
   openCheckpoint(note, policy.logs);
   const signed = policy.witnesses.flatMap(({ name, key }) =>
     verifyCosignatures(note, [key]).map((cosignature) => ({ ...cosignature, witness: name })),
@@ -138,6 +146,13 @@ export function verifyEntry(
   }
   const cosignatures = signed.map((each) => ({ witness: each.witness, time: each.time }));
   return { checkpoint, cosignatures, quorumTime: time || undefined };
+}
+
+/** Reads the newest checkpoint with its signatures, and checks nothing. */
+export async function readNote(log: LogSource): Promise<string> {
+  const file = await log.read("checkpoint");
+  if (file === undefined) throw new WitnessError("not-published", 'the place has no file "checkpoint"');
+  return fromUtf8(file);
 }
 
 function transactionOf({ transactionId }: ReceiptFacts): TxId {
