@@ -13,7 +13,7 @@ export {
 export { type Index, type IndexedMap, type MapHandle, map } from "./map-handle.js";
 export { integer, tuple } from "./ordered-codecs.js";
 export type { Bound, KeyPrefix, Range } from "./range.js";
-export { Reader, type StateName, TypedReader } from "./reader.js";
+export { Reader, type StateName, type StateReader, TypedReader } from "./reader.js";
 export {
   type CommittedEntries,
   type CommittedEntry,

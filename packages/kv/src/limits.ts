@@ -13,15 +13,15 @@ export const KEY_BYTES_MAX = 1024;
 export const VALUE_BYTES_MAX = 16 * 1024 * 1024;
 
 /**
- * Length of the changes of one transaction in the ledger. An entry there has at most 32 MiB, and a
- * head before the changes. It must fit into a frame of 64 MiB.
+ * Length of the changes of one transaction in the ledger. An entry there also has a head and a
+ * stamp. It must fit into a frame of 64 MiB.
  */
 export const TRANSACTION_BYTES_MAX = 32 * 1024 * 1024 - 1024;
 
-/** Changes of one transaction. An entry of the ledger takes no more. */
+/** Changes of one transaction. The limits of the ledger follow from this. */
 export const TRANSACTION_CHANGES_MAX = 262_144;
 
-/** Maps that one transaction changes. An entry of the ledger takes no more. */
+/** Maps that one transaction changes. The limits of the ledger follow from this. */
 export const TRANSACTION_MAPS_MAX = 1_024;
 
 /** Keys in one map. A snapshot cannot hold more. Only transactions of this node are checked. */

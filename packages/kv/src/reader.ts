@@ -150,8 +150,14 @@ export interface MapVersion {
   readonly changedAt: number;
 }
 
+/** Reads the latest or the committed state of a store. */
+export interface StateReader extends Reader {
+  /** The seqno of the last change of a map, which may be a removal. It is 0 for an empty map. */
+  changedAt(map: string): number;
+}
+
 /** Reads one state of a store. Each call sees the state at that moment. */
-export class StoreReader extends Reader {
+export class StoreReader extends Reader implements StateReader {
   override readonly indexes: Indexes;
   readonly #tree: Tree;
   readonly #maps: ReadonlyMap<string, MapVersion>;
@@ -182,6 +188,10 @@ export class StoreReader extends Reader {
 
   override size(map: string): number {
     return this.#maps.get(map)?.size ?? 0;
+  }
+
+  changedAt(map: string): number {
+    return this.#maps.get(map)?.changedAt ?? 0;
   }
 
   override maps(): string[] {

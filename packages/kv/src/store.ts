@@ -13,7 +13,7 @@ import { KvError } from "./errors.js";
 import { Indexes, isIndex } from "./indexes.js";
 import type { IndexedMap } from "./map-handle.js";
 import { EMPTY, type PageChanges, Pages } from "./pages.js";
-import { type MapVersion, type Reader, type StateName, StoreReader } from "./reader.js";
+import { type MapVersion, type StateName, type StateReader, StoreReader } from "./reader.js";
 import { Transaction } from "./transaction.js";
 import { type Place, Tree } from "./tree.js";
 
@@ -100,7 +100,7 @@ export class Store {
   }
 
   /** Reads the latest or the committed state. The reader always sees the current one. */
-  read(state: StateName): Reader {
+  read(state: StateName): StateReader {
     return this.#readers[state];
   }
 

@@ -4,6 +4,7 @@
  */
 export type { LedgerStorage, StorageStats, StoredEntry } from "./chunks/ledger-storage.js";
 export type { ServiceSigner } from "./cose/sign-cose.js";
+export { addStamp, firstStamp, lastChangeOf, lastTime, type StampedState, trailHead } from "./entry/add-stamp.js";
 export { type EntryInput, encodeEntry } from "./entry/encode-entry.js";
 export { entriesDigest, parseEntryHeader, splitEntries } from "./entry/entry-header.js";
 export { isSignatureEntry } from "./entry/is-signature-entry.js";
@@ -15,6 +16,7 @@ export {
   SERVICE_INFO_TABLE,
 } from "./entry/service-tables.js";
 export { SINGLE_KEY } from "./entry/signature-record.js";
+export { CALLER_TABLE, isProvable, STAMP_TABLE, timeOf, trailBefore } from "./entry/stamp.js";
 export {
   CHUNK_BYTES_DEFAULT,
   ENTRY_BYTES_MAX,
@@ -25,6 +27,10 @@ export {
   TAG_OFFSET,
 } from "./limits.js";
 export { Ledger, type LedgerEntry, type LedgerOptions, type SignatureEntry } from "./log/ledger.js";
+export type { Moment } from "./proof/document.js";
+export { type ExportQuestion, makeExportPage } from "./proof/make-export.js";
+export { type KeyQuestion, makeKeyProof } from "./proof/make-proof.js";
+export type { Making, Prover, WantedEntry } from "./proof/page-maker.js";
 export type { FormerIdentity } from "./receipt/identities.js";
 export { makeConsistencyReceipt, signIdentities } from "./receipt/vouch.js";
 export { MerkleTree } from "./tree/merkle-tree.js";

@@ -18,15 +18,19 @@ export const DIGEST_BYTES = 32;
 export const PUBLIC_BYTES_MIN = 1 + 8 + 8;
 export const ENTRY_BYTES_MIN = PUBLIC_OFFSET + PUBLIC_BYTES_MIN;
 
-/** The longest entry. A frame between nodes may have 64 MiB, so an entry always fits into one. */
-export const ENTRY_BYTES_MAX = 32 * MIB;
-/** The most maps in one domain of an entry. Real CCF ledgers have up to 11. */
-export const MAPS_MAX = 1_024;
+/**
+ * The longest entry. A transaction has at most 32 MiB, and its stamp adds up to 4 MiB. A frame
+ * between nodes may have 64 MiB, so an entry always fits into one.
+ */
+export const ENTRY_BYTES_MAX = 37 * MIB;
+/** The most maps in one domain of an entry: 1,024 of a transaction, and two of its stamp. */
+export const MAPS_MAX = 1_026;
 /**
  * The most writes and removes in one domain of an entry. It bounds the number of objects that an
- * entry full of tiny keys can create.
+ * entry full of tiny keys can create. A transaction has at most 262,144. Its stamp adds two, and
+ * one for each bucket and each map.
  */
-export const CHANGES_MAX = 262_144;
+export const CHANGES_MAX = 262_144 + 2 + 65_536 + 1_024;
 /** The longest name of a map, in bytes of UTF-8. */
 export const NAME_BYTES_MAX = 1_024;
 

@@ -26,9 +26,9 @@ const entries: readonly (readonly [string, Uint8Array])[] = [
 
 type Verdict = Omit<FollowedEntry, "bytes"> | string;
 
-function verdict(read: typeof checkEntry, given: typeof secrets | undefined, bytes: Uint8Array): Verdict {
+function verdict(read: () => FollowedEntry): Verdict {
   try {
-    const { seqno, view, flags, publicMaps, leaf, isSignature, signature } = read(suite, given, bytes);
+    const { seqno, view, flags, publicMaps, leaf, isSignature, signature } = read();
     return { seqno, view, flags, publicMaps, leaf, isSignature, signature };
   } catch (error) {
     if (error instanceof LedgerError) return `${error.code}: ${error.message}`;
@@ -37,12 +37,8 @@ function verdict(read: typeof checkEntry, given: typeof secrets | undefined, byt
 }
 
 function expectSame(bytes: Uint8Array): Verdict {
-  let last: Verdict = "";
-  for (const given of [undefined, secrets]) {
-    last = verdict(checkEntry, given, bytes);
-    expect(last).toEqual(verdict(decodeEntry, given, bytes));
-  }
-  return last;
+  expect(verdict(() => checkEntry(suite, bytes))).toEqual(verdict(() => decodeEntry(suite, undefined, bytes)));
+  return verdict(() => decodeEntry(suite, secrets, bytes));
 }
 
 describe.each(entries)("%s", (_, bytes) => {

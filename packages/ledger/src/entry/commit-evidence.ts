@@ -47,17 +47,20 @@ export class EvidenceMaker {
     this.#evidence.set(PREFIX);
   }
 
-  /** Returns `ce:<view>.<seqno>:<64 hex digits>`. */
-  text(txId: TxId): string {
-    return fromUtf8(this.#make(txId));
+  /**
+   * Returns `ce:<view>.<seqno>:<64 hex digits>`.
+   * @param commitment - The digits, if the entry has a stamp.
+   */
+  text(txId: TxId, commitment?: Uint8Array): string {
+    return fromUtf8(this.#make(txId, commitment));
   }
 
   /** Returns the SHA-256 of the text, 32 bytes. */
-  digest(txId: TxId): Uint8Array {
-    return this.#suite.sha256(this.#make(txId));
+  digest(txId: TxId, commitment?: Uint8Array): Uint8Array {
+    return this.#suite.sha256(this.#make(txId, commitment));
   }
 
-  #make(txId: TxId): Uint8Array {
+  #make(txId: TxId, commitment: Uint8Array | undefined): Uint8Array {
     const evidence = this.#evidence;
     const id = formatTxId(txId);
     for (let index = 0; index < id.length; index++) {
@@ -65,8 +68,7 @@ export class EvidenceMaker {
       this.#inner[BLOCK_BYTES + index] = charCode;
       evidence[PREFIX.length + index] = charCode;
     }
-    this.#outer.set(this.#suite.sha256(this.#inner.subarray(0, BLOCK_BYTES + id.length)), BLOCK_BYTES);
-    const nonce = this.#suite.sha256(this.#outer);
+    const nonce = commitment ?? this.#hmac(id.length);
     let end = PREFIX.length + id.length;
     evidence[end++] = COLON;
     for (let index = 0; index < DIGEST_BYTES; index++) {
@@ -75,5 +77,10 @@ export class EvidenceMaker {
       evidence[end++] = HEX_DIGITS[byte & 15] ?? 0;
     }
     return evidence.subarray(0, end);
+  }
+
+  #hmac(idBytes: number): Uint8Array {
+    this.#outer.set(this.#suite.sha256(this.#inner.subarray(0, BLOCK_BYTES + idBytes)), BLOCK_BYTES);
+    return this.#suite.sha256(this.#outer);
   }
 }

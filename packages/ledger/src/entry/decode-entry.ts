@@ -3,8 +3,9 @@
  * or refuses the entry. It reads the types 0, 2, 3 and 4. Type 1 is a snapshot and never part of
  * the log.
  *
- * With the ledger secrets it also decrypts the private domain and checks the commit evidence. A
- * valid tag proves that the writer had the ledger secret.
+ * With the ledger secrets it also decrypts the private domain. A valid tag proves that the writer
+ * had the ledger secret. The commit evidence of an entry with a stamp costs hashes for each change,
+ * so only the verifier checks that.
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { equalBytes, type Seqno, type View, WireError, type WriteSet } from "@sealane/wire";
@@ -17,13 +18,14 @@ import {
   TAG_BYTES,
   TAG_OFFSET,
 } from "../limits.js";
-import { checkMaps, decodeMaps } from "./decode-maps.js";
+import { decodeMaps } from "./decode-maps.js";
 import { type EntryFrame, type EntryType, readFrame } from "./entry-frame.js";
 import { leafHash } from "./leaf-hash.js";
 import type { LedgerSecrets } from "./ledger-secrets.js";
 import { mergeDomains } from "./order.js";
 import { readSignature, type SignatureRecord } from "./signature-record.js";
 import { Span } from "./span.js";
+import { timeOf } from "./stamp.js";
 
 /** One entry that is valid by itself. `Ledger` checks whether it fits the entries before it. */
 export interface DecodedEntry {
@@ -78,13 +80,13 @@ export type FollowedEntry = Pick<
 >;
 
 /**
- * Checks an entry as strictly as `decodeEntry` does, but does not return private maps. For an entry
- * without public maps it creates almost no objects, so the verifier runs faster.
+ * Checks an entry as strictly as `decodeEntry` does without secrets. For an entry without public
+ * maps it creates almost no objects, so the verifier runs faster.
  */
-export function checkEntry(suite: CryptoSuite, secrets: LedgerSecrets | undefined, bytes: Uint8Array): FollowedEntry {
+export function checkEntry(suite: CryptoSuite, bytes: Uint8Array): FollowedEntry {
   return strictly(() => {
     const frame = readFrame(bytes);
-    return frame.maps.remaining > 0 ? decode(suite, secrets, frame, bytes) : check(suite, secrets, frame, bytes);
+    return frame.maps.remaining > 0 ? decode(suite, undefined, frame, bytes) : check(suite, frame, bytes);
   });
 }
 
@@ -109,7 +111,7 @@ function decode(
   if (publicMaps.length === 0 && privateBytes === 0) throw new LedgerError("bad-map", "the entry has no changes");
   const privateDomain = secrets === undefined ? undefined : open(suite, secrets, frame, bytes);
   const privateMaps = privateDomain === undefined ? undefined : decodeMaps(new Span(privateDomain), "private");
-  if (secrets !== undefined) checkEvidence(suite, secrets, frame);
+  if (secrets !== undefined && timeOf(privateMaps ?? NO_MAPS) === undefined) checkEvidence(suite, secrets, frame);
   const signature = readSignature(publicMaps, privateBytes);
   if (signature === undefined) checkEndsNoChunk(flags);
   else if ((signature.flags ?? flags) !== flags)
@@ -137,18 +139,9 @@ function decode(
 }
 
 /** Checks an entry without public maps. It cannot be a signature. */
-function check(
-  suite: CryptoSuite,
-  secrets: LedgerSecrets | undefined,
-  frame: EntryFrame,
-  bytes: Uint8Array,
-): FollowedEntry {
+function check(suite: CryptoSuite, frame: EntryFrame, bytes: Uint8Array): FollowedEntry {
   const { seqno, view, flags, claimsDigest, commitEvidenceDigest } = frame;
   if (bytes.length === frame.publicEnd) throw new LedgerError("bad-map", "the entry has no changes");
-  if (secrets !== undefined) {
-    checkMaps(new Span(open(suite, secrets, frame, bytes)), "private");
-    checkEvidence(suite, secrets, frame);
-  }
   checkEndsNoChunk(flags);
   const leaf = leafHash(suite, suite.sha256(bytes), commitEvidenceDigest, claimsDigest);
   return { seqno, view, flags, publicMaps: NO_MAPS, leaf, isSignature: false, signature: undefined, bytes };

@@ -1,18 +1,16 @@
 /**
  * Reads the maps of one domain (docs/spec/ledger.md §3.2). It accepts only bytes that `encodeEntry`
- * could have written. `decodeMaps` and `checkMaps` share one function, so they refuse the same
- * input.
+ * could have written.
  */
 import { fromUtf8, type MapWrites, PUBLIC_PREFIX, utf8, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import { CHANGES_MAX, MAPS_MAX, NAME_BYTES_MAX } from "../limits.js";
-import { compareRanges } from "./order.js";
+import { compareRanges, findCommonKey } from "./order.js";
 import type { Span } from "./span.js";
 
 /** A write has at least two lengths, a remove has one. */
 const WRITE_BYTES_MIN = 16;
 const REMOVE_BYTES_MIN = 8;
-const LENGTH_BYTES = 8;
 const PUBLIC_PREFIX_BYTES = utf8(PUBLIC_PREFIX);
 
 type Domain = "public" | "private";
@@ -28,30 +26,18 @@ type Write = [key: Uint8Array, value: Uint8Array];
  * @throws {WireError} for fields that are cut short or out of range.
  */
 export function decodeMaps(span: Span, domain: Domain): WriteSet {
-  const maps: MapWrites[] = [];
-  walkMaps(span, domain, maps);
-  return maps;
-}
-
-/** Checks the maps as `decodeMaps` does, without creating objects. @returns the number of maps. */
-export function checkMaps(span: Span, domain: Domain): number {
-  return walkMaps(span, domain, undefined);
-}
-
-/** @param sink - Receives the maps, if the caller wants them. */
-function walkMaps(span: Span, domain: Domain, sink: MapWrites[] | undefined): number {
   const { bytes } = span;
-  let maps = 0;
+  const maps: MapWrites[] = [];
   let changes = 0;
   let previous = 0;
   let previousEnd = 0;
-  for (; span.remaining > 0; maps++) {
+  while (span.remaining > 0) {
     const name = span.skipBlob("map name", NAME_BYTES_MAX);
     const nameEnd = span.offset;
-    const text = sink === undefined ? checkText(bytes, name, nameEnd) : fromUtf8(bytes.subarray(name, nameEnd));
+    const text = fromUtf8(bytes.subarray(name, nameEnd));
     if (isPublic(bytes, name, nameEnd) !== (domain === "public"))
       throw refusal(bytes, name, nameEnd, `must not be in the ${domain} domain`);
-    if (maps > 0 && compareRanges(bytes, previous, previousEnd, name, nameEnd) >= 0)
+    if (maps.length > 0 && compareRanges(bytes, previous, previousEnd, name, nameEnd) >= 0)
       throw refusal(bytes, name, nameEnd, "is out of order or repeated");
     previous = name;
     previousEnd = nameEnd;
@@ -59,30 +45,27 @@ function walkMaps(span: Span, domain: Domain, sink: MapWrites[] | undefined): nu
       throw refusal(bytes, name, nameEnd, "has read records");
 
     const writeCount = takeCount(span, WRITE_BYTES_MIN, "write count");
-    const firstWrite = span.offset;
-    const writes: Write[] | undefined = sink === undefined ? undefined : [];
+    const writes: Write[] = [];
     if (!walkWrites(span, writeCount, writes))
       throw refusal(bytes, name, nameEnd, "has keys that are out of order or repeated");
     const removeCount = takeCount(span, REMOVE_BYTES_MIN, "remove count");
-    const firstRemove = span.offset;
-    const removes: Uint8Array[] | undefined = sink === undefined ? undefined : [];
+    const removes: Uint8Array[] = [];
     if (!walkRemoves(span, removeCount, removes))
       throw refusal(bytes, name, nameEnd, "has keys that are out of order or repeated");
 
     changes += writeCount + removeCount;
-    if (changes > CHANGES_MAX || maps >= MAPS_MAX)
+    if (changes > CHANGES_MAX || maps.length >= MAPS_MAX)
       throw new LedgerError("too-large", "the entry has too many maps or changes");
     if (writeCount + removeCount === 0) throw refusal(bytes, name, nameEnd, "has no changes");
-    if (removeCount > 0 && hasCommonKey(span, firstWrite, writeCount, firstRemove, removeCount))
+    if (findCommonKey(writes, removes) !== undefined)
       throw refusal(bytes, name, nameEnd, "writes and removes the same key");
-    if (text !== undefined && writes !== undefined && removes !== undefined)
-      sink?.push({ name: text, writes, removes });
+    maps.push({ name: text, writes, removes });
   }
   return maps;
 }
 
 /** @returns false when the keys do not ascend. */
-function walkWrites(span: Span, count: number, writes: Write[] | undefined): boolean {
+function walkWrites(span: Span, count: number, writes: Write[]): boolean {
   const { bytes } = span;
   let previous = 0;
   let previousEnd = 0;
@@ -93,13 +76,13 @@ function walkWrites(span: Span, count: number, writes: Write[] | undefined): boo
     previous = key;
     previousEnd = keyEnd;
     const value = span.skipBlob("value");
-    writes?.push([bytes.subarray(key, keyEnd), bytes.subarray(value, span.offset)]);
+    writes.push([bytes.subarray(key, keyEnd), bytes.subarray(value, span.offset)]);
   }
   return true;
 }
 
 /** @returns false when the keys do not ascend. */
-function walkRemoves(span: Span, count: number, removes: Uint8Array[] | undefined): boolean {
+function walkRemoves(span: Span, count: number, removes: Uint8Array[]): boolean {
   const { bytes } = span;
   let previous = 0;
   let previousEnd = 0;
@@ -109,7 +92,7 @@ function walkRemoves(span: Span, count: number, removes: Uint8Array[] | undefine
     if (index > 0 && compareRanges(bytes, previous, previousEnd, key, keyEnd) >= 0) return false;
     previous = key;
     previousEnd = keyEnd;
-    removes?.push(bytes.subarray(key, keyEnd));
+    removes.push(bytes.subarray(key, keyEnd));
   }
   return true;
 }
@@ -126,47 +109,11 @@ function takeCount(span: Span, bytesMin: number, field: string): number {
   return count;
 }
 
-/**
- * Whether a key is both written and removed. Both lists ascend, so one pass is enough. The fields
- * were checked before.
- * @param write - The offset of the first write.
- * @param remove - The offset of the first remove.
- */
-function hasCommonKey(span: Span, write: number, writeCount: number, remove: number, removeCount: number): boolean {
-  let [writesLeft, removesLeft] = [writeCount, removeCount];
-  let [writeAt, removeAt] = [write, remove];
-  while (writesLeft > 0 && removesLeft > 0) {
-    const writeKey = writeAt + LENGTH_BYTES;
-    const writeKeyEnd = writeKey + span.u64At(writeAt, "key");
-    const removeKey = removeAt + LENGTH_BYTES;
-    const removeKeyEnd = removeKey + span.u64At(removeAt, "removed key");
-    const order = compareRanges(span.bytes, writeKey, writeKeyEnd, removeKey, removeKeyEnd);
-    if (order === 0) return true;
-    if (order < 0) {
-      writeAt = writeKeyEnd + LENGTH_BYTES + span.u64At(writeKeyEnd, "value");
-      writesLeft--;
-    } else {
-      removeAt = removeKeyEnd;
-      removesLeft--;
-    }
-  }
-  return false;
-}
-
 function isPublic(bytes: Uint8Array, start: number, end: number): boolean {
   if (end - start < PUBLIC_PREFIX_BYTES.length) return false;
   for (let index = 0; index < PUBLIC_PREFIX_BYTES.length; index++)
     if (bytes[start + index] !== PUBLIC_PREFIX_BYTES[index]) return false;
   return true;
-}
-
-/** @throws {WireError} `utf8` for invalid UTF-8. */
-function checkText(bytes: Uint8Array, start: number, end: number): undefined {
-  for (let index = start; index < end; index++) {
-    if ((bytes[index] ?? 0) <= 0x7f) continue; // ASCII is always valid
-    fromUtf8(bytes.subarray(start, end));
-    return;
-  }
 }
 
 function refusal(bytes: Uint8Array, name: number, nameEnd: number, what: string): LedgerError {

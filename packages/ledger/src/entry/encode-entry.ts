@@ -29,7 +29,7 @@ import {
 } from "../limits.js";
 import { FieldWriter } from "./field-writer.js";
 import { leafHash } from "./leaf-hash.js";
-import type { LedgerSecrets } from "./ledger-secrets.js";
+import { commitmentOf, type LedgerSecrets } from "./ledger-secrets.js";
 import { compareBytes, findCommonKey, isPublicMap } from "./order.js";
 
 const VERSION = 1;
@@ -139,8 +139,8 @@ export function writeEntry(
   const { input, publicBytes, names } = plan;
   if (target.length !== plan.bytes) throw new RangeError(`the entry needs ${plan.bytes} bytes, got ${target.length}`);
   const { view, seqno, writeSet, claimsDigest = NO_CLAIMS } = input;
-  const { aead, evidence } = secrets.keysFor(suite, seqno);
-  const evidenceDigest = evidence.digest(input);
+  const { aead, evidence, committer } = secrets.keysFor(suite, seqno);
+  const evidenceDigest = evidence.digest(input, commitmentOf(committer, input));
 
   const put = new FieldWriter(target);
   put.u8(VERSION);

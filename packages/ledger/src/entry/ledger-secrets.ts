@@ -3,9 +3,11 @@
  * (docs/spec/ledger.md §4 and §5).
  */
 import type { AeadKey, CryptoSuite } from "@sealane/crypto";
-import { type Seqno, seqno, type TxId } from "@sealane/wire";
+import { type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import { EvidenceMaker } from "./commit-evidence.js";
+import { Committer } from "./committer.js";
+import { keptCommitment, readStamp, type Written } from "./stamp.js";
 
 const SECRET_BYTES = 32;
 
@@ -20,6 +22,7 @@ export interface LedgerSecret {
 interface SecretKeys {
   readonly aead: AeadKey;
   readonly evidence: EvidenceMaker;
+  readonly committer: Committer;
 }
 
 interface Held {
@@ -72,7 +75,11 @@ export class LedgerSecrets {
     const found = this.#find(seqno);
     if (found.derived?.suite !== suite) {
       const { key } = found.secret;
-      const keys = { aead: suite.aead(key), evidence: new EvidenceMaker(suite, key) };
+      const keys = {
+        aead: suite.aead(key),
+        evidence: new EvidenceMaker(suite, key),
+        committer: new Committer(suite, key),
+      };
       found.derived = { suite, keys };
     }
     return found.derived.keys;
@@ -134,9 +141,24 @@ export class LedgerSecrets {
 /**
  * Makes the commit evidence of a transaction (docs/spec/ledger.md §5). Nobody can make this text
  * without the ledger secret. The service reveals the text once the transaction is committed.
+ * @param entry - The decoded entry. Its id is enough only if the entry has no stamp.
  * @returns `ce:<view>.<seqno>:<64 hex digits>`.
  * @throws {LedgerError} `no-secret`.
  */
-export function commitEvidence(suite: CryptoSuite, secrets: LedgerSecrets, txId: TxId): string {
-  return secrets.keysFor(suite, txId.seqno).evidence.text(txId);
+export function commitEvidence(
+  suite: CryptoSuite,
+  secrets: LedgerSecrets,
+  entry: TxId & { readonly writeSet?: WriteSet },
+): string {
+  const { view, seqno, writeSet = [] } = entry;
+  const { evidence, committer } = secrets.keysFor(suite, seqno);
+  return evidence.text(entry, commitmentOf(committer, { view, seqno, writeSet }));
+}
+
+/** @returns undefined if the entry has no stamp. */
+export function commitmentOf(committer: Committer, entry: Written): Uint8Array | undefined {
+  const kept = keptCommitment(entry.writeSet);
+  if (kept !== undefined) return kept;
+  const stamped = readStamp(entry);
+  return stamped && committer.commit(entry, stamped);
 }

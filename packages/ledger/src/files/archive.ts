@@ -102,7 +102,7 @@ async function oldestSnapshot(
   const { name, seqno } = oldest;
   // The snapshot of another service verifies too. The leaf of its last entry shows whose it is.
   for await (const entry of entriesFrom(ledgerDirectory(directory, disk), seqno)) {
-    audit.observe(checkEntry(suite, undefined, entry.bytes));
+    audit.observe(checkEntry(suite, entry.bytes));
     break;
   }
   await (serviceCertificate === undefined ? audit.checkBase(oldest) : audit.check(oldest, [serviceCertificate]));

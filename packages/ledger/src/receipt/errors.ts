@@ -15,6 +15,7 @@ import type { ReceiptStep } from "./facts.js";
  * - `not-endorsed`: the given service did not endorse the node's certificate.
  * - `other-service`: another service signed the COSE receipt.
  * - `out-of-order`: the COSE signature is older than the transaction.
+ * - `false-proof`: the parts of a proof or an export do not fit together, or one is missing.
  */
 export type ReceiptErrorCode =
   | "too-large"
@@ -27,7 +28,8 @@ export type ReceiptErrorCode =
   | "bad-signature"
   | "not-endorsed"
   | "other-service"
-  | "out-of-order";
+  | "out-of-order"
+  | "false-proof";
 
 /** The receipt proves nothing. Fetch it again if it may have been damaged in transit. */
 export class ReceiptError extends Error {

@@ -68,6 +68,15 @@ export class MerkleTree {
     return this.#row(0).view(index).slice();
   }
 
+  /**
+   * Returns a copy of the node over `leaves` leaves from `from` on; undefined if it is not stored.
+   * @param leaves - A power of two that divides `from`.
+   */
+  subtree(from: number, leaves: number): Uint8Array | undefined {
+    const [row, index] = [this.#rows[Math.log2(leaves)], from / leaves];
+    return row !== undefined && index >= row.base && index < row.end ? row.view(index).slice() : undefined;
+  }
+
   /** Appends a leaf. @param leaf - 32 bytes, copied. */
   append(leaf: Uint8Array): void {
     if (leaf.length !== DIGEST_BYTES) throw new RangeError(`a leaf has ${DIGEST_BYTES} bytes, not ${leaf.length}`);

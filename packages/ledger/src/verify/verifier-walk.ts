@@ -10,7 +10,7 @@ import { type ChunkFile, entriesFrom } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import type { SnapshotObserver } from "../deprecated/walk-hooks.js";
 import type { SignatureChecker } from "../entry/check-signature.js";
-import { checkEntry, decodeEntry, type FollowedEntry } from "../entry/decode-entry.js";
+import { checkEntry, type DecodedEntry, decodeEntry, type FollowedEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { readTable } from "../entry/service-tables.js";
 import { LedgerError } from "../errors.js";
@@ -20,6 +20,7 @@ import { baseTree } from "../snapshot/snapshot-base.js";
 import { ViewStarts } from "../snapshot/view-starts.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
 import { type SnapshotAudit, serviceCertificateIn } from "./snapshot-audit.js";
+import { StampAudit } from "./stamp-audit.js";
 import { TrustTables } from "./trust-tables.js";
 import type { Checkpoint, LedgerRefused, LedgerVerified, VerifiedEntry, VerifyOptions } from "./verification.js";
 
@@ -39,6 +40,7 @@ export class VerifierWalk {
   readonly #suite: CryptoSuite;
   readonly #secrets: LedgerSecrets | undefined;
   readonly #expectedService: string | undefined;
+  readonly #stamps: StampAudit | undefined;
   readonly #audit: SnapshotAudit;
   #tree: MerkleTree;
   readonly #checker: SignatureChecker;
@@ -63,6 +65,7 @@ export class VerifierWalk {
     this.#audit = audit;
     this.#suite = suite;
     this.#secrets = secrets;
+    this.#stamps = secrets && new StampAudit(suite, secrets);
     this.#tree = new MerkleTree(suite);
     this.#checker = checker;
     this.#trust = new TrustTables(suite, this.#checker);
@@ -196,7 +199,7 @@ export class VerifierWalk {
     while (!entries.isAtEnd) {
       const { offset } = entries;
       this.#locate(chunk.file, offset);
-      const entry = decodeEntry(this.#suite, this.#secrets, entries.peek() ?? (await entries.read()));
+      const entry = this.#decode(entries.peek() ?? (await entries.read()));
       entries.checkFlags(entry);
       this.#follow(entry);
       yield { entry, file, offset };
@@ -214,7 +217,7 @@ export class VerifierWalk {
     const entries = await ChunkEntries.open(chunk, next, this.#lastSeqno, true);
     while (!entries.isAtEnd) {
       this.#locate(chunk.file, entries.offset);
-      const entry = checkEntry(this.#suite, this.#secrets, entries.peek() ?? (await entries.read()));
+      const entry = this.#check(entries.peek() ?? (await entries.read()));
       entries.checkFlags(entry);
       this.#follow(entry);
       entries.advance(entry, entry.bytes.length);
@@ -244,6 +247,16 @@ export class VerifierWalk {
       serviceCertificates: this.#trust.serviceCertificates,
       ...(this.#checkpoint === undefined ? {} : { checkpoint: this.#checkpoint }),
     };
+  }
+
+  #check(bytes: Uint8Array): FollowedEntry {
+    return this.#secrets === undefined ? checkEntry(this.#suite, bytes) : this.#decode(bytes);
+  }
+
+  #decode(bytes: Uint8Array): DecodedEntry {
+    const entry = decodeEntry(this.#suite, this.#secrets, bytes);
+    this.#stamps?.check(entry);
+    return entry;
   }
 
   #locate({ name }: LedgerFile, offset: number): void {

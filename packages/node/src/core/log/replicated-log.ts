@@ -139,14 +139,16 @@ export class ReplicatedLog {
    * @param flags - The same as in `Ledger.append`.
    * @throws RequestError `overloaded` unless `acceptsWrites`.
    */
-  append(writeSet: WriteSet, nowMs: number, claimsDigest?: Uint8Array, flags = 0): TxId {
+  append(changes: WriteSet, nowMs: number, claimsDigest?: Uint8Array, flags = 0): TxId {
     if (!this.acceptsWrites) {
       const isTransferring = this.replica.transferringTo !== undefined;
       throw overloaded(
         isTransferring ? "The primary is handing over to another node." : "Too many writes wait for their commit.",
       );
     }
-    const entry = this.state.ledger.append({ view: this.replica.view, writeSet, flags, claimsDigest });
+    const { view } = this.replica;
+    const writeSet = this.state.stamped(view, changes, this.#machine.agreedTime(nowMs));
+    const entry = this.state.ledger.append({ view, writeSet, flags, claimsDigest });
     this.#signing.handleEntry(configurationIn(writeSet) !== undefined, nowMs);
     this.#replicate(entry, writeSet, nowMs);
     return { view: entry.view, seqno: entry.seqno };

@@ -28,13 +28,15 @@ export interface Release {
  * 2. The same, and the service records the migrations of its application. Trusted nodes learn
  *    before they join the configuration, or stay learners as spares.
  * 3. The same, and keys of records, ids of users and roles may be Unicode text. Values may hold
- *    numbers with more digits than a double keeps.
+ *    numbers with more digits than a double keeps. Entries have stamps.
  */
 export const FORMATS_NEWEST = 3;
 /** The first formats in which the ledger records migrations. */
 export const FORMATS_WITH_MIGRATIONS = 2;
 /** The first formats in which every primary sends the log to learners. */
 export const FORMATS_WITH_LEARNERS = 2;
+/** The first formats in which entries have stamps. */
+export const FORMATS_WITH_STAMPS = 3;
 
 /** A release without a name, for cores that no package runs. */
 export const THIS_RELEASE: Release = { name: "this release", formats: FORMATS_NEWEST };

@@ -8,11 +8,12 @@ import { type IndexedMap, Store } from "@sealane/kv";
 import { type BuiltReceipt, type DecodedEntry, LedgerError, type LedgerSecret, receiptOf } from "@sealane/ledger";
 import { Ledger, type LedgerEntry, type ServiceSigner, splitEntries } from "@sealane/ledger/append";
 import type { SnapshotInput } from "@sealane/ledger/snapshot";
-import { formatTxId, type NodeId, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
+import { formatTxId, type NodeId, type Seqno, seqno, type TxId, type View, type WriteSet } from "@sealane/wire";
 import { assertKnown, type Release, THIS_RELEASE } from "./formats.js";
 import { type EncryptionKey, KnownSecrets } from "./known-secrets.js";
 import { SnapshotSpacing } from "./snapshot-spacing.js";
 import type { StartSnapshot } from "./snapshot-state.js";
+import { withStamp } from "./stamps.js";
 import {
   changesNodes,
   configurationIn,
@@ -120,6 +121,15 @@ export class LogState {
       serviceEndorsements: endorsementsSince(this.store.read("committed"), signed.seqno),
       ...(service && { service }),
     });
+  }
+
+  /**
+   * @param now - In ms since 1970.
+   * @returns the write set of the next entry with its stamp, if the service uses stamps.
+   */
+  stamped(view: View, writeSet: WriteSet, now: number): WriteSet {
+    const entry = { view, seqno: seqno(this.ledger.lastSeqno + 1), writeSet };
+    return withStamp(this.#suite, this.secrets.current, this.store.read("latest"), entry, now);
   }
 
   /**

@@ -13,6 +13,8 @@ export class Machine {
   #aheadMs = 0;
   #aheadOfOthersMs: number | undefined = 0;
   #saidWrongClock = false;
+  /** How far the agreed time was ahead of the timers' clock at the last comparison. */
+  #agreedAheadMs: number | undefined;
 
   constructor(outputs: Outputs) {
     this.#outputs = outputs;
@@ -41,6 +43,16 @@ export class Machine {
     return Math.max(0, nowMs + this.#aheadMs);
   }
 
+  /**
+   * The time of day as most nodes have it, in ms since 1970. The ledger's time never runs backwards,
+   * so one stamp from a clock that is ahead would stop it for as long. A clock that somebody has set
+   * counts only after the next comparison.
+   */
+  agreedTime(nowMs: number): number {
+    const isComparing = this.#aheadOfOthersMs === undefined;
+    return Math.max(0, nowMs + ((isComparing ? this.#agreedAheadMs : undefined) ?? this.#correctedAheadMs));
+  }
+
   /** @returns when the timers' clock will show this time of day. */
   timerAt(timeOfDay: number): number {
     return timeOfDay - this.#aheadMs;
@@ -65,9 +77,14 @@ export class Machine {
 
   handleComparison(aheadMs: number | undefined): void {
     this.#aheadOfOthersMs = aheadMs;
+    if (aheadMs !== undefined) this.#agreedAheadMs = this.#correctedAheadMs;
     if (aheadMs === undefined || this.#hasWrongClock === this.#saidWrongClock) return;
     this.#saidWrongClock = this.#hasWrongClock;
     this.#outputs.observe?.({ type: "clock", aheadMs });
+  }
+
+  get #correctedAheadMs(): number {
+    return this.#aheadMs - (this.#hasWrongClock ? (this.#aheadOfOthersMs ?? 0) : 0);
   }
 
   get #hasWrongClock(): boolean {

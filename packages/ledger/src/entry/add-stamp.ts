@@ -1,0 +1,117 @@
+/** Adds the stamp to the write set of a new entry (docs/spec/proofs.md §1). */
+import type { CryptoSuite } from "@sealane/crypto";
+import { concatBytes, type MapWrites, utf8, type WriteSet } from "@sealane/wire";
+import { LedgerError } from "../errors.js";
+import type { LedgerSecrets } from "./ledger-secrets.js";
+import { compareBytes } from "./order.js";
+import {
+  bucketOf,
+  FIRST_STAMP_KEY,
+  isLarge,
+  isProvable,
+  putLink,
+  putNumber,
+  REMOVED_TABLE,
+  STAMP_KEY,
+  STAMP_TABLE,
+  stampedOf,
+  timeIn,
+  type Written,
+} from "./stamp.js";
+
+const NOTHING = new Uint8Array(0);
+
+/** The maps after some entry. `Store.read` of `@sealane/kv` returns this. */
+export interface StampedState {
+  get(map: string, key: Uint8Array): Uint8Array | undefined;
+  versionOf(map: string, key: Uint8Array): { readonly seqno: number } | undefined;
+  size(map: string): number;
+  /** The seqno of the last change of a map; 0 if the map is empty. */
+  changedAt(map: string): number;
+}
+
+/**
+ * @param state - The maps before the entry.
+ * @param now - In ms since 1970. The stamp gets the time of the previous one if that is later.
+ * @returns The write set to append. Its names of maps must be ASCII.
+ * @throws {LedgerError} `bad-map` if the write set changes the tables of stamps itself.
+ */
+export function addStamp(
+  suite: CryptoSuite,
+  secrets: LedgerSecrets,
+  state: StampedState,
+  entry: Written,
+  now: number,
+): WriteSet {
+  const { seqno, writeSet } = entry;
+  const before = lastTime(state);
+  const time = Math.max(before ?? 0, Math.floor(now));
+  const stamped = stampedOf(
+    writeSet,
+    time,
+    (map) => lastChangeOf(state, map),
+    (map, key) => trailHead(state, map, key),
+  );
+  const numbers = putNumber([], time);
+  for (const { previous, changes } of stamped.maps) {
+    putLink(numbers, seqno, previous);
+    for (const change of changes) putLink(numbers, seqno, change.previous);
+  }
+  let stamp: Uint8Array = new Uint8Array(numbers);
+  if (isLarge(writeSet)) stamp = concatBytes(stamp, secrets.keysFor(suite, seqno).committer.commit(entry, stamped));
+  const writes: [Uint8Array, Uint8Array][] = [[STAMP_KEY, stamp]];
+  if (before === undefined) writes.push([FIRST_STAMP_KEY, new Uint8Array(putNumber([], time))]);
+
+  const maps = [...writeSet];
+  insert(maps, { name: STAMP_TABLE, writes, removes: [] });
+  insert(maps, { name: REMOVED_TABLE, writes: removals(state, entry), removes: [] });
+  return maps;
+}
+
+/** @returns The time of the newest stamp, in ms since 1970. */
+export function lastTime(state: Pick<StampedState, "get">): number | undefined {
+  const stamp = state.get(STAMP_TABLE, STAMP_KEY);
+  return stamp && timeIn(stamp);
+}
+
+/** Entries before the first stamp have no time and no links. */
+export function firstStamp(
+  state: Pick<StampedState, "get" | "versionOf">,
+): { readonly seqno: number; readonly time: number } | undefined {
+  const [value, version] = [state.get(STAMP_TABLE, FIRST_STAMP_KEY), state.versionOf(STAMP_TABLE, FIRST_STAMP_KEY)];
+  return value && version && { seqno: version.seqno, time: timeIn(value) };
+}
+
+/** @returns The newest seqno on the trail of a key (`trailBefore`), or 0. */
+export function trailHead(state: Pick<StampedState, "versionOf" | "size">, map: string, key: Uint8Array): number {
+  const written = state.versionOf(map, key);
+  if (written !== undefined) return written.seqno;
+  return state.size(REMOVED_TABLE) === 0 ? 0 : (state.versionOf(REMOVED_TABLE, bucketOf(map, key))?.seqno ?? 0);
+}
+
+/** @returns The seqno of the last change of a map. It is 0 if no stamp has seen keys in it. */
+export function lastChangeOf(state: Pick<StampedState, "versionOf" | "changedAt">, map: string): number {
+  return state.changedAt(map) || (state.versionOf(REMOVED_TABLE, utf8(map))?.seqno ?? 0);
+}
+
+/** A node forgets an empty map too. So the entry that empties a map writes its name. */
+function removals(state: StampedState, { seqno, writeSet }: Written): MapWrites["writes"] {
+  const written: [key: Uint8Array, link: Uint8Array][] = [];
+  for (const { name, writes, removes } of writeSet) {
+    if (removes.length === 0 || !isProvable(name)) continue;
+    if (writes.length === 0 && removes.length === state.size(name)) written.push([utf8(name), NOTHING]);
+    for (const key of removes) {
+      const bucket = bucketOf(name, key);
+      const previous = state.versionOf(REMOVED_TABLE, bucket)?.seqno ?? 0;
+      written.push([bucket, new Uint8Array(putLink([], seqno, previous))]);
+    }
+  }
+  written.sort(([a], [b]) => compareBytes(a, b));
+  return written.filter(([key], index) => compareBytes(key, written[index - 1]?.[0] ?? NOTHING) !== 0);
+}
+
+function insert(maps: MapWrites[], added: MapWrites): void {
+  const after = maps.findIndex(({ name }) => name >= added.name);
+  if (maps[after]?.name === added.name) throw new LedgerError("bad-map", `only the ledger writes ${added.name}`);
+  if (added.writes.length > 0) maps.splice(after < 0 ? maps.length : after, 0, added);
+}

@@ -1,0 +1,102 @@
+/**
+ * Makes the commitment of a transaction: a tree of salted digests of its time, its caller and each
+ * of its changes (docs/spec/proofs.md §2). The salts come from the ledger secret, so the ledger
+ * does not store them, and every node can open a change later.
+ */
+import type { CryptoSuite } from "@sealane/crypto";
+import { type TxId, utf8 } from "@sealane/wire";
+import { DIGEST_BYTES } from "../limits.js";
+import { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "../proof/preimages.js";
+import type { Stamped } from "./stamp.js";
+
+const SALT_SECRET_LABEL = utf8("sealane salts");
+/** The secret, a view, a seqno and an index. */
+const SALT_INPUT_BYTES = DIGEST_BYTES + 4 + 8 + 4;
+const NO_MAPS = new Uint8Array(DIGEST_BYTES);
+const siblings = new Uint8Array(2 * DIGEST_BYTES);
+
+export interface Hidden {
+  readonly salt: Uint8Array;
+  readonly digest: Uint8Array;
+}
+
+export interface CommittedChange {
+  readonly salt: Uint8Array;
+  readonly value: Hidden;
+  readonly leaf: Uint8Array;
+}
+
+/** The commitment with all that a proof may reveal of it. The lists are in the stamp's order. */
+export interface Commitment {
+  readonly root: Uint8Array;
+  readonly caller: Hidden;
+  readonly maps: readonly { readonly leaf: Uint8Array; readonly changes: readonly CommittedChange[] }[];
+}
+
+/** Makes the commitments of all transactions under one ledger secret. */
+export class Committer {
+  readonly #suite: CryptoSuite;
+  readonly #saltInput = new Uint8Array(SALT_INPUT_BYTES);
+
+  /** @param ledgerSecret - 32 bytes. Borrowed for the call. */
+  constructor(suite: CryptoSuite, ledgerSecret: Uint8Array) {
+    this.#suite = suite;
+    const saltSecret = suite.hmacSha256(ledgerSecret, SALT_SECRET_LABEL);
+    this.#saltInput.set(saltSecret);
+    suite.wipe(saltSecret);
+  }
+
+  /** @returns 32 bytes. */
+  commit(txId: TxId, stamped: Stamped): Uint8Array {
+    return this.open(txId, stamped).root;
+  }
+
+  open({ view, seqno }: TxId, stamped: Stamped): Commitment {
+    const suite = this.#suite;
+    putU32(this.#saltInput, DIGEST_BYTES, view);
+    putU32(this.#saltInput, DIGEST_BYTES + 4, seqno);
+    putU32(this.#saltInput, DIGEST_BYTES + 8, seqno / 2 ** 32);
+    let index = 0;
+    const caller = this.#hide(this.#salts(index++), stamped.caller);
+    const maps = stamped.maps.map((map) => {
+      const changes = map.changes.map(({ key, value: content, previous }): CommittedChange => {
+        const salts = this.#salts(index++);
+        const [value, salt] = [this.#hide(salts, content), salts.slice(SALT_BYTES)];
+        return { salt, value, leaf: suite.sha256(changeBytes(previous, salt, value.digest, key)) };
+      });
+      const root = rootOf(suite, changes, 0, changes.length);
+      return { leaf: suite.sha256(mapBytes(map.previous, changes.length, root, utf8(map.name))), changes };
+    });
+    const mapsRoot = maps.length === 0 ? NO_MAPS : rootOf(suite, maps, 0, maps.length);
+    return { root: suite.sha256(headBytes(stamped.time, maps.length, caller.digest, mapsRoot)), caller, maps };
+  }
+
+  /**
+   * Makes two salts. All inputs have one length, so extending a revealed hash gives no other salt,
+   * and one hash does the work of an HMAC.
+   */
+  #salts(index: number): Uint8Array {
+    putU32(this.#saltInput, DIGEST_BYTES + 12, index);
+    return this.#suite.sha256(this.#saltInput);
+  }
+
+  #hide(salts: Uint8Array, content: Uint8Array | undefined): Hidden {
+    const salt = salts.slice(0, SALT_BYTES);
+    return { salt, digest: this.#suite.sha256(hiddenBytes(salt, content)) };
+  }
+}
+
+/** The root over the leaves from `from` to before `to`. The tree has the shape of the ledger's. */
+export function rootOf(
+  suite: Pick<CryptoSuite, "sha256">,
+  leaves: readonly { readonly leaf: Uint8Array }[],
+  from: number,
+  to: number,
+): Uint8Array {
+  if (to - from <= 1) return leaves[from]?.leaf ?? NO_MAPS;
+  const middle = from + 2 ** (31 - Math.clz32(to - from - 1));
+  const [left, right] = [rootOf(suite, leaves, from, middle), rootOf(suite, leaves, middle, to)];
+  siblings.set(left);
+  siblings.set(right, DIGEST_BYTES);
+  return suite.sha256(siblings);
+}

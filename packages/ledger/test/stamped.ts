@@ -1,0 +1,168 @@
+/** A ledger with stamps, and a plain list of its changes to compare proofs with. */
+import { fromUtf8, seqno, utf8, view, type WriteSet } from "@sealane/wire";
+import { addStamp, firstStamp, lastChangeOf, type StampedState } from "../src/entry/add-stamp.js";
+import type { DecodedEntry } from "../src/entry/decode-entry.js";
+import { compareBytes } from "../src/entry/order.js";
+import { CALLER_TABLE } from "../src/entry/stamp.js";
+import type { Moment } from "../src/proof/document.js";
+import { ExportCheck } from "../src/proof/export-check.js";
+import { makeExportPage } from "../src/proof/make-export.js";
+import { makeKeyProof } from "../src/proof/make-proof.js";
+import type { ProofOptions, ProvenChange } from "../src/proof/page-check.js";
+import type { Making, Prover } from "../src/proof/page-maker.js";
+import { suiteCrypto } from "../src/receipt/receipt-crypto.js";
+import { createLedger, decode, genesis, secrets, service, servicePem, serviceSigner, sign, suite } from "./fixture.js";
+
+export const trust = { crypto: suiteCrypto(suite), serviceCertificate: servicePem };
+/** By map and key. Null removes a key. */
+export type Changes = Record<string, Record<string, string | null>>;
+
+export class MapsState implements StampedState {
+  readonly #maps = new Map<string, { changedAt: number; keys: Map<string, { value: Uint8Array; seqno: number }> }>();
+
+  get(map: string, key: Uint8Array) {
+    return this.versionOf(map, key)?.value;
+  }
+  versionOf(map: string, key: Uint8Array) {
+    return this.#maps.get(map)?.keys.get(key.join());
+  }
+  size(map: string) {
+    return this.#maps.get(map)?.keys.size ?? 0;
+  }
+  changedAt(map: string) {
+    return this.#maps.get(map)?.changedAt ?? 0;
+  }
+  apply(writeSet: WriteSet, at: number) {
+    for (const { name, writes, removes } of writeSet) {
+      const keys = this.#maps.get(name)?.keys ?? new Map();
+      for (const [key, value] of writes) keys.set(key.join(), { value, seqno: at });
+      for (const key of removes) keys.delete(key.join());
+      if (keys.size === 0) this.#maps.delete(name);
+      else this.#maps.set(name, { changedAt: at, keys });
+    }
+  }
+}
+
+export class StampedLedger {
+  readonly ledger = createLedger();
+  readonly state = new MapsState();
+  readonly entries: DecodedEntry[] = [];
+  readonly changes: ProvenChange[] = [];
+  signer = service;
+  hasStamps: boolean;
+  now = 1_000;
+  /** How many entries the provers have asked for. */
+  reads = 0;
+  /** Entries before this one are archived. */
+  firstHeld = 1;
+
+  constructor(hasStamps = true) {
+    this.hasStamps = hasStamps;
+    this.append(genesis());
+  }
+
+  /** Leaves out the removal of a key that does not exist, as a transaction does. */
+  write(changes: Changes, caller?: string): this {
+    const maps = Object.entries(changes).flatMap(([name, keys]) => {
+      const sorted = Object.entries(keys).map(([key, value]) => [utf8(key), value] as const);
+      sorted.sort(([a], [b]) => compareBytes(a, b));
+      const real = sorted.filter(([key, value]) => value !== null || this.state.get(name, key) !== undefined);
+      const txId = { view: view(2), seqno: seqno(this.entries.length + 1) };
+      for (const [key, value] of real)
+        this.changes.push({
+          txId,
+          time: this.now,
+          caller,
+          map: name,
+          key,
+          value: value === null ? undefined : utf8(value),
+        });
+      const writes = real.flatMap(([key, value]) => (value === null ? [] : [[key, utf8(value)] as const]));
+      const removes = real.flatMap(([key, value]) => (value === null ? [key] : []));
+      return real.length === 0 ? [] : [{ name, writes, removes }];
+    });
+    if (maps.length === 0) return this;
+    if (caller !== undefined)
+      maps.push({ name: CALLER_TABLE, writes: [[new Uint8Array(8), utf8(caller)]], removes: [] });
+    return this.append(maps.sort((a, b) => (a.name < b.name ? -1 : 1)));
+  }
+
+  append(given: WriteSet, state: StampedState = this.state): this {
+    const txId = { view: view(2), seqno: seqno(this.entries.length + 1) };
+    const writeSet = this.hasStamps ? addStamp(suite, secrets, state, { ...txId, writeSet: given }, this.now) : given;
+    this.entries.push(decode(this.ledger.append({ view: txId.view, writeSet })));
+    this.state.apply(writeSet, txId.seqno);
+    return this;
+  }
+
+  sign(): this {
+    if (this.entries.at(-1)?.isSignature === true) return this;
+    this.entries.push(decode(sign(this.ledger)));
+    this.ledger.compact(this.ledger.lastSeqno);
+    return this;
+  }
+
+  tick(ms = 1_000): this {
+    this.now += ms;
+    return this;
+  }
+
+  get prover(): Prover {
+    this.sign();
+    const committed = { view: view(2), seqno: this.ledger.lastSeqno };
+    return { suite, secrets, service: serviceSigner(this.signer), committed, now: this.now };
+  }
+
+  run<T>(making: Making<T>): T {
+    let step = making.next();
+    for (; step.done !== true; this.reads++) {
+      const { type, at } = step.value;
+      let index = at - 1;
+      while (type === "signature" && this.entries[index]?.isSignature === false) index++;
+      step = making.next(at < this.firstHeld ? undefined : this.entries[index]);
+    }
+    return step.value;
+  }
+
+  around(map: string, key: string, at?: Moment) {
+    const own = this.changes.filter((change) => change.map === map && fromUtf8(change.key) === key);
+    const isLater = ({ txId, time }: ProvenChange) =>
+      at !== undefined && ("time" in at ? time > at.time : txId.seqno > at.txId.seqno);
+    return { change: own.findLast((change) => !isLater(change)), next: own.find(isLater) };
+  }
+
+  proof(map: string, key: string, at?: Moment, around = this.around(map, key, at)): string {
+    const [change, next] = [around.change, around.next].map((each) => each && this.entries[each.txId.seqno - 1]);
+    return this.run(makeKeyProof(this.prover, { map, key: utf8(key), at, change, next }));
+  }
+
+  pages(map: string, since: number, until: number, prefix = ""): string[] {
+    const { prover, state } = this;
+    const question = { map, prefix: utf8(prefix), since, until };
+    const known = { lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state) };
+    const pages: string[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = this.run(makeExportPage(prover, { ...question, ...known, cursor }));
+      pages.push(page);
+      cursor = JSON.parse(page).next;
+    } while (cursor !== undefined);
+    return pages;
+  }
+}
+
+export async function checkExport(pages: readonly string[], options: ProofOptions = trust) {
+  const check = new ExportCheck(options);
+  const rows: ProvenChange[] = [];
+  for (const page of pages) rows.push(...(await check.add(page)));
+  return { rows, facts: await check.end() };
+}
+
+/** Signs a changed page again, as an operator with the service's key can. */
+// biome-ignore lint/suspicious/noExplicitAny: the tests change JSON freely
+export function resigned(text: string, change: (page: any) => unknown, { keyPair } = service): string {
+  const { signature: _, ...page } = JSON.parse(text);
+  change(page);
+  const signature = Buffer.from(suite.sign(keyPair.privateKey, utf8(JSON.stringify(page)))).toString("base64");
+  return JSON.stringify({ ...page, signature });
+}

@@ -1,0 +1,27 @@
+/** Decides from which entry on a service stamps its entries (docs/spec/proofs.md §1). */
+import type { CryptoSuite } from "@sealane/crypto";
+import type { StateReader } from "@sealane/kv";
+import type { LedgerSecrets } from "@sealane/ledger";
+import { addStamp, STAMP_TABLE } from "@sealane/ledger/append";
+import type { TxId, WriteSet } from "@sealane/wire";
+import { FORMATS_WITH_STAMPS, formatsIn } from "./formats.js";
+import { formatsWrittenIn } from "./tables.js";
+
+export { firstStamp, lastChangeOf, lastTime, trailHead } from "@sealane/ledger/append";
+
+/**
+ * The entry that switches a running service to new formats has no stamp. A node of an earlier
+ * release must be able to read it, to learn that it is too old.
+ */
+export function withStamp(
+  suite: CryptoSuite,
+  secrets: LedgerSecrets,
+  state: StateReader,
+  entry: TxId & { readonly writeSet: WriteSet },
+  now: number,
+): WriteSet {
+  const { seqno, writeSet } = entry;
+  const formats = (): number => (seqno === 1 ? (formatsWrittenIn(writeSet)?.formats ?? 0) : formatsIn(state));
+  const hasStamps = state.size(STAMP_TABLE) > 0 || formats() >= FORMATS_WITH_STAMPS;
+  return hasStamps ? addStamp(suite, secrets, state, entry, now) : writeSet;
+}
