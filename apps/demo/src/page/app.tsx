@@ -26,7 +26,7 @@ export function App() {
         <h1>One ledger on several machines that check each other</h1>
         <p>
           Sealane keeps records on a few nodes. Every write is copied, signed and provable, and the network between the
-          nodes can be hostile. See for yourself.
+          nodes can be hostile. See for yourself, or <a href="/simulator">break a simulated service</a>.
         </p>
       </header>
       <div class="layout">
@@ -43,9 +43,6 @@ export function App() {
         </main>
       </div>
       <footer>
-        <p>
-          <a href="/simulator">Break a simulated service, and watch it step by step</a>
-        </p>
         <Themes />
       </footer>
     </>

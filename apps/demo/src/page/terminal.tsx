@@ -54,6 +54,9 @@ export function Terminal() {
           <section tabIndex={0} aria-label="Command">
             <pre class="mono">{shown[tab.value]}</pre>
           </section>
+          {shown[tab.value].includes(`${location.origin}/api/`) && (
+            <p class="hint">This asks the demo to act. The tab “sealane” works on any service.</p>
+          )}
         </>
       )}
     </details>

@@ -26,6 +26,8 @@ export const trouble = signal<string | null>(null);
 export const tab = signal<"contents" | "proof">("contents");
 /** The changed bytes of the selected entry. Null while nothing is changed. */
 export const changed = signal<Uint8Array | null>(null);
+/** The offset of the byte that the form changes. */
+export const chosenByte = signal(0);
 export const opened = signal<OpenedEntryView | null>(null);
 export const receipt = signal<ReceiptView | null>(null);
 /** The result of checking the selected entry against its receipt. */
@@ -45,7 +47,8 @@ export const lastListed = computed(() => listed.value.at(-1)?.entry.seqno ?? 0);
 export const firstListed = computed(() => listed.value[0]?.entry.seqno ?? 1);
 
 /**
- * Follows the newest entries while the element is in sight, because reading them costs time.
+ * Fills the list, and follows the newest entries only while the element is in sight, because
+ * reading them costs time.
  * @returns a function that ends it.
  */
 export function startFollowing(element: Element): () => void {
@@ -54,7 +57,7 @@ export function startFollowing(element: Element): () => void {
   const observer = new IntersectionObserver((seen) => (inSight.value = seen.at(-1)?.isIntersecting === true));
   observer.observe(element);
   const stop = effect(() => {
-    if (!inSight.value || !following.value || lastSeqno.value === 0) return;
+    if ((!inSight.value && listed.value.length > 0) || !following.value || lastSeqno.value === 0) return;
     waiting ??= setTimeout(
       () => {
         waiting = undefined;
@@ -102,6 +105,7 @@ export function select(one: ListedEntry | null): void {
     if (one !== null) following.value = false;
     selected.value = one;
     changed.value = null;
+    chosenByte.value = 0;
     opened.value = null;
     receipt.value = null;
     trouble.value = null;
@@ -140,6 +144,7 @@ export async function flipOneBit(): Promise<Examined | undefined> {
   const entry = selected.value?.entry;
   if (entry === undefined) return undefined;
   const at = entry.bytes.length - Math.max(1, entry.privateBytes);
+  chosenByte.value = at;
   setByte(at, (entry.bytes[at] ?? 0) ^ 0x80);
   return examineSelected(changed.value);
 }

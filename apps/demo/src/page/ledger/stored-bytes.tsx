@@ -1,14 +1,12 @@
 /** The bytes of an entry. The user can change them, in this page only. */
-import { useSignal } from "@preact/signals";
 import type { DecodedEntry } from "@sealane/ledger";
-import { changed, setByte } from "./store.js";
+import { chosenByte as at, changed, setByte } from "./store.js";
 
 const ROW_BYTES = 16;
 /** A signature entry has about 3 KB. Far more bytes would slow the page down. */
 const BYTES_SHOWN_MAX = 6 * 1024;
 
 export function StoredBytes({ entry }: { readonly entry: DecodedEntry }) {
-  const at = useSignal(0);
   const bytes = changed.value ?? entry.bytes;
   const shown = Math.min(bytes.length, BYTES_SHOWN_MAX);
   const rows = Array.from({ length: Math.ceil(shown / ROW_BYTES) }, (_, row) => row * ROW_BYTES);
