@@ -459,6 +459,9 @@ importers:
         specifier: 'catalog:'
         version: 4.6.7
     devDependencies:
+      '@sealane/cli':
+        specifier: workspace:*
+        version: link:../cli
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../../tools/tidy

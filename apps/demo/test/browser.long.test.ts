@@ -106,6 +106,14 @@ if (launch === undefined) {
         expect(await outcome.textContent()).toMatch(/^Refused by Node \d/);
         expect(await outcome.locator(".mono").textContent()).toMatch(code);
       }
+      // It takes long, so one width is enough.
+      if (width === 390) {
+        await focus(page, "Put an old disk back");
+        await page.keyboard.press("Enter");
+        const outcome = await text(page, '.outcome[data-attack="disk"][data-ended="true"]');
+        expect(outcome).toMatch(/^Refused by the witness.*refused a checkpoint/);
+        await page.locator(".health.good").waitFor();
+      }
       expect(await barriers(page)).toEqual([]);
       const isTooWide = await page.evaluate(
         "document.documentElement.scrollWidth > document.documentElement.clientWidth",

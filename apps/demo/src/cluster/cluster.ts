@@ -68,7 +68,7 @@ export class Cluster {
   readonly #abort = new AbortController();
   #serviceCertificate: string | undefined;
   readonly #clients = new Map<number, Client>();
-  /** Whether a node is being added or removed. */
+  /** Whether `change` is under way. */
   #changing = false;
 
   private constructor(options: ClusterOptions) {
@@ -161,7 +161,7 @@ export class Cluster {
    * @returns its number.
    */
   add(): Promise<number> {
-    return this.#change(async () => {
+    return this.change(async () => {
       if (this.size >= NODES_MAX) throw new DemoError(`The demo runs at most ${NODES_MAX} nodes. Remove one first`);
       this.live(); // the new node needs one to ask
       const index = this.#places.length;
@@ -184,7 +184,7 @@ export class Cluster {
 
   /** Signs the ballot that removes a node, and stops the node once nothing depends on it. */
   remove(index: number): Promise<void> {
-    return this.#change(async () => {
+    return this.change(async () => {
       const { nodeId } = this.node(index);
       if (nodeId === undefined) throw new DemoError(`Node ${index} is not part of the service`);
       // The service refuses while a node that has just joined does not take part yet.
@@ -201,6 +201,17 @@ export class Cluster {
       await this.#dispose(index);
       await this.#remember();
     });
+  }
+
+  /** Runs work that changes which nodes there are, or needs them to stay. One runs at a time. */
+  async change<T>(work: () => Promise<T>): Promise<T> {
+    if (this.#changing) throw new DemoError("The nodes are being changed. Try again when that is done");
+    this.#changing = true;
+    try {
+      return await work();
+    } finally {
+      this.#changing = false;
+    }
   }
 
   /** Waits until every two nodes have keys in both directions, except where the link is cut. */
@@ -330,17 +341,6 @@ export class Cluster {
       this.#options.dataDir,
       this.#places.map(({ ports }) => ports),
     );
-  }
-
-  /** One node joins or leaves at a time. */
-  async #change<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#changing) throw new DemoError("Another node is joining or leaving. Try again when that is done");
-    this.#changing = true;
-    try {
-      return await work();
-    } finally {
-      this.#changing = false;
-    }
   }
 
   #changed(): void {

@@ -15,6 +15,7 @@ const ATTACKS: readonly { readonly name: AttackName; readonly title: string }[] 
   { name: "init", title: "Replay an old key exchange" },
   { name: "ledger", title: "Change a ledger file" },
   { name: "stranger", title: "Knock as a stranger" },
+  { name: "disk", title: "Put an old disk back" },
 ];
 
 /** The attack that runs, or the last one. */
@@ -42,7 +43,9 @@ export function Attacks() {
   return (
     <section id="attacks" aria-labelledby="attacks-title">
       <h2 id="attacks-title">Try to break it</h2>
-      <p class="lead">Each button really attacks the nodes on this machine. The answer comes from the attacked node.</p>
+      <p class="lead">
+        Each button really attacks the nodes on this machine. The answer comes from a node or a witness.
+      </p>
       <div class="attacks">
         <ul>
           {ATTACKS.map(({ name, title }) => (
@@ -66,10 +69,16 @@ function Outcome() {
     <div role="status" class="outcome" data-attack={name} data-ended={name !== undefined && !isRunning()}>
       {name === undefined && <p class="hint">Choose an attack.</p>}
       {isRunning() && <p>Attacking…</p>}
+      {isRunning() && name === "disk" && (
+        <p class="hint">
+          This time we are the operator, and have every key. The nodes stop and start three times, which takes about
+          half a minute.
+        </p>
+      )}
       {problem !== undefined && <p class="fault">{problem}</p>}
       {result !== undefined && (
         <>
-          <p class="refused">Refused by {nodeName(result.node)}</p>
+          <p class="refused">Refused by {result.by === "witness" ? "the witness" : nodeName(result.node)}</p>
           <p>{result.done}</p>
           <p>{result.reason}</p>
           <p class="hint">

@@ -131,7 +131,7 @@ export function demoCommands(place: Place, request: { readonly path: string; rea
 
 export function attackCommands(place: Place, attack: AttackName): Commands {
   const commands = demoCommands(place, { path: `/api/attacks/${attack}` });
-  return attack === "ledger" ? { ...commands, sealane: verifyLedger(place) } : commands;
+  return attack === "ledger" || attack === "disk" ? { ...commands, sealane: verifyLedger(place) } : commands;
 }
 
 export function wireCommands(place: Place, seqno: number): Commands {

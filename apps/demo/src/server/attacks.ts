@@ -37,6 +37,7 @@ import type { SeenFrame, Wiretap } from "../cluster/wiretap.js";
 import { DemoError } from "../errors.js";
 import type { AttackName, AttackView } from "./feed.js";
 import { readFrame } from "./frame-parts.js";
+import { OldDisk } from "./old-disk.js";
 
 /** Long enough for a busy machine. A refusal normally takes less than 0.2 s. */
 const REFUSAL_TIMEOUT_MS = 60_000;
@@ -65,22 +66,28 @@ export class Attacks {
     init: () => this.#replayInit(),
     ledger: () => this.#changeLedger(),
     stranger: () => this.#stranger(),
+    disk: () => this.#cluster.change(() => new OldDisk(this.#cluster).run()),
   };
-  #running = false;
+  #running: AttackName | undefined;
 
   constructor(cluster: Cluster, wiretap: Wiretap) {
     this.#cluster = cluster;
     this.#wiretap = wiretap;
   }
 
+  /** @throws {DemoError} while disks are swapped, because a change could be lost with them. */
+  requireOwnDisks(): void {
+    if (this.#running === "disk") throw new DemoError("An attack is swapping the disks. Wait for its end.");
+  }
+
   /** @throws {DemoError} when the attack cannot be made now. */
   async run(attack: AttackName): Promise<AttackView> {
-    if (this.#running) throw new DemoError("Another attack is under way. Wait for its end.");
-    this.#running = true;
+    if (this.#running !== undefined) throw new DemoError("Another attack is under way. Wait for its end.");
+    this.#running = attack;
     try {
       return { attack, ...(await this.#attacks[attack]()) };
     } finally {
-      this.#running = false;
+      this.#running = undefined;
     }
   }
 

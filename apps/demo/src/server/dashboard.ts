@@ -63,6 +63,7 @@ export function dashboard(cluster: Cluster, wiretap: Wiretap): Dashboard {
     writes.start(node, `hello-${node}`, value, cluster.signal);
   };
   const act = async (node: number, action: NodeAction): Promise<void> => {
+    attacks.requireOwnDisks();
     const isDown = cluster.node(node).process === "down";
     if (action !== "remove" && isDown !== (action === "restart")) {
       throw new DemoError(`Node ${node} is already ${isDown ? "down" : "running"}.`);
@@ -88,14 +89,20 @@ export function dashboard(cluster: Cluster, wiretap: Wiretap): Dashboard {
     view,
     openFeed: () => hub.open(),
     closeFeed: (backlog) => hub.close(backlog),
-    write: (via, key, value) => writes.start(via ?? cluster.live(), key, value, cluster.signal),
+    write: (via, key, value) => {
+      attacks.requireOwnDisks();
+      return writes.start(via ?? cluster.live(), key, value, cluster.signal);
+    },
     act,
     add: async () => {
       const node = await cluster.add();
       greet(node);
       return node;
     },
-    setLink: (a, b, cut) => cluster.setLink(a, b, cut),
+    setLink: (a, b, cut) => {
+      attacks.requireOwnDisks();
+      cluster.setLink(a, b, cut);
+    },
     attack: (name) => attacks.run(name),
     wire: (at, text) => wireOf(cluster, wiretap, at, text),
     ledgerPage: (node, from, count) => ledgerPage(cluster.dataDir(node), from, count),

@@ -176,16 +176,17 @@ export interface FeedMessages {
 /** `rekey` restarts a node, so that it loses its keys, and then writes a record through it. */
 export type NodeAction = "stop" | "kill" | "restart" | "remove" | "rekey";
 
-export type AttackName = "replay" | "sender" | "certificate" | "flip" | "init" | "ledger" | "stranger";
+export type AttackName = "replay" | "sender" | "certificate" | "flip" | "init" | "ledger" | "stranger" | "disk";
 
 /** How the service refused an attack. */
 export interface AttackView {
   readonly attack: AttackName;
-  /** The node that refused. */
+  /** The node that refused. With `by`, the node whose ledger was refused. */
   readonly node: number;
-  /** The code in the node's log. */
+  readonly by?: "witness";
+  /** The code in the node's log, or the line in that of the witness. */
   readonly code: string;
-  /** What was sent or changed. One sentence. */
+  /** What was sent or changed. One or two sentences. */
   readonly done: string;
   /** Why it was refused. One or two sentences. */
   readonly reason: string;

@@ -44,7 +44,16 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   map: "application/json",
 };
 const ACTIONS: readonly NodeAction[] = ["stop", "kill", "restart", "remove", "rekey"];
-const ATTACKS: readonly AttackName[] = ["replay", "sender", "certificate", "flip", "init", "ledger", "stranger"];
+const ATTACKS: readonly AttackName[] = [
+  "replay",
+  "sender",
+  "certificate",
+  "flip",
+  "init",
+  "ledger",
+  "stranger",
+  "disk",
+];
 /** The text to search in the recorded messages. */
 const SEARCHED_CHARS_MAX = 256;
 const HEADERS: Readonly<Record<string, string>> = {
