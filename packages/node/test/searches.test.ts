@@ -3,14 +3,15 @@ import { seqno } from "@sealane/wire";
 import { parseErrorAnswer, parseJson } from "@sealane/wire/api";
 import { expect, test } from "vitest";
 import { OutputQueue } from "../src/base/outputs.js";
-import { jsonAnswer } from "../src/base/request.js";
-import type { HistoryLog } from "../src/core/features/past/histories.js";
+import { type Answer, jsonAnswer } from "../src/base/request.js";
 import {
-  FOUND_PER_TURN_MAX,
-  NOT_HELD,
-  SEARCHES_MAX,
+  ENTRIES_PER_TURN_MAX,
+  QUESTIONS_MAX,
   type Search,
   Searches,
+  type SearchLog,
+  SIGNATURE_COST,
+  unreadable,
 } from "../src/core/features/past/searches.js";
 import { EntryReads, type ReadOutput } from "../src/core/log/entry-reads.js";
 import { LogState } from "../src/core/state/log-state.js";
@@ -30,23 +31,22 @@ const { secrets } = new LogState(lone.config);
 function world(isInMemory: boolean, status: "committed" | "invalid" = "committed") {
   const reads = new OutputQueue<ReadOutput>();
   const entryReads = new EntryReads(reads);
-  const log: HistoryLog = {
+  const log: SearchLog = {
     replica: { commitSeqno: seqno(entries.length), status: () => status },
     state: { secrets, entryAt: (at) => (isInMemory ? entries[at - 1] : undefined) },
   };
-  const searches = new Searches(log, entryReads);
+  const searches = new Searches("proofs", log, entryReads);
   const answers: unknown[] = [];
   function* signatureAfter(at: number): Search {
     const entry = yield { type: "signature", at };
-    return entry === undefined ? NOT_HELD : jsonAnswer(200, { at: entry.seqno });
+    if (entry === undefined) throw unreadable(at);
+    return jsonAnswer(200, { at: entry.seqno });
   }
-  const ask = (at: number) =>
-    searches.handleRequest(
-      signatureAfter(at),
-      ({ status, body }) =>
-        answers.push(status === 200 ? parseJson(body) : parseErrorAnswer(parseJson(body)).error.code),
-      1_000,
-    );
+  const answer = ({ status, body }: Answer) =>
+    answers.push(status === 200 ? parseJson(body) : parseErrorAnswer(parseJson(body)).error.code);
+  let id = 0;
+  const ask = (at: number, remoteAddress = "192.0.2.1") =>
+    searches.handleRequest({ what: "it", begin: () => signatureAfter(at) }, { id: id++, remoteAddress, answer }, 1_000);
   /** Ends a turn, and answers its reads. @returns how many there were. */
   const turn = (read: (from: number) => Uint8Array[]): number => {
     searches.handleFlush();
@@ -59,16 +59,18 @@ function world(isInMemory: boolean, status: "committed" | "invalid" = "committed
 
 test("strangers get a part of each turn, and a bounded number of places", () => {
   const { searches, answers, ask, turn } = world(true);
-  for (let count = 0; count < SEARCHES_MAX; count++) ask(3);
-  expect(() => ask(3)).toThrow(expect.objectContaining({ code: "overloaded" }));
+  for (let count = 0; count < QUESTIONS_MAX; count++) ask(3);
+  ask(7, "198.51.100.1");
+  expect(answers.splice(0)).toEqual(["overloaded"]);
   turn(() => []);
-  expect(answers).toEqual(Array(FOUND_PER_TURN_MAX / 2).fill({ at: 6 }));
+  expect(answers).toHaveLength(ENTRIES_PER_TURN_MAX / SIGNATURE_COST / 2);
+  expect(answers).toContainEqual({ at: 8 }); // the other sender has not waited for the flood
   expect(searches.waitUntilMs).toBe(0);
   searches.handleTick(1_000);
-  expect([answers.length, answers.at(-1)]).toEqual([SEARCHES_MAX, "timeout"]);
+  expect([answers.length, answers.at(-1)]).toEqual([QUESTIONS_MAX, "timeout"]);
 });
 
-test("at most two searches read from files at a time", () => {
+test("at most two searches of a sender read from files at a time", () => {
   const { searches, answers, ask, turn } = world(false);
   for (const at of [1, 3, 6, 7, 4]) ask(at);
   while (searches.waitUntilMs === 0) expect(turn((from) => entries.slice(from - 1, from))).toBeLessThanOrEqual(2);

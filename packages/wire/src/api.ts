@@ -27,6 +27,7 @@ export type {
   EndpointTypes,
   HistoryRange,
   InputOf,
+  KeyChangeAt,
   KeyChanges,
   MapChanges,
   OutputOf,

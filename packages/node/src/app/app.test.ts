@@ -271,8 +271,11 @@ describe("defineApp", () => {
       readonly status: "committed" | "pending";
     }>();
     expectTypeOf<Types["GET /things/:id/history"]["reply"]["changes"][0]>().toEqualTypeOf<
-      | { readonly txId: string; readonly value: string; readonly caller?: string }
-      | { readonly txId: string; readonly removed: true; readonly caller?: string }
+      | { readonly txId: string; readonly time?: string; readonly value: string; readonly caller?: string }
+      | { readonly txId: string; readonly time?: string; readonly removed: true; readonly caller?: string }
+    >();
+    expectTypeOf<Types["GET /things/:id/history"]["at"]["change"]>().toEqualTypeOf<
+      Types["GET /things/:id/history"]["reply"]["changes"][0] | null
     >();
   });
 

@@ -8,6 +8,7 @@ import type { MapHandle, Reader, Transaction } from "@sealane/kv";
 import type {
   HistoryRange,
   InputOf,
+  KeyChangeAt,
   KeyChanges,
   MapChanges,
   OutputOf,
@@ -120,6 +121,8 @@ export interface WriteEndpoint {
 
 export interface HistoryEndpoint {
   readonly type: "history";
+  /** Whether it lists the changes of a map, and not those of one key. */
+  readonly isOfMap?: boolean;
   readonly description: Description;
   run(state: Reader, request: RoutedRequest, circumstances: Circumstances): KeyHistory | MapHistory;
 }
@@ -241,6 +244,9 @@ export function write<
  * with `?from=&to=&limit=&order=`. The answer has the fields `changes`, `from`, `to` and `next`.
  * Without `to`, it has every change that was committed before the question, unless the client adds
  * `?consistency=serializable`.
+ *
+ * With `?at=`, a time or a transaction, the answer is the last `change` until then. With
+ * `?proof=true` it is a proof of that change. A proof shows the value as the map stores it.
  * @example
  * "GET /accounts/:id/history": history({
  *   allow: role("auditor"),
@@ -261,6 +267,8 @@ export function history<Path, K, V, Nobody = never, Params extends Optional<AnyS
     readonly query: HistoryRange;
     readonly body: undefined;
     readonly reply: KeyChanges<Serialized<V>>;
+    /** The answer to `?at=`. */
+    readonly at: KeyChangeAt<Serialized<V>>;
   }
 > {
   const accept = acceptWith(definition, undefined);
@@ -280,6 +288,9 @@ export function history<Path, K, V, Nobody = never, Params extends Optional<AnyS
 /**
  * Lists what each transaction has changed in a map, page by page. Clients choose a page as with
  * `history`, and can also watch. The answer has the fields `transactions`, `from`, `to` and `next`.
+ *
+ * With `?proof=true&since=&until=` the answer is a page of an export, which proves the changes of
+ * that period. It shows keys and values as the map stores them.
  * @example
  * "GET /accounts/changes": changes({
  *   allow: role("auditor"),
@@ -311,6 +322,7 @@ export function changes<Path, K, V, Nobody = never, Params extends Optional<AnyS
   const prefix = definition.prefix as (request: EndpointRequest) => K;
   return {
     type: "history",
+    isOfMap: true,
     description: describe(definition),
     run: (state, request, circumstances) => ({
       map: name,

@@ -3,7 +3,7 @@
  * it also runs in a browser. The other entry points of this package have these names too.
  */
 
-export type { HistoryRange, KeyChanges, MapChanges } from "@sealane/wire/api";
+export type { HistoryRange, KeyChangeAt, KeyChanges, MapChanges } from "@sealane/wire/api";
 export { RequestError } from "../base/errors.js";
 export { callerOfEntry } from "../base/tables.js";
 export type { EndpointRequest } from "./accept.js";

@@ -4,7 +4,7 @@
  * document allows any value there.
  */
 import { ERROR_CODES } from "@sealane/wire/api";
-import type { App, Route } from "./app.js";
+import type { App, HistoryRoute, Route } from "./app.js";
 import type { Authenticator } from "./callers.js";
 import { Components, type Json } from "./openapi-schemas.js";
 
@@ -31,8 +31,8 @@ const ERROR = {
   },
   required: ["error"],
 };
-const HISTORY_PARAMETERS = ["from", "to", "limit", "order", "consistency"];
-const HISTORY = {
+const RANGE = ["from", "to", "limit", "order", "consistency", "times", "proof"];
+const PAGE = {
   type: "object",
   properties: {
     changes: { type: "array", items: { type: "object" }, description: "In the history of one key." },
@@ -43,6 +43,20 @@ const HISTORY = {
   },
   required: ["from", "to", "next"],
 };
+const CHANGE_AT = {
+  type: "object",
+  description: "With `at`: the last change until that time or transaction, if there was one.",
+  properties: { change: { type: ["object", "null"] } },
+  required: ["change"],
+};
+const PROOF = {
+  type: "object",
+  description: "With `proof=true`: a proof, or a page of an export. `sealane proof verify` checks it.",
+  properties: { format: { type: "string" } },
+  required: ["format"],
+};
+const OF_KEY = { parameters: [...RANGE, "at"], reply: { anyOf: [PAGE, CHANGE_AT, PROOF] } };
+const OF_MAP = { parameters: [...RANGE, "since", "until", "cursor"], reply: { anyOf: [PAGE, PROOF] } };
 
 export function openApiOf({ name, routes, authenticate }: App): Json {
   const components = new Components({ Error: ERROR });
@@ -81,7 +95,7 @@ function operationOf(route: Route, named: Route, authenticate: readonly Authenti
       ...Object.entries(inQuery.properties).map(([each, schema]) =>
         parameter("query", each, schema, inQuery.required.includes(each)),
       ),
-      ...(route.parameters ?? (route.type === "history" ? HISTORY_PARAMETERS : [])).map((each) =>
+      ...(route.parameters ?? (route.type === "history" ? historyOf(route).parameters : [])).map((each) =>
         parameter("query", each, { type: "string" }, false),
       ),
     ],
@@ -95,10 +109,14 @@ function operationOf(route: Route, named: Route, authenticate: readonly Authenti
   };
 }
 
-function replyOf({ type, description: { reply } }: Route, components: Components): Json {
-  if (type === "history") return HISTORY;
-  const schema = components.describe(reply, "output");
-  return type === "read" ? schema : asWritten(schema, components, DEPTH_MAX);
+function historyOf({ isOfMap }: HistoryRoute): { readonly parameters: readonly string[]; readonly reply: Json } {
+  return isOfMap === true ? OF_MAP : OF_KEY;
+}
+
+function replyOf(route: Route, components: Components): Json {
+  if (route.type === "history") return historyOf(route).reply;
+  const schema = components.describe(route.description.reply, "output");
+  return route.type === "read" ? schema : asWritten(schema, components, DEPTH_MAX);
 }
 
 /** Adds the node's fields to the reply of a write. In a union, each alternative gets them. */

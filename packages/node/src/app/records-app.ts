@@ -27,12 +27,12 @@ const VALUE_BYTES_MAX = 1_048_576;
 /** The keys that nodes of 0.2.0 can read and remove. */
 const ASCII_KEY = /^[A-Za-z0-9._~-]+$/;
 
-const RANGE = ["from", "to", "limit", "order", "watch"];
+const RANGE = ["from", "to", "limit", "order", "watch", "times"];
 /** The parameters after `?`. Others are refused, so no mistyped condition is ignored. */
 const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   "GET /records": ["prefix", "after", "limit", "order"],
-  "GET /changes": ["prefix", ...RANGE],
-  "GET /records/:key/history": RANGE,
+  "GET /changes": ["prefix", ...RANGE, "proof", "since", "until", "cursor"],
+  "GET /records/:key/history": [...RANGE, "at", "proof"],
   "PUT /records/:key": ["if"],
   "DELETE /records/:key": ["if"],
   "POST /records": ["if"],

@@ -105,6 +105,7 @@ export const SERVICE_ROUTES = {
 export const ENDPOINTS = {
   read: { sender: "user", ways: ["client", "web", "forwarded"], cost: "memory" },
   write: { sender: "user", ways: ["client", "web", "forwarded"], cost: "entry" },
+  /** Pages, past values and proofs. The endpoint's one rule decides about all of them. */
   history: { sender: "user", ways: ["client", "web"], cost: "files" },
 } as const satisfies Record<string, Right>;
 

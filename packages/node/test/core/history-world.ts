@@ -1,15 +1,17 @@
 /** A log of 200 committed entries, questions about it, and a host that reads entries from files. */
 
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { json, map, utf8Text } from "@sealane/kv";
+import { json, map, Store, utf8Text } from "@sealane/kv";
 import { decodeEntry, LedgerSecrets } from "@sealane/ledger";
-import { Ledger } from "@sealane/ledger/append";
+import { Ledger, type StampedState } from "@sealane/ledger/append";
 import { type Seqno, seqno, type TxId, utf8, view } from "@sealane/wire";
 import { parseJson, parseKeyHistoryPage } from "@sealane/wire/api";
+import type { KeyHistory } from "../../src/app/endpoint.js";
 import { OutputQueue } from "../../src/base/outputs.js";
 import type { Answer } from "../../src/base/request.js";
-import { Histories } from "../../src/core/features/past/histories.js";
-import { changesQuery, type HistoryQuery } from "../../src/core/features/past/history-query.js";
+import { changesQuery, type Past } from "../../src/core/features/past/history-query.js";
+import { KnownTrails } from "../../src/core/features/past/landmarks.js";
+import { type Question, Searches } from "../../src/core/features/past/searches.js";
 import { EntryReads, type ReadOutput } from "../../src/core/log/entry-reads.js";
 import { outputsOf } from "../outputs-of.js";
 
@@ -64,10 +66,15 @@ export function changesIn(page: unknown): Change[] {
   ]);
 }
 
+export type Asked = (past: Past) => Question;
+
+export function keyOf(key: string, map = records.name): KeyHistory {
+  return { map, key: utf8(key), show: (bytes) => records.value.decode(bytes) };
+}
+
 /** Asks for the history of `k<key>`. */
-export function historyOf(key: number, query: Record<string, string> = {}): HistoryQuery {
-  const { name: map, key: keyCodec, value } = records;
-  return changesQuery({ map, key: keyCodec.encode(`k${key}`), show: (bytes) => value.decode(bytes) }, query);
+export function historyOf(key: number, query: Record<string, string> = {}): Asked {
+  return (past) => changesQuery(past, keyOf(`k${key}`), query);
 }
 
 interface Setting {
@@ -78,45 +85,51 @@ interface Setting {
   readonly filesFrom: number;
   /** What the files hold, from entry 1 on. */
   readonly files: readonly Uint8Array[];
+  /** The committed maps. Default: empty ones, which stand for a ledger without stamps. */
+  readonly state: StampedState;
 }
 
 export class HistoryWorld {
   readonly reads = new OutputQueue<ReadOutput>();
   readonly entryReads = new EntryReads(this.reads);
-  readonly histories: Histories;
+  readonly histories: Searches;
+  /** Replace it to make the node forget its landmarks. */
+  past: Past;
+  /** How many entries the node has decrypted, and how often it has read from files. */
+  readonly counts = { opened: 0, reads: 0 };
   readonly answers = new Map<number, Answer>();
   readonly #setting: Setting;
   #commitSeqno: Seqno;
   #nextId = 0;
 
   constructor(setting: Partial<Setting> = {}) {
-    this.#setting = { commitSeqno: LAST, memoryFrom: 1, filesFrom: 1, files: ENTRIES, ...setting };
+    const state = new Store().read("committed");
+    this.#setting = { commitSeqno: LAST, memoryFrom: 1, filesFrom: 1, files: ENTRIES, state, ...setting };
     this.#commitSeqno = seqno(this.#setting.commitSeqno);
     const commitSeqno = () => this.#commitSeqno;
-    this.histories = new Histories(
-      {
-        replica: {
-          get commitSeqno() {
-            return commitSeqno();
-          },
-          status({ view: asked, seqno: at }: TxId) {
-            if (at <= commitSeqno()) return asked === V2 ? "committed" : "invalid";
-            return at <= LAST ? "pending" : "unknown";
-          },
-        },
-        state: {
-          entryAt: (at) => (at >= this.#setting.memoryFrom ? ENTRIES[at - 1] : undefined),
-          secrets: { decode: (bytes) => decodeEntry(suite, SECRETS, bytes) },
-        },
+    const replica = {
+      get commitSeqno() {
+        return commitSeqno();
       },
-      this.entryReads,
-    );
+      status({ view: asked, seqno: at }: TxId) {
+        if (at <= commitSeqno()) return asked === V2 ? "committed" : "invalid";
+        return at <= LAST ? "pending" : "unknown";
+      },
+    };
+    const entryAt = (at: Seqno) => (at >= this.#setting.memoryFrom ? this.#setting.files[at - 1] : undefined);
+    const decode = (bytes: Uint8Array) => {
+      this.counts.opened += 1;
+      return decodeEntry(suite, SECRETS, bytes);
+    };
+    this.past = { replica, state: this.#setting.state, trails: new KnownTrails() };
+    this.histories = new Searches("histories", { replica, state: { entryAt, secrets: { decode } } }, this.entryReads);
   }
 
   /** @returns the id of the request. */
-  ask(query: HistoryQuery, deadlineMs = 1_000, remoteAddress = "192.0.2.1"): number {
+  ask(query: Asked, deadlineMs = 1_000, remoteAddress = "192.0.2.1"): number {
     const id = this.#nextId++;
-    this.histories.handleRequest(id, query, (answer) => this.answers.set(id, answer), deadlineMs, remoteAddress);
+    const answer = (given: Answer) => this.answers.set(id, given);
+    this.histories.handleRequest(query(this.past), { id, remoteAddress, answer }, deadlineMs);
     return id;
   }
 
@@ -143,6 +156,7 @@ export class HistoryWorld {
     const { filesFrom, files } = this.#setting;
     for (const { id, from, through } of outputsOf(this.reads)) {
       const read = from < filesFrom ? [] : files.slice(from - 1, Math.min(through, from - 1 + readMax));
+      this.counts.reads += 1;
       this.entryReads.handleEntries(id, read, 0, seqno(filesFrom));
     }
   }
@@ -156,7 +170,7 @@ export class HistoryWorld {
   }
 
   /** Asks, and runs until the answer is there. */
-  page(query: HistoryQuery, readMax?: number): unknown {
+  page(query: Asked, readMax?: number): unknown {
     const id = this.ask(query);
     this.run(readMax);
     return this.answerOf(id);

@@ -69,7 +69,12 @@ const RECORDS_REQUESTS: Requests = {
   "DELETE /records/:key": ["/records/a?if=2.1"],
   "GET /records/:key": ["/records/ship"],
   "GET /records/:key/history": ["/records/ship/history"],
-  "GET /changes": ["/changes?prefix=s&from=1&limit=3"],
+  "GET /records/:key/history at a time": ["/records/ship/history?at=1970-01-01T01:00:00.000%2B01:00"],
+  "GET /records/:key/history as a proof": ["/records/ship/history?proof=true&at=2.2"],
+  "GET /changes": ["/changes?prefix=s&from=1&limit=3&times=true"],
+  "GET /changes as an export": [
+    "/changes?proof=true&prefix=s&since=1970-01-01T00:00:00Z&until=2026-01-01T00:00:00Z&cursor=0-1-0",
+  ],
   "POST /records": [
     "/records?if=absent",
     {

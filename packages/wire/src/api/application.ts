@@ -44,14 +44,23 @@ export interface HistoryRange {
   readonly limit?: string | undefined;
   readonly order?: "ascending" | "descending" | undefined;
   readonly consistency?: "linearizable" | "serializable" | undefined;
+  /** With `true`, each item has its `time`, unless its entry is from before formats 3. */
+  readonly times?: "true" | "false" | undefined;
+}
+
+/** A committed change of a key. A time is in ISO 8601 (UTC). */
+type KeyChange<Value> =
+  | { readonly txId: string; readonly time?: string; readonly value: Value; readonly caller?: string }
+  | { readonly txId: string; readonly time?: string; readonly removed: true; readonly caller?: string };
+
+/** The answer to `?at=`: the last change until then, or null if the key had none. */
+export interface KeyChangeAt<Value> {
+  readonly change: KeyChange<Value> | null;
 }
 
 /** A page of the history of a key whose values have the type `Value`. */
 export interface KeyChanges<Value> {
-  readonly changes: readonly (
-    | { readonly txId: string; readonly value: Value; readonly caller?: string }
-    | { readonly txId: string; readonly removed: true; readonly caller?: string }
-  )[];
+  readonly changes: readonly KeyChange<Value>[];
   readonly from: number;
   readonly to: number;
   /** Where the next page starts. Null after the last page. */
@@ -62,6 +71,7 @@ export interface KeyChanges<Value> {
 export interface MapChanges<Key, Value> {
   readonly transactions: readonly {
     readonly txId: string;
+    readonly time?: string;
     readonly writes: readonly (readonly [key: Key, value: Value])[];
     readonly removes: readonly Key[];
     readonly caller?: string;

@@ -1,10 +1,11 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { Ledger } from "@sealane/ledger/append";
-import { fromUtf8, hex, seqno, utf8, view } from "@sealane/wire";
+import { fromUtf8, hex, seqno, type TxId, utf8, view } from "@sealane/wire";
 import { parseEntriesPage, parseHistoricalEntry, parseKeyHistoryPage } from "@sealane/wire/api";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
+  type Asked,
   changesIn,
   changesOf,
   ENTRIES,
@@ -16,9 +17,19 @@ import {
   SHOWN,
   V2,
 } from "../../../../test/core/history-world.js";
-import { ENTRIES_PER_TURN_MAX, HISTORIES_MAX } from "./histories.js";
-import { changesQuery, entriesQuery, entryQuery } from "./history-query.js";
-import { SCANNED_ENTRIES_MAX } from "./history-scan.js";
+import * as queries from "./history-query.js";
+import { SCANNED_ENTRIES_MAX } from "./page.js";
+import type { Query } from "./parameters.js";
+import { ENTRIES_PER_TURN_MAX, QUESTIONS_MAX } from "./searches.js";
+
+const entryQuery =
+  (txId: TxId, shown: ReadonlySet<string>): Asked =>
+  (past) =>
+    queries.entryQuery(past, txId, shown);
+const entriesQuery =
+  (query: Query, shown: ReadonlySet<string>): Asked =>
+  (past) =>
+    queries.entriesQuery(past, query, shown);
 
 const NOTHING_IN_MEMORY = { memoryFrom: LAST + 1 };
 
@@ -44,7 +55,9 @@ describe("a watch", () => {
   });
 
   it.each([{ to: "9" }, { order: "descending" }, { watch: "1" }])("cannot have %j", (query) => {
-    expect(() => historyOf(1, { watch: "true", ...query })).toThrow(expect.objectContaining({ code: "malformed" }));
+    expect(() => new HistoryWorld().ask(historyOf(1, { watch: "true", ...query }))).toThrow(
+      expect.objectContaining({ code: "malformed" }),
+    );
   });
 });
 
@@ -134,7 +147,7 @@ describe("the history of a key", () => {
       },
     };
     const world = new HistoryWorld();
-    const id = world.ask(changesQuery(broken, {}));
+    const id = world.ask((past) => queries.changesQuery(past, broken, {}));
     world.run();
     expect(world.answerOf(id)).toBe("internal");
     expect(fromUtf8(world.answers.get(id)?.body ?? utf8(""))).not.toContain("secret");
@@ -170,9 +183,8 @@ describe("entries", () => {
   it("are refused when they were rolled back, and waited for when they are not committed", () => {
     const world = new HistoryWorld({ commitSeqno: 50 });
     const entry = (inView: number, at: number) => entryQuery({ view: view(inView), seqno: seqno(at) }, SHOWN);
-    for (const query of [entry(3, 9), entry(2, 0)]) {
-      expect(() => world.ask(query)).toThrow(expect.objectContaining({ code: "not-found" }));
-    }
+    for (const query of [entry(3, 9), entry(2, 0)]) expect(world.page(query)).toBe("not-found");
+    world.answers.clear();
     const committedLater = world.ask(entry(2, 60));
     const rolledBackLater = world.ask(entry(3, 60));
     world.run();
@@ -231,8 +243,8 @@ describe("parameters", () => {
     { order: "newest" },
     { order: "__proto__" },
   ])("%j are malformed", (query) => {
-    for (const ask of [() => historyOf(1, query), () => entriesQuery(query, SHOWN)]) {
-      expect(ask).toThrow(expect.objectContaining({ code: "malformed" }));
+    for (const asked of [historyOf(1, query), entriesQuery(query, SHOWN)]) {
+      expect(() => new HistoryWorld().ask(asked)).toThrow(expect.objectContaining({ code: "malformed" }));
     }
   });
 
@@ -271,13 +283,22 @@ describe("many questions", () => {
     }
   });
 
+  it("of one sender do not hold up those of another", () => {
+    const world = new HistoryWorld();
+    const flood = Array.from({ length: 100 }, () => world.ask(historyOf(1, { limit: "1000" })));
+    world.histories.handleFlush();
+    const other = world.ask(historyOf(2, { limit: "1000" }), 1_000, "198.51.100.1");
+    while (!world.answers.has(other)) world.histories.handleFlush();
+    expect(flood.filter((id) => world.answers.has(id)).length).toBeLessThanOrEqual(8);
+  });
+
   it("make room for those of others, and for those on which the node works", () => {
     const world = new HistoryWorld({ ...NOTHING_IN_MEMORY, commitSeqno: 51 });
     const [flooder, other] = ["192.0.2.1", "198.51.100.1"];
     const begun = world.ask(historyOf(1), 1_000, flooder);
     world.histories.handleFlush();
     const watch = historyOf(1, { watch: "true", from: "52" });
-    const watches = Array.from({ length: HISTORIES_MAX - 1 }, () => world.ask(watch, 1_000, flooder));
+    const watches = Array.from({ length: QUESTIONS_MAX - 1 }, () => world.ask(watch, 1_000, flooder));
     expect(world.answers.size).toBe(0);
     const asked = world.ask(watch, 1_000, other);
     world.ask(watch, 1_000, flooder);

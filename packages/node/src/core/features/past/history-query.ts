@@ -1,176 +1,151 @@
 /**
  * The questions that clients can ask about the past: the entry of one transaction, the entries of a
- * range, and the changes of one key. Answers show all public maps. They show a private map only if
- * the application lets every client read it.
+ * range, and the changes of one key or map. Answers show all public maps. They show a private map
+ * only if the application lets every client read it.
  */
 import type { DecodedEntry } from "@sealane/ledger";
-import { base64, equalBytes, formatTxId, hex, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
-import { HISTORY_PAGE_ITEMS_MAX, SHOWN_ENTRY_BYTES_MAX, type TxStatus } from "@sealane/wire/api";
+import { timeOf } from "@sealane/ledger/append";
+import { base64, equalBytes, formatTxId, hex, seqno, type TxId, utf8, type WriteSet } from "@sealane/wire";
+import { SHOWN_ENTRY_BYTES_MAX } from "@sealane/wire/api";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
-import { malformed, RequestError } from "../../../base/errors.js";
-import { answerText } from "../../../base/request.js";
+import { RequestError } from "../../../base/errors.js";
+import { type Answer, answerText } from "../../../base/request.js";
 import { callerOfEntry } from "../../../base/tables.js";
-import type { Page, SeqnoRange } from "./history-scan.js";
+import { around, fillFrom, type Moment } from "./key-history.js";
+import { Page, type PageOrder, scan } from "./page.js";
+import { isTrue, type Query, rangeIn } from "./parameters.js";
+import { type CommitState, needed, type Question, type Search } from "./searches.js";
+import { type Committed, changeIn, Trail } from "./trail.js";
 
-/** The number of items on a page, unless the request asks for another. */
-const PAGE_ITEMS_DEFAULT = 100;
 /** The longest JSON text of one item. An entry of `SHOWN_ENTRY_BYTES_MAX` fits, in base64. */
 const ITEM_CHARS_MAX = 6 * 1_048_576;
 
-export interface CommitState {
-  readonly commitSeqno: Seqno;
-  status(txId: TxId): TxStatus;
-}
-
-export interface HistoryQuery {
-  readonly newestFirst: boolean;
-  readonly itemsMax: number;
-  /** The entry from which the client watches. Undefined when it asks for one page. */
-  readonly watchedFrom?: Seqno;
-  /** Names the question in messages to the client. */
-  readonly what: string;
-  /**
-   * The entries to go through; undefined while they are not committed.
-   * @throws RequestError `not-found` when they never will be.
-   */
-  range(log: CommitState): SeqnoRange | undefined;
-  /**
-   * The JSON text for an entry; undefined when the answer leaves it out.
-   * @throws RequestError `too-large`.
-   */
-  item(entry: DecodedEntry): string | undefined;
-  /** The JSON text of the answer. */
-  body(page: Page): string;
+/** The committed part of a node's log, as it is at each moment. */
+export interface Past extends Omit<Committed, "seqno"> {
+  readonly replica: CommitState;
 }
 
 /** @param shown - The private maps that every client may read. */
-export function entryQuery(txId: TxId, shown: ReadonlySet<string>): HistoryQuery {
+export function entryQuery({ replica }: Past, txId: TxId, shown: ReadonlySet<string>): Question {
+  function* search(): Search {
+    return textAnswer(entryText(yield* needed(txId.seqno), shown));
+  }
   return {
-    newestFirst: false,
-    itemsMax: 1,
     what: `transaction ${formatTxId(txId)}`,
-    range(log) {
-      const status = log.status(txId);
+    begin() {
+      const status = replica.status(txId);
       if (status === "invalid" || txId.seqno === 0)
         throw new RequestError("not-found", `Transaction ${formatTxId(txId)} was rolled back, so it has no entry.`);
-      return status === "committed" ? { from: txId.seqno, to: txId.seqno } : undefined;
+      return status === "committed" ? search() : undefined;
     },
-    item: (entry) => entryText(entry, shown),
-    body: ({ items }) => items[0] ?? "null",
   };
 }
 
-/**
- * @param query - The request's parameters `from`, `to`, `limit` and `order`.
- * @throws RequestError `malformed`.
- */
-export function entriesQuery(query: Readonly<Record<string, string>>, shown: ReadonlySet<string>): HistoryQuery {
+/** @throws RequestError `malformed`. */
+export function entriesQuery(past: Past, query: Query, shown: ReadonlySet<string>): Question {
+  return pageQuery(past, query, "entries", (entry) => entryText(entry, shown), scan);
+}
+
+/** @throws RequestError `malformed`. */
+export function changesQuery(past: Past, history: KeyHistory | MapHistory, query: Query): Question {
+  const withTime = isTrue(query, "times");
+  if ("prefix" in history)
+    return pageQuery(past, query, "transactions", (entry) => changesText(entry, history, withTime), scan);
+  const fill = (page: Page) => fillFrom(trailIn(past, history), page);
+  return pageQuery(past, query, "changes", (entry) => changeText(entry, history, withTime), fill);
+}
+
+/** Asks for the last change of a key at or before a moment that is committed. */
+export function momentQuery(past: Past, history: KeyHistory, moment: Moment): Question {
+  function* search(trail: Trail): Search {
+    const { change } = yield* around(trail, moment, false);
+    return textAnswer(`{"change":${(change && changeText(change, history, true)) ?? "null"}}`);
+  }
+  return { what: "the entries of this key", begin: () => search(trailIn(past, history)) };
+}
+
+export function trailIn({ replica, state, trails }: Past, history: KeyHistory): Trail {
+  return new Trail(history, { seqno: replica.commitSeqno, state, trails });
+}
+
+export function textAnswer(json: string): Answer {
+  return { status: 200, body: utf8(json) };
+}
+
+/** @param name - The field that has the items. */
+function pageQuery(
+  { replica }: Past,
+  query: Query,
+  name: string,
+  item: PageOrder["item"],
+  fill: (page: Page) => Search<void>,
+): Question {
+  const { from, to, newestFirst, itemsMax, isWatch } = rangeIn(query);
+  let begun: Page | undefined;
+  const answerOf = (items: readonly string[], last: number, next: number | null): Answer => {
+    const end = isWatch && next !== null ? next - 1 : last;
+    const answer = textAnswer(`{"${name}":[${items.join(",")}],"from":${from},"to":${end},"next":${next}}`);
+    return isWatch && next !== null ? { ...answer, watch: { next: seqno(next), isEmpty: items.length === 0 } } : answer;
+  };
+  function* search(page: Page, filling: Search<void>): Search {
+    yield* filling;
+    return answerOf(page.items, page.order.to, page.next);
+  }
   return {
-    ...rangeOf(query),
-    item: (entry) => entryText(entry, shown),
-    body: (page) => pageText("entries", page),
+    what: to === undefined ? `entry ${from}` : `entries ${from} to ${to}`,
+    begin() {
+      const { commitSeqno } = replica;
+      // Without `to`, the range ends at the last committed entry. Otherwise the request waits until
+      // the first entry of its page is committed.
+      const last = isWatch ? Number.MAX_SAFE_INTEGER : to;
+      if (last !== undefined && (newestFirst ? last : from) > commitSeqno) return undefined;
+      begun = new Page({ from, to: last ?? commitSeqno, newestFirst, itemsMax, item }, commitSeqno);
+      return search(begun, fill(begun));
+    },
+    partial() {
+      if (begun === undefined) return isWatch ? answerOf([], from, from) : undefined;
+      return begun.hasMoved ? answerOf(begun.items, begun.order.to, begun.next) : undefined;
+    },
   };
 }
 
-/** @param query - The same parameters as for `entriesQuery`. @throws RequestError `malformed`. */
-export function changesQuery(history: KeyHistory | MapHistory, query: Readonly<Record<string, string>>): HistoryQuery {
-  return "prefix" in history ? mapQuery(history, query) : keyQuery(history, query);
-}
-
-function mapQuery({ map, prefix, showKey, show }: MapHistory, query: Readonly<Record<string, string>>): HistoryQuery {
+function changesText(entry: DecodedEntry, history: MapHistory, withTime: boolean): string | undefined {
+  const { map, prefix, showKey, show } = history;
   const isWanted = (key: Uint8Array): boolean => equalBytes(key.subarray(0, prefix.length), prefix);
-  return {
-    ...rangeOf(query),
-    item(entry) {
-      const found = entry.writeSet.find(({ name }) => name === map);
-      const writes = found?.writes.filter(([key]) => isWanted(key)) ?? [];
-      const removes = found?.removes.filter(isWanted) ?? [];
-      if (writes.length + removes.length === 0) return undefined;
-      const txId = formatTxId(entry);
-      const shown = writes.map(([key, value]) => [showKey(key), show(value) ?? null]);
-      return bounded(answerText({ txId, writes: shown, removes: removes.map(showKey), ...callerIn(entry) }), txId);
-    },
-    body: (page) => pageText("transactions", page),
-  };
+  const found = entry.writeSet.find(({ name }) => name === map);
+  const writes = found?.writes.filter(([key]) => isWanted(key)) ?? [];
+  const removes = found?.removes.filter(isWanted) ?? [];
+  if (writes.length + removes.length === 0) return undefined;
+  return itemText(entry, withTime, () => ({
+    writes: writes.map(([key, value]) => [showKey(key), show(value) ?? null]),
+    removes: removes.map(showKey),
+  }));
 }
 
-function keyQuery({ map, key, show }: KeyHistory, query: Readonly<Record<string, string>>): HistoryQuery {
-  return {
-    ...rangeOf(query),
-    item(entry) {
-      const changes = entry.writeSet.find(({ name }) => name === map);
-      const txId = formatTxId(entry);
-      const write = changes?.writes.find(([written]) => equalBytes(written, key));
-      if (write !== undefined) {
-        return bounded(answerText({ txId, value: show(write[1]) ?? null, ...callerIn(entry) }), txId);
-      }
-      const isRemoved = changes?.removes.some((removed) => equalBytes(removed, key));
-      return isRemoved === true ? JSON.stringify({ txId, removed: true, ...callerIn(entry) }) : undefined;
-    },
-    body: (page) => pageText("changes", page),
-  };
+function changeText(entry: DecodedEntry, history: KeyHistory, withTime: boolean): string | undefined {
+  const change = changeIn(entry, history);
+  if (change === undefined) return undefined;
+  const { value } = change;
+  return itemText(entry, withTime, () => (value ? { value: history.show(value) ?? null } : { removed: true }));
+}
+
+/** @param shown - Runs the application's own code on stored values. */
+function itemText(entry: DecodedEntry, withTime: boolean, shown: () => object): string {
+  const txId = formatTxId(entry);
+  const ms = withTime ? timeOf(entry.writeSet) : undefined;
+  const time = ms === undefined ? {} : { time: new Date(ms).toISOString() };
+  try {
+    return bounded(answerText({ txId, ...time, ...shown(), ...callerIn(entry) }), txId);
+  } catch (error) {
+    if (error instanceof RequestError) throw error;
+    // The client learns nothing about the value on which the application has failed.
+    throw new RequestError("internal", "The application cannot show this history. Tell the application's operator.");
+  }
 }
 
 function callerIn({ writeSet }: DecodedEntry): { readonly caller?: string } {
   const id = writeSet.find(({ name }) => name === callerOfEntry.name)?.writes[0]?.[1];
   return id === undefined ? {} : { caller: callerOfEntry.value.decode(id) };
-}
-
-function rangeOf(query: Readonly<Record<string, string>>): Omit<HistoryQuery, "item" | "body"> {
-  const from = numberIn(query, "from", Number.MAX_SAFE_INTEGER) ?? 1;
-  const to = numberIn(query, "to", Number.MAX_SAFE_INTEGER);
-  const itemsMax = numberIn(query, "limit", HISTORY_PAGE_ITEMS_MAX) ?? PAGE_ITEMS_DEFAULT;
-  const newestFirst = isDescending(query.order);
-  if (isWatch(query.watch)) {
-    if (to !== undefined || newestFirst)
-      throw malformed('A watch never ends, and is ascending. Leave out the parameters "to" and "order".');
-    return {
-      newestFirst,
-      itemsMax,
-      watchedFrom: seqno(from),
-      what: `entry ${from}`,
-      range: ({ commitSeqno }) =>
-        from <= commitSeqno ? { from: seqno(from), to: seqno(Number.MAX_SAFE_INTEGER) } : undefined,
-    };
-  }
-  if (to !== undefined && from > to)
-    throw malformed(`The parameter "from" (${from}) must not be greater than "to" (${to}).`);
-  return {
-    newestFirst,
-    itemsMax,
-    what: to === undefined ? `entry ${from}` : `entries ${from} to ${to}`,
-    range({ commitSeqno }) {
-      // Without `to`, the range ends at the last committed entry. With `to`, the request waits
-      // until the first entry of the page is committed.
-      if (to === undefined) return { from: seqno(from), to: commitSeqno };
-      return (newestFirst ? to : from) <= commitSeqno ? { from: seqno(from), to: seqno(to) } : undefined;
-    },
-  };
-}
-
-/** Reads a whole number from 1 to `max`. */
-function numberIn(query: Readonly<Record<string, string>>, name: string, max: number): number | undefined {
-  const text = query[name];
-  if (text === undefined) return undefined;
-  const value = Number(text);
-  if (/^[1-9][0-9]{0,15}$/.test(text) && value <= max) return value;
-  throw malformed(`The parameter "${name}" must be a whole number from 1 to ${max}.`);
-}
-
-function isDescending(order = "ascending"): boolean {
-  if (order === "descending") return true;
-  if (order === "ascending") return false;
-  throw malformed('The parameter "order" must be "ascending" or "descending".');
-}
-
-function isWatch(watch = "false"): boolean {
-  if (watch === "true") return true;
-  if (watch === "false") return false;
-  throw malformed('The parameter "watch" must be "true" or "false".');
-}
-
-function pageText(name: string, { items, from, to, next }: Page): string {
-  return `{"${name}":[${items.join(",")}],"from":${from},"to":${to},"next":${next ?? "null"}}`;
 }
 
 function entryText(entry: DecodedEntry, shown: ReadonlySet<string>): string {

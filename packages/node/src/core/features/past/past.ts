@@ -1,4 +1,4 @@
-/** What a node shows of committed transactions: status, entries, histories and receipts. */
+/** What a node shows of committed transactions: status, entries, histories, receipts and proofs. */
 import type { ServiceSigner } from "@sealane/ledger/append";
 import { parseTxId, type Seqno } from "@sealane/wire";
 import type { TxStatusResponse } from "@sealane/wire/api";
@@ -9,10 +9,11 @@ import { isSerializable } from "../../../base/query.js";
 import { type Answering, guard, refusal } from "../../../base/request.js";
 import type { Feature, Route, WaitingClient } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { Histories } from "./histories.js";
-import { changesQuery, entriesQuery, entryQuery, type HistoryQuery } from "./history-query.js";
+import { endpointQuestion, hasOwnEnd, watchedQuery } from "./endpoint-question.js";
+import { entriesQuery, entryQuery, type Past } from "./history-query.js";
+import { KnownTrails } from "./landmarks.js";
 import { Receipts } from "./receipts.js";
-import { Searches } from "./searches.js";
+import { type Question, Searches } from "./searches.js";
 import { vouchingRoutes } from "./vouching.js";
 
 /**
@@ -36,30 +37,34 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
   const { shownMaps, routes } = config.app;
   const { commitTimeoutMs } = config.timing;
   const receipts = new Receipts(log, entryReads);
-  const histories = new Histories(log, entryReads);
-  const searches = new Searches(log, entryReads);
+  const histories = new Searches("histories", log, entryReads);
+  const proofs = new Searches("proofs", log, entryReads);
+  const known: Past = { replica: log.replica, state: log.store.read("committed"), trails: new KnownTrails() };
+  const signer = (nowMs: number) => serviceSigner(parts, nowMs);
 
-  const askNow = (question: HistoryQuery, client: WaitingClient, nowMs: number): void => {
-    const { id, remoteAddress, answer, requireRight } = client;
-    if (question.watchedFrom !== undefined && log.replica.primary === undefined) {
-      throw new RequestError("no-quorum", HEARS_NO_NEWS);
-    }
+  const askNow = (question: Question, { query }: RoutedRequest, client: WaitingClient, nowMs: number): void => {
+    const { answer, requireRight } = client;
+    if (query.watch === "true" && log.replica.primary === undefined) throw new RequestError("no-quorum", HEARS_NO_NEWS);
     const askedAt = log.replica.commitSeqno;
-    // A page can wait for later entries. Its reader may have lost the right meanwhile.
+    // A question can wait, and can take many turns. Its reader may have lost the right meanwhile.
     const answerIfAllowed: Answering = (page) =>
       guard(answer, () => {
         if (page.status === 200 && log.replica.commitSeqno > askedAt) requireRight();
         answer(page);
       });
-    histories.handleRequest(id, question, answerIfAllowed, nowMs + commitTimeoutMs, remoteAddress);
+    const searches = query.proof === "true" ? proofs : histories;
+    searches.handleRequest(question, { ...client, answer: answerIfAllowed }, nowMs + commitTimeoutMs);
   };
 
-  /** A range that ends now must have every write that was answered before. */
-  const askRange = (question: () => HistoryQuery, request: RoutedRequest, client: WaitingClient, nowMs: number) => {
+  /** An answer that ends now must have every write that was answered before. */
+  const ask = (question: () => Question, request: RoutedRequest, client: WaitingClient, nowMs: number): void => {
     const { query, body } = request;
     const { answer } = client;
-    const ready = (): void => guard(answer, () => askNow(question(), client, nowMs));
-    if (isSerializable(query) || query.to !== undefined || query.watch === "true") return ready();
+    const ready = (): void => guard(answer, () => askNow(question(), request, client, nowMs));
+    if (isSerializable(query) || hasOwnEnd(query, log.replica)) {
+      ready();
+      return;
+    }
     refuseBody(body); // now, because a question that waits would keep it in memory
     execution.whenNewest({ ready, refuse: (error) => answer(refusal(error)) }, nowMs);
   };
@@ -68,20 +73,24 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
     ...route,
     type: "later",
     run(request, client, nowMs) {
-      const wanted = () => execution.historyOf(route, request, nowMs);
-      askRange(() => changesQuery(wanted(), request.query), request, { ...client, requireRight: wanted }, nowMs);
+      const { query, used } = watchedQuery(request.query);
+      const wanted = () => execution.historyOf(route, { ...request, query }, nowMs);
+      const asking = { past: known, parts, signer: () => signer(nowMs), now: parts.machine.timeOfDay(nowMs) };
+      const question = () => endpointQuestion(asking, wanted(), request.query, used);
+      ask(question, request, { ...client, requireRight: wanted }, nowMs);
     },
   });
 
   return {
-    waiting: [receipts, histories, searches],
+    waiting: [receipts, histories, proofs],
     endpoints: routes.flatMap((route) => (route.type === "history" ? historyEndpoint(route) : [])),
     routes: {
-      ...vouchingRoutes(parts, searches, (nowMs) => serviceSigner(parts, nowMs)),
+      ...vouchingRoutes(parts, proofs, signer),
       "GET /tx": {
         type: "later",
         parameters: ["from", "to", "limit", "order", "watch"],
-        run: (request, client, nowMs) => askRange(() => entriesQuery(request.query, shownMaps), request, client, nowMs),
+        run: (request, client, nowMs) =>
+          ask(() => entriesQuery(known, request.query, shownMaps), request, client, nowMs),
       },
       "GET /tx/:txId": {
         type: "local",
@@ -89,9 +98,9 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
       },
       "GET /tx/:txId/entry": {
         type: "later",
-        run({ params: { txId = "" }, query }, client, nowMs) {
-          isSerializable(query); // Both values mean the same for one entry, but others are refused.
-          askNow(entryQuery(parseTxId(txId), shownMaps), client, nowMs);
+        run(request, client, nowMs) {
+          isSerializable(request.query); // Both values mean the same for one entry, but others are refused.
+          askNow(entryQuery(known, parseTxId(request.params.txId ?? ""), shownMaps), request, client, nowMs);
         },
       },
       "GET /tx/:txId/receipt": {
@@ -104,7 +113,7 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
     on: {
       flush() {
         histories.handleFlush();
-        searches.handleFlush();
+        proofs.handleFlush();
       },
       commit() {
         receipts.handleCommit();

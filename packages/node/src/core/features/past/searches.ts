@@ -1,148 +1,333 @@
 /**
- * Runs searches that need a few committed entries, one after the other, from memory or from the
- * host's files. Anyone may start one. So only a few run at the same time, and each turn does a
- * small part. The host is not trusted: an entry must open with the ledger secret, and must be the
- * transaction that was committed at its seqno.
+ * Runs searches through committed entries, from memory or from the host's files. A search is a
+ * generator that asks for one entry after the other. If its entries are not committed yet, it waits
+ * until its deadline.
+ *
+ * This takes the node's time. So each sender has only a few searches that run, they take turns, and
+ * each turn does a small part. The sender with the most questions makes room for others. The host
+ * is not trusted: an entry must open with the ledger secret, and must be the transaction that was
+ * committed at its seqno.
  */
 import { type DecodedEntry, LedgerError } from "@sealane/ledger";
 import { isSignatureEntry } from "@sealane/ledger/append";
-import { seqno } from "@sealane/wire";
-import { overloaded, RequestError } from "../../../base/errors.js";
-import { type Answer, type Answering, refusal } from "../../../base/request.js";
+import { remoteNetwork, type Seqno, seqno, type TxId } from "@sealane/wire";
+import type { TxStatus } from "@sealane/wire/api";
+import { overloaded, RequestError, toRequestError } from "../../../base/errors.js";
+import { FairPlaces } from "../../../base/fair-places.js";
+import { type Answer, refusal } from "../../../base/request.js";
 import type { QueueState } from "../../../base/vitals.js";
+import type { WaitingClient } from "../../feature.js";
 import type { EntryReads } from "../../log/entry-reads.js";
-import type { HistoryLog } from "./histories.js";
+import type { KnownSecrets } from "../../state/known-secrets.js";
+import type { LogState } from "../../state/log-state.js";
+import { EntryWindow } from "./entry-window.js";
 
-/** At most this many searches are open. Further ones are refused. */
-export const SEARCHES_MAX = 256;
-/** At most this many run at the same time, the oldest first. Each has at most one open read. */
-const ACTIVE_MAX = 2;
-const READ_BYTES_MAX = 256 * 1024;
-/** All searches together get this many entries in one turn. Each may cost a signature. */
-export const FOUND_PER_TURN_MAX = 8;
-/** A turn also ends with the entry that exceeds this many bytes, because its tree is hashed. */
-const BYTES_PER_TURN_MAX = 32 * 1024;
+/** At most this many questions are open. */
+export const QUESTIONS_MAX = 256;
+/** At most this many searches run. Each keeps its last read and its unfinished answer in memory. */
+const RUNNING_MAX = 16;
+/** A sender gets a further search only while fewer than this many run. */
+const RUNNING_SHARED_MAX = 8;
+/** This includes the reads of searches that have ended. */
+const READS_MAX = 2 * RUNNING_MAX;
+/** All searches together look at this many entries in one turn. */
+export const ENTRIES_PER_TURN_MAX = 64;
+/** To make or check a signature counts as this many entries. */
+export const SIGNATURE_COST = 8;
+
+/**
+ * Clients that watch all look at the newest entries. So this many decrypted entries are kept, but
+ * none of more than `KEPT_BYTES_MAX`.
+ */
+const KEPT_MAX = ENTRIES_PER_TURN_MAX;
+const KEPT_BYTES_MAX = 16 * 1024;
+
+/** A turn also ends with the entry that exceeds `bytesPerTurn`. */
+const QUEUES = {
+  histories: { runningPerSender: 4, bytesPerTurn: 128 * 1024, startCost: 1, full: "questions about the past" },
+  /** A proof hashes what it reads, and the service signs it. */
+  proofs: { runningPerSender: 2, bytesPerTurn: 32 * 1024, startCost: SIGNATURE_COST, full: "requests for proofs" },
+} as const;
 
 /** The entry at a seqno, or the first signature from there on. */
 export interface Wanted {
   readonly type: "entry" | "signature";
   readonly at: number;
+  /** The following entries will be wanted too. */
+  readonly ahead?: true;
+  /** The entries up to this later one, or down to this earlier one, will be wanted too. */
+  readonly towards?: number;
 }
-/** It gets undefined for an entry that this node cannot read. A `LedgerError` means the same. */
-export type Search = Generator<Wanted, Answer, DecodedEntry | undefined>;
 
-interface Pending {
-  readonly search: Search;
-  readonly answer: Answering;
+/** It gets undefined for an entry that this node cannot read, and may then throw `LedgerError`. */
+export type Search<Result = Answer> = Generator<Wanted, Result, DecodedEntry | undefined>;
+
+export interface Question {
+  /** Names the entries in messages to the client. */
+  readonly what: string;
+  /** @returns undefined while the entries are not committed. @throws RequestError. */
+  begin(): Search | undefined;
+  /** What a search that cannot continue has found. The client gets the error with the next page. */
+  partial?(): Answer | undefined;
+}
+
+export interface CommitState {
+  readonly commitSeqno: Seqno;
+  status(txId: TxId): TxStatus;
+}
+
+/** The parts of the node's log that searches need. */
+export interface SearchLog {
+  readonly replica: CommitState;
+  readonly state: Pick<LogState, "entryAt"> & { readonly secrets: Pick<KnownSecrets, "decode"> };
+}
+
+export type Asker = Omit<WaitingClient, "requireRight">;
+
+interface Pending extends Asker {
+  readonly question: Question;
+  readonly sender: string;
   readonly deadlineMs: number;
+  awaitsCommit: boolean;
+}
+
+interface Running {
+  readonly search: Search;
+  readonly window: EntryWindow;
   /** Undefined before the first step. */
   wanted: Wanted | undefined;
-  /** What the host has read from `wanted.at` on. Empty if it could not. */
-  read: readonly Uint8Array[] | "reading" | undefined;
+  /** How the read of the wanted entry stands. */
+  read: "open" | "failed" | undefined;
+  firstHeld: Seqno | undefined;
+}
+
+interface Budget {
+  entries: number;
+  bytes: number;
 }
 
 export class Searches {
-  readonly #log: HistoryLog;
+  readonly #name: keyof typeof QUEUES;
+  readonly #log: SearchLog;
   readonly #entryReads: EntryReads;
-  readonly #pending = new Set<Pending>();
-  /** This includes the reads of searches whose deadline has passed. */
+  /**
+   * By request id, in order. Deadlines do not always ascend, because some questions have waited for
+   * the primary before they came here.
+   */
+  readonly #pending = new Map<number, Pending>();
+  /** The search whose turn comes next is the first. */
+  readonly #running = new Map<Pending, Running>();
+  /** A question whose search runs keeps its place. */
+  readonly #places = new FairPlaces<Pending>(QUESTIONS_MAX, (pending) => this.#running.has(pending));
+  /** By seqno, the oldest first. All are committed. */
+  readonly #kept = new Map<number, DecodedEntry>();
+  /** Invariant: no deadline in `#pending` is earlier. */
+  #dueMs = Number.POSITIVE_INFINITY;
   #reads = 0;
   #hasWork = false;
 
-  constructor(log: HistoryLog, entryReads: EntryReads) {
+  constructor(name: keyof typeof QUEUES, log: SearchLog, entryReads: EntryReads) {
+    this.#name = name;
     this.#log = log;
     this.#entryReads = entryReads;
   }
 
   get queue(): QueueState {
-    return { name: "proofs", length: this.#pending.size, limit: SEARCHES_MAX };
+    return this.#places.queue(this.#name);
   }
 
   get waitUntilMs(): number {
-    if (this.#hasWork) return 0;
-    return this.#pending.size === 0
-      ? Number.POSITIVE_INFINITY
-      : Math.min(...[...this.#pending].map((p) => p.deadlineMs));
+    if (this.#pending.size === 0) return Number.POSITIVE_INFINITY;
+    return this.#hasWork ? 0 : this.#dueMs;
   }
 
-  /** @throws RequestError `overloaded`. */
-  handleRequest(search: Search, answer: Answering, deadlineMs: number): void {
-    if (this.#pending.size >= SEARCHES_MAX) throw overloaded("Too many proofs are being made.");
-    this.#pending.add({ search, answer, deadlineMs, wanted: undefined, read: undefined });
+  handleRequest(question: Question, { id, remoteAddress, answer }: Asker, deadlineMs: number): void {
+    const sender = remoteNetwork(remoteAddress ?? "");
+    const pending = { id, remoteAddress, answer, question, sender, deadlineMs, awaitsCommit: false };
+    this.#dueMs = this.#pending.size === 0 ? deadlineMs : Math.min(this.#dueMs, deadlineMs);
+    this.#pending.set(id, pending);
+    this.#hasWork = true;
+    const loser = this.#places.take(pending, remoteAddress);
+    if (loser !== undefined) this.#answer(loser, refusal(overloaded(`Too many ${QUEUES[this.#name].full} are open.`)));
+  }
+
+  /** The client has gone away. @returns whether it waited for an answer from here. */
+  handleGone(id: number): boolean {
+    const pending = this.#pending.get(id);
+    if (pending !== undefined) this.#end(pending);
+    return pending !== undefined;
+  }
+
+  handleCommit(): void {
     this.#hasWork = true;
   }
 
   handleTick(nowMs: number): void {
-    for (const pending of this.#pending) if (pending.deadlineMs <= nowMs) this.#answer(pending, TOO_LATE);
+    if (nowMs < this.#dueMs) return;
+    this.#dueMs = Number.POSITIVE_INFINITY;
+    for (const pending of this.#pending.values()) {
+      if (pending.deadlineMs > nowMs) {
+        this.#dueMs = Math.min(this.#dueMs, pending.deadlineMs);
+        continue;
+      }
+      const why = pending.awaitsCommit ? "did not see the commit of" : "could not read";
+      this.#settle(
+        pending,
+        new RequestError("timeout", `This node ${why} ${pending.question.what} in time. Ask again.`),
+      );
+    }
   }
 
   /** Does the work of one turn. */
   handleFlush(): void {
-    if (!this.#hasWork) return;
-    let [found, bytes, waiting] = [0, 0, 0];
-    for (const pending of this.#pending) {
-      while (this.#pending.has(pending)) {
-        if (found >= FOUND_PER_TURN_MAX || bytes > BYTES_PER_TURN_MAX) return; // the next turn continues
-        const entry = pending.wanted && this.#find(pending, pending.wanted);
-        if (entry === "later") break;
-        found += 1;
-        bytes += entry?.length ?? 0;
-        this.#step(pending, entry);
+    const budget: Budget = { entries: ENTRIES_PER_TURN_MAX, bytes: QUEUES[this.#name].bytesPerTurn };
+    // A search that ends lets another one begin.
+    while (this.#hasWork && this.#pending.size > 0) {
+      this.#hasWork = false;
+      this.#beginAll();
+      for (const [pending, running] of [...this.#running]) {
+        this.#advance(pending, running, budget);
+        if (!isSpent(budget)) continue;
+        if (this.#running.delete(pending)) this.#running.set(pending, running);
+        this.#hasWork = true;
+        return;
       }
-      if (this.#pending.has(pending) && ++waiting >= ACTIVE_MAX) break;
     }
-    this.#hasWork = false;
+  }
+
+  #beginAll(): void {
+    for (const pending of this.#pending.values()) {
+      if (this.#running.size >= RUNNING_MAX) return;
+      if (this.#running.has(pending) || !this.#hasShare(pending.sender)) continue;
+      try {
+        const search = pending.question.begin();
+        pending.awaitsCommit = search === undefined;
+        if (search === undefined) continue;
+        const window = new EntryWindow();
+        this.#running.set(pending, { search, window, wanted: undefined, read: undefined, firstHeld: undefined });
+      } catch (error) {
+        this.#answer(pending, refusal(toRequestError(error)));
+      }
+    }
+  }
+
+  #hasShare(sender: string): boolean {
+    let own = 0;
+    for (const other of this.#running.keys()) if (other.sender === sender) own += 1;
+    return own === 0 || (own < QUEUES[this.#name].runningPerSender && this.#running.size < RUNNING_SHARED_MAX);
+  }
+
+  /** Continues a search until it ends, or needs a read, or the turn's share is used up. */
+  #advance(pending: Pending, running: Running, budget: Budget): void {
+    try {
+      while (!isSpent(budget)) {
+        const { wanted } = running;
+        const entry = wanted && this.#find(running, wanted);
+        if (entry === "later") return;
+        if (wanted === undefined) budget.entries -= QUEUES[this.#name].startCost;
+        else budget.entries -= wanted.type === "signature" ? SIGNATURE_COST : 1;
+        budget.bytes -= entry?.bytes.length ?? 0;
+        const step = running.search.next(entry);
+        if (step.done === true) {
+          this.#answer(pending, step.value);
+          return;
+        }
+        running.wanted = step.value;
+      }
+    } catch (error) {
+      this.#settle(pending, errorOf(error, pending.question, running.firstHeld));
+    }
   }
 
   /** @returns undefined if this node cannot read the entry. */
-  #find(pending: Pending, { type, at: from }: Wanted): Uint8Array | "later" | undefined {
-    const { read } = pending;
-    const through = type === "entry" ? from : this.#log.replica.commitSeqno;
-    if (read === "reading") return "later";
-    pending.read = undefined;
-    if (read?.length === 0) return undefined;
-    for (let at = from; at <= through; at++) {
-      const bytes = read?.[at - from] ?? this.#log.state.entryAt(seqno(at));
-      if (bytes !== undefined && type === "signature" && !isSignatureEntry(bytes)) continue;
-      pending.wanted = { type, at };
-      if (bytes !== undefined) return bytes;
-      if (this.#reads < ACTIVE_MAX) this.#read(pending, at, through);
-      return "later";
+  #find(running: Running, wanted: Wanted): DecodedEntry | "later" | undefined {
+    const { read, window } = running;
+    if (read === "open") return "later";
+    running.read = undefined;
+    if (read === "failed") return undefined;
+    const { commitSeqno } = this.#log.replica;
+    const wantsSignature = wanted.type === "signature";
+    for (let { at } = wanted; at >= 1 && at <= commitSeqno; at++) {
+      const kept = this.#kept.get(at);
+      const bytes = kept?.bytes ?? window.entryAt(at) ?? this.#log.state.entryAt(seqno(at));
+      if (bytes === undefined) {
+        running.wanted = { ...wanted, at };
+        const towards = wantsSignature || wanted.ahead ? commitSeqno : (wanted.towards ?? at);
+        if (this.#reads < READS_MAX) this.#read(running, at, Math.min(towards, commitSeqno));
+        return "later";
+      }
+      if (!wantsSignature || isSignatureEntry(bytes)) return kept ?? this.#open(at, bytes);
     }
     return undefined;
   }
 
-  #read(pending: Pending, from: number, through: number): void {
-    pending.read = "reading";
+  #read(running: Running, at: number, towards: number): void {
+    const range = running.window.rangeFor(at, towards);
+    running.read = "open";
     this.#reads += 1;
-    this.#entryReads.read({ from: seqno(from), through: seqno(through), bytesMax: READ_BYTES_MAX }, (entries) => {
-      pending.read = entries;
+    this.#entryReads.read(range, (entries, _nowMs, firstHeld) => {
+      running.read = running.window.handleRead(at, range, entries) ? undefined : "failed";
+      if (running.read === "failed") running.firstHeld = firstHeld;
       this.#reads -= 1;
       this.#hasWork = true;
     });
   }
 
-  #step(pending: Pending, bytes: Uint8Array | undefined): void {
+  /**
+   * Decrypts an entry and checks that it was committed at this seqno. Files may be damaged, or hold
+   * an entry that was rolled back.
+   * @returns undefined when it was not.
+   */
+  #open(at: number, bytes: Uint8Array): DecodedEntry | undefined {
     try {
-      const entry = bytes && this.#log.state.secrets.decode(bytes);
-      const isRight = entry?.seqno === pending.wanted?.at && entry && this.#log.replica.status(entry) === "committed";
-      const step = pending.search.next(isRight ? entry : undefined);
-      if (step.done === true) this.#answer(pending, step.value);
-      else pending.wanted = step.value;
+      const entry = this.#log.state.secrets.decode(bytes);
+      if (entry.seqno !== at || this.#log.replica.status(entry) !== "committed") return undefined;
+      if (bytes.length <= KEPT_BYTES_MAX) this.#kept.set(at, entry);
+      const [oldest = 0] = this.#kept.keys();
+      if (this.#kept.size > KEPT_MAX) this.#kept.delete(oldest);
+      return entry;
     } catch (error) {
-      if (!(error instanceof LedgerError)) throw error;
-      this.#answer(pending, NOT_HELD);
+      if (error instanceof LedgerError) return undefined;
+      throw error;
     }
   }
 
+  #settle(pending: Pending, error: RequestError): void {
+    const partial = error.code === "internal" ? undefined : pending.question.partial?.();
+    this.#answer(pending, partial ?? refusal(error));
+  }
+
   #answer(pending: Pending, answer: Answer): void {
-    this.#pending.delete(pending);
-    this.#hasWork = true; // another search may run now
+    this.#end(pending);
     pending.answer(answer);
+  }
+
+  #end(pending: Pending): void {
+    this.#pending.delete(pending.id);
+    this.#places.leave(pending);
+    if (this.#running.delete(pending)) this.#hasWork = true;
   }
 }
 
-const TOO_LATE = refusal(new RequestError("timeout", "This node could not make the proof in time. Ask again."));
-export const NOT_HELD = refusal(
-  new RequestError("not-held", "This node cannot read the entries for this proof. Ask another node."),
-);
+/** Gets an entry that the search cannot do without. @throws LedgerError `not-found`. */
+export function* needed(at: number, towards = at): Search<DecodedEntry> {
+  const entry = yield { type: "entry", at, towards };
+  if (entry === undefined) throw unreadable(at);
+  return entry;
+}
+
+export function unreadable(at: number): LedgerError {
+  return new LedgerError("not-found", `entry ${at} cannot be read`);
+}
+
+function isSpent({ entries, bytes }: Budget): boolean {
+  return entries <= 0 || bytes <= 0;
+}
+
+function errorOf(error: unknown, { what }: Question, firstHeld: Seqno | undefined): RequestError {
+  if (!(error instanceof LedgerError)) return toRequestError(error);
+  if (error.code === "too-large")
+    return new RequestError("too-large", `The answer would be too large: ${error.message}. Ask for less.`);
+  const from = firstHeld === undefined ? "" : ` It holds entries from ${firstHeld} on.`;
+  return new RequestError("not-held", `This node cannot read ${what}.${from} Ask another node.`);
+}

@@ -17,7 +17,7 @@ import { guard, jsonAnswer, refusal } from "../../../base/request.js";
 import type { Feature, Handler } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { formerServices, SINGLE, serviceRotation } from "../../state/tables.js";
-import { NOT_HELD, type Search, type Searches } from "./searches.js";
+import { type Asker, type Search, type Searches, unreadable } from "./searches.js";
 
 export function vouchingRoutes(
   parts: NodeParts,
@@ -26,10 +26,17 @@ export function vouchingRoutes(
 ): NonNullable<Feature["routes"]> {
   const { config, log, execution } = parts;
   const { commitTimeoutMs } = config.timing;
+  const ask = (search: Search, client: Asker, nowMs: number): void =>
+    searches.handleRequest(
+      { what: "the entries for this proof", begin: () => search },
+      client,
+      nowMs + commitTimeoutMs,
+    );
 
   const consistency: Handler = {
     type: "later",
-    run({ params, query, body }, { answer }, nowMs) {
+    run({ params, query, body }, client, nowMs) {
+      const { answer } = client;
       const { form = "cose" } = query;
       if (form !== "json" && form !== "cose") throw malformed('The parameter "form" must be "json" or "cose".');
       const [from, to] = [params.txId, query.to].map((text) => (text === undefined ? undefined : parseTxId(text)));
@@ -43,7 +50,7 @@ export function vouchingRoutes(
             throw new RequestError("not-found", `Transaction ${formatTxId(missing)} is not committed in this ledger.`);
           const last = to?.seqno ?? log.replica.commitSeqno;
           const search = receiptSearch(config.suite, signer(nowMs), from?.seqno ?? last, last, form);
-          searches.handleRequest(search, answer, nowMs + commitTimeoutMs);
+          ask(search, client, nowMs);
         });
       if (isSerializable(query) || (to !== undefined && isCommitted(from) && isCommitted(to))) return ready();
       refuseBody(body); // now, because a question that waits would keep it in memory
@@ -57,7 +64,7 @@ export function vouchingRoutes(
     "GET /node/root": { ...consistency, parameters: ["form"] },
     "GET /node/identities": {
       type: "later",
-      run: (_, { answer }, nowMs) => searches.handleRequest(identitiesSearch(parts), answer, nowMs + commitTimeoutMs),
+      run: (_, client, nowMs) => ask(identitiesSearch(parts), client, nowMs),
     },
   };
 }
@@ -68,7 +75,7 @@ function* receiptSearch(suite: CryptoSuite, service: ServiceSigner, from: number
   let step = steps.next();
   while (step.done !== true) {
     const signature = (yield { type: "signature", at: step.value })?.signature;
-    if (signature === undefined) return NOT_HELD;
+    if (signature === undefined) throw unreadable(step.value);
     step = steps.next(signature);
   }
   if (form === "json") return jsonAnswer(200, { receipt: base64(step.value) });
