@@ -6,6 +6,7 @@ import { conditionsNow, publish, writeFigures } from "./figures.js";
 import { benchLedger } from "./ledger/index.js";
 import { formatSection, type Section } from "./measure/report.js";
 import { type MillionOptions, runMillion } from "./million/index.js";
+import { benchProofs } from "./proofs/index.js";
 import { benchRanges } from "./ranges/index.js";
 import { benchRestarts } from "./restarts/index.js";
 import { etcdVersion } from "./servers/etcd.js";
@@ -35,6 +36,9 @@ bench("channel", "channels between nodes beside TCP, TLS and Noise").action((opt
 );
 bench("ledger", "entries beside their cryptographic calls").action((options: Options) =>
   print(benchLedger(options.quick), options),
+);
+bench("proofs", "what stamps cost, and histories and proofs in a short and a long ledger").action((options: Options) =>
+  print(benchProofs(options.quick), options),
 );
 bench("ranges", "ranges of maps with few keys and with a million").action((options: Options) =>
   print(one(benchRanges(options.quick)), options),

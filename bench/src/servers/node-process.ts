@@ -12,7 +12,12 @@ let endPauses: (() => Pauses) | undefined;
 const inspector = new Session();
 
 const functions = {
-  async start(options: Pick<NodeOptions, "dataDir" | "service">) {
+  async start(options: Pick<NodeOptions, "dataDir" | "service">, formats?: number) {
+    if (typeof formats === "number") {
+      // No option does this, because only a benchmark wants a new service with earlier formats.
+      const { RELEASE } = await import(new URL("host/shared/release.js", import.meta.resolve("@sealane/node")).href);
+      Object.assign(RELEASE, { formats });
+    }
     node = await startNode(options);
     const { nodeId, apiUrl, serviceCertificate = "" } = node;
     return { nodeId, apiUrl, serviceCertificate };

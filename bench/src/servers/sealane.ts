@@ -24,13 +24,19 @@ export interface SealaneServers extends Servers {
   readonly nodes: readonly Node[];
 }
 
-export async function startSealane(dir: string, count: number, curve: Curve): Promise<SealaneServers> {
+/** @param formats - The newest formats that the nodes say they know. Default: all. */
+export async function startSealane(
+  dir: string,
+  count: number,
+  curve: Curve,
+  formats?: number,
+): Promise<SealaneServers> {
   const nodes: Node[] = [];
   const start = async (dataDir: string, service: NodeOptions["service"]) => {
     const worker = new Worker<NodeFunctions>(new URL("node-process.js", import.meta.url));
     const node: Node = { dataDir, worker, url: "" };
     nodes.push(node);
-    const started = await worker.call("start", { dataDir, service });
+    const started = await worker.call("start", { dataDir, service }, formats);
     node.url = started.apiUrl;
     return { node, ...started };
   };

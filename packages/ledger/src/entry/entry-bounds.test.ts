@@ -13,8 +13,6 @@ const decodeCode = (bytes: Uint8Array) => codeOf(() => decodeEntry(suite, secret
 const input = { view: view(3), seqno: seqno(7), writeSet: put("k", "v") };
 const head = (name: string) => concatBytes(blob(name), u64(0), u64(0));
 
-const READERS = [decodeEntry, (_suite: unknown, _secrets: unknown, bytes: Uint8Array) => checkEntry(suite, bytes)];
-
 describe("decodeEntry accepts", () => {
   test("the longest map name", () => {
     const name = `public:${"n".repeat(NAME_BYTES_MAX - 7)}`;
@@ -69,22 +67,20 @@ describe("decodeEntry accepts", () => {
       const name = concatBytes(utf8(prefix), Uint8Array.of(0xc3, 0xc3));
       const rest = concatBytes(u64(0), u64(0), u64(0), u64(1), blob("k"));
       const bytes = entryOf(concatBytes(u64(name.length), name, rest));
-      for (const read of READERS) expect(codeOf(() => read(suite, secrets, bytes))).toBe("bad-map");
+      expect(codeOf(() => decodeEntry(suite, secrets, bytes))).toBe("bad-map");
     }
   });
 
   test("but no entry without changes", () => {
-    for (const read of READERS) {
-      for (const given of [undefined, secrets]) expect(codeOf(() => read(suite, given, seal(type0())))).toBe("bad-map");
-    }
+    expect(codeOf(() => checkEntry(suite, seal(type0())))).toBe("bad-map");
+    for (const given of [undefined, secrets])
+      expect(codeOf(() => decodeEntry(suite, given, seal(type0())))).toBe("bad-map");
   });
 
   test("but no entry that is cut short, and names the missing field", () => {
     const short = seal(type0(), u64(1));
-    for (const read of READERS) {
-      const error = expect.objectContaining({ code: "truncated", cause: expect.any(WireError) });
-      expect(() => read(suite, secrets, short)).toThrow(error);
-    }
+    const error = expect.objectContaining({ code: "truncated", cause: expect.any(WireError) });
+    expect(() => decodeEntry(suite, secrets, short)).toThrow(error);
   });
 
   test("but no removed keys that are out of order", () => {

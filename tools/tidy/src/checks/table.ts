@@ -135,6 +135,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     { ...ledger, entry: "src/snapshot.ts" },
     { ...ledger, entry: "src/recovery.ts" },
     { ...ledger, entry: "src/receipt.ts" },
+    { ...ledger, entry: "src/proof.ts" },
     { ...ledger, entry: "src/backup.ts" },
     { ...ledger, entry: "src/witness.ts", npm: [...ledger.npm, "@noble/curves", "@noble/hashes"] },
     { ...ledger, entry: "src/testing.ts" },

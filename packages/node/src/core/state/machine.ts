@@ -44,9 +44,9 @@ export class Machine {
   }
 
   /**
-   * The time of day as most nodes have it, in ms since 1970. The ledger's time never runs backwards,
-   * so one stamp from a clock that is ahead would stop it for as long. A clock that somebody has set
-   * counts only after the next comparison.
+   * The time of day as most nodes have it, in ms since 1970. The ledger's time never runs
+   * backwards, so one stamp from a clock that is ahead would stop it for as long. A clock that
+   * somebody has set counts only after the next comparison.
    */
   agreedTime(nowMs: number): number {
     const isComparing = this.#aheadOfOthersMs === undefined;
