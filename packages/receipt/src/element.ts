@@ -1,21 +1,28 @@
 /** The element `<sealane-receipt>`. Importing this file registers it. */
 import { ReceiptError } from "@sealane/ledger/receipt";
-import { judge, type Verdict } from "./judge.js";
+import { create } from "./create.js";
+import { judge } from "./judge.js";
 import { openLink, type Proof } from "./link.js";
+import type { Verdict } from "./verdict.js";
 
 const STYLE = `:host{display:block;overflow-wrap:anywhere}
 *{margin:0;padding:0}
 *+*{margin-top:.7em}
 .title{font-size:1.5em;font-weight:600}
 .good{color:light-dark(#0b6b6b,#56c5be)}
+.open{color:light-dark(#7d5200,#e6b455)}
 .bad{color:light-dark(#a52f27,#f08a7e)}
-pre{font-family:ui-monospace,monospace;white-space:pre-wrap}`;
+dl{display:grid;grid-template-columns:fit-content(35%) minmax(0,1fr);gap:.2em 1em;align-items:baseline}
+dt,dd{margin:0;font-size:.875em}
+dt{overflow-wrap:normal}
+dd{overflow:hidden}
+dd,pre{font-family:ui-monospace,monospace;white-space:pre-wrap}`;
 
 /**
- * Says in words what a receipt proves and who signed it, or which part of it is false. It checks
- * everything in the browser, and asks no service.
+ * Says in words what a proof or a receipt shows and who signed it, or which part of it is false. It
+ * checks everything in the browser, and asks no service.
  *
- * - `src`: a link with the receipt in its fragment, or the address of a file with a receipt.
+ * - `src`: a link with the proof or receipt in its fragment, or the address of its file.
  * - `service`: the certificate (PEM) of the service that the page trusts. Without it, the element
  *   uses the key in the link, and asks the reader to compare its fingerprint.
  * @example
@@ -38,7 +45,7 @@ export class ReceiptElement extends HTMLElement {
   }
 
   /**
-   * Checks a receipt and shows the result.
+   * Checks a proof or a receipt, and shows the result.
    * @param find - Gets the receipt. It may throw a `ReceiptError`, which the element shows.
    */
   async show(find: () => Proof | Promise<Proof>): Promise<Verdict> {
@@ -50,22 +57,28 @@ export class ReceiptElement extends HTMLElement {
     return verdict;
   }
 
-  #render({ holds, title, parts, facts, claims }: Verdict, isTrusted: boolean): void {
-    this.#root.replaceChildren();
-    const add = (tag: string, text: string, name = "") => {
-      const element = document.createElement(tag);
-      element.className = name;
-      element.textContent = text;
-      this.#root.append(element);
-    };
-    add("p", title, `title ${holds ? "good" : "bad"}`);
-    if (claims !== undefined) add("pre", claims);
-    for (const part of parts) add("p", `${part.holds ? "✓" : "✗"} ${part.text}`, part.holds ? "" : "bad");
-    if (facts !== undefined) {
-      add("p", isTrusted ? "This page trusts this service:" : "Is this your service? Compare its fingerprint:");
-      add("pre", facts.serviceId.replace(/.{8}/g, "$& "));
+  #render({ holds, isWhole, title, fields, parts, facts, proof, claims }: Verdict, isTrusted: boolean): void {
+    const tone = isWhole === false ? "open" : "good";
+    const shown: HTMLElement[] = [create("p", `title ${holds ? tone : "bad"}`, title)];
+    const list = fields?.flatMap(({ label, text }) => [create("dt", "", label), create("dd", "", text)]);
+    if (list !== undefined) shown.push(create("dl", "", ...list));
+    if (claims !== undefined) shown.push(create("pre", "", claims));
+    for (const { holds: isTrue, isLimit, text } of parts) {
+      const sign = isLimit === true ? "!" : "✓";
+      shown.push(isTrue ? create("p", "", `${sign} ${text}`) : create("p", "bad", `✗ ${text}`));
     }
-    add("style", STYLE);
+    const serviceId = (facts ?? proof)?.serviceId;
+    if (serviceId !== undefined) {
+      const question = isTrusted ? "This page trusts this service:" : "Is this your service? Compare its fingerprint:";
+      shown.push(create("p", "", question), create("pre", "", serviceId.replace(/.{8}/g, "$& ")));
+    }
+    this.#root.replaceChildren(...shown);
+    // A strict Content-Security-Policy forbids a style element. Older browsers have nothing else.
+    if (Reflect.has(this.#root, "adoptedStyleSheets")) {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(STYLE);
+      this.#root.adoptedStyleSheets = [sheet];
+    } else this.#root.append(create("style", "", STYLE));
   }
 }
 

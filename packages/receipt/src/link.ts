@@ -15,13 +15,16 @@ import { base64, concatBytes, fromBase64, fromHex, hex, utf8 } from "@sealane/wi
 const VERSION = 1;
 const HEAD_BYTES = 9;
 
-/** A receipt with everything that a reader needs to check it. */
+/** A receipt or a proof, with everything that a reader needs to check it. */
 export interface Proof {
-  /** JSON as text, UTF-8 or UTF-16, or COSE as bytes or in base64. */
+  /** A proof or a receipt in JSON (text, UTF-8 or UTF-16), or COSE as bytes or in base64. */
   readonly receipt: Uint8Array | string;
   /** The certificate of the service (PEM), or its public key (SubjectPublicKeyInfo in DER). */
   readonly service?: string | Uint8Array | undefined;
-  /** What was committed: the claims of the application, or the whole ledger entry. */
+  /**
+   * What was committed. For a receipt, these are the claims of the application or the whole ledger
+   * entry. For a proof, it is the value or the proven file.
+   */
   readonly record?: Uint8Array | undefined;
 }
 

@@ -1,10 +1,12 @@
-/** The page that checks receipts from files, links and pasted text. */
+/** The page that checks proofs and receipts from files, links and pasted text. */
 import { decodeText, readBase64, readCertificates } from "@sealane/crypto/input";
-import { RECEIPT_BYTES_MAX, ReceiptError, type ReceiptFacts } from "@sealane/ledger/receipt";
-import { base64 } from "@sealane/wire";
+import { RECEIPT_BYTES_MAX, ReceiptError } from "@sealane/ledger/receipt";
+import { base64, fromBase64 } from "@sealane/wire";
 import { ReceiptElement } from "../element.js";
+import { looksLikeProof, unwrapProof } from "../judge-proof.js";
 import { linkTo, openLink, type Proof } from "../link.js";
 import { EXAMPLE } from "./example.js";
+import { find } from "./find.js";
 import { drawCode } from "./qr-code.js";
 
 const COSE_FIRST_BYTE = 0xd2;
@@ -20,25 +22,25 @@ const copy = find("#copy", HTMLButtonElement);
 /** The content of a dropped file that is neither a receipt nor a certificate. */
 let record: Uint8Array | undefined;
 
-function find<T extends Element>(selector: string, type: new () => T): T {
-  const element = document.querySelector(selector);
-  if (!(element instanceof type)) throw new Error(`the page has no ${selector}`);
-  return element;
-}
-
 /** Shows what the text field contains. */
 async function update(isExample = false): Promise<void> {
   const given = text.value.trim();
   find("#result", HTMLElement).hidden = given === "";
   if (!isExample) find("#try", HTMLElement).hidden = true;
-  const { holds, facts } = await receipt.show(() => proofOf(given));
+  const { holds, facts, proof } = await receipt.show(() => proofOf(given));
   if (given !== text.value.trim()) return; // the text has changed in the meantime
   // A link to a file opens on this device only.
   share.hidden = !holds || location.protocol === "file:";
-  if (!share.hidden && facts !== undefined) offer(proofOf(given), facts);
+  if (share.hidden) return;
+  if (facts !== undefined) offer({ ...proofOf(given), service: facts.serviceKey });
+  if (proof !== undefined) {
+    // The link leaves out a proven file and its salt. A valid proof names the key that signed it.
+    const json = unwrapProof(proofOf(given).receipt).proof;
+    offer({ receipt: json, service: fromBase64(JSON.parse(json).service) });
+  }
 }
 
-/** Text can be a receipt in JSON, a receipt in COSE as base64, or a link. */
+/** Text can be a proof or a receipt in JSON, a receipt in COSE as base64, or a link. */
 function proofOf(given: string): Proof {
   const proof = given.startsWith("{") ? { receipt: given } : (coseOf(given) ?? openLink(given));
   return record === undefined ? proof : { ...proof, record };
@@ -50,29 +52,30 @@ function coseOf(given: string): Proof | undefined {
 }
 
 /** Offers a link with everything that another reader needs. */
-function offer(proof: Proof, { serviceKey }: ReceiptFacts): void {
+function offer(whole: Proof & { readonly service: Uint8Array }): void {
   const page = `${location.href.replace(/#.*/, "")}#`;
-  const whole = { ...proof, service: serviceKey };
   copy.textContent = "Copy the link";
   copy.onclick = async () => {
     await navigator.clipboard.writeText(page + linkTo(whole));
     copy.textContent = "Copied";
   };
   const code = find("canvas", HTMLCanvasElement);
-  code.hidden = !drawCode(code, page, linkTo(whole, "digits"));
+  code.hidden = whole.receipt.length > RECEIPT_BYTES_MAX || !drawCode(code, page, linkTo(whole, "digits"));
   find("#large", HTMLElement).hidden = !code.hidden;
 }
 
-/** Files can be a receipt, the certificate of the service and the record, in any order. */
+/** Files can be a proof or a receipt, the service's certificate and the record, in any order. */
 async function take(list: Iterable<File>): Promise<void> {
   record = undefined;
   let hasService = false;
   for (const file of list) {
     if (file.size > FILE_BYTES_MAX) return refuse(`${file.name} has more than 64 MiB`);
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const content = bytes.length > RECEIPT_BYTES_MAX ? "" : (orUndefined(() => decodeText(bytes).trim()) ?? "");
+    const isProof = looksLikeProof(bytes);
+    const content =
+      bytes.length > RECEIPT_BYTES_MAX && !isProof ? "" : (orUndefined(() => decodeText(bytes).trim()) ?? "");
     if (bytes[0] === COSE_FIRST_BYTE) text.value = base64(bytes);
-    else if (/^\{.*"proof"/s.test(content) || coseOf(content)) text.value = content;
+    else if (isProof || /^\{.*"proof"/s.test(content) || coseOf(content)) text.value = content;
     else {
       // A record in JSON may quote a certificate, and that must not become the trusted one.
       const certificates = /^[{["]/.test(content) ? undefined : orUndefined(() => readCertificates(bytes));
@@ -82,7 +85,7 @@ async function take(list: Iterable<File>): Promise<void> {
       hasService ||= certificates !== undefined;
     }
   }
-  if (text.value.trim() === "" && record !== undefined) return refuse("none of these files is a receipt");
+  if (text.value.trim() === "" && record !== undefined) return refuse("none of these files is a receipt or a proof");
   await update();
 }
 

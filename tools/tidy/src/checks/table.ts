@@ -92,6 +92,7 @@ const client = pure([
   "@sealane/ledger/receipt",
   ...WIRE,
 ]);
+const receipt = pure(["@sealane/crypto/input", "@sealane/ledger/proof", "@sealane/ledger/receipt", "@sealane/wire"]);
 const sim = pure(
   [
     ...PURE_PACKAGES,
@@ -201,17 +202,14 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(sim, "src/page/worker.ts", { npm: ["es-module-lexer"] }),
   ],
   "packages/receipt": [
-    ...["index", "link"].map((entry) => ({
-      ...pure(["@sealane/ledger/receipt", "@sealane/wire"]),
-      entry: `src/${entry}.ts`,
-      pure: false,
-    })),
-    {
-      ...pure(["@sealane/crypto/input", "@sealane/ledger/receipt", "@sealane/wire"], ["qrcode-generator"]),
-      entry: "src/page/main.ts",
-      pure: false,
+    beside(receipt, "src/index.ts", {}),
+    beside(receipt, "src/link.ts", {}),
+    beside(receipt, "src/audit.ts", { node: ["node:fs"] }),
+    beside(receipt, "src/page/main.ts", {
+      workspace: [...receipt.workspace, "@sealane/crypto/verifier"],
+      npm: ["qrcode-generator"],
       folder: "src/page",
-    },
+    }),
   ],
   "apps/cli": [
     {

@@ -1,0 +1,7 @@
+/**
+ * Entry point `@sealane/receipt/audit`: writes and reads the auditor's file, which is an export in
+ * a web page that checks it. It also puts proofs and exports into words. It needs Node.
+ */
+export { type AuditFileStart, auditFileStart, isAuditFile, readAuditFile } from "./audit/file.js";
+export { auditFileEnd, auditFilePage } from "./audit/lines.js";
+export { type Description, describeExport, describeProof } from "./describe.js";

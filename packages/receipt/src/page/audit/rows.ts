@@ -1,0 +1,29 @@
+/** The rows of the auditor's table, and the search in them. */
+import { type ProvenChange, shownBytes } from "@sealane/ledger/proof";
+import { formatTxId } from "@sealane/wire";
+import { iso } from "../../describe.js";
+
+/** Plain text of a user, or a word of ours with the text that it explains. */
+export type Cell = string | { readonly mark: string; readonly text: string };
+export type Row = readonly [time: Cell, caller: Cell, key: Cell, value: Cell, txId: Cell];
+
+const NO_CALLER: Cell = { mark: "none", text: "" };
+const REMOVED: Cell = { mark: "removed", text: "" };
+const EMPTY: Cell = { mark: "empty", text: "" };
+
+export function rowOf({ time, caller, key, value, txId }: ProvenChange): Row {
+  return [iso(time), caller ?? NO_CALLER, cellOf(key), value === undefined ? REMOVED : cellOf(value), formatTxId(txId)];
+}
+
+/** The rows that contain every word of the query, in upper or lower case. */
+export function search(rows: readonly Row[], query: string): readonly Row[] {
+  const words = (query.match(/\S+/g) ?? []).map((word) => new RegExp(word.replace(/[$(-+.?[-^{-}]/g, "\\$&"), "iu"));
+  const has = (cell: Cell, word: RegExp) => word.test(typeof cell === "string" ? cell : `${cell.mark} ${cell.text}`);
+  return rows.filter((row) => words.every((word) => row.some((cell) => has(cell, word))));
+}
+
+function cellOf(bytes: Uint8Array): Cell {
+  if (bytes.length === 0) return EMPTY;
+  const shown = shownBytes(bytes);
+  return typeof shown === "string" ? shown : { mark: "hex", text: shown.hex };
+}

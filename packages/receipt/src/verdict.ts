@@ -1,0 +1,22 @@
+/** The result of checking a proof or a receipt. */
+import type { ProofFacts } from "@sealane/ledger/proof";
+import type { ReceiptFacts } from "@sealane/ledger/receipt";
+import type { Description } from "./describe.js";
+
+export interface Verdict {
+  /** Whether everything holds. */
+  readonly holds: boolean;
+  readonly title: string;
+  /** The parts of the proof. False parts come last. A limit says what is not proven. */
+  readonly parts: readonly { readonly holds: boolean; readonly isLimit?: boolean; readonly text: string }[];
+  /** Only a valid receipt has these. */
+  readonly facts?: ReceiptFacts;
+  /** Only a valid proof has these. */
+  readonly proof?: ProofFacts;
+  /** What a valid proof shows: what, who and when. */
+  readonly fields?: Description["fields"];
+  /** False if a valid proof leaves something open. */
+  readonly isWhole?: boolean;
+  /** The claims of the application as text, if they came with the receipt and are true. */
+  readonly claims?: string;
+}
