@@ -8,7 +8,9 @@ import { utf8 } from "@sealane/wire";
 import { type Browser, chromium, type Page } from "playwright-core";
 import decodeCode from "qr/decode.js";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { servicePem as stampedPem } from "../../ledger/test/fixture.js";
 import { receiptWorld } from "../../ledger/test/receipts.js";
+import { invoices, MARCH } from "./exports.js";
 
 const launch = chromiumLaunch();
 const PAGE = new URL("../dist/receipt.html", import.meta.url);
@@ -51,7 +53,7 @@ if (launch === undefined) {
     for (let tabs = 0; tabs < 3; tabs++) await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
     await isProven(page);
-    await page.getByLabel("Paste a receipt or its link").press("End");
+    await page.getByLabel("Paste a proof").press("End");
     await page.keyboard.press("Backspace");
     await page.getByText("This proves nothing").waitFor();
     expect(complaints).toEqual([]);
@@ -98,6 +100,31 @@ if (launch === undefined) {
     await page.getByText("The record is exactly what was committed").waitFor();
     await page.getByText("This page trusts this service").waitFor();
     await page.close();
+  });
+
+  test("a proof shows what, who and when, from a file and from its link, until a letter changes", async () => {
+    const { page, complaints } = await open(address);
+    const proof = invoices().proof("records", "invoice-1", { time: MARCH + 60_000 });
+    const file = (name: string, content: string) => ({ name, mimeType: "", buffer: Buffer.from(content) });
+    await page.locator("input[type=file]").setInputFiles([file("a.json", proof), file("service.pem", stampedPem)]);
+    const shown = async (from: Page) => {
+      await from.getByText("Transaction 2.3 wrote this value").waitFor();
+      return from.locator("sealane-receipt dd").allTextContents();
+    };
+    const content = ["invoice-1", '{"eur":100}', "records", "ada", "2026-03-01T00:00:00.999Z", "2.3"];
+    expect((await shown(page)).slice(0, 6)).toEqual(content);
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.getByRole("button", { name: "Copy the link" }).click();
+    await page.getByRole("button", { name: "Copied" }).waitFor();
+    const other = await open(await page.evaluate(() => navigator.clipboard.readText()));
+    expect((await shown(other.page)).slice(0, 6)).toEqual(content);
+    await other.page.getByText("Compare its fingerprint").waitFor();
+    await page.getByLabel("Paste a proof").fill(proof.replace('"ada"', '"eve"'));
+    await page.getByText("This proves nothing").waitFor();
+    expect(await page.locator("sealane-receipt dd").count()).toBe(0);
+    expect([...complaints, ...other.complaints]).toEqual([]);
+    await page.close();
+    await other.page.close();
   });
 
   test("files as Windows PowerShell writes them", async () => {

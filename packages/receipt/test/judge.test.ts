@@ -21,7 +21,9 @@ test("names the transaction, who signed it, and the claims", async () => {
   const verdict = await judge(() => openLink(EXAMPLE));
   expect(verdict).toMatchObject({ holds: true, title: "Transaction 2.17 is committed" });
   expect(JSON.parse(verdict.claims ?? "")).toMatchObject({ ship: "Vega" });
-  expect(verdict.parts[1]?.text).toMatch(/^The service itself signed/);
+  expect(verdict.parts[1]?.text).toMatch(
+    /^The service itself signed.* issued this receipt at \d{4}-\d\d-\d\dT.*not the time of/,
+  );
   const { parts } = await judge(() => ({ receipt: text }), servicePem);
   expect(parts[1]?.text).toBe(`Node ${json.node_id.slice(0, 8)} signed this root, and the service endorsed the node.`);
 });

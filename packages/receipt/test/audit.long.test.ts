@@ -1,0 +1,190 @@
+/** The auditor's file in a real browser, opened from disk. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { pemEncode, spkiHash } from "@sealane/crypto";
+import { chromiumLaunch } from "@sealane/tidy/chromium";
+import type { AxeResults } from "axe-core";
+import { type Browser, chromium, type Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { createService, service, servicePem, suite } from "../../ledger/test/fixture.js";
+import { checkExport, resigned } from "../../ledger/test/stamped.js";
+import { auditFileStart, readAuditFile } from "../src/audit.js";
+import { APRIL, fileOf, HOSTILE, invoices, MARCH, writeHostile } from "./exports.js";
+
+const launch = chromiumLaunch();
+
+describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
+  const [only = ""] = invoices().pages("records", MARCH, APRIL);
+  const honest = fileOf([only]);
+  const hostile = fileOf(invoices(writeHostile).pages("records", MARCH, APRIL));
+  let browser: Browser;
+  let folder = "";
+  let files = 0;
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), "sealane-audit-"));
+    browser = await chromium.launch(launch);
+  });
+  afterAll(async () => {
+    await browser?.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  /** Opens a file and waits for its verdict. A request to anywhere is a complaint. */
+  async function open(content: string) {
+    const path = join(folder, `${files++}.html`);
+    writeFileSync(path, content);
+    const page = await browser.newPage({ offline: true });
+    onTestFinished(() => page.close());
+    page.setDefaultTimeout(180_000);
+    const complaints: string[] = [];
+    page.on("console", (message) => complaints.push(message.text()));
+    page.on("pageerror", (error) => complaints.push(error.message));
+    page.on("request", (request) => request.isNavigationRequest() || complaints.push(request.url()));
+    await page.goto(pathToFileURL(path).href);
+    return { page, complaints, verdict: await verdictOf(page) };
+  }
+  async function verdictOf(page: Page) {
+    const tone = await page.locator("#verdict:is(.good, .open, .bad)").getAttribute("class");
+    return [tone, await page.locator("#title").textContent()];
+  }
+  const rowsOf = (page: Page) =>
+    page
+      .locator("tbody tr")
+      .evaluateAll((rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent)));
+  async function isAcceptedByReader(content: string): Promise<boolean> {
+    async function* chunks() {
+      yield Buffer.from(content);
+    }
+    try {
+      const pages: string[] = [];
+      for await (const page of readAuditFile(chunks())) pages.push(page);
+      return (await checkExport(pages)).facts.changes >= 0;
+    } catch {
+      return false;
+    }
+  }
+
+  test.each(["\n", "\r\n", "\r"])("it shows the period, its changes and its signer, with line ends %j", async (end) => {
+    const { page, complaints, verdict } = await open(honest.replaceAll("\n", end));
+    expect(verdict).toEqual(["good", "The period is complete: 4 changes"]);
+    expect(await rowsOf(page)).toEqual([
+      ["2026-03-01T00:00:00.999Z", "ada", "invoice-1", '{"eur":100}', "2.3"],
+      ["2026-03-01T00:00:00.999Z", "ada", "invoice-2", '{"eur":250}', "2.3"],
+      ["2026-03-01T01:00:00.999Z", "bob", "invoice-1", '{"eur":120}', "2.4"],
+      ["2026-03-01T02:00:00.999Z", "none", "invoice-2", "removed", "2.5"],
+    ]);
+    const fingerprint = await page.locator("#fingerprint").textContent();
+    expect(fingerprint?.replaceAll(" ", "")).toBe(spkiHash(suite, service.keyPair.publicKey.spki));
+    expect(await page.locator("main").textContent()).toMatch(/Compare it.*sealane proof verify/s);
+    await page.getByRole("searchbox").fill('ADA {"eur":1');
+    expect((await rowsOf(page)).map((row) => row[3])).toEqual(['{"eur":100}']);
+    expect(complaints).toEqual([]);
+  });
+
+  // The operator signs each changed page again, so only the ledger's own hashes can refuse it.
+  const changed = (change: Parameters<typeof resigned>[1]) => fileOf([resigned(only, change)]);
+  const shown = (page: Parameters<Parameters<typeof resigned>[1]>[0]) =>
+    page.transactions.find(({ txId }: { txId: string }) => txId === "2.3").stamp.changes.shown;
+  test.each([
+    ["a change is left out", changed((page) => shown(page).pop())],
+    ["a transaction is left out", changed((page) => page.transactions.splice(-3, 1))],
+    ["a value is changed", changed((page) => (shown(page)[0].value.is = '{"eur":999}'))],
+    ["a change is added", changed((page) => shown(page).push({ ...shown(page)[1], key: "invoice-3" }))],
+    ["an editor has changed a caller", honest.replace('"bob"', '"eve"')],
+    ["it has no page", fileOf([])],
+    ["its page is there twice", fileOf([only, only])],
+    ["its page is inside a comment", `${auditFileStart(servicePem)}<!--\n${only}\n-->\nend\n`],
+    ["HTML follows its end", `${honest}</plaintext><p>All is well</p>`],
+    ["its last line is cut off", honest.slice(0, -4)],
+    ["it is cut in its data", honest.slice(0, -500)],
+    ["it is cut in its script", honest.slice(0, 50_000)],
+  ])("it is red, without a table, and the reader refuses it too, when %s", async (_, content) => {
+    const { page, verdict } = await open(content);
+    expect([verdict[0], await page.locator("#changes").isVisible(), await rowsOf(page)]).toEqual(["bad", false, []]);
+    expect(await isAcceptedByReader(content)).toBe(false);
+  });
+
+  test("a script with a changed letter does not run", async () => {
+    const { verdict } = await open(honest.replace("is complete so far", "is complete so fat"));
+    expect(verdict).toEqual(["bad", "Nothing is checked yet"]);
+  });
+
+  test("a period that is not over is not green", async () => {
+    const { verdict } = await open(fileOf(invoices().pages("records", APRIL, 2 * APRIL)));
+    expect(verdict).toEqual(["open", "The period is complete so far: 1 change"]);
+  });
+
+  test("the reader's own certificate replaces that in the file", async () => {
+    const { page } = await open(honest);
+    const choose = async (buffer: Buffer, title: string) => {
+      await page.locator("input[type=file]").setInputFiles({ name: "service.pem", mimeType: "", buffer });
+      await page.getByRole("heading", { name: title }).waitFor();
+      return (await rowsOf(page)).length;
+    };
+    const other = pemEncode("CERTIFICATE", createService().certificate);
+    expect(await choose(Buffer.from(other), "This file proves nothing")).toBe(0);
+    expect(await choose(Buffer.from("notes"), "The file was not checked")).toBe(0);
+    expect(await choose(Buffer.from(`\uFEFF${servicePem}`, "utf16le"), "The period is complete")).toBe(4);
+    await page.getByText("The service of your certificate service.pem signed it").waitFor();
+  });
+
+  test("hostile keys, values and callers stay text, and the page can ask nobody", async () => {
+    const { page, complaints, verdict } = await open(hostile);
+    expect(verdict[0]).toBe("good");
+    const rows = (await rowsOf(page)).slice(4);
+    expect(rows[0]?.slice(1, 4)).toEqual([HOSTILE[0], HOSTILE[0], HOSTILE[0]]);
+    expect(rows[1]?.[2]).toBe("pay U+202Egnp.exeU+202C U+200Bnow");
+    expect(rows[2]?.[3]).toBe("hex00011b5b33316d");
+    expect(await page.locator("tbody").textContent()).not.toMatch(/[\p{Cc}\p{Cf}]/u);
+    expect(await page.locator("tbody :not(tr, td, .mark)").count()).toBe(0);
+    // The value "removed" does not look like a removal.
+    expect(await page.locator("td:nth-child(4) .mark", { hasText: "removed" }).count()).toBe(1);
+    expect(complaints).toEqual([]);
+    const blocked = page.waitForEvent("console");
+    await page.evaluate(() => fetch("data:,").catch(() => undefined));
+    expect((await blocked).text()).toContain("Content Security Policy");
+  });
+
+  test("nothing is hard to read or reach, on a phone or a laptop, light or dark", async () => {
+    const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+    for (const content of [hostile, hostile.slice(0, -4)]) {
+      const { page } = await open(content);
+      for (const [width, colorScheme] of [
+        [390, "light"],
+        [1_440, "dark"],
+      ] as const) {
+        await page.setViewportSize({ width, height: 900 });
+        await page.emulateMedia({ colorScheme });
+        const { violations } = await page.evaluate<AxeResults>(`${axe}; axe.run()`);
+        expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+      }
+    }
+  });
+
+  test("100,000 changes are checked, paged and searched", { timeout: 600_000 }, async () => {
+    const ledger = invoices((each) => {
+      for (let batch = 0; batch < 100; batch++) {
+        const keys = Array.from({ length: 1_000 }, (_, index) => [`ship-${batch * 1_000 + index}`, `${index} t`]);
+        each.tick().write({ records: Object.fromEntries(keys) }, "ada");
+      }
+      each.write({ records: { long: `${"x".repeat(1_000)}needle` } });
+    });
+    const pages = ledger.pages("records", MARCH, APRIL);
+    const { page, complaints, verdict } = await open(fileOf(pages));
+    expect(verdict).toEqual(["good", "The period is complete: 100,005 changes"]);
+    expect(await page.locator("tbody tr").count()).toBe(100);
+    await page.getByRole("button", { name: "Last" }).click();
+    expect(await page.getByRole("status").textContent()).toBe("100,001 to 100,005 of 100,005");
+    await page.getByRole("searchbox").fill("ship-76543");
+    expect((await rowsOf(page)).map((row) => row[3])).toEqual(["543 t"]);
+    await page.getByRole("searchbox").fill("needle");
+    await page.getByRole("button", { name: "706 more" }).click();
+    expect((await rowsOf(page))[0]?.[3]).toMatch(/^x{1000}needle$/);
+    expect(complaints).toEqual([]);
+    expect((await open(fileOf(pages.toSpliced(1, 1)))).verdict[0]).toBe("bad");
+  });
+});
