@@ -322,6 +322,9 @@ importers:
       '@sealane/node':
         specifier: workspace:*
         version: link:../../packages/node
+      '@sealane/receipt':
+        specifier: workspace:*
+        version: link:../../packages/receipt
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
@@ -362,6 +365,9 @@ importers:
       '@aws-sdk/lib-storage':
         specifier: 'catalog:'
         version: 3.1193.0
+      '@sealane/kv':
+        specifier: workspace:*
+        version: link:../../packages/kv
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../../tools/tidy

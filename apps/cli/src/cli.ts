@@ -19,6 +19,7 @@ import { addInit } from "./commands/init.js";
 import { addJoin } from "./commands/join.js";
 import { addLedger } from "./commands/ledger.js";
 import { addMember } from "./commands/member.js";
+import { addProof } from "./commands/proof.js";
 import { addPut } from "./commands/put.js";
 import { addReceipt } from "./commands/receipt.js";
 import { addRecover } from "./commands/recover.js";
@@ -39,7 +40,7 @@ import { applySettings } from "./settings.js";
 const COMMANDS: readonly (readonly [heading: string, additions: readonly ((program: Command, io: Io) => void)[]])[] = [
   ["Run nodes:", [addStart, addJoin, addStatus, addRecover, addConfig]],
   ["Write and read records:", [addPut, addGet, addAppend, addHistory]],
-  ["Prove what was written:", [addReceipt, addLedger, addCheckpoint, addWitness]],
+  ["Prove what was written:", [addProof, addReceipt, addLedger, addCheckpoint, addWitness]],
   ["Keep a copy:", [addBackup, addRestore]],
   ["Write your own application:", [addInit, addDev, addSim]],
   [

@@ -1,47 +1,11 @@
 /** Operators put old disks back, on real processes. Also runs the commands of `docs/auditor.md`. */
-import { spawn, spawnSync } from "node:child_process";
-import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
-import { connect } from "@sealane/client";
-import { Auditor } from "@sealane/client/auditor";
-import { expect, onTestFinished, test } from "vitest";
-import { finished, launch, MAIN, started } from "./command.js";
+import { spawn } from "node:child_process";
+import { cp, readFile, writeFile } from "node:fs/promises";
+import { delimiter } from "node:path";
+import { expect, test } from "vitest";
+import { finished, MAIN } from "./command.js";
 import { command } from "./fake-io.js";
-
-const LISTEN = ["--node", "127.0.0.1:0", "--api", "127.0.0.1:0"];
-
-async function newDirectory(): Promise<(name: string) => string> {
-  const dir = await mkdtemp(join(tmpdir(), "sealane-auditor-"));
-  onTestFinished(() => rm(dir, { recursive: true }));
-  return (name) => join(dir, name);
-}
-
-async function run(dataDir: string, ...args: readonly string[]) {
-  const { process: child, end, apiUrl } = await started(launch([...args, "--data-dir", dataDir, "--json"]));
-  const serviceCertificate = await readFile(join(dataDir, "service.pem"), "utf8");
-  const client = connect({ urls: [apiUrl], serviceCertificate });
-  const stop = async (): Promise<void> => {
-    client.close();
-    child.kill("SIGTERM");
-    await end;
-  };
-  onTestFinished(stop);
-  const trust = ["--service-cert", join(dataDir, "service.pem")];
-  return {
-    ...{ apiUrl, client, serviceCertificate, stop, trust },
-    auditor: (saved?: string) => new Auditor(client, { serviceCertificate, saved }),
-    /** Saves what `receipt get` prints. */
-    async save(file: string, txId: string, ...flags: readonly string[]): Promise<string> {
-      const { code, out, err } = await command(["receipt", "get", apiUrl, txId, ...trust, ...flags]);
-      expect(code, err).toBe(0);
-      await writeFile(file, `${out.join("\n")}\n`);
-      return file;
-    },
-  };
-}
-
-const fails = (why: RegExp): object => ({ code: 1, out: [], err: expect.stringMatching(why) });
+import { fails, LISTEN, newDirectory, run } from "./service.js";
 
 test("a kept root and --contains each catch a fork and a cut-off end", async () => {
   const at = await newDirectory();
@@ -131,21 +95,20 @@ test("after a restore, the current certificate verifies what was kept and shows 
   expect((await verify("link.txt")).out[0]).toMatch(/^consistency receipt ok/);
 });
 
-const hasCurl = spawnSync("curl", ["--version"]).status === 0;
-
-test.skipIf(!hasCurl)("the commands and the program of the page for auditors work", async () => {
+test("the commands and the program of the page for auditors work", async () => {
   const at = await newDirectory();
   const node = await run(at("node0"), "start", ...LISTEN);
   await node.auditor().check();
   await cp(at("node0/ledger"), at("old-disk"), { recursive: true });
   await cp(at("node0/service.pem"), at("service.pem"));
   const page = await readFile(new URL("../../../docs/auditor.md", import.meta.url), "utf8");
+  await writeFile(at("contract.pdf"), "%PDF");
 
-  const built = new URL("../../../packages/client/dist/auditor.js", import.meta.url);
-  const program = /^```js\n(.*?)^```$/ms.exec(page)?.[1]?.replace("sealane/client/auditor", built.href);
+  const built = new URL("../../../packages/client/dist/", import.meta.url);
+  const program = /^```js\n(.*?)^```$/ms.exec(page)?.[1]?.replace(/sealane\/client\/(\w+)/g, `${built.href}$1.js`);
   await writeFile(at("check.mjs"), program ?? "");
   const { check } = await import(/* @vite-ignore */ at("check.mjs"));
-  const saved = await check(node.client, node.serviceCertificate, undefined);
+  const { saved } = await check(node.client, node.serviceCertificate, undefined);
 
   await writeFile(at("sealane"), `#!/bin/sh\nexec "${process.execPath}" "${MAIN}" "$@"\n`, { mode: 0o755 });
   const env = {
@@ -160,5 +123,6 @@ test.skipIf(!hasCurl)("the commands and the program of the page for auditors wor
     const pattern = output.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replaceAll("…", ".+");
     expect({ line, stdout, stderr }).toEqual({ line, stdout: expect.stringMatching(`^${pattern}$`), stderr: "" });
   }
-  expect(await check(node.client, await readFile(at("service.pem"), "utf8"), saved)).not.toBe(saved);
+  const last = await check(node.client, await readFile(at("service.pem"), "utf8"), saved);
+  expect([new TextDecoder().decode(last.change.value), last.saved === saved]).toEqual(["950", false]);
 });

@@ -67,6 +67,10 @@ const COMMANDS = [
   "ledger show",
   "ledger archive",
   "ledger recover-secrets",
+  "proof get",
+  "proof export",
+  "proof file",
+  "proof verify",
   "receipt get",
   "receipt verify",
   "checkpoint publish",
@@ -98,7 +102,7 @@ test.each(["docs", "deploy"])("%s/ names only commands and flags that exist", as
   const guides = names.filter((name) => /^(?!.*node_modules).*\.(md|ya?ml)$/.test(name));
   const texts = await Promise.all(guides.map((name) => readFile(new URL(name, root), "utf8")));
   const lines = texts.join("\n").replace(/\\\n[> ]*/g, ""); // a backslash continues a line
-  const uses = Array.from(lines.matchAll(/(?<!create )\bsealane ([a-z][^`|;&\n]*)/g), ([, use = ""]) => use);
+  const uses = Array.from(lines.matchAll(/(?<!create |")\bsealane ([a-z][^`|;&\n]*)/g), ([, use = ""]) => use);
   expect(uses.length).toBeGreaterThan(10);
   for (const use of uses) {
     const [group, name] = use.split(" ");
@@ -123,8 +127,18 @@ test.each([
   [["history", "entries", "--to", "99999999999999999999"]],
   [["history", "entries", "--limit", "0"]],
   [["history", "entry", "2"]],
+  [["history", "key"]],
+  [["get", "k", "--endpoint", "/k/history", "--at", "2.3"]],
+  [["get", "--endpoint", "/k/history"]],
+  [["get", "k", "--at", "2025-12-31T17:00"]],
+  [["get", "k", "--at", "2.3", "--serializable"]],
+  [["proof", "get", "--endpoint", "https://127.0.0.1/k/history"]],
+  [["proof", "get", "k", "--force"]],
+  [["proof", "export", "--from", "2025-02-01", "--to", "2025-01-31", "--out", "o"]],
+  [["proof", "verify", "p", "--policy", "policy.txt"]],
+  [["proof", "verify", "p", "--max-age", "1h"]],
 ])("%j is wrong usage", async (words) => {
-  const service = ["history", "member", "ballot"].includes(words[0] ?? "")
+  const service = ["history", "member", "ballot", "get", "proof"].includes(words[0] ?? "")
     ? ["--service-cert", join(dir, "service.pem")]
     : [];
   const ended = await command([...words, ...service]);

@@ -1,7 +1,7 @@
 /** Nodes, witnesses and publishers as real processes. Short commands run in this one. */
 import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, watch } from "node:fs";
+import { existsSync, lstatSync, watch } from "node:fs";
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,12 +13,12 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { finished, launch, MAIN, sealane, started } from "./command.js";
 import { command } from "./fake-io.js";
 import { freePorts, serve } from "./s3-servers.js";
+import { fails, LISTEN, type RunningNode, run, threeNodes } from "./service.js";
 
 vi.setConfig({ testTimeout: 180_000 });
 
 const GOPATH = "/usr/share/gocode";
 const hasGo = spawnSync("go", ["version"]).status === 0 && existsSync(`${GOPATH}/src/golang.org/x/mod/sumdb`);
-const LISTEN = ["--node=127.0.0.1:0", "--api=127.0.0.1:0"];
 
 async function ok(...args: string[]): Promise<string> {
   const { code, out, err } = await command(args);
@@ -152,6 +152,79 @@ test("a witness catches a cut-off end and a fork, although the operators put bac
   expect(await publish("real", "real", ...(await witness(key)).policy)).toMatchObject({ published: true });
 });
 
+test("three copied nodes: a kept root, --contains and a witness each catch the fork and the cut-off end", async () => {
+  const { at, witness, publish, publishArgs } = await newWorld();
+  const quickly = ["--election-timeout", "1000"];
+  const { nodes } = await threeNodes(at("real"), ...quickly);
+  await nodes[0].client.put("k", "shared");
+  for (const { client } of nodes) await client.get("k");
+  const { key } = await publish("real", "real0", "--origin", "example.com/deeds");
+  await Promise.all(nodes.map(({ stop }) => stop("SIGKILL")));
+  for (const part of ["0", "1", "2", "-log", "-state"])
+    await cp(at(`real${part}`), at(`old${part}`), { recursive: true, filter: (path) => !lstatSync(path).isSocket() });
+  const { policy } = await witness(key);
+  const trust = ["--service-cert", at("real0", "service.pem")];
+
+  /** Runs one copy, which has the ports of the other one. */
+  async function withCopy(name: string, work: (node: RunningNode) => Promise<void>): Promise<void> {
+    const start = (index: number) => run(at(`${name}${index}`), "start", ...quickly);
+    const copy = await Promise.all([start(0), start(1), start(2)]);
+    await work(copy[0]);
+    await Promise.all(copy.map(({ stop }) => stop("SIGKILL")));
+  }
+  async function prove(
+    { client, service, dataDir, auditor }: RunningNode,
+    name: string,
+    writes: number,
+  ): Promise<void> {
+    for (let count = 0; count < writes; count++) await client.put("k", `${name} ${count}`);
+    await ok("proof", "get", "k", "--out", at(`${name}.json`), ...service);
+    await ok("proof", "export", "--from", "2020-01-01", "--out", at(`${name}.html`), ...service);
+    const noted = async () => JSON.parse(await readFile(join(dataDir, "state.json"), "utf8")).commitSeqno;
+    await expect.poll(noted).toBeGreaterThanOrEqual((await auditor().check()).txId.seqno);
+  }
+  let saved: string | undefined;
+  await withCopy("real", async (node) => {
+    await prove(node, "paid", 10);
+    const auditor = node.auditor();
+    await auditor.check();
+    saved = auditor.save();
+  });
+  expect(await publish("real", "real0", ...policy)).toMatchObject({ quorum: true });
+
+  const contains = (ledger: string, file: string) => command(["ledger", "verify", at(ledger), "--contains", at(file)]);
+  for (const file of ["paid.json", "paid.html"]) {
+    expect(await contains("real0", file)).toMatchObject({ code: 0 });
+    expect(await contains("old0", file)).toEqual(fails(/the ledger is cut off/));
+  }
+  expect((await command(publishArgs("old", "old0", ...policy))).err).toContain("the end of the ledger is cut off");
+  await withCopy("old", async (node) => {
+    await expect(node.auditor(saved).check()).rejects.toMatchObject({ code: "cut-off" });
+    await prove(node, "unpaid", 20);
+    await expect(node.auditor(saved).check()).rejects.toMatchObject({ code: "forked" });
+    expect(await command(["proof", "verify", at("paid.json"), "--with", node.apiUrl, ...trust])).toEqual(
+      fails(/is forked/),
+    );
+  });
+  expect((await command(publishArgs("old", "old0", ...policy))).err).toContain("it has seen another history");
+
+  // Both histories have valid proofs, but only one has witnesses.
+  await withCopy("real", (node) => prove(node, "later", 20));
+  await publish("real", "real0", ...policy);
+  for (const form of ["json", "html"]) {
+    const verify = (name: string, log: string) =>
+      command(["proof", "verify", at(`${name}.${form}`), ...trust, ...policy, "--checkpoints", at(log), "--json"]);
+    expect(await contains("old0", `paid.${form}`)).toEqual(fails(/the ledger is forked/));
+    await ok("proof", "verify", at(`unpaid.${form}`), ...trust);
+    expect(await verify("unpaid", "old-log")).toEqual(fails(/no-quorum/));
+    expect(await verify("unpaid", "real-log")).toEqual(fails(/have seen another history/));
+    const { out } = await verify("paid", "real-log");
+    expect(JSON.parse(out.join())).toMatchObject({ ok: true, cosignatures: [{ witness: "w" }] });
+    const short = await command(["checkpoint", "prove", at("real-log"), at(`paid.${form}`), ...trust]);
+    expect(short).toEqual(fails(/proof verify --policy/));
+  }
+});
+
 test("a log outlasts a new service key and a whole restore, but not one that loses entries", async () => {
   const { at, node, publish, publishArgs } = await newWorld();
   const first = await node("first");
@@ -239,7 +312,9 @@ test("Go's sumdb accepts the checkpoints, tiles and proofs of a publisher that w
 
 test("the commands of docs/witnesses.md work", async () => {
   const { at, save, node } = await newWorld();
-  await (await node("node0")).put("receipt");
+  const { put, service } = await node("node0");
+  await put("receipt");
+  await ok("proof", "get", "key", "--out", at("proof.json"), ...service);
   let page = await readFile(new URL("../../../docs/witnesses.md", import.meta.url), "utf8");
   const block = (index: number): string => [...page.matchAll(/```\w+\n(.*?)```/gs)][index]?.[1] ?? "";
   const shell = (index: number) => {
@@ -262,6 +337,7 @@ test("the commands of docs/witnesses.md work", async () => {
   const [, , ...keyAndUrl] = await printed(shell(1), "witness ");
   await save("policy.txt", block(2).replace("WITNESS_KEY WITNESS_URL", keyAndUrl.join(" ")));
   expect((await printed(shell(3), "published")).join(" ")).toMatch(/cosigned by auditor$/);
-  expect((await printed(shell(4), "quorum: ")).join(" ")).toMatch(/Z, (just now|\w+ ago)$/);
+  const { code, stdout } = await shell(4).end;
+  expect([code, stdout.match(/^quorum: .*Z, (just now|\w+ ago)$/gm)?.length]).toEqual([0, 2]);
   expect(block(5)).toBe("");
 });

@@ -8,7 +8,7 @@ import type { PublishFlags } from "../witness/publish.js";
 import { serviceCertOption } from "./service-options.js";
 
 const EVERY_S_MAX = 86_400;
-const AGE_S_MAX = 3_650 * 86_400;
+export const AGE_S_MAX = 3_650 * 86_400;
 const PUBLISH_EXAMPLE =
   "\nExample:\n  $ sealane checkpoint publish ./log --ledger ./node0 --state-dir ./publisher --origin example.com/deeds";
 

@@ -1,12 +1,24 @@
-/** `sealane get`: reads one record. */
+/** `sealane get`: reads one record, as it is or as it was. */
+import type { Subject } from "@sealane/client/proofs";
 import { safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type { Command } from "commander";
+import { CliError, EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
-import { storedKey } from "../values.js";
-import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
+import { momentText } from "../times.js";
+import { addUserOptions, withService } from "./service-options.js";
+import {
+  addSubject,
+  atOption,
+  explainFuture,
+  type SubjectFlags,
+  subjectOf,
+  subjectText,
+  withProofs,
+} from "./subject.js";
 
-interface GetOptions extends ServiceOptions {
+interface GetOptions extends SubjectFlags {
+  readonly at?: Date | string;
   readonly serializable?: boolean;
   readonly json?: boolean;
 }
@@ -15,15 +27,38 @@ export function addGet(program: Command, io: Io): void {
   const command = program
     .command("get")
     .summary("read a record")
-    .description("Read one record and print its value as JSON.")
-    .argument("<key>", "the record's key", storedKey)
+    .description("Read one record and print its value as JSON.");
+  addSubject(command)
+    .addOption(atOption("read the value that it had then").conflicts("serializable"))
     .option("--serializable", "read from one node, even without a quorum; the value may be outdated")
     .option("--json", "print key, value and transaction id as one JSON line");
   addUserOptions(command)
-    .addHelpText("after", "\nExample:\n  $ sealane get ship-1 --service-cert service.pem")
-    .action(async (key: string, options: GetOptions) => {
-      const consistency = options.serializable === true ? "serializable" : "linearizable";
-      const record = await withService(options, (client) => client.get(key, { consistency }));
+    .addHelpText(
+      "after",
+      "\nExample:\n  $ sealane get ship-1 --service-cert service.pem\n  $ sealane get ship-1 --at 2025-12-31 --service-cert service.pem",
+    )
+    .action(async (key: string | undefined, options: GetOptions) => {
+      const subject = subjectOf(key, options);
+      const record = await (options.at === undefined ? current(subject, options) : past(subject, options.at, options));
       await io.printLine(safeText(writeJson(options.json === true ? record : record.value)));
+      if (options.at instanceof Date && options.json !== true && io.stderrIsTerminal)
+        io.warnLine(`at ${momentText(options.at)}, written in ${record.txId}`);
     });
+}
+
+function current(subject: Subject, options: GetOptions) {
+  if (typeof subject !== "string")
+    throw new CliError("--endpoint needs --at. `sealane proof get` also shows the current value", {
+      exitCode: EXIT_USAGE,
+    });
+  const consistency = options.serializable === true ? "serializable" : "linearizable";
+  return withService(options, (client) => client.get(subject, { consistency }));
+}
+
+async function past(subject: Subject, at: Date | string, options: GetOptions) {
+  const change = await withProofs(options, (proofs) => proofs.at(subject, at)).catch(explainFuture(at));
+  if (change !== undefined && "value" in change)
+    return { ...(typeof subject === "string" && { key: subject }), ...change, at };
+  const why = change === undefined ? "" : `. Transaction ${change.txId} had removed it`;
+  throw new CliError(`${subjectText(subject)} had no value at ${momentText(at)}${why}`);
 }

@@ -1,12 +1,14 @@
 /** `sealane history`: asks a service for committed changes. */
 import type { RangeOptions } from "@sealane/client";
+import type { TimedChange } from "@sealane/client/proofs";
 import { formatTxId, safeText, type TxId } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { type Command, Option } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
-import { storedKey, txId, wholeNumber } from "../values.js";
+import { txId, wholeNumber } from "../values.js";
 import { addServiceOptions, addUserOptions, type ServiceOptions, withService } from "./service-options.js";
+import { addSubject, type SubjectFlags, subjectOf, subjectText, withProofs } from "./subject.js";
 
 interface RangeFlags extends ServiceOptions {
   readonly from?: number;
@@ -27,36 +29,34 @@ export function addHistory(program: Command, io: Io): void {
     .command("history")
     .summary("show earlier values of a record, or earlier transactions")
     .description(
-      "Show the earlier values of a record, or earlier transactions. The node could send false data. To prove a transaction, get its " +
-        "receipt. To check the whole ledger, use `sealane ledger verify`.",
+      "Show the earlier values of a record, or earlier transactions. The node could send false data. To prove a value, use `sealane " +
+        "proof get`. To check the whole ledger, use `sealane ledger verify`.",
     )
     .addHelpText("after", "\nExample:\n  $ sealane history ship-1 --service-cert service.pem");
 
   const key = history
     .command("key", { isDefault: true })
     .summary("print the changes of a record")
-    .description("Print every committed change of one record: the transaction and the value as JSON.")
-    .argument("<key>", "the record's key", storedKey);
-  addUserOptions(addRangeOptions(key))
+    .description("Print every committed change of one record: the transaction and the value as JSON.");
+  addUserOptions(addRangeOptions(addSubject(key)))
+    .option("--times", "also print the time and the caller of each change (default: in a terminal)")
     .addHelpText(
       "after",
       "\nExample:\n  $ sealane history key ship-1 --newest-first --limit 3 --service-cert service.pem",
     )
-    .action(async (key: string, flags: RangeFlags) => {
-      const range = rangeOf(flags);
-      const count = await withService(flags, (client) =>
-        printEach(client.history(key, range), flags, (change) =>
-          io.printLine(
-            safeText(
-              flags.json === true
-                ? writeJson(change)
-                : `${change.txId}  ${"removed" in change ? "removed" : writeJson(change.value)}`,
-            ),
-          ),
-        ),
-      );
+    .action(async (key: string | undefined, flags: RangeFlags & SubjectFlags & { readonly times?: boolean }) => {
+      const [subject, range] = [subjectOf(key, flags), rangeOf(flags)];
+      // Scripts rely on the columns that they have always got.
+      const hasTimes = flags.times ?? io.stdoutIsTerminal;
+      const print = (changes: AsyncIterable<TimedChange>) =>
+        printEach(changes, flags, (change) =>
+          io.printLine(safeText(flags.json === true ? writeJson(change) : changeLine(change, hasTimes))),
+        );
+      const count = await (typeof subject === "string" && !hasTimes
+        ? withService(flags, (client) => print(client.history(subject, range)))
+        : withProofs(flags, (proofs) => print(proofs.history(subject, range))));
       if (count === 0 && flags.from === undefined && flags.to === undefined)
-        throw new CliError(`no record ever had the key ${key}`);
+        throw new CliError(`no record ever had ${subjectText(subject)}`);
     });
 
   const entry = history
@@ -92,6 +92,12 @@ export function addHistory(program: Command, io: Io): void {
         printEach(client.entries(range), flags, (entry) => printEntry(io, entry, flags.json === true)),
       );
     });
+}
+
+function changeLine(change: TimedChange, hasTimes: boolean): string {
+  const { txId, time = "no time", caller } = change;
+  const about = hasTimes ? [time, ...(caller === undefined ? [] : [`by ${JSON.stringify(caller)}`])] : [];
+  return [txId, ...about, "removed" in change ? "removed" : writeJson(change.value)].join("  ");
 }
 
 function addRangeOptions(command: Command): Command {

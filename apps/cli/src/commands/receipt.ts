@@ -83,7 +83,7 @@ export function addReceipt(program: Command, io: Io): void {
  * @returns undefined for a directory or a bucket.
  * @throws {CliError} for an address that is not that of a node.
  */
-function addressIn(from: string): string | undefined {
+export function addressIn(from: string): string | undefined {
   const isAddress = /^https?:|^(\[[\d:a-f.]+\]|[\w.-]{2,}):\d+\/?$/i.test(from);
   if (!isAddress || existsSync(from)) return undefined;
   try {

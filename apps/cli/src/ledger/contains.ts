@@ -1,15 +1,31 @@
 /** Says in words whether a ledger contains the history of a receipt. */
 import type { LedgerVerified, ReceiptFinding } from "@sealane/ledger";
-import { RECEIPT_BYTES_MAX } from "@sealane/ledger/receipt";
-import { formatTxId } from "@sealane/wire";
+import { ReceiptError } from "@sealane/ledger/receipt";
+import { formatTxId, utf8 } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { readInput } from "../inputs.js";
+import { anchorReceipt, openProofFile } from "../proof/proof-file.js";
 
-/** @throws {CliError} if the file cannot be read or is empty. */
-export async function readReceiptFile(path: string): Promise<Uint8Array> {
-  const receipt = await readInput(path, "a receipt", (bytes) => bytes, RECEIPT_BYTES_MAX);
-  if (receipt.length === 0) throw new CliError(`"${path}" is empty. Get the receipt again`);
-  return receipt;
+/**
+ * @param instead - What to do if the file is a proof of a value.
+ * @throws {CliError} if the file cannot be read, is empty, or is such a proof.
+ */
+export async function readReceiptFile(path: string, instead = "Use `sealane proof verify`"): Promise<Uint8Array> {
+  const file = await openProofFile(path, "a receipt");
+  if (file instanceof Uint8Array) return file;
+  throw new CliError(
+    `"${path}" is ${file.type === "proof" ? "a proof" : "an auditor's file"}, not a receipt. ${instead}`,
+  );
+}
+
+/** Reads a receipt, or takes the one on which a proof or an auditor's file rests. */
+export async function readKeptFile(path: string): Promise<Uint8Array> {
+  const file = await openProofFile(path, "a receipt or a proof");
+  if (file instanceof Uint8Array) return file;
+  const receipt = await anchorReceipt(file).catch((cause: unknown) => {
+    if (!(cause instanceof ReceiptError)) throw cause;
+    throw new CliError(`"${path}" is not a valid proof: ${cause.message} (${cause.code})`, { cause });
+  });
+  return utf8(receipt);
 }
 
 /** @param currentId - The id of the service that signed the ledger last. */

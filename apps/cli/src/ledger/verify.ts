@@ -5,7 +5,7 @@ import { formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
-import { findingText, readReceiptFile } from "./contains.js";
+import { findingText, readKeptFile } from "./contains.js";
 import { openDirectory, openSnapshots } from "./directory.js";
 import { readLedgerSecrets } from "./secrets.js";
 
@@ -20,7 +20,7 @@ export interface VerifyOptions {
 export async function verify(io: Io, directory: string, flags: VerifyOptions): Promise<void> {
   const { secrets, serviceCert, contains = [], json } = flags;
   const receipts: Uint8Array[] = [];
-  for (const path of contains) receipts.push(await readReceiptFile(path));
+  for (const path of contains) receipts.push(await readKeptFile(path));
   const source = await openDirectory(directory);
   const keys = secrets === undefined ? undefined : await readLedgerSecrets(secrets);
   const service =

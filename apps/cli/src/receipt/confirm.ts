@@ -39,10 +39,19 @@ export async function confirmWith(source: string, verification: Verification): P
       new Auditor(client, options).confirm(receipt, { claims: options.claims }),
     );
   }
-  const found = await stat(source).catch(() => undefined);
-  const isLedger = found?.isDirectory() ?? source.includes("://");
-  if (isLedger) return confirmInLedger(source, verification);
+  if (await isLedger(source)) return confirmInLedger(source, verification);
+  return confirmReceipt(receipt, { ...options, ...(await readLink(source, options)) });
+}
 
+export async function isLedger(source: string): Promise<boolean> {
+  return (await stat(source).catch(() => undefined))?.isDirectory() ?? source.includes("://");
+}
+
+/** Reads and verifies the file that `--with` names. */
+export async function readLink(
+  source: string,
+  options: VerifyReceiptOptions,
+): Promise<{ readonly consistency: Uint8Array } | { readonly identities: Uint8Array }> {
   const file = await readInput(source, FILE, (bytes) => bytes);
   const isConsistency = isConsistencyReceipt(file);
   // The user must learn which of the two files is wrong.
@@ -51,14 +60,19 @@ export async function confirmWith(source: string, verification: Verification): P
     const why = cause.code === "malformed" ? `is not ${FILE}` : `is not valid: ${cause.message}`;
     throw new CliError(`--with: "${source}" ${why} (${cause.code})`, { cause });
   });
-  return confirmReceipt(receipt, { ...options, ...(isConsistency ? { consistency: file } : { identities: file }) });
+  return isConsistency ? { consistency: file } : { identities: file };
 }
 
-async function confirmInLedger(directory: string, { path, receipt, options }: Verification): Promise<ConfirmedReceipt> {
-  const { signed: _, ...statement } = await statementOf(receipt, options);
-  const { claims, serviceCertificate } = options;
-  if (claims !== undefined && !equalBytes(nativeSuite.sha256(claims), statement.claimsDigest ?? new Uint8Array()))
-    throw new ReceiptError("claims-mismatch", "the given claims are not those of the transaction");
+/**
+ * @returns the certificates that the service has had, and the id of the one that signed.
+ * @throws {CliError} unless the service has signed this ledger, and it has the receipt's history.
+ */
+export async function requireContained(
+  directory: string,
+  path: string,
+  receipt: Uint8Array,
+  serviceCertificate: string,
+): Promise<{ readonly certificates: readonly string[]; readonly signerId: string | undefined }> {
   const source = await openDirectory(directory);
   const snapshots = await openSnapshots(directory);
   const checks = { suite: nativeSuite, serviceCertificate, ...(snapshots && { snapshots }) };
@@ -66,5 +80,14 @@ async function confirmInLedger(directory: string, { path, receipt, options }: Ve
   if (!ledger.ok) throw new CliError(`--with: ${refusal(ledger)}`);
   const failed = ledger.findings.find(({ type }) => type !== "contained");
   if (failed !== undefined) throw new CliError(findingText(path, failed, ledger, serviceIdOf(ledger)));
+  return { certificates: ledger.serviceCertificates, signerId: ledger.findings[0]?.serviceId };
+}
+
+async function confirmInLedger(directory: string, { path, receipt, options }: Verification): Promise<ConfirmedReceipt> {
+  const { signed: _, ...statement } = await statementOf(receipt, options);
+  const { claims, serviceCertificate } = options;
+  if (claims !== undefined && !equalBytes(nativeSuite.sha256(claims), statement.claimsDigest ?? new Uint8Array()))
+    throw new ReceiptError("claims-mismatch", "the given claims are not those of the transaction");
+  await requireContained(directory, path, receipt, serviceCertificate);
   return { ...statement, standing: "confirmed" };
 }

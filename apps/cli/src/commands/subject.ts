@@ -1,0 +1,66 @@
+/** What commands about one key take: a record, or an endpoint of an application. */
+import type { Proofs, Subject } from "@sealane/client/proofs";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { CliError, EXIT_USAGE, errorCode } from "../cli-error.js";
+import { moment } from "../times.js";
+import { storedKey } from "../values.js";
+import { type ServiceOptions, withService } from "./service-options.js";
+
+export interface SubjectFlags extends ServiceOptions {
+  readonly endpoint?: string;
+}
+
+export function addSubject(command: Command): Command {
+  return command
+    .argument("[key]", "the record's key", storedKey)
+    .option(
+      "--endpoint <path>",
+      "in place of a key: a history endpoint of your application, such as /consents/ada/history",
+      endpointPath,
+    );
+}
+
+export function atOption(what: string): Option {
+  const forms = "a transaction, a time with its zone, or the end of a day in UTC, such as 2025-12-31";
+  return new Option("--at <time>", `${what}: ${forms}`).argParser(moment);
+}
+
+/** @throws {CliError} unless there is exactly one. */
+export function subjectOf(key: string | undefined, { endpoint }: SubjectFlags): Subject {
+  if (key === undefined && endpoint !== undefined) return { endpoint };
+  if (key !== undefined && endpoint === undefined) return key;
+  const why = key === undefined ? "the key is missing. Give one, or --endpoint" : "give a key or --endpoint, not both";
+  throw new CliError(why, { exitCode: EXIT_USAGE });
+}
+
+export function subjectText(subject: Subject): string {
+  return typeof subject === "string" ? `the key ${subject}` : `the key of ${subject.endpoint}`;
+}
+
+export function endpointPath(text: string): string {
+  if (text.startsWith("/")) return text;
+  throw new InvalidArgumentError("Expected a path that begins with /, without a method or a host.");
+}
+
+/** For `catch`. The node's own message does not say that a date means the end of its day. */
+export function explainFuture(at: Date | string | undefined): (cause: unknown) => never {
+  return (cause) => {
+    if (!(at instanceof Date && at.getTime() > Date.now() && errorCode(cause) === "malformed")) throw cause;
+    const advice = "A date means the end of that day in UTC. Leave out --at for the current value";
+    throw new CliError(`--at ${at.toISOString()} is in the future. ${advice}`, { cause });
+  };
+}
+
+/** Like `withService`, for the past and its proofs. */
+export function withProofs<T>(
+  options: ServiceOptions,
+  work: (proofs: Proofs, ...rest: Parameters<Parameters<typeof withService>[1]>) => Promise<T>,
+): Promise<T> {
+  return withService(options, async (client, service) => {
+    const { Proofs } = await import("@sealane/client/proofs");
+    const { suiteCrypto } = await import("@sealane/ledger/receipt");
+    const { nativeSuite } = await import("../inputs.js");
+    const proofs = new Proofs(client, { serviceCertificate: service.pem, crypto: suiteCrypto(nativeSuite) });
+    return work(proofs, client, service);
+  });
+}

@@ -1,0 +1,78 @@
+/** Writes the changes of a period to one file for an auditor, and checks each page on its way. */
+import { setTimeout as delay } from "node:timers/promises";
+import type { Client } from "@sealane/client";
+import { Auditor } from "@sealane/client/auditor";
+import type { ExportFacts } from "@sealane/client/proofs";
+import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
+import { safeText } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
+import { type SubjectFlags, withProofs } from "../commands/subject.js";
+import { type Io, signalExitCode } from "../io.js";
+import { requireFree, writeNewFile } from "./new-file.js";
+import { progress } from "./progress.js";
+import { descriptionLines, exportJson } from "./render.js";
+
+export interface ExportFlags extends SubjectFlags {
+  readonly from: Date;
+  readonly to?: Date;
+  readonly prefix?: string;
+  readonly out: string;
+  readonly force?: boolean;
+  readonly json?: boolean;
+}
+
+/** A receipt has the time of the service in whole seconds. */
+const SECOND_MS = 1_000;
+
+/** @throws {CliError} also if the file is written, but does not show that it is complete. */
+export async function exportPeriod(io: Io, flags: ExportFlags): Promise<void> {
+  const { from: since, to, prefix, endpoint, out, force = false } = flags;
+  await requireFree({ out, force });
+  const stop = new AbortController();
+  const { signal } = stop;
+  const restoreSignals = io.onStopSignal((name) =>
+    stop.abort(new CliError("the export was stopped, and has written no file", { exitCode: signalExitCode(name) })),
+  );
+  let facts: ExportFacts | undefined;
+  try {
+    await withProofs(flags, async (proofs, client, { pem }) => {
+      const until = await endOfPeriod(client, pem, to, signal);
+      if (since >= until) throw new CliError(`--from is in the future. The service's time is ${until.toISOString()}`);
+      if (to !== undefined && until < to)
+        io.warnLine(`sealane: --to is in the future, so the period ends now, before ${until.toISOString()}.`);
+      async function* parts(): AsyncGenerator<string> {
+        const shown = progress(io);
+        try {
+          yield auditFileStart(pem);
+          for await (const each of proofs.pages({ since, until, prefix, endpoint, signal })) {
+            yield auditFilePage(each.page);
+            shown.advance(each.changes.length, each.time);
+            facts = each.facts;
+          }
+          yield auditFileEnd();
+        } finally {
+          shown.stop();
+        }
+      }
+      await writeNewFile({ out, force }, parts());
+    });
+  } catch (error) {
+    throw signal.aborted ? signal.reason : error;
+  } finally {
+    restoreSignals();
+  }
+  if (facts === undefined) throw new TypeError("the last page of an export has its facts");
+  const description = describeExport(facts);
+  const json = JSON.stringify({ ok: description.isWhole, ...exportJson(facts), out });
+  const lines = flags.json === true ? [json] : [...descriptionLines(description), `written to ${out}`];
+  await io.printLine(lines.map(safeText).join("\n"));
+  if (!description.isWhole) throw new CliError("the file is written, but it cannot show that the period is complete");
+}
+
+/** Only a period that is over by the clock of the service can be complete. */
+async function endOfPeriod(client: Client, pem: string, to: Date | undefined, signal: AbortSignal): Promise<Date> {
+  const { issuedAt } = await new Auditor(client, { serviceCertificate: pem }).check({ signal });
+  if (to !== undefined && to.getTime() <= issuedAt * SECOND_MS) return to;
+  await delay(SECOND_MS, undefined, { signal });
+  return new Date(Math.min(to?.getTime() ?? Number.POSITIVE_INFINITY, (issuedAt + 1) * SECOND_MS));
+}
