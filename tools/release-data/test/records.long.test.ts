@@ -2,9 +2,11 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { verifyProof } from "@sealane/ledger/proof";
+import { webCrypto } from "@sealane/ledger/receipt";
 import { expect, test } from "vitest";
 import { commit, contentAt } from "../src/ask.js";
-import { FIRST_RELEASE, untilActive } from "../src/programs.js";
+import { FIRST_RELEASE, until, untilActive } from "../src/programs.js";
 import { clientOf, dataOf, expectWhole, LISTEN, RELEASES, serviceIn, TODAY } from "./support.js";
 
 test.each(RELEASES)(
@@ -65,4 +67,33 @@ test.each(RELEASES.filter((each) => each !== FIRST_RELEASE))("the backup of %s r
   await untilActive(service.server());
   await expectWhole(service.server(), report.records);
   await commit(service.server(), "PUT", "/records/new", { value: "today" });
+});
+
+test.each(RELEASES)("a service of %s gets stamps, and its receipts and histories stay", async (release) => {
+  const { dir, report } = await dataOf(release);
+  const service = serviceIn(join(dir, "records"));
+  await service.resume(TODAY, service.nodes, "--upgrade-after", "1");
+  await until(async () => Object(await contentAt(service.server(), "/node/upgrade")).formats >= 3);
+  const server = service.server();
+  const [[key, oldTxId] = ["", ""]] = Object.entries(report.records.confirmed);
+  const txId = await commit(server, "PUT", `/records/${key}`, { value: "today" });
+  await expectWhole(server, report.records);
+
+  const client = clientOf(server);
+  const trust = { crypto: webCrypto(crypto.subtle), serviceCertificate: server.serviceCertificate ?? "" };
+  const prove = async (query: Record<string, string>) => {
+    const proof = await client.call("GET /records/:key/history", {
+      params: { key },
+      query: { proof: "true", ...query },
+    });
+    return verifyProof(JSON.stringify(proof), trust);
+  };
+  expect(Buffer.from((await prove({})).change?.value ?? []).toString()).toBe('"today"');
+  const { change, older, basis } = await prove({ at: oldTxId });
+  expect([change, `${older?.view}.${older?.seqno}`, basis]).toEqual([undefined, oldTxId, "ledger"]);
+  expect(await contentAt(server, `/records/${key}/history`)).toMatchObject([{ txId: oldTxId }, { txId }]);
+
+  for (const node of service.nodes) expect(await node.stop()).toBe(0);
+  const secrets = ["--secrets", join(dir, "records/secrets.json")];
+  await TODAY.run("ledger", "verify", service.nodes[0].dir, "--service-cert", service.certificateFile, ...secrets);
 });
