@@ -162,6 +162,16 @@ describe("a proof", () => {
     expect(service.get(`${path}&at=${noon(5)}`).status).toBe(400);
   });
 
+  it("of a time waits for the writes of that time that are under way", async () => {
+    const own = new Service();
+    own.write(2, "ada", { "ada/a": "low tide" });
+    own.setDay(3);
+    own.send("ada", "POST", "/notes", { "ada/a": "high tide" });
+    own.setDay(4);
+    const { text } = own.get(`/notes/ada/a?proof=true&at=${noon(3)}`);
+    expect((await verifyProof(text, own.options)).change?.value).toEqual(utf8("high tide"));
+  });
+
   it.each([
     [`/notes/ada/a?proof=true&at=${first}`, "low tide", ["ada/second", "own neighbour", "high tide", "evelyn"]],
     [`/notes/ada?proof=true&${MARCH}`, "own neighbour", []],

@@ -29,7 +29,7 @@ const PERIOD = ["since", "until", "cursor"];
 export interface Asking {
   readonly past: Past;
   readonly parts: Pick<NodeParts, "config" | "log">;
-  /** When the request came, in ms since 1970. */
+  /** When the request came, in ms since 1970, by the clocks of most nodes. */
   readonly now: number;
   signer(): ServiceSigner;
 }
@@ -91,7 +91,8 @@ function proofQuestion(asking: Asking, history: KeyHistory, at: Moment | undefin
     const changes = yield* around(trail, at, true);
     return textAnswer(yield* makeKeyProof(prover, { map, key, at, ...changes }));
   }
-  return proving(asking, now, (prover) => search(prover, trailIn(asking.past, history)));
+  const time = at !== undefined && "time" in at ? at.time : undefined;
+  return proving(asking, now, time, (prover) => search(prover, trailIn(asking.past, history)));
 }
 
 function exportQuestion(asking: Asking, { map, prefix }: MapHistory, query: Query): Question {
@@ -99,7 +100,7 @@ function exportQuestion(asking: Asking, { map, prefix }: MapHistory, query: Quer
   const period = { map, prefix, ...periodIn(query), cursor: query.cursor };
   const now = knownUntil(asking, query);
   if (period.since > now) throw notYet("since", now);
-  return proving(asking, now, (prover) =>
+  return proving(asking, now, period.until <= now ? period.until - 1 : undefined, (prover) =>
     exportSearch(prover, { ...period, lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state) }),
   );
 }
@@ -113,14 +114,26 @@ function* exportSearch(...asked: Parameters<typeof makeExportPage>): Search {
   }
 }
 
-/** @param begin - Must read the committed state at once, because the prover names that commit. */
-function proving({ parts: { config, log }, signer }: Asking, now: number, begin: (prover: Prover) => Search): Question {
+/**
+ * @param time - The proof says that it has all changes up to this time. Writes that are under way
+ * may have an earlier time, so it waits for them.
+ * @param begin - Must read the committed state at once, because the prover names that commit.
+ */
+function proving(
+  { parts: { config, log }, past, signer }: Asking,
+  now: number,
+  time: number | undefined,
+  begin: (prover: Prover) => Search,
+): Question {
   const { suite } = config;
+  const written = log.lastTxId.seqno;
   return {
     what: "the entries for this proof",
     begin() {
       if (log.replica.commitSeqno === 0)
         throw new RequestError("no-quorum", "This node has not committed anything yet. Ask again.");
+      const isFresh = time !== undefined && time >= (lastTime(past.state) ?? 0);
+      if (isFresh && log.replica.commitSeqno < Math.min(written, log.lastTxId.seqno)) return undefined;
       return begin({ suite, secrets: log.state.secrets.current, service: signer(), committed: log.committedTxId, now });
     },
   };

@@ -75,7 +75,7 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
     run(request, client, nowMs) {
       const { query, used } = watchedQuery(request.query);
       const wanted = () => execution.historyOf(route, { ...request, query }, nowMs);
-      const asking = { past: known, parts, signer: () => signer(nowMs), now: parts.machine.timeOfDay(nowMs) };
+      const asking = { past: known, parts, signer: () => signer(nowMs), now: parts.machine.agreedTime(nowMs) };
       const question = () => endpointQuestion(asking, wanted(), request.query, used);
       ask(question, request, { ...client, requireRight: wanted }, nowMs);
     },
