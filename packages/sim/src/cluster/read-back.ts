@@ -18,7 +18,12 @@ export type ReadBack =
     }
   | { readonly type: "unreadable" | "damaged" };
 
-export function readBack(config: ReadBackKeys, disk: SimulatedDisk, snapshots: SimulatedSnapshots): ReadBack {
+export function readBack(
+  config: ReadBackKeys,
+  disk: SimulatedDisk,
+  snapshots: SimulatedSnapshots,
+  purpose: "resume" | "recover" = "resume",
+): ReadBack {
   const keys = { ...config, ledgerSecrets: disk.secrets ?? config.ledgerSecrets };
   const { hardState, ledger } = disk;
   const decoder = new Replay(keys, hardState);
@@ -31,7 +36,7 @@ export function readBack(config: ReadBackKeys, disk: SimulatedDisk, snapshots: S
     seqno: file.seqno,
     file,
   }));
-  const restart = new Restart(keys, { hardState, firstSeqno, lastSeqno, snapshots: files }, "resume");
+  const restart = new Restart(keys, { hardState, firstSeqno, lastSeqno, snapshots: files }, purpose);
   try {
     for (const candidate of restart.candidates) {
       const content = snapshots.isDamaged(candidate.file) ? undefined : openSnapshot(candidate.file, keys);

@@ -2,8 +2,10 @@
 import {
   ClockComparisons,
   type CoreConfig,
+  endorseNode,
   type Input,
   NodeCore,
+  newServiceKeys,
   type Output,
   type Replication,
   type Role,
@@ -227,6 +229,22 @@ export class SimulatedNode {
     if (found.type !== "read") return found.type;
     if (found.lostSynced) return "lost";
     this.#begin(found, nowMs);
+    return "up";
+  }
+
+  /**
+   * Continues the service alone, under a new identity. All other nodes must stay down, and the
+   * cluster must cause no further faults.
+   */
+  recover(nowMs: number): RestartOutcome {
+    const { suite, id, keyPair } = this.config;
+    const found = readBack(this.config, this.disk, this.snapshots, "recover");
+    if (found.type !== "read") return found.type;
+    const service = newServiceKeys(suite);
+    const certificate = endorseNode(suite, service, { id, publicKey: keyPair.publicKey, hosts: [] });
+    this.#config = { ...this.config, service, certificate };
+    this.#knownNodes = [];
+    this.start({ type: "recover", replay: found.replay }, nowMs);
     return "up";
   }
 
