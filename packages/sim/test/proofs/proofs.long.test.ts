@@ -1,4 +1,4 @@
-/** Proofs say what was committed, across elections, snapshots, upgrades, new keys and recoveries. */
+/** Proofs stay true across elections, snapshots, upgrades, new keys and recoveries. */
 import { expect, it } from "vitest";
 import { seeds } from "../support.js";
 import { simulateProofs } from "./simulate-proofs.js";

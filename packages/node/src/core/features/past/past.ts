@@ -118,6 +118,7 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
       commit() {
         receipts.handleCommit();
         histories.handleCommit();
+        proofs.handleCommit();
       },
       // The host keeps a snapshot only with a receipt for the snapshot's evidence.
       "snapshot-proven"({ seqno, evidence }, nowMs) {
