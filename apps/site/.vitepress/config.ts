@@ -10,6 +10,10 @@ import { FRAME_STYLE, frameFor, SIMULATOR } from "./simulations.js";
 /** Files that pages link to, and that are no pages themselves. */
 const sources = new Set<string>();
 
+/** Code is wider than the column of text. Drawings have no language, and keep their lines. */
+const WRAPPED_CODE =
+  '@media (min-width: 768px) { .vp-doc div[class*="language-"]:not(.language-text, .language-) pre code { width: auto; white-space: pre-wrap; overflow-wrap: anywhere } }';
+
 const vitepress = fileURLToPath(import.meta.resolve("vitepress"));
 
 export default defineConfig({
@@ -22,6 +26,7 @@ export default defineConfig({
   head: [
     ["link", { rel: "icon", href: "data:," }],
     ["style", {}, FRAME_STYLE],
+    ["style", {}, WRAPPED_CODE],
   ],
   themeConfig: {
     sidebar: sidebar(),
