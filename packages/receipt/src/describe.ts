@@ -46,8 +46,16 @@ export function describeProof(facts: ProofFacts): Description {
     parts.push(limit("An earlier release wrote this entry, so no proof can show its key, value, caller or time."));
   }
   if (next !== undefined) fields.push(field("Next change", `${iso(next.time)}, in ${formatTxId(next.txId)}`));
-  const claim = `the key had no ${change === undefined && older === undefined ? "" : "later "}change until ${then}`;
-  return ended(facts, { title, isWhole: older === undefined, fields, parts: [...parts, vouching(basis, claim)] });
+  const last = change?.txId ?? older;
+  // Nothing can come between a transaction and itself.
+  const isAtChange = at !== undefined && "txId" in at && at.txId.seqno === change?.txId.seqno;
+  if (!isAtChange) parts.push(vouching(basis, `the key had no ${last ? "later " : ""}change until ${then}`));
+  return ended(isAtChange ? { ...facts, basis: "ledger" } : facts, {
+    title,
+    isWhole: older === undefined,
+    fields,
+    parts,
+  });
 }
 
 /** Says whether the period is complete, and who vouches for that. */

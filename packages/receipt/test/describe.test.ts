@@ -1,7 +1,7 @@
 /** What people read about proofs and exports. */
 import { createHmac } from "node:crypto";
 import { verifyProof } from "@sealane/ledger/proof";
-import { utf8 } from "@sealane/wire";
+import { parseTxId, utf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { createService, servicePem } from "../../ledger/test/fixture.js";
 import { checkExport, resigned, StampedLedger, trust } from "../../ledger/test/stamped.js";
@@ -28,6 +28,8 @@ test("a proof says what, who and when, and who vouches that nothing came between
   });
   expect(wordsOf(then)).toContain("entries prove that the key had no later change until 2026-03-01T00:01:00.000Z");
   expect(wordsOf(await proven("invoice-1"))).toContain("you rely on its operators");
+  const itself = await verifyProof(ledger.proof("records", "invoice-1", { txId: parseTxId("2.4") }), trust);
+  expect(wordsOf(describeProof(itself))).not.toContain("later change");
   expect((await proven("invoice-2")).title).toBe("Transaction 2.5 removed this key");
   expect((await proven("invoice-1", MARCH)).title).toBe("The key had no change until 2026-03-01T00:00:00.000Z");
 });
