@@ -1,6 +1,7 @@
 /** The page in a real browser, with real nodes. All buttons are pressed with the keyboard. */
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
+import { pathToFileURL } from "node:url";
 import { chromiumLaunch } from "@sealane/tidy/chromium";
 import type { AxeResults } from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
@@ -14,7 +15,7 @@ const TEST_MS = 1_200_000;
 /** There are fewer places for the focus on the page. */
 const TABS_MAX = 400;
 
-const TOUR = ["join", "write", "kill", "wire", "prove", "flip", "cut", "heal", "stranger"];
+const TOUR = ["join", "write", "kill", "wire", "prove", "flip", "show", "cut", "heal", "stranger"];
 const ATTACKS = {
   replay: ["Replay a message", "replayed-counter"],
   sender: ["Forge a sender", "bad-tag"],
@@ -96,6 +97,7 @@ if (launch === undefined) {
       await page.keyboard.press("Enter");
       await page.locator(".diagram .parts", { hasText: "endorsed by" }).waitFor();
       await page.locator(".verdict.broken").waitFor();
+      await page.locator(".shown-proof dd", { hasText: "coffee" }).waitFor();
       expect(await barriers(page)).toEqual([]);
 
       for (const [name, [title, code]] of Object.entries(ATTACKS)) {
@@ -148,6 +150,23 @@ if (launch === undefined) {
     receipt.on("console", (message) => complaints.push(message.text()));
     await receipt.locator("sealane-receipt .title.good").waitFor();
     await receipt.close();
+
+    // The proof shows the content. The auditor's file has it too, and opens from disk.
+    await page.locator('[data-write="later"]').getByRole("link", { name: "Proof" }).press("Enter");
+    await page.locator(".shown-proof .title.good").waitFor();
+    const [key, value, , , time] = await page.locator(".shown-proof dd").allTextContents();
+    expect([key, value, time]).toEqual(["later", '"Hello from the harbour"', expect.stringMatching(/^\d{4}-.*T.*Z$/)]);
+    const downloading = page.waitForEvent("download");
+    await focus(page, "Download all changes");
+    await page.keyboard.press("Enter");
+    const download = await downloading;
+    const saved = `${await download.path()}.html`;
+    await download.saveAs(saved);
+    const file = await browser.newPage({ offline: true });
+    await file.goto(pathToFileURL(saved).href);
+    await file.locator("#verdict.good").waitFor();
+    expect(await file.locator("tbody tr").last().textContent()).toContain(`${time}none${key}${value}`);
+    await file.close();
 
     // A page that is opened later shows the exchange too. Playing it again makes a new one.
     const diagram = page.locator(".diagram");

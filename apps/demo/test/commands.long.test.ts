@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import { parseTxId } from "@sealane/wire";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import {
+  auditorCommands,
   decryptCommands,
   ledgerCommands,
   type Place,
@@ -42,6 +43,7 @@ afterAll(async () => {
 test("the commands for sealane", async () => {
   expect(txId).toMatch(/^\d+\.\d+$/);
   expect(await shell(proofCommands(place, txId).sealane)).toContain(txId);
+  expect(await shell(auditorCommands(place, "vega-1", txId).sealane)).toContain(VALUE.cargo);
   expect(await shell(ledgerCommands(place, txId).sealane)).toContain("ledger ok");
   expect(await shell(wireCommands(place, 1).sealane)).toContain("private maps are encrypted");
   // A member's key opens what the files alone do not show.
@@ -51,6 +53,7 @@ test("the commands for sealane", async () => {
 test.skipIf(!hasCurl)("the commands for curl, if it is installed", async () => {
   expect(JSON.parse(await shell(writeCommands(place, "lyra-1", VALUE).curl))).toMatchObject({ status: "committed" });
   expect(JSON.parse(await shell(proofCommands(place, txId).curl))).toHaveProperty("signature");
+  expect(await shell(auditorCommands(place, "vega-1", txId).curl)).toContain(VALUE.cargo);
   const entry: unknown = JSON.parse(await shell(decryptCommands(place, txId).curl));
   expect(entry).toMatchObject({ txId, privateMaps: [] });
 });
@@ -63,6 +66,7 @@ test("the programs", async () => {
     write: writeCommands(place, "mira-1", VALUE),
     prove: proofCommands(place, txId),
     decrypt: decryptCommands(place, txId),
+    auditor: auditorCommands(place, "vega-1", txId),
   };
   for (const [name, { typescript }] of Object.entries(programs)) {
     const file = new URL(`${name}.ts`, folder);
@@ -73,6 +77,7 @@ test("the programs", async () => {
     [expect.stringMatching(/^\d+\.\d+$/)],
     [expect.objectContaining({ transactionId: parseTxId(txId) })],
     [[], expect.any(Number)],
+    [expect.objectContaining({ txId: parseTxId(txId) })],
   ]);
   print.mockRestore();
 });

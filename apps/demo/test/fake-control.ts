@@ -61,6 +61,10 @@ export function fakeControl(count: number): FakeControl {
     },
     openedEntry: (node, seqno) => Promise.reject(new DemoError(`Node ${node} has no entry ${seqno}.`)),
     receiptLink: (txId) => Promise.resolve(`receipt-of-${txId}`),
+    proof: (key, txId) => Promise.resolve({ link: `proof-of-${key}-at-${txId}`, serviceCertificate: "" }),
+    async *auditFile() {
+      yield* ["start", "end"];
+    },
     receipt: () => Promise.resolve({ receipt: "{}", serviceCertificate: "" }),
   };
 }

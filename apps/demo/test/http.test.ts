@@ -124,6 +124,18 @@ test("a receipt is a link to a page that asks nobody", async () => {
   expect(await (await get("/simulator")).text()).toContain("<title>Sealane simulator</title>");
 });
 
+test("a proof needs a key and a transaction, and the auditor's file is a download", async () => {
+  const app = pageApp(fakeControl(2), PORT);
+  const get = (path: string) => app.request(`http://${HOST}${path}`, { headers: { host: HOST } });
+  expect(await (await get("/api/proofs/2.17?key=a%2Fb")).json()).toMatchObject({ link: "proof-of-a/b-at-2.17" });
+  for (const path of ["2.17", "now?key=a"]) expect((await get(`/api/proofs/${path}`)).status).toBe(400);
+  const file = await get("/audit.html");
+  expect([file.headers.get("content-disposition"), await file.text()]).toEqual([
+    expect.stringMatching(/^attachment/),
+    "startend",
+  ]);
+});
+
 test("a request cannot read files outside the page's directory", async () => {
   const app = pageApp(fakeControl(2), PORT);
   for (const path of ["/%2e%2e/main.js", "/..%2fmain.js", "/assets/%2e%2e/%2e%2e/main.js", "/%00", "/%"]) {

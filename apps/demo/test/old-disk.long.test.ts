@@ -57,7 +57,8 @@ test.skipIf(!hasPs)(
     await witness();
     for (const path of ["/api/writes", "/api/nodes", "/api/nodes/0/restart"])
       expect((await post(path, { key: "meanwhile", value: 1 })).status).toBe(409);
-    expect((await (await attack).json()) as AttackView).toMatchObject({
+    const outcome = (await (await attack).json()) as AttackView;
+    expect(outcome).toMatchObject({
       by: "witness",
       code: expect.stringMatching(/^refused a checkpoint of .* the cosigned one/),
     });
@@ -65,7 +66,7 @@ test.skipIf(!hasPs)(
     expect(children().map(({ isWitness }) => isWitness)).toEqual([false, false]);
     expect(readdirSync(dataDir).sort()).toEqual(["cluster.json", "node0", "node1"]);
     await client.put("after", 2);
-    expect(await client.get("amount-owed")).toMatchObject({ value: 100 });
+    expect(await client.get(/invoice-\d+/.exec(outcome.done)?.[0] ?? "")).toMatchObject({ value: 100 });
     expect(await client.get("before")).toMatchObject({ value: 1 });
   },
 );

@@ -18,7 +18,7 @@ const ANSWERS: readonly { readonly question: string; readonly answer: string }[]
   {
     question: "How do I prove a write to my auditor?",
     answer:
-      "Send them its receipt: each write on this page has a link to one. The receipt leads from the bytes of the write to a hash that the service has signed. Anybody who has the service certificate can check that, without asking a node.",
+      "Send them its proof, or one file with all changes of a period. Anybody who has the service certificate can check what was written, by whom and when, without asking a node. If they also run a witness, even the operators cannot show them a second history.",
   },
 ];
 

@@ -3,6 +3,7 @@ import { signal } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { Answers } from "./answers.js";
 import { Attacks } from "./attacks.js";
+import { Auditor } from "./auditor.js";
 import { Health } from "./health.js";
 import { Meeting } from "./meeting.js";
 import { Nodes } from "./nodes.js";
@@ -37,6 +38,7 @@ export function App() {
           <Nodes />
           <Wire />
           <LazyExplorer />
+          <Auditor />
           <Attacks />
           <Answers />
           <Traffic />
@@ -62,7 +64,7 @@ function LazyExplorer() {
   const Explorer = explorer.value;
   return (
     <section id="ledger" class="ledger" aria-labelledby="ledger-title">
-      <h2 id="ledger-title">The ledger, and your proof</h2>
+      <h2 id="ledger-title">The ledger</h2>
       {Explorer !== null && <Explorer />}
     </section>
   );

@@ -93,6 +93,25 @@ export function proofCommands(place: Place, txId: string): Commands {
   };
 }
 
+export function auditorCommands(place: Place, key: string, txId: string): Commands {
+  const { certificateFile, node } = place;
+  const certificate = shellWord(certificateFile);
+  const url = `${node.apiUrl}/records/${encodeURIComponent(key)}/history?proof=true&at=${txId}`;
+  return {
+    curl: lines(`curl --cacert ${certificate}`, shellWord(url)),
+    sealane: lines(
+      `${SEALANE} proof get --at ${txId}`,
+      serviceFlags(place),
+      `-- ${shellWord(key)} > /tmp/proof.json &&`,
+      `${SEALANE} proof verify /tmp/proof.json --service-cert ${certificate}`,
+    ),
+    typescript: `import { Proofs } from "@sealane/client/proofs";\n${inClient(
+      place,
+      `const { facts } = await new Proofs(client, { serviceCertificate }).proof(${literal(key)}, { at: "${txId}" });\nconsole.log(facts.change);`,
+    )}`,
+  };
+}
+
 /**
  * Nodes decrypt an entry with the secret of the ledger, and members can recover this secret. A
  * client has no key, so it gets the public part and the size of the rest.

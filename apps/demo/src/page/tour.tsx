@@ -1,6 +1,7 @@
 /** The tour: steps that do something real, and lead to the place where one can see it. */
 import { signal } from "@preact/signals";
 import { attack } from "./attacks.js";
+import { showProof } from "./auditor.js";
 import { demoCommands, ledgerCommands, proofCommands } from "./commands.js";
 import { nodeName } from "./format.js";
 import { carryOut } from "./health.js";
@@ -31,6 +32,7 @@ const STEPS: readonly Step[] = [
   { name: "wire", title: "Read the network", target: "#wire", result: ".wire .encrypted", run: wire },
   { name: "prove", title: "Prove your write", target: "#ledger", result: ".proof li", run: prove },
   { name: "flip", title: "Flip one bit of it", target: "#ledger", result: ".proof li", run: flip },
+  { name: "show", title: "Show it to an auditor", target: "#auditor", result: ".shown-proof", run: show },
   { name: "cut", title: "Cut a link", target: "#nodes", result: ".nodes", run: cut },
   { name: "heal", title: "Heal it", target: "#nodes", result: ".nodes", run: heal },
   { name: "stranger", title: "Let a stranger knock", target: "#attacks", result: ".outcome", run: stranger },
@@ -163,7 +165,7 @@ async function prove(): Promise<string | undefined> {
   const proof = await examine();
   if (proof?.holds !== true) return undefined;
   showCommands((place) => proofCommands(place, proof.txId));
-  return "This browser has checked it without trusting any node. Your auditor can too: send them the receipt of a write.";
+  return "This browser has checked it without trusting any node. The service has signed these very bytes.";
 }
 
 async function flip(): Promise<string | undefined> {
@@ -175,6 +177,11 @@ async function flip(): Promise<string | undefined> {
   return examined?.holds === false
     ? "Caught. One changed bit gives another hash, and the service never signed that one."
     : undefined;
+}
+
+async function show(): Promise<string | undefined> {
+  if (!(await showProof())) return undefined;
+  return "The ledger's bytes are encrypted. A proof opens one change: its key, value, caller and time.";
 }
 
 async function cut(): Promise<string | undefined> {

@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { WireError } from "@sealane/wire";
 import type { NodeTxStatus, WriteView } from "../server/feed.js";
+import { showProof } from "./auditor.js";
 import { elapsed, nodeName } from "./format.js";
 import { write } from "./record.js";
 import { cluster, trouble, writes } from "./store.js";
@@ -76,7 +77,8 @@ export function Writer() {
   );
 }
 
-function Write({ write: { key, value, state, statuses, txId, elapsedMs, error } }: { readonly write: WriteView }) {
+function Write({ write: one }: { readonly write: WriteView }) {
+  const { key, value, state, statuses, txId, elapsedMs, error } = one;
   const isWaiting = state !== "committed" && state !== "failed" && cluster.value?.health.state === "bad";
   return (
     <li data-write={key} data-state={state}>
@@ -91,9 +93,15 @@ function Write({ write: { key, value, state, statuses, txId, elapsedMs, error } 
             : `${state}${txId === null ? "" : ` as ${txId}`}`}
         {state === "committed" && elapsedMs !== null && <span class="elapsed"> after {elapsed(elapsedMs)}</span>}{" "}
         {state === "committed" && (
-          <a href={`/receipts/${txId}`} target="_blank" rel="noreferrer">
-            Receipt
-          </a>
+          <>
+            {/* biome-ignore lint/a11y/useValidAnchor: it leads to the section that it fills */}
+            <a href="#auditor" onClick={() => void showProof(one)}>
+              Proof
+            </a>{" "}
+            <a href={`/receipts/${txId}`} target="_blank" rel="noreferrer">
+              Receipt
+            </a>
+          </>
         )}
       </span>
       <span class="statuses">

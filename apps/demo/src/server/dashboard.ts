@@ -13,6 +13,7 @@ import type { DemoControl } from "./http.js";
 import { Hub } from "./hub.js";
 import { ledgerPage, openedEntry, receiptFor } from "./ledger-explorer.js";
 import { Meetings } from "./meetings.js";
+import { auditFileOf, proofOf } from "./proofs.js";
 import { Writes } from "./writes.js";
 
 export interface Dashboard extends DemoControl {
@@ -112,6 +113,8 @@ export function dashboard(cluster: Cluster, wiretap: Wiretap): Dashboard {
       const { receipt, facts } = await cluster.client(cluster.live()).receipt(txId, { form: "cose" });
       return linkTo({ receipt, service: facts.serviceKey });
     },
+    proof: (key, txId) => proofOf(cluster, key, txId),
+    auditFile: () => auditFileOf(cluster),
     begin: () => {
       const backup = cluster.indices.find((index) => index !== cluster.live());
       if (backup !== undefined) greet(backup);

@@ -192,6 +192,14 @@ export interface AttackView {
   readonly reason: string;
 }
 
+/** The proof of one write. */
+export interface ProofView {
+  /** The fragment of a link, with the whole proof. */
+  readonly link: string;
+  /** PEM. */
+  readonly serviceCertificate: string;
+}
+
 /** What the network saw of one entry. */
 export interface WireView {
   readonly from: number;

@@ -15,10 +15,19 @@ import { exactNumber, isRecordKey, KEY_RULE, parseExactJson } from "@sealane/wir
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { compress } from "hono/compress";
-import { streamSSE } from "hono/streaming";
+import { stream, streamSSE } from "hono/streaming";
 import { LOOPBACK } from "../cluster/ports.js";
 import { DemoError, sentence, systemCode } from "../errors.js";
-import type { ActionError, AttackName, AttackView, ClusterView, NodeAction, WireView, WriteView } from "./feed.js";
+import type {
+  ActionError,
+  AttackName,
+  AttackView,
+  ClusterView,
+  NodeAction,
+  ProofView,
+  WireView,
+  WriteView,
+} from "./feed.js";
 import type { Backlog } from "./hub.js";
 import type { LedgerPageView, OpenedEntryView, ReceiptView } from "./ledger-feed.js";
 import { PAGE_ENTRIES_MAX } from "./ledger-feed.js";
@@ -33,6 +42,7 @@ const SINGLE_PAGES = {
 /** They may load nothing and ask nobody. */
 const SINGLE_PAGE_POLICY =
   "default-src 'none'; script-src 'unsafe-inline'; worker-src blob:; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+const TX_ID = /^\d{1,10}\.\d{1,16}$/;
 const BODY_BYTES_MAX = 64 * 1024;
 /** How often an idle stream gets a comment line, which keeps it open. */
 const PING_EVERY_MS = 15_000;
@@ -89,6 +99,9 @@ export interface DemoControl {
   receipt(node: number, seqno: Seqno): Promise<ReceiptView>;
   /** The receipt of a transaction, as the fragment of a link to the page that checks it. */
   receiptLink(txId: string): Promise<string>;
+  proof(key: string, txId: string): Promise<ProofView>;
+  /** The auditor's file with all changes, in parts. */
+  auditFile(): AsyncGenerator<string, void>;
 }
 
 export interface PageServer {
@@ -201,12 +214,8 @@ export function pageApp(control: DemoControl, port: number, pageDir = PAGE_DIR):
   });
 
   addLedgerRoutes(app, control);
+  addProofRoutes(app, control);
 
-  app.get("/receipts/:txId", async (c) => {
-    const txId = c.req.param("txId");
-    if (!/^\d{1,10}\.\d{1,16}$/.test(txId)) return refuse(c, 400, "A transaction has an id such as 2.17.");
-    return c.redirect(`/receipt.html#${await control.receiptLink(txId)}`);
-  });
   for (const [path, page] of Object.entries(SINGLE_PAGES)) {
     app.get(path, async (c) => {
       c.header("content-security-policy", SINGLE_PAGE_POLICY);
@@ -246,6 +255,32 @@ function addLedgerRoutes(app: Hono, control: DemoControl): void {
     if (what === "private") return c.json(await control.openedEntry(index, seqno(at)));
     if (what === "receipt") return c.json(await control.receipt(index, seqno(at)));
     return refuse(c, 404, "There is no such page.");
+  });
+}
+
+function addProofRoutes(app: Hono, control: DemoControl): void {
+  app.get("/receipts/:txId", async (c) => {
+    const txId = c.req.param("txId");
+    if (!TX_ID.test(txId)) return refuse(c, 400, "A transaction has an id such as 2.17.");
+    return c.redirect(`/receipt.html#${await control.receiptLink(txId)}`);
+  });
+
+  app.get("/api/proofs/:txId", async (c) => {
+    const [txId, key = ""] = [c.req.param("txId"), c.req.query("key")];
+    if (!TX_ID.test(txId)) return refuse(c, 400, "A transaction has an id such as 2.17.");
+    if (!isRecordKey(key)) return refuse(c, 400, `A key has ${KEY_RULE}.`);
+    return c.json(await control.proof(key, txId));
+  });
+
+  app.get("/audit.html", async (c) => {
+    const parts = control.auditFile();
+    const first = await parts.next();
+    c.header("content-type", "text/html; charset=utf-8");
+    c.header("content-disposition", 'attachment; filename="audit.html"');
+    return stream(c, async (body) => {
+      await body.write(first.value ?? "");
+      for await (const part of parts) if ((await body.write(part)).aborted) break;
+    });
   });
 }
 

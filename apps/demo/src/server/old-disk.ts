@@ -22,7 +22,6 @@ import { until } from "../cluster/until.js";
 import { DemoError } from "../errors.js";
 import type { AttackView } from "./feed.js";
 
-const KEY = "amount-owed";
 const [HONEST, FORGED] = [100, 999];
 /** Long enough for a busy machine. Each step normally takes a few seconds. */
 const STEP_TIMEOUT_MS = 120_000;
@@ -43,10 +42,13 @@ interface Written {
 export class OldDisk {
   readonly #cluster: Cluster;
   readonly #folder: string;
+  /** It is new in each attack, because writing the same value again changes nothing. */
+  readonly #key: string;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
     this.#folder = join(dirname(cluster.dataDir(0)), "old-disk");
+    this.#key = `invoice-${cluster.node(cluster.live()).state?.lastSeqno}`;
   }
 
   /** @throws {DemoError} when the attack cannot be made now, or nobody has caught it. */
@@ -94,7 +96,7 @@ export class OldDisk {
       node: forged.node,
       by: "witness",
       code: await this.#line(witness, "stderr", "the witness says why it refuses"),
-      done: `We copied the disks of all nodes, wrote ${KEY} = ${HONEST} as ${honest.txId}, put the copies back, and wrote ${FORGED} as ${forged.txId}. No node noticed, and the second ledger verifies.`,
+      done: `We copied the disks of all nodes, wrote ${this.#key} = ${HONEST} as ${honest.txId}, put the copies back, and wrote ${FORGED} as ${forged.txId}. No node noticed, and the second ledger verifies.`,
       reason: `The auditor's witness had cosigned the history with ${HONEST}, and it cosigns only one. We then gave the nodes their honest disks back, and it cosigned again.`,
     };
   }
@@ -104,7 +106,7 @@ export class OldDisk {
     const cluster = this.#cluster;
     await this.#startNodes();
     const options = { signal: cluster.signal, timeoutMs: STEP_TIMEOUT_MS };
-    const { txId } = await cluster.client(cluster.live()).put(KEY, value, options);
+    const { txId } = await cluster.client(cluster.live()).put(this.#key, value, options);
     const hasIt = (index: number) =>
       parseTxId(cluster.node(index).state?.committed ?? "0.0").seqno >= parseTxId(txId).seqno;
     const node = await this.#until(`a node reports the commit of ${txId}`, () => cluster.indices.find(hasIt));

@@ -106,7 +106,13 @@ const sim = pure(
 const demo: Part = {
   entry: "src/main.ts",
   // It serves the page of the simulator, and imports none of its code.
-  workspace: [...APP_WORKSPACE, "@sealane/receipt/link", "@sealane/sim"],
+  workspace: [
+    ...APP_WORKSPACE,
+    "@sealane/client/proofs",
+    "@sealane/receipt/audit",
+    "@sealane/receipt/link",
+    "@sealane/sim",
+  ],
   npm: ["@hono/node-server", "@preact/signals", "commander", "hono", "preact", "zod"],
   node: "all",
   pure: false,
@@ -271,6 +277,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/ledger",
         "@sealane/ledger/append",
         "@sealane/ledger/receipt",
+        "@sealane/receipt",
         ...WIRE,
       ],
       npm: ["@preact/signals", "preact", "zod"],
