@@ -5,7 +5,9 @@ import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { connect, type TLSSocket } from "node:tls";
 import { nativeSuite as suite } from "@sealane/crypto/native";
+import { verifyProof } from "@sealane/ledger/proof";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
+import { utf8 } from "@sealane/wire";
 import { parseEntriesPage, parseKeyHistoryPage } from "@sealane/wire/api";
 import { expect, it, onTestFinished } from "vitest";
 import type { RunningNode } from "../src/index.js";
@@ -38,6 +40,9 @@ it("a node reads old entries from its files, and says so when the files are gone
   await first.node.stop();
   const again = (await resumeAll([first.dir])).primary;
   await verifyReceiptOf(again, txId);
+  const { body: proof } = await callBytes(again.node, "/records/first/history?proof=true");
+  const trust = { crypto: suiteCrypto(suite), serviceCertificate: again.node.serviceCertificate ?? "" };
+  expect((await verifyProof(proof, trust)).change?.value).toEqual(utf8("1"));
   await again.node.stop();
 
   const chunks = (await readdir(join(first.dir, "ledger"))).sort((a, b) => seqnoIn(a) - seqnoIn(b));
@@ -47,9 +52,12 @@ it("a node reads old entries from its files, and says so when the files are gone
   expect(start).toBeGreaterThan(seqnoOf(txId));
   const { primary } = await resumeAll([first.dir]);
   const notHeld = { status: 404, body: { error: { code: "not-held", retryable: true } } };
-  const refusal = await call(primary.node, "GET", "/records/first/history");
-  expect(refusal).toMatchObject(notHeld);
-  expect(Object(refusal.body).error.message).toContain(`It holds entries from ${start} on.`);
+  const history = ["", `?at=${txId}`, "?proof=true"].map((query) => `/records/first/history${query}`);
+  for (const path of [...history, "/changes?proof=true&since=1970-01-01T00:00:00Z&until=9999-01-01T00:00:00Z"]) {
+    const refusal = await call(primary.node, "GET", path);
+    expect(refusal).toMatchObject(notHeld);
+    expect(Object(refusal.body).error.message).toContain(`It holds entries from ${start} on.`);
+  }
   expect(await call(primary.node, "GET", `/tx/${txId}/entry`)).toMatchObject(notHeld);
   const rest = parseEntriesPage(await ask(primary, `/tx?from=${start}&limit=1`));
   expect(seqnoOf(rest.entries[0]?.txId ?? "")).toBe(start);

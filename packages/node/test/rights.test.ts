@@ -32,7 +32,7 @@ import {
   type Way,
 } from "../src/base/rights.js";
 import { nodeIdOf } from "../src/core/state/identity.js";
-import { authenticated, defineApp, everyone, history, type RunningNode, read, write } from "../src/index.js";
+import { authenticated, changes, defineApp, everyone, history, type RunningNode, read, write } from "../src/index.js";
 import { BareNode, request } from "./bare-node.js";
 import { callOf, SessionClient } from "./session-client.js";
 import {
@@ -67,6 +67,7 @@ const app = defineApp({
     "GET /notes/:id": read({ allow: authenticated, handler: () => ({}) }),
     "PUT /notes/:id": write({ allow: authenticated, handler: (tx) => tx.map(notes).put("a", "b") }),
     "GET /notes/:id/history": history({ allow: authenticated, map: notes, key: () => "a" }),
+    "GET /notes": changes({ allow: authenticated, map: notes, prefix: () => "" }),
   },
 });
 
@@ -76,6 +77,9 @@ const RIGHTS: Readonly<Record<string, Right>> = {
   "GET /notes/:id": ENDPOINTS.read,
   "PUT /notes/:id": ENDPOINTS.write,
   "GET /notes/:id/history": ENDPOINTS.history,
+  "GET /notes/:id/history?at": ENDPOINTS.history,
+  "GET /notes/:id/history?proof": ENDPOINTS.history,
+  "GET /notes?proof": ENDPOINTS.history,
 };
 
 interface Thief {
@@ -214,6 +218,9 @@ async function requestsTo(
     "GET /notes/:id": { path: "/notes/a" },
     "PUT /notes/:id": { path: "/notes/a" },
     "GET /notes/:id/history": { path: "/notes/a/history" },
+    "GET /notes/:id/history?at": { path: `/notes/a/history?at=${committed}` },
+    "GET /notes/:id/history?proof": { path: "/notes/a/history?proof=true" },
+    "GET /notes?proof": { path: "/notes?proof=true&since=1970-01-01T00:00:00Z&until=1971-01-01T00:00:00Z" },
   };
 }
 

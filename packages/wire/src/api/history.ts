@@ -8,7 +8,7 @@ import { integer, json, list, nullable, object, oneOf, optional, type Shape, typ
 
 /** The most entries or changes in one page. */
 export const HISTORY_PAGE_ITEMS_MAX = 1_000;
-/** Limits of one entry, the same as in the ledger. */
+/** Limits of one transaction, the same as in the store. */
 const MAPS_MAX = 1_024;
 const CHANGES_MAX = 262_144;
 const NAME_CHARS_MAX = 1_024;

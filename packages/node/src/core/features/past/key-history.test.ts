@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { changesIn, historyOf, keyOf, V2 } from "../../../../test/core/history-world.js";
 import { BUCKET_MATES, pagesOf, StampedLedger, seqnoAt, timeAt } from "../../../../test/core/stamped-ledger.js";
+import { type Asking, endpointQuestion } from "./endpoint-question.js";
 import { changesQuery, type Past, textAnswer, trailIn } from "./history-query.js";
 import { around, type Moment } from "./key-history.js";
 import { KnownTrails, LANDMARKS_MAX, Landmarks, TRAILS_MAX } from "./landmarks.js";
@@ -130,6 +131,16 @@ describe("the entries that a question reads", () => {
     expect(changesIn(later.page(historyOf(1, { from: "450" })))).toEqual(ledger.changesOf("k1").slice(4));
     expect(later.page(historyOf(1, { order: "descending" }))).toMatchObject({ changes: { length: 5 }, next: 400 });
   });
+});
+
+it("an upgraded ledger refuses a time before its first stamp, and finds an older change after it", () => {
+  const node = sparse(150).node();
+  const at = (ms: number) => (past: Past) => {
+    const asking = { past, now: timeAt(1_000) } as Asking; // only proofs need the rest
+    return endpointQuestion(asking, keyOf("k1"), { at: new Date(ms).toISOString() }, new Set());
+  };
+  expect(node.page(at(timeAt(150)))).toEqual({ change: { txId: "2.100", value: 100 } });
+  expect(() => node.ask(at(timeAt(150) - 1))).toThrow("times only from 1970-01-01T00:16:40.500Z on");
 });
 
 it("a map without links has its whole history", () => {

@@ -37,11 +37,11 @@ const READ_BYTES_MAX = 256 * 1024;
  */
 export const MADE_PER_TURN_MAX = 8;
 /**
- * A turn also ends with the receipt whose signature entry exceeds this many bytes. That entry holds
- * a leaf for each transaction that it signs, and the node hashes all of them. For 5,000 leaves that
- * takes up to 20 ms.
+ * A turn also ends with the receipt whose two entries exceed this many bytes. The node hashes the
+ * values of the transaction for its commitment, and each leaf in the signature entry. For 5,000
+ * leaves that takes up to 20 ms.
  */
-const SIGNED_BYTES_PER_TURN_MAX = 32 * 1024;
+const HASHED_BYTES_PER_TURN_MAX = 32 * 1024;
 
 interface Pending {
   readonly txId: TxId;
@@ -68,7 +68,7 @@ export class Receipts {
   readonly #pending = new Set<Pending>();
   #reads = 0;
   #madeThisTurn = 0;
-  #signedBytesThisTurn = 0;
+  #hashedBytesThisTurn = 0;
 
   constructor(log: ReceiptLog, entryReads: EntryReads) {
     this.#log = log;
@@ -107,7 +107,7 @@ export class Receipts {
   handleTick(nowMs: number): void {
     const wasFull = this.#turnIsFull;
     this.#madeThisTurn = 0;
-    this.#signedBytesThisTurn = 0;
+    this.#hashedBytesThisTurn = 0;
     if (wasFull) this.handleCommit();
     for (const pending of this.#pending) {
       if (pending.deadlineMs > nowMs) break;
@@ -117,7 +117,7 @@ export class Receipts {
   }
 
   get #turnIsFull(): boolean {
-    return this.#madeThisTurn >= MADE_PER_TURN_MAX || this.#signedBytesThisTurn > SIGNED_BYTES_PER_TURN_MAX;
+    return this.#madeThisTurn >= MADE_PER_TURN_MAX || this.#hashedBytesThisTurn > HASHED_BYTES_PER_TURN_MAX;
   }
 
   /**
@@ -174,7 +174,7 @@ export class Receipts {
     pending.next = seqno(pending.next + 1);
     if (pending.entry === undefined || !isSignatureEntry(bytes)) return false;
     this.#madeThisTurn += 1;
-    this.#signedBytesThisTurn += bytes.length;
+    this.#hashedBytesThisTurn += pending.entry.length + bytes.length;
     this.#answer(pending, this.#answerWith(pending, pending.entry, bytes));
     return true;
   }
