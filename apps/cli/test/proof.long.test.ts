@@ -45,6 +45,7 @@ test("a value at a time or a transaction, and its proof, which shows no other ke
   await prove("then", key, "--at", first.time);
   await prove("now", key);
   await prove("never", "unknown");
+  expect(await command(["proof", "get", "--endpoint", "/records/k", ...service])).toEqual(fails(/the kind `history`/));
   expect(await command(["proof", "get", key, "--out", at("then"), ...service])).toEqual(fails(/already exists/));
   await prove("now", key, "--force");
   await stop();

@@ -53,7 +53,7 @@ export function explainFuture(at: Date | string | undefined): (cause: unknown) =
 
 /** Like `withService`, for the past and its proofs. */
 export function withProofs<T>(
-  options: ServiceOptions,
+  options: SubjectFlags,
   work: (proofs: Proofs, ...rest: Parameters<Parameters<typeof withService>[1]>) => Promise<T>,
 ): Promise<T> {
   return withService(options, async (client, service) => {
@@ -61,6 +61,11 @@ export function withProofs<T>(
     const { suiteCrypto } = await import("@sealane/ledger/receipt");
     const { nativeSuite } = await import("../inputs.js");
     const proofs = new Proofs(client, { serviceCertificate: service.pem, crypto: suiteCrypto(nativeSuite) });
-    return work(proofs, client, service);
+    return work(proofs, client, service).catch((cause: unknown) => {
+      // The node names parameters that the user has never typed.
+      const isOtherKind = cause instanceof Error && /no parameter "(at|proof|times|from)"/.test(cause.message);
+      if (options.endpoint === undefined || !isOtherKind) throw cause;
+      throw new CliError("--endpoint must be of the kind `history`, or `changes` for an export", { cause });
+    });
   });
 }

@@ -38,6 +38,8 @@ export async function proveFile(io: Io, path: string, flags: FileFlags): Promise
     const { txId } = await client.put(key, { hmacSha256 });
     return proofs.proof(key, { at: txId });
   });
+  if (facts.older !== undefined)
+    throw new CliError("the service cannot prove writes yet. Upgrade all nodes, and then use another --out");
   requireRecords(facts.change?.value, hmacSha256, path);
   await writeNewFile({ ...target, force: true }, [lineOf({ salt, proof: JSON.parse(proof) })]);
   const kept = `written to ${safeText(out)}. Keep it with the file, because nothing else has the salt`;

@@ -48,8 +48,8 @@ export async function verifyProofFile(io: Io, path: string, flags: VerifyProofFl
   const { pem } = await readCertificate(nativeSuite, flags.serviceCert, "the service certificate");
   const file = await openProofFile(path, "a proof");
   if (file instanceof Uint8Array) {
-    const others = "`sealane receipt verify` checks receipts, and `sealane checkpoint verify` those with witnesses";
-    throw new CliError(`"${path}" is neither a proof nor an auditor's file. ${others}`);
+    const advice = "For a receipt, use `sealane receipt verify`";
+    throw new CliError(`"${path}" is neither a proof nor an auditor's file, or it is cut off or damaged. ${advice}`);
   }
   if (flags.list === true && file.type !== "export")
     throw new CliError("--list is for an auditor's file, and this is one proof", { exitCode: EXIT_USAGE });
