@@ -5,7 +5,7 @@ import { Auditor } from "@sealane/client/auditor";
 import type { ExportFacts } from "@sealane/client/proofs";
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
 import { safeText } from "@sealane/wire";
-import { CliError } from "../cli-error.js";
+import { CliError, errorCode } from "../cli-error.js";
 import { type SubjectFlags, withProofs } from "../commands/subject.js";
 import { type Io, signalExitCode } from "../io.js";
 import { requireFree, writeNewFile } from "./new-file.js";
@@ -71,7 +71,11 @@ export async function exportPeriod(io: Io, flags: ExportFlags): Promise<void> {
 
 /** Only a period that is over by the clock of the service can be complete. */
 async function endOfPeriod(client: Client, pem: string, to: Date | undefined, signal: AbortSignal): Promise<Date> {
-  const { issuedAt } = await new Auditor(client, { serviceCertificate: pem }).check({ signal });
+  const { issuedAt } = await new Auditor(client, { serviceCertificate: pem }).check({ signal }).catch((cause) => {
+    throw errorCode(cause) === "not-found"
+      ? new CliError("this node has no proofs. Upgrade the service", { cause })
+      : cause;
+  });
   if (to !== undefined && to.getTime() <= issuedAt * SECOND_MS) return to;
   await delay(SECOND_MS, undefined, { signal });
   return new Date(Math.min(to?.getTime() ?? Number.POSITIVE_INFINITY, (issuedAt + 1) * SECOND_MS));

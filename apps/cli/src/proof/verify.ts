@@ -135,7 +135,8 @@ async function refuse(cause: unknown, file: ProofFile, flags: VerifyProofFlags):
   const anchor = mayBeOld ? await anchoredPart(file).then(anchorOf, () => undefined) : undefined;
   const hint = anchor === undefined ? "" : `. If the service had another key then, ${howToConfirm(anchor.rootTxId)}`;
   const what = file.type === "proof" ? "the proof" : "the auditor's file";
-  throw new CliError(`${what} is not valid: ${cause.message} (${cause.code})${hint}`, { cause });
+  const why = cause.message.replace(/^(the proof is false|this is not a valid proof): /, "");
+  throw new CliError(`${what} is not valid: ${why} (${cause.code})${hint}`, { cause });
 }
 
 function howToConfirm(rootTxId: TxId): string {
