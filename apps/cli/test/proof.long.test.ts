@@ -313,7 +313,8 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
   await recovered.client.put("other", 1);
   await expectKept(recovered);
   await ok("backup", at("backup"), "--data-dir", at("node0"));
-  await recovered.client.put("k", "lost");
+  // The restored ledger will end before these, so it is cut off and not forked.
+  for (let count = 0; count < 5; count++) await recovered.client.put("k", `lost ${count}`);
   await ok("proof", "get", "k", "--out", at("lost.json"), ...recovered.service);
   await ok("proof", "export", ...EVER, "--out", at("lost.html"), ...recovered.service);
   await recovered.stop();

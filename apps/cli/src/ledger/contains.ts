@@ -5,6 +5,8 @@ import { formatTxId, utf8 } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { anchorReceipt, openProofFile } from "../proof/proof-file.js";
 
+const BEHIND = "If this is a backup or a node that is behind, check a newer copy";
+
 /**
  * @param instead - What to do if the file is a proof of a value.
  * @throws {CliError} if the file cannot be read, is empty, or is such a proof.
@@ -47,7 +49,7 @@ export function findingText(
     case "forked":
       return `the ledger is forked: it has another history up to ${what}. ${advice}`;
     case "cut-off":
-      return `the ledger is cut off: ${end}, and lacks ${what}. If this is a backup or a node that is behind, check a newer copy`;
+      return `the ledger is cut off: ${end}, and lacks ${what}. ${serviceId === currentId ? BEHIND : advice}`;
     case "missing":
       return `the ledger is forked or cut off: it lacks the root of ${what}, which names no transaction. ${advice}`;
     case "archived":
