@@ -2,6 +2,7 @@
 import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { chromiumLaunch } from "@sealane/tidy/chromium";
 import { chromium } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
@@ -73,6 +74,18 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       await writeFile(join(project.cwd, "all.js"), ['import fs from "node:fs";', ...lines].join("\n"));
       await sh("node all.js", project);
       for (const name of Object.keys(bin)) expect(await sh(`${name} --help`, user)).toMatch(/usage/i);
+    });
+
+    test.skipIf(launch === undefined)("the auditor's file checks itself, and the command checks it", async () => {
+      const [, url] = await start(`sealane start --data-dir audited ${ANY_PORT}`, user)(/clients: +(\S+)/);
+      const operator = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "audited/service.pem" } };
+      await sh("sealane put invoice-1 100 && sealane proof export --from 2020-01-01 --out audit.html", operator);
+      expect(await sh("sealane proof verify audit.html", operator)).toContain("1 change");
+      const browser = await chromium.launch(launch);
+      onTestFinished(() => browser.close());
+      const page = await browser.newPage({ offline: true });
+      await page.goto(pathToFileURL(join(user.cwd, "audit.html")).href);
+      await page.getByRole("cell", { name: "invoice-1" }).waitFor(WAIT);
     });
 
     test("the client has at most 25 kB in a web page", async () => {
