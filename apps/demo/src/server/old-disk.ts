@@ -7,7 +7,7 @@
  *     old-disk/operator           the log and the state of its publisher
  *     old-disk/spare/N            the copy of each node's directory, and of the operator's
  */
-import { cpSync, renameSync } from "node:fs";
+import { cpSync, existsSync, renameSync, rmSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
@@ -44,6 +44,7 @@ export class OldDisk {
   readonly #folder: string;
   /** It is new in each attack, because writing the same value again changes nothing. */
   readonly #key: string;
+  #isSwapped = false;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -60,6 +61,11 @@ export class OldDisk {
     await rm(this.#folder, { recursive: true, force: true });
     await mkdir(join(this.#folder, "operator"), { recursive: true });
     let witness: RunningCommand | undefined;
+    const cleanUp = () => {
+      if (this.#isSwapped && existsSync(this.#folder)) this.#swapDisks();
+      rmSync(this.#folder, { recursive: true, force: true, maxRetries: 3 });
+    };
+    process.once("exit", cleanUp); // Ctrl-C does not wait for the attack
     try {
       await this.#stopNodes();
       const { key } = await this.#publish(node, "--origin", "demo.example/ledger");
@@ -69,7 +75,9 @@ export class OldDisk {
       return await this.#forge(witness);
     } finally {
       await witness?.stop();
-      await rm(this.#folder, { recursive: true, force: true });
+      if (this.#isSwapped) await this.#stopNodes();
+      process.off("exit", cleanUp);
+      cleanUp();
       await this.#startNodes();
     }
   }
@@ -79,18 +87,13 @@ export class OldDisk {
     const honest = await this.#write(HONEST);
     await this.#expect("cosigned", honest);
     this.#swapDisks();
-    let forged: Written;
-    try {
-      forged = await this.#write(FORGED);
-      const serviceCertificate = this.#cluster.serviceCertificate ?? "";
-      const ledger = ledgerDirectory(join(this.#cluster.dataDir(forged.node), "ledger"));
-      const checked = await verifyLedger(ledger, { suite, serviceCertificate });
-      if (!checked.ok) throw new DemoError(`The second ledger is damaged: ${checked.message}`);
-      await this.#expect("refused", forged);
-    } finally {
-      await this.#stopNodes();
-      this.#swapDisks();
-    }
+    const forged = await this.#write(FORGED);
+    const serviceCertificate = this.#cluster.serviceCertificate ?? "";
+    const ledger = ledgerDirectory(join(this.#cluster.dataDir(forged.node), "ledger"));
+    const checked = await verifyLedger(ledger, { suite, serviceCertificate });
+    if (!checked.ok) throw new DemoError(`The second ledger is damaged: ${checked.message}`);
+    await this.#expect("refused", forged);
+    this.#swapDisks();
     await this.#expect("cosigned", honest);
     return {
       node: forged.node,
@@ -166,6 +169,7 @@ export class OldDisk {
       renameSync(spare, disk);
       renameSync(aside, spare);
     }
+    this.#isSwapped = !this.#isSwapped;
   }
 
   async #stopNodes(): Promise<void> {
