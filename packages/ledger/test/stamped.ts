@@ -89,7 +89,9 @@ export class StampedLedger {
 
   append(given: WriteSet, state: StampedState = this.state): this {
     const txId = { view: view(2), seqno: seqno(this.entries.length + 1) };
-    const writeSet = this.hasStamps ? addStamp(suite, secrets, state, { ...txId, writeSet: given }, this.now) : given;
+    const writeSet = this.hasStamps
+      ? addStamp(suite, secrets, state, { ...txId, writeSet: given }, this.now).writeSet
+      : given;
     this.entries.push(decode(this.ledger.append({ view: txId.view, writeSet })));
     this.state.apply(writeSet, txId.seqno);
     return this;

@@ -1,6 +1,6 @@
 /** Adds the stamp to the write set of a new entry (docs/spec/proofs.md §1). */
 import type { CryptoSuite } from "@sealane/crypto";
-import { concatBytes, type MapWrites, utf8, type WriteSet } from "@sealane/wire";
+import { type MapWrites, utf8, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import type { LedgerSecrets } from "./ledger-secrets.js";
 import { compareBytes } from "./order.js";
@@ -33,7 +33,7 @@ export interface StampedState {
 /**
  * @param state - The maps before the entry.
  * @param now - In ms since 1970. The stamp gets the time of the previous one if that is later.
- * @returns The write set to append. Its names of maps must be ASCII.
+ * @returns What `Ledger.append` takes. The names of maps must be ASCII.
  * @throws {LedgerError} `bad-map` if the write set changes the tables of stamps itself.
  */
 export function addStamp(
@@ -42,7 +42,7 @@ export function addStamp(
   state: StampedState,
   entry: Written,
   now: number,
-): WriteSet {
+): { readonly writeSet: WriteSet; readonly commitment: Uint8Array } {
   const { seqno, writeSet } = entry;
   const before = lastTime(state);
   const time = Math.max(before ?? 0, Math.floor(now));
@@ -57,15 +57,15 @@ export function addStamp(
     putLink(numbers, seqno, previous);
     for (const change of changes) putLink(numbers, seqno, change.previous);
   }
-  let stamp: Uint8Array = new Uint8Array(numbers);
-  if (isLarge(writeSet)) stamp = concatBytes(stamp, secrets.keysFor(suite, seqno).committer.commit(entry, stamped));
+  const commitment = secrets.keysFor(suite, seqno).committer.commit(entry, stamped);
+  const stamp = new Uint8Array(isLarge(writeSet) ? [...numbers, ...commitment] : numbers);
   const writes: [Uint8Array, Uint8Array][] = [[STAMP_KEY, stamp]];
   if (before === undefined) writes.push([FIRST_STAMP_KEY, new Uint8Array(putNumber([], time))]);
 
   const maps = [...writeSet];
   insert(maps, { name: STAMP_TABLE, writes, removes: [] });
   insert(maps, { name: REMOVED_TABLE, writes: removals(state, entry), removes: [] });
-  return maps;
+  return { writeSet: maps, commitment };
 }
 
 /** @returns The time of the newest stamp, in ms since 1970. */

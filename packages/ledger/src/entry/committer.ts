@@ -21,7 +21,6 @@ export interface Hidden {
 }
 
 export interface CommittedChange {
-  readonly salt: Uint8Array;
   readonly value: Hidden;
   readonly leaf: Uint8Array;
 }
@@ -57,12 +56,19 @@ export class Committer {
     putU32(this.#saltInput, DIGEST_BYTES + 4, seqno);
     putU32(this.#saltInput, DIGEST_BYTES + 8, seqno / 2 ** 32);
     let index = 0;
-    const caller = this.#hide(this.#salts(index++), stamped.caller);
+    let salts: Uint8Array = NO_MAPS;
+    const hide = (content: Uint8Array | undefined): Hidden => {
+      if (index % 2 === 0) salts = this.#salts(index / 2);
+      const salt = new Uint8Array(SALT_BYTES);
+      const offset = (index++ % 2) * SALT_BYTES;
+      for (let at = 0; at < SALT_BYTES; at++) salt[at] = salts[offset + at] ?? 0; // faster than `slice`
+      return { salt, digest: suite.sha256(hiddenBytes(salt, content)) };
+    };
+    const caller = hide(stamped.caller);
     const maps = stamped.maps.map((map) => {
       const changes = map.changes.map(({ key, value: content, previous }): CommittedChange => {
-        const salts = this.#salts(index++);
-        const [value, salt] = [this.#hide(salts, content), salts.slice(SALT_BYTES)];
-        return { salt, value, leaf: suite.sha256(changeBytes(previous, salt, value.digest, key)) };
+        const value = hide(content);
+        return { value, leaf: suite.sha256(changeBytes(previous, value.digest, key)) };
       });
       const root = rootOf(suite, changes, 0, changes.length);
       return { leaf: suite.sha256(mapBytes(map.previous, changes.length, root, utf8(map.name))), changes };
@@ -78,11 +84,6 @@ export class Committer {
   #salts(index: number): Uint8Array {
     putU32(this.#saltInput, DIGEST_BYTES + 12, index);
     return this.#suite.sha256(this.#saltInput);
-  }
-
-  #hide(salts: Uint8Array, content: Uint8Array | undefined): Hidden {
-    const salt = salts.slice(0, SALT_BYTES);
-    return { salt, digest: this.#suite.sha256(hiddenBytes(salt, content)) };
   }
 }
 

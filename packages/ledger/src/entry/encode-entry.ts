@@ -51,6 +51,8 @@ export interface EntryInput {
   readonly flags?: number;
   /** 32 bytes. The default is all zeros, which means "no claims". */
   readonly claimsDigest?: Uint8Array | undefined;
+  /** What `addStamp` has returned with the write set. It saves computing it again. */
+  readonly commitment?: Uint8Array | undefined;
 }
 
 /** An entry that was checked and measured but not written yet. */
@@ -140,7 +142,7 @@ export function writeEntry(
   if (target.length !== plan.bytes) throw new RangeError(`the entry needs ${plan.bytes} bytes, got ${target.length}`);
   const { view, seqno, writeSet, claimsDigest = NO_CLAIMS } = input;
   const { aead, evidence, committer } = secrets.keysFor(suite, seqno);
-  const evidenceDigest = evidence.digest(input, commitmentOf(committer, input));
+  const evidenceDigest = evidence.digest(input, input.commitment ?? commitmentOf(committer, input));
 
   const put = new FieldWriter(target);
   put.u8(VERSION);

@@ -181,11 +181,11 @@ export class Ledger {
    * changed.
    * @throws {RangeError} when a number is out of range. Nothing changed.
    */
-  append({ view, writeSet, flags = 0, claimsDigest }: Omit<EntryInput, "seqno">): LedgerEntry {
+  append({ view, writeSet, flags = 0, claimsDigest, commitment }: Omit<EntryInput, "seqno">): LedgerEntry {
     if (touchesSignatureTables(writeSet))
       throw new LedgerError("bad-map", "only the ledger itself writes the signature tables");
     if ((flags & FLAG_CHUNK_ENDS_AFTER) !== 0) throw new RangeError("only a signature entry can end a chunk");
-    return this.#write({ view, seqno: this.#nextSeqno(), writeSet, flags, claimsDigest }, false);
+    return this.#write({ view, seqno: this.#nextSeqno(), writeSet, flags, claimsDigest, commitment }, false);
   }
 
   /**

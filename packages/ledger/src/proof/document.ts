@@ -55,7 +55,7 @@ const content: Field<Uint8Array> = {
 
 /** A caller or a value. It has a salt if it is shown, and a digest otherwise. */
 const hidden = object({ salt: optional(salt), is: optional(content), digest: optional(digest) });
-const change = object({ key: content, value: hidden, previous: number, salt });
+const change = object({ key: content, value: hidden, previous: number });
 /** Consecutive leaves of a tree with `count` leaves, from index `first` on. */
 const range = { count, first: count, before: hashes, after: hashes };
 

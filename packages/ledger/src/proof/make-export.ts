@@ -13,7 +13,7 @@ const PAGE_BYTES = 1_048_576;
 const SCANNED_ENTRIES_MAX = 4_096;
 const SCANNED_BYTES_MAX = 4 * 1_048_576;
 /** About how much JSON a transaction takes without its changes, and a change without its data. */
-const [TRANSACTION_BYTES, CHANGE_BYTES] = [500, 120];
+const [TRANSACTION_BYTES, CHANGE_BYTES] = [500, 90];
 const CURSOR = /^(\d{1,15})-(\d{1,15})-(\d{1,9})$/;
 
 export interface ExportQuestion {

@@ -153,8 +153,8 @@ export class PageCheck {
 
   async #commitmentOf({ time, caller, maps, previous, changes }: OpenedStamp, map: Uint8Array): Promise<Uint8Array> {
     const leaves: Uint8Array[] = [];
-    for (const { key, value, previous: link, salt } of changes.shown)
-      leaves.push(await this.#hash(changeBytes(link, salt, await this.#digestOf(value), key)));
+    for (const { key, value, previous: link } of changes.shown)
+      leaves.push(await this.#hash(changeBytes(link, await this.#digestOf(value), key)));
     const mapLeaf = await this.#hash(mapBytes(previous, changes.count, await this.#rootOf(changes, leaves), map));
     const [callerDigest, mapsRoot] = [await this.#digestOf(caller), await this.#rootOf(maps, [mapLeaf])];
     return this.#hash(headBytes(time, maps.count, callerDigest, mapsRoot));

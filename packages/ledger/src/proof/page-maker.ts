@@ -135,7 +135,7 @@ export class PageMaker {
     const shown = own.changes.slice(first, end).map(({ key, value, previous }, offset) => {
       const change = committed.changes[first + offset];
       assert(change !== undefined, "each change has a commitment");
-      return { key, value: reveal(change.value, value), previous, salt: change.salt };
+      return { key, value: reveal(change.value, value), previous };
     });
     return {
       time: stamped.time,

@@ -119,7 +119,7 @@ describe("a proof", () => {
     const first = ledger.proof("m", "k", { time: 2_000 });
     expect(first).not.toMatch(/secret|hidden|bob|"j"|"l"|"2"/);
     const salts = (proof: string) => proof.match(/(?<="salt":")[^"]+/g) ?? [];
-    expect(new Set(salts(first)).size).toBe(4); // the caller, the value, and the key twice
+    expect(new Set(salts(first)).size).toBe(2); // the caller and the value
     expect(salts(ledger.proof("m", "j")).filter((salt) => salts(first).includes(salt))).toHaveLength(1);
   });
 

@@ -56,5 +56,5 @@ test("the largest transaction still fits into an entry with its stamp", () => {
   const state = Object.assign(new MapsState(), { size: () => 256, versionOf: () => ({ seqno: 1 }) });
   const entry = { view: V2, seqno: seqno(2 ** 52), writeSet };
   expect(planEntry(entry).bytes).toBeGreaterThan(31.7 * 2 ** 20);
-  expect(() => planEntry({ ...entry, writeSet: addStamp(suite, secrets, state, entry, 0) })).not.toThrow();
+  expect(() => planEntry({ ...entry, ...addStamp(suite, secrets, state, entry, 0) })).not.toThrow();
 });

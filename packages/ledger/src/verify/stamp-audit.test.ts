@@ -15,7 +15,7 @@ const batch = (value: string): WriteSet => [
 ];
 const begun = () => new StampedLedger().tick().write({ m: { k: "1" } });
 const next = (ledger: StampedLedger, writeSet: WriteSet) =>
-  addStamp(suite, secrets, ledger.state, { view: V2, seqno: seqno(3), writeSet }, ledger.now);
+  addStamp(suite, secrets, ledger.state, { view: V2, seqno: seqno(3), writeSet }, ledger.now).writeSet;
 const unstamped = (ledger: StampedLedger) => Object.assign(ledger, { hasStamps: false });
 
 async function verdict(ledger: StampedLedger) {

@@ -54,7 +54,7 @@ def range_root(given, leaves):
 def commitment(stamp, name):
     changes, maps = stamp["changes"], stamp["maps"]
     leaves = [
-        node(2, each["previous"], 0, base64.b64decode(each["salt"]), hidden(each["value"]), content(each["key"]))
+        node(2, each["previous"], 0, hidden(each["value"]), content(each["key"]))
         for each in changes["shown"]
     ]
     own = node(3, stamp["previous"], changes["count"], range_root(changes, leaves), name.encode())

@@ -38,7 +38,9 @@ export class StampedLedger {
         ? [{ name: "other", writes: [[utf8("a"), utf8("1")]], removes: [] }]
         : [{ name: this.#map, writes, removes: gone.toSorted().map(utf8) }];
     const hasStamp = txId.seqno >= this.#firstStamp;
-    const writeSet = hasStamp ? addStamp(suite, SECRETS, state, { ...txId, writeSet: own }, timeAt(txId.seqno)) : own;
+    const writeSet = hasStamp
+      ? addStamp(suite, SECRETS, state, { ...txId, writeSet: own }, timeAt(txId.seqno)).writeSet
+      : own;
     this.files.push(this.#ledger.append({ view: V2, writeSet }).bytes);
     this.#store.apply(writeSet, txId, true);
     this.#store.compact(txId.seqno);

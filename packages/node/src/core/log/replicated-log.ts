@@ -147,8 +147,8 @@ export class ReplicatedLog {
       );
     }
     const { view } = this.replica;
-    const writeSet = this.state.stamped(view, changes, this.#machine.agreedTime(nowMs));
-    const entry = this.state.ledger.append({ view, writeSet, flags, claimsDigest });
+    const { writeSet, commitment } = this.state.stamped(view, changes, this.#machine.agreedTime(nowMs));
+    const entry = this.state.ledger.append({ view, writeSet, flags, claimsDigest, commitment });
     this.#signing.handleEntry(configurationIn(writeSet) !== undefined, nowMs);
     this.#replicate(entry, writeSet, nowMs);
     return { view: entry.view, seqno: entry.seqno };

@@ -13,7 +13,7 @@ import { assertKnown, type Release, THIS_RELEASE } from "./formats.js";
 import { type EncryptionKey, KnownSecrets } from "./known-secrets.js";
 import { SnapshotSpacing } from "./snapshot-spacing.js";
 import type { StartSnapshot } from "./snapshot-state.js";
-import { withStamp } from "./stamps.js";
+import { type Stamped, withStamp } from "./stamps.js";
 import {
   changesNodes,
   configurationIn,
@@ -127,7 +127,7 @@ export class LogState {
    * @param now - In ms since 1970.
    * @returns the write set of the next entry with its stamp, if the service uses stamps.
    */
-  stamped(view: View, writeSet: WriteSet, now: number): WriteSet {
+  stamped(view: View, writeSet: WriteSet, now: number): Stamped {
     const entry = { view, seqno: seqno(this.ledger.lastSeqno + 1), writeSet };
     return withStamp(this.#suite, this.secrets.current, this.store.read("latest"), entry, now);
   }

@@ -9,6 +9,11 @@ import { formatsWrittenIn } from "./tables.js";
 
 export { firstStamp, lastChangeOf, lastTime, trailHead } from "@sealane/ledger/append";
 
+export interface Stamped {
+  readonly writeSet: WriteSet;
+  readonly commitment?: Uint8Array;
+}
+
 /**
  * The entry that switches a running service to new formats has no stamp. A node of an earlier
  * release must be able to read it, to learn that it is too old.
@@ -19,9 +24,9 @@ export function withStamp(
   state: StateReader,
   entry: TxId & { readonly writeSet: WriteSet },
   now: number,
-): WriteSet {
+): Stamped {
   const { seqno, writeSet } = entry;
   const formats = (): number => (seqno === 1 ? (formatsWrittenIn(writeSet)?.formats ?? 0) : formatsIn(state));
   const hasStamps = state.size(STAMP_TABLE) > 0 || formats() >= FORMATS_WITH_STAMPS;
-  return hasStamps ? addStamp(suite, secrets, state, entry, now) : writeSet;
+  return hasStamps ? addStamp(suite, secrets, state, entry, now) : entry;
 }
