@@ -65,6 +65,7 @@ catalog:
   kubernetes-models: 5.1.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
+  pg: 8.23.1
   pino: 10.4.0
   playwright-core: 1.65.1
   preact: 11.2.0

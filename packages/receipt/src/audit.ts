@@ -2,6 +2,14 @@
  * Entry point `@sealane/receipt/audit`: writes and reads the auditor's file, which is an export in
  * a web page that checks it. It also puts proofs and exports into words. It needs Node.
  */
+export {
+  type AuditFacts,
+  AuditFileCheck,
+  type AuditRow,
+  EVENTS_FORMAT,
+  readBatch,
+  readErased,
+} from "./audit/events.js";
 export { type AuditFileStart, auditFileStart, isAuditFile, readAuditFile } from "./audit/file.js";
 export { auditFileEnd, auditFilePage } from "./audit/lines.js";
 export { type Description, describeExport, describeProof } from "./describe.js";

@@ -1,6 +1,7 @@
 /** Puts the facts of a proof or an export into words, for the command and for the pages alike. */
-import { type Anchor, type Basis, type ExportFacts, type ProofFacts, shownBytes } from "@sealane/ledger/proof";
+import { type Anchor, type Basis, type ProofFacts, shownBytes } from "@sealane/ledger/proof";
 import { formatTxId, safeText } from "@sealane/wire";
+import type { AuditFacts } from "./audit/events.js";
 
 /** All text is one line, and cannot steer a terminal or change the direction of other text. */
 export interface Description {
@@ -59,20 +60,40 @@ export function describeProof(facts: ProofFacts): Description {
 }
 
 /** Says whether the period is complete, and who vouches for that. */
-export function describeExport(facts: ExportFacts): Description {
-  const { changes, basis, isOver, hasOlder, prefix } = facts;
-  const count = changes === 1 ? "1 change" : `${changes.toLocaleString("en-US")} changes`;
-  const fields = [field("From", iso(facts.since)), field("Before", iso(facts.until)), field("Map", facts.map)];
+export function describeExport(facts: AuditFacts): Description {
+  const { changes, basis, isOver, hasOlder, prefix, events } = facts;
+  const { erased = 0, missing = 0 } = events ?? {};
+  const count = [
+    events === undefined ? counted(changes, "change") : counted(events.count, "event"),
+    ...(erased > 0 ? [`${erased.toLocaleString("en-US")} erased`] : []),
+    ...(missing > 0 ? [`${missing.toLocaleString("en-US")} missing`] : []),
+  ].join(", ");
+  const source = events === undefined ? field("Map", facts.map) : field("Audit log", events.log);
+  const fields = [field("From", iso(facts.since)), field("Before", iso(facts.until)), source];
   if (prefix.length > 0) fields.push(bytesField("Key prefix", prefix));
-  const parts = [
-    holds("The signed ledger commits to each change, its caller and its time by the primary's clock."),
-    vouching(basis, `no change${prefix.length > 0 ? " of a key with this prefix" : ""} is left out`),
-  ];
+  const parts =
+    events === undefined
+      ? [
+          holds("The signed ledger commits to each change, its caller and its time by the primary's clock."),
+          vouching(basis, `no change${prefix.length > 0 ? " of a key with this prefix" : ""} is left out`),
+        ]
+      : [
+          holds("The signed ledger commits to the text of each event, and to the time when it arrived there."),
+          vouching(basis, "it has no other event of this log in the period"),
+          limit("An event says what the database said, also about who made the change."),
+        ];
+  if (erased > 0) parts.push(holds("The ledger has a record of each erasure."));
+  if (missing > 0) parts.push(limit("Some events were changed or removed, and the ledger has no record of that."));
   if (!isOver) parts.push(limit(`The period had not ended at ${iso(facts.issuedAt)}. More changes can follow.`));
   if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
   const isVouched = !hasOlder && isSound(facts);
   const state = isVouched ? (isOver ? "is complete" : "is complete so far") : "may not be complete";
-  return ended(facts, { title: `The period ${state}: ${count}`, isWhole: isOver && !hasOlder, fields, parts });
+  const title = `The period ${missing > 0 ? "is not complete" : state}: ${count}`;
+  return ended(facts, { title, isWhole: isOver && !hasOlder && missing === 0, fields, parts });
+}
+
+function counted(count: number, noun: string): string {
+  return `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 export function iso(timeMs: number): string {

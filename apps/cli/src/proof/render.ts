@@ -1,6 +1,6 @@
 /** Formats what a proof shows: as lines for people, or as one JSON object. */
-import { type Anchor, type ExportFacts, type ProofFacts, type ProvenChange, shownBytes } from "@sealane/ledger/proof";
-import type { Description } from "@sealane/receipt/audit";
+import { type Anchor, type ProofFacts, shownBytes } from "@sealane/ledger/proof";
+import type { AuditFacts, AuditRow, Description } from "@sealane/receipt/audit";
 import { formatTxId, hex, safeText } from "@sealane/wire";
 
 export function descriptionLines({ title, fields, parts }: Description): string[] {
@@ -22,8 +22,8 @@ export function proofJson(facts: ProofFacts): object {
   };
 }
 
-export function exportJson(facts: ExportFacts): object {
-  const { map, prefix, since, until, changes, basis, isOver, hasOlder } = facts;
+export function exportJson(facts: AuditFacts): object {
+  const { map, prefix, since, until, changes, basis, isOver, hasOlder, events } = facts;
   const period = { since: timeText(since), until: timeText(until) };
   return {
     type: "export",
@@ -31,6 +31,7 @@ export function exportJson(facts: ExportFacts): object {
     prefix: shownBytes(prefix),
     ...period,
     changes,
+    events,
     basis,
     isOver,
     hasOlder,
@@ -39,15 +40,15 @@ export function exportJson(facts: ExportFacts): object {
 }
 
 /** A key or a value is the text that the ledger has, or `{ hex }` if it is no text. */
-export function changeJson({ txId, time, caller, key, value }: ProvenChange): object {
-  const what = value === undefined ? { removed: true } : { value: shownBytes(value) };
+export function changeJson({ txId, time, caller, key, value, absent }: AuditRow): object {
+  const what = value === undefined ? { [absent ?? "removed"]: true } : { value: shownBytes(value) };
   return { txId: formatTxId(txId), time: timeText(time), caller: caller ?? null, key: shownBytes(key), ...what };
 }
 
 /** Keys and callers are in quotes, so that none can look like another column. */
-export function changeLine({ txId, time, caller, key, value }: ProvenChange): string {
+export function changeLine({ txId, time, caller, key, value, absent }: AuditRow): string {
   const by = caller === undefined ? [] : [`by ${JSON.stringify(caller)}`];
-  const what = value === undefined ? "removed" : `= ${bytesText(value, (text) => text)}`;
+  const what = value === undefined ? (absent ?? "removed") : `= ${bytesText(value, (text) => text)}`;
   return safeText([formatTxId(txId), timeText(time), ...by, `${bytesText(key, JSON.stringify)} ${what}`].join("  "));
 }
 

@@ -1,7 +1,7 @@
 /** Verifies a proof or an auditor's file, and prints what it shows. */
-import { type Anchor, anchorOf, ExportCheck, type ProofOptions, verifyProof } from "@sealane/ledger/proof";
+import { type Anchor, anchorOf, type ProofOptions, verifyProof } from "@sealane/ledger/proof";
 import { ContradictionError, ReceiptError, suiteCrypto } from "@sealane/ledger/receipt";
-import { describeExport, describeProof, readAuditFile } from "@sealane/receipt/audit";
+import { AuditFileCheck, describeExport, describeProof, readAuditFile } from "@sealane/receipt/audit";
 import { equalBytes, formatTxId, safeText, type TxId, utf8 } from "@sealane/wire";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
@@ -90,12 +90,12 @@ async function checkExport(io: Io, { chunks }: ProofFile & { type: "export" }, t
   let hasOwnViewer = false;
   let checked = { options: task.options as ProofOptions, digests: [] as Uint8Array[] };
   async function verify(options: ProofOptions) {
-    const [check, shown] = [new ExportCheck(options), progress(io)];
+    const [check, shown] = [new AuditFileCheck(options), progress(io)];
     checked = { options, digests: [] };
     try {
       for await (const page of readAuditFile(chunks(), (start) => ({ hasOwnViewer } = start))) {
+        if (!check.awaitsEvent) checked.digests.push(nativeSuite.sha256(utf8(page)));
         shown.advance((await check.add(page)).length, check.time);
-        checked.digests.push(nativeSuite.sha256(utf8(page)));
       }
       return await check.end();
     } finally {
@@ -104,10 +104,11 @@ async function checkExport(io: Io, { chunks }: ProofFile & { type: "export" }, t
   }
   /** No change is proven before the last page, so this reads the pages once more. */
   async function list(): Promise<void> {
-    const check = new ExportCheck(checked.options);
+    const check = new AuditFileCheck(checked.options);
     const changed = new CliError(`"${task.path}" has changed while it was read`);
     for await (const page of readAuditFile(chunks())) {
-      if (!equalBytes(nativeSuite.sha256(utf8(page)), checked.digests.shift() ?? new Uint8Array())) throw changed;
+      const isSame = () => equalBytes(nativeSuite.sha256(utf8(page)), checked.digests.shift() ?? new Uint8Array());
+      if (!check.awaitsEvent && !isSame()) throw changed;
       const lines = (await check.add(page)).map((change) =>
         task.flags.json === true ? safeText(JSON.stringify(changeJson(change))) : changeLine(change),
       );
@@ -117,12 +118,15 @@ async function checkExport(io: Io, { chunks }: ProofFile & { type: "export" }, t
   }
   const facts = await confirmed({ ...task, verify });
   const description = describeExport(facts);
+  const lack = facts.events?.missing
+    ? "events were changed or removed. --list shows which ones are missing"
+    : "the changes are proven, but the file cannot show that none is missing";
   if (!hasOwnViewer) io.warnLine(`sealane: ${OTHER_VIEWER}.`);
   return {
     anchor: facts,
     json: { ...exportJson(facts), hasOwnViewer },
     lines: descriptionLines(description),
-    lack: description.isWhole ? undefined : "the changes are proven, but the file cannot show that none is missing",
+    lack: description.isWhole ? undefined : lack,
     list,
   };
 }

@@ -8,7 +8,7 @@ export const SALT_BYTES = 16;
 const [HIDDEN, CHANGE, MAP, HEAD] = [1, 2, 3, 4];
 const NUMBERS_BYTES = 1 + 8 + 4;
 const shared = new Uint8Array(1_024);
-/** The first bytes of `shared`, by their number. To make such a view takes as long as to fill it. */
+/** The first bytes of `shared`, by their number. Making a view takes as long as filling it. */
 const views = new Array<Uint8Array | undefined>(shared.length + 1).fill(undefined);
 
 /** Hides a value or a caller, and whether there is one. */

@@ -37,7 +37,7 @@ export function isAuditFile(firstBytes: Uint8Array): boolean {
 
 /**
  * Yields the pages of the export, and holds only one at a time. It runs no script, and proves
- * nothing: give each page to an `ExportCheck`.
+ * nothing: give each page to an `AuditFileCheck`.
  * @param onStart - It is called before the first page.
  * @throws {ReceiptError} `malformed` or `too-large`, possibly after the last page.
  */

@@ -176,6 +176,22 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     },
     { ...pure(PURE_PACKAGES, ["zod"]), entry: "src/app/index.ts", closed: ["src/base", "src/app"] },
   ],
+  "packages/audit": [
+    {
+      entry: "src/index.ts",
+      workspace: [
+        "@sealane/client",
+        "@sealane/client/auditor",
+        "@sealane/client/proofs",
+        "@sealane/receipt/audit",
+        ...WIRE,
+      ],
+      npm: [],
+      node: ["node:crypto", "node:timers/promises"],
+      pure: false,
+    },
+    { ...pure(["@sealane/kv", "@sealane/node/app"], ["zod"]), entry: "src/app.ts" },
+  ],
   "packages/monitor": [
     {
       entry: "src/index.ts",

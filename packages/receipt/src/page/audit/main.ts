@@ -1,8 +1,8 @@
 /** The script of the auditor's file. It checks the data that follows it, and shows the result. */
 import { nobleVerifier } from "@sealane/crypto/verifier";
-import { ExportCheck, type ExportFacts } from "@sealane/ledger/proof";
 import { ReceiptError, suiteCrypto } from "@sealane/ledger/receipt";
 import { safeText } from "@sealane/wire";
+import { type AuditFacts, AuditFileCheck } from "../../audit/events.js";
 import { linesOf, readCertificate, readPages } from "../../audit/lines.js";
 import { create } from "../../create.js";
 import { describeExport } from "../../describe.js";
@@ -14,6 +14,8 @@ import { showRows } from "./table.js";
 const crypto = suiteCrypto(nobleVerifier);
 /** No certificate is that long, so the rest of a larger file need not be read. */
 const CERTIFICATE_BYTES_MAX = 1024 * 1024;
+/** The browser draws after about this much of the file. */
+const CHARS_PER_TASK = 200_000;
 
 const progress = find("#progress", HTMLProgressElement);
 const chooser = find("#certificate", HTMLInputElement);
@@ -34,13 +36,16 @@ async function check(own?: File): Promise<void> {
     const lines = linesOf(pieces);
     const carried = await readCertificate(lines);
     const chosen = own && new Uint8Array(await own.slice(0, CERTIFICATE_BYTES_MAX).arrayBuffer());
-    const exported = new ExportCheck({ crypto, serviceCertificate: chosen ?? carried });
+    const exported = new AuditFileCheck({ crypto, serviceCertificate: chosen ?? carried });
     const rows: Row[] = [];
+    let chars = 0;
     for await (const page of readPages(lines)) {
       for (const change of await exported.add(page)) rows.push(rowOf(change));
+      chars += page.length;
+      if (chars - progress.value < CHARS_PER_TASK) continue;
+      progress.value = chars;
       await nextTask();
       if (number !== checks) return;
-      progress.value += page.length;
     }
     const facts = await exported.end();
     if (number !== checks) return;
@@ -58,11 +63,12 @@ function dataPieces(): readonly string[] {
   return [...(data?.childNodes ?? [])].map((node) => node.textContent ?? "");
 }
 
-function showFacts(facts: ExportFacts, own: File | undefined): void {
+function showFacts(facts: AuditFacts, own: File | undefined): void {
   const { title, isWhole, fields, parts } = describeExport(facts);
   const list = fields.flatMap(({ label, text }) => [create("dt", "", label), create("dd", "", text)]);
   const sentences = parts.map(({ isLimit, text }) => part(isLimit ? "!" : "✓", text));
-  showVerdict(isWhole ? "good" : "open", title, [create("dl", "", ...list), ...sentences]);
+  const tone = facts.events?.missing ? "bad" : "open";
+  showVerdict(isWhole ? "good" : tone, title, [create("dl", "", ...list), ...sentences]);
   showSigner(
     own === undefined
       ? "The file brought its own certificate, and anybody can make one. The result counts only if this is the fingerprint of your service. Compare it, or choose your own certificate."

@@ -1,6 +1,7 @@
 /** The rows of the auditor's table, and the search in them. */
-import { type ProvenChange, shownBytes } from "@sealane/ledger/proof";
+import { shownBytes } from "@sealane/ledger/proof";
 import { formatTxId } from "@sealane/wire";
+import type { AuditRow } from "../../audit/events.js";
 import { iso } from "../../describe.js";
 
 /** Plain text of a user, or a word of ours with the text that it explains. */
@@ -8,11 +9,11 @@ export type Cell = string | { readonly mark: string; readonly text: string };
 export type Row = readonly [time: Cell, caller: Cell, key: Cell, value: Cell, txId: Cell];
 
 const NO_CALLER: Cell = { mark: "none", text: "" };
-const REMOVED: Cell = { mark: "removed", text: "" };
 const EMPTY: Cell = { mark: "empty", text: "" };
 
-export function rowOf({ time, caller, key, value, txId }: ProvenChange): Row {
-  return [iso(time), caller ?? NO_CALLER, cellOf(key), value === undefined ? REMOVED : cellOf(value), formatTxId(txId)];
+export function rowOf({ time, caller, key, value, txId, absent }: AuditRow): Row {
+  const content = value === undefined ? { mark: absent ?? "removed", text: "" } : cellOf(value);
+  return [iso(time), caller ?? NO_CALLER, cellOf(key), content, formatTxId(txId)];
 }
 
 /** The rows that contain every word of the query, in upper or lower case. */

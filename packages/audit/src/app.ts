@@ -1,0 +1,66 @@
+/**
+ * Entry point `@sealane/audit/app`: the application that the nodes run (docs/spec/proofs.md §8).
+ * Each batch of digests replaces the one before under the name of its log. Earlier batches stay in
+ * the ledger's files, so a node's memory does not grow with the events.
+ */
+import { json, map, type Reader, utf8Text } from "@sealane/kv";
+import { apiKey, changes, defineApp, RequestError, type Rule, read, role, write } from "@sealane/node/app";
+import { z } from "zod";
+import { BATCH_ERASED_MAX, BATCH_EVENTS_MAX, LOG_NAME } from "./limits.js";
+
+const Batch = z.strictObject({
+  /** Events are numbered from 1. */
+  first: z.int().positive(),
+  digests: z.array(z.base64().length(44)).min(1).max(BATCH_EVENTS_MAX),
+});
+const Erased = z.array(z.int().positive()).max(BATCH_ERASED_MAX);
+const params = z.strictObject({ log: z.string().regex(LOG_NAME) });
+
+const batches = map("audit", { key: utf8Text, value: json((value) => Batch.parse(value)) });
+const erasures = map("audit.erased", { key: utf8Text, value: json((value) => Erased.parse(value)) });
+
+/**
+ * The endpoints of audit logs, to add to an application of your own.
+ * @param rules - Who may `record` events, and who may `read` their digests. A recorder must be able
+ * to read too.
+ */
+export function auditEndpoints(rules: { readonly record: Rule; readonly read: Rule }) {
+  return {
+    "GET /audit/logs/:log": read({
+      allow: rules.read,
+      params,
+      handler: (state, { params: { log } }) => ({ count: countIn(state, log) }),
+    }),
+    /** A batch must continue its log. So no event is recorded twice, whoever sends it again. */
+    "POST /audit/logs/:log": write({
+      allow: rules.record,
+      params,
+      body: Batch.extend({ erased: Erased }),
+      handler(tx, { params: { log }, body: { first, digests, erased } }) {
+        const count = countIn(tx, log);
+        if (first !== count + 1) throw new RequestError("conflict", `The log has ${count} events. Send the next one.`);
+        if (erased.some((number) => number >= first + digests.length))
+          throw new RequestError("malformed", "An event must be recorded before it is erased.");
+        tx.map(batches).put(log, { first, digests });
+        if (erased.length > 0) tx.map(erasures).put(log, erased);
+      },
+    }),
+    "GET /audit/batches": changes({ allow: rules.read, map: batches, prefix: () => "" }),
+    "GET /audit/erasures": changes({ allow: rules.read, map: erasures, prefix: () => "" }),
+  };
+}
+
+/** Users with the role `recorder` may do everything, and those with the role `auditor` may read. */
+export const auditApp = defineApp({
+  name: "audit",
+  authenticate: [apiKey()],
+  endpoints: auditEndpoints({ record: role("recorder"), read: role("recorder", "auditor") }),
+});
+
+/** For `sealane start --app`. */
+export default auditApp;
+
+function countIn(state: Reader, log: string): number {
+  const last = state.map(batches).get(log);
+  return last === undefined ? 0 : last.first + last.digests.length - 1;
+}

@@ -1,0 +1,60 @@
+/** A PostgreSQL server, nodes and a relay, each in a process of its own. */
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { chownSync, existsSync, readdirSync } from "node:fs";
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
+
+const DEBIAN = "/usr/lib/postgresql";
+/** Undefined if no server is installed. */
+export const POSTGRES = (existsSync(DEBIAN) ? readdirSync(DEBIAN) : [])
+  .map((version) => join(DEBIAN, version, "bin"))
+  .findLast((bin) => existsSync(join(bin, "initdb")));
+
+export interface Running {
+  readonly child: ChildProcess;
+  /** All that it has printed. */
+  output: string;
+  kill(signal?: NodeJS.Signals): Promise<unknown>;
+}
+
+/** Resolves once the program has printed `ready`. */
+export async function launch(all: Running[], ready: RegExp, program: string, args: string[], options = {}) {
+  const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], ...options });
+  const ended = once(child, "exit");
+  const running: Running = {
+    child,
+    output: "",
+    async kill(signal = "SIGKILL") {
+      child.kill(signal);
+      await ended;
+    },
+  };
+  all.push(running);
+  await new Promise<void>((resolve, reject) => {
+    for (const stream of [child.stdout, child.stderr]) {
+      stream.on("data", (text) => {
+        running.output += text;
+        if (ready.test(running.output)) resolve();
+      });
+    }
+    ended.then(() => reject(new Error(`${program} has ended: ${running.output}`)), reject);
+  });
+  return running;
+}
+
+/** It listens only on a socket in its directory. @returns That directory. */
+export async function startPostgres(all: Running[], parent: string): Promise<string> {
+  const dir = join(parent, "postgres");
+  await mkdir(dir);
+  // The server refuses to run as root.
+  const id = (flag: string) => Number(execFileSync("id", [flag, "nobody"]).toString());
+  const user = process.getuid?.() === 0 ? { uid: id("-u"), gid: id("-g") } : undefined;
+  if (user !== undefined) chownSync(dir, user.uid, user.gid);
+  const options = { ...user, cwd: dir };
+  const init = ["-D", dir, "-U", "owner", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"];
+  execFileSync(join(POSTGRES ?? "", "initdb"), init, options);
+  const args = ["-D", dir, "-k", dir, "-c", "listen_addresses="];
+  await launch(all, /ready to accept/, join(POSTGRES ?? "", "postgres"), args, options);
+  return dir;
+}
