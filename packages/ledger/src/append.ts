@@ -16,7 +16,7 @@ export {
   SERVICE_INFO_TABLE,
 } from "./entry/service-tables.js";
 export { SINGLE_KEY } from "./entry/signature-record.js";
-export { CALLER_TABLE, isProvable, STAMP_TABLE, timeOf, trailBefore } from "./entry/stamp.js";
+export { CALLER_TABLE, isProvable, REMOVED_TABLE, STAMP_TABLE, timeOf, trailBefore } from "./entry/stamp.js";
 export {
   CHUNK_BYTES_DEFAULT,
   ENTRY_BYTES_MAX,
@@ -27,7 +27,7 @@ export {
   TAG_OFFSET,
 } from "./limits.js";
 export { Ledger, type LedgerEntry, type LedgerOptions, type SignatureEntry } from "./log/ledger.js";
-export type { Moment } from "./proof/document.js";
+export { contentOf, type Moment } from "./proof/document.js";
 export { type ExportQuestion, makeExportPage } from "./proof/make-export.js";
 export { type KeyQuestion, makeKeyProof } from "./proof/make-proof.js";
 export type { Making, Prover, WantedEntry } from "./proof/page-maker.js";

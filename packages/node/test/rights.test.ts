@@ -194,6 +194,11 @@ async function requestsTo(
     "GET /node/root": { path: "/node/root" },
     "GET /node/identities": { path: "/node/identities" },
     "GET /tx/:txId/entry": { path: `/tx/${committed}/entry` },
+    "GET /node/maps": { path: "/node/maps" },
+    // `maps.test.ts` checks private maps.
+    "GET /node/maps/:map": { path: "/node/maps/public:a" },
+    "GET /node/maps/:map/history": { path: "/node/maps/public:a/history?key=a" },
+    "GET /node/maps/:map/changes": { path: "/node/maps/public:a/changes" },
     "GET /openapi.json": { path: "/openapi.json" },
     "POST /node/join": {
       path: "/node/join?formats=3",

@@ -47,11 +47,14 @@ const binary = object({ base64: bytes });
 /** People can read a key or value that is text. */
 const content: Field<Uint8Array> = {
   read: (json) => (typeof json === "string" ? utf8(json) : binary.read(json).base64),
-  write(value) {
-    const shown = shownBytes(value);
-    return typeof shown === "string" ? shown : { base64: base64(value) };
-  },
+  write: contentOf,
 };
+
+/** Writes a key or value as proofs do: as a string if it is printable UTF-8. */
+export function contentOf(value: Uint8Array): string | { readonly base64: string } {
+  const shown = shownBytes(value);
+  return typeof shown === "string" ? shown : { base64: base64(value) };
+}
 
 /** A caller or a value. It has a salt if it is shown, and a digest otherwise. */
 const hidden = object({ salt: optional(salt), is: optional(content), digest: optional(digest) });

@@ -22,6 +22,10 @@ export interface App<Endpoints = unknown> extends ApplicationTypes<Endpoints> {
   readonly authenticate: readonly Authenticator[];
   /** Who may look into the service. */
   readonly inspect: Rule | Everyone;
+  /** Which inspectors may see a private map under `/node/maps`. Undefined allows nobody. */
+  readonly browse?: Rule<{ readonly map: string }> | Everyone | undefined;
+  /** Names of the private maps that every inspector may see there, whatever `browse` says. */
+  readonly browsedMaps?: ReadonlySet<string>;
   /** The headers that the node needs from a request, in lower case. */
   readonly headers: readonly string[];
   /** The URLs of the issuers whose tokens prove who callers are. */
@@ -63,6 +67,14 @@ interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
    * of a transaction that it knows. Only nodes can get snapshots that are not for everyone.
    */
   readonly inspect?: Rule | Everyone;
+  /**
+   * Who may see a private map under `/node/maps`, as the console does: all its keys, all past
+   * values, their callers, and proofs of them. The rule gets the map's name as `params.map`. The
+   * caller needs the right to `inspect` too. Default: nobody, not even members and nodes.
+   * @example
+   * browse: (_state, { caller, params }) => caller.roles.includes("auditor") && params.map !== "sessions",
+   */
+  readonly browse?: Rule<{ readonly map: string }> | Everyone;
   /** What clients can ask for, by `"METHOD /path/:param"`. */
   readonly endpoints?: { readonly [Path in keyof Endpoints]: Endpoint<Path, Endpoints[Path]> };
   /** Transactions that run by themselves, each time on the node that leads. */
@@ -152,6 +164,7 @@ export function defineApp<
     routes,
     authenticate,
     inspect,
+    browse: definition.browse,
     headers,
     issuers,
     scheduled,

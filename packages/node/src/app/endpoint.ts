@@ -134,10 +134,12 @@ export interface KeyHistory {
   readonly key: Uint8Array;
   /** Turns a past value into JSON. */
   show(value: Uint8Array): unknown;
+  /** Whether pages leave out who made each change. */
+  readonly hidesCallers?: boolean;
 }
 
 /** The keys of a map that begin alike, and whose committed changes a client asks for. */
-export interface MapHistory extends Pick<KeyHistory, "map" | "show"> {
+export interface MapHistory extends Pick<KeyHistory, "map" | "show" | "hidesCallers"> {
   readonly prefix: Uint8Array;
   /** Turns a key into JSON. */
   showKey(key: Uint8Array): unknown;

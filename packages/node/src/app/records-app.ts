@@ -153,6 +153,8 @@ const app = defineApp({
 /** Anyone may read and write all records. It is for trying Sealane, and for private networks. */
 export const recordsApp: typeof app = {
   ...app,
+  // `browse: everyone` would open all maps of a service whose node was started without its `--app`.
+  browsedMaps: new Set([records.name]),
   routes: app.routes.map((route) => ({ ...route, parameters: PARAMETERS[nameOf(route)] ?? [] })),
 };
 

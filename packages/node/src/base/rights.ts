@@ -78,6 +78,11 @@ export const SERVICE_ROUTES = {
   "GET /node/root": { sender: "anybody", ways: ["client", "web"], cost: "files" },
   "GET /node/identities": { sender: "anybody", ways: ["client", "web"], cost: "files" },
   "GET /tx/:txId/entry": { sender: "inspector", ways: ["client", "web"], cost: "files" },
+  /** A private map also needs the application's consent (`browse` in `defineApp`). */
+  "GET /node/maps": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
+  "GET /node/maps/:map": { sender: "inspector", ways: ["client", "web"], cost: "files" },
+  "GET /node/maps/:map/history": { sender: "inspector", ways: ["client", "web"], cost: "files" },
+  "GET /node/maps/:map/changes": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   "GET /openapi.json": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "POST /node/join": { sender: "joiner", ways: ["client"], cost: "memory" },
   "PUT /node/addresses": { sender: "node", ways: ["client", "forwarded"], cost: "memory" },

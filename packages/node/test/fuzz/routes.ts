@@ -50,6 +50,12 @@ const SERVICE_REQUESTS = {
   "GET /node/root": ["/node/root?form=cose"],
   "GET /node/identities": ["/node/identities"],
   "GET /tx/:txId/entry": ["/tx/2.1/entry"],
+  "GET /node/maps": ["/node/maps?consistency=serializable"],
+  "GET /node/maps/:map": ["/node/maps/records?prefix=s&after64=c2E%3D&limit=3&order=descending&at=2.2"],
+  "GET /node/maps/:map/history": ["/node/maps/records/history?key=ship&proof=true&at=2.2"],
+  "GET /node/maps/:map/changes": [
+    "/node/maps/records/changes?prefix64=cw%3D%3D&caller=ada&since=1970-01-01T00:00:00Z&until=2026-01-01T00:00:00Z",
+  ],
   "GET /openapi.json": ["/openapi.json"],
   "POST /node/join": ["/node/join", { publicKey: "AAAA", nodeAddress: "a:1", apiAddress: "b:2" }],
   "PUT /node/addresses": ["/node/addresses", { nodeAddress: "a:1", apiAddress: "b:2" }],

@@ -19,7 +19,7 @@ import { withDetails } from "../../app/reply.js";
 import { failureText, RequestError, toRequestError } from "../../base/errors.js";
 import type { Outputs } from "../../base/outputs.js";
 import { type Answer, type Answering, guard, jsonAnswer, refusal } from "../../base/request.js";
-import { nameOf } from "../../base/routing.js";
+import { nameOf, type RoutePattern } from "../../base/routing.js";
 import type { CoreConfig } from "../config.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Machine } from "../state/machine.js";
@@ -85,7 +85,7 @@ export class Execution {
   }
 
   /** @param isOpen - Whether the request may do without a caller. */
-  #identify(state: Reader, request: RoutedRequest, isOpen: boolean, nowMs: number): Caller | undefined {
+  identify(state: Reader, request: RoutedRequest, isOpen: boolean, nowMs: number): Caller | undefined {
     const { app, suite, tokens } = this.#parts.config;
     const { machine, issuers } = this.#parts;
     const unknownKey = (issuer: string, kid: string | undefined) => issuers.handleUnknownKey(issuer, kid, nowMs);
@@ -104,7 +104,7 @@ export class Execution {
   /** @throws RequestError `unauthenticated`, `forbidden`. */
   requireCaller(rule: Rule, request: RoutedRequest, nowMs: number): void {
     const state = this.#parts.log.store.read("latest");
-    requireAllowed(rule, state, this.#identify(state, request, false, nowMs), request.params);
+    requireAllowed(rule, state, this.identify(state, request, false, nowMs), request.params);
   }
 
   /**
@@ -117,7 +117,7 @@ export class Execution {
     const fit = route.right.sender === "user" ? this.#fit.in(state) : "fits";
     if (fit !== "fits") throw unfit(fit);
     const isOpen = route.description?.isOpen ?? true;
-    const caller = route.right.sender === "user" ? this.#identify(state, request, isOpen, nowMs) : undefined;
+    const caller = route.right.sender === "user" ? this.identify(state, request, isOpen, nowMs) : undefined;
     return { caller, now, random: this.#random, suite: this.#parts.config.suite };
   }
 
@@ -125,7 +125,7 @@ export class Execution {
    * Tells the operator why the application failed. In production, clients see nothing of it, but in
    * development they do.
    */
-  orExplain<T>(route: GuardedRoute, run: () => T): T {
+  orExplain<T>(route: RoutePattern, run: () => T): T {
     try {
       return run();
     } catch (error) {

@@ -156,8 +156,8 @@ export interface NodeOptions extends Voting {
    */
   readonly replaceAfterMs?: number;
   /**
-   * Tells clients why a handler failed, with its stack. That may contain secrets, so use it only in
-   * development. Default false.
+   * Tells clients why a handler failed, with its stack, and shows all maps to every inspector. That
+   * reveals secrets, so use it only in development. Default false.
    */
   readonly development?: boolean;
   /**

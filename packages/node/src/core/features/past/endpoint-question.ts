@@ -139,7 +139,9 @@ function proving(
   };
 }
 
-function requirePassed({ past: { replica, state } }: Asking, moment: Moment, now: number): void {
+/** @throws RequestError for a moment that is not committed, or that the ledger cannot place. */
+export function requirePassed(asking: Asking, moment: Moment, now = latest(asking)): void {
+  const { replica } = asking.past;
   if ("txId" in moment) {
     const status = moment.txId.seqno === 0 ? "unknown" : replica.status(moment.txId);
     if (status === "committed") return;
@@ -147,11 +149,16 @@ function requirePassed({ past: { replica, state } }: Asking, moment: Moment, now
     throw new RequestError("not-found", `Transaction ${formatTxId(moment.txId)} ${why}. Name a committed one.`);
   }
   if (moment.time > now) throw notYet("at", now);
+  requireStamped(asking.past, moment.time, 'Give "at" a transaction instead, such as 2.17.');
+}
+
+/** @throws RequestError `malformed`, with the advice, for a time among entries that have none. */
+export function requireStamped({ state }: Past, time: number, advice: string): void {
   const first = firstStamp(state);
   // Before a ledger that has times from its first entry on, no key had a value.
-  if (first !== undefined && (first.seqno === 1 || moment.time >= first.time)) return;
+  if (first !== undefined && (first.seqno === 1 || time >= first.time)) return;
   const has = first === undefined ? "no times before formats 3" : `times only from ${iso(first.time)} on`;
-  throw malformed(`This ledger has ${has}. Give "at" a transaction instead, such as 2.17.`);
+  throw malformed(`This ledger has ${has}. ${advice}`);
 }
 
 /** The clock of an earlier primary may have been ahead of this node's. */

@@ -15,7 +15,7 @@ import { around, fillFrom, type Moment } from "./key-history.js";
 import { Page, type PageOrder, scan } from "./page.js";
 import { isTrue, type Query, rangeIn } from "./parameters.js";
 import { type CommitState, needed, type Question, type Search } from "./searches.js";
-import { type Committed, changeIn, Trail } from "./trail.js";
+import { type Committed, changeIn, type Key, Trail } from "./trail.js";
 
 /** The longest JSON text of one item. An entry of `SHOWN_ENTRY_BYTES_MAX` fits, in base64. */
 const ITEM_CHARS_MAX = 6 * 1_048_576;
@@ -64,7 +64,7 @@ export function momentQuery(past: Past, history: KeyHistory, moment: Moment): Qu
   return { what: "the entries of this key", begin: () => search(trailIn(past, history)) };
 }
 
-export function trailIn({ replica, state, trails }: Past, history: KeyHistory): Trail {
+export function trailIn({ replica, state, trails }: Past, history: Key): Trail {
   return new Trail(history, { seqno: replica.commitSeqno, state, trails });
 }
 
@@ -73,7 +73,7 @@ export function textAnswer(json: string): Answer {
 }
 
 /** @param name - The field that has the items. */
-function pageQuery(
+export function pageQuery(
   { replica }: Past,
   query: Query,
   name: string,
@@ -109,14 +109,14 @@ function pageQuery(
   };
 }
 
-function changesText(entry: DecodedEntry, history: MapHistory, withTime: boolean): string | undefined {
+export function changesText(entry: DecodedEntry, history: MapHistory, withTime: boolean): string | undefined {
   const { map, prefix, showKey, show } = history;
   const isWanted = (key: Uint8Array): boolean => equalBytes(key.subarray(0, prefix.length), prefix);
   const found = entry.writeSet.find(({ name }) => name === map);
   const writes = found?.writes.filter(([key]) => isWanted(key)) ?? [];
   const removes = found?.removes.filter(isWanted) ?? [];
   if (writes.length + removes.length === 0) return undefined;
-  return itemText(entry, withTime, () => ({
+  return itemText(entry, history, withTime, () => ({
     writes: writes.map(([key, value]) => [showKey(key), show(value) ?? null]),
     removes: removes.map(showKey),
   }));
@@ -126,16 +126,21 @@ function changeText(entry: DecodedEntry, history: KeyHistory, withTime: boolean)
   const change = changeIn(entry, history);
   if (change === undefined) return undefined;
   const { value } = change;
-  return itemText(entry, withTime, () => (value ? { value: history.show(value) ?? null } : { removed: true }));
+  return itemText(entry, history, withTime, () => (value ? { value: history.show(value) ?? null } : { removed: true }));
 }
 
 /** @param shown - Runs the application's own code on stored values. */
-function itemText(entry: DecodedEntry, withTime: boolean, shown: () => object): string {
+function itemText(
+  entry: DecodedEntry,
+  history: KeyHistory | MapHistory,
+  withTime: boolean,
+  shown: () => object,
+): string {
   const txId = formatTxId(entry);
   const ms = withTime ? timeOf(entry.writeSet) : undefined;
   const time = ms === undefined ? {} : { time: new Date(ms).toISOString() };
   try {
-    return bounded(answerText({ txId, ...time, ...shown(), ...callerIn(entry) }), txId);
+    return bounded(answerText({ txId, ...time, ...shown(), ...(!history.hidesCallers && callerIn(entry)) }), txId);
   } catch (error) {
     if (error instanceof RequestError) throw error;
     // The client learns nothing about the value on which the application has failed.
@@ -143,7 +148,7 @@ function itemText(entry: DecodedEntry, withTime: boolean, shown: () => object): 
   }
 }
 
-function callerIn({ writeSet }: DecodedEntry): { readonly caller?: string } {
+export function callerIn({ writeSet }: DecodedEntry): { readonly caller?: string } {
   const id = writeSet.find(({ name }) => name === callerOfEntry.name)?.writes[0]?.[1];
   return id === undefined ? {} : { caller: callerOfEntry.value.decode(id) };
 }

@@ -104,15 +104,19 @@ function* firstChange(trail: Trail, from: number): Search<Landmark | undefined> 
   return undefined;
 }
 
-/** Guesses the first entry after a time by binary search. An archived entry counts as earlier. */
-function* firstAfter(time: number, first: number, last: number): Search<number> {
+/**
+ * Finds the first entry after a time by binary search, or else `last`. An archived entry counts as
+ * earlier. A signature has no time, so it counts as the next entry that has one.
+ */
+export function* firstAfter(time: number, first: number, last: number): Search<number> {
   let [low, high] = [first, last];
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    let entry = yield { type: "entry", at: middle };
-    if (entry?.isSignature === true) entry = yield { type: "entry", at: middle + 1 };
-    if (entry !== undefined && (timeOf(entry.writeSet) ?? 0) > time) high = middle;
-    else low = middle + 1;
+    let at = middle;
+    let entry = yield { type: "entry", at };
+    while (entry?.isSignature === true && at + 1 < high) entry = yield { type: "entry", at: ++at };
+    if (entry !== undefined && (entry.isSignature || (timeOf(entry.writeSet) ?? 0) > time)) high = middle;
+    else low = at + 1;
   }
   return low;
 }

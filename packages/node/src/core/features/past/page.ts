@@ -3,7 +3,7 @@ import type { DecodedEntry } from "@sealane/ledger";
 import { needed, type Search } from "./searches.js";
 
 /** A page ends once its items have this many bytes of JSON text. */
-const PAGE_BYTES_MAX = 1_048_576;
+export const PAGE_BYTES_MAX = 1_048_576;
 /** A page also ends after this many entries, even if it has no items. */
 export const SCANNED_ENTRIES_MAX = 4_096;
 /** A page also ends after this many bytes of entries. */

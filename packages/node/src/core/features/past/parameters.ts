@@ -1,5 +1,5 @@
 /** Reads the parameters of questions about the past (docs/api.md#the-past). */
-import { parseTxId, WireError } from "@sealane/wire";
+import { fromBase64, parseTxId, utf8, WireError } from "@sealane/wire";
 import { HISTORY_PAGE_ITEMS_MAX } from "@sealane/wire/api";
 import { malformed } from "../../../base/errors.js";
 import type { Moment } from "./key-history.js";
@@ -48,13 +48,35 @@ export function momentIn({ at }: Query): Moment | undefined {
 
 /** @returns ms since 1970. The period excludes `until`. @throws RequestError `malformed`. */
 export function periodIn(query: Query): { readonly since: number; readonly until: number } {
-  const [since = 0, until = 0] = ["since", "until"].map((name) => {
-    const time = msOf(query[name] ?? "", "up");
-    if (time === undefined) throw malformed(`An export needs the parameter "${name}", which must be ${A_TIME}.`);
+  const missing = ["since", "until"].find((name) => msOf(query[name] ?? "", "up") === undefined);
+  if (missing !== undefined) throw malformed(`An export needs the parameter "${missing}", which must be ${A_TIME}.`);
+  const { since = 0, until = 0 } = openPeriodIn(query);
+  return { since, until };
+}
+
+/** Like `periodIn`, but each end may be missing. */
+export function openPeriodIn(query: Query): { readonly since: number | undefined; readonly until: number | undefined } {
+  const [since, until] = ["since", "until"].map((name) => {
+    const text = query[name];
+    const time = text === undefined ? undefined : msOf(text, "up");
+    if (text !== undefined && time === undefined) throw malformed(`The parameter "${name}" must be ${A_TIME}.`);
     return time;
   });
-  if (since >= until) throw malformed('The parameter "since" must be an earlier time than "until".');
+  if (since !== undefined && until !== undefined && since >= until)
+    throw malformed('The parameter "since" must be an earlier time than "until".');
   return { since, until };
+}
+
+/** Reads text in `name`, or base64 in `name64`. @throws RequestError `malformed`. */
+export function bytesIn(query: Query, name: string): Uint8Array | undefined {
+  const [text, encoded] = [query[name], query[`${name}64`]];
+  if (encoded === undefined) return text === undefined ? undefined : utf8(text);
+  if (text !== undefined) throw malformed(`The parameters "${name}" and "${name}64" mean the same. Leave one out.`);
+  try {
+    return fromBase64(encoded.replaceAll(" ", "+")); // a plus sign that is not escaped arrives as a space
+  } catch {
+    throw malformed(`The parameter "${name}64" must be base64, with padding.`);
+  }
 }
 
 /** @throws RequestError `malformed`. */

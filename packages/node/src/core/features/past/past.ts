@@ -1,4 +1,4 @@
-/** What a node shows of committed transactions: status, entries, histories, receipts and proofs. */
+/** What a node shows of its committed past: status, entries, maps, receipts and proofs. */
 import type { ServiceSigner } from "@sealane/ledger/append";
 import { parseTxId, type Seqno } from "@sealane/wire";
 import type { TxStatusResponse } from "@sealane/wire/api";
@@ -9,9 +9,10 @@ import { isSerializable } from "../../../base/query.js";
 import { type Answering, guard, refusal } from "../../../base/request.js";
 import type { Feature, Route, WaitingClient } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { endpointQuestion, hasOwnEnd, watchedQuery } from "./endpoint-question.js";
+import { type Asking, endpointQuestion, hasOwnEnd, watchedQuery } from "./endpoint-question.js";
 import { entriesQuery, entryQuery, type Past } from "./history-query.js";
 import { KnownTrails } from "./landmarks.js";
+import { mapRoutes } from "./map-routes.js";
 import { Receipts } from "./receipts.js";
 import { type Question, Searches } from "./searches.js";
 import { vouchingRoutes } from "./vouching.js";
@@ -57,10 +58,8 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
   };
 
   /** An answer that ends now must have every write that was answered before. */
-  const ask = (question: () => Question, request: RoutedRequest, client: WaitingClient, nowMs: number): void => {
-    const { query, body } = request;
-    const { answer } = client;
-    const ready = (): void => guard(answer, () => askNow(question(), request, client, nowMs));
+  const whenCurrent = (run: () => void, { query, body }: RoutedRequest, answer: Answering, nowMs: number): void => {
+    const ready = (): void => guard(answer, run);
     if (isSerializable(query) || hasOwnEnd(query, log.replica)) {
       ready();
       return;
@@ -69,13 +68,23 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
     execution.whenNewest({ ready, refuse: (error) => answer(refusal(error)) }, nowMs);
   };
 
+  const ask = (question: () => Question, request: RoutedRequest, client: WaitingClient, nowMs: number): void =>
+    whenCurrent(() => askNow(question(), request, client, nowMs), request, client.answer, nowMs);
+
+  const askingAt = (nowMs: number): Asking => ({
+    past: known,
+    parts,
+    signer: () => signer(nowMs),
+    now: parts.machine.agreedTime(nowMs),
+  });
+
   const historyEndpoint = (route: HistoryRoute): Route => ({
     ...route,
     type: "later",
     run(request, client, nowMs) {
       const { query, used } = watchedQuery(request.query);
       const wanted = () => execution.historyOf(route, { ...request, query }, nowMs);
-      const asking = { past: known, parts, signer: () => signer(nowMs), now: parts.machine.agreedTime(nowMs) };
+      const asking = askingAt(nowMs);
       const question = () => endpointQuestion(asking, wanted(), request.query, used);
       ask(question, request, { ...client, requireRight: wanted }, nowMs);
     },
@@ -86,6 +95,7 @@ export function past(parts: NodeParts<SnapshotCommittedOutput>): Feature {
     endpoints: routes.flatMap((route) => (route.type === "history" ? historyEndpoint(route) : [])),
     routes: {
       ...vouchingRoutes(parts, proofs, signer),
+      ...mapRoutes(parts, { ask, askingAt, whenCurrent }),
       "GET /tx": {
         type: "later",
         parameters: ["from", "to", "limit", "order", "watch"],

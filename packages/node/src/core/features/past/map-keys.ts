@@ -1,0 +1,163 @@
+/**
+ * Makes a page of the keys of a map, now or at a past moment (docs/spec/node.md §5.8).
+ *
+ * A node has only the present state. A key whose version is not later than the moment had the same
+ * value then. For any other key, its trail leads to the value. Keys that were removed since are in
+ * no map, so the node scans the later entries for them.
+ */
+import type { Range, Reader } from "@sealane/kv";
+import { contentOf, REMOVED_TABLE } from "@sealane/ledger/append";
+import { formatTxId, hex, type TxId } from "@sealane/wire";
+import { HISTORY_PAGE_ITEMS_MAX } from "@sealane/wire/api";
+import type { Answer } from "../../../base/request.js";
+import { type Asking, requirePassed } from "./endpoint-question.js";
+import { type Past, textAnswer, trailIn } from "./history-query.js";
+import { around, type Moment } from "./key-history.js";
+import { firstLaterThan, lastEntryOf } from "./map-changes.js";
+import { PAGE_BYTES_MAX } from "./page.js";
+import { bytesIn, momentIn, type Query, rangeIn } from "./parameters.js";
+import { needed, type Question, type Search } from "./searches.js";
+import { changeIn } from "./trail.js";
+
+/** A longer value is cut. Its history has all of it. */
+export const VALUE_SHOWN_BYTES_MAX = 4_096;
+/** A page looks at this many keys, even if most of them did not exist at its moment. */
+export const KEYS_SEEN_MAX = 2 * HISTORY_PAGE_ITEMS_MAX;
+/** The store copies each value whole. A page ends after this many bytes of them. */
+const COPIED_BYTES_MAX = 16 * 1_048_576;
+
+/** A key that the page may have. Without `item`, its value at the moment is not known yet. */
+interface Candidate {
+  readonly key: Uint8Array;
+  readonly item?: string;
+}
+
+/** @throws RequestError `malformed`, `not-found`. */
+export function keysQuestion(asking: Asking, map: string, query: Query): Question {
+  const { past, parts } = asking;
+  const { itemsMax, newestFirst: reverse } = rangeIn(query);
+  const [prefix = new Uint8Array(0), after] = [bytesIn(query, "prefix"), bytesIn(query, "after")];
+  const moment = momentIn(query);
+  if (moment !== undefined) requirePassed(asking, moment);
+  const range = { prefix, reverse, ...(after && { [reverse ? "lt" : "gt"]: after }) };
+  const items: string[] = [];
+  let last: Uint8Array | undefined;
+  const answerUpTo = (key: Uint8Array | undefined): Answer =>
+    textAnswer(`{"entries":[${items.join(",")}],"next":${key ? JSON.stringify(contentOf(key)) : null}}`);
+
+  function* search(): Search {
+    const since = yield* firstSince(past, moment);
+    const candidates = new Candidates(range, after);
+    // The scan ends at the commit whose keys this takes. So no removal falls between the two.
+    candidates.addPresent(parts.log.store.read("committed"), map, since, itemsMax);
+    const end = lastRemoval(past, map, since);
+    for (let at = since; at <= end; at++)
+      candidates.addRemoved((yield* needed(at, end)).writeSet.find(({ name }) => name === map)?.removes ?? []);
+    let bytes = 0;
+    for (const { key, item: present } of candidates.inOrder()) {
+      if (items.length >= itemsMax || bytes >= PAGE_BYTES_MAX) return answerUpTo(last);
+      const item = present ?? (yield* pastItem(past, map, key, moment));
+      last = key;
+      if (item !== undefined) items.push(item);
+      bytes += item?.length ?? 0;
+    }
+    return answerUpTo(candidates.hasMore ? last : undefined);
+  }
+  return { what: "the past of this map", begin: search, partial: () => last && answerUpTo(last) };
+}
+
+function* firstSince(past: Past, moment: Moment | undefined): Search<number> {
+  if (moment === undefined) return Number.POSITIVE_INFINITY;
+  return "time" in moment ? yield* firstLaterThan(past, moment.time) : moment.txId.seqno + 1;
+}
+
+/** No entry from `since` on removes a key of the map after this one. */
+function lastRemoval(past: Past, map: string, since: number): number {
+  const { state } = past;
+  const last = lastEntryOf(past, map);
+  const { unlinked } = trailIn(past, { map, key: new Uint8Array(0) });
+  return since > unlinked ? Math.min(last, state.changedAt(REMOVED_TABLE)) : last;
+}
+
+function* pastItem(past: Past, map: string, key: Uint8Array, moment: Moment | undefined): Search<string | undefined> {
+  const { change } = yield* around(trailIn(past, { map, key }), moment, false);
+  const value = change && changeIn(change, { map, key })?.value;
+  return change && value && itemOf(key, value, change);
+}
+
+function itemOf(key: Uint8Array, value: Uint8Array, txId: TxId): string {
+  let end = Math.min(value.length, VALUE_SHOWN_BYTES_MAX);
+  // Text stays text if the cut is not before a continuation byte of UTF-8.
+  while (end > VALUE_SHOWN_BYTES_MAX - 3 && (value[end] ?? 0) >> 6 === 0b10) end -= 1;
+  return JSON.stringify({
+    key: contentOf(key),
+    value: contentOf(value.subarray(0, end)),
+    txId: formatTxId(txId),
+    bytes: value.length,
+    ...(end < value.length && { isCut: true }),
+  });
+}
+
+/** The first keys of a range. It knows them in hex, which sorts as the bytes do. */
+class Candidates {
+  readonly #range: Range<Uint8Array>;
+  readonly #prefix: string;
+  readonly #after: string | undefined;
+  readonly #found = new Map<string, Candidate>();
+  /** The first key that is left to a later page. Invariant: all that were found come before it. */
+  #horizon: string | undefined;
+
+  constructor(range: Range<Uint8Array> & { readonly prefix: Uint8Array }, after: Uint8Array | undefined) {
+    this.#range = range;
+    this.#prefix = hex(range.prefix);
+    this.#after = after && hex(after);
+  }
+
+  get hasMore(): boolean {
+    return this.#horizon !== undefined;
+  }
+
+  /** @param since - The first seqno after the moment. */
+  addPresent(state: Reader, map: string, since: number, itemsMax: number): void {
+    let [items, itemBytes, copiedBytes] = [0, 0, 0];
+    for (const [key, value] of state.entries(map, this.#range)) {
+      const isFull = items >= itemsMax || itemBytes >= PAGE_BYTES_MAX;
+      if (isFull || this.#found.size >= KEYS_SEEN_MAX || copiedBytes >= COPIED_BYTES_MAX) {
+        this.#horizon = hex(key);
+        return;
+      }
+      const txId = state.versionOf(map, key);
+      const item = txId !== undefined && txId.seqno < since ? itemOf(key, value, txId) : undefined;
+      this.#found.set(hex(key), item === undefined ? { key } : { key, item });
+      if (item !== undefined) items += 1;
+      itemBytes += item?.length ?? 0;
+      copiedBytes += value.length;
+    }
+  }
+
+  addRemoved(keys: readonly Uint8Array[]): void {
+    for (const key of keys) {
+      const id = hex(key);
+      const isAfter = this.#after === undefined || this.#isBefore(this.#after, id);
+      const isNear = this.#horizon === undefined || this.#isBefore(id, this.#horizon);
+      // The copy lets go of the entry.
+      if (isAfter && isNear && id.startsWith(this.#prefix)) this.#found.set(id, { key: new Uint8Array(key) });
+      if (this.#found.size < 2 * KEYS_SEEN_MAX) continue;
+      const later = this.#ids().slice(KEYS_SEEN_MAX);
+      this.#horizon = later[0];
+      for (const each of later) this.#found.delete(each);
+    }
+  }
+
+  inOrder(): readonly Candidate[] {
+    return this.#ids().flatMap((id) => this.#found.get(id) ?? []);
+  }
+
+  #ids(): string[] {
+    return [...this.#found.keys()].sort((a, b) => (this.#isBefore(a, b) ? -1 : 1));
+  }
+
+  #isBefore(a: string, b: string): boolean {
+    return this.#range.reverse === true ? a > b : a < b;
+  }
+}

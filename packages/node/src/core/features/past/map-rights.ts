@@ -1,0 +1,67 @@
+/**
+ * Decides what an inspector may see of a map (docs/spec/node.md §5.8). The decision depends on the
+ * map's name, and never on whether the map exists. So a refusal confirms no guess of a name.
+ */
+import { isPublicMap, MAP_NAME_CHARS_MAX } from "@sealane/kv";
+import { isProvable } from "@sealane/ledger/append";
+import type { RoutedRequest } from "../../../app/accept.js";
+import { type Caller, requireAllowed } from "../../../app/callers.js";
+import { malformed, RequestError } from "../../../base/errors.js";
+import { patternOf } from "../../../base/routing.js";
+import { callerOfEntry } from "../../../base/tables.js";
+import type { NodeParts } from "../../requests/node-parts.js";
+
+/** The store keeps indexes under names that are not printable, so no request can name one. */
+const MAP_NAME = new RegExp(`^[ -~]{1,${MAP_NAME_CHARS_MAX}}$`);
+const ROUTE = patternOf("GET /node/maps");
+const NOBODY = "This application lets nobody browse private maps and callers. Give `browse` to its `defineApp`.";
+
+/** The rights of one request, at one moment. */
+export class MapRights {
+  readonly #parts: NodeParts;
+  readonly #request: RoutedRequest;
+  readonly #nowMs: number;
+  /** A token costs a signature, so the list of maps identifies its caller only once. */
+  #identified: { readonly caller: Caller | undefined } | RequestError | undefined;
+
+  constructor(parts: NodeParts, request: RoutedRequest, nowMs: number) {
+    this.#parts = parts;
+    this.#request = request;
+    this.#nowMs = nowMs;
+  }
+
+  /** @returns why the request may not see the keys and values of a map; undefined if it may. */
+  refusalOfData(map: string): RequestError | undefined {
+    if (!MAP_NAME.test(map))
+      return malformed(`The name of a map has 1 to ${MAP_NAME_CHARS_MAX} printable ASCII characters.`);
+    if (!isProvable(map)) return new RequestError("forbidden", "Nodes keep the maps sealane.* for themselves.");
+    return isPublicMap(map) || this.#parts.config.app.shownMaps.has(map) ? undefined : this.#refusalOfBrowsing(map);
+  }
+
+  /** Who has changed a map is private, even if the map is public. */
+  refusalOfCallers(map: string): RequestError | undefined {
+    return this.#parts.config.app.shownMaps.has(callerOfEntry.name) ? undefined : this.#refusalOfBrowsing(map);
+  }
+
+  #refusalOfBrowsing(map: string): RequestError | undefined {
+    const { config, execution, log } = this.#parts;
+    const { browse, browsedMaps } = config.app;
+    if (config.development === true || browsedMaps?.has(map) === true) return undefined;
+    if (browse === undefined) return new RequestError("forbidden", NOBODY);
+    if (typeof browse !== "function") return undefined;
+    const state = log.store.read("committed");
+    const refusing = <T>(run: () => T): T | RequestError => {
+      try {
+        return execution.orExplain(ROUTE, run);
+      } catch (error) {
+        // A map must not look hidden because of a failure or a short overload.
+        if (error instanceof RequestError && error.status < 500) return error;
+        throw error;
+      }
+    };
+    this.#identified ??= refusing(() => ({ caller: execution.identify(state, this.#request, false, this.#nowMs) }));
+    if (this.#identified instanceof RequestError) return this.#identified;
+    const { caller } = this.#identified;
+    return refusing(() => void requireAllowed(browse, state, caller, { map }));
+  }
+}

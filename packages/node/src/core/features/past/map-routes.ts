@@ -1,0 +1,110 @@
+/** The routes under `/node/maps`: any map by its name, as it is stored (docs/spec/node.md §5.8). */
+import { isPublicMap, type Reader } from "@sealane/kv";
+import { contentOf, isProvable, REMOVED_TABLE } from "@sealane/ledger/append";
+import { fromUtf8 } from "@sealane/wire";
+import { type RoutedRequest, refuseBody } from "../../../app/accept.js";
+import type { KeyHistory } from "../../../app/endpoint.js";
+import { malformed } from "../../../base/errors.js";
+import { type Answering, jsonAnswer } from "../../../base/request.js";
+import { callerOfEntry } from "../../../base/tables.js";
+import type { Feature, Handler, WaitingClient } from "../../feature.js";
+import type { NodeParts } from "../../requests/node-parts.js";
+import { type Asking, endpointQuestion } from "./endpoint-question.js";
+import { filteredChanges } from "./map-changes.js";
+import { keysQuestion } from "./map-keys.js";
+import { MapRights } from "./map-rights.js";
+import { bytesIn, isTrue, type Query } from "./parameters.js";
+import type { Question } from "./searches.js";
+
+const HISTORY = ["from", "to", "limit", "order", "watch", "times", "proof"];
+const NO_NAMES: ReadonlySet<string> = new Set();
+
+/** How the feature answers questions about the past. */
+export interface Asker {
+  ask(question: () => Question, request: RoutedRequest, client: WaitingClient, nowMs: number): void;
+  whenCurrent(run: () => void, request: RoutedRequest, answer: Answering, nowMs: number): void;
+  askingAt(nowMs: number): Asking;
+}
+
+type ShownMap = Omit<KeyHistory, "key">;
+
+export function mapRoutes(parts: NodeParts, { ask, whenCurrent, askingAt }: Asker): NonNullable<Feature["routes"]> {
+  const state = parts.log.store.read("committed");
+
+  /** @throws RequestError unless the request may have what it asks for. */
+  const allowed = (request: RoutedRequest, nowMs: number, namesCallers: boolean): ShownMap => {
+    const { params, query } = request;
+    const { map = "" } = params;
+    const rights = new MapRights(parts, request, nowMs);
+    const ofData = rights.refusalOfData(map);
+    if (ofData !== undefined) throw ofData;
+    const ofCallers = rights.refusalOfCallers(map);
+    // A proof shows callers. That reveals nothing in a ledger that has never had one.
+    const provesCallers = isTrue(query, "proof") && state.size(callerOfEntry.name) > 0;
+    if (ofCallers !== undefined && (namesCallers || provesCallers || query.caller !== undefined)) throw ofCallers;
+    return { map, show: contentOf, hidesCallers: ofCallers !== undefined };
+  };
+
+  const route = (
+    parameters: readonly string[],
+    question: (asking: Asking, shown: ShownMap, query: Query) => Question,
+  ): Handler => ({
+    type: "later",
+    parameters,
+    run(request, client, nowMs) {
+      refuseBody(request.body);
+      let shown: ShownMap | undefined;
+      const asking = askingAt(nowMs);
+      const requireRight = (): void => {
+        client.requireRight();
+        allowed(request, nowMs, shown?.hidesCallers === false);
+      };
+      const begin = (): Question => {
+        shown = allowed(request, nowMs, false);
+        return question(asking, shown, request.query);
+      };
+      ask(begin, request, { ...client, requireRight }, nowMs);
+    },
+  });
+
+  return {
+    "GET /node/maps": {
+      type: "later",
+      run(request, { answer }, nowMs) {
+        refuseBody(request.body);
+        const list = () => answer(jsonAnswer(200, listOf(state, new MapRights(parts, request, nowMs))));
+        whenCurrent(list, request, answer, nowMs);
+      },
+    },
+    "GET /node/maps/:map": route(
+      ["prefix", "prefix64", "after", "after64", "limit", "order", "at"],
+      (asking, { map }, query) => keysQuestion(asking, map, query),
+    ),
+    "GET /node/maps/:map/history": route(["key", "key64", ...HISTORY, "at"], (asking, shown, query) => {
+      const key = bytesIn(query, "key");
+      if (key === undefined) throw malformed('A history needs the parameter "key", or "key64" with base64.');
+      return endpointQuestion(asking, { ...shown, key }, query, NO_NAMES);
+    }),
+    "GET /node/maps/:map/changes": route(
+      ["prefix", "prefix64", ...HISTORY, "since", "until", "cursor", "caller"],
+      (asking, shown, query) => {
+        const history = { ...shown, prefix: bytesIn(query, "prefix") ?? new Uint8Array(0), showKey: contentOf };
+        if (!isTrue(query, "proof")) return filteredChanges(asking.past, history, query);
+        if (query.caller !== undefined)
+          throw malformed('The parameter "caller" does not go with "proof". Leave it out.');
+        return endpointQuestion(asking, history, query, NO_NAMES);
+      },
+    ),
+  };
+}
+
+function listOf(state: Reader, rights: MapRights): object {
+  // A map whose last key was removed still has a past. The keys before these names are buckets.
+  const emptied = Array.from(state.entries(REMOVED_TABLE, { gte: Uint8Array.of(1) }), ([name]) => fromUtf8(name));
+  const names = [...new Set([...state.maps(), ...emptied])].filter(isProvable).sort();
+  const shown = names.filter((name) => rights.refusalOfData(name) === undefined);
+  return {
+    maps: shown.map((name) => ({ name, size: state.size(name), isPublic: isPublicMap(name) })),
+    hidden: names.length - shown.length,
+  };
+}
