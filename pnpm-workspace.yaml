@@ -47,6 +47,7 @@ catalog:
   "@stryker-mutator/vitest-runner": 9.6.1
   "@types/cli-progress": 3.11.6
   "@types/node": 20.19.43
+  "@types/pg": 8.23.1
   "@types/proxy-from-env": 1.0.4
   "@types/ws": 8.18.2
   ajv: 8.20.0
@@ -73,6 +74,7 @@ catalog:
   proxy-from-env: 2.1.0
   qr: 0.7.0
   qrcode-generator: 2.0.4
+  standardwebhooks: 1.4.2
   typedoc: 0.28.20
   typedoc-plugin-markdown: 4.14.1
   vitepress: 1.6.4

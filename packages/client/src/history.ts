@@ -132,7 +132,7 @@ function* whileWanted<T>(items: readonly T[], signal: AbortSignal | undefined): 
  * Makes sure that a broken node can neither keep the client in a loop nor change the order of
  * items.
  */
-function requireInOrder(
+export function requireInOrder(
   page: Page,
   items: readonly { readonly txId: string }[],
   asked: { readonly from: number; readonly to: number | undefined; readonly newestFirst: boolean },

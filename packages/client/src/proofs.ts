@@ -17,6 +17,7 @@ import { equalBytes, formatTxId, parseTxId, utf8, WireError } from "@sealane/wir
 import { writeJson } from "@sealane/wire/api";
 import { Auditor } from "./auditor.js";
 import type { CallOptions } from "./call-options.js";
+import { endpointPath } from "./endpoint-path.js";
 import { ClientError, malformed } from "./errors.js";
 import { pages, type RangeOptions } from "./history.js";
 import type { CallRequest, Client } from "./interface.js";
@@ -192,13 +193,6 @@ function isRecords(map: string, key: Uint8Array, asked: string): boolean {
 
 function historyPath(subject: Subject): string {
   return typeof subject === "string" ? `${recordPath(subject)}/history` : endpointPath(subject.endpoint);
-}
-
-/** Escapes what a browser would, and each colon, which `call` would take for a parameter. */
-function endpointPath(path: string): string {
-  if (typeof path !== "string" || !path.startsWith("/") || /\p{Cs}/u.test(path))
-    throw malformed("an endpoint is a path, such as /consents/ada/history");
-  return path.replace(/[^!-~]|[:"'<>`{}]/gu, (character) => encodeURIComponent(character).replace("'", "%27"));
 }
 
 function momentOf(at: At): Moment {

@@ -256,6 +256,15 @@ describe("a watch", () => {
     expect(count("cancel")).toEqual([call.id]);
   });
 
+  test("that a plain call has asked for ends after its first reply", async () => {
+    const network = new Network((connection, [call]) => call && connection.push(call, 1, 3));
+    await network.run(network.client.call("GET /changes", { query: { watch: "true" } }));
+    network.behaviour = answers;
+    await network.run(network.client.call("GET /health"));
+    const [connection] = network.connections;
+    expect(connection?.messages).toContainEqual({ type: "cancel", ids: [connection?.calls[0]?.id] });
+  });
+
   test("continues at another node where it was, when the connection breaks or nothing comes", async () => {
     const { connection, network, next } = await watching();
     connection.lose();

@@ -67,7 +67,8 @@ export class Attempt extends Wait<Reply> implements Call, Source {
   /** Takes a reply. Only a watch gets several. @throws {WireError} `malformed` */
   take(reply: Reply): void {
     if (this.isOpen) {
-      if (reply.more) this.#pushes?.start(this);
+      // A plain call can ask for a watch too. It takes one reply, so the node must stop.
+      if (reply.more) this.#pushes ? this.#pushes.start(this) : this.giveUp();
       this.resolve(reply);
     } else if (reply.more) this.#pushes?.add(this, reply);
     else this.#pushes?.end(this);

@@ -1,0 +1,86 @@
+/** Reads pages of a `changes` endpoint. */
+import { parseTxId, WireError } from "@sealane/wire";
+import type { CallOptions } from "../call-options.js";
+import { endpointPath } from "../endpoint-path.js";
+import { ClientError, malformed } from "../errors.js";
+import { requireInOrder } from "../history.js";
+import type { Client } from "../interface.js";
+import { withQuery } from "../requests.js";
+
+/** What one committed transaction has done to the keys that are followed. */
+export interface FollowedTransaction {
+  readonly txId: string;
+  /** ISO 8601 in UTC. Entries that a release before 0.3.0 has written have none. */
+  readonly time?: string;
+  readonly caller?: string;
+  readonly writes: readonly (readonly [key: unknown, value: unknown])[];
+  readonly removes: readonly unknown[];
+}
+
+export interface SourcePage {
+  readonly transactions: readonly FollowedTransaction[];
+  /** The first seqno that the page does not cover. */
+  readonly next: number;
+}
+
+export class Source {
+  /** Says which changes these are, in a cursor. */
+  readonly path: string;
+  readonly #client: Pick<Client, "call">;
+  readonly #options: CallOptions;
+
+  /** @throws {ClientError} `malformed`. */
+  constructor(
+    client: Pick<Client, "call">,
+    {
+      endpoint,
+      prefix,
+      signal,
+    }: Pick<CallOptions, "signal"> & Partial<Record<"endpoint" | "prefix", string | undefined>>,
+  ) {
+    // Only the application knows whether its endpoint reads such a parameter.
+    if (endpoint !== undefined && prefix !== undefined)
+      throw malformed('"prefix" is for records. Write the parameters of an endpoint into its path');
+    this.path =
+      endpoint === undefined ? withQuery("/changes", { prefix: prefix || undefined }) : endpointPath(endpoint);
+    this.#client = client;
+    this.#options = { signal };
+  }
+
+  /** @param to - A committed seqno. */
+  async page(from: number, to: number): Promise<SourcePage> {
+    const page = Object(await this.#get({ from: `${from}`, to: `${to}`, times: "true", limit: "1000" }));
+    const { transactions, next } = page;
+    if (
+      !Array.isArray(transactions) ||
+      !transactions.every(isTransaction) ||
+      !(next === null || Number.isInteger(next))
+    ) {
+      const message = "the answer is not a page of changes. Follow an endpoint of the kind `changes`";
+      throw new ClientError("bad-answer", message, { retryable: false });
+    }
+    requireInOrder(page, transactions, { from, to, newestFirst: false });
+    return { transactions, next: next ?? to + 1 };
+  }
+
+  /** Waits until this entry is committed, but for a few seconds at most. */
+  async waitFor(seqno: number): Promise<void> {
+    await this.#get({ from: `${seqno}`, watch: "true", limit: "1" });
+  }
+
+  #get(query: Readonly<Record<string, string>>): Promise<unknown> {
+    return this.#client.call(`GET ${this.path}`, { ...this.#options, query });
+  }
+}
+
+function isTransaction(item: unknown): item is FollowedTransaction {
+  const { txId, time = "", caller = "", writes, removes } = Object(item);
+  if (![txId, time, caller].every((text) => typeof text === "string") || !Array.isArray(removes)) return false;
+  try {
+    parseTxId(txId);
+  } catch (error) {
+    if (error instanceof WireError) return false;
+    throw error;
+  }
+  return Array.isArray(writes) && writes.every((pair) => Array.isArray(pair) && pair.length === 2);
+}

@@ -1,0 +1,117 @@
+/**
+ * Posts changes to a webhook, in order and at least once (docs/spec/following.md §3). Headers and
+ * signatures follow Standard Webhooks 1.0.0, with symmetric keys.
+ */
+import { createHash, createHmac } from "node:crypto";
+import { fromBase64 } from "@sealane/wire";
+import { writeJson } from "@sealane/wire/api";
+import { malformed } from "../errors.js";
+import { type CursorStore, cursorFile } from "./cursor-file.js";
+import { type AnyClient, Follower, type FollowOptions } from "./follower.js";
+import type { FollowedTransaction } from "./source.js";
+import { DeliveryError, reasonOf, type Target, type Within } from "./target.js";
+
+const [KEY_BYTES_MIN, KEY_BYTES_MAX] = [24, 64];
+const GONE = 410;
+
+export interface WebhookOptions extends FollowOptions {
+  /** Errors never show it, because it may contain a secret. */
+  readonly url: string;
+  /**
+   * `whsec_` and the base64 of 24 to 64 random bytes. While you change the secret, give the old and
+   * the new one. Each message then has both signatures.
+   */
+  readonly secret: string | readonly string[];
+  /** The path of a file, or a store of yours. Only one follower may use it at a time. */
+  readonly cursor: string | CursorStore;
+}
+
+/**
+ * Posts each committed transaction, and the next one only after a status of 2xx. A message can come
+ * again, and then has the same `webhook-id`.
+ * @throws {ContradictionError} if the service has lost entries that the follower had seen.
+ * @throws {DeliveryError} or {ClientError} when trying again cannot help, or after `retryForMs`.
+ * @example
+ * await followToWebhook(client, { serviceCertificate, url, secret, cursor: "webhook.cursor", signal });
+ */
+export async function followToWebhook(client: AnyClient, options: WebhookOptions): Promise<void> {
+  const follower = new Follower(client, options);
+  await follower.run(new Webhook(options, follower.within));
+}
+
+class Webhook implements Target {
+  readonly isAtomic = false;
+  readonly #url: URL;
+  readonly #keys: readonly Uint8Array[];
+  readonly #store: CursorStore;
+  readonly #within: Within;
+
+  constructor({ url, secret, cursor }: WebhookOptions, within: Within) {
+    const parsed = URL.canParse(url) ? new URL(url) : undefined;
+    if (parsed === undefined || !/^https?:$/.test(parsed.protocol) || parsed.username + parsed.password !== "")
+      throw malformed('"url" begins with https:// or http://, and has no user or password');
+    const store = typeof cursor === "string" && cursor !== "" ? cursorFile(cursor) : Object(cursor);
+    if (typeof store.load !== "function" || typeof store.save !== "function")
+      throw malformed('"cursor" is the path of a file, or has the methods `load` and `save`');
+    const [first, ...others] = [secret].flat();
+    this.#url = parsed;
+    this.#keys = [first, ...others].map(keyOf);
+    this.#store = store;
+    this.#within = within;
+  }
+
+  async open(): Promise<string | undefined> {
+    return (await this.#within("the store of the cursor", () => this.#store.load())) ?? undefined;
+  }
+
+  async deliver(transactions: readonly FollowedTransaction[], cursor: string): Promise<boolean> {
+    for (const each of transactions) await this.#within("the webhook", (signal) => this.#post(each, signal));
+    await this.#within("the store of the cursor", () => this.#store.save(cursor));
+    return true;
+  }
+
+  async #post({ txId, time, caller, writes, removes }: FollowedTransaction, signal: AbortSignal): Promise<void> {
+    const body = writeJson({ type: "sealane.changes", timestamp: time, data: { txId, caller, writes, removes } });
+    // A transaction's id alone could repeat: in another service, or with another endpoint.
+    const id = `msg_${createHash("sha256").update(body).digest("hex").slice(0, 32)}`;
+    const timestamp = `${Math.floor(Date.now() / 1_000)}`;
+    const signed = `${id}.${timestamp}.${body}`;
+    const headers = {
+      "content-type": "application/json",
+      "webhook-id": id,
+      "webhook-timestamp": timestamp,
+      "webhook-signature": this.#keys
+        .map((key) => `v1,${createHmac("sha256", key).update(signed).digest("base64")}`)
+        .join(" "),
+    };
+    const response = await fetch(this.#url, { method: "POST", headers, body, signal, redirect: "manual" }).catch(
+      (error: unknown) => {
+        throw new DeliveryError("unreachable", `there is no connection to the webhook${reasonOf(error)}`, {
+          retryable: true,
+        });
+      },
+    );
+    response.body?.cancel().catch(() => {}); // only the status counts
+    if (response.ok) return;
+    throw new DeliveryError("refused", `the webhook has answered ${txId} with the status ${response.status}`, {
+      retryable: response.status !== GONE,
+      retryAfterMs: retryAfterMsOf(response.headers.get("retry-after") ?? ""),
+    });
+  }
+}
+
+function keyOf(secret: string | undefined): Uint8Array {
+  try {
+    const key = fromBase64((secret ?? "").trim().replace(/^whsec_/, ""));
+    if (key.length >= KEY_BYTES_MIN && key.length <= KEY_BYTES_MAX) return key;
+  } catch {
+    // That error could quote the secret.
+  }
+  const form = `whsec_ and the base64 of ${KEY_BYTES_MIN} to ${KEY_BYTES_MAX} bytes`;
+  throw malformed(`"secret" is ${form}. Make one with: echo whsec_$(openssl rand -base64 32)`);
+}
+
+/** RFC 9110 §10.2.3 allows seconds or a date. */
+function retryAfterMsOf(header: string): number {
+  return (/^\d+$/.test(header) ? Number(header) * 1_000 : Date.parse(header) - Date.now()) || 0;
+}

@@ -1,0 +1,159 @@
+/** A follower posts the changes of a real node to a receiver that uses the library of the standard. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { inspect } from "node:util";
+import { Decimal } from "@sealane/client";
+import { followToWebhook, type WebhookOptions } from "@sealane/client/follow";
+import { Webhook } from "standardwebhooks";
+import { expect, test } from "vitest";
+import { clientOf, receiver, SECRET } from "./follow-world.js";
+import { found, sharedByTests, temporaryDir } from "./support.js";
+
+const shared = sharedByTests(found);
+
+/** Each test has records and a cursor of its own. */
+async function following(prefix: string, url: string) {
+  const { client, serviceCertificate } = clientOf(shared());
+  const cursor = join(await temporaryDir(), "cursor");
+  const options = { serviceCertificate, prefix, url, secret: SECRET, cursor, watch: false, retryForMs: 0 };
+  return {
+    client,
+    cursor,
+    follow: (more: Partial<WebhookOptions> = {}) => followToWebhook(client, { ...options, ...more }),
+  };
+}
+
+test("writes and removals arrive whole and signed, and a second run sends only what is new", async () => {
+  const { url, messages } = await receiver();
+  const { client, follow } = await following("a/", url);
+  const { txId } = await client.put("a/ü😀", [2n ** 64n, new Decimal("0.10000000000000001"), "\0\ud800é", null]);
+  await client.put("other", 1);
+  await follow();
+  await client.remove("a/ü😀");
+  const newSecret = `whsec_${Buffer.alloc(24, "n").toString("base64")}`;
+  await follow({ secret: [newSecret, `${SECRET}\n`] });
+  const [written, removed] = messages;
+  expect(messages).toHaveLength(2);
+  expect(written?.body.replace(/"20\d\d-.{18}Z"/, "TIME")).toBe(
+    `{"type":"sealane.changes","timestamp":TIME,"data":{"txId":"${txId}",` +
+      '"writes":[["a/ü😀",[18446744073709551616,0.10000000000000001,"\\u0000\\ud800é",null]]],"removes":[]}}',
+  );
+  expect(new Webhook(newSecret).verify(removed?.body ?? "", removed?.headers ?? {})).toMatchObject({
+    data: { writes: [], removes: ["a/ü😀"] },
+  });
+});
+
+test("it sends new changes as they come, until its signal ends it", async () => {
+  const { url, messages } = await receiver();
+  const { client, follow } = await following("b/", url);
+  const stop = new AbortController();
+  const running = follow({ watch: true, signal: stop.signal });
+  for (const value of [1, 2, 3]) {
+    const { txId } = await client.put("b/", value);
+    await expect.poll(() => messages.at(-1)?.txId, { interval: 5 }).toBe(txId);
+  }
+  stop.abort();
+  await running;
+  expect(messages).toHaveLength(3);
+});
+
+test("a message that fails comes again with its id, before any later one, after longer and longer pauses", async () => {
+  const statuses = [200, 500, 307, 429, 200, 503];
+  const { url, messages } = await receiver((response) => {
+    const status = statuses.shift() ?? 200;
+    response.writeHead(status, { location: "/elsewhere", ...(status === 429 && { "retry-after": "120" }) }).end();
+  });
+  const { client, follow } = await following("c/", url);
+  const txIds: string[] = [];
+  for (const value of [1, 2, 3]) txIds.push((await client.put("c/", value)).txId);
+  const pauses: number[] = [];
+  let [nowMs, isPausing] = [0, false];
+  const clock = {
+    nowMs: () => nowMs,
+    after(ms: number, ring: () => void) {
+      if (isPausing) setImmediate(ring);
+      if (isPausing) [isPausing, nowMs] = [false, nowMs + ms];
+      return () => {};
+    },
+  };
+  const onRetry = (_: Error, ms: number): void => {
+    isPausing = pauses.push(ms) > 0;
+  };
+  await follow({ retryForMs: 3_600_000, clock, onRetry });
+  expect(messages.map(({ txId }) => txIds.indexOf(txId))).toEqual([0, 1, 1, 1, 1, 2, 2]);
+  expect(new Set(messages.map(({ id }) => id)).size).toBe(3);
+  const between = (min: number, max: number) => expect.toSatisfy((ms) => ms >= min && ms <= max);
+  expect(pauses).toEqual([between(100, 200), between(200, 400), 120_000, between(100, 200)]);
+
+  statuses.push(...Array(20).fill(500));
+  await client.put("c/", 4);
+  await expect(follow({ retryForMs: 1_000, clock, onRetry })).rejects.toMatchObject({ code: "refused" });
+});
+
+test("a message comes again if the follower dies before its cursor is saved", async () => {
+  const { url, messages } = await receiver();
+  const { client, follow } = await following("d/", url);
+  await client.put("d/", 1);
+  const save = async () => (messages.length === 0 ? undefined : Promise.reject(new Error("the disk is full")));
+  const cursor = { load: async () => null, save };
+  await expect(follow({ cursor })).rejects.toThrow("the disk is full");
+  await follow();
+  expect(messages.map(({ id }) => id)).toEqual([messages[0]?.id, messages[0]?.id]);
+});
+
+test("errors say what is wrong, and show neither the secret nor the address", async () => {
+  const [silent, gone, closed] = [
+    await receiver(() => {}),
+    await receiver((response) => response.writeHead(410).end()),
+    await receiver((response) => response.destroy()),
+  ];
+  const { client, follow, cursor } = await following("e/", gone.url);
+  await client.put("e/", 1);
+  const kept = { load: async () => undefined, save: async () => {} };
+  const cases: [Partial<WebhookOptions>, object][] = [
+    [{ retryForMs: 60_000 }, { code: "refused", retryable: false }],
+    [
+      { url: silent.url, timeoutMs: 50, cursor: kept },
+      { code: "timeout", retryable: true },
+    ],
+    [{ url: closed.url }, { code: "unreachable", retryable: true }],
+    [{ url: gone.url.replace("//", "//ada:hush@") }, { code: "malformed" }],
+    [{ url: "hush" }, { code: "malformed" }],
+    [{ secret: "whsec_hush" }, { code: "malformed" }],
+    [{ secret: "hush!".repeat(8) }, { code: "malformed" }],
+    [{ secret: [] }, { code: "malformed" }],
+    [{ from: 0 }, { code: "malformed" }],
+    [{ endpoint: "/changes" }, { code: "malformed" }],
+    [{ endpoint: "/records/a/history", prefix: undefined }, { code: "bad-answer" }],
+    [{ cursor: join(cursor, "missing", "cursor") }, { code: "ENOENT" }],
+  ];
+  for (const [options, expected] of cases) {
+    const error: unknown = await follow(options).catch((thrown: unknown) => thrown);
+    expect(error, inspect(options)).toMatchObject(expected);
+    expect(inspect(error, { depth: 9 })).not.toMatch(/hush|c3Nz/);
+  }
+  await expect(follow({ prefix: "other" })).rejects.toThrow("is for another endpoint or prefix");
+  await writeFile(cursor, "");
+  await expect(follow()).rejects.toMatchObject({ code: "bad-cursor" });
+  expect(gone.messages).toHaveLength(1);
+});
+
+test("a page is not delivered if the service is replaced right after it was read", async () => {
+  const { url, messages } = await receiver();
+  const [before, after] = [clientOf(shared()), clientOf(await found())];
+  await before.client.put("g/", 1);
+  let current = before;
+  const client = {
+    status: (txId: string) => current.client.status(txId),
+    async call(endpoint: string, request: object) {
+      const answer = await current.client.call(endpoint, request);
+      if (endpoint.startsWith("GET /changes")) current = after;
+      return answer;
+    },
+  };
+  const { serviceCertificate } = before;
+  const cursor = join(await temporaryDir(), "cursor");
+  const options = { serviceCertificate, prefix: "g/", url, secret: SECRET, cursor, watch: false };
+  await expect(followToWebhook(Object(client), options)).rejects.toThrow("service.pem");
+  expect(messages).toEqual([]);
+});
