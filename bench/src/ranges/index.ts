@@ -8,6 +8,7 @@ import { collectGarbage } from "../measure/collect.js";
 import { startCpu } from "../measure/cpu.js";
 import { type Measure, type Section, type Verdict, verdict } from "../measure/report.js";
 import { Rounds } from "../measure/rounds.js";
+import { benchRoute } from "./route.js";
 
 const SIZES = { "10,000 keys": 10_000, "1,000,000 keys": 1_000_000 } as const;
 const LENGTHS = [10, 100, 1_000, 10_000];
@@ -49,7 +50,13 @@ export async function benchRanges(quick: boolean): Promise<Section> {
       verdicts.push({ ...verdict(what, "10,000 keys", ratio), contestant: "1,000,000 keys" });
     }
   }
-  return { title: "Ranges", measures, verdicts, remarks: ["Values are JSON of about 100 bytes, and are parsed."] };
+  const route = await benchRoute(quick);
+  return {
+    title: "Ranges",
+    measures: [...measures, ...route.measures],
+    verdicts: [...verdicts, route.verdict],
+    remarks: ["Values are JSON of about 100 bytes. A range parses them, and a page of a node sends them as text."],
+  };
 }
 
 /** Applies write sets, as a backup does. */
