@@ -1,4 +1,4 @@
-/** Measures how long a client waits for a page of a small map and of a large one, at a real node. */
+/** Measures how long a client waits for a page of a small and of a large map, at a real node. */
 import { connect } from "@sealane/client";
 import { map, utf8Text } from "@sealane/kv";
 import { defineApp, everyone, write } from "@sealane/node";

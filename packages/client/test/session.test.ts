@@ -248,6 +248,7 @@ describe("a watch", () => {
     setImmediate(() => connection.push(call, 8, 8));
     expect((await later).value).toMatchObject({ txId: "2.8" });
     await changes.return();
+    network.behaviour = answers;
     await network.run(network.client.get("k").catch(() => {}));
     expect(connection.calls).toHaveLength(2);
     const count = (type: string) =>

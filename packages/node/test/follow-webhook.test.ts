@@ -1,4 +1,4 @@
-/** A follower posts the changes of a real node to a receiver that uses the library of the standard. */
+/** A follower posts the changes of a real node to a receiver that uses `standardwebhooks`. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { inspect } from "node:util";
@@ -124,8 +124,8 @@ test("errors say what is wrong, and show neither the secret nor the address", as
     [{ secret: [] }, { code: "malformed" }],
     [{ from: 0 }, { code: "malformed" }],
     [{ endpoint: "/changes" }, { code: "malformed" }],
-    [{ endpoint: "/records/a/history", prefix: undefined }, { code: "bad-answer" }],
-    [{ cursor: join(cursor, "missing", "cursor") }, { code: "ENOENT" }],
+    [{ endpoint: "/records/a/history", prefix: undefined, cursor: kept }, { code: "bad-answer" }],
+    [{ cursor: join(`${cursor}-missing`, "cursor") }, { code: "ENOENT" }],
   ];
   for (const [options, expected] of cases) {
     const error: unknown = await follow(options).catch((thrown: unknown) => thrown);

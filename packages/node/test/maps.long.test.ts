@@ -1,6 +1,8 @@
-import { expect, it } from "vitest";
+import { connect } from "@sealane/client";
+import { expect, it, onTestFinished } from "vitest";
 import { everyone } from "../src/app/index.js";
 import { KEYS_SEEN_MAX } from "../src/core/features/past/map-keys.js";
+import { startCluster } from "../src/testing.js";
 import { appWith, compareWithModel, Service } from "./maps-world.js";
 
 it("pages agree with a model, at every moment and in every period", () => compareWithModel(60));
@@ -24,3 +26,23 @@ it.each(["ascending", "descending"])(
     expect(service.get("").body.maps).toContainEqual({ name: "notes", size: 0, isPublic: false });
   },
 );
+
+it.each([
+  [{}, "forbidden"],
+  [{ development: true }, "top secret"],
+])("each real node with the options %o answers a question about a private map with: %s", async (options, expected) => {
+  const cluster = await startCluster({ app: appWith(), nodes: 2, ...options });
+  onTestFinished(() => cluster.stop());
+  for (const url of cluster.urls) {
+    const client = connect({ ...cluster, urls: [url] });
+    onTestFinished(() => client.close());
+    await client.call("POST /maps/salaries", { body: [[url, "top secret"]] });
+    const page = client.call("GET /node/maps/salaries", { query: { prefix: url } });
+    expect(
+      await page.then(
+        (answer) => Object(answer).entries[0].value,
+        ({ code }) => code,
+      ),
+    ).toBe(expected);
+  }
+});
