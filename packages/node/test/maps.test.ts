@@ -120,6 +120,14 @@ describe("pages", () => {
 
   it("agree with a model, at every moment and in every period", () => compareWithModel(5));
 
+  it("of the past have nothing of the very next entry", () => {
+    const service = new Service(open);
+    const [first = 0] = ["old", "new"].map((value) => service.send("ada", "POST", "/maps/notes", [["a", value]]));
+    const { txId } = service.answerTo(first).body;
+    expect(service.get(`/notes?at=${txId}`).body.entries).toEqual([{ key: "a", value: "old", txId, bytes: 3 }]);
+    expect(service.get("/notes").body.entries).toMatchObject([{ value: "new" }]);
+  });
+
   it("of the past work in a ledger without stamps, which refuses times", () => {
     const service = new Service(open, { release: { ...THIS_RELEASE, formats: 2 } });
     const { txId, time } = service.write("notes", { a: "1", b: "1" });
