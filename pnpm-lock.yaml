@@ -117,6 +117,9 @@ catalogs:
     csv-parse:
       specifier: 7.0.3
       version: 7.0.3
+    diff:
+      specifier: 10.0.1
+      version: 10.0.1
     es-module-lexer:
       specifier: 2.3.2
       version: 2.3.2
@@ -252,6 +255,9 @@ importers:
       csv-parse:
         specifier: 7.0.3
         version: 7.0.3
+      diff:
+        specifier: 10.0.1
+        version: 10.0.1
       es-module-lexer:
         specifier: 2.3.2
         version: 2.3.2
@@ -319,6 +325,9 @@ importers:
       '@sealane/client':
         specifier: workspace:*
         version: link:../../packages/client
+      '@sealane/console':
+        specifier: workspace:*
+        version: link:../console
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../../packages/crypto
@@ -389,9 +398,40 @@ importers:
       '@types/proxy-from-env':
         specifier: 'catalog:'
         version: 1.0.4
+      axe-core:
+        specifier: 'catalog:'
+        version: 4.14.1
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.65.1
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
+  apps/console:
+    dependencies:
+      '@preact/signals':
+        specifier: 'catalog:'
+        version: 2.11.4(preact@11.2.0)
+      diff:
+        specifier: 'catalog:'
+        version: 10.0.1
+      preact:
+        specifier: 'catalog:'
+        version: 11.2.0
+    devDependencies:
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../../tools/tidy
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
       vite:
         specifier: 'catalog:'
         version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
@@ -443,6 +483,9 @@ importers:
       '@sealane/client':
         specifier: workspace:*
         version: link:../../packages/client
+      '@sealane/console':
+        specifier: workspace:*
+        version: link:../console
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../../packages/crypto
@@ -3543,6 +3586,9 @@ packages:
 
   diff-match-patch@1.0.5:
     resolution: {integrity: sha512-IayShXAgj/QMXgB0IWmKx+rOPuGMhqm5w6jvFxmVenXKIzRqTAAsbBPT3kWQeGANj3jGgvcvv4yK6SxqYmikgw==}
+
+  diff@10.0.1:
+    resolution: {integrity: sha512-fWUzbsVHDNoW/++dd0s3nrRiidk2uU12VJYV+km5D1KrDmYeBytG2aNcdHQqB/M2dHGBtrKAV2/sFVCvk1392w==}
 
   discontinuous-range@1.0.0:
     resolution: {integrity: sha512-c68LpLbO+7kP/b1Hr1qs8/BJ09F5khZGTxqxZuhzxpmwJKOgRFHJWIb9/KmqnqHhLdO55aOxFH/EGBvUQbL/RQ==}
@@ -6881,6 +6927,8 @@ snapshots:
       dequal: 2.0.3
 
   diff-match-patch@1.0.5: {}
+
+  diff@10.0.1: {}
 
   discontinuous-range@1.0.0: {}
 

@@ -57,6 +57,7 @@ catalog:
   cli-progress: 3.12.0
   commander: 14.0.3
   csv-parse: 7.0.3
+  diff: 10.0.1
   es-module-lexer: 2.3.2
   fast-check: 4.10.2
   hono: 4.13.19

@@ -12,6 +12,7 @@ import { addBackup } from "./commands/backup.js";
 import { addBallot } from "./commands/ballot.js";
 import { addCheckpoint } from "./commands/checkpoint.js";
 import { addConfig } from "./commands/config.js";
+import { addConsole } from "./commands/console.js";
 import { addDev } from "./commands/dev.js";
 import { addGet } from "./commands/get.js";
 import { addHistory } from "./commands/history.js";
@@ -38,7 +39,7 @@ import { applySettings } from "./settings.js";
 
 /** All commands, as the help lists them. */
 const COMMANDS: readonly (readonly [heading: string, additions: readonly ((program: Command, io: Io) => void)[]])[] = [
-  ["Run nodes:", [addStart, addJoin, addStatus, addRecover, addConfig]],
+  ["Run nodes:", [addStart, addJoin, addStatus, addConsole, addRecover, addConfig]],
   ["Write and read records:", [addPut, addGet, addAppend, addHistory]],
   ["Prove what was written:", [addProof, addReceipt, addLedger, addCheckpoint, addWitness]],
   ["Keep a copy:", [addBackup, addRestore]],

@@ -31,7 +31,7 @@ export interface Service extends CertificateFile {
 const PRIMARY_TIMEOUT_MS = 5_000;
 /** The pass of a command stays in its memory. A day outlasts a wrong clock and a long watch. */
 const PASS_MS = 86_400_000;
-const NO_PROOF =
+export const NO_PROOF =
   "this service answers only those who prove who they are. A member adds --member-key, --sign-with and --member, " +
   "or --member-pass with a file from `sealane member pass`. A user adds --user-api-key, --user-token, or --client-cert and --client-key";
 
@@ -82,7 +82,7 @@ async function using<T>(options: ConnectOptions, work: (client: Client) => Promi
   }
 }
 
-async function isShutOut(client: Client): Promise<boolean> {
+export async function isShutOut(client: Client): Promise<boolean> {
   try {
     await client.network();
     return false;
@@ -96,7 +96,11 @@ function isRefusal(error: unknown, code: ClientError["code"]): boolean {
   return error instanceof ClientError && error.code === code;
 }
 
-async function headersOf({ userApiKey, userToken, memberPass }: ServiceOptions): Promise<Record<string, string>> {
+export async function headersOf({
+  userApiKey,
+  userToken,
+  memberPass,
+}: ServiceOptions): Promise<Record<string, string>> {
   return {
     ...(userApiKey !== undefined && { "x-api-key": await readLine(userApiKey, "an API key") }),
     ...(userToken !== undefined && {
@@ -112,7 +116,7 @@ async function readLine(path: string, what: string): Promise<string> {
   throw new CliError(`${shownPath(path)} is not ${what}: expected one line in ASCII`);
 }
 
-async function clientCertificateOf({
+export async function clientCertificateOf({
   clientCert,
   clientKey,
 }: ServiceOptions): Promise<ConnectOptions["clientCertificate"]> {

@@ -1,8 +1,14 @@
+import { once } from "node:events";
 import { readFile, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:net";
+import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, launch } from "./command.js";
+import { askConsole, consoleOf } from "./console.js";
 import { moduleDirectory } from "./fake-io.js";
+
+const CONSENTS = fileURLToPath(new URL("consents.js", import.meta.url));
 
 function appSaying(text: string): string {
   return `import { defineApp, everyone, read } from "@sealane/node";
@@ -31,8 +37,28 @@ test("dev runs an application, and starts it again when its file changes", async
   const client = connect({ urls, serviceCertificate, timeoutMs: 300_000 });
   onTestFinished(() => client.close());
   expect(await client.call("GET /hello")).toBe("Hello");
+  const [, page = ""] = /^console: (.+)$/m.exec(output) ?? [];
+  const greeting = async () => (await askConsole(page, "call", { endpoint: "GET /hello" })).answer?.body.text;
+  expect(await greeting()).toBe('"Hello"');
   await writeFile(`${dir}/app.js`, appSaying("Hello again"));
   // Node.js may notice one write of the file as two changes.
   await expect.poll(runs).toBeGreaterThan(1);
   expect(await client.call("GET /hello")).toBe("Hello again");
+  await expect
+    .poll(() => greeting().catch(() => undefined), { message: "an open page keeps working" })
+    .toBe('"Hello again"');
+});
+
+test("dev shows private maps in its console, also if the port for it is taken", async () => {
+  const other = createServer().listen(0, "127.0.0.1");
+  await once(other, "listening");
+  onTestFinished(() => void other.close());
+  const child = launch(["dev", CONSENTS, "--nodes", "1", "--console-port", `${Object(other.address()).port}`]);
+  const ended = finished(child);
+  onTestFinished(() => void child.kill("SIGTERM"));
+  const page = await consoleOf(child);
+  expect((await askConsole(page, "keys", { map: "consents" })).problem).toBeUndefined();
+  child.kill("SIGINT");
+  expect((await ended).stderr).toContain("is not free, so the console uses another one");
+  await expect(askConsole(page, "health")).rejects.toThrow();
 });

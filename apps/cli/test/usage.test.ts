@@ -57,6 +57,7 @@ const COMMANDS = [
   "user remove",
   "user list",
   "status",
+  "console",
   "put",
   "get",
   "append",

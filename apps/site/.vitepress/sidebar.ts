@@ -14,7 +14,10 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
   return [
     group(
       "Guides",
-      ["README.md", ...docs("install", "applications", "operations", "auditor", "audit-log", "witnesses", "upgrading")],
+      [
+        "README.md",
+        ...docs("install", "applications", "operations", "console", "auditor", "audit-log", "witnesses", "upgrading"),
+      ],
       false,
     ),
     group("Look up", docs("api", "files", "append", "guarantees", "limits", "glossary"), false),

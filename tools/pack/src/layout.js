@@ -61,7 +61,9 @@ export function entryPoints(parts) {
     if (!manifest.name.startsWith("@sealane/")) continue; // `sealane init` stands for `create-sealane`
     const prefix = manifest.name === "@sealane/cli" ? "." : manifest.name.replace("@sealane", ".");
     for (const [path, entry] of Object.entries(manifest.exports ?? {})) {
-      if (path !== "./package.json") exports[prefix + path.slice(1)] = moved(entry, target);
+      // Only pages of the workspace import sources.
+      if (path !== "./package.json" && !fileOf(entry).startsWith("./src/"))
+        exports[prefix + path.slice(1)] = moved(entry, target);
     }
     for (const [name, file] of Object.entries(manifest.bin ?? {})) bin[name] = posix.join(target, file);
   }

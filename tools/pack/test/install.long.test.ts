@@ -88,6 +88,19 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       await page.getByRole("cell", { name: "invoice-1" }).waitFor(WAIT);
     });
 
+    test.skipIf(launch === undefined)("the console shows a record", async () => {
+      const [, url] = await start(`sealane start --data-dir shown ${ANY_PORT}`, user)(/clients: +(\S+)/);
+      const operator = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "shown/service.pem" } };
+      await sh("sealane put invoice-1 100", operator);
+      const [, address = ""] = await start("sealane console", operator)(/console: (\S+)\n/);
+      const browser = await chromium.launch(launch);
+      onTestFinished(() => browser.close());
+      const page = await browser.newPage();
+      await page.goto(address);
+      await page.getByRole("link", { name: "Data" }).click(WAIT);
+      await page.getByRole("button", { name: "invoice-1" }).waitFor(WAIT);
+    });
+
     test("the client has at most 25 kB in a web page", async () => {
       await writeFile(join(project.cwd, "client.js"), 'import * as all from "sealane/client"; globalThis.all = all;');
       await writeFile(

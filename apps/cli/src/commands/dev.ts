@@ -12,17 +12,25 @@ import { fileURLToPath } from "node:url";
 import { shellWord } from "@sealane/wire";
 import type { Command } from "commander";
 import { importLike, readApp } from "../app.js";
+import type { RunningConsole } from "../console/server.js";
 import type { Io } from "../io.js";
+import { sentenceOf } from "../sentence.js";
 import { wholeNumber } from "../values.js";
+import { PORT_MAX } from "./console.js";
 
 interface DevOptions {
   readonly nodes: number;
   readonly dir?: string;
+  readonly consolePort?: number;
 }
 
-/** The process that runs the nodes finds this in its environment. */
+/**
+ * The process that runs the nodes finds this in its environment. It holds the secret of the
+ * console, because other users can read a command line.
+ */
 const RUNNING = "SEALANE_DEV_RUNNING";
 const NODES_MAX = 9;
+const CONSOLE_TIMEOUT_MS = 30_000;
 const MAIN = fileURLToPath(new URL("../main.js", import.meta.url));
 
 export function addDev(program: Command, io: Io): void {
@@ -31,11 +39,16 @@ export function addDev(program: Command, io: Io): void {
     .summary("run your application on this machine while you write it")
     .description(
       "Run an application on three nodes, and start them again when one of its files changes. Errors of handlers reach clients with their " +
-        "stack. The command runs until you stop it.",
+        "stack. A console shows all maps. The command runs until you stop it.",
     )
     .argument("<file>", "a module that exports your application as its default")
     .option("--nodes <n>", "how many nodes", wholeNumber(1, NODES_MAX), 3)
     .option("--dir <dir>", "keep the data in this directory (default: a temporary one)")
+    .option(
+      "--console-port <n>",
+      "the port of the console on 127.0.0.1 (default: a free one)",
+      wholeNumber(0, PORT_MAX),
+    )
     .addHelpText("after", "\nExample:\n  $ sealane dev app.js")
     .action(async (file: string, options: DevOptions) => {
       if (io.env[RUNNING] === undefined) await watch(io, file, options);
@@ -43,15 +56,21 @@ export function addDev(program: Command, io: Io): void {
     });
 }
 
-async function watch(io: Io, file: string, { nodes, dir }: DevOptions): Promise<void> {
+async function watch(io: Io, file: string, { nodes, dir, consolePort }: DevOptions): Promise<void> {
   await readApp(file); // a mistake in the path is an error at once
   if (dir !== undefined && existsSync(join(dir, `node${nodes}`))) {
     const what = `${dir} holds more nodes than --nodes ${nodes}. They stay in the service but do not run`;
     io.warnLine(`sealane: ${what}, so it may have no quorum. Choose another --dir for a smaller service.`);
   }
+  // An open page of the console keeps working when the nodes start again.
+  const { freePort, newSecret } = await import("../console/server.js");
+  const port = consolePort || (await freePort());
   const data = dir ?? (await mkdtemp(join(tmpdir(), "sealane-dev-")));
   const args = ["--watch", "--watch-preserve-output", MAIN, "dev", file, "--nodes", `${nodes}`, "--dir", resolve(data)];
-  const child = spawn(process.execPath, args, { stdio: "inherit", env: { ...io.env, [RUNNING]: "1" } });
+  const child = spawn(process.execPath, [...args, "--console-port", `${port}`], {
+    stdio: "inherit",
+    env: { ...io.env, [RUNNING]: newSecret() },
+  });
   const ignoreSignals = io.onStopSignal((signal) => child.kill(signal));
   try {
     await once(child, "exit");
@@ -61,14 +80,46 @@ async function watch(io: Io, file: string, { nodes, dir }: DevOptions): Promise<
   }
 }
 
-async function runNodes(io: Io, file: string, { nodes, dir }: DevOptions): Promise<void> {
+async function runNodes(io: Io, file: string, options: DevOptions): Promise<void> {
+  const { nodes, dir } = options;
   const stopped = new Promise<void>((stop) => io.onStopSignal(() => stop()));
   const { startCluster } = await importLike(file, "node/testing", () => import("@sealane/node/testing"));
   const app = await readApp(file);
   const cluster = await startCluster({ app, nodes, development: true, ...(dir !== undefined && { dir }) });
   for (const [index, url] of cluster.urls.entries()) await io.printLine(`node ${index}: ${url}`);
+  const running = await openConsole(io, cluster.urls, options);
+  if (running !== undefined) await io.printLine(`console: ${running.url}`);
   const certificate = join(dir ?? "", "node0", "service.pem");
   await io.printLine(`${app.name} runs. Try: curl --cacert ${shellWord(certificate)} ${cluster.urls[0]}/openapi.json`);
   await Promise.race([stopped, ...cluster.nodes.map(({ closed }) => closed)]);
+  await running?.stop();
   await cluster.stop();
+}
+
+/** The nodes run even if the console cannot. */
+async function openConsole(
+  io: Io,
+  url: readonly string[],
+  { dir = "", consolePort = 0 }: DevOptions,
+): Promise<RunningConsole | undefined> {
+  const { startConsole } = await import("../console/start.js");
+  const { [RUNNING]: secret = "" } = io.env;
+  const warn = (line: string) => io.warnLine(`sealane: ${line}.`);
+  const options = {
+    url,
+    serviceCert: join(dir, "node0", "service.pem"),
+    memberKey: join(dir, "node0", "member0.private.pem"),
+    timeout: CONSOLE_TIMEOUT_MS,
+  };
+  try {
+    return await startConsole({ ...options, port: consolePort, secret }, warn).catch((error: unknown) => {
+      if (Object(Object(error).cause).syscall !== "listen") throw error;
+      warn(`port ${consolePort} is not free, so the console uses another one`);
+      // An open page may have sent the old secret to the program that has the port.
+      return startConsole(options, warn);
+    });
+  } catch (error) {
+    warn(`the console cannot start: ${sentenceOf(error).replace(/\.$/, "")}`);
+    return undefined;
+  }
 }

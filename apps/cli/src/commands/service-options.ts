@@ -7,7 +7,7 @@ import { collect, nodeUrl } from "../values.js";
 
 export type { ServiceOptions };
 
-const URL_DEFAULT = "https://127.0.0.1:8001";
+export const URL_DEFAULT = "https://127.0.0.1:8001";
 const TIMEOUT_MS_DEFAULT = 30_000;
 const TIMEOUT_MS_MAX = 3_600_000;
 

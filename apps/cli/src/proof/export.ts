@@ -70,7 +70,12 @@ export async function exportPeriod(io: Io, flags: ExportFlags): Promise<void> {
 }
 
 /** Only a period that is over by the clock of the service can be complete. */
-async function endOfPeriod(client: Client, pem: string, to: Date | undefined, signal: AbortSignal): Promise<Date> {
+export async function endOfPeriod(
+  client: Client,
+  pem: string,
+  to: Date | undefined,
+  signal: AbortSignal,
+): Promise<Date> {
   const { issuedAt } = await new Auditor(client, { serviceCertificate: pem }).check({ signal }).catch((cause) => {
     throw errorCode(cause) === "not-found"
       ? new CliError("this node has no proofs. Upgrade the service", { cause })

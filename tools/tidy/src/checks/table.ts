@@ -243,6 +243,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/channel",
         "@sealane/channel/v1",
         "@sealane/client/proofs",
+        "@sealane/console",
         "@sealane/ledger/proof",
         "@sealane/ledger/witness",
         "@sealane/monitor",
@@ -277,6 +278,11 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       pure: false,
     },
   ],
+  "apps/console": [
+    { entry: "src/index.ts", workspace: [], npm: [], node: ["node:fs/promises"], pure: false },
+    beside(pure([], ["@preact/signals", "preact"]), "src/ui/index.ts", { closed: ["src/ui"] }),
+    beside(pure([], ["@preact/signals", "diff", "preact"]), "src/page/main.tsx", { folder: "src/page" }),
+  ],
   "apps/create": [{ entry: "src/main.ts", workspace: [], npm: [], node: "all", pure: false }],
   "apps/demo": [
     demo,
@@ -290,6 +296,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       entry: "src/page/main.tsx",
       workspace: [
         "@sealane/client",
+        "@sealane/console/ui",
         "@sealane/crypto",
         "@sealane/ledger",
         "@sealane/ledger/append",

@@ -1,0 +1,70 @@
+/** Gets proofs and auditor's files. The page gets them only after they are verified. */
+import { Proofs } from "@sealane/client/proofs";
+import type { views } from "@sealane/console";
+import { suiteCrypto } from "@sealane/ledger/receipt";
+import { auditFileEnd, auditFilePage, auditFileStart, describeExport, describeProof } from "@sealane/receipt/audit";
+import { base64, equalBytes, safeText, shellWord, utf8 } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
+import { nativeSuite } from "../inputs.js";
+import { endOfPeriod } from "../proof/export.js";
+import type { Link } from "./link.js";
+import { explainRefusal, mapPath } from "./maps.js";
+import type { Question } from "./server.js";
+
+/** The file waits in memory, here and in the page. The command writes one of any size. */
+const FILE_MIB_MAX = 64;
+const FIELD_CHARS_MAX = 300;
+const OTHER_QUESTION = "a node sent the proof for another map or key. Tell the operators of the service";
+
+export async function proofFile(link: Link, question: Question): Promise<views.Evidence> {
+  const { fields, signal } = question;
+  const { map, key = "", at } = fields;
+  const endpoint = `${mapPath(question)}/history?key64=${encodeURIComponent(key)}`;
+  const { proof, facts } = await proofsOf(link).proof({ endpoint }, { at, signal }).catch(explainRefusal);
+  if (facts.map !== map || base64(facts.key) !== key) throw new CliError(OTHER_QUESTION);
+  const description = describeProof(facts);
+  return {
+    ...description,
+    fields: description.fields.map(({ label, text }) => ({
+      label,
+      text: text.length > FIELD_CHARS_MAX ? `${text.slice(0, FIELD_CHARS_MAX)}…` : text,
+    })),
+    fileName: `proof-${at ?? "now"}.json`,
+    content: `${safeText(proof)}\n`,
+  };
+}
+
+export async function auditFile(link: Link, question: Question): Promise<views.Evidence> {
+  const { fields, signal } = question;
+  const { map, prefix } = fields;
+  const { client, pem } = link;
+  const endpoint = `${mapPath(question)}/changes`;
+  const since = timeOf(fields.since) ?? new Date(0);
+  const until = await endOfPeriod(client, pem, timeOf(fields.until), signal);
+  if (since >= until) throw new CliError("the period must begin in the past, and before its end");
+  let content = auditFileStart(pem);
+  try {
+    for await (const { page, facts } of proofsOf(link).pages({ since, until, prefix, endpoint, signal })) {
+      content += auditFilePage(page);
+      if (content.length > FILE_MIB_MAX * 1024 * 1024) break;
+      if (facts === undefined) continue;
+      if (facts.map !== map || !equalBytes(facts.prefix, utf8(prefix ?? ""))) throw new CliError(OTHER_QUESTION);
+      const fileName = `audit-${until.toISOString().slice(0, 10)}.html`;
+      return { ...describeExport(facts), fileName, content: content + auditFileEnd() };
+    }
+  } catch (error) {
+    explainRefusal(error);
+  }
+  const command = `sealane proof export --endpoint ${shellWord(endpoint)}`;
+  throw new CliError(`this file would have over ${FILE_MIB_MAX} MiB. Choose a shorter period, or use \`${command}\``);
+}
+
+function proofsOf({ client, pem }: Link): Proofs {
+  return new Proofs(client, { serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) });
+}
+
+function timeOf(text: string | undefined): Date | undefined {
+  if (text === undefined) return undefined;
+  if (Number.isNaN(Date.parse(text))) throw new CliError("expected a time such as 2026-03-01T12:00:00Z");
+  return new Date(text);
+}

@@ -1,0 +1,42 @@
+/** Shows ballots with the words of `sealane ballot show`, and the members and users. */
+import type { Client } from "@sealane/client";
+import type { views } from "@sealane/console";
+import { safeText } from "@sealane/wire";
+import { consortiumOf, parseUsersPage } from "@sealane/wire/api";
+import { openNow } from "../governance/lists.js";
+import {
+  ballotId,
+  changeText,
+  consortiumLines,
+  countingVotes,
+  effectLines,
+  missingVotes,
+  moreMembers,
+} from "../governance/preview.js";
+import type { Question } from "./server.js";
+import { shownName } from "./shown.js";
+
+export async function showGovernance(client: Client, signal: AbortSignal): Promise<views.Governance> {
+  const state = await client.governance({ signal });
+  const nowMs = Date.now();
+  const ballots = openNow(state, nowMs).map((open) => ({
+    id: ballotId(open.action),
+    change: safeText(changeText(open.action, state)),
+    effects: effectLines(open.action, state),
+    votes: countingVotes(open, nowMs),
+    missing: `${moreMembers(missingVotes(open, state, nowMs))} must sign`,
+  }));
+  return { ballots, members: state.members, rules: consortiumLines(consortiumOf(state)) };
+}
+
+export async function listUsers(client: Client, { fields, signal }: Question): Promise<views.Page<views.User>> {
+  const { users, next } = parseUsersPage(
+    await client.call("GET /governance/users", { query: { after: fields.next }, signal }),
+  );
+  const items = users.map(({ id, user }) => ({
+    id: shownName(id),
+    roles: user.roles.map(shownName),
+    credentials: user.credentials.map(({ type, until }) => ({ type, until: until ?? null })),
+  }));
+  return { items, next };
+}

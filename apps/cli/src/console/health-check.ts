@@ -1,0 +1,85 @@
+/** Asks all nodes how they are. It writes nothing. */
+import type { Client } from "@sealane/client";
+import type { views } from "@sealane/console";
+import { parseTxId } from "@sealane/wire";
+import { type NodeState, parseUpgradeState } from "@sealane/wire/api";
+import { errorCode } from "../cli-error.js";
+import { endingCertificate, isCurrentService, NEW_SERVICE_KEY } from "../governance/preview.js";
+import { bestOf, healthOf } from "./health.js";
+import type { Link } from "./link.js";
+import { asSentence, problemOf } from "./problems.js";
+
+/** A node answers these questions from its memory, or after one round of messages. */
+const SOON = { timeoutMs: 2_000 };
+
+export class HealthCheck {
+  readonly #link: Link;
+  /** All pages that ask meanwhile get this answer. */
+  #running: Promise<views.Health> | undefined;
+  #nodes: readonly views.Node[] = [];
+  /** The commit at which entries were first seen waiting. */
+  #waiting: { readonly committed: string; readonly sinceMs: number } | undefined;
+
+  constructor(link: Link) {
+    this.#link = link;
+  }
+
+  look(): Promise<views.Health> {
+    this.#running ??= this.#look().finally(() => {
+      this.#running = undefined;
+    });
+    return this.#running;
+  }
+
+  async #look(): Promise<views.Health> {
+    const link = this.#link;
+    const clients = link.urls.map((url) => link.nodeAt(url));
+    const results = await Promise.allSettled(
+      clients.map(async (client) => ({ client, state: await client.state(SOON) })),
+    );
+    const answers = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
+    const [first, ...others] = answers.map(({ state }) => state);
+    if (first === undefined) return this.#unknown(results.map((result) => Object(result).reason));
+    const states = [first, ...others] as const;
+    const best = bestOf(states);
+    const client = answers.find(({ state }) => state === best)?.client ?? link.client;
+    const [isConfirmed, upgrade, network] = await Promise.all([
+      hasMajority(client),
+      client
+        .call("GET /node/upgrade", SOON)
+        .then(parseUpgradeState)
+        .catch(() => undefined),
+      client.network(SOON).catch(() => undefined),
+    ]);
+    link.learn(best.nodes);
+    const health = healthOf({ states, isConfirmed, upgrade, stalledMs: this.#stalledMs(best) });
+    this.#nodes = health.nodes;
+    const isCurrent = network === undefined || isCurrentService(link.pem, network);
+    const warning = isCurrent ? endingCertificate(link.pem, Date.now()) : NEW_SERVICE_KEY;
+    return warning === undefined ? health : { ...health, warnings: [...health.warnings, asSentence(warning)] };
+  }
+
+  #stalledMs({ lastSeqno, committed }: NodeState): number {
+    if (lastSeqno <= parseTxId(committed).seqno) this.#waiting = undefined;
+    else if (this.#waiting?.committed !== committed) this.#waiting = { committed, sinceMs: performance.now() };
+    return this.#waiting === undefined ? 0 : performance.now() - this.#waiting.sinceMs;
+  }
+
+  #unknown(errors: readonly unknown[]): views.Health {
+    const refusal = errors.find((error) => ["forbidden", "unauthenticated"].includes(errorCode(error) ?? ""));
+    const rest = { committed: null, warnings: [] };
+    if (refusal !== undefined)
+      return { state: "unknown", text: "Health is unknown", detail: problemOf(refusal), nodes: [], ...rest };
+    const silent = { state: "unknown", role: "no answer", note: null, committed: null, uptimeMs: null } as const;
+    const nodes = this.#nodes.map((node) => ({ ...node, ...silent }));
+    return { state: "bad", text: "No node answers", detail: problemOf(errors[0]), nodes, ...rest };
+  }
+}
+
+/** A read of the newest commit succeeds only if a majority follows the primary. */
+function hasMajority(client: Client): Promise<boolean> {
+  return client.call("GET /tx?order=descending&limit=1", SOON).then(
+    () => true,
+    () => false,
+  );
+}

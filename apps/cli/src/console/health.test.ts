@@ -1,0 +1,44 @@
+import type { NodeState } from "@sealane/wire/api";
+import { expect, test } from "vitest";
+import { healthOf, type Seen, STALLED_MS } from "./health.js";
+
+const IDS = ["a", "b", "c"];
+
+/** @param silent - The nodes that this one does not hear. */
+function state(nodeId: string, more: object = {}, silent = ""): NodeState {
+  return Object({
+    ...{ nodeId, phase: "active", role: nodeId === "a" ? "primary" : "backup", primary: "a", view: 2 },
+    ...{ lastSeqno: 9, committed: "2.9", uptimeMs: 1, snapshots: { last: 0, problem: null } },
+    nodes: IDS.map((id) => ({ id, status: "trusted", apiAddress: id, nodeAddress: id })),
+    channels: IDS.map((peer) => ({ peer, silentMs: silent.includes(peer) ? 9_000 : 10 })),
+    ...more,
+  });
+}
+
+const [a, b, c] = [state("a"), state("b"), state("c")];
+const full = (id: string) => state(id, { disk: "full" });
+const alone = state("c", { role: "candidate", primary: null }, "ab");
+
+test.each<[string, Seen["states"], Partial<Seen>, string, string]>([
+  ["all is well", [c, b, a], {}, "good", "primary backup backup"],
+  ["a node is down", [b, state("a", {}, "c")], {}, "warn", "primary backup down"],
+  ["a node is cut off", [state("a", {}, "c"), b, alone], {}, "warn", "primary backup cut off"],
+  ["only the primary is in reach", [a], {}, "good", "primary backup backup"],
+  ["only a backup is in reach", [b], {}, "good", "primary backup no answer"],
+  ["two nodes are down", [alone], { isConfirmed: false }, "bad", "no answer no answer candidate"],
+  ["no majority confirms the primary", [a, b, c], { isConfirmed: false }, "bad", "primary backup backup"],
+  ["the disks of a majority are full", [a, full("b"), full("c")], {}, "bad", "primary backup backup"],
+  ["the primary's disk is low", [state("a", { disk: "low" }), b, c], {}, "bad", "primary backup backup"],
+  ["entries wait", [a, b, c], { stalledMs: STALLED_MS }, "bad", "primary backup backup"],
+  [
+    "an old primary still answers",
+    [a, state("b", { role: "primary", primary: "b", view: 3 }, "a"), c],
+    {},
+    "warn",
+    "cut off primary backup",
+  ],
+])("%s", (_, states, more, expected, roles) => {
+  const health = healthOf({ states, isConfirmed: true, stalledMs: 0, upgrade: undefined, ...more });
+  expect([health.state, health.nodes.map(({ role }) => role).join(" ")]).toEqual([expected, roles]);
+  expect(health.text).toBe(expected === "bad" ? "Writes do not commit" : "Writes commit");
+});

@@ -1,0 +1,126 @@
+/** Decides from what the nodes say whether writes commit. It does no I/O. */
+import type { views } from "@sealane/console";
+import { parseTxId } from "@sealane/wire";
+import {
+  countsForMajorities,
+  moreThanHalf,
+  type NetworkNode,
+  type NodeState,
+  SILENT_MS_MAX,
+  standingOf,
+  type UpgradeState,
+} from "@sealane/wire/api";
+import { asSentence } from "./problems.js";
+
+/** A healthy service commits an entry within milliseconds. */
+export const STALLED_MS = 10_000;
+
+export interface Seen {
+  /** The nodes that have answered. There is at least one. */
+  readonly states: readonly [NodeState, ...NodeState[]];
+  /** Whether a majority has just confirmed the primary, for a read. */
+  readonly isConfirmed: boolean;
+  /** For how long the primary has had entries without committing any. */
+  readonly stalledMs: number;
+  readonly upgrade: UpgradeState | undefined;
+}
+
+/** The node that knows most: the primary of the latest view, if it answers. */
+export function bestOf([first, ...others]: Seen["states"]): NodeState {
+  const rank = ({ phase, view, role, committed }: NodeState) => [
+    Number(["active", "spare", "retiring"].includes(phase)),
+    Number(role === "primary"),
+    view,
+    parseTxId(committed).seqno,
+  ];
+  const isBetter = (a: NodeState, b: NodeState) =>
+    (rank(a)
+      .map((value, at) => value - (rank(b)[at] ?? 0))
+      .find((difference) => difference !== 0) ?? 0) > 0;
+  return others.reduce((best, state) => (isBetter(state, best) ? state : best), first);
+}
+
+export function healthOf(seen: Seen): views.Health {
+  const best = bestOf(seen.states);
+  const listed = best.nodes.filter(({ retiredCommitted }) => retiredCommitted !== true);
+  const nodes = listed.map((node) => nodeOf(node, best, seen));
+  const voters = nodes.filter((_, at) => listed[at] !== undefined && countsForMajorities(listed[at]));
+  const { current = null, failure = null } = seen.upgrade?.application ?? {};
+  const warnings = failure === null ? [] : [`The migration ${JSON.stringify(current)} has failed: ${failure}`];
+  return { ...verdictOf(best, voters, seen), nodes, committed: best.committed, warnings };
+}
+
+function verdictOf(
+  best: NodeState,
+  voters: readonly views.Node[],
+  { isConfirmed, stalledMs }: Seen,
+): Pick<views.Health, "state" | "text" | "detail"> {
+  const stopped = (detail: string) => ({ state: "bad", text: "Writes do not commit", detail }) as const;
+  const needed = moreThanHalf(voters.length);
+  const count = (...states: readonly views.State[]) => voters.filter(({ state }) => states.includes(state)).length;
+  const up = count("good", "warn");
+  const { canCommit, reason } = standingOf(best);
+  if (!isConfirmed && up < needed) {
+    return stopped(`Only ${up} of ${voters.length} nodes are up, and writes need ${needed}. Start the others.`);
+  }
+  if (!canCommit) return stopped(asSentence(reason));
+  if (!isConfirmed) return stopped("No majority confirms a primary. If this lasts, check the links between the nodes.");
+  if (count("good", "warn", "unknown") < needed)
+    return stopped("Too few nodes can store entries. See the list of nodes.");
+  if (stalledMs >= STALLED_MS) {
+    return stopped(`Entries have waited for ${Math.floor(stalledMs / 1_000)} s. Check the disks of the nodes.`);
+  }
+  if (count("unknown") > 0) {
+    return { state: "good", text: "Writes commit", detail: "A majority is up. The console cannot reach all nodes." };
+  }
+  const spare = up - needed;
+  const margin =
+    spare === 0 ? "If one more fails, writes wait." : `${spare === 1 ? "One" : spare} may fail, and writes continue.`;
+  const detail =
+    voters.length === 1
+      ? "The service has one node, so it survives no failure."
+      : `${up} of ${voters.length} nodes are up. ${margin}`;
+  return { state: count("good") < voters.length ? "warn" : "good", text: "Writes commit", detail };
+}
+
+function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade }: Seen): views.Node {
+  const own = states.find(({ nodeId }) => nodeId === node.id);
+  return {
+    id: node.id,
+    address: node.apiAddress,
+    ...conditionOf(node, own, best),
+    committed: own?.committed ?? null,
+    uptimeMs: own?.uptimeMs ?? null,
+    release: upgrade?.nodes.find(({ id }) => id === node.id)?.release?.release ?? null,
+  };
+}
+
+function conditionOf(
+  { id, status, spare }: NetworkNode,
+  own: NodeState | undefined,
+  best: NodeState,
+): Pick<views.Node, "state" | "role" | "note"> {
+  if (status === "pending")
+    return { state: "unknown", role: "asks to join", note: `Let it in with \`sealane trust ${id}\`.` };
+  if (status === "retired") return { state: "unknown", role: "retiring", note: "The service still needs it." };
+  // Only the primary hears from all nodes, and the others hear only from it.
+  const isHeard = best.role === "primary" || best.primary === id;
+  const silentMs = id === best.nodeId ? 0 : (best.channels.find(({ peer }) => peer === id)?.silentMs ?? null);
+  const isSilent = silentMs === null || silentMs > SILENT_MS_MAX;
+  const usual = best.primary === id ? "primary" : "backup";
+  const role = spare ? "spare" : usual;
+  if (own === undefined) {
+    if (!isHeard) return { state: "unknown", role: "no answer", note: "The console cannot reach it." };
+    if (!isSilent) return { state: "good", role, note: "The console cannot reach it, but other nodes do." };
+    const since = silentMs === null ? "It does not answer" : `It has been silent for ${Math.floor(silentMs / 1_000)} s`;
+    return { state: "bad", role: "down", note: `${since}. Start it again.` };
+  }
+  if (own.disk === "full") return { state: "bad", role, note: "Its disk is full, so it stores nothing." };
+  if (best.role === "primary" && isSilent)
+    return { state: "bad", role: "cut off", note: "It runs, but the primary does not hear it." };
+  if (own.disk === "low") return { state: "warn", role, note: "Its disk is nearly full." };
+  if (own.snapshots.problem !== null)
+    return { state: "warn", role, note: `Its last snapshot failed: ${own.snapshots.problem}.` };
+  if (own.phase !== "active" && own.phase !== "spare") return { state: "warn", role: own.phase, note: null };
+  return { state: "good", role: own.role === "candidate" ? own.role : role, note: null };
+}

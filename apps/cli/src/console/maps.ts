@@ -1,0 +1,133 @@
+/** Lists maps, their keys and their changes for the page. */
+import type { CallRequest, Client } from "@sealane/client";
+import type { views } from "@sealane/console";
+import type { MapChanges } from "@sealane/wire/api";
+import { CliError, errorCode } from "../cli-error.js";
+import type { Question } from "./server.js";
+import { type Content, shownKey, shownName, shownValue } from "./shown.js";
+
+const KEYS_PER_PAGE = 50;
+const CHANGES_PER_PAGE = 20;
+/** One transaction can change 262,144 keys. */
+const KEYS_PER_TRANSACTION = 10;
+const CELL_CHARS_MAX = 200;
+const VALUE_CHARS_MAX = 65_536;
+/** If a page of a node is empty but has a next one, the search continues this long. */
+const SEARCH_MS = 2_000;
+const NEWEST_FIRST = { order: "descending", times: "true", limit: `${CHANGES_PER_PAGE}` };
+
+const TOO_OLD =
+  "this node runs a release before 0.3.0, which cannot list maps or prove values. Upgrade all nodes of the service";
+const HIDDEN =
+  "only a user whom `browse` in `defineApp` allows may see a private map, or the callers and proofs of any map. " +
+  "Start the console with valid credentials of such a user";
+
+interface Stamped {
+  readonly txId: string;
+  readonly time?: string;
+  readonly caller?: string;
+}
+
+interface MapList {
+  readonly maps: readonly { readonly name: string; readonly size: number; readonly isPublic: boolean }[];
+  readonly hidden: number;
+}
+
+interface KeysPage {
+  readonly entries: readonly { key: Content; value: Content; txId: string; bytes: number; isCut?: boolean }[];
+  readonly next: Content | null;
+}
+
+interface HistoryPage {
+  readonly changes: readonly (Stamped & { readonly value?: Content })[];
+  readonly next: number | null;
+}
+
+export async function listMaps(client: Client, signal: AbortSignal): Promise<views.Maps> {
+  const { maps, hidden } = (await client.call("GET /node/maps", { signal }).catch((cause: unknown) => {
+    throw errorCode(cause) === "not-found" ? new CliError(TOO_OLD, { cause }) : cause;
+  })) as MapList; // TLS has shown that a node of the service answers
+  return { maps: maps.map((map) => ({ ...map, label: shownName(map.name).text })), hidden };
+}
+
+export function listKeys(client: Client, question: Question): Promise<views.Page<views.Entry>> {
+  const { prefix, at } = question.fields;
+  return search(question, async (after64) => {
+    const page = await ask<KeysPage>(client, "", question, { prefix, at, after64, limit: `${KEYS_PER_PAGE}` });
+    const items = page.entries.map(({ key, value, txId, bytes, isCut }) => ({
+      key: shownKey(key),
+      value: shownValue(value, CELL_CHARS_MAX, isCut),
+      txId,
+      bytes,
+    }));
+    return { items, next: page.next === null ? null : shownKey(page.next).id };
+  });
+}
+
+export function listHistory(client: Client, question: Question): Promise<views.Page<views.Change>> {
+  return search(question, async (to) => {
+    const { changes, next } = await ask<HistoryPage>(client, "/history", question, {
+      ...NEWEST_FIRST,
+      to,
+      key64: question.fields.key,
+    });
+    const items = changes.map(({ value, ...stamp }) => ({
+      ...stampOf(stamp),
+      value: value === undefined ? null : shownValue(value, VALUE_CHARS_MAX),
+    }));
+    return { items, next: next?.toString() ?? null };
+  });
+}
+
+export function listChanges(client: Client, question: Question): Promise<views.Page<views.Transaction>> {
+  const { prefix, caller, since, until } = question.fields;
+  return search(question, async (to) => {
+    const query = { ...NEWEST_FIRST, to, prefix, caller, since, until };
+    const { transactions, next } = await ask<MapChanges<Content, Content>>(client, "/changes", question, query);
+    const items = transactions.map(({ writes, removes, ...stamp }) => {
+      const all = [...writes, ...removes.map((key) => [key, undefined] as const)];
+      const changes = all.slice(0, KEYS_PER_TRANSACTION).map(([key, value]) => ({
+        key: shownKey(key),
+        value: value === undefined ? null : shownValue(value, CELL_CHARS_MAX),
+      }));
+      return { ...stampOf(stamp), changes, more: all.length - changes.length };
+    });
+    return { items, next: next?.toString() ?? null };
+  });
+}
+
+/** The path of the map that a question names. */
+export function mapPath({ fields: { map } }: Question): string {
+  if (!map) throw new CliError("the name of the map is missing");
+  return `/node/maps/${encodeURIComponent(map)}`;
+}
+
+/** For `catch`. The node's own words do not say how to get the right. */
+export function explainRefusal(cause: unknown): never {
+  const isRefusal = errorCode(cause) === "forbidden" || errorCode(cause) === "unauthenticated";
+  throw isRefusal ? new CliError(HIDDEN, { cause }) : cause;
+}
+
+function ask<T>(client: Client, path: string, question: Question, query: CallRequest["query"]): Promise<T> {
+  const answer = client.call(`GET ${mapPath(question)}${path}`, { query, signal: question.signal });
+  return answer.catch(explainRefusal) as Promise<T>; // TLS has shown that a node of the service answers
+}
+
+/** Reads pages until one has items. */
+async function search<T>(
+  { fields }: Question,
+  read: (from: string | undefined) => Promise<views.Page<T>>,
+): Promise<views.Page<T>> {
+  const untilMs = performance.now() + SEARCH_MS;
+  let page = await read(fields.next);
+  while (page.items.length === 0 && page.next !== null && performance.now() < untilMs) page = await read(page.next);
+  return page;
+}
+
+function stampOf({ txId, time, caller }: Stamped): views.Stamp {
+  return {
+    txId,
+    time: time === undefined ? null : Date.parse(time),
+    caller: caller === undefined ? null : shownName(caller),
+  };
+}

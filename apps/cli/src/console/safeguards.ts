@@ -1,0 +1,145 @@
+/**
+ * Says how far a backup reaches, and what witnesses have signed. Other processes do both, and no
+ * route of a node tells of them. So the console reads their files, if flags say where they are.
+ */
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
+import { type Client, ClientError } from "@sealane/client";
+import type { views } from "@sealane/console";
+import { type BackupPlace, backupExtent } from "@sealane/ledger/backup";
+import { suiteCrypto } from "@sealane/ledger/receipt";
+import {
+  buildWitnessProof,
+  type LogSource,
+  openCheckpoint,
+  parsePolicy,
+  quorumTime,
+  verifyCosignatures,
+  verifyWitnessProof,
+  type WitnessPolicy,
+} from "@sealane/ledger/witness";
+import { fromUtf8, parseTxId } from "@sealane/wire";
+import { openPlace } from "../backup/place.js";
+import { serviceIdOf } from "../governance/preview.js";
+import { nativeSuite, readText } from "../inputs.js";
+import { openLogSource } from "../witness/log-place.js";
+import type { Link } from "./link.js";
+import { problemOf } from "./problems.js";
+
+/** A copy is late if it lacks entries, and is older than this. */
+const LATE_MS = 86_400_000;
+const SOON = { timeoutMs: 3_000 };
+const NO_BACKUP = "Nodes do not report their backups. Start the console with `--backup PLACE` to see yours.";
+const NO_LOG =
+  "Nodes do not know their witnesses. Start the console with `--checkpoints PLACE --policy FILE` to see yours.";
+
+export interface SafeguardPlaces {
+  readonly backup?: string;
+  readonly checkpoints?: string;
+  readonly policy?: string;
+}
+
+export type Safeguards = Record<"backup" | "witnesses", (link: Link) => Promise<views.Safeguard>>;
+
+/** @throws {CliError} for an invalid place, and `WitnessError` for an invalid policy. */
+export async function openSafeguards({ backup = "", checkpoints, policy }: SafeguardPlaces): Promise<Safeguards> {
+  const place = backup === "" ? undefined : await openPlace(backup);
+  const log = checkpoints === undefined ? undefined : await openLogSource(checkpoints);
+  const trusted = policy === undefined ? undefined : parsePolicy(await readText(policy, "the policy"));
+  const failed = (error: unknown) => said("bad", "The check fails", problemOf(error));
+  return {
+    backup: async (link) =>
+      place ? backupOf(link, place, backup).catch(failed) : said("unknown", "Unknown", NO_BACKUP),
+    witnesses: async (link) =>
+      log && trusted ? witnessesOf(link, log, trusted).catch(failed) : said("unknown", "Unknown", NO_LOG),
+  };
+}
+
+async function backupOf(link: Link, place: BackupPlace, target: string): Promise<views.Safeguard> {
+  const extent = await backupExtent(place);
+  if (extent === undefined)
+    return said("bad", "No backup", "The place of `--backup` has no entries. Run `sealane backup`.");
+  if (!extent.services.some((pem) => serviceIdOf(pem) === serviceIdOf(link.pem))) {
+    const why =
+      "The backup does not name the current key of this service. It is of another service, or of an earlier key.";
+    return said("unknown", "Unknown", `${why} Check it with \`sealane ledger verify\`.`);
+  }
+  // The list of a bucket's files has no times here.
+  const time = target.startsWith("s3:") ? undefined : (await stat(join(target, extent.file))).mtimeMs;
+  const { state, text, detail } = await reach(link.client, extent.last, time);
+  const facts = time === undefined ? [] : [{ label: "Newest file", time }];
+  return { state, text, detail: `${detail} Check its content with \`sealane ledger verify\`.`, facts };
+}
+
+async function witnessesOf(link: Link, log: LogSource, policy: WitnessPolicy): Promise<views.Safeguard> {
+  const file = await log.read("checkpoint");
+  if (file === undefined)
+    return said("bad", "No log", "The place of `--checkpoints` has none. Run `sealane checkpoint publish`.");
+  const note = fromUtf8(file);
+  const last = openCheckpoint(note, policy.logs).size - 1;
+  const cosignatures = verifyCosignatures(
+    note,
+    policy.witnesses.map(({ key }) => key),
+  );
+  const facts = policy.witnesses.map(({ name, key }) => {
+    const seconds = cosignatures.find((each) => each.key === key)?.time;
+    return { label: name, time: seconds === undefined ? null : seconds * 1_000 };
+  });
+  const seconds = quorumTime(policy, cosignatures);
+  if (seconds === undefined) {
+    return said("bad", "No quorum", "Too few witnesses have signed. `sealane checkpoint publish` says why.", facts);
+  }
+  if (seconds === 0) return said("warn", "No quorum demanded", "This policy rules out no other history.", facts);
+  const found = await reach(link.client, last, seconds * 1_000);
+  if (found.state === "bad" || found.state === "unknown") return { ...found, facts };
+  try {
+    await requireSameHistory(link, log, policy, last);
+  } catch (error) {
+    if (!(error instanceof ClientError)) throw error;
+    return said(
+      "unknown",
+      "Unknown",
+      `The console cannot compare the log with the service. ${problemOf(error)}`,
+      facts,
+    );
+  }
+  return { ...found, detail: `A quorum has signed this service's history. ${found.detail}`, facts };
+}
+
+/** A log could be that of any ledger, until the receipt of its last write fits it. */
+async function requireSameHistory(
+  { client, pem }: Link,
+  log: LogSource,
+  policy: WitnessPolicy,
+  last: number,
+): Promise<void> {
+  for await (const { txId, signature } of client.entries({ ...SOON, to: last, newestFirst: true })) {
+    if (signature !== null) continue;
+    const options = { crypto: suiteCrypto(nativeSuite), serviceCertificate: pem, policy };
+    const { receipt } = await client.receipt(txId, SOON);
+    await verifyWitnessProof(await buildWitnessProof(receipt, log, options), options);
+    return;
+  }
+}
+
+/** Compares a copy that ends with the entry `last` with the service. */
+async function reach(client: Client, last: number, timeMs: number | undefined): Promise<views.Safeguard> {
+  const text = `Up to entry ${last.toLocaleString("en")}`;
+  const committed = await client.call("GET /tx?order=descending&limit=1", SOON).then(
+    (page) => parseTxId(Object(page).entries[0].txId).seqno,
+    () => undefined,
+  );
+  if (committed === undefined) return said("unknown", text, "The service does not say how far it has come.");
+  const missing = committed - last;
+  if (missing < 0)
+    return said("bad", text, "The service has fewer entries, so it has lost some or has another history.");
+  if (missing === 0) return said("good", "Up to date", `It has all ${last.toLocaleString("en")} entries.`);
+  const lack = `It lacks the newest ${missing === 1 ? "entry" : `${missing.toLocaleString("en")} entries`}`;
+  if (timeMs === undefined) return said("unknown", text, `${lack}. Its age is unknown.`);
+  const isLate = Date.now() - timeMs > LATE_MS;
+  return isLate ? said("warn", text, `${lack}, and is over a day old.`) : said("good", text, `${lack}.`);
+}
+
+function said(state: views.State, text: string, detail: string, facts: views.Safeguard["facts"] = []): views.Safeguard {
+  return { state, text, detail, facts };
+}

@@ -1,0 +1,42 @@
+/** Puts the console together: the link to a service, the answers, and the server of the page. */
+import type { ServiceOptions } from "../connection.js";
+import { callEndpoint, listEndpoints } from "./endpoints.js";
+import { auditFile, proofFile } from "./evidence.js";
+import { listUsers, showGovernance } from "./governance.js";
+import { HealthCheck } from "./health-check.js";
+import { Link } from "./link.js";
+import { listChanges, listHistory, listKeys, listMaps } from "./maps.js";
+import { problemOf } from "./problems.js";
+import { openSafeguards, type SafeguardPlaces } from "./safeguards.js";
+import { type Address, type Handlers, type RunningConsole, serve } from "./server.js";
+
+export interface ConsoleOptions extends ServiceOptions, SafeguardPlaces, Address {}
+
+/** @throws {CliError} for wrong flags, files or ports, and `ClientError` without a service. */
+export async function startConsole(options: ConsoleOptions, warn: (line: string) => void): Promise<RunningConsole> {
+  const safeguards = await openSafeguards(options);
+  const link = await Link.open(options, warn);
+  const health = new HealthCheck(link);
+  const handlers: Handlers = {
+    health: () => health.look(),
+    backup: () => safeguards.backup(link),
+    witnesses: () => safeguards.witnesses(link),
+    maps: ({ signal }) => listMaps(link.client, signal),
+    keys: (question) => listKeys(link.client, question),
+    history: (question) => listHistory(link.client, question),
+    changes: (question) => listChanges(link.client, question),
+    proof: (question) => proofFile(link, question),
+    audit: (question) => auditFile(link, question),
+    governance: ({ signal }) => showGovernance(link.client, signal),
+    users: (question) => listUsers(link.client, question),
+    endpoints: ({ signal }) => listEndpoints(link.client, signal),
+    call: (question) => callEndpoint(link, question),
+  };
+  try {
+    const { url, stop } = await serve(options, { handlers, problemOf, before: () => link.refresh() });
+    return { url, stop: () => stop().finally(() => link.close()) };
+  } catch (error) {
+    link.close();
+    throw error;
+  }
+}

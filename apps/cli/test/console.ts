@@ -1,0 +1,29 @@
+/** Starts a console, and asks it as its page does. */
+import type { ChildProcess } from "node:child_process";
+import type { views } from "@sealane/console";
+
+/** Waits for the address that the process prints. */
+export function consoleOf(child: ChildProcess): Promise<string> {
+  return new Promise((resolve, reject) => {
+    let output = "";
+    for (const stream of [child.stdout, child.stderr]) {
+      stream?.on("data", (chunk) => {
+        output += String(chunk);
+        const [, url] = /^console: (.+)\n/m.exec(output) ?? [];
+        if (url !== undefined) resolve(url);
+      });
+    }
+    child.on("close", () => reject(new Error(`the command ended: ${output}`)));
+  });
+}
+
+export async function askConsole<Name extends keyof views.Answers>(
+  url: string,
+  name: Name,
+  fields: views.Fields = {},
+): Promise<{ readonly answer?: views.Answers[Name]; readonly problem?: string }> {
+  const { origin, hash } = new URL(url);
+  const headers = { origin, authorization: hash.replace("#secret=", "Bearer ") };
+  const response = await fetch(`${origin}/api/${name}`, { method: "POST", headers, body: JSON.stringify(fields) });
+  return Object(await response.json());
+}

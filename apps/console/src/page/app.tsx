@@ -1,0 +1,71 @@
+/** The frame of the page. */
+import { HealthBar } from "../ui/health-bar.js";
+import { Themes } from "../ui/theme.js";
+import { useAnswer } from "./ask.js";
+import { Data } from "./data/data.js";
+import { Endpoints } from "./endpoints.js";
+import { Governance } from "./governance.js";
+import { Health } from "./health.js";
+import { Sentence } from "./parts.js";
+import { linkTo, route, secret } from "./route.js";
+
+const HEALTH_EVERY_MS = 2_000;
+const SECTIONS = [
+  { name: "health", label: "Health", icon: "M3 12h4l3-8 4 16 3-8h4" },
+  { name: "data", label: "Data", icon: "M4 6a8 3 0 0 0 16 0A8 3 0 0 0 4 6v12a8 3 0 0 0 16 0V6M4 12a8 3 0 0 0 16 0" },
+  { name: "governance", label: "Governance", icon: "M3 9l9-5 9 5zM6 12v5M12 12v5M18 12v5M3 20h18" },
+  { name: "endpoints", label: "Endpoints", icon: "M8 7l-5 5 5 5M16 7l5 5-5 5M13.5 5l-3 14" },
+] as const;
+const CONNECTING = { state: "busy", text: "Connecting", detail: "" } as const;
+
+export function App() {
+  if (secret.value !== "") return <Console key={secret.value} />;
+  return (
+    <main class="locked">
+      <img src="/icon.svg" alt="" width="48" height="48" />
+      <h1>This console is locked</h1>
+      <p class="lead">
+        Open the whole address that <code>sealane console</code> or <code>sealane dev</code> has printed. It ends with a
+        secret, which is new at each start.
+      </p>
+    </main>
+  );
+}
+
+function Console() {
+  const { answer, problem } = useAnswer("health", HEALTH_EVERY_MS);
+  const lost = problem === undefined ? undefined : ({ state: "bad", text: "No connection", detail: problem } as const);
+  const { state, text, detail } = lost ?? answer ?? CONNECTING;
+  const [wanted, item] = route.value;
+  const section = SECTIONS.find(({ name }) => name === wanted)?.name ?? "health";
+  return (
+    <div class="frame">
+      <header class="side">
+        <p class="brand">
+          <img src="/icon.svg" alt="" width="28" height="28" />
+          Sealane
+        </p>
+        <nav aria-label="Sections">
+          {SECTIONS.map(({ name, label, icon }) => (
+            <a key={name} href={linkTo(name)} aria-current={name === section ? "page" : undefined}>
+              <svg viewBox="0 0 24 24" aria-hidden="true">
+                <path d={icon} />
+              </svg>
+              {label}
+            </a>
+          ))}
+        </nav>
+        <Themes />
+      </header>
+      <div class="body">
+        <HealthBar state={state} text={text} detail={<Sentence text={detail} />} />
+        <main>
+          {section === "health" && <Health health={lost ? undefined : answer} />}
+          {section === "data" && <Data name={item} />}
+          {section === "governance" && <Governance />}
+          {section === "endpoints" && <Endpoints name={item} />}
+        </main>
+      </div>
+    </div>
+  );
+}

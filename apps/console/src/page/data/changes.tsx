@@ -1,0 +1,85 @@
+/** Who changed what in a map, and when. The same filters make an auditor's file. */
+import { useState } from "preact/hooks";
+import { whole } from "../../ui/format.js";
+import type { Fields, Key } from "../../views.js";
+import { usePages } from "../ask.js";
+import { Caller, Field, ListEnd, Table, Text, Time } from "../parts.js";
+import { EvidenceView, useEvidence } from "./evidence.js";
+import { Filters, filtersIn, TimeField } from "./filters.js";
+import { KeyButton } from "./keys.js";
+
+interface Props {
+  readonly map: string;
+  readonly onOpen: (key: Key) => void;
+  readonly onMove: (txId: string) => void;
+}
+
+export function Changes({ map, onOpen, onMove }: Props) {
+  const [fields, setFields] = useState<Fields>({ map });
+  const changes = usePages("changes", fields);
+  const audit = useEvidence("audit");
+  const [refusal, setRefusal] = useState<string>();
+  const exportAll = (form: HTMLFormElement | null) => {
+    if (form === null || !form.reportValidity()) return;
+    const filters = filtersIn(form);
+    const hasCaller = filters.caller !== undefined;
+    setRefusal(
+      hasCaller
+        ? "An auditor's file proves that nothing is missing, so it has all callers. Empty the field Caller."
+        : undefined,
+    );
+    if (!hasCaller) audit.save({ ...filters, map });
+  };
+  return (
+    <>
+      <Filters onApply={(filters) => setFields({ ...filters, map })}>
+        <Field label="Caller">
+          <input name="caller" type="search" autocomplete="off" spellcheck={false} />
+        </Field>
+        <TimeField label="From" name="since" />
+        <TimeField label="Before" name="until" />
+        <div class="bar">
+          <button type="submit">Search</button>
+          <button
+            type="button"
+            class="primary"
+            aria-disabled={audit.isBusy}
+            onClick={(event) => exportAll(event.currentTarget.form)}
+          >
+            {audit.isBusy ? "Verifying…" : "Get an auditor's file"}
+          </button>
+        </div>
+      </Filters>
+      <EvidenceView of={refusal === undefined ? audit : { problem: refusal }} />
+      <Table name="Changes" heads={["Time", "Caller", "Keys and values", "Transaction"]}>
+        {changes.answer?.map(({ txId, time, caller, changes, more }) => (
+          <tr key={txId}>
+            <td>
+              <Time ms={time} />
+            </td>
+            <td>
+              <Caller caller={caller} />
+            </td>
+            <td>
+              {changes.map(({ key, value }) => (
+                <p key={key.id} class="change">
+                  <KeyButton name={key} onOpen={onOpen} />
+                  <span class="mono cut">
+                    {value === null ? <span class="tag bad">removed</span> : <Text shown={value} />}
+                  </span>
+                </p>
+              ))}
+              {more > 0 && <p class="muted">and {whole(more)} more. Search for a key to see them.</p>}
+            </td>
+            <td data-head="Transaction">
+              <button type="button" class="link mono" title="Show the map as it was then" onClick={() => onMove(txId)}>
+                {txId}
+              </button>
+            </td>
+          </tr>
+        ))}
+      </Table>
+      <ListEnd of={changes} empty="No change fits." />
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+/** The maps of the service: their keys now or in the past, and their changes. */
+import { useMemo, useState } from "preact/hooks";
+import { whole } from "../../ui/format.js";
+import { Segments } from "../../ui/segments.js";
+import type { Key, Maps } from "../../views.js";
+import { useAnswer } from "../ask.js";
+import { Progress } from "../parts.js";
+import { linkTo } from "../route.js";
+import { Changes } from "./changes.js";
+import { History } from "./history.js";
+import { Keys } from "./keys.js";
+
+const EVERY_MS = 5_000;
+const TABS = [
+  { value: "keys", label: "Keys" },
+  { value: "changes", label: "Changes" },
+] as const;
+/** The service keeps its own tables in these maps. */
+const OF_SERVICE = /^public:(ccf|sealane)\./;
+
+export function Data({ name }: { readonly name: string | undefined }) {
+  const loaded = useAnswer("maps", EVERY_MS);
+  const { maps = [], hidden = 0 } = loaded.answer ?? {};
+  const own = maps.filter((map) => !OF_SERVICE.test(map.name));
+  const chosen = name === undefined ? own[0] : maps.find((map) => map.name === name);
+  const item = (map: Maps["maps"][number]) => (
+    <a key={map.name} href={linkTo("data", map.name)} aria-current={map === chosen ? "page" : undefined}>
+      <bdi>{map.label}</bdi> <span class="count">{whole(map.size)}</span>
+    </a>
+  );
+  return (
+    <div class="split">
+      <nav class="items" aria-label="Maps">
+        <p class="caption">Maps</p>
+        {own.map(item)}
+        {own.length < maps.length && (
+          <details open={name !== undefined && OF_SERVICE.test(name) ? true : undefined}>
+            <summary class="caption">Of the service</summary>
+            {maps.filter((map) => !own.includes(map)).map(item)}
+          </details>
+        )}
+      </nav>
+      <div class="page">
+        {chosen === undefined ? <h1>Data</h1> : <MapView key={chosen.name} map={chosen} />}
+        <Progress of={loaded} />
+        {loaded.answer !== undefined && chosen === undefined && (name !== undefined || hidden === 0) && (
+          <p class="empty">
+            {name === undefined
+              ? "The application has written nothing yet. Try one of its endpoints."
+              : "You can see no map with this name."}
+          </p>
+        )}
+        {hidden > 0 && (
+          <p class="notice">
+            {hidden === 1 ? "1 private map is" : `${whole(hidden)} private maps are`} hidden. To see more, name who may
+            see them with <code>browse</code> in <code>defineApp</code>, and start the console as such a user.
+          </p>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function MapView({ map }: { readonly map: Maps["maps"][number] }) {
+  const [tab, setTab] = useState<"keys" | "changes">("keys");
+  const [opened, setOpened] = useState<Key>();
+  const [txId, setTxId] = useState<string>();
+  const subject = useMemo(() => opened && { map: map.name, key: opened.id }, [map.name, opened]);
+  const moveTo = (at: string) => {
+    setTxId(at);
+    setTab("keys");
+  };
+  return (
+    <>
+      <div class="heading">
+        <h1>
+          <bdi>{map.label}</bdi>
+        </h1>
+        <span class="tag">{map.isPublic ? "public" : "private"}</span>
+        <span class="muted">{map.size === 1 ? "1 key" : `${whole(map.size)} keys`}</span>
+        <Segments label="Show" choices={TABS} chosen={tab} onChoose={setTab} />
+      </div>
+      {tab === "keys" && <Keys map={map.name} txId={txId} onPresent={() => setTxId(undefined)} onOpen={setOpened} />}
+      {tab === "changes" && <Changes map={map.name} onOpen={setOpened} onMove={moveTo} />}
+      {opened && subject && (
+        <History name={opened} subject={subject} onMove={moveTo} onClose={() => setOpened(undefined)} />
+      )}
+    </>
+  );
+}

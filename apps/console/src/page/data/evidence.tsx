@@ -1,0 +1,61 @@
+/** Saves a proof or an auditor's file, and says what it shows. */
+import type { Evidence, Fields } from "../../views.js";
+import { type Loaded, useAction } from "../ask.js";
+import { Problem } from "../parts.js";
+
+/** The browser has begun to save the file by then. */
+const KEPT_MS = 60_000;
+
+export function useEvidence(name: "proof" | "audit") {
+  const { run, isBusy = false, ...loaded } = useAction(name);
+  const save = (fields: Fields): void => void run(fields).then((evidence) => evidence && download(evidence));
+  return { ...loaded, isBusy, save };
+}
+
+export function EvidenceView({ of: { answer, problem } }: { readonly of: Loaded<Evidence> }) {
+  return (
+    <>
+      <Problem text={problem} />
+      <div role="status">
+        {answer !== undefined && (
+          <div class="card evidence">
+            <p>
+              <span class={answer.isWhole ? "tag good" : "tag warn"}>
+                {answer.isWhole ? "Verified" : "Verified, with limits"}
+              </span>
+              <strong>{answer.title}</strong>
+            </p>
+            <dl class="fields">
+              {answer.fields.map(({ label, text }) => (
+                <div key={label}>
+                  <dt>{label}</dt>
+                  <dd>
+                    <bdi>{text}</bdi>
+                  </dd>
+                </div>
+              ))}
+            </dl>
+            {answer.parts.map(({ isLimit, text }) => (
+              <p key={text} class={isLimit ? "limit" : "holds"}>
+                {text}
+              </p>
+            ))}
+            <p class="muted">
+              Anyone with the service certificate can check the download:{" "}
+              <code>sealane proof verify {answer.fileName}</code>
+            </p>
+          </div>
+        )}
+      </div>
+    </>
+  );
+}
+
+function download({ fileName, content }: Evidence): void {
+  const link = document.createElement("a");
+  // With its real type, an auditor's file could run as a part of this site.
+  link.href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
+  link.download = fileName;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), KEPT_MS);
+}

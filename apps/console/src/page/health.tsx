@@ -1,0 +1,110 @@
+/** Whether writes commit, the nodes, the backup and the witnesses. */
+import type { ComponentChildren } from "preact";
+import { shortId } from "../ui/format.js";
+import type { Health as HealthView, Node, Safeguard } from "../views.js";
+import { useAnswer } from "./ask.js";
+import { Sentence, Table, Time } from "./parts.js";
+
+/** Each look lists the files of a backup, perhaps in a bucket. */
+const SAFEGUARD_EVERY_MS = 30_000;
+const UNITS = [
+  [86_400, "d"],
+  [3_600, "h"],
+  [60, "min"],
+] as const;
+const CHECKING = { state: "unknown", text: "Checking…", detail: "" } as const;
+
+export function Health({ health }: { readonly health: HealthView | undefined }) {
+  return (
+    <div class="page">
+      <h1>Health</h1>
+      {health?.warnings.map((warning) => (
+        <p key={warning} class="notice warn">
+          <Sentence text={warning} />
+        </p>
+      ))}
+      <div class="cards">
+        <Card title="Writes" {...(health ?? CHECKING)}>
+          {health?.committed && (
+            <li>
+              <span>Last commit</span> <span class="mono">{health.committed}</span>
+            </li>
+          )}
+        </Card>
+        <SafeguardCard title="Backup" name="backup" />
+        <SafeguardCard title="Witnesses" name="witnesses" />
+      </div>
+      <h2>Nodes</h2>
+      <Table name="Nodes" heads={["State", "Address", "Id", "Committed", "Release", "Up for"]}>
+        {health?.nodes.map((node) => (
+          <NodeRow key={node.id} node={node} />
+        ))}
+      </Table>
+      {!health?.nodes.length && <p class="empty">No node has listed the nodes.</p>}
+    </div>
+  );
+}
+
+function SafeguardCard({ title, name }: { readonly title: string; readonly name: "backup" | "witnesses" }) {
+  const { answer, problem } = useAnswer(name, SAFEGUARD_EVERY_MS);
+  if (problem !== undefined) return <Card title={title} state="unknown" text="Unknown" detail={problem} />;
+  return (
+    <Card title={title} {...(answer ?? CHECKING)}>
+      {answer?.facts.map(({ label, time }) => (
+        <li key={label}>
+          <bdi>{label}</bdi> {time === null ? <span class="fault">has not signed</span> : <Time ms={time} />}
+        </li>
+      ))}
+    </Card>
+  );
+}
+
+function Card(props: Omit<Safeguard, "facts"> & { readonly title: string; readonly children?: ComponentChildren }) {
+  const { title, state, text, detail, children } = props;
+  return (
+    <section class="card" aria-label={title} data-state={state}>
+      <h2>{title}</h2>
+      <p class="verdict">
+        <span class={`dot ${state}`} aria-hidden="true" />
+        {text}
+      </p>
+      <p class="muted">
+        <Sentence text={detail} />
+      </p>
+      <ul class="pairs">{children}</ul>
+    </section>
+  );
+}
+
+function NodeRow({ node }: { readonly node: Node }) {
+  const { id, address, state, role, note, committed, release, uptimeMs } = node;
+  return (
+    <tr data-state={state}>
+      <td>
+        <span class={`dot ${state}`} aria-hidden="true" />
+        <strong>{role}</strong>
+        {note !== null && (
+          <p class="muted">
+            <Sentence text={note} />
+          </p>
+        )}
+      </td>
+      <td class="mono" data-head="Address">
+        {address}
+      </td>
+      <td class="mono" data-head="Id" title={id}>
+        {shortId(id)}
+      </td>
+      <td class="mono" data-head="Committed">
+        {committed ?? "–"}
+      </td>
+      <td data-head="Release">{release ?? "–"}</td>
+      <td data-head="Up for">{uptimeMs === null ? "–" : span(uptimeMs)}</td>
+    </tr>
+  );
+}
+
+function span(ms: number): string {
+  const [seconds, unit] = UNITS.find(([each]) => ms >= 2_000 * each) ?? [1, "s"];
+  return `${Math.floor(ms / 1_000 / seconds)} ${unit}`;
+}

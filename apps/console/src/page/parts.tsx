@@ -1,0 +1,129 @@
+/** Small parts that all sections use. */
+import type { ComponentChildren } from "preact";
+import type { Shown, Stamp } from "../views.js";
+import type { Loaded, Paged } from "./ask.js";
+
+const FORMS = { hex: "hex", escaped: "JSON string" } as const;
+
+/** What users have written. Its form stands beside it, where no text can imitate it. */
+export function Text({ shown }: { readonly shown: Shown }) {
+  return (
+    <>
+      <Form shown={shown} />
+      <bdi>{shown.text}</bdi>
+      {shown.isCut && <span class="muted">…</span>}
+    </>
+  );
+}
+
+export function Form({ shown: { form } }: { readonly shown: Shown }) {
+  return form === "text" ? null : <span class="tag form">{FORMS[form]}</span>;
+}
+
+/** Shows what stands between backticks as code. */
+export function Sentence({ text }: { readonly text: string }) {
+  return <>{text.split("`").map((part, at) => (at % 2 === 0 ? part : <code key={at}>{part}</code>))}</>;
+}
+
+export function Problem({ text }: { readonly text: string | undefined }) {
+  if (text === undefined) return null;
+  return (
+    <p class="notice bad" role="alert">
+      <Sentence text={text} />
+    </p>
+  );
+}
+
+/** Says that an answer is on its way, or why it did not come. */
+export function Progress({ of: { answer, problem } }: { readonly of: Loaded<unknown> }) {
+  return answer === undefined && problem === undefined ? (
+    <p class="empty waiting">Loading…</p>
+  ) : (
+    <Problem text={problem} />
+  );
+}
+
+/** What follows a list. */
+export function ListEnd({ of, empty }: { readonly of: Paged<unknown>; readonly empty: string }) {
+  const { answer, problem, isBusy, more } = of;
+  const next = answer?.length === 0 ? "Search further" : "Show more";
+  return (
+    <>
+      <Progress of={of} />
+      {answer?.length === 0 && (
+        <p class="empty">{more === undefined ? empty : "The search has found nothing so far."}</p>
+      )}
+      {more !== undefined && (
+        <button type="button" class="more" aria-disabled={isBusy} onClick={more}>
+          {problem === undefined ? next : "Try again"}
+        </button>
+      )}
+    </>
+  );
+}
+
+/** On a narrow screen, each row becomes a block. */
+export function Table(props: {
+  readonly name: string;
+  readonly heads: readonly string[];
+  readonly children: ComponentChildren;
+}) {
+  return (
+    <table class={`list ${props.name.toLowerCase()}`} aria-label={props.name}>
+      <thead>
+        <tr>
+          {props.heads.map((head) => (
+            <th key={head} scope="col">
+              {head}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>{props.children}</tbody>
+    </table>
+  );
+}
+
+/** The local time. Its title has the time in UTC. */
+export function Time({ ms }: { readonly ms: number | null }) {
+  if (ms === null) return <span class="muted">no time</span>;
+  const date = new Date(ms);
+  return (
+    <time dateTime={date.toISOString()} title={date.toISOString()}>
+      {date.toLocaleString("sv")}
+    </time>
+  );
+}
+
+export function Caller({ caller }: Pick<Stamp, "caller">) {
+  return caller === null ? (
+    <i class="muted" title="The service recorded none, or does not show it to you">
+      no known caller
+    </i>
+  ) : (
+    <Text shown={caller} />
+  );
+}
+
+export function Field({
+  label,
+  children,
+}: {
+  readonly label: ComponentChildren;
+  readonly children: ComponentChildren;
+}) {
+  return (
+    // biome-ignore lint/a11y/noLabelWithoutControl: the control is among the children
+    <label class="field">
+      <span>{label}</span>
+      {children}
+    </label>
+  );
+}
+
+/** The fields of a form that are not empty. */
+export function filledIn(form: HTMLFormElement): Record<string, string> {
+  return Object.fromEntries(
+    [...new FormData(form)].flatMap(([name, value]) => (value === "" ? [] : [[name, `${value}`]])),
+  );
+}

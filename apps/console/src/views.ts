@@ -1,0 +1,181 @@
+/**
+ * What the page asks its server with `POST /api/<name>`, and what it gets. Both come from one
+ * release, so these forms may change. Times are in ms since 1970.
+ */
+
+/** The body of every question. */
+export type Fields = Readonly<Record<string, string | undefined>>;
+
+/** A problem is a sentence that says what to do. Its status is 200 too, so browsers log nothing. */
+export type Reply<T> = { readonly answer: T } | { readonly problem: string };
+
+export interface Answers {
+  readonly health: Health;
+  readonly backup: Safeguard;
+  readonly witnesses: Safeguard;
+  readonly maps: Maps;
+  /** Takes `map`, and optionally `prefix`, `at` and `next`. */
+  readonly keys: Page<Entry>;
+  /** Takes `map` and `key`, and optionally `next`. The newest change comes first. */
+  readonly history: Page<Change>;
+  /** Takes `map`, and optionally `prefix`, `caller`, `since`, `until` and `next`. */
+  readonly changes: Page<Transaction>;
+  /** Takes `map`, `key` and `at`. */
+  readonly proof: Evidence;
+  /** Takes `map`, and optionally `prefix`, `since` and `until`. */
+  readonly audit: Evidence;
+  readonly governance: Governance;
+  /** Optionally takes `next`. */
+  readonly users: Page<User>;
+  readonly endpoints: Endpoints;
+  /** Takes `endpoint`, and optionally `path.<name>`, `query.<name>`, `headers` and `body`. */
+  readonly call: Outcome;
+}
+
+export interface Page<T> {
+  readonly items: readonly T[];
+  /** The field `next` of the question for the following page. */
+  readonly next: string | null;
+}
+
+export type State = "good" | "warn" | "bad" | "unknown";
+
+export interface Health {
+  readonly state: State;
+  readonly text: string;
+  readonly detail: string;
+  readonly nodes: readonly Node[];
+  /** The last committed transaction, if a node says it. */
+  readonly committed: string | null;
+  readonly warnings: readonly string[];
+}
+
+export interface Node {
+  readonly id: string;
+  readonly address: string;
+  readonly state: State;
+  /** One or two words, such as "primary" or "down". */
+  readonly role: string;
+  readonly note: string | null;
+  readonly committed: string | null;
+  readonly release: string | null;
+  readonly uptimeMs: number | null;
+}
+
+export interface Safeguard {
+  readonly state: State;
+  readonly text: string;
+  readonly detail: string;
+  readonly facts: readonly { readonly label: string; readonly time: number | null }[];
+}
+
+/** Bytes or text of users, in a form that cannot change the direction of other text. */
+export interface Shown {
+  readonly text: string;
+  /** With `escaped`, the text is a JSON string. */
+  readonly form: "text" | "escaped" | "hex";
+  readonly isCut?: boolean;
+}
+
+export interface Key extends Shown {
+  /** The bytes in base64, for the field `key`. */
+  readonly id: string;
+}
+
+export interface Maps {
+  readonly maps: readonly {
+    readonly name: string;
+    readonly label: string;
+    readonly size: number;
+    readonly isPublic: boolean;
+  }[];
+  /** How many private maps the caller may not see. */
+  readonly hidden: number;
+}
+
+export interface Entry {
+  readonly key: Key;
+  readonly value: Shown;
+  readonly txId: string;
+  readonly bytes: number;
+}
+
+export interface Stamp {
+  readonly txId: string;
+  /** Entries of releases before 0.3.0 have none. */
+  readonly time: number | null;
+  readonly caller: Shown | null;
+}
+
+export interface Change extends Stamp {
+  /** Null if the key was removed. */
+  readonly value: Shown | null;
+}
+
+export interface Transaction extends Stamp {
+  readonly changes: readonly { readonly key: Key; readonly value: Shown | null }[];
+  /** How many more keys it has changed. */
+  readonly more: number;
+}
+
+/** A proof or an auditor's file that the server has verified. */
+export interface Evidence {
+  readonly fileName: string;
+  readonly content: string;
+  readonly title: string;
+  readonly isWhole: boolean;
+  readonly fields: readonly { readonly label: string; readonly text: string }[];
+  readonly parts: readonly { readonly isLimit: boolean; readonly text: string }[];
+}
+
+export interface Governance {
+  readonly ballots: readonly Ballot[];
+  readonly members: readonly { readonly id: string; readonly hasShare: boolean }[];
+  /** How many members decide, and how many can recover the ledger. */
+  readonly rules: readonly string[];
+}
+
+export interface Ballot {
+  readonly id: string;
+  readonly change: string;
+  readonly effects: readonly string[];
+  readonly votes: readonly { readonly memberId: string; readonly signedAtMs: number }[];
+  readonly missing: string;
+}
+
+export interface User {
+  readonly id: Shown;
+  readonly roles: readonly Shown[];
+  readonly credentials: readonly { readonly type: string; readonly until: number | null }[];
+}
+
+export interface Endpoints {
+  readonly application: string;
+  readonly endpoints: readonly Endpoint[];
+}
+
+export interface Endpoint {
+  readonly method: string;
+  /** Such as `/records/{key}`. */
+  readonly path: string;
+  readonly needsCaller: boolean;
+  readonly parameters: readonly Parameter[];
+  /** Both are JSON. Null if the endpoint takes no body. */
+  readonly body: { readonly example: string; readonly schema: string } | null;
+}
+
+export interface Parameter {
+  readonly place: "path" | "query";
+  readonly name: string;
+  readonly isRequired: boolean;
+  /** The type, or the allowed values. */
+  readonly hint: string;
+}
+
+export interface Outcome {
+  readonly isSuccess: boolean;
+  readonly title: string;
+  /** JSON after a success, and otherwise a sentence. */
+  readonly body: Shown;
+  readonly elapsedMs: number;
+}
