@@ -1,5 +1,7 @@
 /** The whole page. */
+
 import { signal } from "@preact/signals";
+import { Themes } from "@sealane/console/ui";
 import type { ComponentType } from "preact";
 import { Answers } from "./answers.js";
 import { Attacks } from "./attacks.js";
@@ -7,17 +9,10 @@ import { Auditor } from "./auditor.js";
 import { Health } from "./health.js";
 import { Meeting } from "./meeting.js";
 import { Nodes } from "./nodes.js";
-import { type Theme, theme } from "./theme.js";
 import { Tour } from "./tour.js";
 import { Traffic } from "./traffic.js";
 import { Wire } from "./wire.js";
 import { Writer } from "./writer.js";
-
-const THEMES: readonly { readonly value: Theme; readonly label: string }[] = [
-  { value: "system", label: "Auto" },
-  { value: "light", label: "Light" },
-  { value: "dark", label: "Dark" },
-];
 
 export function App() {
   return (
@@ -67,24 +62,5 @@ function LazyExplorer() {
       <h2 id="ledger-title">The ledger</h2>
       {Explorer !== null && <Explorer />}
     </section>
-  );
-}
-
-function Themes() {
-  return (
-    <fieldset class="segments" aria-label="Colours">
-      {THEMES.map(({ value, label }) => (
-        <label key={value}>
-          <input
-            type="radio"
-            name="theme"
-            value={value}
-            checked={theme.value === value}
-            onChange={() => (theme.value = value)}
-          />
-          <span>{label}</span>
-        </label>
-      ))}
-    </fieldset>
   );
 }

@@ -1,7 +1,8 @@
 /** The first thing on the page: whether the service can commit writes, and what to do if not. */
+import { clock, HealthBar } from "@sealane/console/ui";
 import type { Remedy } from "../server/feed.js";
 import { demoCommands } from "./commands.js";
-import { clock, nodeName } from "./format.js";
+import { nodeName } from "./format.js";
 import { cluster, connection, post } from "./store.js";
 import { showCommands } from "./terminal.js";
 
@@ -17,22 +18,15 @@ const CONNECTING = { ...LOST, state: "busy", text: "Connecting", detail: "The de
 export function Health() {
   const known = connection.value === "lost" ? LOST : (cluster.value?.health ?? CONNECTING);
   const { state, text, detail, sinceMs, remedy } = known;
+  const since = state === "bad" && sinceMs !== null && <small> since {clock(sinceMs)}</small>;
   return (
-    <section class={`health ${state}`} aria-label="Health">
-      <div role="status">
-        <p class="headline">
-          <span class="dot" aria-hidden="true" />
-          {text}
-          {state === "bad" && sinceMs !== null && <small> since {clock(sinceMs)}</small>}
-        </p>
-        <p class="detail">{detail}</p>
-      </div>
+    <HealthBar state={state} text={[text, since]} detail={detail}>
       {remedy !== null && (
         <button type="button" onClick={() => void carryOut(remedy)}>
           {remedy.type === "restart" ? `Start ${nodeName(remedy.node)}` : "Heal the link"}
         </button>
       )}
-    </section>
+    </HealthBar>
   );
 }
 

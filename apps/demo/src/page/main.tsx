@@ -1,9 +1,9 @@
 /** Starts the demo's page in the browser. */
+import { applyTheme } from "@sealane/console/ui";
 import { render } from "preact";
 import { App, loadExplorer } from "./app.js";
 import { followMeetings } from "./meeting.js";
 import { connect } from "./store.js";
-import { applyTheme } from "./theme.js";
 
 applyTheme();
 connect();

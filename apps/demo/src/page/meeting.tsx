@@ -1,5 +1,7 @@
 /** The sequence diagram: what two nodes have said to each other, from the first request on. */
+
 import { computed, effect, signal } from "@preact/signals";
+import { Segments } from "@sealane/console/ui";
 import type { MeetingView, StepKind, StepView } from "../server/feed.js";
 import { demoCommands } from "./commands.js";
 import { nodeName, preciseClock } from "./format.js";
@@ -26,12 +28,12 @@ const ROWS: readonly RowKind[] = [
 ];
 
 const SPEEDS = [
-  { label: "Slow", everyMs: 3_000 },
-  { label: "Normal", everyMs: 900 },
-  { label: "As it was", everyMs: 0 },
+  { label: "Slow", value: 3_000 },
+  { label: "Normal", value: 900 },
+  { label: "As it was", value: 0 },
 ] as const;
 
-const everyMs = signal<number>(SPEEDS[1].everyMs);
+const everyMs = signal<number>(SPEEDS[1].value);
 /** The two nodes that the visitor looks at. */
 const chosen = signal<string | null>(null);
 /** How many rows are visible. The others follow one by one. */
@@ -105,19 +107,7 @@ export function Meeting() {
             ))}
           </select>
         </label>
-        <fieldset class="segments" aria-label="Speed">
-          {SPEEDS.map((speed) => (
-            <label key={speed.label}>
-              <input
-                type="radio"
-                name="speed"
-                checked={everyMs.value === speed.everyMs}
-                onChange={() => (everyMs.value = speed.everyMs)}
-              />
-              <span>{speed.label}</span>
-            </label>
-          ))}
-        </fieldset>
+        <Segments label="Speed" choices={SPEEDS} chosen={everyMs.value} onChoose={(ms) => (everyMs.value = ms)} />
         <button
           type="button"
           aria-disabled={repeating.value || meeting === undefined}

@@ -1,8 +1,10 @@
 /** The nodes, the links between them, and the buttons that change both. */
+
 import { useSignal } from "@preact/signals";
+import { shortId, whole } from "@sealane/console/ui";
 import type { LinkView, NodeAction, NodeView } from "../server/feed.js";
 import { demoCommands, joinCommands, killCommands } from "./commands.js";
-import { committedSeqno, nodeName, shortId, whole } from "./format.js";
+import { committedSeqno, nodeName } from "./format.js";
 import { isUp, links, nodeAt, nodes, post, trouble, voters } from "./store.js";
 import { showCommands } from "./terminal.js";
 

@@ -1,6 +1,6 @@
 /** The bytes of a message, part by part, with what protects them. */
+import { bytes } from "@sealane/console/ui";
 import type { PartView, Protection } from "../server/feed.js";
-import { bytes } from "./format.js";
 
 const WORDS: Readonly<Record<Protection, string>> = {
   open: "Readable",

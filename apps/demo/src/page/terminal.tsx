@@ -1,5 +1,7 @@
 /** Shows how to do the same as the last button in a terminal or in a program. */
+
 import { signal } from "@preact/signals";
+import { CopyButton, Segments } from "@sealane/console/ui";
 import type { NodeView } from "../server/feed.js";
 import type { Commands, Place } from "./commands.js";
 import { cluster, liveNode } from "./store.js";
@@ -9,11 +11,9 @@ const TABS = [
   { value: "sealane", label: "sealane" },
   { value: "typescript", label: "TypeScript" },
 ] as const satisfies readonly { readonly value: keyof Commands; readonly label: string }[];
-const COPIED_FOR_MS = 1_500;
 
 const commands = signal<Commands | null>(null);
 const tab = signal<keyof Commands>("curl");
-const copied = signal(false);
 
 /** @param node - The node that the commands talk to. By default any that runs. */
 export function showCommands(make: (place: Place) => Commands, node: NodeView | undefined = liveNode.value): void {
@@ -32,23 +32,8 @@ export function Terminal() {
       ) : (
         <>
           <div class="terminal-bar">
-            <fieldset class="segments" aria-label="Language">
-              {TABS.map(({ value, label }) => (
-                <label key={value}>
-                  <input
-                    type="radio"
-                    name="language"
-                    value={value}
-                    checked={tab.value === value}
-                    onChange={() => (tab.value = value)}
-                  />
-                  <span>{label}</span>
-                </label>
-              ))}
-            </fieldset>
-            <button type="button" onClick={() => void copy(shown[tab.value])}>
-              <span aria-live="polite">{copied.value ? "Copied" : "Copy"}</span>
-            </button>
+            <Segments label="Language" choices={TABS} chosen={tab.value} onChoose={(value) => (tab.value = value)} />
+            <CopyButton text={shown[tab.value]} />
           </div>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
           <section tabIndex={0} aria-label="Command">
@@ -61,10 +46,4 @@ export function Terminal() {
       )}
     </details>
   );
-}
-
-async function copy(text: string): Promise<void> {
-  await navigator.clipboard.writeText(text);
-  copied.value = true;
-  setTimeout(() => (copied.value = false), COPIED_FOR_MS);
 }

@@ -1,7 +1,9 @@
 /** The list of everything that the nodes report, for people who want all details. */
+
 import { useSignal } from "@preact/signals";
+import { bytes, whole } from "@sealane/console/ui";
 import type { ExchangeRow } from "../server/feed.js";
-import { bytes, groupName, nodeName, preciseClock, whole } from "./format.js";
+import { groupName, nodeName, preciseClock } from "./format.js";
 import { leftOut, rows } from "./store.js";
 
 /** More rows would slow the page down on a busy cluster. */

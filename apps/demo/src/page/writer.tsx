@@ -1,10 +1,11 @@
 /** The form that writes a record, and the last writes. */
 
 import { useSignal } from "@preact/signals";
+import { elapsed } from "@sealane/console/ui";
 import { WireError } from "@sealane/wire";
 import type { NodeTxStatus, WriteView } from "../server/feed.js";
 import { showProof } from "./auditor.js";
-import { elapsed, nodeName } from "./format.js";
+import { nodeName } from "./format.js";
 import { write } from "./record.js";
 import { cluster, trouble, writes } from "./store.js";
 import { typedValue } from "./typed-value.js";

@@ -1,7 +1,7 @@
 /** Describes an entry in a few words, from its public part. */
+import { whole } from "@sealane/console/ui";
 import type { DecodedEntry } from "@sealane/ledger";
 import { formatTxId } from "@sealane/wire";
-import { whole } from "../format.js";
 
 export type EntryKind = "signature" | "service" | "application";
 

@@ -1,9 +1,10 @@
 /** The selected entry: its contents, its bytes and its proof. */
 
+import { bytes as bytesText, Segments, shortId } from "@sealane/console/ui";
 import { type DecodedEntry, type Shown, type ShownMap, shownMaps } from "@sealane/ledger";
 import { exactNumber, parseJsonNumbers, writeJson } from "@sealane/wire/api";
 import { decryptCommands } from "../commands.js";
-import { bytes as bytesText, nodeName, shortId } from "../format.js";
+import { nodeName } from "../format.js";
 import { nodes } from "../store.js";
 import { showCommands } from "../terminal.js";
 import type { ListedEntry } from "./ask.js";
@@ -25,20 +26,7 @@ export function EntryDetail({ listed }: { readonly listed: ListedEntry }) {
         <h3>
           Transaction <span class="mono">{txIdOf(entry)}</span>
         </h3>
-        <fieldset class="segments" aria-label="Show">
-          {TABS.map(({ value, label }) => (
-            <label key={value}>
-              <input
-                type="radio"
-                name="entry-tab"
-                value={value}
-                checked={tab.value === value}
-                onChange={() => (tab.value = value)}
-              />
-              <span>{label}</span>
-            </label>
-          ))}
-        </fieldset>
+        <Segments label="Show" choices={TABS} chosen={tab.value} onChoose={(value) => (tab.value = value)} />
       </header>
       <p class="hint">
         {bytesText(entry.bytes.length)} at offset {offset} of <span class="mono">{file}</span>

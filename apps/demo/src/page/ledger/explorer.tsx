@@ -1,7 +1,9 @@
 /** The ledger explorer: a list of one node's entries, and the selected entry. */
+
 import { useSignal } from "@preact/signals";
+import { Segments, whole } from "@sealane/console/ui";
 import { useEffect, useRef } from "preact/hooks";
-import { nodeName, whole } from "../format.js";
+import { nodeName } from "../format.js";
 import { nodes } from "../store.js";
 import type { ListedEntry } from "./ask.js";
 import { aboutEntry, kindOf, txIdOf } from "./describe.js";
@@ -65,20 +67,12 @@ function Toolbar() {
   };
   return (
     <div class="ledger-bar">
-      <fieldset class="segments" aria-label="Ledger of">
-        {nodes.value.map(({ index }) => (
-          <label key={index}>
-            <input
-              type="radio"
-              name="ledger-of"
-              value={index}
-              checked={node.value === index}
-              onChange={() => chooseNode(index)}
-            />
-            <span>{nodeName(index)}</span>
-          </label>
-        ))}
-      </fieldset>
+      <Segments
+        label="Ledger of"
+        choices={nodes.value.map(({ index }) => ({ value: index, label: nodeName(index) }))}
+        chosen={node.value}
+        onChoose={chooseNode}
+      />
       <div class="buttons">
         <button
           type="button"
