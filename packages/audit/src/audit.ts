@@ -58,7 +58,7 @@ export interface AuditEvent extends Note {
 /**
  * Creates the log if the database has none, watches the tables, and starts the relay. Call it at
  * each start of your program.
- * @throws if the database or the service refuses. The error is theirs.
+ * @throws if the database refuses, or the first time the service. The error is theirs.
  * @example
  * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} } });
  */
@@ -71,7 +71,8 @@ export async function attach(options: AuditOptions): Promise<Audit> {
     if (!isKnown) throw new TypeError(`the table "${safeText(table)}" takes { person?: column, omit?: [columns] }`);
   }
   const query = queryWithin(database, databaseTimeoutMs);
-  const [own] = await query<{ name: string }>("select current_database() as name");
+  const sql = "select current_database() as name, to_regclass('sealane_audit.state') is null as is_new";
+  const [own] = await query<{ name: string; is_new: boolean }>(sql);
   const name = given ?? own?.name ?? "";
   if (!LOG_NAME.test(name)) throw new TypeError('give the log a "name" of 1 to 64 letters, digits and "_.-"');
   const headers = (): Record<string, string> => ({
@@ -80,8 +81,9 @@ export async function attach(options: AuditOptions): Promise<Audit> {
   });
   const ledger: Client = connect({ ...client, headers });
   try {
-    // A wrong address or key shows before the database is changed.
-    await countOf({ name, ledger }, new AbortController().signal);
+    // A wrong address or key shows before the database is changed. Later, a program must be able to
+    // start while the ledger is down.
+    if (own?.is_new !== false) await countOf({ name, ledger }, new AbortController().signal);
     await query(INSTALL);
     const [state] = await query<{ version: number }>("select version from sealane_audit.state");
     if (state?.version !== SCHEMA_VERSION) throw new Error("this audit log is damaged, or a newer Sealane has made it");

@@ -106,32 +106,32 @@ export const INSTALL = `do $install$ begin
   end $$;
 
   -- The events after the ledger's last one. Their numbers are durable before anybody sends them, so
-  -- every relay sends the same. An event that somebody has deleted has no digest.
+  -- every relay sends the same. An event that somebody has deleted has no digest. The statistics of
+  -- this table are often outdated, so the queries leave the planner only one index.
   create function sealane_audit.take(recorded bigint) returns table (digest text, erased text)
-  language plpgsql set search_path = pg_catalog, pg_temp as $$
+  language plpgsql set search_path = pg_catalog, pg_temp set enable_seqscan = off set jit = off as $$
   declare
     last bigint := (select numbered from sealane_audit.state);
-    added bigint;
+    ids bigint[];
   begin
     if last <= recorded and exists (select from sealane_audit.events where number is null) then
       perform set_config('synchronous_commit', 'on', true);
       select greatest(numbered, recorded) into last from sealane_audit.state for update;
       if last = recorded then
-        update sealane_audit.events as e set number = last + next.place
-        from (select id, row_number() over (order by id) as place from
-               (select id from sealane_audit.events where number is null order by number, id limit ${BATCH_EVENTS_MAX}) as oldest
-             ) as next where e.id = next.id;
-        get diagnostics added = row_count;
-        last := last + added;
+        ids := array(select id from sealane_audit.events where number is null order by number, id limit ${BATCH_EVENTS_MAX});
+        update sealane_audit.events set number = last + array_position(ids, id) where id = any(ids);
+        last := last + cardinality(ids);
         update sealane_audit.state set numbered = last;
       end if;
     end if;
+    last := least(last, recorded + ${BATCH_EVENTS_MAX});
     return query select encode(e.digest, 'base64'),
         (select json_agg(number order by number)::text from sealane_audit.events
-         where id = any(e.erased[:${EVENT_ERASED_MAX}]) and number between 1 and place)
-      from generate_series(recorded + 1, least(last, recorded + ${BATCH_EVENTS_MAX})) as place
-      left join lateral (select * from sealane_audit.events as own where own.number = place
-                         and octet_length(own.digest) = 32 order by id desc limit 1) as e on true
+         where e.erased is not null and id = any(e.erased[:${EVENT_ERASED_MAX}]) and number + 0 between 1 and place)
+      from generate_series(recorded + 1, last) as place
+      left join (select distinct on (number) own.number, own.digest, own.erased from sealane_audit.events as own
+                 where number between recorded + 1 and last and octet_length(own.digest) = 32
+                 order by number, id desc) as e on e.number = place
       order by place;
   end $$;
 

@@ -3,7 +3,7 @@ import { PGlite } from "@electric-sql/pglite";
 import { connect } from "@sealane/client";
 import { startCluster } from "@sealane/node/testing";
 import { describeExport } from "@sealane/receipt/audit";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { auditApp } from "../src/app.js";
 import { type Audit, type AuditOptions, attach } from "../src/index.js";
 import { apiKey, fileOf, readFile, users } from "./log.js";
@@ -20,6 +20,7 @@ beforeAll(async () => {
   cluster = await startCluster({ app: auditApp, nodes: 1, users });
   options = { database, urls: cluster.urls, serviceCertificate: cluster.serviceCertificate, apiKey, tables };
   await database.exec("create table invoices (id int primary key, customer text, cents numeric, pin text)");
+  await expect(attach({ ...options, apiKey: "wrong" })).rejects.toMatchObject({ code: "unauthenticated" });
   audit = await attach(options);
   await database.exec(`
     set audit.who = 'ada';
@@ -76,9 +77,15 @@ test("attaching again changes nothing, and mistakes are refused", async () => {
     [{ tables: ["invoices"] }, "takes { person"],
     [{ tables: { "sealane_audit.events": {} } }, "cannot watch itself"],
     [{ name: "a b" }, '"name"'],
-    [{ apiKey: "wrong" }, "key"],
   ];
   for (const [wrong, message] of refusals) await expect(attach({ ...options, ...wrong })).rejects.toThrow(message);
+});
+
+test("a program starts although the ledger refuses it, and hears of that", async () => {
+  const errors: unknown[] = [];
+  const refused = await attach({ ...options, apiKey: "wrong", onError: (error) => errors.push(error) });
+  await vi.waitFor(() => expect(errors[0]).toMatchObject({ code: "unauthenticated" }), { timeout: 20_000 });
+  await refused.close();
 });
 
 test("only a recorder continues a log, and only with its next event", async () => {
