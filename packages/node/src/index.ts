@@ -4,6 +4,7 @@ export { CLOCKS_DIFFER_MS_MAX, type NodeEvent, type QueueState, type Vitals, typ
 export { backupSource, lastBackup, noteBackup } from "./host/directory/backup-source.js";
 export { type DiskSpace, diskMeter } from "./host/directory/disk-space.js";
 export { makeDirectory } from "./host/directory/make-directory.js";
+export { type Founding, foundNodes, type PlannedNode } from "./host/found-nodes.js";
 export { isOwnApp } from "./host/own-app.js";
 export type { CertificateName, RunningNode } from "./host/running-node.js";
 export { NodeError, type NodeErrorCode } from "./host/shared/errors.js";

@@ -116,7 +116,8 @@ export class NodeHost {
   get asker(): Asker {
     const { settings, keys, problems } = this.#site;
     const identity = tlsIdentity(settings.suite, keys, this.#keyring.certificate);
-    return { serviceCertificate: this.serviceCertificate, identity, signal: this.#stopping.signal, problems };
+    const { standIns } = settings;
+    return { serviceCertificate: this.serviceCertificate, identity, signal: this.#stopping.signal, problems, standIns };
   }
 
   /** Writes the certificates to `node.json`, and whether the service has removed this node. */
@@ -334,7 +335,7 @@ export class NodeHost {
         this.#ports.transport.send(output.to, output.frameType, output.parts);
         break;
       case "peer":
-        this.#ports.transport.setPeer(output.id, output.address);
+        this.#ports.setPeer(output.id, output.address);
         break;
       case "read":
         void this.#read(output);

@@ -2,7 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { type Frame, type FrameVerdict, TransportError } from "@sealane/transport";
 import { BUFFER_BYTES_MAX, type TcpTransport, tcp } from "@sealane/transport/tcp";
-import { formatAddress } from "@sealane/wire";
+import { formatAddress, type NodeId, parseAddress } from "@sealane/wire";
 import type { QueueState } from "../base/vitals.js";
 import { type ApiHandlers, ApiServer } from "./api/api-server.js";
 import { connectionsForEach } from "./api/descriptors.js";
@@ -14,6 +14,7 @@ import type { CertificateName } from "./running-node.js";
 import { nowMs } from "./shared/clock.js";
 import { messageOf, NodeError } from "./shared/errors.js";
 import { joinerIdentity, type Keyring, type TlsIdentity, tlsIdentity } from "./shared/keyring.js";
+import { FREE_PORT } from "./shared/stand-ins.js";
 import type { Site } from "./start/beginning.js";
 import type { ListenOptions, WebOptions } from "./start/options.js";
 import { readWebCertificate, watchWebCertificate } from "./web-certificate.js";
@@ -45,26 +46,29 @@ export class Ports {
   readonly certificateEnds = new Map<CertificateName, number>();
 
   private constructor(setup: Setup, at: PortOptions, transport: TcpTransport, api: ApiServer, web?: ApiServer) {
-    const { web: pages } = setup.settings;
+    const { web: pages, standIns } = setup.settings;
     this.#setup = setup;
     this.#web = web;
     this.webAddress = pages && web && formatAddress({ host: pages.host, port: web.port });
     if (pages !== undefined) watchWebCertificate(pages, () => void this.#renewWeb(pages), this.#closing.signal);
     this.transport = transport;
     this.#api = api;
-    const [node, nodeAddress] = addressesOf(at.node, transport.address.port);
-    const [listening, apiAddress] = addressesOf(at.api, api.port);
+    standIns?.add(at.node, transport.address.port);
+    standIns?.add(at.api, api.port);
+    const [node, nodeAddress] = addressesOf(at.node, standIns ? at.node.port : transport.address.port);
+    const [listening, apiAddress] = addressesOf(at.api, standIns ? at.api.port : api.port);
     this.whereabouts = { nodeId: setup.keys.id, node, nodeAddress, api: listening, apiAddress };
   }
 
   /** @throws NodeError `address-in-use`, `bad-address`, `bad-certificate`. */
   static async open(setup: Setup, at: PortOptions, handlers: PortHandlers): Promise<Ports> {
     const { keys, problems } = setup;
-    const { suite, web, app, oldClients } = setup.settings;
+    const { suite, web, app, oldClients, standIns } = setup.settings;
+    const listen = standIns ? { node: FREE_PORT, api: FREE_PORT } : at;
     const webIdentity = web && (await readWebCertificate(web));
     const pages = new WebPages(web?.origins ?? [], app.headers);
     const onLink = linkWatch(problems);
-    const transport = await tcp({ self: keys.id, listen: at.node, onFrame: handlers.handleFrame, onLink }).catch(
+    const transport = await tcp({ self: keys.id, listen: listen.node, onFrame: handlers.handleFrame, onLink }).catch(
       (cause: unknown) => {
         if (!(cause instanceof TransportError)) throw cause;
         const code = cause.code === "address-in-use" ? "address-in-use" : "bad-address";
@@ -77,7 +81,7 @@ export class Ports {
       const identity = at.keyring === undefined ? waiting() : identityOf(setup, at.keyring);
       const connectionsMax = connectionsForEach(web === undefined ? 1 : 2);
       const common = { connectionsMax, challenge: challengeOf(app), problems };
-      api = await ApiServer.listen({ ...at.api, ...common }, identity, handlers);
+      api = await ApiServer.listen({ ...listen.api, ...common }, identity, handlers);
       const webApi = web && (await ApiServer.listen({ ...web, ...common, pages }, undefined, handlers));
       const ports = new Ports(setup, at, transport, api, webApi);
       if (webIdentity !== undefined) ports.#setWebCertificate(webIdentity);
@@ -87,6 +91,12 @@ export class Ports {
       await transport.close();
       throw cause;
     }
+  }
+
+  /** Says where another node listens. Without an address, this node forgets it. */
+  setPeer(id: NodeId, address: string | undefined): void {
+    const standIn = address === undefined ? undefined : this.#setup.settings.standIns?.of(parseAddress(address));
+    this.transport.setPeer(id, standIn === undefined ? address : formatAddress(standIn));
   }
 
   /** Shows these certificates to clients from now on. */

@@ -5,22 +5,19 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
-import { pemDecode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { base64, parseAddress } from "@sealane/wire";
-import { type Ballot, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
+import { parseAddress } from "@sealane/wire";
 import { type TestUser, userWithKey } from "../core/index.js";
 import { DataDir } from "./directory/data-dir.js";
 import { keylessError, survey } from "./directory/survey.js";
-import { NodeClient } from "./joining/node-client.js";
 import type { RunningNode } from "./running-node.js";
 import { NodeError } from "./shared/errors.js";
-import { readService } from "./shared/keyring.js";
 import type { NodeOptions } from "./start/options.js";
 import { startNode } from "./start-node.js";
+import { vote } from "./vote.js";
 
-export interface ClusterOptions extends Omit<NodeOptions, "dataDir" | "service" | "node" | "api" | "signal"> {
+export interface ClusterOptions
+  extends Omit<NodeOptions, "dataDir" | "service" | "node" | "api" | "signal" | "standIns"> {
   /** How many nodes. Default 3, the smallest service that survives the loss of a node. */
   readonly nodes?: number;
   /**
@@ -49,8 +46,6 @@ export interface Cluster extends AsyncDisposable {
 const NODES_MAX = 9;
 /** Nobody waits long in a test for a new primary. */
 const TIMING = { electionTimeoutMs: 1_000, heartbeatMs: 50 };
-const BALLOT_MS_MAX = 300_000;
-const RETRY_MS = 20;
 
 /**
  * Starts a service and returns when all its nodes take part.
@@ -125,30 +120,5 @@ async function checkDirectories(dir: string, count: number): Promise<void> {
     if (mayAskAgain || found.serviceIds.some((id) => founder.includes(id))) continue;
     const what = `${path} holds a node, but ${join(dir, "node0")} holds no trusted node of its service`;
     throw new NodeError("data-dir-damaged", `${what}. Put the right directories back, or choose a new one.`);
-  }
-}
-
-/**
- * Casts the member's ballot, which decides alone. Repeats it while the service is not ready for it.
- */
-async function vote({ apiUrl, serviceCertificate = "" }: RunningNode, memberKey: string, action: GovernanceAction) {
-  const { privateKey, publicKey } = suite.importPrivateKey(pemDecode("PRIVATE KEY", memberKey));
-  const content = { action, signedAtMs: Date.now() };
-  const signature = suite.sign(privateKey, ballotBytes(readService(suite, serviceCertificate).id, content));
-  const ballot: Ballot = { ...content, memberId: spkiHash(suite, publicKey.spki), signature: base64(signature) };
-  const signal = AbortSignal.timeout(BALLOT_MS_MAX);
-  const client = new NodeClient({ serviceCertificate, signal });
-  try {
-    for (;;) {
-      const { status, json } = await client.ask(new URL("/governance/ballots", apiUrl), signal, ballot);
-      if (status < 300) return;
-      // The service does not know a node before its first request to join.
-      const comesLater = status === 404 || status >= 500;
-      if (!comesLater) throw new Error(`the service refuses the ballot for a node: ${JSON.stringify(json)}`);
-      await delay(RETRY_MS, undefined, { signal });
-    }
-  } finally {
-    suite.wipe(privateKey);
-    await client.destroy();
   }
 }

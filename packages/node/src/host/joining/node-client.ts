@@ -1,11 +1,12 @@
 /** The HTTPS client with which a node asks others. It trusts only servers of its own service. */
 import { checkServerIdentity, type PeerCertificate } from "node:tls";
 import { parseErrorAnswer } from "@sealane/wire/api";
-import { Agent, fetch } from "undici";
+import { Agent, buildConnector, fetch } from "undici";
 import { deadline } from "../shared/deadline.js";
 import { codeOf, NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
+import type { StandIns } from "../shared/stand-ins.js";
 
 const TIMEOUT_MS = 3_000;
 /** Large enough for a thousand nodes and as many members. */
@@ -26,6 +27,7 @@ export interface Asker {
   readonly signal: AbortSignal;
   /** Hears why there is no valid answer. */
   readonly problems?: Problems | undefined;
+  readonly standIns?: StandIns | undefined;
 }
 
 export interface NodeAnswer {
@@ -42,14 +44,22 @@ export class NodeClient extends Agent {
   readonly #seen: { certificate?: Uint8Array };
 
   /** @param maxResponseSize - In bytes. -1 if the caller limits what it reads. */
-  constructor({ serviceCertificate, identity }: Asker, maxResponseSize = ANSWER_BYTES_MAX) {
+  constructor({ serviceCertificate, identity, standIns }: Asker, maxResponseSize = ANSWER_BYTES_MAX) {
     const seen: { certificate?: Uint8Array } = {};
     const check = (host: string, certificate: PeerCertificate) => {
       seen.certificate = certificate.raw;
       return checkServerIdentity(host, certificate);
     };
     const own = identity && { cert: identity.certificate, key: identity.privateKey };
-    super({ connect: { ca: serviceCertificate, ...own, checkServerIdentity: check }, maxResponseSize });
+    const tls = { ca: serviceCertificate, ...own, checkServerIdentity: check };
+    const toStandIn: buildConnector.connector | undefined =
+      standIns &&
+      ((target, callback) => {
+        const { host, port } = standIns.of({ host: target.hostname, port: Number(target.port || 443) });
+        const connect = buildConnector({ ...tls, checkServerIdentity: (_, shown) => check(target.hostname, shown) });
+        connect({ ...target, hostname: host, port: `${port}` }, callback);
+      });
+    super({ connect: toStandIn ?? tls, maxResponseSize });
     this.#seen = seen;
   }
 

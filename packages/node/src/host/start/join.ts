@@ -34,7 +34,7 @@ const RETRY_MS = 500;
  */
 const STALE_MS = 300_000;
 
-type Joiner = Pick<Site, "keys" | "record" | "problems" | "signal">;
+type Joiner = Pick<Site, "keys" | "record" | "problems" | "signal" | "settings">;
 
 interface JoinTarget extends Omit<JoinService, "type"> {
   /** The oldest acceptable snapshot, for a node that starts over. It then removes its ledger. */
@@ -158,9 +158,9 @@ async function obtainSnapshot(asker: Asker, url: string, snapshots: SnapshotStor
   return fetched?.name ?? own;
 }
 
-function askerOf({ keys, record, problems, signal }: Joiner, serviceCertificate: string): Asker {
+function askerOf({ keys, record, problems, signal, settings }: Joiner, serviceCertificate: string): Asker {
   const identity = joinerIdentity(suite, keys, record.apiHost);
-  return { serviceCertificate, identity, signal, problems };
+  return { serviceCertificate, identity, signal, problems, standIns: settings.standIns };
 }
 
 function requestOf({ keys, record }: Joiner) {

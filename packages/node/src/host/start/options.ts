@@ -11,6 +11,7 @@ import type { CoreConfig } from "../../core/config.js";
 import { SIGNING_DEFAULTS, type SigningLimits, type Voting } from "../../core/state/config.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
+import type { StandIns } from "../shared/stand-ins.js";
 import type { MemberOptions } from "./members.js";
 
 /** Starts a new service. */
@@ -173,12 +174,14 @@ export interface NodeOptions extends Voting {
   readonly observer?: (event: NodeEvent) => void;
   /** Stops the node when it is aborted. */
   readonly signal?: AbortSignal;
+  /** Only `foundNodes` sets this. */
+  readonly standIns?: StandIns;
 }
 
 /** The options with their defaults. The core gets this value as it is. */
 export interface Settings
   extends Omit<CoreConfig, keyof NodeKeys | keyof Keyring | "nodeAddress" | "apiAddress" | "start">,
-    Pick<NodeOptions, "node" | "api" | "web" | "oldClients" | "observer" | "signal"> {
+    Pick<NodeOptions, "node" | "api" | "web" | "oldClients" | "observer" | "signal" | "standIns"> {
   /** Where another node is. A node that has moved needs it if the others have moved too. */
   readonly otherUrl: string | undefined;
 }
