@@ -10,15 +10,19 @@ import { CliError, EXIT_FAILURE, EXIT_OK, EXIT_USAGE } from "./cli-error.js";
 import { addAppend } from "./commands/append.js";
 import { addBackup } from "./commands/backup.js";
 import { addBallot } from "./commands/ballot.js";
+import { addCall } from "./commands/call.js";
 import { addCheckpoint } from "./commands/checkpoint.js";
 import { addConfig } from "./commands/config.js";
 import { addConsole } from "./commands/console.js";
+import { addDelete } from "./commands/delete.js";
 import { addDev } from "./commands/dev.js";
+import { addFound } from "./commands/found.js";
 import { addGet } from "./commands/get.js";
 import { addHistory } from "./commands/history.js";
 import { addInit } from "./commands/init.js";
 import { addJoin } from "./commands/join.js";
 import { addLedger } from "./commands/ledger.js";
+import { addList } from "./commands/list.js";
 import { addMember } from "./commands/member.js";
 import { addProof } from "./commands/proof.js";
 import { addPut } from "./commands/put.js";
@@ -39,11 +43,11 @@ import { applySettings } from "./settings.js";
 
 /** All commands, as the help lists them. */
 const COMMANDS: readonly (readonly [heading: string, additions: readonly ((program: Command, io: Io) => void)[]])[] = [
-  ["Run nodes:", [addStart, addJoin, addStatus, addConsole, addRecover, addConfig]],
-  ["Write and read records:", [addPut, addGet, addAppend, addHistory]],
+  ["Run nodes:", [addFound, addStart, addJoin, addStatus, addConsole, addRecover, addConfig]],
+  ["Write and read records:", [addPut, addGet, addList, addDelete, addAppend, addHistory]],
   ["Prove what was written:", [addProof, addReceipt, addLedger, addCheckpoint, addWitness]],
   ["Keep a copy:", [addBackup, addRestore]],
-  ["Write your own application:", [addInit, addDev, addSim]],
+  ["Write your own application:", [addInit, addDev, addCall, addSim]],
   [
     "Decide as a member:",
     [addTrust, addRemove, addTransfer, addRotateSecret, addRotateServiceKey, addMember, addBallot, addUser],

@@ -5,6 +5,7 @@ import { CliError, EXIT_USAGE } from "./cli-error.js";
 import { durationText } from "./durations.js";
 import { type CertificateFile, nativeSuite, readCertificate, readClientCertificate, readText } from "./inputs.js";
 import { sentenceOf } from "./sentence.js";
+import { DIAGNOSIS_MS, diagnosisOf, explainingWaits } from "./waiting.js";
 
 export interface ServiceOptions {
   readonly url?: readonly string[];
@@ -18,6 +19,8 @@ export interface ServiceOptions {
   readonly member?: string;
   readonly signWith?: string;
   readonly memberPass?: string;
+  /** The command waits for news until it is stopped. */
+  readonly watch?: boolean;
 }
 
 export interface Service extends CertificateFile {
@@ -62,7 +65,12 @@ export async function withConnection<T>(
     return work(client, { ...file, askPrimary });
   };
   try {
-    return await using({ ...common, urls, timeoutMs: options.timeout }, run);
+    return await using({ ...common, urls, timeoutMs: DIAGNOSIS_MS, follow: false }, (probe) => {
+      const diagnosis = diagnosisOf(probe, urls, options.watch === true);
+      return using({ ...common, urls, timeoutMs: options.timeout }, (client) =>
+        run(explainingWaits(client, diagnosis)),
+      );
+    });
   } catch (cause) {
     const hasProof = clientCertificate !== undefined || Object.keys(headers).length > 0;
     if (!hasProof && isRefusal(cause, "unauthenticated")) throw new CliError(NO_PROOF, { cause });

@@ -5,10 +5,12 @@
 import { type Client, ClientError } from "@sealane/client";
 import type { NetworkNode, NetworkState } from "@sealane/wire/api";
 import type { Service } from "./connection.js";
+import { sayWaiting } from "./waiting.js";
 
 /** A joining node repeats its request at least every 5 s. */
 const PATIENCE_MS = 10_000;
 const LOOK_AGAIN_MS = 250;
+const SILENT_ATTEMPTS = 6;
 
 /**
  * Returns the network as the node behind `client` sees it. If the primary can be reached, this
@@ -29,11 +31,13 @@ export async function networkWithJoiners(client: Client, service: Service): Prom
  */
 export async function untilFound<T>(attempt: () => Promise<T>): Promise<T> {
   const deadlineMs = performance.now() + PATIENCE_MS;
-  for (;;) {
+  for (let attempts = 1; ; attempts++) {
     try {
       return await attempt();
     } catch (error) {
       if (!(error instanceof ClientError) || error.code !== "not-found" || performance.now() > deadlineMs) throw error;
+      if (attempts === SILENT_ATTEMPTS)
+        sayWaiting("the node to ask to join. Check its id, and that `sealane join` runs");
       await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS));
     }
   }

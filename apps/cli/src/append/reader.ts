@@ -37,6 +37,7 @@ export interface ReadOptions {
   readonly format?: Format;
   readonly encoding?: string;
   readonly keyColumn?: string;
+  readonly valueColumn?: string;
   readonly prefix?: string;
   readonly delimiter?: string;
   readonly headerRow?: number;

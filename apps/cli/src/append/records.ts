@@ -35,10 +35,13 @@ export async function* readRecords(
   chunks: AsyncIterable<Uint8Array>,
   reading: Reading,
 ): AsyncGenerator<Iterable<InputRecord>, void, undefined> {
-  const { keyColumn, prefix, isEndless = false } = reading;
+  const { keyColumn, valueColumn, prefix, isEndless = false } = reading;
   const withKey = keyColumn === undefined ? undefined : keysFrom(keyColumn, prefix, isEndless);
   function* keyed(records: Iterable<InputRecord>): Generator<InputRecord, void, undefined> {
-    for (const record of records) yield withKey?.(record) ?? record;
+    for (const record of records) {
+      const whole = withKey?.(record) ?? record;
+      yield valueColumn === undefined ? whole : { ...whole, value: fieldOf(whole, valueColumn) };
+    }
   }
   let reader: Reader | undefined;
   let head = "";
@@ -56,6 +59,12 @@ export async function* readRecords(
     yield keyed(reader?.read(head) ?? []);
   }
   yield keyed(reader?.end() ?? []);
+}
+
+function fieldOf({ value, line }: InputRecord, field: string): unknown {
+  const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
+  if (isObject && Object.hasOwn(value, field)) return Reflect.get(value, field);
+  throw new CliError(`line ${line} has no "${field}". Each record needs a value in --value-column`);
 }
 
 /** @returns undefined if it needs the rest of the first line, and `mustDecide` is false. */

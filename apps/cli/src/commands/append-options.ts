@@ -15,6 +15,7 @@ export function addReadOptions(command: Command): Command {
     )
     .option("--encoding <name>", "the encoding, such as windows-1252 (default: UTF-8 or UTF-16)", encoding)
     .option("--key-column <name>", "the column or field that has the key; a --prefix is put before it")
+    .option("--value-column <name>", "the column or field that has the value (default: the whole row or object)")
     .option("--delimiter <character>", 'what separates the cells of a table, such as ";" or tab', delimiter)
     .option("--header-row <line>", "the line that has the names of the columns", wholeNumber(1, HEADER_ROW_MAX))
     .addOption(

@@ -1,12 +1,14 @@
 /** `sealane put`: writes one record. */
+import { formatTxId } from "@sealane/wire";
 import type { Command } from "commander";
 import { exactJson } from "../append/value.js";
 import { EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
-import { recordKey } from "../values.js";
+import { recordKey, txId } from "../values.js";
 import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface PutFlags extends ServiceOptions {
+  readonly if?: string;
   readonly json?: boolean;
 }
 
@@ -22,11 +24,16 @@ export function addPut(program: Command, io: Io): void {
     )
     .argument("<key>", "the record's key", recordKey)
     .argument("<value>", "the value as JSON", (text) => exactJson(text, "the value", HINT, EXIT_USAGE))
+    .option("--if <txid>", 'only if this transaction wrote the current value; "absent" replaces no value', condition)
     .option("--json", "print the answer as one JSON line");
   addUserOptions(command)
     .addHelpText("after", `\nExample:\n  $ sealane put ship-1 '{"name":"Vega"}' --service-cert service.pem`)
     .action(async (key: string, value: unknown, flags: PutFlags) => {
-      const answer = await withService(flags, (client) => client.put(key, value));
+      const answer = await withService(flags, (client) => client.put(key, value, { if: flags.if }));
       await io.printLine(flags.json === true ? JSON.stringify(answer) : `${answer.txId} ${key}`);
     });
+}
+
+function condition(text: string): string {
+  return text === "absent" ? text : formatTxId(txId(text));
 }

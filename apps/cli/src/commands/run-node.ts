@@ -23,6 +23,8 @@ const AS_BEFORE: ListenAddress = { host: "127.0.0.1", port: 0 };
 const TIME_MS_MAX = 3_600_000;
 /** With a greater drift, a lease would be too short to help. */
 const DRIFT_PERCENT_MAX = 50;
+/** Without `--json`, a node says at once that it waits. */
+const VOTES_PATIENCE_MS = 2_000;
 const YEAR_MS = 365 * 24 * 3_600_000;
 
 export function addNodeOptions(command: Command): Command {
@@ -164,6 +166,12 @@ export async function runNode(
     if (unendorsedHost !== undefined) {
       const what = `clients will refuse this node at its new host ${unendorsedHost} until a member trusts it again`;
       logger.warn({ event: "unendorsed", host: unendorsedHost }, `${what}. Run: ${trustCommand(node)}`);
+    }
+    if (flags.json === true && node.state().phase === "pending") {
+      const message = `this node waits for the votes of the members. They run: ${trustCommand(node, undefined, flags.url)}`;
+      const warn = () => node.state().phase === "pending" && logger.warn({ event: "waiting" }, message);
+      const timer = setTimeout(warn, VOTES_PATIENCE_MS).unref();
+      stopping.signal.addEventListener("abort", () => clearTimeout(timer));
     }
     // The node may fail while `announce` still prints.
     const isFirst = !resumed && beginning.type === "new";

@@ -1,0 +1,159 @@
+/** Makes the folder of `sealane found`. It gets its name only when it is whole. */
+import { generateKeyPairSync } from "node:crypto";
+import { lstat, mkdir, mkdtemp, rename, rm, rmdir } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { nodeDisk } from "@sealane/ledger/files";
+import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
+import { formatAddress } from "@sealane/wire";
+import type { GovernanceAction } from "@sealane/wire/api";
+import { readApp } from "../app.js";
+import { CliError, EXIT_USAGE, errorCode } from "../cli-error.js";
+import { newServiceOf } from "../commands/node-checks.js";
+import { apiKeyIn } from "../governance/users.js";
+import { type Io, signalExitCode } from "../io.js";
+import { pathOf } from "../paths.js";
+import { makeDurably, unlessMissing, writeDurably } from "../witness/durable.js";
+import { nextSteps } from "./next-steps.js";
+import {
+  type FoundFlags,
+  isThisMachine,
+  MEMBERS_DEFAULT,
+  type Place,
+  placesOf,
+  SETTINGS_FILE,
+  USER_KEY_FILE,
+} from "./plan.js";
+import { completed } from "./questions.js";
+
+/** The work takes a few seconds. */
+const FOUNDING_MS_MAX = 120_000;
+const ONLY_OWNER = { file: 0o600, directory: 0o700 };
+
+export async function found(io: Io, given: string, typed: FoundFlags): Promise<void> {
+  const folder = pathOf(given, "the folder");
+  const target = resolve(folder);
+  if (await lstat(target).catch(unlessMissing)) throw taken(folder);
+  if (!(await lstat(dirname(target)).catch(unlessMissing)))
+    throw new CliError(`the directory "${dirname(folder)}" does not exist. Make it first`);
+  if (typed.role !== undefined && typed.user === undefined) throw usage("--role needs --user");
+  if (typed.app !== undefined) await readApp(typed.app);
+
+  const flags = await completed(io, typed);
+  const places = placesOf(flags);
+  const service = await newServiceOf(flags);
+  const others = service.members?.length ?? 0;
+  const names = flags.members ?? (others > 0 ? [] : MEMBERS_DEFAULT);
+  const majority = Math.floor((names.length + others) / 2) + 1;
+  const isTrusted = names.length >= majority;
+  if (!isTrusted && flags.user !== undefined)
+    throw usage(
+      "--user needs the keys of more than half of the members. Leave it out, and vote with `sealane user add`",
+    );
+
+  const stopping = new AbortController();
+  const ignoreSignals = io.onStopSignal((signal) =>
+    stopping.abort(new CliError("stopped. Nothing was made", { exitCode: signalExitCode(signal) })),
+  );
+  const late = new CliError("the nodes did not agree within two minutes. Nothing was made. Run the command again");
+  const timer = setTimeout(() => stopping.abort(late), FOUNDING_MS_MAX);
+  let part: string | undefined;
+  try {
+    if (io.stderrIsTerminal) io.warnLine("Making the keys and the nodes. This takes a few seconds.");
+    part = await mkdtemp(`${target}.part-`);
+    const nodeIds = await fill(
+      part,
+      { flags, places, service, names, votes: isTrusted ? majority : 0 },
+      stopping.signal,
+    );
+    const steps = nextSteps({ folder, flags, places, names, others, majority, nodeIds });
+    await writeDurably(join(part, "README.txt"), `${steps}\n`);
+    stopping.signal.throwIfAborted();
+    await publish(part, target, folder);
+    await io.printLine(steps);
+  } finally {
+    if (part !== undefined) await rm(part, { recursive: true, force: true });
+    clearTimeout(timer);
+    ignoreSignals();
+  }
+}
+
+interface Plan {
+  readonly flags: FoundFlags;
+  readonly places: ReturnType<typeof placesOf>;
+  /** It has the members who keep their own keys. */
+  readonly service: NewService;
+  readonly names: readonly string[];
+  /** How many of the members with a name vote. */
+  readonly votes: number;
+}
+
+/** @returns the ids of the nodes. */
+async function fill(dir: string, { flags, places, service, names, votes }: Plan, signal: AbortSignal) {
+  const made = [];
+  for (const name of names) {
+    signal.throwIfAborted();
+    made.push(await makeMember(join(dir, "members", name)));
+  }
+  const actions: GovernanceAction[] = [];
+  if (flags.user !== undefined) {
+    const credentials = [await apiKeyIn(join(dir, USER_KEY_FILE))];
+    actions.push({ type: "set-user", userId: flags.user, user: { roles: flags.role ?? [], credentials } });
+  }
+  const planned = ({ name, node, api }: Place) => ({ dataDir: join(dir, name), node, api });
+  const { serviceCertificate, nodeIds } = await foundNodes({
+    nodes: [planned(places[0]), planned(places[1]), planned(places[2])],
+    service: { ...service, members: [...made.map(({ member }) => member), ...(service.members ?? [])] },
+    voters: made.slice(0, votes).map(({ privateKey }) => privateKey),
+    actions,
+    signal,
+  });
+  for (const place of places) await writeDurably(join(dir, place.name, SETTINGS_FILE), settingsOf(place, flags.app));
+  await writeDurably(join(dir, "service.pem"), serviceCertificate);
+  return nodeIds;
+}
+
+async function makeMember(dir: string): Promise<{ readonly member: MemberOptions; readonly privateKey: string }> {
+  const publicKeyEncoding = { type: "spki", format: "pem" } as const;
+  const privateKeyEncoding = { type: "pkcs8", format: "pem" } as const;
+  const signing = generateKeyPairSync("ec", { namedCurve: "P-384", publicKeyEncoding, privateKeyEncoding });
+  const encryption = generateKeyPairSync("rsa", { modulusLength: 2_048, publicKeyEncoding, privateKeyEncoding });
+  await makeDurably(dir, ONLY_OWNER.directory);
+  for (const [name, { privateKey, publicKey }] of Object.entries({ signing, encryption })) {
+    await writeDurably(join(dir, `${name}.pem`), privateKey, ONLY_OWNER.file);
+    await writeDurably(join(dir, `${name}.pub.pem`), publicKey);
+  }
+  return {
+    member: { certificate: signing.publicKey, encryptionKey: encryption.publicKey },
+    privateKey: signing.privateKey,
+  };
+}
+
+function settingsOf({ node, api }: Place, app: string | undefined): string {
+  const line = (name: string, value: string): string => `${name}: ${JSON.stringify(value)}\n`;
+  return [
+    "# `sealane config example` prints all settings.\n",
+    "# If the machine does not have this address itself, as behind NAT, write 0.0.0.0 for the host\n",
+    "# of node and api, and keep these addresses as published-node and published-api.\n",
+    line("node", formatAddress(node)),
+    line("api", formatAddress(api)),
+    app === undefined ? "" : line("app", isThisMachine(api.host) ? resolve(app) : app),
+  ].join("");
+}
+
+/** A rename would replace an empty directory that somebody has made meanwhile. `mkdir` fails. */
+async function publish(part: string, target: string, folder: string): Promise<void> {
+  await mkdir(target).catch((cause: unknown) => {
+    throw errorCode(cause) === "EEXIST" ? taken(folder) : cause;
+  });
+  await rmdir(target); // Windows renames nothing onto a directory.
+  await rename(part, target);
+  await nodeDisk.syncDirectory(dirname(target));
+}
+
+function taken(folder: string): CliError {
+  return new CliError(`"${folder}" already exists. Name a new folder`);
+}
+
+function usage(message: string): CliError {
+  return new CliError(message, { exitCode: EXIT_USAGE });
+}

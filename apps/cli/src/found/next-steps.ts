@@ -1,0 +1,91 @@
+/** What `sealane found` tells its user at the end. */
+import { join } from "node:path";
+import { formatAddress, shellWord } from "@sealane/wire";
+import { type FoundFlags, isThisMachine, type Place, SETTINGS_FILE, USER_KEY_FILE } from "./plan.js";
+
+interface Founded {
+  readonly folder: string;
+  readonly flags: FoundFlags;
+  readonly places: readonly [Place, ...Place[]];
+  /** The members whose keys are in the folder. */
+  readonly names: readonly string[];
+  /** How many members keep their own keys. */
+  readonly others: number;
+  readonly majority: number;
+  readonly nodeIds: readonly string[];
+}
+
+export function nextSteps(founded: Founded): string {
+  const { folder, names, others, majority } = founded;
+  const summary = `The service in ${shellWord(folder)} has 3 nodes. ${majority} of ${names.length + others} members decide.`;
+  const parts = [[summary], starting(founded), using(founded), trusting(founded), guarding(founded)];
+  return parts
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join("\n"))
+    .join("\n\n");
+}
+
+function starting({ folder, flags: { app }, places }: Founded): string[] {
+  const start = (dir: string): string =>
+    `  sealane start --data-dir ${shellWord(dir)} --config ${shellWord(join(dir, SETTINGS_FILE))}`;
+  if (isThisMachine(places[0].api.host))
+    return ["Start each node in a terminal of its own:", ...places.map(({ name }) => start(join(folder, name)))];
+  const withApp = app === undefined ? "" : ` It needs ${shellWord(app)} with its packages there too.`;
+  return [
+    `Move each node to its host, and start it there.${withApp}`,
+    ...places.flatMap(({ name, api: { host } }) => [
+      `  scp -rp ${shellWord(localPath(join(folder, name)))} ${shellWord(host.includes(":") ? `[${host}]:` : `${host}:`)}`,
+      start(name),
+    ]),
+    "Then delete the nodes here. An old copy of a node must never run.",
+    `Nodes reach each other at the ports ${portsOf(places, "node")} and ${portsOf(places, "api")}. Clients need only ${portsOf(places, "api")}.`,
+  ];
+}
+
+function portsOf(places: readonly Place[], kind: "node" | "api"): string {
+  return [...new Set(places.map((place) => place[kind].port))].join(", ");
+}
+
+function using({ folder, flags: { app }, places, names: [name] }: Founded): string[] {
+  const url = shellWord(`https://${formatAddress(places[0].api)}`);
+  const key = name === undefined ? "MEMBER_KEY.pem" : shellWord(join(folder, "members", name, "signing.pem"));
+  return [
+    "Give service.pem to every client and member. It holds no secret.",
+    `  export SEALANE_URL=${url} SEALANE_SERVICE_CERT=${shellWord(join(folder, "service.pem"))}`,
+    `  sealane status --member-key ${key}`,
+    ...(app === undefined
+      ? ["Without an application, anybody who reaches a node may read and write its records."]
+      : []),
+  ];
+}
+
+function trusting({ names, majority, nodeIds }: Founded): string[] {
+  if (names.length >= majority) return [];
+  return [
+    `node1 and node2 still need votes. When all nodes run, each of ${majority} members runs:`,
+    ...nodeIds.slice(1).map((id) => `  sealane trust ${id} --member-key MEMBER_KEY.pem`),
+  ];
+}
+
+function guarding({ folder, flags, names, others, majority }: Founded): string[] {
+  const holders = names.length + (flags.memberEncryptionKey === undefined ? 0 : others);
+  const shares = flags.recoveryThreshold ?? Math.floor(holders / 2) + 1;
+  const row = (path: string, text: string): string => `  ${shellWord(join(folder, path))}: ${text}`;
+  return [
+    "Guard these:",
+    ...["node0", "node1", "node2"].map((name) => row(name, "a node's keys open the whole ledger")),
+    ...names.map((name) => row(join("members", name), `give it to ${name}, and delete it here`)),
+    ...(flags.user === undefined ? [] : [row(USER_KEY_FILE, `the API key of ${flags.user}`)]),
+    ...(names.length === 0
+      ? []
+      : [`A member votes with signing.pem, and anyone who has ${majority} such keys decides alone.`]),
+    holders === 0
+      ? "No member has an encryption key, so nobody can open a backup. See `sealane member add`."
+      : `A backup opens only with ${shares} of the ${holders} private encryption keys, so do not lose them.`,
+  ];
+}
+
+/** `scp` would read a colon as the end of a host, and a hyphen as the start of a flag. */
+function localPath(path: string): string {
+  return /^[^/\\]{2,}:|^-/.test(path) ? `./${path}` : path;
+}

@@ -1,0 +1,88 @@
+/** Reads what `sealane list` prints. It holds one page in memory. */
+import type { Client } from "@sealane/client";
+import { CliError, errorCode } from "../cli-error.js";
+
+const PAGE_ENTRIES = "1000";
+
+/** Bytes of a map: a text if they are printable (docs/spec/node.md §5.8). */
+export type Content = string | { readonly base64: string };
+
+export interface Row {
+  readonly key: Content;
+  /** The JSON value of a record, or the content of a map's value. */
+  readonly value: unknown;
+  readonly txId: string;
+}
+
+interface MapPage {
+  readonly entries: readonly (Row & { readonly isCut?: true })[];
+  readonly next: Content | null;
+}
+
+export async function* recordRows(client: Client, prefix: string | undefined): AsyncGenerator<Row> {
+  try {
+    yield* client.list({ prefix });
+  } catch (cause) {
+    if (errorCode(cause) !== "not-found") throw cause;
+    const maps = await mapNames(client).then(offer, () => "");
+    throw new CliError(`this application has no records. Name one of its maps with --map${maps}`, { cause });
+  }
+}
+
+export async function* mapRows(client: Client, map: string, prefix: string | undefined): AsyncGenerator<Row> {
+  const params = { map };
+  for (let after = {}, isFirst = true; ; isFirst = false) {
+    const query = { prefix, limit: PAGE_ENTRIES, ...after };
+    // The specification gives the forms of these answers.
+    const { entries, next } = (await client.call("GET /node/maps/:map", { params, query })) as MapPage;
+    for (const { key, value, txId, isCut } of entries) {
+      yield { key, value: isCut ? await wholeValue(client, map, key, txId) : value, txId };
+    }
+    if (isFirst && entries.length === 0) await requireMap(client, map);
+    if (next === null) return;
+    after = parameter("after", next);
+  }
+}
+
+export async function* upTo(rows: AsyncIterable<Row>, limit = Number.POSITIVE_INFINITY): AsyncGenerator<Row> {
+  let count = 0;
+  for await (const row of rows) {
+    yield row;
+    if (++count >= limit) return;
+  }
+}
+
+/** A page cuts long values. The history of the key has them whole. */
+async function wholeValue(client: Client, map: string, key: Content, txId: string): Promise<unknown> {
+  const query = { ...parameter("key", key), at: txId };
+  const answer = await client
+    .call("GET /node/maps/:map/history", { params: { map }, query })
+    .catch((cause: unknown) => {
+      if (errorCode(cause) !== "not-held") throw cause;
+      const what = `the long value of ${JSON.stringify(key)} is in entry ${txId}, which this node does not hold`;
+      throw new CliError(`${what}. Use --url with a node that has the whole ledger`, { cause });
+    });
+  return (answer as { readonly change: Pick<Row, "value"> }).change.value; // that transaction wrote it
+}
+
+/** A mistyped name must not look like an empty map. */
+async function requireMap(client: Client, map: string): Promise<void> {
+  const names = await mapNames(client);
+  if (!names.includes(map)) throw new CliError(`nothing was ever written to a map "${map}"${offer(names)}`);
+}
+
+async function mapNames(client: Client): Promise<readonly string[]> {
+  const { maps } = (await client.call("GET /node/maps")) as { readonly maps: readonly { readonly name: string }[] };
+  return maps.map(({ name }) => name);
+}
+
+function offer(names: readonly string[]): string {
+  // Every service has the maps of its governance, so those of the application come first.
+  const isPublic = (name: string): number => Number(name.startsWith("public:"));
+  const sorted = [...names].sort((a, b) => isPublic(a) - isPublic(b));
+  return names.length === 0 ? "" : `. You may list ${sorted.join(", ")}`;
+}
+
+function parameter(name: string, content: Content): Record<string, string> {
+  return typeof content === "string" ? { [name]: content } : { [`${name}64`]: content.base64 };
+}
