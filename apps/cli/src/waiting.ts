@@ -28,7 +28,8 @@ export function explainingWaits(client: Client, diagnose: Diagnosis, say = sayWa
     let isOpen = true;
     const look = async (): Promise<void> => {
       waitedMs += PATIENCE_MS;
-      if (isAsking) return;
+      // A watch may wait for days, so the questions become rare.
+      if (isAsking || (waitedMs > 2 * SLOW_MS && waitedMs % SLOW_MS !== 0)) return;
       isAsking = true;
       const what = await diagnose(waitedMs).catch(() => undefined); // the call reports its own failure
       isAsking = false;
@@ -64,14 +65,17 @@ export function diagnosisOf(probe: Pick<Client, "state">, urls: readonly string[
   return async (waitedMs) => {
     const isSlow = !isWatching && waitedMs >= SLOW_MS;
     try {
-      const { canCommit, reason } = standingOf(await probe.state());
+      const state = await probe.state();
+      const { canCommit, reason } = standingOf(state);
+      if (reason.startsWith("unknown")) return `a node that takes part. This one is ${state.phase}`;
       if (!canCommit) return `the service: ${reason}`;
       return isSlow ? "an answer. The service can commit" : undefined;
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
       if (error.status === undefined) {
         // With several nodes, the message would name another one each time.
-        const why = error.code === "timeout" || urls.length > 1 ? "" : `: ${sentenceOf(error)}`;
+        const why =
+          error.code === "timeout" || urls.length > 1 ? "" : `: ${sentenceOf(error).replace(/^.* reached: /, "")}`;
         return `a node to answer at ${urls.join(", ")}${why}`;
       }
       if (error.retryable) return `the service: ${sentenceOf(error)}`;

@@ -82,7 +82,9 @@ export async function sealane(args: readonly string[], options: RunOptions = {})
   child.stdin?.on("error", () => {}); // the command may end before it has read everything
   child.stdin?.write(options.input ?? "");
   if (options.keepStdinOpen !== true) child.stdin?.end();
-  return finished(child);
+  const end = await finished(child);
+  // Whether a command has to wait depends on how busy the machine is.
+  return { ...end, stderr: end.stderr.replace(/^sealane: waiting for .*\n/gm, "") };
 }
 
 export async function finished(child: ChildProcess, runMsMax = RUN_MS_MAX): Promise<Finished> {

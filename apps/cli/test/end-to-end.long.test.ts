@@ -46,7 +46,10 @@ async function stop(...nodes: StartedNode[]): Promise<void> {
   for (const { end } of nodes) {
     const { code, stdout, stderr } = await end;
     // A node that is left alone for long says so.
-    const other = stderr.replaceAll(/^sealane: (The service cannot commit: |This node cannot ask ).*\n/gm, "");
+    const other = stderr.replaceAll(
+      /^sealane: (The service cannot commit: |This node cannot ask |This node waits ).*\n/gm,
+      "",
+    );
     expect({ code, other }).toEqual({ code: 0, other: "" });
     expect(stdout).not.toContain("row "); // nodes print nothing of their records
   }

@@ -1,4 +1,5 @@
 /** `sealane found`, and real nodes that start from what it has made. */
+import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { cp, mkdir, readdir, readFile, rm, stat } from "node:fs/promises";
 import { createServer } from "node:net";
@@ -39,15 +40,25 @@ async function holdPorts() {
   };
 }
 
+function stderrOf(child: ChildProcess): () => string {
+  let text = "";
+  child.stderr?.on("data", (chunk) => {
+    text += chunk;
+  });
+  return () => text;
+}
+
 async function start(dir: string) {
   const flags = ["--config", join(dir, "settings.yaml"), "--election-timeout", "1s", "--json"];
-  const node = await started(launch(["start", "--data-dir", dir, ...flags]));
+  const child = launch(["start", "--data-dir", dir, ...flags]);
+  const said = stderrOf(child);
+  const node = await started(child);
   const kill = async () => {
     node.process.kill("SIGKILL");
     return node.end;
   };
   onTestFinished(async () => void (await kill()));
-  return { ...node, kill };
+  return { ...node, kill, said };
 }
 
 test.runIf(process.platform === "linux")(
@@ -99,13 +110,8 @@ test.runIf(process.platform === "linux")(
     await last?.kill();
     const waiting = launch(["get", "ship-1", "--url", `${left?.apiUrl}`, "--service-cert", at("s/service.pem")]);
     const end = finished(waiting);
-    let said = "";
-    waiting.stderr?.on("data", (chunk) => {
-      said += chunk;
-    });
-    await expect
-      .poll(() => said, SOON)
-      .toContain("sealane: waiting for the service: no quorum: 1 of 3 nodes connected");
+    const said = stderrOf(waiting);
+    await expect.poll(said, SOON).toContain("sealane: waiting for the service: no quorum: 1 of 3 nodes connected");
     await start(dirs[nodes.findIndex(({ nodeId }) => nodeId === last?.nodeId)] ?? "");
     expect(await end).toMatchObject({ code: 0, stdout: '"Vega"\n' });
   },
@@ -129,10 +135,13 @@ test.runIf(process.platform === "linux")(
     expect(await readdir(at("s/members"))).toEqual(["alice"]);
     expect(await ports.release()).toBe(0);
 
-    await Promise.all(["node0", "node1", "node2"].map((name) => start(at(`s/${name}`))));
+    const nodes = await Promise.all(["node0", "node1", "node2"].map((name) => start(at(`s/${name}`))));
     const service = (index: number) => ["--url", `${ports.urls[index]}`, "--service-cert", at("s/service.pem")];
     const ids = io.out.flatMap((line) => /sealane trust (\w+)/.exec(line)?.[1] ?? []);
     expect(ids).toHaveLength(2);
+    await expect
+      .poll(() => nodes[1]?.said(), SOON)
+      .toContain(`waits for the votes of the members. They run: sealane trust ${ids[0]}`);
     for (const id of ids) {
       for (const key of [at("s/members/alice/signing.pem"), own("signing")])
         await ok("trust", id, "--member-key", key, ...service(0));

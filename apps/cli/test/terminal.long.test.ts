@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { sealane } from "./command.js";
+import { finished, launch, sealane } from "./command.js";
 import { command, moduleDirectory } from "./fake-io.js";
 import { fails, LISTEN, newDirectory, ok, run } from "./service.js";
 
@@ -157,7 +157,7 @@ test("an application's endpoints are called, and its maps are listed", { timeout
   }
 
   await node.stop();
-  const gone = await sealane(["call", "POST", "/counts/a", '{"text":""}', "--timeout", "5s", ...ada]);
+  const gone = await finished(launch(["call", "POST", "/counts/a", '{"text":""}', "--timeout", "4s", ...ada]));
   expect(gone).toMatchObject({ code: 4, stdout: "" });
   expect(gone.stderr).toMatch(/^sealane: waiting for a node to answer at https:.*connection refused/);
 });

@@ -168,7 +168,7 @@ export async function runNode(
       logger.warn({ event: "unendorsed", host: unendorsedHost }, `${what}. Run: ${trustCommand(node)}`);
     }
     if (flags.json === true && node.state().phase === "pending") {
-      const message = `this node waits for the votes of the members. They run: ${trustCommand(node, undefined, flags.url)}`;
+      const message = `This node waits for the votes of the members. They run: ${trustCommand(node, undefined, flags.url)}`;
       const warn = () => node.state().phase === "pending" && logger.warn({ event: "waiting" }, message);
       const timer = setTimeout(warn, VOTES_PATIENCE_MS).unref();
       stopping.signal.addEventListener("abort", () => clearTimeout(timer));
