@@ -1,4 +1,4 @@
-/** The console in a real browser, on three real nodes with users. Only the keyboard is used. */
+/** The console in a real browser, on three real nodes with users. No mouse is used. */
 import { generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
 import { mkdir, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
@@ -8,6 +8,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
+import { createServiceIdentity, pemEncode } from "@sealane/crypto";
+import { nativeSuite } from "@sealane/crypto/native";
 import { chromiumLaunch } from "@sealane/tidy/chromium";
 import type { AxeResults } from "axe-core";
 import { chromium, type Locator, type Page } from "playwright-core";
@@ -313,6 +315,44 @@ test("a late or missing backup and the files of another service do not count as 
   const note = await readFile(at("log/checkpoint"), "utf8");
   await writeFile(at("log/checkpoint"), note.replace(/^— w .*\n/m, ""));
   expect([await state(right, "backup"), await state(right, "witnesses")]).toEqual(["bad", "bad"]);
+});
+
+test("a member's console outlives a new service key, and a certificate lets a user see data", async () => {
+  const at = await newDirectory();
+  const { nodes, member } = await threeNodes(at("node"), ...APP);
+  const [{ service, trust }] = nodes;
+  const times = { notBefore: new Date(Date.now() - 60_000), notAfter: new Date(Date.now() + 86_400_000) };
+  const { certificate, keyPair } = createServiceIdentity(nativeSuite, { name: "eve", ...times });
+  await writeFile(at("eve.pem"), pemEncode("CERTIFICATE", certificate));
+  await writeFile(at("eve.key"), pemEncode("PRIVATE KEY", nativeSuite.exportPrivateKey(keyPair.privateKey)), {
+    mode: 0o600,
+  });
+  await ok("user", "add", "eve", "--role", "auditor", "--certificate", at("eve.pem"), ...member, ...service);
+  const asMember = (await startConsole(...service, ...member)).url;
+  const proof = ["--client-cert", at("eve.pem"), "--client-key", at("eve.key")];
+  const asEve = (await startConsole("--url", nodes[1].apiUrl, ...trust, ...proof)).url;
+  const health = async (url: string) => (await askConsole(url, "health")).answer;
+
+  await expect.poll(() => health(asEve)).toMatchObject({ detail: expect.stringContaining("3 of 3 nodes are up") });
+  const put = { endpoint: "PUT /shipments/{id}", "path.id": "k", body: "1" };
+  expect((await askConsole(asEve, "call", put)).answer?.isSuccess).toBe(true);
+  expect((await askConsole(asEve, "call", { ...put, body: "{" })).problem).toContain("The body must be JSON");
+  expect((await askConsole(asEve, "call", { endpoint: "POST /governance/ballots" })).problem).toContain(
+    "no such endpoint",
+  );
+  const [change] = (await askConsole(asEve, "changes", { map: "shipments" })).answer?.items ?? [];
+  expect(change?.caller?.text).toBe("eve");
+  const keysAt = async (ms: number) =>
+    (await askConsole(asEve, "keys", { map: "shipments", at: new Date(ms).toISOString() })).answer?.items.length;
+  expect([await keysAt(Number(change?.time) - 1), await keysAt(Number(change?.time))]).toEqual([0, 1]);
+
+  await ok("rotate-service-key", ...member, ...service);
+  await expect.poll(() => readFile(trust[1] ?? "", "utf8")).not.toBe(nodes[0].serviceCertificate);
+  await expect.poll(() => health(asMember), { interval: 500 }).toMatchObject({ state: "good", warnings: [] });
+  const subject = { map: "shipments", key: change?.changes[0]?.key.id, at: change?.txId };
+  await expect
+    .poll(async () => (await askConsole(asEve, "proof", subject)).answer?.isWhole, { interval: 500 })
+    .toBe(true);
 });
 
 /** Moves the focus there with the Tab key. */

@@ -1,6 +1,6 @@
 /** An application with users, for `--app`. Auditors may browse one of its two private maps. */
 import { json, map, rawBytes, utf8Text } from "@sealane/kv";
-import { apiKey, authenticated, defineApp, read, role, write } from "@sealane/node/app";
+import { apiKey, authenticated, clientCertificate, defineApp, read, role, write } from "@sealane/node/app";
 
 const shipments = map("shipments", { key: utf8Text, value: json((value) => value) });
 const seals = map("public:seals", { key: rawBytes, value: rawBytes });
@@ -19,7 +19,7 @@ const Shipment = {
 
 export default defineApp({
   name: "shipping",
-  authenticate: [apiKey()],
+  authenticate: [apiKey(), clientCertificate()],
   inspect: role("auditor"),
   browse: (_state, { caller, params }) => caller.roles.includes("auditor") && params.map !== "prices",
   endpoints: {

@@ -26,6 +26,8 @@ export function addConsole(program: Command, io: Io): void {
       if ((options.checkpoints === undefined) !== (options.policy === undefined)) {
         throw new CliError("--checkpoints and --policy belong together: give both", { exitCode: EXIT_USAGE });
       }
+      if (options.backup?.trim() === "")
+        throw new CliError("--backup is empty. Give a place", { exitCode: EXIT_USAGE });
       const { startConsole } = await import("../console/start.js");
       const running = await startConsole(options, (line) => io.warnLine(`sealane: ${line}.`));
       const stop = new AbortController();
