@@ -59,6 +59,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     JSON.parse(await readFile(new URL(`docs/performance/${name}.json`, ROOT), "utf8")) as T; // written by `writeFigures`
   const etcd = await read<Report>("etcd");
   const channel = await read<Report>("channel");
+  const proofs = await read<Report>("proofs");
   const million = await read<MillionFigures & Conditions>("million");
   const measures = etcd.sections
     .flatMap((section) => section.measures)
@@ -68,6 +69,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const blocks = new Map([
     ["etcd", [etcd.conditions, ...measureTable(measures), "", ...verdictTable(ratios)]],
     ["channel", [channel.conditions, ...verdictTable(channelRatios)]],
+    ["proofs", [proofs.conditions, ...verdictTable(verdictsOf(proofs))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);
