@@ -21,7 +21,7 @@ async function ask(signal: AbortSignal) {
   const unreachable = { nodeAddress: "127.0.0.1:9", apiAddress: "127.0.0.1:9" };
   const record = new NodeRecord(dataDir, { nodeId: keys.id, node: address, api: address, ...unreachable });
   const done = askAgain(
-    { keys, record, signal, problems: new Problems() },
+    { keys, record, signal, problems: new Problems(), settings: {} },
     {
       serviceCertificate,
       nodes: [{ ...first, ...unreachable }, first],
@@ -37,7 +37,9 @@ it("asks one node after another until it is on record, and stops at the signal",
   const { node } = service();
   const end = new AbortController();
   const { id, done } = await ask(end.signal);
-  await service().until(() => node.state().nodes.some((record) => record.id === id && record.status === "pending"));
+  const isPending = () => node.state().nodes.some((record) => record.id === id && record.status === "pending");
+  await Promise.race([service().until(isPending), done]);
+  expect(isPending()).toBe(true);
   end.abort();
   await expect(done).resolves.toBeUndefined();
 });
