@@ -174,6 +174,7 @@ describe.skipIf(POSTGRES === undefined)("with a real server", { timeout: 180_000
     expect((await sealane("proof", "verify", at("audit.html"), "--list")).match(/" erased$/gm)).toHaveLength(2_200);
 
     const live = at(`node${nodes.findIndex(({ running }) => running.child.signalCode === null)}`);
+    expect(await sealane("proof", "verify", at("audit.html"), "--with", live)).toContain("is complete");
     await sealane("backup", at("backup"), "--data-dir", live);
     for (const { running } of nodes) await running.kill("SIGTERM");
     const share = ["--encryption-key", at("node0/member0.encryption.private.pem")];

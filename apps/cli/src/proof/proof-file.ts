@@ -31,7 +31,8 @@ export async function openProofFile(path: string, what: string): Promise<ProofFi
 export async function anchoredPart(file: ProofFile): Promise<string> {
   if (file.type === "proof") return file.proof;
   let last = "";
-  for await (const page of readAuditFile(file.chunks())) last = page;
+  // The events of an audit log follow their page.
+  for await (const line of readAuditFile(file.chunks())) if (anchorOf(line) !== undefined) last = line;
   return last;
 }
 
