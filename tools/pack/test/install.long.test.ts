@@ -148,7 +148,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       );
       await sh(`node -e 'import("@sealane/channel").then(({ Channel }) => Channel.name)'`, alone);
 
-      await sh(`npm install $(ls ${dir}/packs/*.tgz | grep -v sealane-cli)`, project);
+      await sh(`npm install $(ls ${dir}/packs/*.tgz | grep -v sealane-cli-)`, project);
       const app = await readFile(join(project.cwd, "dist/app.js"), "utf8");
       await writeFile(join(project.cwd, "dist/scoped.js"), app.replaceAll('"sealane/', '"@sealane/'));
       await vote(user, "my-app/dist/app.js");
