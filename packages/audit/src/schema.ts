@@ -11,7 +11,8 @@ export const SCHEMA_VERSION = 1;
 
 export const INSTALL = `do $install$ begin
   perform pg_advisory_xact_lock(hashtext('sealane_audit'));
-  if to_regclass('sealane_audit.state') is not null then return; end if;
+  -- Not to_regclass: its cache does not hear what another session did while this one waited.
+  if exists (select from pg_tables where schemaname = 'sealane_audit' and tablename = 'state') then return; end if;
   create schema if not exists sealane_audit;
 
   create table sealane_audit.state (version int not null, numbered bigint not null);

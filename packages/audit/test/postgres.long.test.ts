@@ -85,9 +85,9 @@ describe.skipIf(POSTGRES === undefined)("with a real server", { timeout: 180_000
       tables: { invoices: { person: "customer" } },
     };
     // Programs that start at the same moment must not get in each other's way.
-    const both = await Promise.all([0, 1].map(() => attach({ ...options, database: pool, relay: false })));
-    await both[1]?.close();
-    audit = both[0] as Audit;
+    const attached = await Promise.all([0, 1, 2, 3].map(() => attach({ ...options, database: pool, relay: false })));
+    for (const other of attached.slice(1)) await other.close();
+    audit = attached[0] as Audit;
   }, 180_000);
   afterAll(async () => {
     await audit?.close();
@@ -142,10 +142,12 @@ describe.skipIf(POSTGRES === undefined)("with a real server", { timeout: 180_000
     }
     await progress();
     const member = ["--member-key", at("node0/member0.private.pem")];
-    const roles = await Promise.all(nodes.map(({ url }) => sealane("status", "--url", url, "--json", ...member)));
-    const primary = nodes[roles.findIndex((text) => /"role":"primary"/.test(text))];
+    const primary = await vi.waitUntil(async () => {
+      const roles = await Promise.all(nodes.map(({ url }) => sealane("status", "--url", url, "--json", ...member)));
+      return nodes[roles.findIndex((text) => /"role":"primary"/.test(text))];
+    }, PATIENT);
     await progress();
-    await (primary as (typeof nodes)[0]).running.kill();
+    await primary.running.kill();
     for (let round = 0; round < 3; round++) await progress();
     isOver = true;
     await load;
