@@ -65,6 +65,6 @@ test("no write is lost or done twice when the primary is killed in the middle of
 
   // Each key was written. So each was written only once if there are as many entries as keys.
   let entries = 0;
-  for await (const { privateBytes } of client.entries()) if (privateBytes > 0) entries += 1;
+  for await (const { publicMaps } of client.entries()) if (publicMaps.length === 0) entries += 1;
   expect(entries).toBe(keys.length);
 });

@@ -44,6 +44,8 @@ export default defineConfig({
   // A new project imports the packages through the one package `sealane`.
   resolve: { conditions, alias: [{ find: /^sealane\//, replacement: "@sealane/" }] },
   ssr: { resolve: { conditions } },
+  // The settings of the pages are not in a tsconfig.json, where Vite would look for them.
+  oxc: { jsx: { importSource: "preact" } },
   test: {
     include: ["src/**/*.test.ts", "test/**/*.test.ts"],
     exclude,
