@@ -248,7 +248,8 @@ export class Attacks {
     let found: PlacedEntry | undefined;
     for await (const entry of entriesFrom(ledgerDirectory(directory), 1)) {
       if (entry.seqno > committed) break;
-      if (decodeEntry(suite, undefined, entry.bytes).privateBytes > 0) found = entry;
+      // Signatures and the service's own entries have public maps.
+      if (decodeEntry(suite, undefined, entry.bytes).publicMaps.length === 0) found = entry;
     }
     if (found === undefined) throw new DemoError("There is no record in the ledger yet. Write one first.");
     return found;
