@@ -195,7 +195,7 @@ test("an auditor's file fails if a row is left out, changed or added, and under 
   expect(await verify(html.replaceAll("\n", "\r\n"))).toMatchObject({ code: 0, err: "" });
   expect((await verify(html.replace("<title>", "<script>lie()</script><title>"))).err).toMatch(/not those of this/);
 
-  // The file carries the certificate of whoever made it.
+  // The file has the certificate of its maker, so the command must not trust that one.
   const other = await run(at("other"), "start", ...LISTEN);
   expect(await command(["proof", "verify", at("audit.html"), ...other.trust])).toEqual(fails(/other-service/));
   const asked = await command(["proof", "verify", at("audit.html"), ...other.trust, "--with", other.apiUrl]);

@@ -31,7 +31,7 @@ export function auditEndpoints(rules: { readonly record: Rule; readonly read: Ru
       params,
       handler: (state, { params: { log } }) => ({ count: countIn(state, log) }),
     }),
-    /** A batch must continue its log. So no event is recorded twice, whoever sends it again. */
+    /** A batch must continue its log. So the ledger refuses a batch that it already has. */
     "POST /audit/logs/:log": write({
       allow: rules.record,
       params,

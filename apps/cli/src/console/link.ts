@@ -15,7 +15,7 @@ import { NO_RIGHT } from "./problems.js";
 const READ_EVERY_MS = 10_000;
 /** The pass is renewed after half of this time, which outlasts a wrong clock. */
 const PASS_MS = 86_400_000;
-/** A client takes no more. */
+/** A client accepts at most this many addresses. */
 const URLS_MAX = 64;
 
 export class Link {

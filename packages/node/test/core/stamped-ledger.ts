@@ -83,7 +83,7 @@ export function pagesOf(node: HistoryWorld, key: string, query: Record<string, s
   }
 }
 
-/** @returns the seqno of the change; null if there is none; or the code of an error. */
+/** @returns the seqno of the change, null without a change, or the code of an error. */
 export function seqnoAt(node: HistoryWorld, key: string, moment: Moment): unknown {
   const answer = node.page((past) => momentQuery(past, keyOf(key), moment));
   if (typeof answer === "string") return answer;
