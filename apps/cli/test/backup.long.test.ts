@@ -1,8 +1,9 @@
 /** Backs up a running node, and reads the backup. */
-import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { holdsNode, lastBackup, type NodeOptions, startNode } from "@sealane/node";
+import { parseTxId } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { run } from "../src/cli.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
@@ -14,14 +15,10 @@ async function startService(dataDir: string, options: Partial<NodeOptions> = {})
   return {
     node,
     service,
-    /** Writes records, and waits until the directory says that they are committed. */
     async write(key: string, count: number): Promise<void> {
       const lines = Array.from({ length: count }, (_, index) => `{"line": ${index}}\n`).join("");
       const { err } = await command(["append", "--prefix", key, "--url", node.apiUrl, ...service], lines);
       expect(err).toBe("");
-      const { lastSeqno } = node.state();
-      const committed = async () => Number(JSON.parse(await readFile(join(dataDir, "state.json"), "utf8")).commitSeqno);
-      await expect.poll(committed).toBeGreaterThanOrEqual(lastSeqno);
     },
   };
 }
@@ -56,6 +53,18 @@ test("backs up a running node, and the other commands read the backup", async ()
   expect(copy).toEqual(own);
   expect((await command(["ledger", "show", place, "--from", "1", "--to", "1"])).out[0]).toMatch(/ of ledger_1$/);
   expect((await readdir(place)).sort()).toEqual(["checkpoint_0.json", "ledger"]);
+});
+
+test("a backup has the write that was committed just before it", async () => {
+  const dir = await newDirectory();
+  const [data, place] = [join(dir, "node0"), join(dir, "backup")];
+  const { node, write } = await startService(data);
+  for (const key of ["first", "second"]) {
+    await write(key, 1);
+    const { committed } = node.state();
+    const { out } = await command(["backup", place, "--data-dir", data, "--json"]);
+    expect(parseTxId(JSON.parse(out.join()).last).seqno).toBeGreaterThanOrEqual(parseTxId(committed).seqno);
+  }
 });
 
 test("backs up again and again until it is stopped, and only reports what fails later", async () => {

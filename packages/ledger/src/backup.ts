@@ -2,6 +2,7 @@
  * Entry point `@sealane/ledger/backup`: keeps a copy of a ledger in a directory or an object store.
  */
 export { type BackedUp, type BackupOptions, type BackupSource, backUp } from "./backup/back-up.js";
+export { lastWritten } from "./backup/committed-part.js";
 export { type BackupExtent, backupExtent } from "./backup/extent.js";
 export { type BackupContents, type BackupPlace, backupContents } from "./backup/place.js";
 export { planRestore, type RestoreOptions, type RestorePlan, restoreLedger } from "./backup/restore.js";

@@ -1,5 +1,5 @@
 /** Finds the committed entries in the ledger of a node, also while the node writes to it. */
-import { type ChunkFile, orderChunks } from "../chunks/chunk-walk.js";
+import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import { type LedgerFile, type LedgerSource, WindowReader } from "../chunks/ledger-source.js";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
@@ -35,6 +35,25 @@ export async function committedPart(source: LedgerSource, committedSeqno: number
     return { chunks, tail: first > committedSeqno ? undefined : await firstEntries(chunk, committedSeqno) };
   }
   return { chunks, tail: undefined };
+}
+
+/**
+ * Finds the last entry in the files of a node, committed or not. It verifies nothing, and stops at
+ * bytes that are no entry.
+ * @returns its seqno, or 0 if there is none.
+ * @throws {LedgerError} `bad-file-name`, `corrupt`.
+ */
+export async function lastWritten(source: LedgerSource): Promise<number> {
+  const chunk = orderChunks(await source.files()).at(-1);
+  if (chunk === undefined) return 0;
+  if (chunk.last !== undefined) return chunk.last;
+  let last = chunk.first - 1;
+  try {
+    for await (const { seqno } of entriesFrom({ files: async () => [chunk.file] }, chunk.first)) last = seqno;
+  } catch (error) {
+    if (!(error instanceof LedgerError)) throw error;
+  }
+  return last;
 }
 
 /**

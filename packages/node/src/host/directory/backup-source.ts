@@ -1,13 +1,23 @@
 /** The files in a node's directory that a backup copies, and the one that it leaves there. */
-import { stat, writeFile } from "node:fs/promises";
+import { readdir, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { BackupSource } from "@sealane/ledger/backup";
+import { setTimeout as delay } from "node:timers/promises";
+import { type BackupSource, lastWritten } from "@sealane/ledger/backup";
 import { ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
+import type { Seqno } from "@sealane/wire";
 import { codeOf } from "../shared/errors.js";
 import { DataDir } from "./data-dir.js";
 
 /**
- * Reads the directory without locking it, so the node may run. It never reads a private file.
+ * A node notes a commit in `state.json` within two seconds. An entry that is not noted this long
+ * after it was written belongs to a node that has stopped or has no quorum.
+ */
+const NOTED_MS_MAX = 5_000;
+const LOOK_EVERY_MS = 50;
+
+/**
+ * Reads the directory without locking it, so the node may run. It never reads a private file. It
+ * waits up to five seconds for the commit of the entries that the node has just written.
  * @example
  * await backUp(backupSource("data/node0"), backupDirectory("/mnt/backup"), { suite, serviceCertificate });
  */
@@ -16,8 +26,29 @@ export function backupSource(path: string): BackupSource {
   return {
     ledger: ledgerDirectory(dataDir.ledgerPath),
     snapshots: snapshotDirectory(dataDir.snapshotsPath),
-    committedSeqno: async () => (await dataDir.readHardState()).commitSeqno,
+    committedSeqno: () => notedCommit(dataDir),
   };
+}
+
+/** Without the wait, a backup would lack a write that a client saw committed a moment ago. */
+async function notedCommit(dataDir: DataDir): Promise<Seqno> {
+  const { ledgerPath } = dataDir;
+  const written = await lastWritten(ledgerDirectory(ledgerPath));
+  const ageMs = Math.max(0, Date.now() - (await lastChangeMs(ledgerPath)));
+  const untilMs = performance.now() + NOTED_MS_MAX - ageMs;
+  for (;;) {
+    const isLate = performance.now() >= untilMs;
+    const { commitSeqno } = await dataDir.readHardState();
+    if (commitSeqno >= written || isLate) return commitSeqno;
+    await delay(LOOK_EVERY_MS);
+  }
+}
+
+/** When the chunks that are not committed last changed. A chunk that is gone was just renamed. */
+async function lastChangeMs(ledgerPath: string): Promise<number> {
+  const names = (await readdir(ledgerPath).catch(() => [])).filter((name) => !name.endsWith(".committed"));
+  const changedMs = (name: string) => stat(join(ledgerPath, name)).then(({ mtimeMs }) => mtimeMs, Date.now);
+  return Math.max(0, ...(await Promise.all(names.map(changedMs))));
 }
 
 const BACKED_UP = "backed-up";
