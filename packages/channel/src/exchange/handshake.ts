@@ -42,8 +42,6 @@ import type { PendingHandshake } from "./pending-handshakes.js";
 
 /** Key shares are always on P-384, whatever curve the node keys are on. */
 export const SHARE_CURVE = "P-384";
-/** The curves that node keys may be on, unless the service allows others. */
-const NODE_CURVES: readonly Curve[] = ["P-384"];
 /** The message kinds of this version, init to confirm, as u64 little-endian. */
 const KIND_MIN = 16;
 const KIND_MAX = 19;
@@ -214,12 +212,12 @@ function verifyPeer(
 function endorsedNow(party: Party, certificate: Uint8Array): Pick<PeerKeys, "nodeKey" | "answerWith"> {
   const { trust } = party;
   try {
-    return { nodeKey: endorsedKey(party, certificate, NODE_CURVES) };
+    return { nodeKey: endorsedKey(party, certificate) };
   } catch (error) {
     const { previous } = trust;
     if (previous === undefined || !isFromOtherIssuer(error)) throw error;
     const { serviceCertificate } = previous;
-    const nodeKey = endorsedKey({ ...party, trust: { ...trust, serviceCertificate } }, certificate, NODE_CURVES);
+    const nodeKey = endorsedKey({ ...party, trust: { ...trust, serviceCertificate } }, certificate);
     return { nodeKey, answerWith: previous.certificate };
   }
 }
@@ -233,18 +231,20 @@ function isFromOtherIssuer(error: unknown): boolean {
  * Returns the key of a certificate that the service has issued directly, for an end entity, on an
  * allowed curve (docs/spec/channel.md §3, step 6). The caller must check whose key it is.
  * @param certificate - DER. Borrowed.
- * @param curves - The allowed curves, unless the owner of the channel names others.
+ * @param curves - The allowed curves, unless the owner of the channel names others. Default:
+ * P-384, and that of the service key.
  * @throws {HandshakeError} with a code `certificate-…`.
  */
 export function endorsedKey(
   { suite, trust, cache }: Party,
   certificate: Uint8Array,
-  curves: readonly Curve[],
+  curves?: readonly Curve[],
 ): PublicKey {
+  const allowed = trust.curves ?? curves;
   try {
     return verifyEndorsement(suite, certificate, trust.serviceCertificate, {
       cache,
-      curves: trust.curves ?? curves,
+      ...(allowed && { curves: allowed }),
       ...(trust.nowMs === undefined ? {} : { nowMs: trust.nowMs() }),
     }).publicKey;
   } catch (error) {

@@ -54,6 +54,14 @@ describe("an endorsed certificate", () => {
     expect(verify(der, short.certificate, { nowMs: Date.parse("2026-01-01") })).toBe("expired");
   });
 
+  test.each(["P-384", "P-256"] as const)("may have its key on %s if the service is on P-256", (curve) => {
+    const small = createServiceIdentity(suite, { name: "s", curve: "P-256", ...times });
+    const { publicKey } = suite.generateKeyPair(curve);
+    expect(verify(endorse(suite, small, { publicKey, name: "n", hosts: [], ...times }), small.certificate)).toBe(
+      "accepted",
+    );
+  });
+
   test("must have its key on an allowed curve, by default P-384", () => {
     const { publicKey } = suite.generateKeyPair("P-256");
     const der = endorse(suite, service, { publicKey, name: "n", hosts: [], ...times });

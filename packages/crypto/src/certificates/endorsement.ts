@@ -23,13 +23,12 @@ export interface EndorsementOptions {
    * have no trusted clock.
    */
   readonly nowMs?: number;
-  /** The curves that the node's key may be on. By default only P-384. */
+  /** The curves that the node's key may be on. Default: P-384, and that of the service key. */
   readonly curves?: readonly Curve[];
   /** Remembers certificates that passed, so each signature is verified only once. */
   readonly cache?: EndorsementCache;
 }
 
-const DEFAULT_CURVES: readonly Curve[] = ["P-384"];
 const ACCEPTED_USAGES: readonly string[] = [id_kp_serverAuth, id_kp_clientAuth, anyExtendedKeyUsage];
 
 /**
@@ -48,7 +47,7 @@ export function verifyEndorsement(
   serviceDer: Uint8Array,
   options: EndorsementOptions = {},
 ): Certificate {
-  const { cache, nowMs, curves = DEFAULT_CURVES } = options;
+  const { cache, nowMs } = options;
   let pair = cache?.get(suite, leafDer, serviceDer);
   if (pair === undefined) {
     const service = cache?.anchor(suite, serviceDer) ?? parseCertificate(suite, serviceDer);
@@ -59,6 +58,7 @@ export function verifyEndorsement(
   // The cache holds only what depends on the bytes. What depends on the options is checked every
   // time.
   const { leaf, service } = pair;
+  const { curves = ["P-384", service.publicKey.curve] } = options;
   if (!curves.includes(leaf.publicKey.curve)) throw new CertificateError("unsupported-curve");
   if (nowMs !== undefined) {
     checkTime(leaf, nowMs);
