@@ -1,3 +1,4 @@
+import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
@@ -20,7 +21,7 @@ test("dev runs an application, and starts it again when its file changes", async
   const dir = await moduleDirectory();
   onTestFinished(() => rm(dir, { recursive: true }));
   await writeFile(`${dir}/app.js`, appSaying("Hello"));
-  const child = launch(["dev", `${dir}/app.js`, "--nodes", "2", "--dir", `${dir}/data`]);
+  const child = launch(["dev", `${dir}/app.js`, "--nodes", "2", "--curve", "P-384", "--dir", `${dir}/data`]);
   const ended = finished(child);
   onTestFinished(async () => {
     child.kill("SIGTERM");
@@ -34,6 +35,7 @@ test("dev runs an application, and starts it again when its file changes", async
   await expect.poll(runs).toBeGreaterThan(0);
   const urls = [...output.matchAll(/^node \d: (.+)$/gm)].map(([, url = ""]) => url);
   const serviceCertificate = await readFile(`${dir}/data/node0/service.pem`, "utf8");
+  expect(new X509Certificate(serviceCertificate).publicKey.asymmetricKeyDetails?.namedCurve).toBe("secp384r1");
   const client = connect({ urls, serviceCertificate, timeoutMs: 300_000 });
   onTestFinished(() => client.close());
   expect(await client.call("GET /hello")).toBe("Hello");

@@ -1,10 +1,11 @@
 /** `sealane found`, and real nodes that start from what it has made. */
 import type { ChildProcess } from "node:child_process";
+import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { cp, mkdir, readdir, readFile, rm, stat } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { run } from "../src/cli.js";
 import { finished, launch, sealane, started } from "./command.js";
 import { chunksOf, command, FakeIo } from "./fake-io.js";
@@ -40,6 +41,10 @@ async function holdPorts() {
   };
 }
 
+async function curveOf(certificate: string): Promise<string | undefined> {
+  return new X509Certificate(await readFile(certificate)).publicKey.asymmetricKeyDetails?.namedCurve;
+}
+
 function stderrOf(child: ChildProcess): () => string {
   let text = "";
   child.stderr?.on("data", (chunk) => {
@@ -58,7 +63,7 @@ async function start(dir: string) {
     return node.end;
   };
   onTestFinished(async () => void (await kill()));
-  return { ...node, kill, said };
+  return { ...node, dir, kill, said };
 }
 
 test.runIf(process.platform === "linux")(
@@ -71,6 +76,7 @@ test.runIf(process.platform === "linux")(
     const made = await sealane(["found", at("s"), ...flags, ...ports.flags]);
     expect(made).toMatchObject({ code: 0, stderr: "", stdout: await readFile(at("s/README.txt"), "utf8") });
     expect(await ports.release()).toBe(0);
+    expect(await curveOf(at("s/service.pem"))).toBe("prime256v1");
     const key = (name: string, kind: string) => at(`s/members/${name}/${kind}.pem`);
     for (const path of [at("s"), key("bob", "signing"), key("bob", "encryption"), at("s/user.key")])
       expect((await stat(path)).mode & 0o77).toBe(0);
@@ -86,14 +92,18 @@ test.runIf(process.platform === "linux")(
     expect(nodes.map(({ apiUrl }) => apiUrl)).toEqual(ports.urls);
     expect(await ok("user", "list", ...service)).toEqual([expect.stringMatching(/^ada .*pilot/)]);
 
-    const { primary } = JSON.parse((await ok("status", "--json", ...service.slice(2))).join()).network;
+    // Any node may be the primary, and it may be in the middle of an election.
+    const state = async (url: string) =>
+      JSON.parse((await command(["status", "--json", "--url", url, ...service.slice(-2)])).out.join() || "{}");
+    const primary = await vi.waitUntil(async () => (await state(`${ports.urls[1]}`)).network?.primary, SOON);
     await nodes.find(({ nodeId }) => nodeId === primary)?.kill();
     const [left, last] = nodes.filter(({ nodeId }) => nodeId !== primary);
     await ok("put", "ship-2", '"Altair"', ...service);
     const vote = (name: string) => ok("rotate-secret", "--member-key", key(name, "signing"), ...service);
     expect([await vote("carol"), await vote("alice")].join("\n")).toMatch(/^counted .*\naccepted /);
 
-    await ok("backup", at("backup"), "--data-dir", at("node0"));
+    // Both nodes that are left have every commit, because each needs both.
+    await ok("backup", at("backup"), "--data-dir", `${left?.dir}`);
     const open = (...names: string[]) =>
       command([
         "ledger",
@@ -112,13 +122,13 @@ test.runIf(process.platform === "linux")(
     const end = finished(waiting);
     const said = stderrOf(waiting);
     await expect.poll(said, SOON).toContain("sealane: waiting for the service: no quorum: 1 of 3 nodes connected");
-    await start(dirs[nodes.findIndex(({ nodeId }) => nodeId === last?.nodeId)] ?? "");
+    await start(`${last?.dir}`);
     expect(await end).toMatchObject({ code: 0, stdout: '"Vega"\n' });
   },
 );
 
 test.runIf(process.platform === "linux")(
-  "it asks in a terminal, and members who keep their keys trust the nodes later",
+  "it asks in a terminal, and members who keep their keys trust the nodes later, on P-384",
   LONG,
   async () => {
     const at = await newDirectory();
@@ -130,7 +140,8 @@ test.runIf(process.platform === "linux")(
       stdinIsTerminal: true,
       stderrIsTerminal: true,
     });
-    expect(await run(["found", at("s"), ...ports.flags], io), io.err.join("\n")).toBe(0);
+    expect(await run(["found", at("s"), "--curve", "P-384", ...ports.flags], io), io.err.join("\n")).toBe(0);
+    expect(await curveOf(at("s/service.pem"))).toBe("secp384r1");
     expect(io.err.join("\n")).toMatch(/Expected three hosts.*no such file/s);
     expect(await readdir(at("s/members"))).toEqual(["alice"]);
     expect(await ports.release()).toBe(0);

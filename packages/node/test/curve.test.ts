@@ -11,17 +11,20 @@ function curveOf(pem: string | undefined): string | undefined {
   return new X509Certificate(pem ?? "").publicKey.asymmetricKeyDetails?.namedCurve;
 }
 
-it("a service on P-256 uses that curve for all its keys, from channels to receipts", async () => {
-  const primary = await found({ service: { type: "new", curve: "P-256" } });
+it.each([
+  { named: "prime256v1", service: { type: "new" } },
+  { named: "secp384r1", service: { type: "new", curve: "P-384" } },
+] as const)("a service keeps the curve $named for its keys, from channels to receipts", async ({ named, service }) => {
+  const primary = await found({ service });
   const { serviceCertificate = "" } = primary.node;
-  expect(curveOf(serviceCertificate)).toBe("prime256v1");
+  expect(curveOf(serviceCertificate)).toBe(named);
   const backup = await joined(primary);
   const txId = await put(backup, "a", 1);
   for (const form of ["json", "cose"]) {
     const receipt = await callBytes(primary.node, `/tx/${txId}/receipt?form=${form}`);
     const verified = await verifyReceipt(receipt.body, { crypto: suiteCrypto(suite), serviceCertificate });
     expect(verified).toHaveProperty("form", form);
-    if (form === "json") expect(curveOf(JSON.parse(fromUtf8(receipt.body)).cert)).toBe("prime256v1");
+    if (form === "json") expect(curveOf(JSON.parse(fromUtf8(receipt.body)).cert)).toBe(named);
   }
   await Promise.all([primary.node.stop(), backup.node.stop()]);
   for (const { dir } of [primary, backup]) {

@@ -17,8 +17,9 @@ import type { Io } from "../io.js";
 import { sentenceOf } from "../sentence.js";
 import { wholeNumber } from "../values.js";
 import { PORT_MAX } from "./console.js";
+import { curveOption, type FoundingFlags } from "./node-checks.js";
 
-interface DevOptions {
+interface DevOptions extends Pick<FoundingFlags, "curve"> {
   readonly nodes: number;
   readonly dir?: string;
   readonly consolePort?: number;
@@ -49,6 +50,7 @@ export function addDev(program: Command, io: Io): void {
       "the port of the console on 127.0.0.1 (default: a free one)",
       wholeNumber(0, PORT_MAX),
     )
+    .addOption(curveOption())
     .addHelpText("after", "\nExample:\n  $ sealane dev app.js")
     .action(async (file: string, options: DevOptions) => {
       if (io.env[RUNNING] === undefined) await watch(io, file, options);
@@ -56,7 +58,7 @@ export function addDev(program: Command, io: Io): void {
     });
 }
 
-async function watch(io: Io, file: string, { nodes, dir, consolePort }: DevOptions): Promise<void> {
+async function watch(io: Io, file: string, { nodes, dir, consolePort, curve }: DevOptions): Promise<void> {
   await readApp(file); // a mistake in the path is an error at once
   if (dir !== undefined && existsSync(join(dir, `node${nodes}`))) {
     const what = `${dir} holds more nodes than --nodes ${nodes}. They stay in the service but do not run`;
@@ -67,6 +69,7 @@ async function watch(io: Io, file: string, { nodes, dir, consolePort }: DevOptio
   const port = consolePort || (await freePort());
   const data = dir ?? (await mkdtemp(join(tmpdir(), "sealane-dev-")));
   const args = ["--watch", "--watch-preserve-output", MAIN, "dev", file, "--nodes", `${nodes}`, "--dir", resolve(data)];
+  if (curve !== undefined) args.push("--curve", curve);
   const child = spawn(process.execPath, [...args, "--console-port", `${port}`], {
     stdio: "inherit",
     env: { ...io.env, [RUNNING]: newSecret() },
@@ -81,11 +84,21 @@ async function watch(io: Io, file: string, { nodes, dir, consolePort }: DevOptio
 }
 
 async function runNodes(io: Io, file: string, options: DevOptions): Promise<void> {
-  const { nodes, dir } = options;
+  const { nodes, dir, curve } = options;
   const stopped = new Promise<void>((stop) => io.onStopSignal(() => stop()));
   const { startCluster } = await importLike(file, "node/testing", () => import("@sealane/node/testing"));
   const app = await readApp(file);
-  const cluster = await startCluster({ app, nodes, development: true, ...(dir !== undefined && { dir }) });
+  const cluster = await startCluster({
+    app,
+    nodes,
+    development: true,
+    ...(dir !== undefined && { dir }),
+    ...(curve && { curve }),
+  });
+  const { curveOf } = await import("../governance/preview.js");
+  const actual = curveOf(cluster.serviceCertificate);
+  if (curve !== undefined && curve !== actual)
+    io.warnLine(`sealane: --curve is not used: the service in ${dir} keeps the curve ${actual}.`);
   for (const [index, url] of cluster.urls.entries()) await io.printLine(`node ${index}: ${url}`);
   const running = await openConsole(io, cluster.urls, options);
   if (running !== undefined) await io.printLine(`console: ${running.url}`);

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { type FoundFlags, hostList, nameList } from "../found/plan.js";
 import type { Io } from "../io.js";
 import { paths, userId, wholeNumber } from "../values.js";
-import { MEMBERS_MAX } from "./node-checks.js";
+import { curveOption, MEMBERS_MAX } from "./node-checks.js";
 
 /** On one machine, the third node takes the port after the next. */
 const port = wholeNumber(1, 65_533);
@@ -26,6 +26,7 @@ export function addFound(program: Command, io: Io): void {
       "how many members must give their share to open a backup (default: more than half)",
       wholeNumber(1, MEMBERS_MAX),
     )
+    .addOption(curveOption())
     .option("--node-port <port>", "the port for other nodes; nodes on one host count up from it", port, 7001)
     .option("--api-port <port>", "the port for clients; nodes on one host count up from it", port, 8001)
     .option("--app <file>", "your application, for the settings of the nodes (default: records)")

@@ -1,6 +1,7 @@
 /** A node's options, and the checks that need no data directory. `config check` runs them too. */
 import type { NewService, WebOptions } from "@sealane/node";
 import { NODE_DEFAULTS } from "@sealane/node/defaults";
+import { Option } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { durationText } from "../durations.js";
 import type { LogLevel } from "../log.js";
@@ -45,6 +46,11 @@ export interface FoundingFlags {
 export const MEMBERS_MAX = 1_024;
 /** A node that listens on every address must be told which one others should use. */
 const WILDCARDS = new Set(["0.0.0.0", "::"]);
+
+export function curveOption(): Option {
+  const what = "the curve of a new service's keys (default: P-256); P-384 is stronger, but single writes are slower";
+  return new Option("--curve <curve>", what).choices(["P-384", "P-256"]);
+}
 
 /** @throws {CliError} if the flags do not fit together, or the files for web pages are invalid. */
 export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import type { Io } from "../io.js";
 import { paths, wholeNumber } from "../values.js";
-import { type FoundingFlags, MEMBERS_MAX, newServiceOf } from "./node-checks.js";
+import { curveOption, type FoundingFlags, MEMBERS_MAX, newServiceOf } from "./node-checks.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 
 export function addStart(program: Command, io: Io): void {
@@ -19,14 +19,7 @@ export function addStart(program: Command, io: Io): void {
       "a member's certificate or public key in PEM; repeat it for each member (default: the command creates one member)",
       paths,
     )
-    .addOption(
-      command
-        .createOption(
-          "--curve <curve>",
-          "the curve of the service's keys (default: P-384); single writes are faster with P-256",
-        )
-        .choices(["P-384", "P-256"]),
-    )
+    .addOption(curveOption())
     .option(
       "--member-encryption-key <file>",
       "the member's public encryption key in PEM, for its share of the ledger secrets; one for each --member-cert, in the same order",

@@ -12,12 +12,13 @@ import { DataDir } from "./directory/data-dir.js";
 import { keylessError, survey } from "./directory/survey.js";
 import type { RunningNode } from "./running-node.js";
 import { NodeError } from "./shared/errors.js";
-import type { NodeOptions } from "./start/options.js";
+import type { NewService, NodeOptions } from "./start/options.js";
 import { startNode } from "./start-node.js";
 import { vote } from "./vote.js";
 
 export interface ClusterOptions
-  extends Omit<NodeOptions, "dataDir" | "service" | "node" | "api" | "signal" | "standIns"> {
+  extends Omit<NodeOptions, "dataDir" | "service" | "node" | "api" | "signal" | "standIns">,
+    Pick<NewService, "curve"> {
   /** How many nodes. Default 3, the smallest service that survives the loss of a node. */
   readonly nodes?: number;
   /**
@@ -56,7 +57,7 @@ const TIMING = { electionTimeoutMs: 1_000, heartbeatMs: 50 };
  * const api = connect<typeof app>(cluster);
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
-  const { nodes: count = 3, dir: kept, users = {}, ...nodeOptions } = options;
+  const { nodes: count = 3, dir: kept, users = {}, curve, ...nodeOptions } = options;
   if (!Number.isInteger(count) || count < 1 || count > NODES_MAX) {
     throw new RangeError(`a cluster for tests has 1 to ${NODES_MAX} nodes, not ${count}`);
   }
@@ -74,7 +75,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   };
   try {
     await checkDirectories(dir, count);
-    const first = await start(0, { type: "new" });
+    const first = await start(0, { type: "new", ...(curve && { curve }) });
     const { apiUrl: url, serviceCertificate = "" } = first; // A node that has founded a service knows it.
     const memberKey = await readFile(join(dir, "node0", "member0.private.pem"), "utf8");
     const others = Array.from({ length: count - 1 }, (_, index) =>

@@ -40,7 +40,7 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
   await dataDir.claim();
   try {
     // Another node may have used the directory in the meantime.
-    const { way, held, curve = "P-384" } = await planFor(dataDir, options.service);
+    const { way, held, curve = "P-256" } = await planFor(dataDir, options.service);
     const { file, keys = newNodeKeys(suite, wrapping, curve) } = held ?? {};
     // Recovering makes a new identity, so the node has no valid certificate yet.
     const isRecovery = options.service.type === "recover" || options.service.type === "restore";

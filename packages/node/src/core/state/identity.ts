@@ -53,8 +53,8 @@ export interface ShareHolding {
 export const ALWAYS: CertificateTimes = { notBefore: new Date(0), notAfter: new Date("9999-12-31T23:59:59Z") };
 
 /**
- * The curves that node keys may use: P-384 in any service, and the curve of the service key. The
- * second one lets a service choose cheaper signatures (docs/spec/channel.md §1).
+ * The curves that node keys may use: P-384 in any service, and the curve of the service key. So no
+ * node has a weaker key than its service (docs/spec/channel.md §1).
  * @param curve - The curve of the service key.
  */
 export function nodeCurves(curve: Curve): readonly Curve[] {

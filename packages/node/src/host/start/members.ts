@@ -71,6 +71,7 @@ export interface FirstMember {
  * @throws NodeError `bad-members` if such a key is invalid.
  */
 export async function firstMember(dataDir: DataDir): Promise<FirstMember> {
+  // The key is on P-384 in every service, because scripts sign with the hash of that curve.
   const signing = (await dataDir.readMemberKey("member0")) ?? privatePem(suite, suite.generateKeyPair("P-384"));
   const decrypting =
     (await dataDir.readMemberKey("member0.encryption")) ??

@@ -29,8 +29,8 @@ export interface NewService {
    */
   readonly recoveryThreshold?: number;
   /**
-   * The curve of all keys of the service. Default P-384, as in CCF. On P-256 a signature costs a
-   * tenth of the CPU time. Use it if you commit many single writes.
+   * The curve of the keys of the service and its nodes. It never changes. Default P-256, with 128
+   * bits of security. P-384 has 192 bits, but a signature costs ten times the CPU time.
    */
   readonly curve?: Curve;
 }
