@@ -29,7 +29,7 @@ import {
 } from "./log-lines.js";
 import { Metrics } from "./metrics.js";
 import { type Answer, openPort } from "./port.js";
-import { Requests } from "./requests.js";
+import { isTraced, Requests } from "./requests.js";
 
 export interface MonitorOptions {
   /** The directory of the node, to watch the room on its disk. */
@@ -44,6 +44,8 @@ export interface Monitor {
   readonly url: string | undefined;
   /** Pass this to `startNode`. */
   readonly observer: (event: NodeEvent) => void;
+  /** Pass this to `startNode` too. It is false if nobody can read metrics or spans. */
+  readonly observeTraffic: boolean;
   /** Call this when the node has started. The monitor stops by itself when the node has stopped. */
   watch(node: RunningNode): void;
   stop(): void;
@@ -105,6 +107,10 @@ class NodeMonitor implements Monitor {
     return address ? `http://${formatAddress({ host: address.address, port: address.port })}` : undefined;
   }
 
+  get observeTraffic(): boolean {
+    return this.#options.listen !== undefined || isTraced();
+  }
+
   async listen(address: { readonly host: string; readonly port: number }): Promise<void> {
     const onError = (error: unknown): void => this.#fail("answer its monitoring", error);
     this.#server = await openPort(address, onError, {
@@ -126,9 +132,9 @@ class NodeMonitor implements Monitor {
   }
 
   readonly observer = (event: NodeEvent): void => {
-    this.#metrics.handleEvent(event);
+    if (this.#server !== undefined) this.#metrics.handleEvent(event);
     const answered = this.#requests.handleEvent(event);
-    if (answered !== undefined) this.#metrics.countAnswer(answered);
+    if (answered !== undefined && this.#server !== undefined) this.#metrics.countAnswer(answered);
     if (event.type === "application-failed") this.#log(this.#failures.line(event));
     else this.#log(event.type === "issuer" ? this.#issuers.line(event) : eventLine(event));
   };

@@ -2,11 +2,15 @@ import { propagation, trace } from "@opentelemetry/api";
 import { W3CTraceContextPropagator } from "@opentelemetry/core";
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from "@opentelemetry/sdk-trace-base";
 import { expect, test } from "vitest";
-import { Requests } from "./requests.js";
+import { isTraced, Requests } from "./requests.js";
 
 const exporter = new InMemorySpanExporter();
 trace.setGlobalTracerProvider(new BasicTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] }));
 propagation.setGlobalPropagator(new W3CTraceContextPropagator());
+
+test("an SDK is noticed without a span that it would export", () => {
+  expect([isTraced(), exporter.getFinishedSpans()]).toEqual([true, []]);
+});
 
 test("a request is a span in the trace of its client, and ends with its answer", () => {
   const requests = new Requests();

@@ -45,6 +45,11 @@ export class Requests {
   }
 }
 
+/** Whether the process has an SDK. This span never ends, so nothing exports it. */
+export function isTraced(): boolean {
+  return trace.isSpanContextValid(trace.getTracer("@sealane/monitor").startSpan("probe").spanContext());
+}
+
 function opened({
   route,
   atMs,

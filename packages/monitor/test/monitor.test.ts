@@ -62,6 +62,19 @@ test("a node that has not started yet lives, but is not ready", async () => {
   expect((await ask(monitor, "/__proto__")).status).toBe(404);
 });
 
+test("without a port and an SDK, a node makes events for the log, and none for its traffic", async () => {
+  const dataDir = join(await temporaryDir(), "node");
+  const monitor = await startMonitor({ dataDir });
+  onTestFinished(() => monitor.stop());
+  const types = new Set<string>();
+  const observer = ({ type }: { type: string }) => void types.add(type);
+  const node = await startNode({ dataDir, service: { type: "new" }, observer, observeTraffic: monitor.observeTraffic });
+  onTestFinished(() => node.stop());
+  await node.ready;
+  expect([types.has("role"), types.has("commit")]).toEqual([true, false]);
+  expect((await monitorFor(dataDir)).monitor.observeTraffic).toBe(true);
+});
+
 test("metrics, readiness and log tell when the service works, and when it does not", async () => {
   const first = await start({ type: "new" });
   expect(await ask(first.monitor, "/ready")).toEqual({ status: 200, text: "ready: the service can commit\n" });

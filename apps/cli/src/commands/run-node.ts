@@ -147,6 +147,7 @@ export async function runNode(
       service: beginning,
       signal: stopping.signal,
       observer: monitor.observer,
+      observeTraffic: monitor.observeTraffic,
       ...(app && { app }),
       ...(web && { web }),
     }).catch((cause: unknown) => {

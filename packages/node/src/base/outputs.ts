@@ -6,21 +6,25 @@ export interface Outputs<Output = never> {
   push(output: Output): void;
   /** Tells the node's observer. Without an observer it is undefined, and no event is made. */
   readonly observe: ((happening: Happening) => void) | undefined;
+  /** Tells it of a message, request or commit. Undefined unless the observer wants those too. */
+  readonly observeTraffic?: Outputs["observe"];
   /** Runs `work` at the end of the current input. So no part is entered while it is at work. */
   later(work: (nowMs: number) => void): void;
 }
 
 export class OutputQueue<Output> implements Outputs<Output> {
   readonly observe: Outputs["observe"];
+  readonly observeTraffic: Outputs["observe"];
   readonly #outputs: (Output | EventOutput)[] = [];
   readonly #later: ((nowMs: number) => void)[] = [];
   #nowMs = 0;
 
-  constructor(isObserved = false) {
+  constructor(isObserved = false, observesTraffic = true) {
     const observe = (happening: Happening): void => {
       this.#outputs.push({ type: "event", event: Object.assign(happening, { atMs: this.#nowMs }) });
     };
     this.observe = isObserved ? observe : undefined;
+    this.observeTraffic = observesTraffic ? this.observe : undefined;
   }
 
   push(output: Output): void {

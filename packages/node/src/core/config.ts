@@ -30,4 +30,6 @@ export interface CoreConfig extends LogConfig {
   readonly development?: boolean;
   /** Whether the core gives `event` outputs. They cost a little time for every message. */
   readonly observe: boolean;
+  /** With false, there are no events for single messages, requests and commits. */
+  readonly observeTraffic?: boolean;
 }

@@ -57,7 +57,7 @@ export class NodeCore {
   readonly #readyFrom: Seqno;
 
   constructor(config: CoreConfig, nowMs: number) {
-    const outputs = new OutputQueue<Output>(config.observe);
+    const outputs = new OutputQueue<Output>(config.observe, config.observeTraffic);
     outputs.beginInput(nowMs);
     const machine = new Machine(outputs);
     const tell = (event: LogEvent): void => outputs.later((atMs) => this.#features.tell(event, atMs));
@@ -66,7 +66,7 @@ export class NodeCore {
     const peers = new Peers(config, log, outputs, (...sealed) => sender.sendSealed(...sealed));
     const payloads = new Payloads(config.suite, log.state.ledger);
     const sender: MessageSender = new MessageSender({ replica: log.replica, payloads, peers, entryReads, outputs });
-    const forwarder = new Forwarder(config, { log, peers }, outputs.observe);
+    const forwarder = new Forwarder(config, { log, peers }, outputs.observeTraffic);
     const issuers = new Issuers({ config, log, forwarder });
     const execution = new Execution({ config, outputs, machine, log, forwarder, issuers });
     const callers = new CallerKeys(config.suite);
@@ -88,7 +88,7 @@ export class NodeCore {
     // It comes last, because its end of a turn sends what the features have asked of the primary.
     this.#dispatch = new Dispatch(parts, features);
     this.#features = new FeatureList(log, machine, [...features, this.#dispatch]);
-    this.#frames = new Frames(config, { peers, log, requests: this.#dispatch, observe: outputs.observe });
+    this.#frames = new Frames(config, { peers, log, requests: this.#dispatch, outputs });
     this.#features.tell({ type: "start" }, nowMs);
     this.#readyFrom = config.start.type === "recover" ? log.lastTxId.seqno : seqno(1);
     outputs.endInput();

@@ -45,6 +45,8 @@ export class ReplicatedLog {
   #shownService: Uint8Array;
   /** Whether the host has got an introduction from this core. */
   #showsIntroduction = false;
+  /** Differs after each committed change of the certificates. */
+  #followedChanges: number | undefined;
   readonly #handOver = new HandOver();
   /** Nodes that take part, but are not in the configuration. */
   #learners: readonly NodeId[] = [];
@@ -341,7 +343,7 @@ export class ReplicatedLog {
         this.#signing.handleCommit(this.replica.commitSeqno, nowMs);
         this.#changes.handleCommit(output.seqno, this.#reconfigures(output.seqno));
         this.#followCertificate();
-        this.#outputs.observe?.({ type: "commit", txId: this.#txIdAt(output.seqno) });
+        this.#outputs.observeTraffic?.({ type: "commit", txId: this.#txIdAt(output.seqno) });
         break;
       case "role":
         this.#tellRole();
@@ -389,6 +391,9 @@ export class ReplicatedLog {
 
   #followCertificate(): void {
     const committed = this.store.read("committed");
+    const changes = committed.changedAt(endorsedCertificates.name) + committed.changedAt(serviceInfo.name);
+    if (changes === this.#followedChanges) return;
+    this.#followedChanges = changes;
     const { certificate, introduction } = this.#services.in(committed);
     const isSameService = equalBytes(certificate, this.#shownService);
     // A joiner can have the introduction before its own record.

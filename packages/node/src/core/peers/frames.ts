@@ -33,7 +33,7 @@ export interface FrameParts {
     handleCalls(from: NodeId, view: View, calls: readonly Call[], nowMs: number): void;
     handleReplies(from: NodeId, replies: readonly Reply[]): void;
   };
-  readonly observe: Outputs["observe"];
+  readonly outputs: Pick<Outputs, "observe" | "observeTraffic">;
 }
 
 export class Frames {
@@ -57,7 +57,7 @@ export class Frames {
     nowMs: number,
     stranger: string | undefined,
   ): FrameVerdict {
-    const { peers, observe } = this.#parts;
+    const { peers, outputs } = this.#parts;
     if (!peers.has(from) && !(frameType === FRAME_CHANNEL && this.#admits(from, nowMs))) return "unproven";
     if (frameType === FRAME_CHANNEL) return peers.handleExchange(from, payload, nowMs, stranger);
     try {
@@ -66,7 +66,7 @@ export class Frames {
         : this.#openForwarded(from, payload, nowMs);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      observe?.({ type: "rejected", peer: from, code: error.code });
+      outputs.observe?.({ type: "rejected", peer: from, code: error.code });
       return "unproven";
     }
   }
@@ -82,7 +82,7 @@ export class Frames {
   }
 
   #openConsensus(from: NodeId, payload: Uint8Array, nowMs: number): FrameVerdict {
-    const { peers, log, observe } = this.#parts;
+    const { peers, log, outputs } = this.#parts;
     const headerBytes = consensusHeaderBytes(payload);
     const opened = peers.open(from, FRAME_CONSENSUS, headerBytes, payload, nowMs);
     if (opened === undefined) return "unproven";
@@ -95,10 +95,10 @@ export class Frames {
     if (decoded === undefined) {
       // The header is authentic, but the entries after it were changed on the way. The peer will
       // send them again, as if the frame was lost.
-      observe?.({ type: "rejected", peer: from, code: "entries-digest" });
+      outputs.observe?.({ type: "rejected", peer: from, code: "entries-digest" });
       return "authentic";
     }
-    observe?.(headerEvent(from, "received", message, payload.length, decoded.length));
+    outputs.observeTraffic?.(headerEvent(from, "received", message, payload.length, decoded.length));
     log.handleMessage(from, message, decoded, nowMs);
     return "authentic";
   }
@@ -117,12 +117,13 @@ export class Frames {
   }
 
   #openForwarded(from: NodeId, payload: Uint8Array, nowMs: number): FrameVerdict {
-    const { peers, requests, observe } = this.#parts;
+    const { peers, requests, outputs } = this.#parts;
     const opened = peers.open(from, FRAME_FORWARDED, FORWARDED_HEADER_BYTES, payload, nowMs);
     if (opened === undefined) return "unproven";
     const { type, view } = decodeForwardedHeader(opened.header);
     if (!this.#isTakenFrom(MESSAGES.forwarded[type], from)) return "authentic";
-    const observed = (count: number): void => observe?.(forwardedEvent(from, "received", type, count, payload.length));
+    const observed = (count: number): void =>
+      outputs.observeTraffic?.(forwardedEvent(from, "received", type, count, payload.length));
     if (type === "calls") {
       const calls = decodeCalls(opened.plaintext);
       observed(calls.length);

@@ -89,9 +89,16 @@ export class MessageSender {
     const trailer = this.#parts.peers.seal(to, header, nowMs);
     if (trailer === undefined) return; // the channel has no keys yet and keeps the header
     const parts = [header, trailer, ...(payload?.entries ?? [])];
-    const bytes = parts.reduce((sum, part) => sum + part.length, 0);
     const count = message.type === "append-entries" ? message.seqno - message.prevSeqno : 0;
-    this.#parts.outputs.observe?.(headerEvent(to, "sent", message, bytes, count));
+    this.#parts.outputs.observeTraffic?.(
+      headerEvent(
+        to,
+        "sent",
+        message,
+        parts.reduce((sum, part) => sum + part.length, 0),
+        count,
+      ),
+    );
     this.#parts.outputs.push({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
   }
 }

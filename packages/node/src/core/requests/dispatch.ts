@@ -134,7 +134,7 @@ export class Dispatch implements Feature {
   }
 
   #observed(id: number, answer: Answering): Answering {
-    const { observe } = this.#parts.outputs;
+    const observe = this.#parts.outputs.observeTraffic;
     if (observe === undefined) return answer;
     return (given) => {
       observe({ type: "answered", id, status: given.status });
@@ -202,10 +202,10 @@ export class Dispatch implements Feature {
     const { path, query: asked, lists } = parseTarget(request.path);
     const { route, params } = this.#router.find(method, path);
     const { right, description, parameters } = route;
-    if (from === undefined) {
+    if (from === undefined && outputs.observeTraffic !== undefined) {
       const { traceparent, tracestate } = headers;
       const trace = traceparent === undefined ? undefined : { traceparent, ...(tracestate && { tracestate }) };
-      outputs.observe?.({ type: "asked", id, route: nameOf(route), path, ...trace });
+      outputs.observeTraffic({ type: "asked", id, route: nameOf(route), path, ...trace });
     }
     const way = from === undefined ? (request.way ?? "client") : "forwarded";
     if (!right.ways.includes(way)) throw new RequestError("forbidden", WRONG_WAY[way]);

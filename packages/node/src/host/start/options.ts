@@ -172,6 +172,11 @@ export interface NodeOptions extends Voting {
    * Use `startMonitor` of `@sealane/monitor` to get log lines and metrics from it.
    */
   readonly observer?: (event: NodeEvent) => void;
+  /**
+   * With false, the observer gets none of the events that come with each message or write:
+   * `header`, `forwarded`, `asked`, `answered` and `commit`. That saves their cost. Default: true.
+   */
+  readonly observeTraffic?: boolean;
   /** Stops the node when it is aborted. */
   readonly signal?: AbortSignal;
   /** Only `foundNodes` sets this. */
