@@ -33,7 +33,7 @@ export class Writer {
    */
   async write<T>(question: Question<T>, deadline: Deadline, rebuild?: Rebuild<T>): Promise<T> {
     const writeId = this.#writeIds.next(rebuild === undefined);
-    const named = { ...question, writeId };
+    const named = { writeId, ...question }; // V8 is slow to add a member after a spread
     const isAsync = isAsynchronous(question.path);
     /** The transaction that has executed the write, as far as the client knows. */
     let txId: string | undefined;

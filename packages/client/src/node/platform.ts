@@ -45,10 +45,19 @@ export function nodePlatform({ serviceCertificate, clientCertificate, fetch: own
   };
 }
 
+/**
+ * RFC 6455 §5.3 asks for a random mask, so that a hostile script cannot choose the bytes that a
+ * proxy sees. Here TLS hides them, up to the node itself. With a mask of zeros, neither end
+ * has to change each byte.
+ */
+function generateMask(mask: Buffer): void {
+  mask.fill(0);
+}
+
 function openSocket(tls: object, ...[url, handlers]: Parameters<OpenSocket>): ReturnType<OpenSocket> {
   // `closeTimeout` is not among the types of `ws`.
   const limits = { maxPayload: ANSWER_BYTES_MAX, closeTimeout: CLOSE_TIMEOUT_MS };
-  const socket = new WebSocket(url, SESSION_PROTOCOL, { ...tls, ...limits, perMessageDeflate: false });
+  const socket = new WebSocket(url, SESSION_PROTOCOL, { ...tls, ...limits, perMessageDeflate: false, generateMask });
   let isRefusal = false;
   let cause: unknown;
   // The client's timer keeps the process alive while calls are under way. Bun has a `ws` of its
