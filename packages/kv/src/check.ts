@@ -5,15 +5,21 @@ import { compareKeys } from "./key-id.js";
 import { KEY_BYTES_MAX, MAP_NAME_CHARS_MAX, VALUE_BYTES_MAX } from "./limits.js";
 
 const PRINTABLE_ASCII = /^[ -~]+$/;
+/** Almost every transaction has the same few names, so these are checked only once. */
+const validNames = new Set<string>();
+const VALID_NAMES_MAX = 64;
 
 /**
  * @throws {KvError} `bad-map-name` unless `name` is 1 to `MAP_NAME_CHARS_MAX` printable ASCII
  * characters.
  */
 export function checkMapName(name: string): void {
+  if (validNames.has(name)) return;
   if (name.length > MAP_NAME_CHARS_MAX || !PRINTABLE_ASCII.test(name)) {
     throw new KvError("bad-map-name", `a map name is 1 to ${MAP_NAME_CHARS_MAX} printable ASCII characters`);
   }
+  if (validNames.size >= VALID_NAMES_MAX) validNames.clear();
+  validNames.add(name);
 }
 
 /** @throws {KvError} `key-too-large` */

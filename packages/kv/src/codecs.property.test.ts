@@ -92,3 +92,8 @@ test("key ids are different for different keys, and have the same order", () => 
     }),
   );
 });
+
+test("canonicalJson writes each UTF-16 unit as JSON.stringify does", () => {
+  const texts = Array.from({ length: 0x1_0000 }, (_, unit) => `a${String.fromCharCode(unit)}`);
+  expect(texts.filter((text) => canonicalJson(text) !== JSON.stringify(text))).toEqual([]);
+});

@@ -3,6 +3,9 @@ import { Decimal } from "@sealane/wire/api";
 import { KvError } from "./errors.js";
 import { JSON_DEPTH_MAX } from "./limits.js";
 
+/** Searching for these characters takes a fraction of the time that `JSON.stringify` needs. */
+const NEEDS_ESCAPE = /[^ !#-[\]-\ud7ff\ue000-\uffff]/;
+
 /**
  * Returns what `JSON.stringify` returns, but with the keys of each object in ascending order.
  * @param value - null, a boolean, a finite number, a string, an array or a plain object. Properties
@@ -20,7 +23,7 @@ export function canonicalExactJson(value: unknown): string {
 
 function write(value: unknown, depth: number, isExact: boolean): string {
   if (depth > JSON_DEPTH_MAX) throw new KvError("malformed", `JSON may nest at most ${JSON_DEPTH_MAX} deep`);
-  if (typeof value === "string") return JSON.stringify(value);
+  if (typeof value === "string") return NEEDS_ESCAPE.test(value) ? JSON.stringify(value) : `"${value}"`;
   if (value === null || typeof value === "boolean") return String(value);
   if (typeof value === "number" && Number.isFinite(value))
     return isExact && Object.is(value, -0) ? "-0" : String(value);

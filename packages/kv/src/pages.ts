@@ -8,6 +8,7 @@
  */
 import { assert } from "./errors.js";
 import { clearPage, PAGE_BYTES, PAGE_ENTRIES_MAX } from "./page.js";
+import { ValueMemory } from "./value-memory.js";
 
 /** An empty leaf. Every empty map has this page. */
 export const EMPTY = 0;
@@ -44,6 +45,7 @@ export class Pages {
   readonly #spare: number[] = [];
   /** Numbers without memory. */
   readonly #unused: number[] = [];
+  readonly #values = new ValueMemory();
   #changes: PageChanges = { at: 0, created: [], replaced: [] };
   /** How many versions are pinned, and the seqno of the newest one. */
   #pins = 0;
@@ -60,7 +62,7 @@ export class Pages {
 
   /** How many bytes are allocated, including free pages. This takes time for each page. */
   get allocatedBytes(): number {
-    return this.#pages.reduce((sum, page) => sum + page.length, 0);
+    return this.#pages.reduce((sum, page) => sum + page.buffer.byteLength, this.#values.freeBytes);
   }
 
   /** How many pages are neither free nor empty. */
@@ -87,7 +89,7 @@ export class Pages {
 
   /** Stores a value that needs a page of its own. The value is copied. */
   createValue(value: Uint8Array): number {
-    return this.#created(this.#take(new Uint8Array(value)));
+    return this.#created(this.#take(this.#values.copyOf(value)));
   }
 
   /** @returns the page if the current group has created it, and a copy otherwise. */
@@ -145,7 +147,10 @@ export class Pages {
 
   #free(page: number): void {
     if (this.at(page).length === PAGE_BYTES) this.#spare.push(page);
-    else this.#release(page);
+    else {
+      this.#values.free(this.at(page));
+      this.#release(page);
+    }
     while (this.#spare.length > SPARE_PAGES_MIN + (this.#pages.length - this.#unused.length) / SPARE_PART)
       this.#release(this.#spare.pop() ?? EMPTY);
   }

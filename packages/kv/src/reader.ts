@@ -1,5 +1,5 @@
 /** Reads maps: in the latest state, in the committed state, or in a transaction. */
-import type { TxId } from "@sealane/wire";
+import { equalBytes, type TxId } from "@sealane/wire";
 import type { Codec } from "./codecs.js";
 import { KvError } from "./errors.js";
 import { type Indexes, isIndex } from "./indexes.js";
@@ -38,6 +38,12 @@ export abstract class Reader {
     map: string,
     range?: Range<Uint8Array>,
   ): Generator<[key: Uint8Array, value: Uint8Array], void, undefined>;
+
+  /** Whether a key has exactly this value. */
+  holds(map: string, key: Uint8Array, value: Uint8Array): boolean {
+    const held = this.get(map, key);
+    return held !== undefined && equalBytes(held, value);
+  }
 
   /** Opens a map with typed keys and values. */
   map<K, V, I>(handle: MapHandle<K, V, I>): TypedReader<K, V, I> {
@@ -179,6 +185,12 @@ export class StoreReader extends Reader implements StateReader {
 
   override has(map: string, key: Uint8Array): boolean {
     return this.#find(map, key) !== undefined;
+  }
+
+  /** This copies nothing. */
+  override holds(map: string, key: Uint8Array, value: Uint8Array): boolean {
+    const place = this.#find(map, key);
+    return place !== undefined && equalBytes(this.#tree.valueAt(place), value);
   }
 
   override versionOf(map: string, key: Uint8Array): TxId | undefined {

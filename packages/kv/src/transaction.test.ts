@@ -241,3 +241,15 @@ test("nothing can appear in a range that a transaction has read", () => {
   commit(store, (other) => other.put("m", utf8("b2"), V));
   expect(() => tx.writeSet()).toThrow(expect.objectContaining({ code: "stale-transaction" }));
 });
+
+test("holds compares with the stored value, or with the transaction's own", () => {
+  const tx = storeWith(A, B).begin();
+  tx.put("m", B, W);
+  const held = (value: Uint8Array) => [A, B, C].map((key) => tx.holds("m", key, value));
+  expect([held(V), held(W)]).toEqual([
+    [true, false, false],
+    [false, true, false],
+  ]);
+  tx.remove("m", A);
+  expect(tx.holds("m", A, V)).toBe(false);
+});

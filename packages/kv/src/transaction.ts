@@ -121,6 +121,11 @@ export class Transaction extends Reader {
     return own === undefined ? this.#base.has(map, key) : own.value !== undefined;
   }
 
+  override holds(map: string, key: Uint8Array, value: Uint8Array): boolean {
+    this.#requireCurrent();
+    return this.#ownChange(map, key) === undefined ? this.#base.holds(map, key, value) : super.holds(map, key, value);
+  }
+
   /** Also undefined for a key that this transaction has changed. */
   override versionOf(map: string, key: Uint8Array): TxId | undefined {
     this.#requireCurrent();

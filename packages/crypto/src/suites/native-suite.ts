@@ -257,7 +257,7 @@ class NativeAeadKey implements AeadKey {
 
   seal(nonce: Uint8Array, aad: Uint8Array, plaintext: Uint8Array): SealedBytes {
     checkNonce(nonce);
-    const cipher = createCipheriv(CIPHER, liveAeadKey(this.#key), nonce, CIPHER_OPTIONS);
+    const cipher = createCipheriv(CIPHER, liveAeadKey(this.#key), nonce); // the tag has 16 bytes by default;
     if (aad.length > 0) cipher.setAAD(aad);
     // A header has no plaintext. Skipping this call makes sealing it a quarter faster.
     const ciphertext = plaintext.length === 0 ? EMPTY : plain(cipher.update(plaintext));
@@ -269,7 +269,7 @@ class NativeAeadKey implements AeadKey {
     checkNonce(nonce);
     const key = liveAeadKey(this.#key);
     if (tag.length !== AEAD_TAG_BYTES) return undefined;
-    const decipher = createDecipheriv(CIPHER, key, nonce, CIPHER_OPTIONS);
+    const decipher = createDecipheriv(CIPHER, key, nonce);
     if (aad.length > 0) decipher.setAAD(aad);
     decipher.setAuthTag(tag);
     const plaintext = ciphertext.length === 0 ? EMPTY : plain(decipher.update(ciphertext));

@@ -58,13 +58,13 @@ export function addStamp(
     for (const change of changes) putLink(numbers, seqno, change.previous);
   }
   const commitment = secrets.keysFor(suite, seqno).committer.commit(entry, stamped);
-  const stamp = new Uint8Array(isLarge(writeSet) ? [...numbers, ...commitment] : numbers);
+  if (isLarge(writeSet)) numbers.push(...commitment);
+  const stamp = new Uint8Array(numbers.length);
+  for (let index = 0; index < stamp.length; index++) stamp[index] = numbers[index] ?? 0; // faster than `from`
   const writes: [Uint8Array, Uint8Array][] = [[STAMP_KEY, stamp]];
   if (before === undefined) writes.push([FIRST_STAMP_KEY, new Uint8Array(putNumber([], time))]);
 
-  const maps = [...writeSet];
-  insert(maps, { name: STAMP_TABLE, writes, removes: [] });
-  insert(maps, { name: REMOVED_TABLE, writes: removals(state, entry), removes: [] });
+  const maps = inserted(inserted(writeSet, STAMP_TABLE, writes), REMOVED_TABLE, removals(state, entry));
   return { writeSet: maps, commitment };
 }
 
@@ -106,12 +106,17 @@ function removals(state: StampedState, { seqno, writeSet }: Written): MapWrites[
       written.push([bucket, new Uint8Array(putLink([], seqno, previous))]);
     }
   }
+  if (written.length < 2) return written;
   written.sort(([a], [b]) => compareBytes(a, b));
   return written.filter(([key], index) => compareBytes(key, written[index - 1]?.[0] ?? NOTHING) !== 0);
 }
 
-function insert(maps: MapWrites[], added: MapWrites): void {
-  const after = maps.findIndex(({ name }) => name >= added.name);
-  if (maps[after]?.name === added.name) throw new LedgerError("bad-map", `only the ledger writes ${added.name}`);
-  if (added.writes.length > 0) maps.splice(after < 0 ? maps.length : after, 0, added);
+function inserted(maps: WriteSet, name: string, writes: MapWrites["writes"]): WriteSet {
+  if (maps.some((map) => map.name === name)) throw new LedgerError("bad-map", `only the ledger writes ${name}`);
+  if (writes.length === 0) return maps;
+  const all: MapWrites[] = [];
+  for (const map of maps) if (map.name < name) all.push(map);
+  all.push({ name, writes, removes: [] });
+  for (const map of maps) if (map.name > name) all.push(map);
+  return all;
 }

@@ -7,6 +7,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { type TxId, utf8 } from "@sealane/wire";
 import { DIGEST_BYTES } from "../limits.js";
 import { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "../proof/preimages.js";
+import { bytesOfName } from "./map-names.js";
 import type { Stamped } from "./stamp.js";
 
 const SALT_SECRET_LABEL = utf8("sealane salts");
@@ -36,6 +37,7 @@ export interface Commitment {
 export class Committer {
   readonly #suite: CryptoSuite;
   readonly #saltInput = new Uint8Array(SALT_INPUT_BYTES);
+  #salts: Uint8Array = NO_MAPS;
 
   /** @param ledgerSecret - 32 bytes. Borrowed for the call. */
   constructor(suite: CryptoSuite, ledgerSecret: Uint8Array) {
@@ -56,34 +58,35 @@ export class Committer {
     putU32(this.#saltInput, DIGEST_BYTES + 4, seqno);
     putU32(this.#saltInput, DIGEST_BYTES + 8, seqno / 2 ** 32);
     let index = 0;
-    let salts: Uint8Array = NO_MAPS;
-    const hide = (content: Uint8Array | undefined): Hidden => {
-      if (index % 2 === 0) salts = this.#salts(index / 2);
-      const salt = new Uint8Array(SALT_BYTES);
-      const offset = (index++ % 2) * SALT_BYTES;
-      for (let at = 0; at < SALT_BYTES; at++) salt[at] = salts[offset + at] ?? 0; // faster than `slice`
-      return { salt, digest: suite.sha256(hiddenBytes(salt, content)) };
-    };
-    const caller = hide(stamped.caller);
-    const maps = stamped.maps.map((map) => {
-      const changes = map.changes.map(({ key, value: content, previous }): CommittedChange => {
-        const value = hide(content);
-        return { value, leaf: suite.sha256(changeBytes(previous, value.digest, key)) };
-      });
+    const caller = this.#hide(index++, stamped.caller);
+    const maps: Commitment["maps"][number][] = [];
+    for (const map of stamped.maps) {
+      const changes: CommittedChange[] = [];
+      for (const { key, value: content, previous } of map.changes) {
+        const value = this.#hide(index++, content);
+        changes.push({ value, leaf: suite.sha256(changeBytes(previous, value.digest, key)) });
+      }
       const root = rootOf(suite, changes, 0, changes.length);
-      return { leaf: suite.sha256(mapBytes(map.previous, changes.length, root, utf8(map.name))), changes };
-    });
+      maps.push({ leaf: suite.sha256(mapBytes(map.previous, changes.length, root, bytesOfName(map.name))), changes });
+    }
     const mapsRoot = maps.length === 0 ? NO_MAPS : rootOf(suite, maps, 0, maps.length);
     return { root: suite.sha256(headBytes(stamped.time, maps.length, caller.digest, mapsRoot)), caller, maps };
   }
 
   /**
-   * Makes two salts. All inputs have one length, so extending a revealed hash gives no other salt,
-   * and one hash does the work of an HMAC.
+   * One hash makes two salts. All its inputs have one length, so extending a revealed hash gives no
+   * other salt, and it does the work of an HMAC.
+   * @param index - Counts from 0 in each transaction, without a gap.
    */
-  #salts(index: number): Uint8Array {
-    putU32(this.#saltInput, DIGEST_BYTES + 12, index);
-    return this.#suite.sha256(this.#saltInput);
+  #hide(index: number, content: Uint8Array | undefined): Hidden {
+    if (index % 2 === 0) {
+      putU32(this.#saltInput, DIGEST_BYTES + 12, index / 2);
+      this.#salts = this.#suite.sha256(this.#saltInput);
+    }
+    const salt = new Uint8Array(SALT_BYTES);
+    const offset = (index % 2) * SALT_BYTES;
+    for (let at = 0; at < SALT_BYTES; at++) salt[at] = this.#salts[offset + at] ?? 0; // faster than `slice`
+    return { salt, digest: this.#suite.sha256(hiddenBytes(salt, content)) };
   }
 }
 

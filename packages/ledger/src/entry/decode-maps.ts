@@ -2,16 +2,16 @@
  * Reads the maps of one domain (docs/spec/ledger.md §3.2). It accepts only bytes that `encodeEntry`
  * could have written.
  */
-import { fromUtf8, type MapWrites, PUBLIC_PREFIX, utf8, type WriteSet } from "@sealane/wire";
+import { fromUtf8, type MapWrites, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import { CHANGES_MAX, MAPS_MAX, NAME_BYTES_MAX } from "../limits.js";
-import { compareRanges, findCommonKey } from "./order.js";
+import { nameIn } from "./map-names.js";
+import { compareRanges, findCommonKey, isPublicMap } from "./order.js";
 import type { Span } from "./span.js";
 
 /** A write has at least two lengths, a remove has one. */
 const WRITE_BYTES_MIN = 16;
 const REMOVE_BYTES_MIN = 8;
-const PUBLIC_PREFIX_BYTES = utf8(PUBLIC_PREFIX);
 
 type Domain = "public" | "private";
 
@@ -34,8 +34,8 @@ export function decodeMaps(span: Span, domain: Domain): WriteSet {
   while (span.remaining > 0) {
     const name = span.skipBlob("map name", NAME_BYTES_MAX);
     const nameEnd = span.offset;
-    const text = fromUtf8(bytes.subarray(name, nameEnd));
-    if (isPublic(bytes, name, nameEnd) !== (domain === "public"))
+    const text = nameIn(bytes, name, nameEnd);
+    if (isPublicMap(text) !== (domain === "public"))
       throw refusal(bytes, name, nameEnd, `must not be in the ${domain} domain`);
     if (maps.length > 0 && compareRanges(bytes, previous, previousEnd, name, nameEnd) >= 0)
       throw refusal(bytes, name, nameEnd, "is out of order or repeated");
@@ -107,13 +107,6 @@ function takeCount(span: Span, bytesMin: number, field: string): number {
   if (count * bytesMin > span.remaining)
     throw new LedgerError("truncated", `${field} is ${count}, which does not fit the remaining bytes`);
   return count;
-}
-
-function isPublic(bytes: Uint8Array, start: number, end: number): boolean {
-  if (end - start < PUBLIC_PREFIX_BYTES.length) return false;
-  for (let index = 0; index < PUBLIC_PREFIX_BYTES.length; index++)
-    if (bytes[start + index] !== PUBLIC_PREFIX_BYTES[index]) return false;
-  return true;
 }
 
 function refusal(bytes: Uint8Array, name: number, nameEnd: number, what: string): LedgerError {

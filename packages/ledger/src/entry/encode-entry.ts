@@ -11,7 +11,7 @@
  * plaintext and replaces them with the ciphertext.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { type Seqno, utf8, VIEW_MAX, type View, type WriteSet } from "@sealane/wire";
+import { type Seqno, VIEW_MAX, type View, type WriteSet } from "@sealane/wire";
 import { assert, LedgerError } from "../errors.js";
 import {
   CHANGES_MAX,
@@ -30,6 +30,7 @@ import {
 import { FieldWriter } from "./field-writer.js";
 import { leafHash } from "./leaf-hash.js";
 import { commitmentOf, type LedgerSecrets } from "./ledger-secrets.js";
+import { bytesOfName } from "./map-names.js";
 import { compareBytes, findCommonKey, isPublicMap } from "./order.js";
 
 const VERSION = 1;
@@ -102,7 +103,7 @@ export function planEntry(input: EntryInput): EntryPlan {
   let changes = 0;
   let previous: Uint8Array | undefined;
   for (const map of input.writeSet) {
-    const name = utf8(map.name);
+    const name = bytesOfName(map.name);
     if (name.length > NAME_BYTES_MAX)
       throw new LedgerError(
         "too-large",

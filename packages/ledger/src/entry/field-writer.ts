@@ -6,13 +6,11 @@ const TWO_POW_32 = 0x1_0000_0000;
 
 export class FieldWriter {
   readonly target: Uint8Array;
-  readonly #data: DataView;
   /** Where the next field starts. */
   offset = 0;
 
   constructor(target: Uint8Array) {
     this.target = target;
-    this.#data = new DataView(target.buffer, target.byteOffset, target.byteLength);
   }
 
   /** How many bytes are free. */
@@ -26,19 +24,23 @@ export class FieldWriter {
   }
 
   u8(value: number): void {
-    this.#data.setUint8(this.offset, value);
-    this.offset += 1;
+    this.target[this.#take(1)] = value;
   }
 
   u32(value: number): void {
-    this.#data.setUint32(this.offset, value, true);
-    this.offset += 4;
+    const { target } = this;
+    const start = this.#take(4);
+    target[start] = value;
+    target[start + 1] = value >>> 8;
+    target[start + 2] = value >>> 16;
+    target[start + 3] = value >>> 24;
   }
 
   u48(value: number): void {
     this.u32(value >>> 0);
-    this.#data.setUint16(this.offset, Math.floor(value / TWO_POW_32), true);
-    this.offset += 2;
+    const high = Math.floor(value / TWO_POW_32);
+    this.u8(high);
+    this.u8(high >>> 8);
   }
 
   /** @throws {RangeError} unless `value` is an integer from 0 to 2^53 − 1. */
@@ -62,5 +64,12 @@ export class FieldWriter {
   /** Leaves the next `count` bytes unchanged. */
   skip(count: number): void {
     this.offset += count;
+  }
+
+  /** A DataView would check this too, but takes long to create. @returns where the bytes start. */
+  #take(count: number): number {
+    if (count > this.room) throw new RangeError("the field does not fit");
+    this.offset += count;
+    return this.offset - count;
   }
 }

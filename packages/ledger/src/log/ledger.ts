@@ -216,7 +216,8 @@ export class Ledger {
     const flags = input.endsChunk === true || this.#chunks.shouldEndChunk() ? FLAG_CHUNK_ENDS_AFTER : 0;
     const writeSet = signatureWriteSet({
       node: input.nodeId,
-      ...txId,
+      view: input.view,
+      seqno: next,
       root,
       sig,
       cert: input.certificatePem,
@@ -224,7 +225,7 @@ export class Ledger {
       flags,
       ...(input.service === undefined ? {} : { cose: signCose(this.#suite, input.service, txId, root) }),
     });
-    return { ...this.#write({ view: input.view, seqno: next, writeSet, flags }, true), writeSet };
+    return Object.assign(this.#write({ view: input.view, seqno: next, writeSet, flags }, true), { writeSet });
   }
 
   /**

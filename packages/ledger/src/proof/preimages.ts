@@ -7,9 +7,9 @@ export const SALT_BYTES = 16;
 
 const [HIDDEN, CHANGE, MAP, HEAD] = [1, 2, 3, 4];
 const NUMBERS_BYTES = 1 + 8 + 4;
-const shared = new Uint8Array(1_024);
+const shared = new Uint8Array(64 * 1_024);
 /** The first bytes of `shared`, by their number. Making a view takes as long as filling it. */
-const views = new Array<Uint8Array | undefined>(shared.length + 1).fill(undefined);
+const views = new Array<Uint8Array | undefined>(1_024).fill(undefined);
 
 /** Hides a value or a caller, and whether there is one. */
 export function hiddenBytes(salt: Uint8Array, content: Uint8Array | undefined): Uint8Array {
@@ -32,8 +32,8 @@ export function headBytes(time: number, mapCount: number, callerDigest: Uint8Arr
 /** `u8 tag | u64 number | u32 count | first | rest`. The tag decides the length of `first`. */
 function join(tag: number, number: number, count: number, first: Uint8Array, rest: Uint8Array | undefined): Uint8Array {
   const length = NUMBERS_BYTES + first.length + (rest?.length ?? 0);
-  if (length <= shared.length) views[length] ??= shared.subarray(0, length);
-  const bytes = views[length] ?? new Uint8Array(length);
+  if (length < views.length) views[length] ??= shared.subarray(0, length);
+  const bytes = views[length] ?? (length <= shared.length ? shared.subarray(0, length) : new Uint8Array(length));
   bytes[0] = tag;
   putU32(bytes, 1, number);
   putU32(bytes, 5, number / 2 ** 32);

@@ -82,8 +82,8 @@ export function acceptWith(
     if (rule !== undefined) requireAllowed(rule, state, caller, params);
     const query = querySchema === undefined ? raw.query : checkedQuery(querySchema, ownQuery(raw.query), raw.lists);
     const body = readBody(bodySchema, raw.body, definition.numbers && storableNumbers(state));
-    const request = { caller, params, query, body, now, random };
-    return definition.conditional === true ? { ...request, conditions: conditionsIn(raw.headers) } : request;
+    if (definition.conditional !== true) return { caller, params, query, body, now, random };
+    return { caller, params, query, body, now, random, conditions: conditionsIn(raw.headers) };
   };
 }
 

@@ -1,6 +1,6 @@
 /** The default application of a node. It stores JSON values by key, in a private map. */
 import { json, map, type Reader, type Transaction, utf8Text } from "@sealane/kv";
-import { equalBytes, formatTxId, parseTxId, type TxId, utf8 } from "@sealane/wire";
+import { formatTxId, parseTxId, type TxId, utf8 } from "@sealane/wire";
 import {
   BATCH_RECORDS_MAX,
   type BatchResult,
@@ -174,12 +174,12 @@ function store(
   if (encoded.length > VALUE_BYTES_MAX)
     throw new RequestError("too-large", "A record holds at most 1 MiB of JSON. Split the value.");
   const keyBytes = records.key.encode(key);
-  const before = tx.get(records.name, keyBytes);
-  const txId = before && tx.versionOf(records.name, keyBytes);
-  if (before !== undefined && txId !== undefined && equalBytes(before, encoded)) return txId;
+  // No request writes a key twice, so a record that exists has a version.
+  const txId = tx.versionOf(records.name, keyBytes);
+  if (txId !== undefined && tx.holds(records.name, keyBytes, encoded)) return txId;
   if (!fits(txId, condition)) return "conflict";
   tx.put(records.name, keyBytes, encoded);
-  return before === undefined ? "created" : "replaced";
+  return txId === undefined ? "created" : "replaced";
 }
 
 /** The version that a write may replace: none, the one of a transaction, or any. */

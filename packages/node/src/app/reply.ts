@@ -74,6 +74,16 @@ export function checkedWrite(schema: Schema | undefined, returned: unknown): unk
   return detailed(checked(schema, returned.body), returned.details);
 }
 
+/** Most answers have only such members, and JSON keeps them all. */
+function isFlat(body: object): boolean {
+  if (Object.getPrototypeOf(body) !== Object.prototype) return false;
+  for (const name in body) {
+    const member: unknown = body[name as keyof object]; // the loop gives only its names
+    if (typeof member !== "string" && typeof member !== "boolean" && !Number.isFinite(member)) return false;
+  }
+  return true;
+}
+
 /**
  * The node writes the answer after the commit. Then it could no longer refuse the write.
  * @throws {TypeError} when JSON cannot keep the answer.
@@ -82,7 +92,7 @@ export function sendable(returned: unknown): unknown {
   const { body, details } = withDetails(returned);
   if (details.headers !== undefined) throw new TypeError("only the answer to a read can have headers");
   if (body === undefined || body === null) return returned;
-  answerText(body);
+  if (!isFlat(body)) answerText(body);
   // The node copies the members, which leaves the `toJSON` of a class behind.
   if (Object.getPrototypeOf(body) !== Object.prototype) answerText({ ...body });
   return returned;

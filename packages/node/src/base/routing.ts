@@ -54,7 +54,7 @@ export class Router<R extends RoutePattern> {
    * invalid escape.
    */
   find(method: string, path: string): { readonly route: R; readonly params: Readonly<Record<string, string>> } {
-    const parts = path.slice(1).split("/");
+    const parts = partsOf(path);
     const route = search(this.#root, parts, 0, (branch) => branch.routes.get(method));
     if (route !== undefined) return { route, params: paramsOf(route, parts) };
     const methods = new Set<string>();
@@ -67,6 +67,18 @@ export class Router<R extends RoutePattern> {
       "This service does not serve this path. GET /openapi.json lists those of its application.",
     );
   }
+}
+
+/** The parts between the slashes of a path. `split` takes several times as long. */
+function partsOf(path: string): string[] {
+  const parts: string[] = [];
+  let start = 1;
+  for (let end = path.indexOf("/", start); end >= 0; end = path.indexOf("/", start)) {
+    parts.push(path.slice(start, end));
+    start = end + 1;
+  }
+  parts.push(path.slice(start));
+  return parts;
 }
 
 function newBranch<R>(): Branch<R> {

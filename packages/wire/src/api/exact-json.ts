@@ -9,6 +9,7 @@
  */
 import { fromUtf8 } from "../bytes.js";
 import { WireError } from "../errors.js";
+import { parseJson } from "./document.js";
 import { Decimal, endOfString, type NumberReader, onlyNumber, parseJsonNumbers } from "./json-numbers.js";
 
 /**
@@ -41,8 +42,8 @@ const SCALAR = /[^\t\n\r ,:"[\]{}]+/y;
  */
 export function parseExactJson(json: string | Uint8Array, readNumber: NumberReader = onlyNumber): unknown {
   const text = typeof json === "string" ? json : fromUtf8(json);
-  const names = survey(text);
-  const value = parseJsonNumbers(text, (number) => readNumber(inRange(number)));
+  const { names, hasScalars } = survey(text);
+  const value = hasScalars ? parseJsonNumbers(text, (number) => readNumber(inRange(number))) : parseJson(text);
   if (names > 0 && countNames(value) < names) throw malformed("an object has two members with the same name");
   return value;
 }
@@ -50,10 +51,10 @@ export function parseExactJson(json: string | Uint8Array, readNumber: NumberRead
 /**
  * Counts in one pass. The counts are only right if the text is JSON, which `JSON.parse` checks
  * later.
- * @returns the number of members in all objects together.
+ * @returns the number of members in all objects together, and whether there may be a number.
  */
-function survey(text: string): number {
-  let [values, names, depth] = [0, 0, 0];
+function survey(text: string): { readonly names: number; readonly hasScalars: boolean } {
+  let [values, names, depth, hasScalars] = [0, 0, 0, false];
   for (let index = 0; index < text.length; index++) {
     switch (text.charCodeAt(index)) {
       case 0x09: // white space and commas
@@ -77,6 +78,7 @@ function survey(text: string): number {
         index = endOfString(text, index);
         break;
       default: {
+        hasScalars = true;
         SCALAR.lastIndex = index;
         SCALAR.test(text);
         index = SCALAR.lastIndex - 1;
@@ -90,7 +92,7 @@ function survey(text: string): number {
       throw new WireError("too-large", `the JSON nests more than ${JSON_TEXT_DEPTH_MAX} deep: make it flatter`);
     }
   }
-  return names;
+  return { names, hasScalars };
 }
 
 /** Most programs could not read a number outside this range, so nobody may store one. */

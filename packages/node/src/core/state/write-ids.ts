@@ -60,6 +60,7 @@ export function recordWrite(tx: Transaction, { id }: NamedWrite, fate: "executed
 export class WriteIds {
   readonly #suite: Pick<CryptoSuite, "sha256">;
   readonly #salt: Uint8Array;
+  readonly #saltedByLength = new Array<Uint8Array | undefined>(ID_CHARS_MAX + 1).fill(undefined);
   readonly #from: Seqno;
   readonly #recent = new RecentWrites();
 
@@ -116,8 +117,20 @@ export class WriteIds {
   }
 
   #fingerprint(text: Uint8Array): Fingerprint {
-    const digest = this.#suite.sha256(this.#salt, text);
+    const digest = this.#suite.sha256(this.#salted(text));
     return { high: u48(digest, 0), low: u48(digest, 6) };
+  }
+
+  /** @returns salt ‖ text, valid until the next call. New memory would cost more than the hash. */
+  #salted(text: Uint8Array): Uint8Array {
+    let salted = this.#saltedByLength[text.length];
+    if (salted === undefined) {
+      salted = new Uint8Array(SALT_BYTES + text.length);
+      salted.set(this.#salt);
+      if (text.length <= ID_CHARS_MAX) this.#saltedByLength[text.length] = salted;
+    }
+    salted.set(text, SALT_BYTES);
+    return salted;
   }
 }
 
