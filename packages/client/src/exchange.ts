@@ -18,7 +18,7 @@ import { type Deadline, Waits } from "./waits.js";
 import type { WriteId } from "./write-ids.js";
 
 /**
- * The pauses between retries. An election takes seconds, and clients should notice its end soon.
+ * The pauses between retries. An election can take seconds, and clients should notice its end soon.
  */
 export const PAUSES: BackoffRange = { minMs: 25, maxMs: 2_000 };
 /** The most calls at the same time, and the most bytes in their bodies. */
@@ -149,7 +149,9 @@ export class Exchange {
         else hopeless.delete(origin);
         if (this.#origins.every((each) => hopeless?.has(each))) throw reason;
         // If several requests fail at one node, only the first of them changes the preferred node.
-        if (this.#preferred === origin) this.#preferred = this.#after(origin);
+        // A node that has just lost its primary knows the next one, so it gets a second attempt.
+        if (this.#preferred === origin && (attempt > 0 || error.code !== "undecided"))
+          this.#preferred = this.#after(origin);
         this.#learnedAtMs = undefined;
         // The client tries all nodes without a pause, and pauses only when all have failed.
         const nodes = this.#origins.length;

@@ -31,9 +31,22 @@ export class Elections<E extends Entry> {
     return !isRetiredCommitted && log.ticking && log.configurations.newest !== undefined && view < VIEW_MAX;
   }
 
-  /** The election timer has run out. */
+  /** The process of a node seems to have ended (docs/spec/consensus.md §9.10). */
+  handlePeerDown(node: NodeId): void {
+    const state = this.#state;
+    const { id, role, primary, options, log, lease, contact, nowMs } = state;
+    if (role !== "backup" || node !== primary || !options.preVote || !options.leaderStickiness) return;
+    const backups = log.configurations.nodes.filter((other) => other !== node);
+    // A candidate votes for itself, so it must first wait for the end of its promise.
+    const fromMs = lease === undefined ? nowMs : Math.max(nowMs, contact.endsMs);
+    state.crash.begin(fromMs, Math.max(0, backups.indexOf(id)), backups.length);
+    state.forgetPrimary();
+  }
+
+  /** The election timer has run out, or it is this node's turn after a crash. */
   start(): void {
-    const { options, view, keepsOldPromise, isAlone, timer, nowMs } = this.#state;
+    const { options, view, keepsOldPromise, isAlone, timer, crash, nowMs } = this.#state;
+    crash.handleAsked(nowMs);
     if (keepsOldPromise && !isAlone)
       timer.restart(nowMs); // a candidate votes for itself
     else if (options.preVote || view >= FREE_VIEWS) this.#startPreVote();
@@ -110,7 +123,7 @@ export class Elections<E extends Entry> {
    */
   checkQuorum(): void {
     const { id, log, peers, nowMs, options } = this.#state;
-    const heard = (node: NodeId) => nowMs - (peers.get(node)?.lastAckMs ?? 0) < options.electionTimeoutMs;
+    const heard = (node: NodeId) => nowMs - (peers.get(node)?.lastAckMs ?? 0) < options.patienceMs;
     if (log.configurations.newest === undefined) return;
     if (!log.configurations.everyQuorum((node) => node === id || heard(node))) this.#state.becomeBackup();
   }
@@ -134,16 +147,29 @@ export class Elections<E extends Entry> {
       state.timer.restart(state.nowMs);
       state.setHardState(state.view, from);
     }
+    if (granted && !regular) this.#giveWayTo(from);
     this.#reply(from, granted, election);
+  }
+
+  /**
+   * Lets another node go first after a crash. If two requests for pre-votes cross, only the node
+   * with the lower id continues. Otherwise both would become candidates, and split the votes.
+   */
+  #giveWayTo(other: NodeId): void {
+    const { id, role, crash, nowMs } = this.#state;
+    crash.handleGranted(nowMs);
+    if (crash.hasEvidence && role === "pre-vote-candidate" && other < id) this.#state.abandonPreVote();
   }
 
   /**
    * Whether this node refuses because it hears from a primary. The option `leaderStickiness`
    * refuses pre-votes, and `readLease` refuses all votes. The request then has no effect, even if
    * its view is later. The primary learns of that view when its next message is refused.
+   * Evidence of a crash ends the refusal, but never the promise behind a lease.
    */
   #sticksToPrimary(election: ElectionType): boolean {
-    const { role, contact, nowMs, lease, options } = this.#state;
+    const { role, contact, crash, nowMs, lease, options } = this.#state;
+    if (crash.hasEvidence && lease === undefined) return false;
     const refuses = lease !== undefined || (options.leaderStickiness && election === ELECTION_PRE_VOTE);
     return refuses && (role === "primary" || contact.isRecent(nowMs));
   }

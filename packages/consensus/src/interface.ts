@@ -82,7 +82,7 @@ export type ReadRefusal = "not-primary" | "primary-changed" | "too-many";
 
 /**
  * How a transfer of the primary's role ended. `completed`: the target is primary.
- * `another-elected`: another node is. `timed-out`: nothing changed within an election timeout. With
+ * `another-elected`: another node is. `timed-out`: nothing changed within `patienceMs`. With
  * any other outcome the transfer did not begin.
  */
 export type TransferOutcome =
@@ -137,6 +137,17 @@ export interface ReplicaOptions<E extends Entry = Entry> {
   readonly electionTimeoutMs?: number;
   /** Default 100 ms. Must be shorter than the election timeout. */
   readonly heartbeatMs?: number;
+  /**
+   * How long a primary waits for answers from a majority, and for the end of a transfer. Both wait
+   * for the disks of other nodes. Default: the election timeout.
+   */
+  readonly patienceMs?: number;
+  /**
+   * Whether time in which this node did not run is left out of its timeouts. It then asks for a
+   * tick at least every two heartbeats, and a longer gap between two inputs counts as two
+   * heartbeats. Leases always count all time. Default false, as in CCF.
+   */
+  readonly skipsStalls?: boolean;
   /** Whether this node asks for pre-votes before an election. Default false. */
   readonly preVote?: boolean;
   /**
@@ -243,6 +254,12 @@ export type Input<E extends Entry = Entry> =
    * count in no quorum. Each input replaces the list.
    */
   | { readonly type: "learners"; readonly nodes: readonly NodeId[] }
+  /**
+   * The process of this node seems to have ended: its connections have closed, and its address
+   * refuses new ones. If it is the primary, this replica asks for pre-votes without waiting for the
+   * timeout. It needs `preVote` and `leaderStickiness`, which make a false report harmless.
+   */
+  | { readonly type: "peer-down"; readonly node: NodeId }
   /** Hand the role of primary to this voter. The output `transfer` says how it ended. */
   | { readonly type: "transfer"; readonly to: NodeId }
   /** Allow elections before this node is a signed voter. For tests. */

@@ -14,6 +14,7 @@ import { AppendSender } from "./sending/append-sender.js";
 import { DurabilityGate } from "./sending/durability-gate.js";
 import { OutputQueue } from "./sending/output-queue.js";
 import { type PeerProgress, Peers, type Round } from "./sending/peers.js";
+import { CrashSchedule } from "./timing/crash-schedule.js";
 import { ElectionTimer } from "./timing/election-timer.js";
 import { PrimaryContact } from "./timing/primary-contact.js";
 import { ReadLease } from "./timing/read-lease.js";
@@ -25,6 +26,7 @@ const UNCOMMITTED_MAX = 10_000;
 const DEFAULTS = {
   electionTimeoutMs: 5_000,
   heartbeatMs: 100,
+  skipsStalls: false,
   preVote: false,
   leaderStickiness: false,
   eagerSend: false,
@@ -36,7 +38,7 @@ const DEFAULTS = {
 } satisfies Partial<ReplicaOptions>;
 
 export class ReplicaState<E extends Entry> {
-  readonly options: ReplicaOptions<E> & Required<Pick<ReplicaOptions<E>, keyof typeof DEFAULTS>>;
+  readonly options: ReplicaOptions<E> & Required<Pick<ReplicaOptions<E>, keyof typeof DEFAULTS | "patienceMs">>;
 
   // Each of these parts keeps its own invariants.
   readonly log: Log;
@@ -46,6 +48,7 @@ export class ReplicaState<E extends Entry> {
   readonly outputs = new OutputQueue<E>();
   readonly timer: ElectionTimer;
   readonly contact: PrimaryContact;
+  readonly crash: CrashSchedule;
   readonly allowance = new ViewAllowance();
   /** Undefined without the option `readLease`. */
   readonly lease: ReadLease | undefined;
@@ -72,15 +75,17 @@ export class ReplicaState<E extends Entry> {
 
   constructor(options: ReplicaOptions<E>) {
     const { id, restored, nowMs = 0 } = options;
-    this.options = { ...DEFAULTS, ...options };
-    const { electionTimeoutMs, heartbeatMs } = this.options;
+    const { electionTimeoutMs, heartbeatMs, patienceMs = electionTimeoutMs } = { ...DEFAULTS, ...options };
+    this.options = { ...DEFAULTS, ...options, patienceMs };
     assert(0 < heartbeatMs && heartbeatMs < electionTimeoutMs, "heartbeats come faster than elections");
+    assert(heartbeatMs < patienceMs, "a primary waits for longer than a heartbeat");
     this.log = new Log(id, restored);
     this.sender = new AppendSender(this.log, this.options);
     this.gate = new DurabilityGate(options.durability, this.log.lastSeqno);
     this.nowMs = nowMs;
     this.timer = new ElectionTimer(electionTimeoutMs, options.random, nowMs);
     this.contact = new PrimaryContact(electionTimeoutMs);
+    this.crash = new CrashSchedule(heartbeatMs);
     this.lease = options.readLease && new ReadLease(this.contact.minTimeoutMs, options.readLease);
     // A restarted node does not know whether it has truncated its log in this view. It may do so
     // again, because every conflict is proven. Otherwise it could be stuck until the next view.
@@ -200,6 +205,7 @@ export class ReplicaState<E extends Entry> {
   becomePrimary(): void {
     this.#round = undefined;
     this.lease?.forgetPromises();
+    this.crash.end();
     this.timer.zero(this.nowMs);
     this.peers.restartAckTimers(this.nowMs);
     this.#become("primary", this.id);
@@ -232,8 +238,9 @@ export class ReplicaState<E extends Entry> {
   }
 
   /**
-   * Ends a pre-vote because the primary has sent a message. Unsigned entries stay in the log. If
-   * this node has acknowledged them in this view, the primary will not send them again.
+   * Ends a pre-vote because the primary has sent a message, or another node goes first. Unsigned
+   * entries stay in the log. If this node has acknowledged them in this view, the primary will not
+   * send them again.
    */
   abandonPreVote(): void {
     this.#isNewFollower = true;
@@ -244,6 +251,7 @@ export class ReplicaState<E extends Entry> {
   follow(primary: NodeId): void {
     this.timer.restart(this.nowMs);
     this.contact.heard(this.nowMs);
+    this.crash.end();
     this.#primary = primary;
     this.announce();
   }
@@ -254,8 +262,8 @@ export class ReplicaState<E extends Entry> {
   }
 
   /**
-   * A learner has heard nothing from its primary for long. All that it can do is to say that it
-   * knows no primary.
+   * The primary seems to have crashed, or a learner has heard nothing from it for long. This node
+   * says that it knows no primary.
    */
   forgetPrimary(): void {
     if (this.isLearning) this.#become("backup", undefined);
@@ -276,6 +284,7 @@ export class ReplicaState<E extends Entry> {
   /** Enters a later view because of an election. This uses up some of the allowance. */
   #enterView(view: View, votedFor: NodeId | undefined): void {
     this.allowance.handleEntered(this.view, view, this.nowMs);
+    this.crash.handleElection(this.nowMs);
     this.setHardState(view, votedFor);
   }
 

@@ -38,6 +38,8 @@ import { isWellFormed } from "./well-formed.js";
 
 /** The first view of a service is 2. */
 const STARTING_VIEW_INCREMENT = 2;
+/** With `skipsStalls`, a longer gap between two inputs shows that this node did not run. */
+const GAP_HEARTBEATS_MAX = 2;
 
 /** What a primary knows about another node. Times are those of the owner's clock. */
 export interface PeerState extends Readonly<PeerProgress> {
@@ -236,6 +238,9 @@ export class Replica<E extends Entry = Entry> {
       case "learners":
         this.#membership.setLearners(input.nodes);
         break;
+      case "peer-down":
+        this.#elections.handlePeerDown(input.node);
+        break;
       case "transfer":
         this.#transfers.request(input.to);
         break;
@@ -258,6 +263,7 @@ export class Replica<E extends Entry = Entry> {
   #setClock(nowMs: number): void {
     const state = this.#state;
     if (this.#clockStarted) {
+      this.#skipStall(nowMs - state.nowMs - this.#gapMsMax);
       state.nowMs = Math.max(state.nowMs, nowMs);
       state.expirePromises();
       return;
@@ -274,6 +280,22 @@ export class Replica<E extends Entry = Entry> {
     else if (log.configurations.newest !== undefined && state.isAlone) timer.zero(nowMs - options.electionTimeoutMs);
     // The timeout is random, so that nodes that restart together do not campaign together.
     else timer.restart(nowMs);
+  }
+
+  get #gapMsMax(): number {
+    const { skipsStalls, heartbeatMs } = this.#state.options;
+    return skipsStalls ? GAP_HEARTBEATS_MAX * heartbeatMs : Number.POSITIVE_INFINITY;
+  }
+
+  /**
+   * A node that did not run cannot tell whether the others were silent. Their messages may wait in
+   * its sockets, or the whole machine has stood still (docs/spec/consensus.md §9.2).
+   */
+  #skipStall(stalledMs: number): void {
+    if (stalledMs <= 0) return;
+    const { role, peers, timer } = this.#state;
+    if (role === "primary") peers.postponeAckTimers(stalledMs);
+    else timer.postpone(stalledMs);
   }
 
   /**
@@ -297,11 +319,12 @@ export class Replica<E extends Entry = Entry> {
 
   /** When the next tick has something to do. */
   #dueMs(): number {
-    const { role, isLearning, timer, options } = this.#state;
+    const { role, isLearning, timer, crash, nowMs, options } = this.#state;
     if (role === "primary") return timer.reachesMs(options.heartbeatMs);
-    const isWatching = this.#elections.mayCampaign || isLearning;
-    const silentMs = isWatching ? timer.reachesMs(options.electionTimeoutMs) : Number.POSITIVE_INFINITY;
-    return Math.min(silentMs, this.#transfers.deadlineMs);
+    const { mayCampaign } = this.#elections;
+    if (!mayCampaign && !isLearning) return this.#transfers.deadlineMs;
+    const silentMs = Math.min(timer.reachesMs(options.electionTimeoutMs), nowMs + this.#gapMsMax);
+    return Math.min(silentMs, mayCampaign ? crash.dueMs : silentMs, this.#transfers.deadlineMs);
   }
 
   /** Sends new entries, and asks all peers whether this node still leads if reads wait for that. */
@@ -311,7 +334,7 @@ export class Replica<E extends Entry = Entry> {
   }
 
   #tick(): void {
-    const { role, timer, nowMs, options } = this.#state;
+    const { role, timer, crash, nowMs, options } = this.#state;
     const elapsedMs = timer.elapsedMs(nowMs);
     if (role === "primary") {
       if (elapsedMs >= options.heartbeatMs) {
@@ -319,7 +342,7 @@ export class Replica<E extends Entry = Entry> {
         this.#primary.heartbeat();
       }
       this.#elections.checkQuorum();
-    } else if (elapsedMs >= options.electionTimeoutMs) {
+    } else if (elapsedMs >= options.electionTimeoutMs || nowMs >= crash.dueMs) {
       if (this.#elections.mayCampaign) this.#elections.start();
       else this.#state.forgetPrimary();
     }

@@ -11,7 +11,7 @@
  * because the primary may already have them on its disk. If the core refused one and the transfer
  * then failed, this view would continue, and a later entry would get the same id.
  *
- * A transfer ends after one election timeout at the latest. A delayed message can still start an
+ * A transfer ends after `patienceMs` at the latest. A delayed message can still start an
  * election afterwards. That costs some time, but no signed entry.
  */
 import type { NodeId, View } from "@sealane/wire";
@@ -42,7 +42,7 @@ export class Transfers<E extends Entry> {
     const refusal = this.#refusal(to);
     if (refusal !== undefined) this.#report(to, refusal);
     else {
-      const deadlineMs = nowMs + options.electionTimeoutMs;
+      const deadlineMs = nowMs + options.patienceMs;
       this.#current = { to, view, deadlineMs, caughtUp: false, askedMs: Number.NEGATIVE_INFINITY };
     }
   }

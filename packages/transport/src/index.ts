@@ -27,5 +27,6 @@ export type {
   LinkEvent,
   LinkObserver,
   LinkState,
+  PeerDownHandler,
   Transport,
 } from "./transport.js";

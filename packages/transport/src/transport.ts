@@ -64,6 +64,14 @@ export type FrameVerdict = "authentic" | "unproven" | "forged";
  */
 export type FrameHandler = (frame: Frame) => FrameVerdict;
 
+/**
+ * Called when the process of a peer seems to have ended: its connections have closed, and the
+ * address that accepted one of them refuses a new one. Nothing proves this. A firewall can look the
+ * same. A peer that only goes silent is not reported, and neither is one behind a proxy that still
+ * accepts connections.
+ */
+export type PeerDownHandler = (peer: NodeId) => void;
+
 export type DialState = "none" | "waiting" | "dialling" | "connected" | "authentic";
 export type AcceptState = "none" | "claimed" | "authentic";
 

@@ -1,7 +1,7 @@
 /** A node's options, and the checks that need no data directory. `config check` runs them too. */
 import type { NewService, WebOptions } from "@sealane/node";
-import { NODE_DEFAULTS } from "@sealane/node/defaults";
 import { Option } from "commander";
+import { defaultTimeouts, NODE_DEFAULTS } from "@sealane/node/defaults";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { durationText } from "../durations.js";
 import type { LogLevel } from "../log.js";
@@ -55,7 +55,8 @@ export function curveOption(): Option {
 /** @throws {CliError} if the flags do not fit together, or the files for web pages are invalid. */
 export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
   checkAddresses(flags);
-  const { electionTimeout = NODE_DEFAULTS.electionTimeoutMs, heartbeat = NODE_DEFAULTS.heartbeatMs } = flags;
+  const { heartbeat = NODE_DEFAULTS.heartbeatMs, electionTimeout = defaultTimeouts(heartbeat).electionTimeoutMs } =
+    flags;
   if (heartbeat >= electionTimeout) {
     const what = `--election-timeout (${durationText(electionTimeout)}) must be longer than --heartbeat (${durationText(heartbeat)})`;
     throw usage(`${what}. A plain number counts milliseconds, so write 5s for five seconds`);

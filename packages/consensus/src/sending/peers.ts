@@ -11,7 +11,7 @@ export interface PeerProgress {
   sentSeqno: Seqno;
   /** The last entry that the node has acknowledged in this view. */
   matchSeqno: Seqno;
-  /** When the node last answered, or when this node became primary. */
+  /** When the node last answered, or this node became primary, plus this node's stalls since. */
   lastAckMs: number;
   /** The last round that the node has confirmed in this view. */
   round: Round | undefined;
@@ -65,6 +65,11 @@ export class Peers {
     const known = this.#records.delete(node);
     if (known) this.#ids = ascending(this.#records.keys());
     return known;
+  }
+
+  /** Takes back time in which this node could not have heard an answer. */
+  postponeAckTimers(byMs: number): void {
+    for (const record of this.#records.values()) record.lastAckMs += byMs;
   }
 
   /** Gives every node a full timeout to answer. */

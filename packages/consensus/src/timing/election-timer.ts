@@ -27,6 +27,11 @@ export class ElectionTimer {
     this.#zeroMs = nowMs;
   }
 
+  /** Takes back time that should not count. */
+  postpone(byMs: number): void {
+    this.#zeroMs += byMs;
+  }
+
   elapsedMs(nowMs: number): number {
     return nowMs - this.#zeroMs;
   }

@@ -17,6 +17,11 @@ export class PrimaryContact {
     this.#heardMs = nowMs;
   }
 
+  /** When the last message stops being recent. */
+  get endsMs(): number {
+    return this.#heardMs + this.minTimeoutMs;
+  }
+
   isRecent(nowMs: number): boolean {
     return nowMs - this.#heardMs < this.minTimeoutMs;
   }

@@ -3,7 +3,8 @@
  * nothing, so a command can show these values without loading the node.
  */
 export const NODE_DEFAULTS = {
-  electionTimeoutMs: 5_000,
+  /** For a local network. A backup waits from half of this to all of it. */
+  electionTimeoutMs: 1_500,
   heartbeatMs: 100,
   commitTimeoutMs: 3_000,
   snapshotEvery: 10_000,
@@ -12,3 +13,23 @@ export const NODE_DEFAULTS = {
   /** Longer than a machine needs to start again. CockroachDB waits as long for a silent node. */
   replaceAfterMs: 300_000,
 };
+
+/** CCF's election timeout, and the default of releases 0.1.0 and 0.2.0. */
+const PATIENT_MS = 5_000;
+
+/**
+ * The timeouts of a node whose options name no election timeout.
+ *
+ * The election timeout grows with the heartbeat. With a lease it is that of earlier releases,
+ * because their primaries assume that a backup refuses votes for as long as they would.
+ */
+export function defaultTimeouts(
+  heartbeatMs: number,
+  hasLease = false,
+): { electionTimeoutMs: number; patienceMs: number } {
+  const scaledMs = NODE_DEFAULTS.electionTimeoutMs * Math.max(1, heartbeatMs / NODE_DEFAULTS.heartbeatMs);
+  return {
+    electionTimeoutMs: hasLease ? PATIENT_MS : Math.min(Math.round(scaledMs), PATIENT_MS),
+    patienceMs: PATIENT_MS,
+  };
+}

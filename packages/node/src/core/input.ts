@@ -23,6 +23,8 @@ export type Input =
    * hands in undefined before the first `flush`.
    */
   | { readonly type: "clock-compared"; readonly aheadMs: number | undefined }
+  /** The process of another node seems to have ended (`onPeerDown` of the transport). */
+  | { readonly type: "peer-down"; readonly node: NodeId }
   /** The room on the host's disk has changed. At first it is `ok`. */
   | { readonly type: "disk"; readonly state: DiskState }
   | { readonly type: "request"; readonly request: ClientRequest }

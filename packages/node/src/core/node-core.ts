@@ -221,6 +221,7 @@ function groundwork({ machine, log, entryReads, peers, forwarder }: NodeParts, s
       "clock-compared": ({ aheadMs }) => machine.handleComparison(aheadMs),
       disk: ({ state }) => machine.handleDisk(state),
       leave: () => machine.handleLeave(),
+      "peer-down": ({ node }, nowMs) => log.handlePeerDown(node, nowMs),
       persisted: ({ token }, nowMs) => log.handlePersisted(token, nowMs),
       "snapshot-stored": ({ seqno: at, failure }) => log.snapshots.handleStored(at, failure),
       entries: ({ id, entries, firstHeld }, nowMs) => entryReads.handleEntries(id, entries, nowMs, firstHeld),

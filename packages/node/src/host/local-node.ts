@@ -6,6 +6,7 @@ import { type NodeId, seqno, view } from "@sealane/wire";
 import { countsForMajorities, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
 import { FaultError } from "../base/errors.js";
 import type { Vitals } from "../base/vitals.js";
+import { patienceOf } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
@@ -23,10 +24,10 @@ import type { Beginning, Site, Starter } from "./start/beginning.js";
 import { askAgain, becomeTrusted } from "./start/join.js";
 
 /**
- * A trusted node that does not take part after this many election timeouts asks whether the service
+ * A trusted node that does not take part after this many `patienceMs` asks whether the service
  * still knows it.
  */
-const PATIENCE_ELECTION_TIMEOUTS = 3;
+const JOINING_PATIENCES = 3;
 
 type Setup = Omit<Site, "record" | "signal">;
 
@@ -80,6 +81,7 @@ export class LocalNode implements RunningNode {
     const ports = await Ports.open(setup, listening, {
       ...apiHandlers(settings, host, () => node?.state()),
       handleFrame: (frame) => host()?.handleFrame(frame) ?? "unproven",
+      handlePeerDown: (peer) => host()?.handle({ type: "peer-down", node: peer }),
     });
     node = new LocalNode(setup, ports);
     try {
@@ -132,7 +134,7 @@ export class LocalNode implements RunningNode {
     const state = this.state();
     const others = state.nodes.filter((node) => countsForMajorities(node) && node.id !== this.nodeId);
     if (others.length === 0 || !standingOf(state).canCommit) return; // nobody could take over
-    const enough = deadline(this.#site.signal, this.#site.settings.timing.electionTimeoutMs);
+    const enough = deadline(this.#site.signal, patienceOf(this.#site.settings.timing));
     await Promise.race([this.#host?.leave(), new Promise((resolve) => enough.addEventListener("abort", resolve))]);
   }
 
@@ -182,7 +184,7 @@ export class LocalNode implements RunningNode {
       serviceCertificate,
       nodes: keyring.nodes,
       lastSeqno: () => host.state.lastSeqno,
-      patienceMs: PATIENCE_ELECTION_TIMEOUTS * this.#site.settings.timing.electionTimeoutMs,
+      patienceMs: JOINING_PATIENCES * patienceOf(this.#site.settings.timing),
       signal: settled.signal,
     });
     if (url === undefined || this.#site.signal.aborted) return;

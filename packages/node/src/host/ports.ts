@@ -24,6 +24,7 @@ const STOP_GRACE_MS = 1_000;
 
 export interface PortHandlers extends ApiHandlers {
   readonly handleFrame: (frame: Frame) => FrameVerdict;
+  readonly handlePeerDown: (peer: NodeId) => void;
 }
 
 export interface PortOptions {
@@ -67,14 +68,12 @@ export class Ports {
     const listen = standIns ? { node: FREE_PORT, api: FREE_PORT } : at;
     const webIdentity = web && (await readWebCertificate(web));
     const pages = new WebPages(web?.origins ?? [], app.headers);
-    const onLink = linkWatch(problems);
-    const transport = await tcp({ self: keys.id, listen: listen.node, onFrame: handlers.handleFrame, onLink }).catch(
-      (cause: unknown) => {
-        if (!(cause instanceof TransportError)) throw cause;
-        const code = cause.code === "address-in-use" ? "address-in-use" : "bad-address";
-        throw new NodeError(code, cause.message, { cause });
-      },
-    );
+    const links = { onFrame: handlers.handleFrame, onPeerDown: handlers.handlePeerDown, onLink: linkWatch(problems) };
+    const transport = await tcp({ self: keys.id, listen: listen.node, ...links }).catch((cause: unknown) => {
+      if (!(cause instanceof TransportError)) throw cause;
+      const code = cause.code === "address-in-use" ? "address-in-use" : "bad-address";
+      throw new NodeError(code, cause.message, { cause });
+    });
     let api: ApiServer | undefined;
     try {
       const waiting = () => (oldClients ? joinerIdentity(suite, keys, at.api.host) : undefined);

@@ -218,6 +218,7 @@ export class SimulatedNode {
         this.#trace.handleArrival(atMs, from, this.id, verdict);
         return verdict;
       },
+      onPeerDown: (node) => this.#handle({ type: "peer-down", node }, this.#network.nowMs),
     });
     this.#turnIsDue = true;
     this.#observer?.handleStart(this, core, this.clock.read(nowMs));

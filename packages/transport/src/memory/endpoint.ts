@@ -2,13 +2,14 @@
 import type { NodeId } from "@sealane/wire";
 import { FRAME_HEADER_BYTES, type FrameType } from "@sealane/wire/messages";
 import { BUFFER_BYTES_MAX, FRAME_BYTES_MAX, UNPROVEN_FRAME_BYTES_MAX } from "../limits.js";
-import type { CloseReason, FrameHandler, LinkObserver, LinkState, Transport } from "../transport.js";
+import type { CloseReason, FrameHandler, LinkObserver, LinkState, PeerDownHandler, Transport } from "../transport.js";
 import type { DirectedLink } from "./link.js";
 
 export interface InMemoryTransportOptions {
   readonly self: NodeId;
   readonly onFrame: FrameHandler;
   readonly onLink?: LinkObserver;
+  readonly onPeerDown?: PeerDownHandler;
   readonly frameBytesMax?: number;
   readonly unprovenFrameBytesMax?: number;
   readonly bufferBytesMax?: number;
@@ -30,6 +31,7 @@ export interface EndpointNetwork {
 
 export class MemoryEndpoint implements Transport {
   readonly onFrame: FrameHandler;
+  readonly onPeerDown: PeerDownHandler | undefined;
   readonly frameBytesMax: number;
   readonly unprovenFrameBytesMax: number;
   readonly #network: EndpointNetwork;
@@ -46,6 +48,7 @@ export class MemoryEndpoint implements Transport {
     this.#network = network;
     this.#self = options.self;
     this.onFrame = options.onFrame;
+    this.onPeerDown = options.onPeerDown;
     this.#onLink = options.onLink ?? (() => undefined);
     this.frameBytesMax = options.frameBytesMax ?? FRAME_BYTES_MAX;
     this.unprovenFrameBytesMax = options.unprovenFrameBytesMax ?? UNPROVEN_FRAME_BYTES_MAX;

@@ -46,6 +46,12 @@ export interface InMemoryNetwork {
   release(id: NodeId): void;
   /** Ends a node as a power failure does. Frames from it and to it are lost. */
   crash(id: NodeId): void;
+  /**
+   * Ends the connection between two nodes with a reset. Frames on their way are lost.
+   * @param redial - With "refused", the next attempt of `a` to connect is refused. So after the
+   * delay of a frame, `a` hears that `b` is down, whether that is true or not.
+   */
+  reset(a: NodeId, b: NodeId, redial?: "accepted" | "refused"): void;
   /** Stops all frames from `a` to `b`, and from `b` to `a` unless the direction is "one-way". */
   cut(a: NodeId, b: NodeId, direction?: "both" | "one-way"): void;
   /** Undoes `cut` for two nodes. Without arguments it undoes every cut and the partition. */
@@ -93,17 +99,24 @@ interface InFlight {
   readonly stranger: string | undefined;
 }
 
+/** The receiver of `link` tries to connect to its sender, and is refused. */
+interface Refusal {
+  readonly link: DirectedLink;
+  /** The transport that tries. One that has replaced it hears nothing. */
+  readonly dialler: MemoryEndpoint;
+}
+
 class MemoryNetwork implements InMemoryNetwork, EndpointNetwork {
   readonly #random: () => number;
   readonly #addresses: "assumed" | "required";
   readonly #scrub: boolean;
   readonly #endpoints = new Map<NodeId, MemoryEndpoint>();
   readonly #links = new Map<string, DirectedLink>();
-  readonly #inFlight = new DueQueue<InFlight>();
+  readonly #inFlight = new DueQueue<InFlight | Refusal>();
   readonly #cuts = new Set<string>();
   #groups = new Map<NodeId, number>();
   /** Suspended nodes, with the frames that wait for them. */
-  readonly #held = new Map<NodeId, InFlight[]>();
+  readonly #held = new Map<NodeId, (InFlight | Refusal)[]>();
   readonly counts: FaultCounts = { carried: 0, lost: 0, duplicated: 0, reordered: 0, reset: 0, cut: 0, throttled: 0 };
   #faults = NO_FAULTS;
   #adversary: Adversary | undefined;
@@ -163,6 +176,15 @@ class MemoryNetwork implements InMemoryNetwork, EndpointNetwork {
     void endpoint.close(); // resolved at once
   }
 
+  reset(a: NodeId, b: NodeId, redial: "accepted" | "refused" = "accepted"): void {
+    this.counts.reset++;
+    this.endPair(a, b, "failed");
+    const dialler = this.#endpoints.get(a);
+    if (redial === "accepted" || dialler === undefined) return;
+    const link = this.link(b, a);
+    this.#inFlight.push(this.#drawDue(link, 0), { link, dialler });
+  }
+
   cut(a: NodeId, b: NodeId, direction: "both" | "one-way" = "both"): void {
     this.#cuts.add(pairKey(a, b));
     if (direction === "both") this.#cuts.add(pairKey(b, a));
@@ -201,7 +223,8 @@ class MemoryNetwork implements InMemoryNetwork, EndpointNetwork {
         // Frames that a handler sends now leave at the time of this delivery, not at the end of
         // `advance`.
         this.#nowMs = Math.max(this.#nowMs, due.dueMs);
-        if (this.#deliver(due.item)) delivered++;
+        if ("dialler" in due.item) this.#refuse(due.item);
+        else if (this.#deliver(due.item)) delivered++;
       }
     } finally {
       this.#advancing = false;
@@ -296,6 +319,14 @@ class MemoryNetwork implements InMemoryNetwork, EndpointNetwork {
       else if (link.to === self) this.endPair(self, link.from, "closing");
     }
     this.#endpoints.delete(self);
+  }
+
+  #refuse(refusal: Refusal): void {
+    const { link, dialler } = refusal;
+    if (this.#endpoints.get(link.to) !== dialler) return;
+    const held = this.#held.get(link.to);
+    if (held === undefined) dialler.onPeerDown?.(link.from);
+    else held.push(refusal);
   }
 
   #deliver(frame: InFlight): boolean {

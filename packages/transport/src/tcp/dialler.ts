@@ -7,10 +7,17 @@ import { Connection, type ConnectionOwner } from "./connection.js";
  * A connection that lasted this long shows that the address is good, so the next pause is short.
  */
 const GOOD_CONNECTION_MS = 5000;
+/**
+ * The pauses in ms after a connection has ended, until the peer proves that it runs. They are short,
+ * because a refusal shows that its process has ended. There are several, because a process that is
+ * ending may still accept a connection.
+ */
+const PROBE_PAUSES_MS = [0, 5, 20];
 
 /** What peers need from the transport. */
 export interface PeerHost extends ConnectionOwner {
   readonly notify: LinkObserver;
+  notifyDown(peer: NodeId): void;
   nextNumber(): number;
   /** Tells the transport about a new connection that this side has dialled. */
   register(connection: Connection): void;
@@ -26,6 +33,10 @@ export class Dialler {
   #connection: Connection | undefined;
   #timer: NodeJS.Timeout | undefined;
   #failures = 0;
+  /** How many of `PROBE_PAUSES_MS` are used up. */
+  #probes = 0;
+  /** Whether the address has accepted a connection, and has refused none since. */
+  #wasListening = false;
   /** When the current connection was established, or 0 before that. */
   #connectedAtMs = 0;
   /** The remote network (`remoteNetwork`) of the last connection to the address. */
@@ -62,7 +73,8 @@ export class Dialler {
     if (this.address === formatAddress(address)) return;
     this.#address = address;
     this.#network = undefined;
-    this.#failures = 0;
+    this.#wasListening = false;
+    this.#forgetFailures();
     this.#disconnect("removed");
     this.#dial();
   }
@@ -84,28 +96,40 @@ export class Dialler {
 
   handleConnected(network: string): void {
     this.#network = network;
+    this.#wasListening = true;
     this.#connectedAtMs = performance.now();
   }
 
   /** The peer has proven that it is running. If this side is waiting, it connects now. */
   handleAlive(): void {
-    this.#failures = 0;
+    this.#forgetFailures();
     if (this.#timer !== undefined) this.#dial();
   }
 
   /**
    * The current connection has ended. The next one starts after a pause.
-   * @returns whether it was ever established.
+   * @returns `ended` if it was established. `stopped-listening` for the first refusal after that.
    */
-  handleClosed(): boolean {
+  handleClosed(cause: unknown): "ended" | "stopped-listening" | "failed" {
     this.#connection = undefined;
     const wasConnected = this.#connectedAtMs > 0;
-    if (wasConnected && performance.now() - this.#connectedAtMs >= GOOD_CONNECTION_MS) this.#failures = 0;
-    if (this.#address !== undefined) {
-      const { dialBackoff, random } = this.#host.settings;
-      this.#timer = setTimeout(() => this.#dial(), backoffMs(this.#failures++, dialBackoff, random()));
-    }
-    return wasConnected;
+    if (wasConnected && performance.now() - this.#connectedAtMs >= GOOD_CONNECTION_MS) this.#forgetFailures();
+    const hasStopped = this.#wasListening && !wasConnected && isRefusal(cause);
+    if (hasStopped) this.#wasListening = false;
+    if (this.#address !== undefined) this.#timer = setTimeout(() => this.#dial(), this.#nextPauseMs());
+    if (wasConnected) return "ended";
+    return hasStopped ? "stopped-listening" : "failed";
+  }
+
+  #nextPauseMs(): number {
+    const { dialBackoff, random } = this.#host.settings;
+    const probeMs = this.#wasListening ? PROBE_PAUSES_MS[this.#probes++] : undefined;
+    return probeMs ?? backoffMs(this.#failures++, dialBackoff, random());
+  }
+
+  #forgetFailures(): void {
+    this.#failures = 0;
+    this.#probes = 0;
   }
 
   #dial(): void {
@@ -120,4 +144,9 @@ export class Dialler {
     this.#connection = Connection.dial(number, this.#peer, address, this.#host);
     this.#host.register(this.#connection);
   }
+}
+
+/** Whether nothing listens at the address. A name with several addresses has an error for each. */
+function isRefusal(cause: unknown): boolean {
+  return cause instanceof AggregateError ? cause.errors.some(isRefusal) : Object(cause).code === "ECONNREFUSED";
 }

@@ -11,6 +11,11 @@ import { chooseConnection, PROBATION_TICKS } from "./route.js";
  * Older messages would be useless to consensus anyway.
  */
 const WAITING_BYTES_MAX = 1024 * 1024;
+/**
+ * The peer's own connection must end within this many ticks after its address has begun to refuse.
+ * If it lasts longer, the peer runs, and only the way to its address is broken.
+ */
+const REFUSAL_TICKS = 2;
 
 interface WaitingFrame {
   readonly type: FrameType;
@@ -31,6 +36,8 @@ export class Peer {
   #claimed: Connection[] = [];
   /** Ticks since a connection was dialled, was established, or was proven. */
   #settledTicks = 0;
+  /** For how many more ticks a refusal at the peer's address counts. */
+  #refusalTicks = 0;
   #waiting: WaitingFrame[] = [];
   /** Invariant: the size of all frames in `#waiting`. */
   #waitingBytes = 0;
@@ -87,6 +94,7 @@ export class Peer {
 
   /** Forgets the address and closes all connections. */
   remove(reason: CloseReason): void {
+    this.#refusalTicks = 0;
     this.#dialler.stop(reason);
     this.#dropWaiting();
     for (const connection of this.#connections) connection.close(reason);
@@ -112,6 +120,7 @@ export class Peer {
 
   handleConnected(network: string): void {
     this.#dialler.handleConnected(network);
+    this.#refusalTicks = 0;
     this.#settledTicks = 0;
   }
 
@@ -129,14 +138,22 @@ export class Peer {
 
   handleTick(): void {
     this.#settledTicks++;
+    if (this.#refusalTicks > 0) this.#refusalTicks--;
     this.sendWaiting();
   }
 
   /** One of this peer's connections has ended. */
-  handleClosed(connection: Connection): void {
+  handleClosed(connection: Connection, cause: unknown): void {
     if (this.#accepted === connection) this.#accepted = undefined;
     this.#claimed = this.#claimed.filter((other) => other !== connection);
-    if (this.#dialler.connection === connection && !this.#dialler.handleClosed()) this.#dropWaiting();
+    if (this.#dialler.connection === connection) {
+      const outcome = this.#dialler.handleClosed(cause);
+      if (outcome !== "ended") this.#dropWaiting();
+      if (outcome === "stopped-listening") this.#refusalTicks = REFUSAL_TICKS;
+    }
+    if (this.#refusalTicks === 0 || this.#accepted !== undefined) return;
+    this.#refusalTicks = 0;
+    this.#host.notifyDown(this.id);
   }
 
   /** Sends the frames that waited for a connection. @returns whether there were any. */

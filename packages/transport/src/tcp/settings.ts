@@ -1,7 +1,7 @@
 /** The options of a TCP transport, with their defaults. */
 import type { BackoffRange, NodeId } from "@sealane/wire";
 import { BUFFER_BYTES_MAX, FRAME_BYTES_MAX, UNPROVEN_FRAME_BYTES_MAX } from "../limits.js";
-import type { FrameHandler, LinkObserver } from "../transport.js";
+import type { FrameHandler, LinkObserver, PeerDownHandler } from "../transport.js";
 import { LOBBY_LIMITS, type LobbyLimits } from "./lobby.js";
 
 export interface TcpOptions {
@@ -11,6 +11,7 @@ export interface TcpOptions {
   readonly listen: { readonly host: string; readonly port: number };
   readonly onFrame: FrameHandler;
   readonly onLink?: LinkObserver;
+  readonly onPeerDown?: PeerDownHandler;
   /** The largest frame on an authentic connection, in both directions. Default 64 MiB. */
   readonly frameBytesMax?: number;
   /**
@@ -26,7 +27,10 @@ export interface TcpOptions {
   readonly bufferBytesMax?: number;
   /** Returns a random number in [0, 1) for the pauses between attempts. Default `Math.random`. */
   readonly random?: () => number;
-  /** The pauses between attempts to connect. Default 100 ms to 5 s. */
+  /**
+   * The pauses between attempts to connect. Default 100 ms to 5 s. When a connection ends, up to
+   * three attempts come sooner.
+   */
   readonly dialBackoff?: BackoffRange;
   /** How long an attempt to connect may take. Default 5 s. */
   readonly dialTimeoutMs?: number;
@@ -65,7 +69,9 @@ const DEFAULTS = {
   unprovenConnections: LOBBY_LIMITS,
 } satisfies Partial<TcpOptions>;
 
-export interface TcpSettings extends Required<Omit<TcpOptions, "listen" | "keepaliveMs">> {
+export interface TcpSettings
+  extends Required<Omit<TcpOptions, "listen" | "keepaliveMs" | "onPeerDown">>,
+    Pick<TcpOptions, "onPeerDown"> {
   readonly unprovenConnections: LobbyLimits;
   readonly linkFrames: boolean;
   readonly tickMs: number;

@@ -215,7 +215,7 @@ class Links implements TcpTransport, PeerHost {
     this.#lobby.leave(connection);
     this.#toFlush.delete(connection);
     if (peer !== undefined) {
-      this.#peers.get(peer)?.handleClosed(connection);
+      this.#peers.get(peer)?.handleClosed(connection, cause);
       this.#forgetIfIdle(peer);
     }
     const event = { type: "closed", peer, connection: number, dialled, reason } as const;
@@ -241,6 +241,13 @@ class Links implements TcpTransport, PeerHost {
       });
     }
     this.#toFlush.add(connection);
+  }
+
+  /** The handler runs later, so that neither its error nor its calls meet a half-closed peer. */
+  notifyDown(peer: NodeId): void {
+    queueMicrotask(() => {
+      if (this.#closing === undefined) this.settings.onPeerDown?.(peer);
+    });
   }
 
   /**

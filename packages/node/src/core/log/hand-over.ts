@@ -8,7 +8,7 @@ import type { NodeId } from "@sealane/wire";
 
 /**
  * When no node took over, the primary asks all of them again after this time. Each question stops
- * the writes for up to one election timeout.
+ * the writes for up to `patienceMs`.
  */
 const PAUSE_MS = 300_000;
 

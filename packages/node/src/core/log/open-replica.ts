@@ -4,7 +4,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { type NodeId, seqno, type View, view } from "@sealane/wire";
 import { Reader } from "@sealane/wire/codec";
 import { FaultError } from "../../base/errors.js";
-import type { LogConfig } from "../state/config.js";
+import { type LogConfig, patienceOf } from "../state/config.js";
 import type { LogEntry } from "../state/log-state.js";
 import type { Replay } from "../state/replay.js";
 
@@ -42,6 +42,8 @@ export function openReplica(
     id,
     electionTimeoutMs: timing.electionTimeoutMs,
     heartbeatMs: timing.heartbeatMs,
+    patienceMs: patienceOf(timing),
+    skipsStalls: true,
     durability: "durable",
     preVote: config.preVote ?? true,
     leaderStickiness: config.leaderStickiness ?? true,

@@ -177,6 +177,10 @@ export class ReplicatedLog {
     this.#give({ type: "promise", from, promise }, nowMs);
   }
 
+  handlePeerDown(node: NodeId, nowMs: number): void {
+    if (!this.standing.wasRemoved) this.#give({ type: "peer-down", node }, nowMs);
+  }
+
   handlePersisted(token: number, nowMs: number): void {
     this.#give({ type: "persisted", token }, nowMs);
   }

@@ -10,18 +10,18 @@ import type { NetworkNode, PeerState } from "@sealane/wire/api";
 import { FRAME_CONSENSUS, type FRAME_FORWARDED, type FrameType } from "@sealane/wire/messages";
 import type { Outputs } from "../../base/outputs.js";
 import type { PeerStanding } from "../../base/rights.js";
-import type { LogConfig } from "../state/config.js";
+import { type LogConfig, patienceOf } from "../state/config.js";
 import { nodeCurves } from "../state/identity.js";
 import type { CurrentService } from "../state/known-services.js";
 
-/** A channel that is idle for this many election timeouts is closed (docs/spec/channel.md §6). */
-const IDLE_ELECTION_TIMEOUTS = 4;
+/** A channel that is idle for this many `patienceMs` is closed (docs/spec/channel.md §6). */
+const IDLE_PATIENCES = 4;
 /**
- * A removed peer keeps its channel for this many election timeouts, so that the last messages
+ * A removed peer keeps its channel for this many `patienceMs`, so that the last messages
  * arrive. One tells a removed node that it may be switched off. With another, a removed primary
  * tells its successor to take over.
  */
-const LEAVING_ELECTION_TIMEOUTS = 1;
+const LEAVING_PATIENCES = 1;
 
 /**
  * At most this many nodes without a record have a channel at the same time. Each of them can cause
@@ -109,7 +109,7 @@ export class Peers {
   update(takingPart: readonly NetworkNode[], nowMs: number): void {
     const others = takingPart.filter(({ id }) => id !== this.#config.id);
     const kept = new Set(others.map(({ id }) => id));
-    const leavesMs = nowMs + LEAVING_ELECTION_TIMEOUTS * this.#config.timing.electionTimeoutMs;
+    const leavesMs = nowMs + LEAVING_PATIENCES * patienceOf(this.#config.timing);
     for (const [id, peer] of this.#peers) peer.leavesMs = kept.has(id) ? undefined : (peer.leavesMs ?? leavesMs);
     for (const { id, nodeAddress } of others) {
       const known = this.#peers.get(id);
@@ -168,7 +168,7 @@ export class Peers {
     const strangers = [...this.#peers.values()].filter(({ address }) => address === STRANGER).length;
     if (strangers >= STRANGERS_MAX) return false;
     const channel = this.#openChannel(id);
-    const leavesMs = nowMs + LEAVING_ELECTION_TIMEOUTS * this.#config.timing.electionTimeoutMs;
+    const leavesMs = nowMs + LEAVING_PATIENCES * patienceOf(this.#config.timing);
     this.#peers.set(id, { ...NEW_PEER, channel, address: STRANGER, leavesMs });
     return true;
   }
@@ -237,14 +237,14 @@ export class Peers {
     if (peer !== undefined && opened !== undefined) peer.heardMs = nowMs;
     if (peer?.address === STRANGER && opened !== undefined) {
       // This node is still catching up, and needs the peer longer.
-      peer.leavesMs = nowMs + LEAVING_ELECTION_TIMEOUTS * this.#config.timing.electionTimeoutMs;
+      peer.leavesMs = nowMs + LEAVING_PATIENCES * patienceOf(this.#config.timing);
     }
     this.#drain(from);
     return opened;
   }
 
   handleTick(nowMs: number): void {
-    const idleMs = IDLE_ELECTION_TIMEOUTS * this.#config.timing.electionTimeoutMs;
+    const idleMs = IDLE_PATIENCES * patienceOf(this.#config.timing);
     for (const [id, { channel, leavesMs }] of this.#peers) {
       if (leavesMs !== undefined && leavesMs <= nowMs) {
         this.#remove(id, channel);

@@ -72,8 +72,9 @@ export class Dispatch implements Feature {
     "session-closed": (input, nowMs) => this.sessions.handle(input, nowMs),
     commit: ({ seqno }) => this.#commits.handleCommit(seqno, (txId) => this.#parts.log.replica.status(txId)),
     "rolled-back": ({ to, signedTo }) => this.#commits.handleRollback(to, signedTo),
-    role: () => {
+    role: (_, nowMs) => {
       const { forwarder, log } = this.#parts;
+      forwarder.handlePrimary(nowMs);
       forwarder.handleView(log.replica.view);
       if (log.standing.isRetired) this.#end();
     },

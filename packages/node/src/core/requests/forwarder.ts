@@ -51,6 +51,11 @@ const FORWARDING_SLACK_MS = 500;
  */
 const SILENT_HEARTBEATS = 3;
 /**
+ * A backup that has lost its primary expects the next one within this many heartbeats. Meanwhile new
+ * requests wait. If it refused them, their clients would pause for longer than the election takes.
+ */
+const ELECTION_HEARTBEATS = 5;
+/**
  * The most bytes in the bodies of requests that wait for a primary. Each body may have 1 MiB, and
  * strangers could fill the memory with them before their deadlines pass.
  */
@@ -101,6 +106,10 @@ export class Forwarder {
   readonly #sent: OpenRequests<SentCall>;
   /** Requests that wait for the end of the turn, and for a live primary. */
   readonly #waiting = new OpenRequests<WaitingCall>();
+  /** Requests that came during an election. They wait no longer than `#electionEndsMs`. */
+  readonly #early = new OpenRequests<WaitingCall>();
+  /** `Infinity` while this node follows a primary. */
+  #electionEndsMs = Number.NEGATIVE_INFINITY;
   /** Invariant: the sum of the bodies that wait. */
   #waitingBytes = 0;
   /** On the primary: the replies of this turn, by the backup that gets them. */
@@ -117,14 +126,19 @@ export class Forwarder {
 
   get queue(): readonly QueueState[] {
     return [
-      { name: "forwarded", length: this.#sent.size + this.#waiting.size, limit: FORWARDED_MAX },
+      { name: "forwarded", length: this.#size, limit: FORWARDED_MAX },
       { name: "forwarded_bytes", length: this.#waitingBytes, limit: WAITING_BYTES_MAX },
     ];
   }
 
   get waitUntilMs(): number {
     // A reply that came up after the last flush leaves with the next one.
-    return this.#replies.size > 0 ? 0 : Math.min(this.#sent.waitUntilMs, this.#waiting.waitUntilMs);
+    if (this.#replies.size > 0) return 0;
+    return Math.min(this.#sent.waitUntilMs, this.#waiting.waitUntilMs, this.#early.waitUntilMs);
+  }
+
+  get #size(): number {
+    return this.#sent.size + this.#waiting.size + this.#early.size;
   }
 
   /**
@@ -135,19 +149,21 @@ export class Forwarder {
    */
   forward(request: ClientRequest, answer: Answering, nowMs: number): void {
     const { primary } = this.#log.replica;
-    if (primary === undefined) throw noQuorum(PRIMARY_UNKNOWN, request);
+    if (primary === undefined && nowMs >= this.#electionEndsMs) throw noQuorum(PRIMARY_UNKNOWN, request);
     const wrong = checkCall({ headers: NO_HEADERS, ...request });
     if (wrong !== undefined) throw malformed(`This request is invalid: ${wrong}.`);
-    if (this.#sent.size + this.#waiting.size >= FORWARDED_MAX) {
+    if (this.#size >= FORWARDED_MAX) {
       throw overloaded("Too many requests wait for the primary.");
     }
     const waitingBytes = this.#waitingBytes + request.body.length;
     if (waitingBytes > WAITING_BYTES_MAX) throw overloaded("The requests that wait for the primary are too large.");
     this.#waitingBytes = waitingBytes;
     // The body can be a small part of a long message, which must not wait in memory too.
-    const body = this.#isSilent(primary, nowMs) ? request.body.slice() : request.body;
+    const body = primary === undefined || this.#isSilent(primary, nowMs) ? request.body.slice() : request.body;
     const deadlineMs = nowMs + this.#config.timing.commitTimeoutMs;
-    this.#waiting.add({ request: { ...request, body }, answer, deadlineMs });
+    const call = { request: { ...request, body }, answer, deadlineMs };
+    if (primary !== undefined) this.#waiting.add(call);
+    else this.#early.add({ ...call, deadlineMs: Math.min(deadlineMs, this.#electionEndsMs) });
   }
 
   /** Sends a request of this node itself to the primary. @param body - JSON, if there is one. */
@@ -212,7 +228,7 @@ export class Forwarder {
   handleFlush(nowMs: number): void {
     this.sendReplies(nowMs);
     const { primary, view } = this.#log.replica;
-    if (this.#waiting.size === 0 || primary === undefined || this.#isSilent(primary, nowMs)) return;
+    if (this.#waiting.size + this.#early.size === 0 || primary === undefined || this.#isSilent(primary, nowMs)) return;
     const deadlineMs = nowMs + this.#config.timing.commitTimeoutMs + FORWARDING_SLACK_MS;
     const calls = this.#takeWaiting().map(({ request, answer }): Call => {
       const { method, path, headers = NO_HEADERS, body } = request;
@@ -255,6 +271,14 @@ export class Forwarder {
     this.#giveUp(this.#sent.takeExpired(nowMs), "The primary did not answer in time.");
   }
 
+  /** The primary that this node knows may have changed. */
+  handlePrimary(nowMs: number): void {
+    const { primary } = this.#log.replica;
+    const { id, timing } = this.#config;
+    if (primary !== undefined) this.#electionEndsMs = primary === id ? nowMs : Number.POSITIVE_INFINITY;
+    else this.#electionEndsMs = Math.min(this.#electionEndsMs, nowMs + ELECTION_HEARTBEATS * timing.heartbeatMs);
+  }
+
   /** A new view has begun. The previous primary no longer leads, and will probably not answer. */
   handleView(view: View): void {
     this.#giveUp(
@@ -274,7 +298,7 @@ export class Forwarder {
 
   /** @param expiredMs - Takes only requests whose deadline has passed at this time. */
   #takeWaiting(expiredMs = Number.POSITIVE_INFINITY): readonly WaitingCall[] {
-    const taken = this.#waiting.takeExpired(expiredMs);
+    const taken = [...this.#waiting.takeExpired(expiredMs), ...this.#early.takeExpired(expiredMs)];
     for (const { request } of taken) this.#waitingBytes -= request.body.length;
     return taken;
   }

@@ -47,10 +47,19 @@ export type Start =
 export interface Timing {
   /** CCF's default is 5,000. */
   readonly electionTimeoutMs: number;
+  /**
+   * The unit of the waits that gain nothing from being short: for a majority's answers, a transfer,
+   * a joiner, and idle channels. Default: the election timeout.
+   */
+  readonly patienceMs?: number;
   /** CCF's default is 100. */
   readonly heartbeatMs: number;
   /** How long a request waits for its commit, or for the primary's answer. */
   readonly commitTimeoutMs: number;
+}
+
+export function patienceOf({ electionTimeoutMs, patienceMs = electionTimeoutMs }: Timing): number {
+  return patienceMs;
 }
 
 /** Rules for elections. They work best if all nodes of a service have the same. */

@@ -5,7 +5,7 @@ import type { LedgerSecret } from "@sealane/ledger";
 import type { BackupPlace, RestorePlan } from "@sealane/ledger/backup";
 import type { App } from "../../app/app.js";
 import { recordsApp } from "../../app/records-app.js";
-import { NODE_DEFAULTS } from "../../base/defaults.js";
+import { defaultTimeouts, NODE_DEFAULTS } from "../../base/defaults.js";
 import type { NodeEvent } from "../../base/events.js";
 import type { CoreConfig } from "../../core/config.js";
 import { SIGNING_DEFAULTS, type SigningLimits, type Voting } from "../../core/state/config.js";
@@ -133,7 +133,10 @@ export interface NodeOptions extends Voting {
   readonly web?: WebOptions;
   /** The application. Must be the same on all nodes. Default: JSON records by key. */
   readonly app?: App;
-  /** Default 5,000 ms, as in CCF. */
+  /**
+   * How long a backup waits at most for a silent primary. Default 1,500 ms, for a local network.
+   * The default grows with `heartbeatMs` up to 5,000 ms, and is 5,000 ms with `readLease`.
+   */
   readonly electionTimeoutMs?: number;
   /** Default 100 ms, as in CCF. */
   readonly heartbeatMs?: number;
@@ -194,7 +197,17 @@ export interface Settings
 /** @throws {RangeError} unless heartbeats come faster than elections, and the drift is valid. */
 export function settingsOf({ service, ...options }: NodeOptions): Settings {
   const given: Partial<NodeOptions> = Object.fromEntries(Object.entries(options).filter(([, value]) => value != null));
-  const { electionTimeoutMs, heartbeatMs, commitTimeoutMs, ...rest } = { ...NODE_DEFAULTS, app: recordsApp, ...given };
+  const {
+    electionTimeoutMs: chosenMs,
+    heartbeatMs,
+    commitTimeoutMs,
+    ...rest
+  } = { ...NODE_DEFAULTS, app: recordsApp, ...given };
+  const timeouts =
+    given.electionTimeoutMs === undefined
+      ? defaultTimeouts(heartbeatMs, given.readLease !== undefined)
+      : { electionTimeoutMs: chosenMs };
+  const { electionTimeoutMs } = timeouts;
   if (!(heartbeatMs > 0 && heartbeatMs < electionTimeoutMs)) {
     const what = `heartbeatMs (${heartbeatMs}) must be above 0`;
     throw new RangeError(`${what} and below electionTimeoutMs (${electionTimeoutMs})`);
@@ -210,7 +223,7 @@ export function settingsOf({ service, ...options }: NodeOptions): Settings {
     release: RELEASE,
     fetchesKeys: true,
     observe: given.observer !== undefined,
-    timing: { electionTimeoutMs, heartbeatMs, commitTimeoutMs },
+    timing: { ...timeouts, heartbeatMs, commitTimeoutMs },
     signing: { ...SIGNING_DEFAULTS, ...given.signing },
     otherUrl: service.type === "join" ? service.url : undefined,
   };

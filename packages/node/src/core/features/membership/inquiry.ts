@@ -16,10 +16,8 @@ import type { NetworkNode } from "@sealane/wire/api";
 import type { Outputs } from "../../../base/outputs.js";
 import { isTakingPart } from "../../state/tables.js";
 
-/**
- * A node asks after this many election timeouts without a primary, and again after as many more.
- */
-const SILENT_ELECTION_TIMEOUTS = 2;
+/** A node asks after this many `patienceMs` without a primary, and again after as many more. */
+const SILENT_PATIENCES = 2;
 /**
  * At most this many nodes are remembered. A service has 64 trusted nodes, and names the 512 that it
  * removed last.
@@ -45,9 +43,9 @@ export class Inquiry {
   #hasDoubted = false;
   #dueMs = Number.POSITIVE_INFINITY;
 
-  constructor(id: NodeId, electionTimeoutMs: number, nodes: readonly NetworkNode[]) {
+  constructor(id: NodeId, patienceMs: number, nodes: readonly NetworkNode[]) {
     this.#id = id;
-    this.#everyMs = SILENT_ELECTION_TIMEOUTS * electionTimeoutMs;
+    this.#everyMs = SILENT_PATIENCES * patienceMs;
     this.#learn(nodes);
     this.#first = nodes.flatMap((node) => (node.status === "trusted" && !node.spare ? [node.id] : []));
   }

@@ -8,6 +8,7 @@ import { type NetworkState, type NodeState, parseExactJson, parseNodeAddresses }
 import { RequestError } from "../../../base/errors.js";
 import type { Duty, Feature, Listeners, Waiting } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
+import { patienceOf } from "../../state/config.js";
 import { memberCertificates, shownNodes } from "../../state/tables.js";
 import { Admissions } from "./admissions.js";
 import { type InquireOutput, Inquiry, peersOf } from "./inquiry.js";
@@ -35,7 +36,7 @@ export class Membership implements Feature {
     const replacements = new Replacements(parts);
     this.#parts = parts;
     this.#startedMs = nowMs;
-    this.#inquiry = new Inquiry(id, timing.electionTimeoutMs, "nodes" in start ? start.nodes : []);
+    this.#inquiry = new Inquiry(id, patienceOf(timing), "nodes" in start ? start.nodes : []);
     this.#joinerEndpoint = new JoinerEndpoint(parts, this.joiners);
     this.duties = [this.#retirements, new Admissions(parts.log, timing.heartbeatMs), replacements];
     this.waiting = [this.joiners, this.#inquiry, replacements];

@@ -14,6 +14,7 @@ import { NODE_DEFAULTS } from "../../../base/defaults.js";
 import type { Happening } from "../../../base/events.js";
 import type { Duty } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
+import { patienceOf } from "../../state/config.js";
 import { BEHIND_MAX } from "./admissions.js";
 import { replaceVoter } from "./spares.js";
 
@@ -38,7 +39,7 @@ export class Replacements implements Duty {
   /** A primary has a tick with each heartbeat. */
   handleTick(nowMs: number): void {
     const { config, log, outputs } = this.#parts;
-    if (nowMs - this.#lastTickMs > config.timing.electionTimeoutMs) this.#awakeSinceMs = nowMs;
+    if (nowMs - this.#lastTickMs > patienceOf(config.timing)) this.#awakeSinceMs = nowMs;
     this.#lastTickMs = nowMs;
     if (this.#written === undefined || log.replica.commitSeqno < this.#written.txId.seqno) return;
     // A later primary may have rolled the replacement back.
@@ -48,15 +49,15 @@ export class Replacements implements Duty {
 
   take(store: Store, _timeOfDay: number, nowMs: number): WriteSet {
     const { config, log } = this.#parts;
-    const { electionTimeoutMs, heartbeatMs } = config.timing;
+    const patienceMs = patienceOf(config.timing);
     const pauseMs = nowMs - this.#lookedMs;
-    if (pauseMs < heartbeatMs) return [];
+    if (pauseMs < config.timing.heartbeatMs) return [];
     this.#lookedMs = nowMs;
     const swap = this.#possibleSwap(nowMs);
-    const due = pauseMs <= electionTimeoutMs && this.#due?.node === swap?.node ? this.#due : undefined;
+    const due = pauseMs <= patienceMs && this.#due?.node === swap?.node ? this.#due : undefined;
     this.#due = swap && (due ?? { node: swap.node, sinceMs: nowMs });
     // When a network heals, the spare may be heard a moment before the silent node.
-    if (swap === undefined || due === undefined || nowMs - due.sinceMs < electionTimeoutMs) return [];
+    if (swap === undefined || due === undefined || nowMs - due.sinceMs < patienceMs) return [];
     this.#due = undefined;
     this.#written = { txId: { view: log.replica.view, seqno: seqno(log.replica.lastSeqno + 1) }, swap };
     const tx = store.begin();
@@ -73,8 +74,7 @@ export class Replacements implements Duty {
     const isSettled = next === undefined && replica.removedNodes.length === 0;
     if (spares.length === 0 || current === undefined || !isSettled) return undefined;
     const { id: own, timing, replaceAfterMs = NODE_DEFAULTS.replaceAfterMs } = this.#parts.config;
-    const answers = ({ lastAckMs }: { readonly lastAckMs: number }): boolean =>
-      nowMs - lastAckMs < timing.electionTimeoutMs;
+    const answers = ({ lastAckMs }: { readonly lastAckMs: number }): boolean => nowMs - lastAckMs < patienceOf(timing);
     const voters = replica.peers.filter(({ node }) => current.nodes.includes(node));
     const answering = voters.filter(answers).length + Number(current.nodes.includes(own));
     if (answering <= current.nodes.length / 2) return undefined;
