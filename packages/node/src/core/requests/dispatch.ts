@@ -75,7 +75,7 @@ export class Dispatch implements Feature {
     role: (_, nowMs) => {
       const { forwarder, log } = this.#parts;
       forwarder.handlePrimary(nowMs);
-      forwarder.handleView(log.replica.view);
+      forwarder.handleView(log.replica.view, nowMs);
       if (log.standing.isRetired) this.#end();
     },
     stop: () => {

@@ -109,7 +109,7 @@ describe("a request for the primary", () => {
     world.reply(OWN, id);
     world.reply(OWN, id, EXECUTED);
     expect(world.answers).toEqual([]);
-    world.forwarder.handleView(view(2)); // the view in which it was sent
+    world.forwarder.handleView(view(2), 0); // the view in which it was sent
     world.forwarder.handleTick(3_499);
     expect(world.answers).toEqual([]);
     world.forwarder.handleTick(3_500);
@@ -215,12 +215,16 @@ describe("a request for the primary", () => {
     const world = new World();
     const [first] = world.sendAll([41, "PUT"], [42, "PUT"], [43, "GET"]);
     world.reply(PRIMARY, first, EXECUTED);
-    world.forwarder.handleView(view(3));
-    expect(world.answers).toEqual([
+    world.replica.view = view(3);
+    world.forwarder.handleView(view(3), 0);
+    expect(world.answers.splice(0)).toEqual([
       [41, "undecided", "2.7"],
       [42, "undecided"],
-      [43, "no-primary"],
     ]);
+    // The read goes to the next primary, but not to a third one.
+    expect(world.flush(0)).toMatchObject([[{ path: "/43" }]]);
+    world.forwarder.handleView(view(4), 0);
+    expect(world.answers).toEqual([[43, "no-primary"]]);
   });
 });
 

@@ -76,12 +76,16 @@ export interface WaitingCall {
   readonly request: ClientRequest;
   readonly answer: Answering;
   readonly deadlineMs: number;
+  /** Whether it was sent to an earlier primary. */
+  readonly isRepeated: boolean;
 }
 
 /** A forwarded request that has no answer yet, on the backup. */
 interface SentCall {
   readonly answer: Answering;
   readonly isWrite: boolean;
+  /** Set for a read that goes to the next primary if this one does not answer. */
+  readonly again: ClientRequest | undefined;
   readonly primary: NodeId;
   /** The view in which it was sent. */
   readonly view: View;
@@ -147,7 +151,7 @@ export class Forwarder {
    * @param answer - Must not keep the request's body in memory.
    * @throws RequestError `no-quorum`, `overloaded`, `malformed`.
    */
-  forward(request: ClientRequest, answer: Answering, nowMs: number): void {
+  forward(request: ClientRequest, answer: Answering, nowMs: number, isRepeated = false): void {
     const { primary } = this.#log.replica;
     if (primary === undefined && nowMs >= this.#electionEndsMs) throw noQuorum(PRIMARY_UNKNOWN, request);
     const wrong = checkCall({ headers: NO_HEADERS, ...request });
@@ -161,7 +165,7 @@ export class Forwarder {
     // The body can be a small part of a long message, which must not wait in memory too.
     const body = primary === undefined || this.#isSilent(primary, nowMs) ? request.body.slice() : request.body;
     const deadlineMs = nowMs + this.#config.timing.commitTimeoutMs;
-    const call = { request: { ...request, body }, answer, deadlineMs };
+    const call = { request: { ...request, body }, answer, deadlineMs, isRepeated };
     if (primary !== undefined) this.#waiting.add(call);
     else this.#early.add({ ...call, deadlineMs: Math.min(deadlineMs, this.#electionEndsMs) });
   }
@@ -230,9 +234,12 @@ export class Forwarder {
     const { primary, view } = this.#log.replica;
     if (this.#waiting.size + this.#early.size === 0 || primary === undefined || this.#isSilent(primary, nowMs)) return;
     const deadlineMs = nowMs + this.#config.timing.commitTimeoutMs + FORWARDING_SLACK_MS;
-    const calls = this.#takeWaiting().map(({ request, answer }): Call => {
+    const calls = this.#takeWaiting().map(({ request, answer, isRepeated }): Call => {
       const { method, path, headers = NO_HEADERS, body } = request;
-      const id = this.#sent.add({ answer, isWrite: method !== "GET", primary, view, deadlineMs });
+      const isWrite = method !== "GET";
+      // Even an empty body can be a part of a long message, which must not stay in memory.
+      const again = isWrite || isRepeated || body.length > 0 ? undefined : { ...request, body: NO_BODY };
+      const id = this.#sent.add({ answer, isWrite, again, primary, view, deadlineMs });
       return { id, method, path, headers, body };
     });
     for (const list of listsOf(calls, RECORD_BYTES_MAX)) {
@@ -279,12 +286,16 @@ export class Forwarder {
     else this.#electionEndsMs = Math.min(this.#electionEndsMs, nowMs + ELECTION_HEARTBEATS * timing.heartbeatMs);
   }
 
-  /** A new view has begun. The previous primary no longer leads, and will probably not answer. */
-  handleView(view: View): void {
-    this.#giveUp(
-      this.#sent.takeWhile((call) => call.view < view),
-      "The primary changed before it answered.",
-    );
+  /**
+   * A new view has begun. The previous primary no longer leads, and will probably not answer. Reads
+   * go to the next one. If they were refused, their clients might try the lost node next.
+   */
+  handleView(view: View, nowMs: number): void {
+    for (const call of this.#sent.takeWhile((sent) => sent.view < view)) {
+      const { again, answer } = call;
+      if (again === undefined) this.#giveUp([call], "The primary changed before it answered.");
+      else guard(answer, () => this.forward(again, answer, nowMs, true));
+    }
   }
 
   /** This node stops, or was removed from the service. */
@@ -330,6 +341,7 @@ function noQuorum(why: string, { method }: ClientRequest): RequestError {
 }
 
 const NO_HEADERS = {};
+const NO_BODY = new Uint8Array(0);
 const PRIMARY_UNKNOWN = "This node knows no primary, because it reaches too few nodes.";
 const PRIMARY_SILENT = "This node no longer hears the primary.";
 const PRIMARY_OUT_OF_REACH = refusal(
