@@ -2,20 +2,23 @@
 import shared from "@sealane/tidy/vitest";
 import { defineConfig } from "vitest/config";
 import { CLIENT_FAULTS } from "./test/mutants/client-faults.js";
+import { CRASH_FAULTS } from "./test/mutants/crash-faults.js";
 import { FAULTS } from "./test/mutants/faults.js";
 import { NODE_FAULTS } from "./test/mutants/node-faults.js";
 import { type Fault, plant } from "./test/mutants/plant.js";
 import { PROOF_FAULTS } from "./test/mutants/proof-faults.js";
 
 const CORE_TESTS = ["test/mutants/judge.mutant.ts", "../consensus/test/{spec,reads,transfer}.test.ts"];
+const CRASH_TESTS = ["test/crash.test.ts", "../consensus/test/crash.test.ts"];
 const CLUSTER_TESTS = ["test/mutants/simulation.mutant.ts"];
 const CLIENT_TESTS = ["test/mutants/client.mutant.ts"];
 const PROOF_TESTS = ["test/mutants/proofs.mutant.ts"];
 const NONE: Fault = { name: "none", what: "the core as it is", edits: [] };
 /** Each fault runs against the tests that can find it. */
 const GROUPS = [
-  { faults: [NONE], tests: [...CORE_TESTS, ...CLUSTER_TESTS, ...CLIENT_TESTS, ...PROOF_TESTS] },
+  { faults: [NONE], tests: [...CORE_TESTS, ...CRASH_TESTS, ...CLUSTER_TESTS, ...CLIENT_TESTS, ...PROOF_TESTS] },
   { faults: FAULTS, tests: CORE_TESTS },
+  { faults: CRASH_FAULTS, tests: CRASH_TESTS },
   { faults: NODE_FAULTS, tests: CLUSTER_TESTS },
   { faults: CLIENT_FAULTS, tests: CLIENT_TESTS },
   { faults: PROOF_FAULTS, tests: PROOF_TESTS },

@@ -99,6 +99,12 @@ test("the client retries with longer and longer pauses when all nodes fail", asy
   expect(script.seen.map(({ atMs }) => atMs)).toEqual([0, 0, 37.5, 37.5, 112.5, 112.5, 262.5]);
 });
 
+test("a node that cannot say what became of a write gets one more attempt", async () => {
+  const script = new Script(undecided(), undecided(), committed("3.1"));
+  await script.clock.run(clientOf(script).put("k", 1));
+  expect(script.urls).toEqual([A, A, B].map((url) => `${url}/records/k`));
+});
+
 test("a retried put sends the same bytes", async () => {
   const script = new Script(new TypeError("reset"), refusal("no-primary", 503, true), committed("2.4", false));
   const answer = await script.clock.run(clientOf(script).put("k", { b: 1, a: 2 }));

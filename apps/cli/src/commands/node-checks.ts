@@ -1,7 +1,7 @@
 /** A node's options, and the checks that need no data directory. `config check` runs them too. */
 import type { NewService, WebOptions } from "@sealane/node";
-import { Option } from "commander";
 import { defaultTimeouts, NODE_DEFAULTS } from "@sealane/node/defaults";
+import { Option } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { durationText } from "../durations.js";
 import type { LogLevel } from "../log.js";

@@ -11,7 +11,7 @@ import { cluster, isUp, links, liveNode, nodes, primary, trouble, voters, when }
 import { showCommands, Terminal } from "./terminal.js";
 import { readWire } from "./wire.js";
 
-/** Long enough for a busy machine. An election normally takes 2 to 4 s. */
+/** Long enough for a busy machine. An election normally takes at most 2 s. */
 const STEP_TIMEOUT_MS = 120_000;
 
 interface Step {

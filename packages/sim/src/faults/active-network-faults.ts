@@ -1,7 +1,7 @@
 /** Combines all active network faults into one setting of the simulated network. */
 import type { FaultCounts, InMemoryNetwork, NetworkFaults } from "@sealane/transport";
 import type { NodeId } from "@sealane/wire";
-import type { NetworkFault } from "./fault.js";
+import type { BrokenLink, NetworkFault } from "./fault.js";
 
 interface Active {
   readonly fault: NetworkFault;
@@ -49,6 +49,16 @@ export class ActiveNetworkFaults {
     if (active === undefined) return false;
     active.isCut = !active.isCut;
     this.refresh();
+    return true;
+  }
+
+  /** Resets the connection of a broken link. @returns false when the fault has ended. */
+  reset(fault: BrokenLink): boolean {
+    const [a, b] = [this.#places()[fault.a], this.#places()[fault.b]];
+    if (!this.#active.has(fault) || a === undefined || b === undefined) return false;
+    const redial = fault.how === "refusing" ? "refused" : "accepted";
+    this.#network.reset(a, b, redial);
+    if (!fault.isOneWay) this.#network.reset(b, a, redial);
     return true;
   }
 
@@ -101,6 +111,7 @@ function add(sum: NetworkFaults, fault: NetworkFault): NetworkFaults {
     case "asymmetric-partition":
     case "bridge-partition":
     case "flapping":
+    case "broken-link":
       return sum;
     default:
       return fault satisfies never;
@@ -128,6 +139,9 @@ function separates(fault: NetworkFault, a: number, b: number): boolean {
       return a !== fault.bridge && b !== fault.bridge && fault.side.includes(a) !== fault.side.includes(b);
     case "flapping":
       return (a === fault.a && b === fault.b) || (a === fault.b && b === fault.a);
+    case "broken-link":
+      if (fault.how === "resetting") return false;
+      return (a === fault.a && b === fault.b) || (!fault.isOneWay && a === fault.b && b === fault.a);
     default:
       return false;
   }
@@ -154,6 +168,8 @@ function countOf(fault: NetworkFault, counts: Readonly<FaultCounts>): number {
     case "bridge-partition":
     case "flapping":
       return counts.cut;
+    case "broken-link":
+      return fault.how === "silent" ? counts.cut : counts.reset;
     default:
       return fault satisfies never;
   }

@@ -45,7 +45,25 @@ export type NetworkFault =
   /** No frames pass between `side` and the others, but `bridge` reaches all nodes. */
   | ({ readonly kind: "bridge-partition"; readonly bridge: number; readonly side: readonly number[] } & Lasting)
   /** The link between two nodes fails and recovers again and again. */
-  | ({ readonly kind: "flapping"; readonly a: number; readonly b: number; readonly periodMs: number } & Lasting);
+  | ({ readonly kind: "flapping"; readonly a: number; readonly b: number; readonly periodMs: number } & Lasting)
+  | BrokenLink;
+
+/**
+ * The link between two nodes is broken:
+ * - `silent`: no frames pass.
+ * - `resetting`: its connection is reset every `everyMs`. New connections work.
+ * - `refusing`: no frames pass, and every `everyMs` the connection is reset and a new one is
+ *   refused. To the node that is refused, the other one seems to have crashed.
+ */
+export interface BrokenLink extends Lasting {
+  readonly kind: "broken-link";
+  readonly a: number;
+  readonly b: number;
+  readonly how: "silent" | "resetting" | "refusing";
+  /** Only the frames of `a` are stopped, and only `a` is refused. */
+  readonly isOneWay: boolean;
+  readonly everyMs: number;
+}
 
 /** An attacker on the network, who has no keys. */
 export type WireFault = {
@@ -78,6 +96,8 @@ export type TheftFault = {
 export type ProcessFault =
   /** The node loses power, and all data that it has not synced. */
   | ({ readonly kind: "kill" } & OfNode & Lasting)
+  /** The process is killed, but its machine runs. It closes the connections and refuses new ones. */
+  | ({ readonly kind: "crash" } & OfNode & Lasting)
   /** The node hands its role over, answers the clients that wait, and ends in order. */
   | ({ readonly kind: "stop" } & OfNode & Lasting)
   /** The process stops for a while, as in a long garbage collection. */

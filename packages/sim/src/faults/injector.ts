@@ -3,7 +3,7 @@
  * class causes faults between nodes. `NodeInjector` causes those of single nodes.
  */
 import { ActiveNetworkFaults } from "./active-network-faults.js";
-import type { Fault, FaultKind, NetworkFault, WireFault } from "./fault.js";
+import type { BrokenLink, Fault, FaultKind, NetworkFault, WireFault } from "./fault.js";
 import { FaultCounter } from "./fault-counter.js";
 import { FaultTimers, type FaultyWorld } from "./faulty-world.js";
 import { NodeInjector } from "./node-injector.js";
@@ -56,6 +56,11 @@ export class FaultInjector {
     this.#networkFaults.begin(fault);
     this.#timers.after(fault.forMs, () => this.#end(fault));
     if (fault.kind === "flapping") this.#flap(fault);
+    if (fault.kind === "broken-link" && fault.how !== "silent") this.#reset(fault);
+  }
+
+  #reset(fault: BrokenLink): void {
+    if (this.#networkFaults.reset(fault)) this.#timers.after(Math.max(1, fault.everyMs), () => this.#reset(fault));
   }
 
   #end(fault: NetworkFault): void {

@@ -58,6 +58,7 @@ export class NodeInjector {
     if (node === undefined || !node.isUp) return;
     switch (fault.kind) {
       case "kill":
+      case "crash":
       case "stop":
       case "pause":
       case "restart":
@@ -153,6 +154,11 @@ export class NodeInjector {
     switch (fault.kind) {
       case "kill":
         this.#takeDown(node, fault.forMs);
+        break;
+      case "crash":
+        this.#takeDown(node, fault.forMs);
+        for (const other of this.#world.places)
+          if (other !== node) this.#world.network.reset(other.id, node.id, "refused");
         break;
       case "stop":
         if (node.isPaused) return;

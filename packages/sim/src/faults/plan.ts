@@ -71,6 +71,7 @@ const NEEDS_TWO: ReadonlySet<FaultKind> = new Set<FaultKind>([
   "asymmetric-partition",
   "bridge-partition",
   "flapping",
+  "broken-link",
   "stolen-key-requests",
   "stolen-key-views",
 ]);
@@ -174,6 +175,14 @@ const DRAW: { readonly [Kind in FaultKind]: (dice: Dice) => Fields<Kind> } = {
     periodMs: drawMs(random, 20, 2_000),
     forMs,
   }),
+  "broken-link": ({ random, nodes, node, forMs }) => ({
+    a: node,
+    b: (node + 1 + random.below(nodes - 1)) % nodes,
+    how: random.pick(["silent", "resetting", "refusing"]),
+    isOneWay: random.chance(0.5),
+    everyMs: drawMs(random, 20, 2_000),
+    forMs,
+  }),
   "wire-flip": perFrame(0.3),
   "wire-truncate": perFrame(0.3),
   "wire-replay": perFrame(0.3),
@@ -186,6 +195,7 @@ const DRAW: { readonly [Kind in FaultKind]: (dice: Dice) => Fields<Kind> } = {
   "stolen-key-requests": ofThief,
   "stolen-key-views": ofThief,
   kill: ofNodeFor,
+  crash: ofNodeFor,
   stop: ofNodeFor,
   pause: ofNodeFor,
   restart: ofNode,
@@ -224,7 +234,7 @@ const DRAW: { readonly [Kind in FaultKind]: (dice: Dice) => Fields<Kind> } = {
  * A plan has these kinds only if `kinds` names them. Another default would change the plan of every
  * seed, and people keep seeds in their tests and links.
  */
-export const OPTIONAL_KINDS: readonly FaultKind[] = ["stop", "wrong-time-at-start"];
+export const OPTIONAL_KINDS: readonly FaultKind[] = ["stop", "wrong-time-at-start", "crash", "broken-link"];
 
 /** What can go wrong in any service. Upgrades come from the option `upgrades`. */
 // The type of `DRAW` ensures that its keys are exactly all kinds.

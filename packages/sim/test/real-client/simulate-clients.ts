@@ -38,7 +38,7 @@ const TIME_OF_DAY: readonly FaultKind[] = ["wrong-time", "wrong-time-at-start"];
 /** A run has one of these lists. Leases survive all of them, because no timer jumps or stops. */
 const KINDS: readonly (readonly FaultKind[])[] = [
   ["partition", "one-way-partition", "pause"],
-  ["partition", "stop", ...TIME_OF_DAY],
+  ["partition", "stop", "crash", "broken-link", ...TIME_OF_DAY],
   [...NETWORK, ...PROCESSES, ...TIME_OF_DAY, "replace"],
 ];
 
