@@ -1,4 +1,4 @@
-/** Real nodes whose election timeout is ten minutes. Only evidence of a crash starts an election. */
+/** Real nodes with an election timeout of ten minutes. Only a crash starts an election. */
 import { once } from "node:events";
 import { createServer, connect as dial, type Socket } from "node:net";
 import { join } from "node:path";

@@ -280,6 +280,6 @@ function readError(origin: string, { status, body }: Reply): ClientError {
 }
 
 function tooManyCalls(): ClientError {
-  const message = "this client has too many calls under way. Wait for some of them before you start more";
+  const message = "this client has too many calls under way. Wait for some of them";
   return new ClientError("overloaded", message, { retryable: true });
 }

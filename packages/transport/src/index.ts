@@ -14,6 +14,7 @@ export {
   type InMemoryNetwork,
   type InMemoryNetworkOptions,
   inMemoryNetwork,
+  type ResettableNetwork,
 } from "./memory/network.js";
 export type {
   AcceptState,

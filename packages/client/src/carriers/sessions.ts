@@ -16,13 +16,13 @@ const PLAIN: BackoffRange = { minMs: 1_000, maxMs: 60_000 };
 
 /** What is known of one node. */
 interface Route {
-  session: Session | undefined;
+  session?: Session | undefined;
   /** How many sessions in a row have ended before the first reply. */
   failures: number;
   /** The client opens no session before this time. */
   closedUntilMs: number;
   /** Why the last session ended. */
-  end: SessionEnd | undefined;
+  end?: SessionEnd;
 }
 
 export class Sessions implements Carrier {
@@ -60,9 +60,7 @@ export class Sessions implements Carrier {
   }
 
   #route(origin: string): Route {
-    const known = this.#routes.get(origin);
-    if (known !== undefined) return known;
-    const route: Route = { session: undefined, failures: 0, closedUntilMs: 0, end: undefined };
+    const route = this.#routes.get(origin) ?? { failures: 0, closedUntilMs: 0 };
     this.#routes.set(origin, route);
     return route;
   }

@@ -68,7 +68,7 @@ function generateMask(mask: Buffer): void {
   mask.fill(0);
 }
 
-/** @param onSilent - If given, the socket closes when the node goes silent, and calls this first. */
+/** @param onSilent - If given, a silent node ends the socket, and this is called first. */
 function openSocket(
   tls: object,
   onSilent: (() => void) | undefined,

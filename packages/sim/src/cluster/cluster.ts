@@ -125,12 +125,13 @@ export class Cluster {
     this.#disks = new SeededRandom(options.seed ^ DISKS_STREAM);
     const draw = (length: number): Uint8Array => this.random.bytes(length);
     this.#suite = options.suite === undefined ? simulatedSuite(draw) : withRandom(options.suite, draw);
-    this.network = inMemoryNetwork({ random: () => this.random.float() });
+    const network = inMemoryNetwork({ random: () => this.random.float() });
+    this.network = network;
     this.network.advance(this.#nowMs);
     this.#consortium = new Consortium(this.#suite);
     const cluster = this;
     this.#faults = new FaultInjector({
-      network: this.network,
+      network,
       calm: { ...NO_FAULTS, ...options.network },
       random: new SeededRandom(options.seed ^ FAULTS_STREAM),
       timeline: this.#timeline,

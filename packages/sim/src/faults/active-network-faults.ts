@@ -1,5 +1,5 @@
 /** Combines all active network faults into one setting of the simulated network. */
-import type { FaultCounts, InMemoryNetwork, NetworkFaults } from "@sealane/transport";
+import type { FaultCounts, NetworkFaults, ResettableNetwork } from "@sealane/transport";
 import type { NodeId } from "@sealane/wire";
 import type { BrokenLink, NetworkFault } from "./fault.js";
 
@@ -14,7 +14,7 @@ interface Active {
 type Cut = readonly [from: NodeId, to: NodeId];
 
 export class ActiveNetworkFaults {
-  readonly #network: InMemoryNetwork;
+  readonly #network: ResettableNetwork;
   readonly #calm: NetworkFaults;
   /** The node at each place. */
   readonly #places: () => readonly NodeId[];
@@ -22,7 +22,7 @@ export class ActiveNetworkFaults {
   #cuts = new Map<string, Cut>();
 
   /** @param calm - The network without faults. */
-  constructor(network: InMemoryNetwork, calm: NetworkFaults, places: () => readonly NodeId[]) {
+  constructor(network: ResettableNetwork, calm: NetworkFaults, places: () => readonly NodeId[]) {
     this.#network = network;
     this.#calm = calm;
     this.#places = places;

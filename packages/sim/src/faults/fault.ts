@@ -96,7 +96,7 @@ export type TheftFault = {
 export type ProcessFault =
   /** The node loses power, and all data that it has not synced. */
   | ({ readonly kind: "kill" } & OfNode & Lasting)
-  /** The process is killed, but its machine runs. It closes the connections and refuses new ones. */
+  /** Only the process is killed. Its machine closes the connections and refuses new ones. */
   | ({ readonly kind: "crash" } & OfNode & Lasting)
   /** The node hands its role over, answers the clients that wait, and ends in order. */
   | ({ readonly kind: "stop" } & OfNode & Lasting)

@@ -1,5 +1,5 @@
 /** The parts of a running cluster that faults change. */
-import type { InMemoryNetwork, NetworkFaults } from "@sealane/transport";
+import type { NetworkFaults, ResettableNetwork } from "@sealane/transport";
 import type { Joining } from "../cluster/joining.js";
 import type { Roster } from "../cluster/roster.js";
 import type { SimulatedNode } from "../cluster/simulated-node.js";
@@ -7,7 +7,7 @@ import type { SeededRandom } from "../random.js";
 import type { Timeline } from "./timeline.js";
 
 export interface FaultyWorld {
-  readonly network: InMemoryNetwork;
+  readonly network: ResettableNetwork;
   /** The settings of a network without faults. */
   readonly calm: NetworkFaults;
   readonly random: SeededRandom;

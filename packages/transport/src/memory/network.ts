@@ -46,12 +46,6 @@ export interface InMemoryNetwork {
   release(id: NodeId): void;
   /** Ends a node as a power failure does. Frames from it and to it are lost. */
   crash(id: NodeId): void;
-  /**
-   * Ends the connection between two nodes with a reset. Frames on their way are lost.
-   * @param redial - With "refused", the next attempt of `a` to connect is refused. So after the
-   * delay of a frame, `a` hears that `b` is down, whether that is true or not.
-   */
-  reset(a: NodeId, b: NodeId, redial?: "accepted" | "refused"): void;
   /** Stops all frames from `a` to `b`, and from `b` to `a` unless the direction is "one-way". */
   cut(a: NodeId, b: NodeId, direction?: "both" | "one-way"): void;
   /** Undoes `cut` for two nodes. Without arguments it undoes every cut and the partition. */
@@ -74,6 +68,15 @@ export interface InMemoryNetwork {
   readonly nextDueMs: number | undefined;
 }
 
+export interface ResettableNetwork extends InMemoryNetwork {
+  /**
+   * Ends the connection between two nodes with a reset. Frames on their way are lost.
+   * @param redial - With "refused", the next attempt of `a` to connect is refused. So after the
+   * delay of a frame, `a` hears that `b` is down, whether that is true or not.
+   */
+  reset(a: NodeId, b: NodeId, redial?: "accepted" | "refused"): void;
+}
+
 export const DELIVERIES_PER_ADVANCE_MAX = 100_000;
 
 /**
@@ -83,7 +86,7 @@ export const DELIVERIES_PER_ADVANCE_MAX = 100_000;
  * alice.send(bobId, FRAME_CONSENSUS, [utf8("hello")]);
  * network.advance(1);
  */
-export function inMemoryNetwork(options: InMemoryNetworkOptions): InMemoryNetwork {
+export function inMemoryNetwork(options: InMemoryNetworkOptions): ResettableNetwork {
   return new MemoryNetwork(options);
 }
 
@@ -106,7 +109,7 @@ interface Refusal {
   readonly dialler: MemoryEndpoint;
 }
 
-class MemoryNetwork implements InMemoryNetwork, EndpointNetwork {
+class MemoryNetwork implements ResettableNetwork, EndpointNetwork {
   readonly #random: () => number;
   readonly #addresses: "assumed" | "required";
   readonly #scrub: boolean;

@@ -8,9 +8,9 @@ import { Connection, type ConnectionOwner } from "./connection.js";
  */
 const GOOD_CONNECTION_MS = 5000;
 /**
- * The pauses in ms after a connection has ended, until the peer proves that it runs. They are short,
- * because a refusal shows that its process has ended. There are several, because a process that is
- * ending may still accept a connection.
+ * The pauses in ms after a connection has ended, until the peer proves that it runs. They are
+ * short, because a refusal shows that its process has ended. There are several, because a process
+ * that is ending may still accept a connection.
  */
 const PROBE_PAUSES_MS = [0, 5, 20];
 

@@ -51,7 +51,7 @@ const FORWARDING_SLACK_MS = 500;
  */
 const SILENT_HEARTBEATS = 3;
 /**
- * A backup that has lost its primary expects the next one within this many heartbeats. Meanwhile new
+ * A backup that has lost its primary expects the next one within this many heartbeats. Meanwhile
  * requests wait. If it refused them, their clients would pause for longer than the election takes.
  */
 const ELECTION_HEARTBEATS = 5;
