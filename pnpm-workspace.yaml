@@ -16,22 +16,13 @@ shellEmulator: true
 # Its script only compares version numbers.
 allowBuilds:
   esbuild: false
-  protobufjs: false
 
 catalog:
   "@aws-sdk/client-s3": 3.1193.0
   "@aws-sdk/lib-storage": 3.1193.0
   "@biomejs/biome": 2.6.8
-  "@chainsafe/libp2p-noise": 17.0.0
   "@electric-sql/pglite": 0.6.3
-  "@grpc/grpc-js": 1.14.7
-  "@grpc/proto-loader": 0.8.1
   "@hono/node-server": 2.1.8
-  "@hyperswarm/secret-stream": 6.9.2
-  "@libp2p/crypto": 5.1.23
-  "@libp2p/logger": 6.2.13
-  "@libp2p/peer-id": 6.0.15
-  "@libp2p/utils": 7.4.1
   "@noble/ciphers": 2.4.0
   "@noble/curves": 2.4.0
   "@noble/hashes": 2.4.0

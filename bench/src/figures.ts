@@ -5,33 +5,31 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, loadavg } from "node:os";
 import { dirname } from "node:path";
-import { measureTable, type Section, type Verdict, verdictTable } from "./measure/report.js";
-import type { MillionFigures } from "./million/index.js";
-import { drawLives, lifeTable } from "./million/report.js";
-import { etcdVersion } from "./servers/etcd.js";
+import { type Section, type Verdict, verdictTable } from "./measure/report.js";
+import type { Life } from "./million/index.js";
+import { drawLife, lifeTable } from "./million/report.js";
+import { comparisonTable, type TableFigures } from "./table/report.js";
 
 const ROOT = new URL("../../", import.meta.url);
 const PAGE = "docs/performance.md";
-/** The page shows these measures. The others stay in the files. */
-const SHOWN = /^(\w+, \d+ in flight: throughput|write, 256 in flight, 500,000 keys(, long)?: memory.*)$/;
 
 interface Conditions {
   /** When, where and with what the figures were measured, as a sentence. */
   readonly conditions: string;
 }
 
-export interface Report extends Conditions {
+interface Report extends Conditions {
   readonly sections: readonly Section[];
 }
 
-/** Call this before the benchmark, which is work for the processors too. */
-export async function conditionsNow(isQuick = false): Promise<string> {
+/**
+ * Call this before the benchmark, which is work for the processors too.
+ * @param etcd - The version of etcd, if it takes part.
+ */
+export function conditionsNow(isQuick = false, etcd?: string): string {
   const date = new Date().toLocaleDateString("en-GB", { day: "numeric", month: "long", year: "numeric" });
-  const etcd = await etcdVersion();
-  const [cpus, programs] = [
-    availableParallelism(),
-    `Node.js ${process.versions.node}${etcd ? ` and etcd ${etcd}` : ""}`,
-  ];
+  const cpus = availableParallelism();
+  const programs = `Node.js ${process.versions.node}${etcd === undefined ? "" : ` and etcd ${etcd}`}`;
   const sentences = [`Measured on ${date} on ${cpus} CPUs (${process.arch}) with ${programs}.`];
   if (isQuick) sentences.push("This was a quick run.");
   // The load average does not tell whose work it was. An earlier benchmark counts too.
@@ -42,7 +40,10 @@ export async function conditionsNow(isQuick = false): Promise<string> {
 }
 
 /** Writes figures as JSON with four significant digits. */
-export async function writeFigures(file: string, figures: Report | (MillionFigures & Conditions)): Promise<void> {
+export async function writeFigures(
+  file: string,
+  figures: Report | ((Life | TableFigures) & Conditions),
+): Promise<void> {
   const round = (_key: string, value: unknown) => (typeof value === "number" ? Number(value.toPrecision(4)) : value);
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, `${JSON.stringify(figures, round, 1)}\n`);
@@ -57,24 +58,23 @@ export async function publish(): Promise<void> {
 export async function documents(): Promise<ReadonlyMap<string, string>> {
   const read = async <T>(name: string): Promise<T> =>
     JSON.parse(await readFile(new URL(`docs/performance/${name}.json`, ROOT), "utf8")) as T; // written by `writeFigures`
-  const etcd = await read<Report>("etcd");
+  const etcd = await Promise.all(["etcd-node20", "etcd-node24"].map(read<TableFigures & Conditions>));
   const channel = await read<Report>("channel");
   const proofs = await read<Report>("proofs");
-  const million = await read<MillionFigures & Conditions>("million");
-  const measures = etcd.sections
-    .flatMap((section) => section.measures)
-    .filter(({ what, contestant }) => SHOWN.test(what) && contestant !== "etcd (JSON)");
-  const ratios = verdictsOf(etcd).filter(({ peer }) => peer !== "etcd (JSON)");
-  const channelRatios = verdictsOf(channel).filter(({ peer = "" }) => /^(TLS|TCP)/.test(peer));
+  const million = await read<Life & Conditions>("million");
   const blocks = new Map([
-    ["etcd", [etcd.conditions, ...measureTable(measures), "", ...verdictTable(ratios)]],
-    ["channel", [channel.conditions, ...verdictTable(channelRatios)]],
+    ["etcd", [etcd.map(({ conditions }) => conditions).join(" "), ...comparisonTable(etcd)]],
+    ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
     ["proofs", [proofs.conditions, ...verdictTable(verdictsOf(proofs))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);
-  for (const [name, chart] of drawLives(million)) texts.set(`docs/performance/${name}.svg`, chart);
+  for (const [name, chart] of drawLife(million)) texts.set(`docs/performance/${name}.svg`, chart);
   return texts;
+}
+
+function ratiosOf(report: Report): Verdict[] {
+  return verdictsOf(report).filter(({ peer }) => peer !== undefined);
 }
 
 function verdictsOf({ sections }: Report): Verdict[] {

@@ -4,16 +4,18 @@ import { Command, InvalidArgumentError } from "commander";
 import { benchChannel } from "./channel/index.js";
 import { conditionsNow, publish, writeFigures } from "./figures.js";
 import { benchLedger } from "./ledger/index.js";
+import { buildEtcdGenerator } from "./load/etcd-generator.js";
 import { formatSection, type Section } from "./measure/report.js";
 import { type MillionOptions, runMillion } from "./million/index.js";
 import { benchProofs } from "./proofs/index.js";
-import { benchRanges } from "./ranges/index.js";
-import { benchRestarts } from "./restarts/index.js";
 import { etcdVersion } from "./servers/etcd.js";
-import { benchTable } from "./table/index.js";
-import type { Choice } from "./table/operations.js";
+import { runSteady, type SteadyOptions } from "./steady/index.js";
+import { benchTable, type TableOptions } from "./table/index.js";
+import { GROUPS } from "./table/lines.js";
+import { comparisonTable, progressLine } from "./table/report.js";
 
 const MILLION_FILE = "docs/performance/million.json";
+const INSTALL = "On Debian, install etcd-server, golang-etcd-server-dev and golang-go.";
 
 interface Options {
   readonly quick: boolean;
@@ -25,41 +27,43 @@ const program = new Command("pnpm bench").description(
 );
 
 bench("etcd", "Sealane beside etcd (default)", { isDefault: true })
-  .option("--only <text>", "measure only the lines whose name contains this text", "")
+  .option("--only <text...>", "measure only the lines whose name contains one of these texts")
+  .option("--etcd <program>", "measure this etcd instead of the one on the PATH")
   .option("--profile <dir>", "also write CPU profiles of all Sealane nodes, and their most expensive functions")
-  .action(async (options: Options & Choice) => {
-    await warnWithoutEtcd();
-    await print(benchTable(options.quick, options), options);
+  .action(async (options: Options & TableOptions) => {
+    const figures = await compare(options);
+    say([figures.conditions, "", ...comparisonTable([figures])].join("\n"));
+    if (options.json !== undefined) await writeFigures(options.json, figures);
   });
-bench("channel", "channels between nodes beside TCP, TLS and Noise").action((options: Options) =>
-  print(benchChannel(options.quick), options),
-);
+bench("channel", "channels between nodes beside TCP and TLS")
+  .option("--stream", "measure only the first stream, exactly", false)
+  .action((options: Options & { readonly stream: boolean }) =>
+    print(benchChannel(options.quick, options.stream), options),
+  );
 bench("ledger", "entries beside their cryptographic calls").action((options: Options) =>
   print(benchLedger(options.quick), options),
 );
 bench("proofs", "what stamps cost, and histories and proofs in a short and a long ledger").action((options: Options) =>
   print(benchProofs(options.quick), options),
 );
-bench("ranges", "ranges of maps with few keys and with a million").action((options: Options) =>
-  print(one(benchRanges(options.quick)), options),
-);
-bench("restarts", "how long clients wait while all nodes restart, beside etcd").action(async (options: Options) => {
-  await warnWithoutEtcd();
-  await print(one(benchRestarts(options.quick ? 1 : 5)), options);
-});
 
 program
+  .command("steady")
+  .description("keep a large service under full load, and fail if it holds an election")
+  .option("--minutes <n>", "how long it is under load", count, 10)
+  .option("--keys <n>", "how many keys it holds", count, 500_000)
+  .action(async (options: SteadyOptions) => {
+    say(conditionsNow());
+    if (!(await runSteady(options, say))) process.exitCode = 1;
+  });
+program
   .command("million")
-  .description("follow services with a million keys, and draw charts for docs/performance.md")
-  .option("--minutes <n>", "how long each service is under load", count, 60)
+  .description("follow a service with a million keys, and draw charts for docs/performance.md")
+  .option("--minutes <n>", "how long it is under load", count, 60)
   .option("--keys <n>", "how many keys it holds", count, 1_000_000)
   .option("--per-second <n>", "how many operations begin in a second; half of them are writes", count, 2_000)
   .action(async (options: MillionOptions) => {
-    await warnWithoutEtcd();
-    const conditions = await conditionsNow();
-    for await (const figures of runMillion(options, (text) => void process.stdout.write(`${text}\n`))) {
-      await writeFigures(MILLION_FILE, { conditions, ...figures });
-    }
+    await writeFigures(MILLION_FILE, { conditions: conditionsNow(), ...(await runMillion(options, say)) });
     await publish();
   });
 program
@@ -68,11 +72,8 @@ program
   .option("--full", "measure exactly", false)
   .option("--json", "print the figures as JSON", false)
   .action(async ({ full, json }: { readonly full: boolean; readonly json: boolean }) => {
-    const sections = benchTable(!full, { only: "write" });
-    if (!json) return print(sections, { quick: !full });
-    const all: Section[] = [];
-    for await (const section of sections) all.push(section);
-    process.stdout.write(`${JSON.stringify(all, undefined, 2)}\n`);
+    const figures = await compare({ quick: !full, only: ["write"], etcd: undefined });
+    say(json ? JSON.stringify(figures, undefined, 2) : comparisonTable([figures]).join("\n"));
   });
 program
   .command("docs")
@@ -87,32 +88,45 @@ function bench(name: string, description: string, options: { readonly isDefault?
   return program
     .command(name, options)
     .description(description)
-    .option("--quick", "measure roughly, in about a minute", false)
+    .option("--quick", "measure roughly, in a fraction of the time", false)
     .option("--json <file>", "also write the figures to this file");
 }
 
 async function print(sections: AsyncIterable<Section>, { quick, json }: Options): Promise<void> {
-  const conditions = await conditionsNow(quick);
+  const conditions = conditionsNow(quick);
   const all: Section[] = [];
   for await (const section of sections) {
     all.push(section);
-    process.stdout.write(`${formatSection(section)}\n`);
-  }
-  if (all.length === 0) {
-    program.error("--only matches no line. docs/performance.md has their names. Try --only 'write, 64'.");
+    say(formatSection(section));
   }
   if (json !== undefined) await writeFigures(json, { conditions, sections: all });
 }
 
-async function* one(section: Promise<Section>): AsyncGenerator<Section> {
-  yield await section;
+/** Measures the table. Progress goes to stderr. */
+async function compare(options: TableOptions) {
+  const names = GROUPS.flatMap(({ lines }) => lines.map(({ name }) => name));
+  const unknown = options.only?.find((text) => !names.some((name) => name.includes(text)));
+  if (unknown !== undefined) program.error(`--only "${unknown}" matches none of these lines:\n${names.join("\n")}`);
+  const etcd = options.etcd ?? "etcd";
+  const version = await etcdVersion(etcd);
+  const conditions = conditionsNow(options.quick, version);
+  if (version !== undefined) {
+    await buildEtcdGenerator().catch((error: unknown) => {
+      program.error(`Go cannot build the client for etcd. ${INSTALL}\n${error}`);
+    });
+  } else if (options.etcd !== undefined) {
+    program.error(`"${etcd} --version" names no version of etcd. Give --etcd the path of the server's program.`);
+  } else {
+    process.stderr.write(`etcd is not installed, so only Sealane is measured. ${INSTALL}\n`);
+  }
+  const rows = await benchTable({ ...options, etcd: version && etcd }, (row) => {
+    process.stderr.write(`${progressLine(row)}\n`);
+  });
+  return { conditions, node: process.versions.node, rows };
 }
 
-async function warnWithoutEtcd(): Promise<void> {
-  if ((await etcdVersion()) !== undefined) return;
-  process.stderr.write(
-    "etcd is not installed, so only Sealane is measured. To compare them, install Debian's package etcd-server.\n",
-  );
+function say(text: string): void {
+  process.stdout.write(`${text}\n`);
 }
 
 function count(text: string): number {

@@ -9,13 +9,7 @@ import { Rounds } from "../measure/rounds.js";
 import { ShakerPair } from "./pair.js";
 import { measuresOf } from "./streams.js";
 
-const SHAKERS = [
-  "sealane",
-  "sealane, known certificate",
-  "TLS",
-  "secret-stream",
-  "libp2p-noise",
-] as const satisfies readonly ContestantName[];
+const SHAKERS = ["sealane", "sealane, known certificate", "TLS"] as const satisfies readonly ContestantName[];
 type Shaker = (typeof SHAKERS)[number];
 
 export interface HandshakeEffort {
@@ -46,7 +40,7 @@ export async function benchHandshakes(identities: readonly Identity[], effort: H
         verdict("reconnect", "TLS", cost.ratio("sealane, known certificate", "TLS")),
         { what: `${whatStall}, in ms`, contestant: "sealane", result: stall.spread("sealane") },
       ],
-      remarks: ["secret-stream and libp2p-noise use X25519 and Ed25519 without certificates."],
+      remarks: [],
     };
   } finally {
     for (const pair of pairs.values()) await pair.close();

@@ -6,11 +6,13 @@ import { benchReceivers, benchStreams } from "./streams.js";
 
 const IDENTITIES = 5;
 
-export async function* benchChannel(quick: boolean): AsyncGenerator<Section> {
+/** @param onlyStream - Leaves out everything but the first stream. */
+export async function* benchChannel(quick: boolean, onlyStream: boolean): AsyncGenerator<Section> {
   const effort = quick
     ? { rounds: 3, megabytes: 32, roundTrips: 8_000 }
     : { rounds: 7, megabytes: 100, roundTrips: 20_000 };
-  yield benchStreams(makeIdentities(2), effort);
+  yield benchStreams(makeIdentities(2), effort, onlyStream);
+  if (onlyStream) return;
   yield benchReceivers(makeIdentities(IDENTITIES), effort);
   yield benchHandshakes(
     makeIdentities(2),

@@ -21,14 +21,7 @@ const RECEIVERS = 4;
  */
 const WARM_UP: StreamShape = { submit: "batch", itemBytes: 256, batchBytes: 4096, totalBytes: 16 * MB };
 
-const STREAMERS = [
-  "sealane",
-  "TCP",
-  "TLS",
-  "TLS, simple",
-  "secret-stream",
-  "libp2p-noise",
-] as const satisfies readonly ContestantName[];
+const STREAMERS = ["sealane", "TCP", "TLS", "TLS, simple"] as const satisfies readonly ContestantName[];
 type Streamer = (typeof STREAMERS)[number];
 
 /** The size and the number of the rounds. */
@@ -39,7 +32,11 @@ export interface Effort {
   readonly roundTrips: number;
 }
 
-export async function benchStreams(identities: readonly Identity[], effort: Effort): Promise<Section> {
+export async function benchStreams(
+  identities: readonly Identity[],
+  effort: Effort,
+  onlyFirst: boolean,
+): Promise<Section> {
   const pairs = new Map<Streamer, Pair>();
   try {
     for (const name of STREAMERS) pairs.set(name, await warmPair(name, identities.slice(0, 2)));
@@ -48,20 +45,20 @@ export async function benchStreams(identities: readonly Identity[], effort: Effo
     const kinds = streamKinds(effort.megabytes);
     // V8 still compiles during the first ten thousand large frames, so these rounds do not count.
     for (const kind of kinds.slice(0, 1)) await runStreams(pairs, kind, effort.rounds);
-    for (const kind of kinds) {
+    for (const kind of onlyFirst ? kinds.slice(0, 1) : kinds) {
       const rounds = await runStreams(pairs, kind, effort.rounds);
       measures.push(...measuresOf(kind.what, "CPU-s/GB", rounds));
-      for (const peer of [...kind.against, "secret-stream", "libp2p-noise"] as const) {
+      for (const peer of kind.against) {
         verdicts.push(verdict(kind.what, peer, rounds.ratio("sealane", peer)));
       }
     }
-    for (const flush of ["turn", "request"] as const) {
-      const what = flush === "turn" ? "100 B round trip, one flush a turn" : "100 B round trip, a record each";
-      const trips: RoundTrips = { count: effort.roundTrips, inFlight: 32, itemBytes: 100, flush };
+    if (!onlyFirst) {
+      const what = "100 B round trip, one flush a turn";
+      const trips: RoundTrips = { count: effort.roundTrips, inFlight: 32, itemBytes: 100, flush: "turn" };
       const names = STREAMERS.filter((name) => name !== "TLS, simple");
       const rounds = await Rounds.run(names, effort.rounds, (name) => pairOf(pairs, name).roundTrips(trips));
       measures.push(...measuresOf(what, "CPU us", rounds));
-      if (flush === "turn") verdicts.push(verdict(what, "TLS", rounds.ratio("sealane", "TLS")));
+      verdicts.push(verdict(what, "TLS", rounds.ratio("sealane", "TLS")));
     }
     return { title: "Streams and round trips", measures, verdicts, remarks: [] };
   } finally {
@@ -71,7 +68,7 @@ export async function benchStreams(identities: readonly Identity[], effort: Effo
 
 /** One source sends to four sinks, each in a process of its own. */
 export async function benchReceivers(identities: readonly Identity[], effort: Effort): Promise<Section> {
-  const names = ["sealane", "TCP", "TLS", "secret-stream", "libp2p-noise"] as const;
+  const names = ["sealane", "TCP", "TLS"] as const;
   const pairs = new Map<(typeof names)[number], Pair>();
   try {
     for (const name of names) pairs.set(name, await warmPair(name, identities.slice(0, 1 + RECEIVERS)));
@@ -86,11 +83,7 @@ export async function benchReceivers(identities: readonly Identity[], effort: Ef
     return {
       title: "Several receivers",
       measures: measuresOf(what, "CPU-s/GB", rounds),
-      verdicts: [
-        verdict(what, "TLS", rounds.ratio("sealane", "TLS")),
-        verdict(what, "secret-stream", rounds.ratio("sealane", "secret-stream")),
-        verdict(what, "libp2p-noise", rounds.ratio("sealane", "libp2p-noise")),
-      ],
+      verdicts: [verdict(what, "TLS", rounds.ratio("sealane", "TLS"))],
       remarks: [],
     };
   } finally {
@@ -136,8 +129,6 @@ const SHARES: Readonly<Record<Streamer, number>> = {
   TCP: 4,
   TLS: 1,
   "TLS, simple": 0.1,
-  "secret-stream": 0.4,
-  "libp2p-noise": 0.1,
 };
 
 function runStreams(

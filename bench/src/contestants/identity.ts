@@ -1,6 +1,4 @@
-/**
- * A service and the nodes that it has endorsed. Our channel and mutual TLS use the same P-384 keys.
- */
+/** A service and the nodes that it has endorsed. Our channel and mutual TLS use the same keys. */
 import { createServiceIdentity, endorse, pemEncode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { base64 } from "@sealane/wire";
@@ -20,10 +18,10 @@ export interface Identity {
 
 const TIMES = { notBefore: new Date("2025-01-01"), notAfter: new Date("2045-01-01") };
 
-export function makeIdentities(count: number): Identity[] {
-  const service = createServiceIdentity(suite, { name: "bench", ...TIMES });
+export function makeIdentities(count: number, curve: "P-256" | "P-384" = "P-384"): Identity[] {
+  const service = createServiceIdentity(suite, { name: "bench", curve, ...TIMES });
   return Array.from({ length: count }, () => {
-    const { publicKey, privateKey } = suite.generateKeyPair("P-384");
+    const { publicKey, privateKey } = suite.generateKeyPair(curve);
     const id = spkiHash(suite, publicKey.spki);
     const hosts = ["127.0.0.1", "localhost"];
     const certificate = endorse(suite, service, { publicKey, name: id, hosts, ...TIMES });

@@ -1,22 +1,19 @@
 /** Directories for temporary files, on the disk. */
 import { rmSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Makes a directory that is removed when this process ends, if nobody has done it before. */
-export async function makeDirectory(): Promise<string> {
-  const directory = await mkdtemp(join(tmpdir(), "sealane-bench-"));
-  process.once("exit", () => rmSync(directory, { recursive: true, force: true }));
-  return directory;
-}
-
-/** Gives `work` a directory, and removes it afterwards. */
+/** Gives `work` a directory, and removes it afterwards, or when this process ends. */
 export async function withDirectory<T>(work: (directory: string) => Promise<T>): Promise<T> {
-  const directory = await makeDirectory();
+  const directory = await mkdtemp(join(tmpdir(), "sealane-bench-"));
+  // Servers may still make files in it while they end.
+  const remove = (): void => rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
+  process.once("exit", remove);
   try {
     return await work(directory);
   } finally {
-    await rm(directory, { recursive: true, force: true });
+    process.off("exit", remove);
+    remove();
   }
 }

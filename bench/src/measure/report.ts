@@ -38,7 +38,7 @@ export function formatSection({ title, measures, verdicts, remarks }: Section): 
 }
 
 /** A Markdown table with a line for each measure, and a column for each contestant. */
-export function measureTable(measures: readonly Measure[]): string[] {
+function measureTable(measures: readonly Measure[]): string[] {
   const cells = measures.map(({ what, unit, contestant, value }): Cell => {
     return { row: `${what} (${unit})`, column: contestant, text: formatSpread(value) };
   });
@@ -77,7 +77,7 @@ export function formatSpread({ median, min, max }: Spread): string {
 }
 
 /** Formats a number with about three significant digits. */
-function digits(value: number): string {
+export function digits(value: number): string {
   if (value >= 100) return Math.round(value).toLocaleString("en");
   if (value >= 10) return value.toFixed(1);
   return value >= 1 ? value.toFixed(2) : value.toPrecision(2);

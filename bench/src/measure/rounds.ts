@@ -21,18 +21,20 @@ export class Rounds<Name extends string, Result = number> {
     rounds: number,
     measure: (name: Name) => Promise<Result>,
   ): Promise<Rounds<Name, Result>> {
-    const all = new Rounds<Name, Result>(names);
     for (const name of names) await measure(name);
+    return Rounds.cold(names, rounds, measure);
+  }
+
+  /** Like `run`, but every call counts. */
+  static async cold<Name extends string, Result>(
+    names: readonly Name[],
+    rounds: number,
+    measure: (name: Name) => Promise<Result>,
+  ): Promise<Rounds<Name, Result>> {
+    const all = new Rounds<Name, Result>(names);
     for (let round = 0; round < rounds; round++) {
       for (const name of shuffled(names)) all.#results.get(name)?.push(await measure(name));
     }
-    return all;
-  }
-
-  /** Takes the results of a single round. */
-  static of<Name extends string, Result>(results: ReadonlyMap<Name, Result>): Rounds<Name, Result> {
-    const all = new Rounds<Name, Result>([...results.keys()]);
-    for (const [name, result] of results) all.#results.get(name)?.push(result);
     return all;
   }
 

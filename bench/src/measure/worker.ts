@@ -35,6 +35,10 @@ export class Worker<F extends Functions> {
    */
   constructor(module: URL, execArgv: readonly string[] = []) {
     this.#child = fork(module, { execArgv: [...execArgv] });
+    // A process that is frozen would not notice that this one is gone.
+    const wake = (): void => void this.#child.kill("SIGCONT");
+    process.once("exit", wake);
+    this.#child.once("exit", () => process.off("exit", wake));
     this.#child.on("message", (answer: Answer) => this.#waiting.get(answer.id)?.(answer));
     this.#child.on("exit", (code, signal) => {
       for (const [id, settle] of this.#waiting) settle({ id, error: `the process ended with ${signal ?? code}` });
@@ -69,6 +73,13 @@ export class Worker<F extends Functions> {
     const timer = setTimeout(() => this.#child.kill("SIGKILL"), STOP_MS_MAX);
     await exited;
     clearTimeout(timer);
+  }
+
+  async kill(): Promise<void> {
+    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
+    const exited = once(this.#child, "exit");
+    this.#child.kill("SIGKILL");
+    await exited;
   }
 
   get #isRunning(): boolean {

@@ -2,12 +2,12 @@
 import { join } from "node:path";
 import { connect } from "@sealane/client";
 import { Agent, request } from "undici";
-import type { Load } from "../load/load-process.js";
+import { measureLoad, startGenerator } from "../load/generator.js";
+import type { Load } from "../load/load.js";
 import { withDirectory } from "../measure/directory.js";
 import { type Measure, type Section, type Verdict, verdict } from "../measure/report.js";
 import { Rounds } from "../measure/rounds.js";
 import { spreadOf } from "../measure/statistics.js";
-import { NODES, startGenerator } from "../servers/field.js";
 import { type SealaneServers, startSealane } from "../servers/sealane.js";
 import { cpuMs, untilIdle } from "../servers/servers.js";
 
@@ -16,6 +16,7 @@ const [STAMPED, PLAIN] = ["stamps", "no stamps"] as const;
 const PLAIN_FORMATS = 2;
 const KEYS = 10_000;
 const IN_FLIGHT = 256;
+const WRITES: Load = { operation: "put", inFlight: IN_FLIGHT, ms: 0, keys: KEYS, valueBytes: 100 };
 /** Each key whose past is read changes so often, at even distances. */
 const CHANGES = 10;
 /** A round asks about so many keys. No key is asked about twice, so no cache helps. */
@@ -28,10 +29,10 @@ export async function* benchProofs(quick: boolean): AsyncGenerator<Section> {
 
 async function benchWrites(dir: string, count: number): Promise<Section> {
   const start = async (name: string, formats?: number) => {
-    const servers = await startSealane(join(dir, name), NODES, "P-256", formats);
-    const generator = await startGenerator("sealane", servers, IN_FLIGHT);
-    await generator.call("fill", 0, KEYS);
-    await generator.call("run", { operation: "put", inFlight: IN_FLIGHT, ms: 0, keys: KEYS, operations: 3 * KEYS });
+    const servers = await startSealane(join(dir, name), { formats });
+    const generator = await startGenerator(servers.target);
+    await generator.fill(0, KEYS);
+    await generator.run({ ...WRITES, operations: 3 * KEYS });
     return { servers, generator };
   };
   const services = { [STAMPED]: await start(STAMPED), [PLAIN]: await start(PLAIN, PLAIN_FORMATS) };
@@ -43,15 +44,15 @@ async function benchWrites(dir: string, count: number): Promise<Section> {
   };
   try {
     for (const inFlight of [1, IN_FLIGHT]) {
-      const load: Load = { operation: "put", inFlight, ms: 3_000, keys: KEYS };
-      await compare(`write, ${inFlight} in flight: server CPU`, async ({ generator }) => {
-        return (await generator.call("run", load)).serverUs;
+      const load: Load = { ...WRITES, inFlight, ms: 3_000 };
+      await compare(`write, ${inFlight} in flight: server CPU`, async ({ servers, generator }) => {
+        return (await measureLoad(generator, servers.pids, load)).serverUs;
       });
     }
     const added = (await entryBytes(services[STAMPED].servers)) - (await entryBytes(services[PLAIN].servers));
     await compare("record of `putMany`: server CPU", async ({ servers, generator }) => {
       const beforeMs = cpuMs(servers.pids);
-      for (let turn = 0; turn < 10; turn++) await generator.call("fill", 0, KEYS);
+      for (let turn = 0; turn < 10; turn++) await generator.fill(0, KEYS);
       return (1_000 * (cpuMs(servers.pids) - beforeMs)) / (10 * KEYS);
     });
     verdicts.push({ what: "bytes that a stamp adds to a write", contestant: "sealane", result: spreadOf([added]) });
@@ -62,9 +63,9 @@ async function benchWrites(dir: string, count: number): Promise<Section> {
 }
 
 /** The mean length of the newest entries that are not signatures. */
-async function entryBytes({ target: { url, ca } }: SealaneServers): Promise<number> {
+async function entryBytes({ target: { urls, ca } }: SealaneServers): Promise<number> {
   const dispatcher = new Agent({ connect: { ca } });
-  const { body } = await request(`${url}/tx?order=descending&limit=200`, { dispatcher });
+  const { body } = await request(`${urls[0]}/tx?order=descending&limit=200`, { dispatcher });
   const { entries } = (await body.json()) as { entries: { bytes: number; signature: unknown }[] };
   await dispatcher.close();
   const writes = entries.filter(({ signature }) => signature === null);
@@ -108,18 +109,17 @@ interface Past {
 }
 
 async function startPast(dir: string, entries: number, keys: number): Promise<Past> {
-  const servers = await startSealane(dir, 1, "P-384");
-  const { url, ca } = servers.target;
-  const generator = await startGenerator("sealane", servers, IN_FLIGHT);
-  const client = connect({ urls: [url], serviceCertificate: ca });
+  const servers = await startSealane(dir, { count: 1 });
+  const { urls, ca } = servers.target;
+  const generator = await startGenerator(servers.target);
+  const client = connect({ urls, serviceCertificate: ca });
   let middle = "";
   for (let change = 1; change <= CHANGES; change++) {
     const written = await Promise.all(Array.from({ length: keys }, (_, key) => client.put(`past-${key}`, change)));
     const txId = String(written.at(-1)?.txId);
     if (change === CHANGES / 2) middle = txId;
     const operations = (entries * change) / CHANGES - Number(txId.split(".")[1]);
-    if (operations > 0)
-      await generator.call("run", { operation: "put", inFlight: IN_FLIGHT, ms: 0, keys: KEYS, operations });
+    if (operations > 0) await generator.run({ ...WRITES, operations });
   }
   client.close();
   await generator.stop();
@@ -130,7 +130,7 @@ async function startPast(dir: string, entries: number, keys: number): Promise<Pa
     async ask(query) {
       const startMs = performance.now();
       for (let asked = 0; asked < KEYS_PER_ROUND; asked++) {
-        const { statusCode, body } = await request(`${url}/records/past-${key++}/history${query(middle)}`, {
+        const { statusCode, body } = await request(`${urls[0]}/records/past-${key++}/history${query(middle)}`, {
           dispatcher,
         });
         const text = await body.text();

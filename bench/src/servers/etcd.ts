@@ -7,37 +7,28 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { Agent, request } from "undici";
 import { makeIdentities } from "../contestants/identity.js";
-import { poll, type Servers } from "./servers.js";
+import { listening, portOf } from "../contestants/sockets.js";
+import { NODES, poll, type Servers } from "./servers.js";
 
 const HOST = "127.0.0.1";
-const STOP_MS_MAX = 5_000;
-/** The most that etcd recommends. A long run would not fit into its default of 2 GB. */
+const ASK_MS_MAX = 5_000;
+/** The most that etcd recommends. Large values might not fit into its default of 2 GB. */
 const QUOTA_BYTES = 8 * 1024 ** 3;
+/** The default since etcd 3.6, and Sealane's. With the earlier 100,000, etcd needs more memory. */
+const SNAPSHOT_COUNT = 10_000;
 
-/** @returns the version of etcd, or undefined when it is not installed. */
-export async function etcdVersion(): Promise<string | undefined> {
+/** @returns the version of an etcd program, or undefined if there is no such program. */
+export async function etcdVersion(program: string): Promise<string | undefined> {
   try {
-    const { stdout } = await promisify(execFile)("etcd", ["--version"]);
+    const { stdout } = await promisify(execFile)(program, ["--version"], { timeout: ASK_MS_MAX });
     return /etcd Version: (\S+)/.exec(stdout)?.[1];
   } catch {
     return undefined;
   }
 }
 
-interface Member {
-  readonly dataDir: string;
-  readonly clientUrl: string;
-  readonly args: readonly string[];
-  child: ChildProcess;
-}
-
-/** @param options - More options of the command, such as `auto-compaction-retention`. */
-export async function startEtcd(
-  dir: string,
-  count: number,
-  options: Readonly<Record<string, string>> = {},
-): Promise<Servers> {
-  const [identity] = makeIdentities(1);
+export async function startEtcd(dir: string, program: string): Promise<Servers> {
+  const [identity] = makeIdentities(1, "P-256");
   if (identity === undefined) throw new Error("one identity was made");
   const { certificate: cert, privateKey: key, serviceCertificate: ca } = identity;
   const files = { cert: join(dir, "cert.pem"), key: join(dir, "key.pem"), ca: join(dir, "ca.pem") };
@@ -45,21 +36,18 @@ export async function startEtcd(
   await writeFile(files.cert, cert);
   await writeFile(files.key, key, { mode: 0o600 });
   await writeFile(files.ca, ca);
-  const dispatcher = new Agent({ connect: { ca, cert, key } });
-  const members: Member[] = [];
+  const all = (await freePorts(2 * NODES)).map((port) => `https://${HOST}:${port}`);
+  const [urls, peerUrls] = [all.slice(0, NODES), all.slice(NODES)];
 
-  const add = (clientUrl: string, peerUrl: string, cluster: readonly string[], state: "new" | "existing"): Member => {
-    const name = `node${members.length}`;
-    const dataDir = join(dir, name);
-    const all = {
-      name,
-      "data-dir": dataDir,
-      "listen-client-urls": clientUrl,
-      "advertise-client-urls": clientUrl,
-      "listen-peer-urls": peerUrl,
-      "initial-advertise-peer-urls": peerUrl,
-      "initial-cluster": cluster.map((url, index) => `node${index}=${url}`).join(),
-      "initial-cluster-state": state,
+  const run = (index: number): ChildProcess => {
+    const options = {
+      name: `node${index}`,
+      "data-dir": join(dir, `node${index}`),
+      "listen-client-urls": urls[index],
+      "advertise-client-urls": urls[index],
+      "listen-peer-urls": peerUrls[index],
+      "initial-advertise-peer-urls": peerUrls[index],
+      "initial-cluster": peerUrls.map((url, each) => `node${each}=${url}`).join(),
       "cert-file": files.cert,
       "key-file": files.key,
       "trusted-ca-file": files.ca,
@@ -69,106 +57,75 @@ export async function startEtcd(
       "peer-trusted-ca-file": files.ca,
       "peer-client-cert-auth": true,
       "quota-backend-bytes": QUOTA_BYTES,
-      // Otherwise no server could join until five seconds after another one has started.
-      "strict-reconfig-check": false,
+      "snapshot-count": SNAPSHOT_COUNT,
       logger: "zap",
       "log-level": "error",
-      ...options,
     };
-    const args = Object.entries(all).map(([option, value]) => `--${option}=${value}`);
-    const member = { dataDir, clientUrl, args, child: run(args) };
-    members.push(member);
-    return member;
+    const args = Object.entries(options).map(([option, value]) => `--${option}=${value}`);
+    return spawn(program, args, { stdio: "ignore", env: { PATH: process.env.PATH } });
   };
-  const stop = async (): Promise<void> => {
-    await Promise.all([dispatcher.destroy(), ...members.map(({ child }) => end(child))]);
+  const children = urls.map((_, index) => run(index));
+  const kill = (): void => {
+    for (const child of children) child.kill("SIGKILL");
   };
-  const ask = async (url: string): Promise<string> => {
-    const answer = await request(url, { dispatcher }).catch(() => undefined);
-    return (await answer?.body.text()) ?? "";
+  process.once("exit", kill);
+  const dispatcher = new Agent({ connect: { ca, cert, key } });
+  const ask = (index: number, path: string): Promise<string> => {
+    if (!isRunning(children[index])) throw new Error(`a server of ${program} has ended`);
+    return request(`${urls[index]}${path}`, { dispatcher, signal: AbortSignal.timeout(ASK_MS_MAX) })
+      .then(({ body }) => body.text())
+      .catch(() => "");
   };
   /** The answer is positive once the server can read linearizably, so it has everything. */
-  const untilHealthy = ({ clientUrl }: Member): Promise<true> =>
-    poll("etcd", async () => ((await ask(`${clientUrl}/health`)).includes('"true"') ? true : undefined));
-  const restart = async (member: Member): Promise<void> => {
-    await end(member.child);
-    member.child = run(member.args);
-    await untilHealthy(member);
-  };
-  const findLeader = (): Promise<Member> =>
-    poll("a leader of etcd", async () => {
-      for (const member of members) {
-        if (/^etcd_server_is_leader 1$/m.test(await ask(`${member.clientUrl}/metrics`))) return member;
-      }
-      return undefined;
-    });
+  const untilHealthy = (index: number): Promise<true> =>
+    poll("etcd", async () => ((await ask(index, "/health")).includes('"true"') ? true : undefined));
 
+  const servers: Servers = {
+    get pids() {
+      return children.map(({ pid }) => pid ?? 0);
+    },
+    target: { urls, ca, client: { cert, key } },
+    primary: () =>
+      poll("a leader of etcd", async () => {
+        for (const index of urls.keys()) {
+          if (/^etcd_server_is_leader 1$/m.test(await ask(index, "/metrics"))) return index;
+        }
+        return undefined;
+      }),
+    async revive(index) {
+      await end(children[index]);
+      children[index] = run(index);
+      await untilHealthy(index);
+    },
+    async stop() {
+      await Promise.all([dispatcher.destroy(), ...children.map(end)]);
+      process.off("exit", kill);
+    },
+  };
   try {
-    const urls = (await freePorts(2 * count)).map((port) => `https://${HOST}:${port}`);
-    const peerUrls = urls.slice(count);
-    for (const [index, peerUrl] of peerUrls.entries()) add(urls[index] ?? "", peerUrl, peerUrls, "new");
-    const leader = await findLeader();
-    return {
-      get pids() {
-        return members.map(({ child }) => child.pid ?? 0);
-      },
-      get dataDirs() {
-        return members.map(({ dataDir }) => dataDir);
-      },
-      target: { url: leader.clientUrl, ca, client: { cert, key } },
-      get urls() {
-        return members.map(({ clientUrl }) => clientUrl);
-      },
-      async restart() {
-        const now = await findLeader();
-        const member = members.find((each) => each !== now);
-        if (member === undefined) throw new RangeError("a single server cannot be restarted under load");
-        await restart(member);
-      },
-      async restartAll() {
-        for (const member of members) await restart(member);
-      },
-      async join() {
-        const [clientUrl = "", peerUrl = ""] = (await freePorts(2)).map((port) => `https://${HOST}:${port}`);
-        const body = JSON.stringify({ peerURLs: [peerUrl] });
-        const added = await request(`${leader.clientUrl}/v3/cluster/member/add`, { method: "POST", body, dispatcher });
-        if (added.statusCode !== 200) throw new Error(`etcd adds no member: ${await added.body.text()}`);
-        await added.body.dump();
-        peerUrls.push(peerUrl);
-        await untilHealthy(add(clientUrl, peerUrl, peerUrls, "existing"));
-      },
-      stop,
-    };
+    for (const index of urls.keys()) await untilHealthy(index);
+    return servers;
   } catch (error) {
-    await stop();
+    await servers.stop();
     throw error;
   }
 }
 
-function run(args: readonly string[]): ChildProcess {
-  const child = spawn("etcd", args, { stdio: "ignore", env: { PATH: process.env.PATH } });
-  process.once("exit", () => child.kill("SIGKILL"));
-  return child;
-}
-
 async function freePorts(count: number): Promise<number[]> {
   const servers = Array.from({ length: count }, () => createServer());
-  const ports: number[] = [];
-  for (const server of servers) {
-    server.listen(0, HOST);
-    await once(server, "listening");
-    const address = server.address();
-    if (address !== null && typeof address === "object") ports.push(address.port);
-  }
+  await Promise.all(servers.map((server) => listening(server, HOST)));
+  const ports = servers.map(portOf);
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
   return ports;
 }
 
-async function end(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return;
+function isRunning(child: ChildProcess | undefined): child is ChildProcess {
+  return child?.exitCode === null && child.signalCode === null;
+}
+
+async function end(child: ChildProcess | undefined): Promise<void> {
+  if (!isRunning(child)) return;
   const exited = once(child, "exit");
-  child.kill("SIGTERM");
-  const timer = setTimeout(() => child.kill("SIGKILL"), STOP_MS_MAX);
+  child.kill("SIGKILL");
   await exited;
-  clearTimeout(timer);
 }

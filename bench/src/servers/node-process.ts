@@ -2,7 +2,6 @@
 import { writeFile } from "node:fs/promises";
 import { Session } from "node:inspector/promises";
 import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
-import { collectGarbage } from "../measure/collect.js";
 import { type Pauses, watchPauses } from "../measure/pauses.js";
 import { serve } from "../measure/worker.js";
 import { type Cost, costsOf } from "./costs.js";
@@ -24,25 +23,14 @@ const functions = {
   },
   /** Resolves when the node takes part in its service. */
   ready: () => node?.ready,
-  handOver: () => node?.handOver(),
   progress() {
-    const { lastSeqno = 0, snapshots } = node?.state() ?? {};
-    return { lastSeqno, lastSnapshot: snapshots?.last ?? 0 };
+    const { role = "none", view = 0, lastSeqno = 0, snapshots } = node?.state() ?? {};
+    return { role, view, lastSeqno, lastSnapshot: snapshots?.last ?? 0 };
   },
   watchPauses(): void {
     endPauses = watchPauses();
   },
   endPauses: () => endPauses?.(),
-  /** @returns the bytes that are in use, without garbage. */
-  async memoryInUse(): Promise<number> {
-    // Memory outside the heap is freed only after the object that held it.
-    for (let turn = 0; turn < 3; turn++) {
-      collectGarbage();
-      await new Promise((resolve) => setImmediate(resolve));
-    }
-    const { heapUsed, external } = process.memoryUsage();
-    return heapUsed + external;
-  },
   async startProfile(): Promise<void> {
     inspector.connect();
     await inspector.post("Profiler.enable");

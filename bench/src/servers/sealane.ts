@@ -9,7 +9,7 @@ import { base64, NodeId } from "@sealane/wire";
 import { type Ballot, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
 import { Worker } from "../measure/worker.js";
 import type { NodeFunctions } from "./node-process.js";
-import { poll, type Servers } from "./servers.js";
+import { NODES, poll, type Servers } from "./servers.js";
 
 export type Curve = "P-384" | "P-256";
 
@@ -20,42 +20,54 @@ interface Node {
 }
 
 export interface SealaneServers extends Servers {
-  /** The primary first. */
   readonly nodes: readonly Node[];
+  /** Stops a node in order, starts it again, and waits until it has everything. */
+  restart(index: number): Promise<void>;
+  /** Adds a node, and waits until it has everything. */
+  join(): Promise<void>;
 }
 
-/** @param formats - The newest formats that the nodes say they know. Default: all. */
-export async function startSealane(
-  dir: string,
-  count: number,
-  curve: Curve,
-  formats?: number,
-): Promise<SealaneServers> {
+/** All other options of the nodes have their defaults. */
+export interface SealaneOptions {
+  readonly count?: number;
+  readonly curve?: Curve | undefined;
+  /** The newest formats that the nodes say they know. Default: all. */
+  readonly formats?: number | undefined;
+}
+
+export async function startSealane(dir: string, options: SealaneOptions = {}): Promise<SealaneServers> {
+  const { count = NODES, curve, formats } = options;
   const nodes: Node[] = [];
-  const start = async (dataDir: string, service: NodeOptions["service"]) => {
+  const start = async (index: number, service: NodeOptions["service"]) => {
     const worker = new Worker<NodeFunctions>(new URL("node-process.js", import.meta.url));
-    const node: Node = { dataDir, worker, url: "" };
-    nodes.push(node);
-    const started = await worker.call("start", { dataDir, service }, formats);
+    const node: Node = { dataDir: join(dir, `node${index}`), worker, url: "" };
+    nodes[index] = node;
+    const started = await worker.call("start", { dataDir: node.dataDir, service }, formats);
     node.url = started.apiUrl;
     return { node, ...started };
   };
   const stop = async (): Promise<void> => {
     await Promise.all(nodes.map(({ worker }) => worker.stop()));
   };
+  const primary = (): Promise<number> =>
+    poll("a primary", async () => {
+      const states = await Promise.all(nodes.map(({ worker }) => worker.call("progress")));
+      const index = states.findIndex(({ role }) => role === "primary");
+      return index < 0 ? undefined : index;
+    });
   /** Waits until a node has what the primary has now. */
   const untilComplete = async ({ worker }: Node): Promise<void> => {
     await worker.call("ready");
-    const target = (await nodes[0]?.worker.call("progress"))?.lastSeqno ?? 0;
+    const target = (await nodes[await primary()]?.worker.call("progress"))?.lastSeqno ?? 0;
     await poll("a node", async () => ((await worker.call("progress")).lastSeqno >= target ? true : undefined));
   };
+  const resume = async (index: number): Promise<void> => untilComplete((await start(index, { type: "resume" })).node);
   try {
-    const first = await start(join(dir, "node0"), { type: "new", curve });
+    const first = await start(0, curve === undefined ? { type: "new" } : { type: "new", curve });
     const { apiUrl: url, serviceCertificate: ca } = first;
     const member = await readFile(join(first.node.dataDir, "member0.private.pem"), "utf8");
     const joinService = async (): Promise<void> => {
-      const service = { type: "join", url, serviceCertificate: ca } as const;
-      const { node, nodeId } = await start(join(dir, `node${nodes.length}`), service);
+      const { node, nodeId } = await start(nodes.length, { type: "join", url, serviceCertificate: ca });
       await trust(url, ca, member, NodeId.parse(nodeId));
       await untilComplete(node);
     };
@@ -65,26 +77,17 @@ export async function startSealane(
       get pids() {
         return nodes.map(({ worker }) => worker.pid);
       },
-      get dataDirs() {
-        return nodes.map(({ dataDir }) => dataDir);
+      get target() {
+        return { urls: nodes.map((node) => node.url), ca };
       },
-      target: { url, ca },
-      get urls() {
-        return nodes.map((node) => node.url);
+      primary,
+      async revive(index) {
+        await nodes[index]?.worker.kill();
+        await resume(index);
       },
-      async restart() {
-        const node = nodes.splice(1, 1)[0];
-        if (node === undefined) throw new RangeError("a single node cannot be restarted under load");
-        await node.worker.stop();
-        await untilComplete((await start(node.dataDir, { type: "resume" })).node);
-      },
-      async restartAll() {
-        for (const node of [...nodes]) {
-          nodes.splice(nodes.indexOf(node), 1);
-          await node.worker.call("handOver"); // the command does so before it stops
-          await node.worker.stop();
-          await untilComplete((await start(node.dataDir, { type: "resume" })).node);
-        }
+      async restart(index) {
+        await nodes[index]?.worker.stop();
+        await resume(index);
       },
       join: joinService,
       stop,

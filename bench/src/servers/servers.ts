@@ -3,27 +3,24 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 
+export const NODES = 3;
+
+/** A server keeps its index for good, also when it starts again. */
 export interface Servers {
   readonly pids: readonly number[];
-  /** Where each server stores its data. */
-  readonly dataDirs: readonly string[];
-  /** How clients reach them. */
+  /** How clients reach all servers. */
   readonly target: Target;
-  /** The addresses of all servers for clients. */
-  readonly urls: readonly string[];
-  /** Stops a server that does not lead, starts it again, and waits until it has everything. */
-  restart(): Promise<void>;
-  /** Restarts every server in turn, as an operator does for an upgrade. */
-  restartAll(): Promise<void>;
-  /** Adds a server, and waits until it has everything. */
-  join(): Promise<void>;
+  /** @returns the index of the server that leads. */
+  primary(): Promise<number>;
+  /** Kills a server if it still exists, starts it again, and waits until it has everything. */
+  revive(index: number): Promise<void>;
   stop(): Promise<void>;
 }
 
 /** Passes between processes as JSON. The keys of a benchmark are worth nothing. */
 export interface Target {
-  /** `https://host:port` of the leader. */
-  readonly url: string;
+  /** Each is `https://host:port`. */
+  readonly urls: readonly string[];
   /** In PEM. */
   readonly ca: string;
   /** What the client shows in TLS, if the servers demand it. */
@@ -35,7 +32,7 @@ const PAUSE_MS = 50;
 const POLL_MS_MAX = 300_000;
 /** A server is idle if it uses less than this share of a processor for so long. */
 const IDLE_SHARE_MAX = 0.05;
-const IDLE_MS = 1_000;
+const IDLE_MS = 300;
 /** The clock ticks of `/proc`. Every Linux that Node.js runs on has 100 in a second. */
 const MS_PER_TICK = 10;
 const BYTES_PER_KB = 1024;
@@ -61,11 +58,6 @@ export function cpuMs(pids: readonly number[]): number {
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     return (Number(fields[11]) + Number(fields[12])) * MS_PER_TICK;
   });
-}
-
-/** @returns the number of bytes that the processes have caused to be written to disks. */
-export function diskBytes(pids: readonly number[]): number {
-  return sum(pids, (pid) => numberIn(`/proc/${pid}/io`, /^write_bytes: (\d+)$/m));
 }
 
 /** @returns a function that adds up the most resident memory of each process since this call. */

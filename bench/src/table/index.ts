@@ -1,18 +1,77 @@
-/** The table that compares Sealane with etcd. */
-import type { Section } from "../measure/report.js";
-import { benchAppend } from "./append.js";
-import { benchMemory } from "./memory.js";
-import { benchOperations, type Choice } from "./operations.js";
+/** Measures the table that compares Sealane with etcd. */
+import type { LoadResult } from "../load/generator.js";
+import { Rounds } from "../measure/rounds.js";
+import { profile } from "../servers/profile.js";
+import { type ContestantName, Field } from "./field.js";
+import { GROUPS, type Line, SMALL } from "./lines.js";
+import type { Row } from "./report.js";
 
-export async function* benchTable(quick: boolean, choice: Choice): AsyncGenerator<Section> {
-  yield* benchOperations(
-    quick
-      ? { rounds: 2, ms: 250, warmUp: 2_000, smallKeys: 1_000 }
-      : { rounds: 5, ms: 1_000, warmUp: 20_000, smallKeys: 10_000, largeKeys: 500_000 },
-    choice,
-  );
-  if ("append".includes(choice.only)) {
-    yield benchAppend(quick ? { rounds: 1, lines: 10_000 } : { rounds: 3, lines: 100_000 });
+/** `warmUp` is a number of writes. They let V8 compile the code of the nodes and of the client. */
+const FULL = { rounds: 5, ms: 2_000, warmUp: 20_000 };
+const QUICK = { rounds: 2, ms: 300, warmUp: 2_000 };
+/** At least so many, so that a profile shows more than the start. */
+const PROFILED_OPERATIONS = 5_000;
+const DETAILS = ["perSecond", "p50Ms", "p99Ms", "worstMs", "serverUs", "clientUs", "residentMb", "failures"] as const;
+
+export interface TableOptions {
+  readonly quick: boolean;
+  /** Measures only the lines whose name contains one of these texts. */
+  readonly only?: readonly string[] | undefined;
+  /** Where to write CPU profiles, if they are wanted. */
+  readonly profile?: string | undefined;
+  /** The program of etcd. Undefined leaves etcd out. */
+  readonly etcd: string | undefined;
+}
+
+/** @param tell - Gets each row as soon as it is measured. */
+export async function benchTable(options: TableOptions, tell: (row: Row) => void): Promise<readonly Row[]> {
+  const { only = [""], etcd, quick } = options;
+  const rows: Row[] = [];
+  for (const { curve, lines } of GROUPS) {
+    const chosen = lines.filter(({ name }) => only.some((text) => name.includes(text)));
+    if (chosen.length === 0) continue;
+    await Field.with({ etcd, curve }, async (field) => {
+      await field.fill(SMALL.keys);
+      const operations = (quick ? QUICK : FULL).warmUp;
+      for (const name of field.names) await field.run(name, { ...SMALL, inFlight: 64, ms: 0, operations });
+      for (const line of chosen) {
+        const row = await measure(field, line, options);
+        rows.push(row);
+        tell(row);
+      }
+    });
   }
-  if ("memory".includes(choice.only) && !quick) yield benchMemory({ warmUp: 300_000, writes: 1_200_000 });
+  return rows;
+}
+
+async function measure(field: Field, line: Line, options: TableOptions): Promise<Row> {
+  const { rounds, ms, warmUp } = options.quick ? QUICK : FULL;
+  const [{ fault }, load] = [line, { ...line.load, ms }];
+  if (fault !== undefined) {
+    return rowOf(line, await Rounds.cold(field.names, rounds, (name) => field.runThrough(fault, name, load)), []);
+  }
+  await field.fill(load.keys);
+  // Some code runs only once for each commit or each read, and has hardly run so far.
+  for (const name of field.names) await field.run(name, { ...load, operations: warmUp / 5 });
+  const row = rowOf(line, await Rounds.cold(field.names, rounds, (name) => field.run(name, load)), DETAILS);
+  if (options.profile !== undefined) {
+    const run = () => field.run("Sealane", { ...load, operations: PROFILED_OPERATIONS });
+    await profile(field.sealane, options.profile, line.name, run);
+  }
+  return row;
+}
+
+function rowOf(
+  { name, unit, metric }: Line,
+  rounds: Rounds<ContestantName, Partial<LoadResult>>,
+  details: readonly (keyof LoadResult)[],
+): Row {
+  const of = (key: keyof LoadResult) => (result: Partial<LoadResult>) => result[key] ?? Number.NaN;
+  const figures = (contestant: ContestantName) => {
+    const medians = details.map((key): [string, number] => [key, rounds.spread(contestant, of(key)).median]);
+    return { ...rounds.spread(contestant, of(metric)), details: Object.fromEntries(medians) };
+  };
+  const row = { name, unit, sealane: figures("Sealane") };
+  if (!rounds.names.includes("etcd")) return row;
+  return { ...row, etcd: figures("etcd"), ratio: rounds.ratio("Sealane", "etcd", of(metric)) };
 }

@@ -1,0 +1,49 @@
+/** Shows the comparison with etcd as Markdown. */
+import type { LoadResult } from "../load/generator.js";
+import { digits, formatSpread, table } from "../measure/report.js";
+import type { Spread } from "../measure/statistics.js";
+
+interface Figures extends Spread {
+  /** The medians of what else was measured in the same rounds. */
+  readonly details: Partial<LoadResult>;
+}
+
+export interface Row {
+  readonly name: string;
+  readonly unit: string;
+  readonly sealane: Figures;
+  readonly etcd?: Figures;
+  /** Sealane's figure divided by etcd's, round by round. */
+  readonly ratio?: Spread;
+}
+
+/** One run of `pnpm bench`. */
+export interface TableFigures {
+  /** The version of Node.js. */
+  readonly node: string;
+  readonly rows: readonly Row[];
+}
+
+/** A line for each row, and three columns for each run. */
+export function comparisonTable(runs: readonly TableFigures[]): string[] {
+  const head = runs.flatMap(({ node }) => [`Sealane, Node.js ${Number.parseInt(node, 10)}`, "etcd", "ratio"]);
+  const lines = (runs[0]?.rows ?? []).map(({ name, unit }) => [
+    `${name} (${unit})`,
+    ...runs.flatMap(({ rows }) => cellsOf(rows.find((row) => row.name === name))),
+  ]);
+  return table(["work", ...head], lines);
+}
+
+/** Says the result of a row in one line, with the CPU time that an operation costs. */
+export function progressLine({ name, unit, sealane, etcd }: Row): string {
+  const part = (who: string, { median, details: { serverUs, clientUs } }: Figures): string => {
+    const text = `${who} ${digits(median)}`;
+    if (serverUs === undefined || clientUs === undefined) return text;
+    return `${text} (CPU: servers ${digits(serverUs)} µs, client ${digits(clientUs)} µs)`;
+  };
+  return `${name} (${unit}): ${part("Sealane", sealane)}${etcd === undefined ? "" : `; ${part("etcd", etcd)}`}`;
+}
+
+function cellsOf(row: Row | undefined): string[] {
+  return [row?.sealane, row?.etcd, row?.ratio].map((spread) => (spread === undefined ? "–" : formatSpread(spread)));
+}
