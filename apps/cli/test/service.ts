@@ -54,7 +54,9 @@ export async function run(dataDir: string, ...args: readonly string[]) {
 }
 
 /** Founds a service of three nodes in the directories `<name>0` to `<name>2`. */
-export async function threeNodes(name: string, ...flags: readonly string[]) {
+export async function threeNodes(name: string, ...given: readonly string[]) {
+  // The first node must stay the primary when a busy machine stalls it. A later flag wins.
+  const flags = ["--election-timeout", "10s", ...given];
   const first = await run(`${name}0`, "start", ...LISTEN, ...flags);
   const member = ["--member-key", join(first.dataDir, "member0.private.pem")];
   const joined = async (index: number): Promise<RunningNode> =>
