@@ -40,6 +40,16 @@ const NO_NONCE = "0".repeat(2 * DIGEST_BYTES);
 const SAYS_FLAGS = 0x80;
 const NONCE_START = "0".repeat(2 * DIGEST_BYTES - 2);
 
+const [NUMBER, DIGEST, TEXT] = ["(0|[1-9][0-9]*)", '"([0-9a-f]{64})"', '"([^"]*)"'];
+/**
+ * The JSON has one spelling only. This refuses unknown, missing, repeated and unsorted members, and
+ * white space. The readers of the two texts refuse escapes.
+ */
+const AFTER_CERT = new RegExp(
+  `^"commit_seqno":${NUMBER},"commit_view":${NUMBER},"hashed_nonce":${DIGEST},"node":${TEXT},` +
+    `"root":${DIGEST},"seqno":${NUMBER},"sig":${TEXT},"view":${NUMBER}\\}$`,
+);
+
 /** The contents of a signature entry. */
 export interface SignatureRecord {
   /** The node that made the signature. */
@@ -78,7 +88,7 @@ export function signatureWriteSet(record: SignatureRecord): WriteSet {
     ...(cose === undefined
       ? []
       : [{ name: COSE_SIGNATURES_TABLE, writes: [[SINGLE_KEY, utf8(coseJson(cose))] as const], removes: [] }]),
-    { name: SIGNATURES_TABLE, writes: [[SINGLE_KEY, utf8(signatureJson(record, nonce, 0, 0))]], removes: [] },
+    { name: SIGNATURES_TABLE, writes: [[SINGLE_KEY, utf8(signatureJson(record, nonce))]], removes: [] },
     { name: TREE_TABLE, writes: [[SINGLE_KEY, record.tree]], removes: [] },
   ];
 }
@@ -143,52 +153,54 @@ function parseCoseJson(bytes: Uint8Array): CoseSign1 {
   return cose;
 }
 
+/**
+ * A certificate is half of the JSON, and almost every signature has that of the one before. So the
+ * last one is kept with its form, which is all that comes before the member `commit_seqno`.
+ */
+let lastStart: { readonly cert: string | undefined; readonly json: string } = { cert: undefined, json: "{" };
+
+function startWith(cert: string | undefined): string {
+  if (cert !== lastStart.cert)
+    lastStart = { cert, json: cert === undefined ? "{" : `{"cert":${JSON.stringify(cert)},` };
+  return lastStart.json;
+}
+
+function certIn(start: string): string | undefined {
+  if (start === lastStart.json) return lastStart.cert;
+  const cert = start === "{" ? undefined : asText(JSON.parse(start.slice('{"cert":'.length, -1)));
+  if (startWith(cert) !== start) throw new TypeError("the certificate is not in its compact form");
+  return cert;
+}
+
 /** The members are sorted by name, and there is no white space (docs/spec/ledger.md §7.1). */
-function signatureJson(
-  { cert, node, root, seqno, sig, view }: Omit<SignatureRecord, "tree" | "cose" | "flags">,
-  hashedNonce: string,
-  commitSeqno: number,
-  commitView: number,
-): string {
-  return JSON.stringify({
-    cert, // JSON leaves it out if it is undefined
-    commit_seqno: commitSeqno,
-    commit_view: commitView,
-    hashed_nonce: hashedNonce,
-    node,
-    root: hex(root),
-    seqno,
-    sig: base64(sig),
-    view,
-  });
+function signatureJson({ cert, node, root, seqno, sig, view }: SignatureRecord, nonce: string): string {
+  return (
+    `${startWith(cert)}"commit_seqno":0,"commit_view":0,"hashed_nonce":"${nonce}","node":${JSON.stringify(node)},` +
+    `"root":"${hex(root)}","seqno":${seqno},"sig":"${base64(sig)}","view":${view}}`
+  );
 }
 
 function parseSignatureJson(bytes: Uint8Array): Omit<SignatureRecord, "tree" | "cose"> {
   if (bytes.length > SIGNATURE_JSON_BYTES_MAX) throw malformed(`the signature's JSON has ${bytes.length} bytes`);
   try {
     const text = fromUtf8(bytes);
-    const fields = asFields(JSON.parse(text));
-    const { cert } = fields;
-    const record = {
-      node: parseNodeId(asText(fields.node)),
-      seqno: seqno(asNumber(fields.seqno, Number.MAX_SAFE_INTEGER)),
-      view: view(asNumber(fields.view, VIEW_MAX)),
-      root: fromHex(asText(fields.root)),
-      sig: fromBase64(asText(fields.sig)),
-      ...(cert === undefined ? {} : { cert: asText(cert) }),
+    const rest = text.lastIndexOf('"commit_seqno":');
+    const fields = AFTER_CERT.exec(text.slice(rest));
+    if (fields === null) throw new TypeError("the JSON is not in its compact form");
+    const [, commitSeqno, commitView, nonce = "", node = "", root = "", at, sig = "", inView] = fields;
+    asNumber(commitSeqno, Number.MAX_SAFE_INTEGER);
+    asNumber(commitView, Number.MAX_SAFE_INTEGER);
+    const cert = certIn(text.slice(0, rest));
+    const flags = flagsIn(nonce);
+    return {
+      node: parseNodeId(node),
+      seqno: seqno(asNumber(at, Number.MAX_SAFE_INTEGER)),
+      view: view(asNumber(inView, VIEW_MAX)),
+      root: fromHex(root),
+      sig: fromBase64(sig),
+      ...(cert === undefined ? {} : { cert }),
+      ...(flags === undefined ? {} : { flags }),
     };
-    const hashedNonce = asText(fields.hashed_nonce);
-    const commitSeqno = asNumber(fields.commit_seqno, Number.MAX_SAFE_INTEGER);
-    const commitView = asNumber(fields.commit_view, Number.MAX_SAFE_INTEGER);
-    if (record.root.length !== DIGEST_BYTES || fromHex(hashedNonce).length !== DIGEST_BYTES) {
-      throw new TypeError("a digest has the wrong length");
-    }
-    // Accept one spelling only. This refuses unknown, missing, repeated and unsorted members, white
-    // space and escapes.
-    if (signatureJson(record, hashedNonce, commitSeqno, commitView) !== text)
-      throw new TypeError("the JSON is not in its compact form");
-    const flags = flagsIn(hashedNonce);
-    return flags === undefined ? record : { ...record, flags };
   } catch (cause) {
     throw malformed("the JSON of the signature is malformed", cause);
   }
@@ -199,21 +211,14 @@ function flagsIn(nonce: string): number | undefined {
   return nonce.startsWith(NONCE_START) && last >= SAYS_FLAGS ? last - SAYS_FLAGS : undefined;
 }
 
-function asFields(value: unknown): Readonly<Record<string, unknown>> {
-  if (typeof value !== "object" || value === null) throw new TypeError("expected an object");
-  return value as Record<string, unknown>; // every property of an object is `unknown`
-}
-
 function asText(value: unknown): string {
   if (typeof value !== "string") throw new TypeError("expected text");
   return value;
 }
 
-function asNumber(value: unknown, max: number): number {
-  if (typeof value !== "number" || !Number.isSafeInteger(value) || value < 0 || value > max) {
-    throw new TypeError("expected a number in range");
-  }
-  return value;
+function asNumber(digits: string | undefined, max: number): number {
+  if (!(Number(digits) <= max)) throw new TypeError("expected a number in range");
+  return Number(digits);
 }
 
 function malformed(message: string, cause?: unknown): LedgerError {
