@@ -5,7 +5,8 @@ import { delimiter } from "node:path";
 import { expect, test } from "vitest";
 import { finished, MAIN } from "./command.js";
 import { command } from "./fake-io.js";
-import { fails, LISTEN, newDirectory, run } from "./service.js";
+import { LISTEN } from "./listen.js";
+import { fails, newDirectory, run } from "./service.js";
 
 test("a kept root and --contains each catch a fork and a cut-off end", async () => {
   const at = await newDirectory();

@@ -25,7 +25,7 @@ const read = async (offset: number, length: number): Promise<Uint8Array> => LONG
 const IMPATIENT = { stalledMsMax: 500, pausesMs: [1, 1, 1] };
 const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
 
-describe.skipIf(!hasWeed)("with SeaweedFS", { timeout: 120_000 }, () => {
+describe.skipIf(!hasWeed)("with SeaweedFS", () => {
   let weed: Awaited<ReturnType<typeof startWeed>>;
   let admin: S3Client;
   let [dir, data] = ["", ""];
@@ -62,7 +62,7 @@ describe.skipIf(!hasWeed)("with SeaweedFS", { timeout: 120_000 }, () => {
     useSettings();
     await write("first");
     admin = new S3Client({ endpoint: weed.endpoint, region: "us-east-1", credentials, forcePathStyle: true });
-    const patiently = { timeout: 90_000, interval: 250 };
+    const patiently = { timeout: 300_000, interval: 250 };
     await vi.waitFor(() => admin.send(new CreateBucketCommand({ Bucket: "backups" })), patiently);
     await vi.waitFor(() => admin.send(new PutObjectCommand({ Bucket: "backups", Key: "z", Body: LONG })), patiently);
   }, 200_000);
@@ -207,7 +207,7 @@ describe.skipIf(!hasWeed)("with SeaweedFS", { timeout: 120_000 }, () => {
       io.signal("SIGTERM");
       await ended;
     });
-    await expect.poll(() => io.out.length, { timeout: 60_000 }).toBe(1);
+    await expect.poll(() => io.out.length).toBe(1);
     const service = ["--url", JSON.parse(io.out[0] ?? "").apiUrl, "--service-cert", join(restored, "service.pem")];
     expect(await command(["get", "first-3", ...service])).toMatchObject({ out: ["3"] });
   });

@@ -3,4 +3,4 @@ import { startCluster } from "@sealane/node/testing";
 import { runWithService } from "@sealane/tidy/readme";
 
 const readme = new URL("../../../packages/client/README.md", import.meta.url);
-runWithService(readme, new URL("..", import.meta.url), () => startCluster({ nodes: 2 }));
+runWithService(readme, new URL("..", import.meta.url), () => startCluster({ nodes: 2, electionTimeoutMs: 60_000 }));

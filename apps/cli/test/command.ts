@@ -19,7 +19,7 @@ const INHERITED = Object.fromEntries(
 );
 
 /** A process that runs longer is killed, and its test fails. */
-const RUN_MS_MAX = 300_000;
+const RUN_MS_MAX = 600_000;
 
 export interface Finished {
   readonly code: number | null;

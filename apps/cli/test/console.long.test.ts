@@ -17,7 +17,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { finished, launch } from "./command.js";
 import { askConsole, consoleOf } from "./console.js";
 import { command } from "./fake-io.js";
-import { LISTEN, newDirectory, ok, run, threeNodes } from "./service.js";
+import { LISTEN } from "./listen.js";
+import { newDirectory, ok, run, threeNodes } from "./service.js";
 
 const APP = ["--app", fileURLToPath(new URL("shipping.js", import.meta.url))];
 const browserFlags = chromiumLaunch();
@@ -66,7 +67,7 @@ async function safeguard(at: At, dataDir: string): Promise<readonly string[]> {
 
 async function newService() {
   const at = await newDirectory();
-  const { nodes, member } = await threeNodes(at("node"), ...APP, "--election-timeout", "1s");
+  const { nodes, member } = await threeNodes(at("node"), ...APP);
   const [{ service, serviceCertificate, dataDir }] = nodes;
   const user = async (id: string, role: string) => {
     await ok("user", "add", id, "--role", role, "--api-key", at(`${id}.key`), ...member, ...service);
@@ -205,7 +206,7 @@ test.skipIf(browserFlags === undefined)(
     await go("public:seals");
     await page.getByRole("button", { name: "hex 00ff" }).waitFor();
 
-    // The console knows only the address of this node, which is the primary too.
+    // The console knows only the address of this node.
     await nodes[0].stop("SIGKILL");
     await go("Health");
     await see("2 of 3 nodes are up. If one more fails, writes wait.");

@@ -16,7 +16,7 @@ import { command } from "./fake-io.js";
 const DEPLOY = new URL("../../../deploy/", import.meta.url);
 /** Each pod or machine has an address of its own, so the ports can be the printed ones. */
 const NETWORK = `127.${128 + (process.pid % 100)}.${(process.pid >> 7) % 250}`;
-const PATIENTLY = { timeout: 60_000, interval: 200 };
+const PATIENTLY = { interval: 200 };
 const onLinux = test.runIf(process.platform === "linux");
 
 const textOf = (name: string): string => readFileSync(new URL(name, DEPLOY), "utf8");
@@ -65,7 +65,7 @@ const KUBECTL = `kubectl() {
   esac
 }\n`;
 
-onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", { timeout: 240_000 }, async () => {
+onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", async () => {
   const { dir, shell, start } = await workplace();
   const [first = "", second = "", , trust = "", replace = ""] = blocksOf("kubernetes/README.md");
   const [, , set] = parseAllDocuments(textOf("kubernetes/sealane.yaml"));
@@ -77,7 +77,7 @@ onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", { timeou
       .replaceAll("0.0.0.0", host(index))
       .replaceAll("/data/node", data(index))
       .replaceAll("/service/", `${dir}/service/`);
-    return start(script, { POD: `sealane-${index}`, SEALANE_ELECTION_TIMEOUT: "2000" });
+    return start(script, { POD: `sealane-${index}`, SEALANE_ELECTION_TIMEOUT: "3s" });
   };
   const through = (index: number) => ({
     SEALANE_URL: `https://${host(index)}:8001`,
@@ -132,7 +132,7 @@ onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", { timeou
   expect(await command(["ledger", "recover-secrets", backup, ...key])).toMatchObject({ code: 0 });
 });
 
-onLinux("with systemd, a second node can read its certificate, and joins", { timeout: 120_000 }, async () => {
+onLinux("with systemd, a second node can read its certificate, and joins", async () => {
   const { dir, shell, start } = await workplace();
   const unit = textOf("systemd/sealane.service");
   const setting = (name: string): string => new RegExp(`^${name}=(.*)`, "m").exec(unit)?.[1] ?? "";

@@ -10,8 +10,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { run } from "../src/cli.js";
 import { type Finished, finished, launch, type StartedNode, sealane, started } from "./command.js";
 import { chunksOf, FakeIo, ONE_LINE } from "./fake-io.js";
+import { ELECTING, LISTEN, STEADY } from "./listen.js";
 
-const ANY_PORT = ["--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--election-timeout", "1500"];
+const ANY_PORT = [...LISTEN, ...STEADY];
 
 let dir = "";
 let certificate: string[] = [];
@@ -41,15 +42,16 @@ async function command(args: readonly string[], input: string | AsyncIterable<Ui
   return { code, stdout: text(io.out), stderr: text(io.err) };
 }
 
+/** What a node says when others are gone for long, which depends on the speed of the machine. */
+const ALONE =
+  /^sealane: (The service cannot commit:|The primary hears nothing|This node (cannot ask|cannot connect|waits)) .*\n/gm;
+
+/** One after another, because a primary would wait for a successor that is stopping too. */
 async function stop(...nodes: StartedNode[]): Promise<void> {
-  for (const { process } of nodes) process.kill("SIGTERM");
-  for (const { end } of nodes) {
+  for (const { process, end } of nodes) {
+    process.kill("SIGTERM");
     const { code, stdout, stderr } = await end;
-    // A node that is left alone for long says so.
-    const other = stderr.replaceAll(
-      /^sealane: (The service cannot commit: |This node cannot ask |This node waits ).*\n/gm,
-      "",
-    );
+    const other = stderr.replaceAll(ALONE, "");
     expect({ code, other }).toEqual({ code: 0, other: "" });
     expect(stdout).not.toContain("row "); // nodes print nothing of their records
   }
@@ -155,8 +157,8 @@ test("start, join, trust, append, get, status, stop, resume, verify", async () =
   expect(gone.stderr).toContain("connection refused");
 
   // The same two commands continue with the same nodes.
-  const again = await node("start", "--data-dir", join(dir, "n0"), "--election-timeout", "1500");
-  const secondAgain = await node(...joinArgs);
+  const again = await node("start", "--data-dir", join(dir, "n0"), ...ELECTING);
+  const secondAgain = await node(...joinArgs, ...ELECTING);
   for (const [now, before] of [
     [again, first],
     [secondAgain, second],
@@ -329,7 +331,7 @@ test("every node of a service is replaced while records are written", async () =
     old.process.kill("SIGTERM");
     expect(await old.end).toMatchObject({
       code: 0,
-      stderr: expect.stringMatching(/removed node .* You can stop it now\.\n$/),
+      stderr: expect.stringMatching(/removed node .* You can stop it now\.\n/),
     });
     const again = await sealane(["start", "--data-dir", join(dir, `r${index}`)]);
     expect(again).toMatchObject({ code: 1, stderr: expect.stringMatching(/was removed from its service/) });

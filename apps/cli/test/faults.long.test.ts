@@ -11,6 +11,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { launch, type StartedNode, started } from "./command.js";
 import { command } from "./fake-io.js";
+import { LISTEN } from "./listen.js";
 
 /** Runs a program with a small disk of its own. This needs no rights. */
 const SMALL_DISK = ["unshare", "--user", "--map-root-user", "--mount", "sh", "-c"];
@@ -18,7 +19,7 @@ const MOUNT = 'mount -t tmpfs -o size=32m tmpfs "$0" && exec "$@"';
 const hasSmallDisk = spawnSync("unshare", [...SMALL_DISK.slice(1), "mount -t tmpfs tmpfs /tmp"]).status === 0;
 const hasLimits = spawnSync("prlimit", ["--version"]).status === 0;
 const FLAGS = [
-  ...["--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--monitor", "127.0.0.1:0", "--json"],
+  ...[...LISTEN, "--monitor", "127.0.0.1:0", "--json"],
   ...["--election-timeout", "3000", "--replace-after", "30000", "--log-level", "info", "--log-json"],
 ];
 /** All waits end on events. This is for a machine that has much else to do. */

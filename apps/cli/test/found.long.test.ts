@@ -9,11 +9,11 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { run } from "../src/cli.js";
 import { finished, launch, sealane, started } from "./command.js";
 import { chunksOf, command, FakeIo } from "./fake-io.js";
+import { ELECTING } from "./listen.js";
 import { fails, newDirectory, ok } from "./service.js";
 
 const HOSTS = ["127.0.29.1", "127.0.29.2", "127.0.29.3"];
-const LONG = { timeout: 180_000 };
-const SOON = { timeout: 60_000, interval: 200 };
+const SOON = { timeout: 300_000, interval: 200 };
 
 /** Holds two free ports of each host until `release`, and counts who calls there. */
 async function holdPorts() {
@@ -54,7 +54,7 @@ function stderrOf(child: ChildProcess): () => string {
 }
 
 async function start(dir: string) {
-  const flags = ["--config", join(dir, "settings.yaml"), "--election-timeout", "1s", "--json"];
+  const flags = ["--config", join(dir, "settings.yaml"), ...ELECTING, "--json"];
   const child = launch(["start", "--data-dir", dir, ...flags]);
   const said = stderrOf(child);
   const node = await started(child);
@@ -68,7 +68,6 @@ async function start(dir: string) {
 
 test.runIf(process.platform === "linux")(
   "a founded service survives its primary, votes, and is opened from a backup",
-  LONG,
   async () => {
     const at = await newDirectory();
     const ports = await holdPorts();
@@ -118,7 +117,16 @@ test.runIf(process.platform === "linux")(
     expect((await ok("ledger", "show", at("backup"), "--secrets", at("secrets.json"))).join()).toContain("Altair");
 
     await last?.kill();
-    const waiting = launch(["get", "ship-1", "--url", `${left?.apiUrl}`, "--service-cert", at("s/service.pem")]);
+    const waiting = launch([
+      "get",
+      "ship-1",
+      "--timeout",
+      "5m",
+      "--url",
+      `${left?.apiUrl}`,
+      "--service-cert",
+      at("s/service.pem"),
+    ]);
     const end = finished(waiting);
     const said = stderrOf(waiting);
     await expect.poll(said, SOON).toContain("sealane: waiting for the service: no quorum: 1 of 3 nodes connected");
@@ -129,7 +137,6 @@ test.runIf(process.platform === "linux")(
 
 test.runIf(process.platform === "linux")(
   "it asks in a terminal, and members who keep their keys trust the nodes later, on P-384",
-  LONG,
   async () => {
     const at = await newDirectory();
     await ok("found", at("keys"), "--members", "dora");
@@ -162,7 +169,7 @@ test.runIf(process.platform === "linux")(
   },
 );
 
-test("it destroys nothing, and leaves nothing after an error or Ctrl-C", LONG, async () => {
+test("it destroys nothing, and leaves nothing after an error or Ctrl-C", async () => {
   const at = await newDirectory();
   await mkdir(at("s"));
   expect(await command(["found", at("s")])).toEqual(fails(/already exists/));
@@ -175,8 +182,8 @@ test("it destroys nothing, and leaves nothing after an error or Ctrl-C", LONG, a
   const child = launch(["found", at("s")]);
   const end = finished(child);
   const hasNode = async () =>
-    (await readdir(at("."), { recursive: true }).catch(() => [])).some((name) => name.endsWith("node1"));
-  await expect.poll(hasNode, { timeout: 60_000, interval: 5 }).toBe(true);
+    (await readdir(at("."), { recursive: true }).catch(() => [])).some((name) => name.endsWith("node0"));
+  await expect.poll(hasNode, { interval: 5 }).toBe(true);
   child.kill("SIGINT");
   expect(await end).toEqual({ code: 130, stdout: "", stderr: "sealane: stopped. Nothing was made.\n" });
   expect(await readdir(at("."))).toEqual([]);

@@ -95,7 +95,8 @@ test("every command of the operations page prints what the page says", { timeout
   // A command in braces runs in the shell itself, so its variables stay.
   const script = steps.map(({ command }, index) => `{ ${command}\n} > out.${index} 2> err.${index}\n`);
   await writeFile(join(dir, "script"), [MACHINES, ...script, "kill $(jobs -p); wait\n"].join(""));
-  const env = { PATH: `${dir}${delimiter}${process.env.PATH}` };
+  // A pause of a busy machine must not cause an election.
+  const env = { PATH: `${dir}${delimiter}${process.env.PATH}`, SEALANE_ELECTION_TIMEOUT: "5s" };
   const ended = await finished(spawn("unshare", [...NETWORK, "bash", "script"], { cwd: dir, env }), RUN_MS_MAX);
   for (const [index, step] of steps.entries()) {
     const [out, err] = await Promise.all(["out", "err"].map((name) => readFile(join(dir, `${name}.${index}`), "utf8")));

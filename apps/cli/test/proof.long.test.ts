@@ -8,7 +8,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { run as runCommand } from "../src/cli.js";
 import { sealane } from "./command.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
-import { fails, LISTEN, newDirectory, ok, type RunningNode, run, threeNodes } from "./service.js";
+import { LISTEN } from "./listen.js";
+import { fails, newDirectory, ok, type RunningNode, run, threeNodes } from "./service.js";
 
 const EVER = ["--from", "2020-01-01"];
 const json = async (...args: readonly string[]) => (await ok(...args, "--json")).map((line) => JSON.parse(line));
@@ -222,7 +223,7 @@ test("a long export is made and checked under a small heap, and one that ends ea
   ] as const) {
     const io = new FakeIo();
     const ended = runCommand([...exporting("audit.html"), "--force", "--timeout", "2s"], io);
-    await expect.poll(names, { interval: 5, timeout: 30_000 }).toHaveLength(3);
+    await expect.poll(names, { interval: 5 }).toHaveLength(3);
     await end(io);
     expect([await ended, await names()]).toEqual([code, ["audit.html", "node0"]]);
   }
@@ -303,9 +304,7 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
     }
   }
   await ok("rotate-service-key", "--member-key", at("node0/member0.private.pem"), ...first.service);
-  await expect
-    .poll(() => readFile(at("node0/service.pem"), "utf8"), { timeout: 30_000 })
-    .not.toBe(first.serviceCertificate);
+  await expect.poll(() => readFile(at("node0/service.pem"), "utf8")).not.toBe(first.serviceCertificate);
   await expectKept(first);
   await first.stop();
 

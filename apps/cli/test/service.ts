@@ -7,8 +7,7 @@ import { Auditor } from "@sealane/client/auditor";
 import { expect, onTestFinished } from "vitest";
 import { launch, started } from "./command.js";
 import { command } from "./fake-io.js";
-
-export const LISTEN = ["--node", "127.0.0.1:0", "--api", "127.0.0.1:0"];
+import { LISTEN, STEADY } from "./listen.js";
 
 export type RunningNode = Awaited<ReturnType<typeof run>>;
 
@@ -53,18 +52,19 @@ export async function run(dataDir: string, ...args: readonly string[]) {
   };
 }
 
-/** Founds a service of three nodes in the directories `<name>0` to `<name>2`. */
-export async function threeNodes(name: string, ...given: readonly string[]) {
-  // The first node must stay the primary when a busy machine stalls it. A later flag wins.
-  const flags = ["--election-timeout", "10s", ...given];
-  const first = await run(`${name}0`, "start", ...LISTEN, ...flags);
+/** Founds a service of three nodes in the directories `<name>0` to `<name>2`. All take part. */
+export async function threeNodes(name: string, ...flags: readonly string[]) {
+  const first = await run(`${name}0`, "start", ...LISTEN, ...STEADY, ...flags);
   const member = ["--member-key", join(first.dataDir, "member0.private.pem")];
   const joined = async (index: number): Promise<RunningNode> =>
-    run(`${name}${index}`, "join", ...first.service, ...LISTEN, ...flags);
+    run(`${name}${index}`, "join", ...first.service, ...LISTEN, ...STEADY, ...flags);
   const others = await Promise.all([joined(1), joined(2)]);
-  for (const { nodeId } of others) {
+  for (const { nodeId, service } of others) {
     const trust = async () => (await command(["trust", nodeId, ...member, ...first.service])).code;
-    await expect.poll(trust, { timeout: 60_000 }).toBe(0);
+    await expect.poll(trust).toBe(0);
+    await expect
+      .poll(async () => (await command(["status", ...member, ...service])).out)
+      .toContain("phase:       active");
   }
   return { nodes: [first, ...others] as const, member };
 }

@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, launch, sealane } from "./command.js";
 import { command, moduleDirectory } from "./fake-io.js";
-import { fails, LISTEN, newDirectory, ok, run } from "./service.js";
+import { LISTEN } from "./listen.js";
+import { fails, newDirectory, ok, run } from "./service.js";
 
 const READ_CSV = `import csv, io, json, sys
 print(json.dumps(list(csv.reader(io.TextIOWrapper(sys.stdin.buffer, "utf-8", newline=""), strict=True))))`;
@@ -50,7 +51,7 @@ function readCsv(text: string): string[][] {
   return JSON.parse(spawnSync("python3", ["-c", READ_CSV], { input: text, encoding: "utf8" }).stdout);
 }
 
-test("records are listed in three formats, go back in, and are deleted", { timeout: 120_000 }, async () => {
+test("records are listed in three formats, go back in, and are deleted", async () => {
   const at = await newDirectory();
   const [one, two] = await Promise.all([run(at("one"), "start", ...LISTEN), run(at("two"), "start", ...LISTEN)]);
   expect(await command(["list", ...one.service])).toEqual({
@@ -104,7 +105,7 @@ test("records are listed in three formats, go back in, and are deleted", { timeo
   expect(await command(["delete", "a/b", ...one.service])).toMatchObject(fails(/nothing was removed/));
 });
 
-test("an application's endpoints are called, and its maps are listed", { timeout: 120_000 }, async () => {
+test("an application's endpoints are called, and its maps are listed", async () => {
   const [at, modules] = await Promise.all([newDirectory(), moduleDirectory()]);
   onTestFinished(() => rm(modules, { recursive: true }));
   await writeFile(join(modules, "app.mjs"), APP);

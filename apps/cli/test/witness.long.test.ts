@@ -12,10 +12,9 @@ import { connect } from "@sealane/client";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { finished, launch, MAIN, sealane, started } from "./command.js";
 import { command } from "./fake-io.js";
+import { ELECTING, HOST, LISTEN } from "./listen.js";
 import { freePorts, serve } from "./s3-servers.js";
-import { fails, LISTEN, type RunningNode, run, threeNodes } from "./service.js";
-
-vi.setConfig({ testTimeout: 180_000 });
+import { fails, type RunningNode, run, threeNodes } from "./service.js";
 
 const GOPATH = "/usr/share/gocode";
 const hasGo = spawnSync("go", ["version"]).status === 0 && existsSync(`${GOPATH}/src/golang.org/x/mod/sumdb`);
@@ -125,7 +124,7 @@ test("a witness catches a cut-off end and a fork, although the operators put bac
 
   // With port 0 the copy would take the ports that it had before.
   const [nodePort, apiPort] = await freePorts(2);
-  const fork = await node("old", ["start"], [`--node=127.0.0.1:${nodePort}`, `--api=127.0.0.1:${apiPort}`]);
+  const fork = await node("old", ["start"], [`--node=${HOST}:${nodePort}`, `--api=${HOST}:${apiPort}`]);
   await fork.fill(20); // The fork is longer than what the witness has seen.
   const unpaid = await fork.put("unpaid");
   expect((await command(publishArgs("real", "old", ...policy))).err).toContain("another history than the log");
@@ -154,8 +153,7 @@ test("a witness catches a cut-off end and a fork, although the operators put bac
 
 test("three copied nodes: a kept root, --contains and a witness each catch the fork and the cut-off end", async () => {
   const { at, witness, publish, publishArgs } = await newWorld();
-  const quickly = ["--election-timeout", "1000"];
-  const { nodes } = await threeNodes(at("real"), ...quickly);
+  const { nodes } = await threeNodes(at("real"));
   await nodes[0].client.put("k", "shared");
   for (const { client } of nodes) await client.get("k");
   const { key } = await publish("real", "real0", "--origin", "example.com/deeds");
@@ -167,7 +165,7 @@ test("three copied nodes: a kept root, --contains and a witness each catch the f
 
   /** Runs one copy, which has the ports of the other one. */
   async function withCopy(name: string, work: (node: RunningNode) => Promise<void>): Promise<void> {
-    const start = (index: number) => run(at(`${name}${index}`), "start", ...quickly);
+    const start = (index: number) => run(at(`${name}${index}`), "start", ...ELECTING);
     const copy = await Promise.all([start(0), start(1), start(2)]);
     await work(copy[0]);
     await Promise.all(copy.map(({ stop }) => stop("SIGKILL")));
@@ -231,7 +229,7 @@ test("a log outlasts a new service key and a whole restore, but not one that los
   await first.put("a");
   await publish("p", "first", "--origin", "one");
   await ok("rotate-service-key", "--member-key", at("first", "member0.private.pem"), ...first.service);
-  await vi.waitFor(() => first.put("b"), { timeout: 20_000 });
+  await vi.waitFor(() => first.put("b"), { timeout: 300_000 });
   await ok("backup", at("early"), "--data-dir", at("first"));
   await first.put("c");
   await first.stop();

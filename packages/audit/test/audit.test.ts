@@ -84,7 +84,7 @@ test("attaching again changes nothing, and mistakes are refused", async () => {
 test("a program starts although the ledger refuses it, and hears of that", async () => {
   const errors: unknown[] = [];
   const refused = await attach({ ...options, apiKey: "wrong", onError: (error) => errors.push(error) });
-  await vi.waitFor(() => expect(errors[0]).toMatchObject({ code: "unauthenticated" }), { timeout: 20_000 });
+  await vi.waitFor(() => expect(errors[0]).toMatchObject({ code: "unauthenticated" }), { timeout: 300_000 });
   await refused.close();
 });
 

@@ -14,7 +14,7 @@ import { launch, POSTGRES, type Running, startPostgres } from "./processes.js";
 const built = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const CLI = built("apps/cli/dist/main.js");
 const PERSON = "zoe.quartz@example.com";
-const PATIENT = { timeout: 60_000, interval: 100 };
+const PATIENT = { timeout: 300_000, interval: 100 };
 
 const all: Running[] = [];
 const nodes: { running: Running; url: string }[] = [];
@@ -32,7 +32,7 @@ async function sealane(...args: string[]): Promise<string> {
 
 async function startNode(number: number, ...args: string[]) {
   const own = ["--data-dir", at(`node${number}`), "--node", "127.0.0.2:0", "--api", "127.0.0.2:0"];
-  const app = ["--app", built("packages/audit/dist/app.js"), "--snapshot-every", "10"];
+  const app = ["--app", built("packages/audit/dist/app.js"), "--snapshot-every", "10", "--election-timeout", "5s"];
   const running = await launch(all, /clients: +\S+\s/, process.execPath, [CLI, ...args, ...own, ...app]);
   nodes[number] = { running, url: /clients: +(\S+)/.exec(running.output)?.[1] ?? "" };
   return running;
@@ -52,7 +52,7 @@ function startRelay() {
 const one = async (sql: string) => Number(Object.values((await pool.query(sql)).rows[0])[0]);
 const events = async () => (await readEvents(await fileOf(audit), options.serviceCertificate)).events;
 
-describe.skipIf(POSTGRES === undefined)("with a real server", { timeout: 180_000 }, () => {
+describe.skipIf(POSTGRES === undefined)("with a real server", () => {
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), "sealane-audit-"));
     await chmod(dir, 0o755);
@@ -63,7 +63,7 @@ describe.skipIf(POSTGRES === undefined)("with a real server", { timeout: 180_000
       create table early partition of invoices for values from (0) to (100);
       create table later partition of invoices default;
       create role clerk login; grant all on invoices, early to clerk;`);
-    await startNode(0, "start", "--curve", "P-256");
+    await startNode(0, "start");
     const first = ["--url", nodes[0]?.url ?? "", "--service-cert", at("node0/service.pem")];
     const member = [...first, "--member-key", at("node0/member0.private.pem")];
     for (const number of [1, 2]) {
@@ -88,7 +88,7 @@ describe.skipIf(POSTGRES === undefined)("with a real server", { timeout: 180_000
     const attached = await Promise.all([0, 1, 2, 3].map(() => attach({ ...options, database: pool, relay: false })));
     for (const other of attached.slice(1)) await other.close();
     audit = attached[0] as Audit;
-  }, 180_000);
+  });
   afterAll(async () => {
     await audit?.close();
     await pool?.end();

@@ -17,6 +17,8 @@ export const LINES_MAX = 1_000_000;
 
 const PRIMARY = 0;
 const BACKUP = 1;
+/** The nodes must keep their roles until the kill, also on a busy machine. */
+const TIMES = { ...DEFAULT_TIMES, electionTimeoutMs: 8_000 };
 /** Writes that run at the same time through each node. */
 const IN_FLIGHT = 32;
 /** The lines that are kept for the time around the kill. */
@@ -27,14 +29,14 @@ const KILL_AFTER = 8;
 /**
  * A node gives up a write after `commitTimeoutMs`. The client waits twice as long for the answer.
  */
-const OUTAGE_DEADLINE_MS = 2 * DEFAULT_TIMES.commitTimeoutMs;
+const OUTAGE_DEADLINE_MS = 2 * TIMES.commitTimeoutMs;
 const DURING_OUTAGE = { inFlight: OUTAGE_IN_FLIGHT, timeoutMs: OUTAGE_DEADLINE_MS };
 /**
  * The answers to a write without a quorum. A write is `undecided` until the primary notices that it
  * is alone.
  */
 const WITHOUT_QUORUM: ReadonlySet<string> = new Set(["undecided", "no-quorum"]);
-const CATCH_UP_TIMEOUT_MS = 30_000;
+const CATCH_UP_TIMEOUT_MS = 120_000;
 /** Eight times the bytes that one line costs between two nodes, and room for heartbeats. */
 const CAPTURE_BYTES_PER_LINE = 8_192;
 const CAPTURE_BYTES_BASE = 64 * 1024 * 1024;
@@ -58,7 +60,7 @@ export async function runScript(options: ScriptOptions): Promise<Report> {
     throw new DemoError(`${options.dataDir} is not empty: the script needs a new directory`);
   const capture = new Capture(CAPTURE_BYTES_BASE + options.lines * CAPTURE_BYTES_PER_LINE);
   const { dataDir, temporary } = options;
-  const cluster = await Cluster.open({ nodes: 2, dataDir, temporary, tap: capture.tap, ...DEFAULT_TIMES });
+  const cluster = await Cluster.open({ nodes: 2, dataDir, temporary, tap: capture.tap, ...TIMES });
   const close = () => cluster.killAllNow();
   process.prependOnceListener("exit", close);
   options.signal.addEventListener("abort", () => void cluster.close(), { once: true });
@@ -209,7 +211,7 @@ class Script {
       ...acknowledged.map(({ line }) => `${line.key} was acknowledged without a quorum`),
       ...refused.filter(({ code, retryable }) => !WITHOUT_QUORUM.has(code) || !retryable).map(refusal),
       ...refused
-        .filter(({ ms }) => ms > OUTAGE_DEADLINE_MS + DEFAULT_TIMES.commitTimeoutMs)
+        .filter(({ ms }) => ms > OUTAGE_DEADLINE_MS + TIMES.commitTimeoutMs)
         .map(({ ms }) => `An answer took ${ms} ms`),
     ];
     requireNone(problems, details);

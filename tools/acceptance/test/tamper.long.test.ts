@@ -38,7 +38,8 @@ test.each<[string, Fits, number]>([
 });
 
 test("the nodes refuse a changed request and recover", async () => {
-  await pair.flipAndRecover(forwarded, -1, () => pair.write(1));
+  // An earlier change may have cost the first node its role.
+  await pair.flipAndRecover(forwarded, -1, async () => void (await Promise.all([pair.write(0), pair.write(1)])));
 });
 
 test.each([

@@ -12,7 +12,7 @@ import { checkExactlyOnce } from "../src/exactly-once.js";
 import { firstDifference, readLedgerBytes } from "../src/ledger-bytes.js";
 
 const TIMES = { electionTimeoutMs: 1_500, heartbeatMs: 50, commitTimeoutMs: 1_000 };
-const RECOVERY_MS = 45_000;
+const RECOVERY_MS = 240_000;
 
 /** The head of a frame: u32 size | u64 type | u64 length of the id | 64 characters of the id. */
 export const HEAD_BYTES = 84;

@@ -15,7 +15,8 @@ export class Service {
     const node = (number: number) => new NodeProcess(join(dir, `node${number}`));
     this.nodes = [node(0), node(1), node(2)];
     this.certificateFile = join(this.nodes[0].dir, "service.pem");
-    this.#flags = ["--election-timeout", "2000", ...flags];
+    // Requests over plain HTTPS are not repeated, so a busy machine must not cause an election.
+    this.#flags = ["--election-timeout", "5000", ...flags];
   }
 
   /** Starts a new service. @param listen - The flags with the addresses of each node. */

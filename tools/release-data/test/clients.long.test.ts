@@ -10,7 +10,7 @@ import { FIRST_RELEASE, PATIENCE_MS, type Programs, until, voting } from "../src
 import { LISTEN, programsOf, RELEASES, serviceIn, TODAY, temporaryDir } from "./support.js";
 
 async function start(dataDir: string, options: Partial<NodeOptions> = {}): Promise<RunningNode> {
-  const node = await startNode({ dataDir, service: { type: "new" }, ...options });
+  const node = await startNode({ dataDir, service: { type: "new" }, electionTimeoutMs: PATIENCE_MS, ...options });
   onTestFinished(() => node.stop());
   return node;
 }
@@ -101,7 +101,7 @@ test("with oldClients, 0.1.0 reads the state, and sees the health of a node that
   const programs = await programsOf(FIRST_RELEASE);
   const dir = await temporaryDir();
   const [first] = serviceIn(dir).nodes;
-  await first.start(TODAY, "start", "--old-clients", ...LISTEN);
+  await first.start(TODAY, "start", "--old-clients", "--election-timeout", `${PATIENCE_MS}`, ...LISTEN);
   const certificateFile = join(first.dir, "service.pem");
   const server = { apiUrl: first.apiUrl, serviceCertificate: await readFile(certificateFile, "utf8") };
   const node = await start(join(dir, "second"), { ...joining(server), oldClients: true });
@@ -123,7 +123,7 @@ test("with oldClients, 0.1.0 reads the state, and sees the health of a node that
 test.each(RELEASES)("the client of %s gets the code that it knows for a write without a majority", async (release) => {
   const programs = await programsOf(release);
   const dir = await temporaryDir();
-  const node = await start(join(dir, "first"), { commitTimeoutMs: 1_000, electionTimeoutMs: PATIENCE_MS });
+  const node = await start(join(dir, "first"), { commitTimeoutMs: 1_000 });
   const other = await start(join(dir, "second"), joining(node));
   await until(() => TODAY.run("trust", other.nodeId, ...voting(join(dir, "first"), node)));
   await other.ready;

@@ -8,13 +8,8 @@ import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
 import { afterAll, beforeAll, expect, vi } from "vitest";
 import { run } from "../../src/cli.js";
 import { command, type Ended, FakeIo } from "../fake-io.js";
+import { HOST } from "../listen.js";
 
-/**
- * No other process uses this address, so nobody takes the port of a stopped node. Only Linux has
- * all of 127.0.0.0/8 without set-up.
- */
-const { pid } = process;
-const HOST = process.platform === "linux" ? `127.${(pid >> 16) & 255}.${(pid >> 8) & 255}.${pid & 255}` : "127.0.0.1";
 const LISTEN = { host: HOST, port: 0 };
 export const QUICK = { node: LISTEN, api: LISTEN, electionTimeoutMs: 100, heartbeatMs: 20, commitTimeoutMs: 60_000 };
 const NODE_FLAGS = ["--node", `${HOST}:0`, "--api", `${HOST}:0`, "--election-timeout", "100", "--heartbeat", "20"];
