@@ -1,7 +1,5 @@
 /** An audit log in a PostgreSQL database, which a ledger proves (docs/audit-log.md). */
-import { setTimeout as delay } from "node:timers/promises";
 import { type Client, type ConnectOptions, connect } from "@sealane/client";
-import { Auditor } from "@sealane/client/auditor";
 import { Proofs } from "@sealane/client/proofs";
 import { auditFileEnd, auditFilePage, auditFileStart, EVENTS_FORMAT } from "@sealane/receipt/audit";
 import { safeText } from "@sealane/wire";
@@ -181,11 +179,7 @@ export class Audit {
   /** A time of the service by which the ledger has all events so far. */
   async #now(): Promise<Date> {
     if (this.#relaying !== undefined) await this.flush();
-    const [{ signal }, { serviceCertificate }] = [this.#stop, this.#options];
-    const { issuedAt } = await new Auditor(this.#log.ledger, { serviceCertificate }).check({ signal });
-    // A receipt has whole seconds, and only a period that is over can be complete.
-    await delay(1_000, undefined, { signal });
-    return new Date((issuedAt + 1) * 1_000);
+    return this.#proofs.endOfPeriod({ signal: this.#stop.signal });
   }
 }
 

@@ -28,6 +28,8 @@ export type { ExportFacts, ProofFacts, ProvenChange, TimedChange };
 
 /** The map of the records application. */
 const RECORDS = "records";
+/** A receipt has the time of the service in whole seconds. */
+const SECOND_MS = 1_000;
 
 export interface ProofsOptions {
   /** The current certificate of the service, in PEM. */
@@ -118,6 +120,20 @@ export class Proofs {
     if (typeof subject === "string" && !isRecords(facts.map, facts.key, subject)) throw otherQuestion("key");
     if ((facts.at && textOf(facts.at)) !== query.at) throw otherQuestion("time");
     return { proof, facts };
+  }
+
+  /**
+   * Returns an end for `pages` that is over by the clock of the service, because only such a period
+   * can be complete. That is `until`, or now if it is missing or later. It may wait for a second.
+   * @example
+   * const until = await proofs.endOfPeriod();
+   */
+  async endOfPeriod({ until, ...options }: CallOptions & { readonly until?: Date | undefined } = {}): Promise<Date> {
+    const untilMs = until === undefined ? Number.POSITIVE_INFINITY : until.getTime();
+    if (Number.isNaN(untilMs)) throw malformed('"until" is an invalid Date');
+    const { issuedAt } = await new Auditor(this.#client, this.#trust).check(options);
+    if (untilMs > issuedAt * SECOND_MS) await new Promise((resolve) => setTimeout(resolve, SECOND_MS));
+    return new Date(Math.min(untilMs, (issuedAt + 1) * SECOND_MS));
   }
 
   /**

@@ -6,7 +6,7 @@ import { auditFileEnd, auditFilePage, auditFileStart, describeExport, describePr
 import { base64, equalBytes, safeText, shellWord, utf8 } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { nativeSuite } from "../inputs.js";
-import { endOfPeriod } from "../proof/export.js";
+import { explainOldNode } from "../proof/export.js";
 import type { Link } from "./link.js";
 import { explainRefusal, mapPath } from "./maps.js";
 import type { Question } from "./server.js";
@@ -37,14 +37,14 @@ export async function proofFile(link: Link, question: Question): Promise<views.E
 export async function auditFile(link: Link, question: Question): Promise<views.Evidence> {
   const { fields, signal } = question;
   const { map, prefix } = fields;
-  const { client, pem } = link;
+  const proofs = proofsOf(link);
   const endpoint = `${mapPath(question)}/changes`;
   const since = timeOf(fields.since) ?? new Date(0);
-  const until = await endOfPeriod(client, pem, timeOf(fields.until), signal);
+  const until = await proofs.endOfPeriod({ until: timeOf(fields.until), signal }).catch(explainOldNode);
   if (since >= until) throw new CliError("the period must begin in the past, and before its end");
-  let content = auditFileStart(pem);
+  let content = auditFileStart(link.pem);
   try {
-    for await (const { page, facts } of proofsOf(link).pages({ since, until, prefix, endpoint, signal })) {
+    for await (const { page, facts } of proofs.pages({ since, until, prefix, endpoint, signal })) {
       content += auditFilePage(page);
       if (content.length > FILE_MIB_MAX * 1024 * 1024) break;
       if (facts === undefined) continue;

@@ -1,7 +1,4 @@
 /** Writes the changes of a period to one file for an auditor, and checks each page on its way. */
-import { setTimeout as delay } from "node:timers/promises";
-import type { Client } from "@sealane/client";
-import { Auditor } from "@sealane/client/auditor";
 import type { ExportFacts } from "@sealane/client/proofs";
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
 import { safeText } from "@sealane/wire";
@@ -21,9 +18,6 @@ export interface ExportFlags extends SubjectFlags {
   readonly json?: boolean;
 }
 
-/** A receipt has the time of the service in whole seconds. */
-const SECOND_MS = 1_000;
-
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
 export async function exportPeriod(io: Io, flags: ExportFlags): Promise<void> {
   const { from: since, to, prefix, endpoint, out, force = false } = flags;
@@ -35,8 +29,8 @@ export async function exportPeriod(io: Io, flags: ExportFlags): Promise<void> {
   );
   let facts: ExportFacts | undefined;
   try {
-    await withProofs(flags, async (proofs, client, { pem }) => {
-      const until = await endOfPeriod(client, pem, to, signal);
+    await withProofs(flags, async (proofs, _, { pem }) => {
+      const until = await proofs.endOfPeriod({ until: to, signal }).catch(explainOldNode);
       if (since >= until) throw new CliError(`--from is in the future. The service's time is ${until.toISOString()}`);
       if (to !== undefined && until < to)
         io.warnLine(`sealane: --to is in the future, so the period ends now, before ${until.toISOString()}.`);
@@ -69,19 +63,8 @@ export async function exportPeriod(io: Io, flags: ExportFlags): Promise<void> {
   if (!description.isWhole) throw new CliError("the file is written, but it cannot show that the period is complete");
 }
 
-/** Only a period that is over by the clock of the service can be complete. */
-export async function endOfPeriod(
-  client: Client,
-  pem: string,
-  to: Date | undefined,
-  signal: AbortSignal,
-): Promise<Date> {
-  const { issuedAt } = await new Auditor(client, { serviceCertificate: pem }).check({ signal }).catch((cause) => {
-    throw errorCode(cause) === "not-found"
-      ? new CliError("this node has no proofs. Upgrade the service", { cause })
-      : cause;
-  });
-  if (to !== undefined && to.getTime() <= issuedAt * SECOND_MS) return to;
-  await delay(SECOND_MS, undefined, { signal });
-  return new Date(Math.min(to?.getTime() ?? Number.POSITIVE_INFINITY, (issuedAt + 1) * SECOND_MS));
+/** For `catch` after `endOfPeriod`, which asks for something that older nodes do not have. */
+export function explainOldNode(cause: unknown): never {
+  if (errorCode(cause) !== "not-found") throw cause;
+  throw new CliError("this node has no proofs. Upgrade the service", { cause });
 }
