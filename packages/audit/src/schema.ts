@@ -108,9 +108,11 @@ export const INSTALL = `do $install$ begin
 
   -- The events after the ledger's last one. Their numbers are durable before anybody sends them, so
   -- every relay sends the same. An event that somebody has deleted has no digest. The statistics of
-  -- this table are often outdated, so the queries leave the planner only one index.
+  -- this table are often outdated, so the queries leave the planner only one index. A bitmap scan
+  -- of it would read all waiting events for each batch.
   create function sealane_audit.take(recorded bigint) returns table (digest text, erased text)
-  language plpgsql set search_path = pg_catalog, pg_temp set enable_seqscan = off set jit = off as $$
+  language plpgsql set search_path = pg_catalog, pg_temp set enable_seqscan = off set enable_bitmapscan = off
+  set jit = off as $$
   declare
     last bigint := (select numbered from sealane_audit.state);
     ids bigint[];

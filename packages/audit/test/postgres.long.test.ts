@@ -6,8 +6,10 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import pg from "pg";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type Audit, type AuditOptions, attach } from "../src/index.js";
+import { BATCH_EVENTS_MAX } from "../src/limits.js";
+import { INSTALL } from "../src/schema.js";
 import { fileOf, readFile as readEvents } from "./log.js";
 import { launch, POSTGRES, type Running, startPostgres } from "./processes.js";
 
@@ -115,6 +117,43 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
       ["clerk", "update", 2, 10_240_000],
       ["clerk", "truncate", "public.early", undefined],
     ]);
+  });
+
+  test.each([
+    ["never", 0],
+    ["when the log was empty", 1],
+    ["when all events had numbers", 2],
+  ])("a batch reads a few rows for each event of a long log that was analysed %s", async (_, moment) => {
+    await pool.query(`create database plan${moment}`);
+    const database = new pg.Client({ ...connection, database: `plan${moment}` });
+    await database.connect();
+    onTestFinished(() => database.end());
+    await database.query(`${INSTALL}; alter table sealane_audit.events set (autovacuum_enabled = off)`);
+    const add = (number: string, count: number) =>
+      database.query(`insert into sealane_audit.events (number, digest)
+        select ${number}, sha256(n::text::bytea) from generate_series(1, ${count}) n`);
+    const [sent, waiting] = [10 * BATCH_EVENTS_MAX, 30 * BATCH_EVENTS_MAX];
+    if (moment === 1) await database.query("analyze");
+    await add("n", sent);
+    if (moment === 2) await database.query("analyze");
+    await add("null", waiting);
+    // The counters also see the statements inside a function, which EXPLAIN does not show.
+    const rowsRead = async () => {
+      const { rows } = await database.query(`select sum(pg_stat_get_xact_tuples_returned(oid)) as count
+        from pg_class where relnamespace = 'sealane_audit'::regnamespace`);
+      return Number(rows[0].count);
+    };
+    // From the sixth call on, PostgreSQL may use a plan that does not look at the parameters.
+    for (let batch = 0; batch < 8; batch++) {
+      await database.query("begin");
+      const before = await rowsRead();
+      const { rows } = await database.query("select * from sealane_audit.take($1)", [sent + batch * BATCH_EVENTS_MAX]);
+      expect(rows.filter(({ digest }) => digest !== null)).toHaveLength(BATCH_EVENTS_MAX);
+      const read = (await rowsRead()) - before;
+      expect(read).toBeGreaterThanOrEqual(BATCH_EVENTS_MAX);
+      expect(read).toBeLessThan(8 * BATCH_EVENTS_MAX);
+      await database.query("commit");
+    }
   });
 
   test("each event is in the ledger once, although relays and the primary are killed under load", async () => {
