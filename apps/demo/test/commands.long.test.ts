@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import {
   auditorCommands,
   decryptCommands,
+  effectCommands,
   ledgerCommands,
   type Place,
   proofCommands,
@@ -32,7 +33,7 @@ beforeAll(async () => {
   // The server answers with the view of feed.ts.
   const { nodes, certificateFile } = (await (await fetch(`${page}/api/cluster`)).json()) as ClusterView;
   if (nodes[0] === undefined) throw new Error("the demo has a node");
-  place = { page, certificateFile, node: nodes[0] };
+  place = { certificateFile, node: nodes[0] };
   txId = (await shell(writeCommands(place, "vega-1", VALUE).sealane)).split(" ")[0] ?? "";
 });
 afterAll(async () => {
@@ -45,7 +46,7 @@ test("the commands for sealane", async () => {
   expect(await shell(proofCommands(place, txId).sealane)).toContain(txId);
   expect(await shell(auditorCommands(place, "vega-1", txId).sealane)).toContain(VALUE.cargo);
   expect(await shell(ledgerCommands(place, txId).sealane)).toContain("ledger ok");
-  expect(await shell(wireCommands(place, 1).sealane)).toContain("private maps are encrypted");
+  expect(await shell(wireCommands(place, txId).sealane)).toContain("private maps are encrypted");
   // A member's key opens what the files alone do not show.
   expect(await shell(decryptCommands(place, txId).sealane)).toContain(VALUE.cargo);
 });
@@ -67,6 +68,7 @@ test("the programs", async () => {
     prove: proofCommands(place, txId),
     decrypt: decryptCommands(place, txId),
     auditor: auditorCommands(place, "vega-1", txId),
+    effect: effectCommands(place),
   };
   for (const [name, { typescript }] of Object.entries(programs)) {
     const file = new URL(`${name}.ts`, folder);
@@ -78,6 +80,7 @@ test("the programs", async () => {
     [expect.objectContaining({ transactionId: parseTxId(txId) })],
     [[], expect.any(Number)],
     [expect.objectContaining({ txId: parseTxId(txId) })],
+    [expect.objectContaining({ nodeId: place.node.id })],
   ]);
   print.mockRestore();
 });

@@ -7,7 +7,7 @@ const SHELLS = ["dash", "bash"].filter((shell) => spawnSync(shell, ["-c", "true"
 const certificateFile = `/Ada's "files"/$(echo x) \\n\n/service.pem`;
 const value = { note: "one\ntwo \\c 'three' $HOME \u009b\u202e" };
 const node = { apiUrl: "https://127.0.0.1:1", dataDir: "", pid: 0, id: "a" };
-const place = { page: "", certificateFile, node } as Place;
+const place = { certificateFile, node } as Place;
 const { curl, sealane, typescript } = writeCommands(place, "Zoë's $(key)-1", value);
 
 test.each(SHELLS)("in %s", (shell) => {

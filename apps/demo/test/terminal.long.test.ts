@@ -24,8 +24,10 @@ test("each command that the page shows works in a terminal", { timeout: 1_200_00
   const { nodes, certificateFile } = (await (await fetch(`${url}/api/cluster`)).json()) as ClusterView;
   const [first, second] = nodes;
   if (first === undefined || second === undefined) throw new Error("two nodes expected");
-  const place: commands.Place = { page: url, certificateFile, node: first };
+  const place: commands.Place = { certificateFile, node: first };
   const shell = async (command: string) => (await run("sh", ["-c", SHORT_CUT + command], { cwd: ROOT })).stdout;
+  const act = (path: string) =>
+    fetch(url + path, { method: "POST", headers: { "content-type": "application/json" }, body: "{}" });
   const value = { ship: "Vega", note: "the captain's" };
 
   const write = commands.writeCommands(place, "vega-1", value);
@@ -38,25 +40,23 @@ test("each command that the page shows works in a terminal", { timeout: 1_200_00
   expect(JSON.parse(await shell(proof.curl))).toHaveProperty("signature");
   expect(await shell(proof.sealane)).toContain(txId);
 
-  const wire = commands.wireCommands(place, Number(txId.split(".")[1]));
-  expect(JSON.parse(await shell(wire.curl))).toMatchObject({ found: 0 });
+  const wire = commands.wireCommands(place, txId);
+  expect(JSON.parse(await shell(wire.curl))).toMatchObject({ txId, privateMaps: [] });
   expect(await shell(wire.sealane)).toContain(txId);
   const { stdout } = await run("sh", ["-c", commands.ledgerCommands(place, txId).sealane], { cwd: ROOT });
   expect(stdout).toContain("ledger ok");
 
   const attack = commands.attackCommands({ ...place, node: second }, "replay");
-  expect(JSON.parse(await shell(attack.curl))).toMatchObject({ code: "replayed-counter" });
+  expect(await (await act("/api/attacks/replay")).json()).toMatchObject({ code: "replayed-counter" });
+  expect(await shell(attack.curl)).toContain("replayed-counter");
   expect(await shell(attack.sealane)).toContain("last refused: replayed-counter");
 
   const join = commands.joinCommands({ ...place, node: second });
-  expect(JSON.parse(await shell(join.curl))).toEqual({ node: 2 });
+  expect(JSON.parse(await shell(join.curl)).nodes).toContainEqual(expect.objectContaining({ id: second.id }));
   expect(await shell(join.sealane)).toContain("the node is trusted");
 
-  const link = commands.demoCommands(place, { path: "/api/links", body: { a: 0, b: 1, cut: true } });
-  expect(JSON.parse(await shell(link.curl))).toEqual({ ok: true });
-
-  const kill = commands.killCommands({ ...place, node: second }, 1);
-  expect(JSON.parse(await shell(kill.curl))).toEqual({ ok: true });
-  const killFirst = commands.killCommands({ ...place, node: first }, 0).sealane;
-  expect(killFirst).toMatch(/^kill -9 \d+;/);
+  const kill = commands.killCommands(place, second.pid);
+  expect(JSON.parse(await shell(kill.curl))).toMatchObject({ nodeId: first.id });
+  await expect.poll(() => shell(commands.effectCommands(place).sealane)).toContain(`missing:     ${second.id}`);
+  expect(commands.killCommands(place, first.pid).sealane).toBe(`kill -9 ${first.pid}`);
 });

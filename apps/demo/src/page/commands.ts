@@ -12,12 +12,12 @@ export interface Commands {
   readonly curl: string;
   readonly sealane: string;
   readonly typescript: string;
+  /** The demo itself has acted, and the commands show the effect. */
+  readonly showsEffect?: true;
 }
 
 /** Where the service can be reached. */
 export interface Place {
-  /** The page itself. */
-  readonly page: string;
   readonly certificateFile: string;
   readonly node: Pick<NodeView, "apiUrl" | "dataDir" | "pid" | "id">;
 }
@@ -54,7 +54,7 @@ export function joinCommands(place: Place): Commands {
   const { certificateFile, node } = place;
   const memberKey = besideCertificate(place, MEMBER_KEY);
   return {
-    curl: posted(place, "/api/nodes"),
+    curl: curlOf(place, "/node/network"),
     sealane: lines(`${SEALANE} trust ${node.id}`, `--member-key ${shellWord(memberKey)}`, serviceFlags(place)),
     typescript: `import { readFile } from "node:fs/promises";
 import { startNode } from "@sealane/node";
@@ -67,20 +67,18 @@ await node.ready;`,
   };
 }
 
-export function killCommands(place: Place, index: number): Commands {
-  const { pid } = place.node;
-  return {
-    curl: posted(place, `/api/nodes/${index}/kill`),
-    sealane: lines(`kill -9 ${pid};`, `${SEALANE} status`, serviceFlags(place)),
-    typescript: `process.kill(${pid}, "SIGKILL");`,
-  };
+/** @param place - Another node, which notices the loss. The same one if no other runs. */
+export function killCommands(place: Place, pid: Place["node"]["pid"]): Commands {
+  const then = (command: string) => (place.node.pid === pid ? `kill -9 ${pid}` : `kill -9 ${pid}\n${command}`);
+  const { curl, sealane } = effectCommands(place);
+  return { curl: then(curl), sealane: then(sealane), typescript: `process.kill(${pid}, "SIGKILL");` };
 }
 
 export function proofCommands(place: Place, txId: string): Commands {
   const { certificateFile, node } = place;
   const certificate = shellWord(certificateFile);
   return {
-    curl: lines(`curl --cacert ${certificate}`, `${node.apiUrl}/tx/${txId}/receipt`),
+    curl: curlOf(place, `/tx/${txId}/receipt`),
     sealane: lines(
       `${SEALANE} receipt get ${node.apiUrl} ${txId}`,
       `--service-cert ${certificate} > /tmp/receipt.json &&`,
@@ -94,11 +92,10 @@ export function proofCommands(place: Place, txId: string): Commands {
 }
 
 export function auditorCommands(place: Place, key: string, txId: string): Commands {
-  const { certificateFile, node } = place;
-  const certificate = shellWord(certificateFile);
-  const url = `${node.apiUrl}/records/${encodeURIComponent(key)}/history?proof=true&at=${txId}`;
+  const certificate = shellWord(place.certificateFile);
+  const path = `/records/${encodeURIComponent(key)}/history?proof=true&at=${txId}`;
   return {
-    curl: lines(`curl --cacert ${certificate}`, shellWord(url)),
+    curl: curlOf(place, path),
     sealane: lines(
       `${SEALANE} proof get --at ${txId}`,
       serviceFlags(place),
@@ -117,12 +114,11 @@ export function auditorCommands(place: Place, key: string, txId: string): Comman
  * client has no key, so it gets the public part and the size of the rest.
  */
 export function decryptCommands(place: Place, txId: string): Commands {
-  const { certificateFile, node } = place;
-  const ledger = shellWord(node.dataDir);
+  const ledger = shellWord(place.node.dataDir);
   const memberKey = shellWord(besideCertificate(place, MEMBER_ENCRYPTION_KEY));
   const seqno = seqnoOf(txId);
   return {
-    curl: lines(`curl --cacert ${shellWord(certificateFile)}`, `${node.apiUrl}/tx/${txId}/entry`),
+    curl: curlOf(place, `/tx/${txId}/entry`),
     sealane: [
       lines(
         `${SEALANE} ledger recover-secrets ${ledger}`,
@@ -139,27 +135,24 @@ export function decryptCommands(place: Place, txId: string): Commands {
   };
 }
 
-/** What the demo does to the ledger or the network, and how to see its effect. */
-export function demoCommands(place: Place, request: { readonly path: string; readonly body?: unknown }): Commands {
+/** Asks a node for the effect of what the demo has done to it or to the network. */
+export function effectCommands(place: Place): Commands {
   return {
-    curl: posted(place, request.path, request.body),
+    curl: curlOf(place, "/node/state"),
     sealane: lines(`${SEALANE} status`, serviceFlags(place)),
-    typescript: fetched(place, request.path, request.body ?? {}),
+    typescript: inClient(place, "console.log(await client.state());"),
+    showsEffect: true,
   };
 }
 
 export function attackCommands(place: Place, attack: AttackName): Commands {
-  const commands = demoCommands(place, { path: `/api/attacks/${attack}` });
+  const commands = effectCommands(place);
   return attack === "ledger" || attack === "disk" ? { ...commands, sealane: verifyLedger(place) } : commands;
 }
 
-export function wireCommands(place: Place, seqno: number): Commands {
-  const url = `${place.page}/api/wire/${seqno}`;
-  return {
-    curl: `curl ${url}`,
-    sealane: lines(`${SEALANE} ledger show`, shellWord(place.node.dataDir)),
-    typescript: `const answer = await fetch("${url}");\nconsole.log(await answer.json());`,
-  };
+/** An entry is as unreadable for a client, and in the files, as on the wire. */
+export function wireCommands(place: Place, txId: string): Commands {
+  return { ...decryptCommands(place, txId), sealane: lines(`${SEALANE} ledger show`, shellWord(place.node.dataDir)) };
 }
 
 export function ledgerCommands(place: Place, txId: string): Commands {
@@ -178,17 +171,8 @@ function serviceFlags({ certificateFile, node }: Place): string {
   return lines(`--url ${node.apiUrl}`, `--service-cert ${shellWord(certificateFile)}`);
 }
 
-function posted({ page }: Place, path: string, body: unknown = {}): string {
-  return lines("curl -H 'content-type: application/json'", `-d ${shellWord(JSON.stringify(body))}`, page + path);
-}
-
-function fetched({ page }: Place, path: string, body: unknown): string {
-  return `const answer = await fetch("${page}${path}", {
-  method: "POST",
-  headers: { "content-type": "application/json" },
-  body: JSON.stringify(${literal(body)}),
-});
-console.log(await answer.json());`;
+function curlOf({ certificateFile, node }: Place, path: string): string {
+  return lines(`curl --cacert ${shellWord(certificateFile)}`, shellWord(node.apiUrl + path));
 }
 
 function inClient({ certificateFile, node }: Place, work: string): string {

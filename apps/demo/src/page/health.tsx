@@ -1,7 +1,7 @@
 /** The first thing on the page: whether the service can commit writes, and what to do if not. */
 import { clock, HealthBar } from "@sealane/console/ui";
 import type { Remedy } from "../server/feed.js";
-import { demoCommands } from "./commands.js";
+import { effectCommands } from "./commands.js";
 import { nodeName } from "./format.js";
 import { cluster, connection, post } from "./store.js";
 import { showCommands } from "./terminal.js";
@@ -36,5 +36,5 @@ export async function carryOut(remedy: Remedy): Promise<void> {
       ? { path: `/api/nodes/${remedy.node}/restart` }
       : { path: "/api/links", body: { a: remedy.a, b: remedy.b, cut: false } };
   await post(request.path, request.body);
-  showCommands((place) => demoCommands(place, request));
+  showCommands(effectCommands);
 }

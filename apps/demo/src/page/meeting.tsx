@@ -3,7 +3,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import { Segments } from "@sealane/console/ui";
 import type { MeetingView, StepKind, StepView } from "../server/feed.js";
-import { demoCommands } from "./commands.js";
+import { effectCommands } from "./commands.js";
 import { nodeName, preciseClock } from "./format.js";
 import { Legend, Parts } from "./parts.js";
 import { meetings, nodeAt, post, primary } from "./store.js";
@@ -82,7 +82,7 @@ async function repeat({ a, b }: MeetingView): Promise<void> {
   if (repeating.value) return;
   repeating.value = true;
   const path = `/api/nodes/${primary.value?.index === b ? a : b}/rekey`;
-  showCommands((place) => demoCommands(place, { path }));
+  showCommands(effectCommands);
   await post(path);
   repeating.value = false;
 }

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { shortId, whole } from "@sealane/console/ui";
 import type { LinkView, NodeAction, NodeView } from "../server/feed.js";
-import { demoCommands, joinCommands, killCommands } from "./commands.js";
+import { effectCommands, joinCommands, killCommands } from "./commands.js";
 import { committedSeqno, nodeName } from "./format.js";
 import { isUp, links, nodeAt, nodes, post, trouble, voters } from "./store.js";
 import { showCommands } from "./terminal.js";
@@ -50,21 +50,21 @@ export async function addNode(): Promise<number | undefined> {
 }
 
 export async function killNode(node: NodeView): Promise<void> {
-  showCommands((place) => killCommands(place, node.index), node);
+  const other = nodes.value.find((each) => each.index !== node.index && isUp(each));
+  showCommands((place) => killCommands(place, node.pid), other ?? node);
   await post(`/api/nodes/${node.index}/kill`);
 }
 
 export async function setLink({ a, b }: LinkView, cut: boolean): Promise<void> {
-  const body = { a, b, cut };
-  showCommands((place) => demoCommands(place, { path: "/api/links", body }));
-  await post("/api/links", body);
+  showCommands(effectCommands);
+  await post("/api/links", { a, b, cut });
 }
 
 function Node({ node }: { readonly node: NodeView }) {
   const { index, id, fault, process } = node;
   const name = nodeName(index);
   const act = async (action: NodeAction) => {
-    showCommands((place) => demoCommands(place, { path: `/api/nodes/${index}/${action}` }));
+    showCommands(effectCommands);
     await post(`/api/nodes/${index}/${action}`);
   };
   const remove = () => {

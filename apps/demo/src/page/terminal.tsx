@@ -6,20 +6,22 @@ import type { NodeView } from "../server/feed.js";
 import type { Commands, Place } from "./commands.js";
 import { cluster, liveNode } from "./store.js";
 
+type Language = Exclude<keyof Commands, "showsEffect">;
+
 const TABS = [
   { value: "curl", label: "curl" },
   { value: "sealane", label: "sealane" },
   { value: "typescript", label: "TypeScript" },
-] as const satisfies readonly { readonly value: keyof Commands; readonly label: string }[];
+] as const satisfies readonly { readonly value: Language; readonly label: string }[];
 
 const commands = signal<Commands | null>(null);
-const tab = signal<keyof Commands>("curl");
+const tab = signal<Language>("curl");
 
 /** @param node - The node that the commands talk to. By default any that runs. */
 export function showCommands(make: (place: Place) => Commands, node: NodeView | undefined = liveNode.value): void {
   const view = cluster.value;
   if (view === null || node === undefined) return;
-  commands.value = make({ page: location.origin, certificateFile: view.certificateFile, node });
+  commands.value = make({ certificateFile: view.certificateFile, node });
 }
 
 export function Terminal() {
@@ -39,9 +41,7 @@ export function Terminal() {
           <section tabIndex={0} aria-label="Command">
             <pre class="mono">{shown[tab.value]}</pre>
           </section>
-          {shown[tab.value].includes(`${location.origin}/api/`) && (
-            <p class="hint">This asks the demo to act. The tab “sealane” works on any service.</p>
-          )}
+          {shown.showsEffect && <p class="hint">The demo has done this itself. The command looks at the effect.</p>}
         </>
       )}
     </details>

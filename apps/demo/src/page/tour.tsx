@@ -2,7 +2,7 @@
 import { signal } from "@preact/signals";
 import { attack } from "./attacks.js";
 import { showProof } from "./auditor.js";
-import { demoCommands, ledgerCommands, proofCommands } from "./commands.js";
+import { effectCommands, ledgerCommands, proofCommands } from "./commands.js";
 import { nodeName } from "./format.js";
 import { carryOut } from "./health.js";
 import { addNode, killNode, setLink } from "./nodes.js";
@@ -207,7 +207,7 @@ async function heal(): Promise<string | undefined> {
   const last = () => Math.max(...nodes.value.map(({ lastSeqno }) => lastSeqno));
   const haveAll = () => nodes.value.every((node) => !isUp(node) || node.lastSeqno === last());
   if (!(await when(() => links.value.every((link) => !link.cut) && haveAll(), STEP_TIMEOUT_MS))) return undefined;
-  showCommands((place) => demoCommands(place, { path: "/api/links", body: { a: 0, b: 1, cut: false } }));
+  showCommands(effectCommands);
   return "All nodes have the same entries again. The one that was cut off got what it had missed.";
 }
 
