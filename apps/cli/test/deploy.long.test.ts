@@ -132,29 +132,35 @@ onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", async ()
   expect(await command(["ledger", "recover-secrets", backup, ...key])).toMatchObject({ code: 0 });
 });
 
-onLinux("with systemd, a second node can read its certificate, and joins", async () => {
+onLinux("with systemd, three founded nodes start, and a fourth can read its certificate and joins", async () => {
   const { dir, shell, start } = await workplace();
   const unit = textOf("systemd/sealane.service");
   const setting = (name: string): string => new RegExp(`^${name}=(.*)`, "m").exec(unit)?.[1] ?? "";
   await cp(new URL("systemd/sealane.service", DEPLOY), join(dir, "sealane.service"));
-  const machine = async (name: string, steps = ""): Promise<string> => {
-    const local = steps.replaceAll("/etc/", `${dir}/${name}/etc/`).replaceAll("10.0.0.", `${NETWORK}.`);
-    await shell(`umask 077; npm() { :; }; systemctl() { :; }; journalctl() { :; }\n${local}`);
+  const local = (steps: string): string => steps.replaceAll("10.0.0.", `${NETWORK}.`);
+  const machine = async (name: string, steps: string): Promise<string> => {
+    await mkdir(join(dir, name, "var/lib"), { recursive: true });
+    const own = local(steps).replace(/\/(etc|var)\//g, `${dir}/${name}$&`);
+    await shell(`umask 077; npm() { :; }; systemctl() { :; }; journalctl() { :; }\n${own}`);
     // In such a file, systemd joins a line that ends with a backslash to the next one.
     const options = (await readFile(join(dir, name, setting("EnvironmentFile")), "utf8")).replaceAll("\\\n", "");
-    const env = { OPTIONS: options.replace("OPTIONS=", ""), STATE_DIRECTORY: join(dir, name, "state") };
+    const STATE_DIRECTORY = join(dir, name, "var/lib", setting("StateDirectory"));
+    const env = { OPTIONS: options.replace("OPTIONS=", ""), STATE_DIRECTORY, SEALANE_ELECTION_TIMEOUT: "3s" };
     start(`umask ${setting("UMask")}; exec ${setting("ExecStart")}`, env);
-    return env.STATE_DIRECTORY;
+    return STATE_DIRECTORY;
   };
-  const [founding, joining] = blocksOf("systemd/README.md");
-  const first = await machine("first", founding);
-  await untilReady(`${NETWORK}.1`);
-  await shell("cp -p first/state/service.pem .");
-  const second = await machine("second", joining);
+  const [founding = "", starting = "", joining = ""] = blocksOf("systemd/README.md");
+  await shell(`${local(founding)}mv service/* .; chmod 600 service.pem`);
+  for (const n of [0, 1, 2])
+    await machine(`host${n}`, starting.replace("node0", `node${n}`).replace("10.0.0.1", `10.0.0.${n + 1}`));
+  for (const n of [1, 2, 3]) await untilReady(`${NETWORK}.${n}`);
+
+  const later = await machine("later", joining);
   const modeOf = async (path: string) => ((await stat(join(dir, path))).mode & 0o777).toString(8);
-  const paths = ["service.pem", "second/etc/sealane", "second/etc/sealane/service.pem"];
-  expect(await Promise.all(paths.map(modeOf))).toEqual(["600", "755", "644"]);
+  const paths = ["later/etc/sealane", "later/etc/sealane/service.pem"];
+  expect(await Promise.all(paths.map(modeOf))).toEqual(["755", "644"]);
   const env = { SEALANE_URL: `https://${NETWORK}.1:8001`, SEALANE_SERVICE_CERT: join(dir, "service.pem") };
-  await command(["trust", await untilKnown(second, env), "--member-key", join(first, "member0.private.pem")], "", env);
-  await untilReady(`${NETWORK}.2`);
+  const id = await untilKnown(later, env);
+  for (const name of ["alice", "bob"]) await shell(`sealane trust ${id} --member-key members/${name}/signing.pem`, env);
+  await untilReady(`${NETWORK}.4`);
 });
