@@ -1,7 +1,7 @@
 import { seqno } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { SIGNING_DEFAULTS, type SigningLimits } from "../state/config.js";
-import { CROWD_MS_MAX, HALF_CROWD_MIN, SigningPolicy } from "./signing-policy.js";
+import { CROWD_MS_MAX, SigningPolicy } from "./signing-policy.js";
 
 const SIGNATURE = seqno(10);
 
@@ -83,23 +83,6 @@ describe("SigningPolicy", () => {
     const policy = afterCommit({ answered: 3, waiting: 0, roundMs: 8 });
     policy.handleEntry(false, 1_000);
     expect(policy.isDue(1_000)).toBe(true);
-  });
-
-  it("signs a large crowd in halves, with at most two signatures under way", () => {
-    const half = 2 * HALF_CROWD_MIN;
-    const policy = afterCommit({ answered: 2 * half, waiting: 0, roundMs: 8 });
-    const writesUntilDue = () => {
-      let count = 0;
-      for (; count < 1_000 && !policy.isDue(9); count++) policy.handleEntry(false, 9);
-      return count;
-    };
-    for (const at of [100, 200]) {
-      expect(writesUntilDue()).toBe(half);
-      policy.handleSignature(seqno(at), 9);
-    }
-    expect(writesUntilDue()).toBe(1_000);
-    policy.handleCommit(seqno(100), 9);
-    expect(policy.isDue(9)).toBe(true);
   });
 
   it("signs a reconfiguration at once, even while a signature is uncommitted", () => {

@@ -11,11 +11,8 @@
  * writes as the last commit answered, plus those that arrived during the round. The primary waits
  * no longer than the last round took, and at most `CROWD_MS_MAX`. A lone writer is its own crowd
  * and never waits.
- *
- * A large crowd gets two signatures. The primary executes one half while the backups store the
- * other, so that neither waits.
  */
-import type { Seqno } from "@sealane/wire";
+import { type Seqno, seqno } from "@sealane/wire";
 import type { SigningLimits } from "../state/config.js";
 
 /**
@@ -24,16 +21,15 @@ import type { SigningLimits } from "../state/config.js";
  */
 export const CROWD_MS_MAX = 20;
 
-/** Fewer writes take less time than a signature of their own would cost. */
-export const HALF_CROWD_MIN = 32;
-
 export class SigningPolicy {
   readonly #limits: SigningLimits;
   #unsigned = 0;
   #unsignedSinceMs = 0;
   #isUrgent = false;
-  /** This primary's signatures that have not committed, in order. */
-  #pending: { readonly at: Seqno; readonly entries: number }[] = [];
+  /** This primary's newest signature; 0 once it is committed. */
+  #pendingSignature = seqno(0);
+  /** Entries under signatures that have not committed. */
+  #signed = 0;
   #signedAtMs = 0;
   /** How many writes the crowd has, and how long the primary waits for them. */
   #crowd = 0;
@@ -56,31 +52,33 @@ export class SigningPolicy {
 
   /** @param at - The signature that this primary has appended. */
   handleSignature(at: Seqno, nowMs: number): void {
-    this.#pending.push({ at, entries: this.#unsigned });
+    this.#pendingSignature = at;
+    this.#signed += this.#unsigned;
     this.#signedAtMs = nowMs;
     this.#unsigned = 0;
     this.#isUrgent = false;
   }
 
   handleCommit(commitSeqno: Seqno, nowMs: number): void {
-    if ((this.#pending[0]?.at ?? Number.POSITIVE_INFINITY) > commitSeqno) return;
-    this.#crowd = this.#pending.reduce((sum, { entries }) => sum + entries, this.#unsigned);
-    this.#pending = this.#pending.filter(({ at }) => at > commitSeqno);
+    if (this.#pendingSignature > commitSeqno) return;
+    this.#pendingSignature = seqno(0);
+    this.#crowd = this.#signed + this.#unsigned;
     this.#crowdUntilMs = nowMs + Math.min(nowMs - this.#signedAtMs, CROWD_MS_MAX);
+    this.#signed = 0;
   }
 
   /** A roll-back ends at a signature, so nothing is unsigned after it, and no client waits. */
   handleRollback(): void {
     this.#unsigned = 0;
     this.#isUrgent = false;
-    this.#pending = [];
+    this.#signed = 0;
     this.#crowd = 0;
   }
 
   isDue(nowMs: number): boolean {
     if (this.#unsigned === 0) return false;
     const { entriesMax, delayMsMax } = this.#limits;
-    if (this.#isUrgent || this.#isHalfHere || (!this.#isPending && this.#isCrowdHere(nowMs))) return true;
+    if (this.#isUrgent || (!this.#isPending && this.#isCrowdHere(nowMs))) return true;
     return this.#unsigned >= entriesMax || nowMs - this.#unsignedSinceMs >= delayMsMax;
   }
 
@@ -92,12 +90,7 @@ export class SigningPolicy {
   }
 
   get #isPending(): boolean {
-    return this.#pending.length > 0;
-  }
-
-  get #isHalfHere(): boolean {
-    const half = Math.max(HALF_CROWD_MIN, this.#crowd / 2);
-    return !this.#limits.fixed && this.#pending.length < 2 && this.#unsigned >= half;
+    return this.#pendingSignature > 0;
   }
 
   #isCrowdHere(nowMs: number): boolean {

@@ -8,7 +8,7 @@ import type { ClientRequest } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
 
 /** The most calls that begin in one turn. They take a few ms. */
-export const TURN_CALLS_MAX = 32;
+export const TURN_CALLS_MAX = 64;
 /** No further call begins in a turn after this many bytes, because JSON takes time too. */
 export const TURN_BYTES_MAX = 256 * 1024;
 /** Calls that wait for a later turn take this much memory together. Further ones are refused. */
@@ -48,7 +48,7 @@ export class CallQueue {
     return "waits";
   }
 
-  /** Call this between two turns. */
+  /** Begins a turn. */
   renew(): void {
     this.#callsLeft = TURN_CALLS_MAX;
     this.#bytesLeft = TURN_BYTES_MAX;

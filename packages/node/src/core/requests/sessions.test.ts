@@ -140,8 +140,6 @@ it("a message of many calls does not hold up other work", () => {
   const world = new World();
   world.call(...Array.from({ length: SESSION_CALLS_MAX }, (_, id) => ({ id })));
   expect([world.requests.length, world.sessions.waitUntilMs]).toEqual([TURN_CALLS_MAX, 0]);
-  world.sessions.handleFlush(0); // ends the turn in which the message came
-  expect(world.requests).toHaveLength(TURN_CALLS_MAX);
   world.sessions.handleFlush(0);
   expect(world.requests).toHaveLength(2 * TURN_CALLS_MAX);
   world.sessions.handle({ type: "session-closed", session: 1 }, 0);

@@ -133,10 +133,10 @@ export class Sessions {
 
   /** Begins calls that have waited for this turn. */
   handleFlush(nowMs: number): void {
+    this.#queue.renew();
     for (let request = this.#queue.next(); request !== undefined; request = this.#queue.next()) {
       this.#requests.handleRequest(request, this.#answering(request.id), nowMs);
     }
-    this.#queue.renew();
   }
 
   /** Whether the node works on a call of this session. */
