@@ -23,22 +23,28 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
   /** The file system of the container. Its build also makes the packed file. */
   let image: Image;
   let packed = "";
+  /**
+   * The image and the README's commands each compile the sources. Later builds install and pack as
+   * usual, but find what the image has compiled.
+   */
+  let compiled: NodeJS.ProcessEnv = {};
 
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), "sealane-install-"));
     await chmod(dir, 0o755);
     await makeRepository(join(dir, "repository"));
     gitUrl = `git+file://${dir}/repository`;
-    image = await buildImage(join(dir, "repository"), join(dir, "image"));
+    compiled = { TURBO_CACHE_DIR: join(dir, "compiled") };
+    image = await buildImage(join(dir, "repository"), join(dir, "image"), compiled);
     packed = join(dir, "image/build/source", `sealane-${version}.tgz`);
   }, TIMEOUT_MS);
 
   afterAll(() => rm(dir, { recursive: true, force: true }));
 
   /** An empty folder, and an npm that has nothing installed for all projects. */
-  async function newUser(name: string): Promise<Shell> {
+  async function newUser(name: string, env: NodeJS.ProcessEnv = {}): Promise<Shell> {
     await mkdir(join(dir, name));
-    return { cwd: join(dir, name), env: await ownNpm(join(dir, `${name}-npm`)) };
+    return { cwd: join(dir, name), env: { ...(await ownNpm(join(dir, `${name}-npm`))), ...env } };
   }
 
   test("the README's first commands work from a git URL", async () => {
@@ -140,7 +146,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
     });
 
     test("single packages install, and an application uses them or `sealane` beside them", async () => {
-      await sh(`npx -y pnpm@12 pack:all && mv packs ${dir}`, { cwd: join(dir, "image/build/source") });
+      await sh(`npx -y pnpm@12 pack:all && mv packs ${dir}`, { cwd: join(dir, "image/build/source"), env: compiled });
       const alone = await newUser("channel");
       await sh(
         `npm init -y && npm install ${["channel", "crypto", "wire"].map((n) => `../packs/sealane-${n}-*.tgz`).join(" ")}`,
@@ -160,7 +166,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
   });
 
   test("a project installs it from a git URL", async () => {
-    const user = await newUser("project");
+    const user = await newUser("project", compiled);
     await sh(`npm init -y && npm install ${gitUrl}`, user);
     expect(await sh("node_modules/.bin/sealane --version", user)).toBe(`${version}\n`);
     expect(await sh(`node -e 'import("sealane/node").then((m) => console.log(m.defineApp.name))'`, user)).toBe(
@@ -169,7 +175,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
   });
 
   test("npx runs it from a git URL", async () => {
-    expect(await sh(`npx ${gitUrl} --version`, await newUser("npx"))).toBe(`${version}\n`);
+    expect(await sh(`npx ${gitUrl} --version`, await newUser("npx", compiled))).toBe(`${version}\n`);
   });
 
   test("the Containerfile's commands give a node that runs without root", async () => {
@@ -236,7 +242,7 @@ interface Image {
 }
 
 /** Follows the Containerfile without a container engine. Each stage has a folder as its root. */
-async function buildImage(context: string, dir: string): Promise<Image> {
+async function buildImage(context: string, dir: string, env: NodeJS.ProcessEnv): Promise<Image> {
   const text = await readFile(join(context, "deploy/container/Containerfile"), "utf8");
   const isRoot = process.getuid?.() === 0; // Only root can give files away, and run as somebody else.
   let image: Image = { root: "", entryPoint: "", user: {} };
@@ -254,7 +260,7 @@ async function buildImage(context: string, dir: string): Promise<Image> {
     } else if (word === "COPY") {
       await cp(join(context, first), join(cwd, second), { recursive: true });
     } else if (word === "RUN") {
-      await sh((isRoot ? "" : "chown() { :; }; ") + rest.replaceAll(" /", ` ${image.root}/`), { cwd });
+      await sh((isRoot ? "" : "chown() { :; }; ") + rest.replaceAll(" /", ` ${image.root}/`), { cwd, env });
     } else if (word === "USER" && isRoot) {
       const [uid, gid] = first.split(":").map(Number);
       image = { ...image, user: { uid, gid } };
