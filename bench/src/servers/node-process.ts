@@ -17,7 +17,7 @@ const functions = {
       const { RELEASE } = await import(new URL("host/shared/release.js", import.meta.resolve("@sealane/node")).href);
       Object.assign(RELEASE, { formats });
     }
-    node = await startNode({ ...options, ownsProcess: true }); // as the command does
+    node = await startNode(options);
     const { nodeId, apiUrl, serviceCertificate = "" } = node;
     return { nodeId, apiUrl, serviceCertificate };
   },

@@ -148,7 +148,6 @@ export async function runNode(
       signal: stopping.signal,
       observer: monitor.observer,
       observeTraffic: monitor.observeTraffic,
-      ownsProcess: true,
       ...(app && { app }),
       ...(web && { web }),
     }).catch((cause: unknown) => {

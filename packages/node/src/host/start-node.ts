@@ -16,7 +16,6 @@ import { checkMembers } from "./start/members.js";
 import { type JoinService, type ListenOptions, type NodeOptions, settingsOf } from "./start/options.js";
 import { recover, restore } from "./start/recover.js";
 import { resume } from "./start/resume.js";
-import { tuneCollector } from "./tune-collector.js";
 
 interface StartedNode extends RunningNode {
   /** @deprecated Use `nodeId`. A program does not need the private keys of its node. */
@@ -36,7 +35,6 @@ const LOOPBACK: ListenOptions = { host: "127.0.0.1", port: 0 };
  */
 export async function startNode(options: NodeOptions): Promise<StartedNode> {
   const settings = settingsOf(options);
-  if (options.ownsProcess === true) tuneCollector();
   const dataDir = new DataDir(options.dataDir, settings.observer);
   await planFor(dataDir, options.service); // It checks before anything is made in the directory.
   await dataDir.claim();

@@ -180,11 +180,6 @@ export interface NodeOptions extends Voting {
    * `header`, `forwarded`, `asked`, `answered` and `commit`. That saves their cost. Default: true.
    */
   readonly observeTraffic?: boolean;
-  /**
-   * Lets the node tune the garbage collector of the whole process, as `sealane start` does. Long
-   * values then take less time to write, for about 20 MB more memory. Default: false.
-   */
-  readonly ownsProcess?: boolean;
   /** Stops the node when it is aborted. */
   readonly signal?: AbortSignal;
   /** Only `foundNodes` sets this. */
