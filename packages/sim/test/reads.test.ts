@@ -169,19 +169,18 @@ describe("a question about the past", () => {
     for (const answer of answers) expect(answer).toContain(written);
   });
 
-  it("is refused when the primary fails before it has answered the backup", () => {
+  it("is answered with the next primary if the first fails before it has answered the backup", () => {
     const { cluster, nodes } = startCluster(16);
     const [first, second] = nodes;
     const written = write(cluster, second, 1);
     let answer: unknown;
-    second.request({ method: "GET", path: PATHS[1] }, cluster.nowMs, ({ status }) => {
-      answer = status;
+    second.request({ method: "GET", path: PATHS[1] }, cluster.nowMs, ({ status, body }) => {
+      answer = [status, fromUtf8(body)];
     });
     first.kill();
     cluster.until(() => answer !== undefined);
-    expect(answer).toBe(503);
-    cluster.until(() => (second.state(cluster.nowMs)?.primary ?? first.id) !== first.id);
-    expect(past(cluster, second, PATHS[1])).toContain(written);
+    expect(answer).toEqual([200, expect.stringContaining(written)]);
+    expect([first.id, null]).not.toContain(second.state(cluster.nowMs)?.primary);
   });
 });
 
