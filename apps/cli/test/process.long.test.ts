@@ -38,7 +38,8 @@ test.concurrent("an uncaught error is one line", async ({ onTestFinished }) => {
 test.runIf(process.platform === "linux")("clients cannot use up the file descriptors", async ({ onTestFinished }) => {
   const dir = await mkdtemp(join(tmpdir(), "sealane-process-"));
   const args = ["start", "--data-dir", dir, "--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--json"];
-  const node = await started(launch(args, {}, ["sh", "-c", 'ulimit -n 128 && exec "$@"', "sh"]));
+  // Node.js opens many modules at once, so it needs up to 200 descriptors to load a node.
+  const node = await started(launch(args, {}, ["sh", "-c", 'ulimit -n 320 && exec "$@"', "sh"]));
   const sockets = [];
   onTestFinished(async () => {
     for (const socket of sockets) socket.destroy();
@@ -47,7 +48,7 @@ test.runIf(process.platform === "linux")("clients cannot use up the file descrip
     await rm(dir, { recursive: true });
   });
   const ca = await readFile(join(dir, "service.pem"));
-  for (let client = 0; client < 138; client++) {
+  for (let client = 0; client < 330; client++) {
     const socket = connect({ host: "127.0.0.1", port: Number(new URL(node.apiUrl).port), ca });
     sockets.push(socket.on("error", () => {}));
     socket.write("GET /health HTTP/1.1\r\nhost: node\r\n\r\n");
