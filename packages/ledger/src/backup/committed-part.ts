@@ -39,8 +39,8 @@ export async function committedPart(source: LedgerSource, committedSeqno: number
 
 /**
  * Finds the last entry in the files of a node, committed or not. It verifies nothing, and stops at
- * bytes that are no entry.
- * @returns its seqno, or 0 if there is none.
+ * the first bytes that are not an entry.
+ * @returns The seqno of that entry, or 0 if the files hold no entry.
  * @throws {LedgerError} `bad-file-name`, `corrupt`.
  */
 export async function lastWritten(source: LedgerSource): Promise<number> {

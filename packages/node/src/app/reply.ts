@@ -74,7 +74,7 @@ export function checkedWrite(schema: Schema | undefined, returned: unknown): unk
   return detailed(checked(schema, returned.body), returned.details);
 }
 
-/** Most answers have only such members, and JSON keeps them all. */
+/** Whether all members are texts, booleans or finite numbers. JSON keeps these unchanged. */
 function isFlat(body: object): boolean {
   if (Object.getPrototypeOf(body) !== Object.prototype) return false;
   for (const name in body) {
