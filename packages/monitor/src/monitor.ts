@@ -45,7 +45,7 @@ export interface Monitor {
   /** Pass this to `startNode`. */
   readonly observer: (event: NodeEvent) => void;
   /** Pass this to `startNode` too. It is false if nobody can read metrics or spans. */
-  readonly observeTraffic: boolean;
+  readonly observeTraffic?: boolean;
   /** Call this when the node has started. The monitor stops by itself when the node has stopped. */
   watch(node: RunningNode): void;
   stop(): void;

@@ -147,7 +147,7 @@ export async function runNode(
       service: beginning,
       signal: stopping.signal,
       observer: monitor.observer,
-      observeTraffic: monitor.observeTraffic,
+      observeTraffic: monitor.observeTraffic ?? true,
       ...(app && { app }),
       ...(web && { web }),
     }).catch((cause: unknown) => {
