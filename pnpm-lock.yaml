@@ -295,6 +295,9 @@ importers:
 
   apps/cli:
     dependencies:
+      '@sealane/attestation':
+        specifier: workspace:*
+        version: link:../../packages/attestation
       '@sealane/channel':
         specifier: workspace:*
         version: link:../../packages/channel
@@ -764,6 +767,37 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../../tools/tidy
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
+  packages/attestation:
+    dependencies:
+      '@noble/curves':
+        specifier: 'catalog:'
+        version: 2.4.0
+      '@peculiar/asn1-schema':
+        specifier: 'catalog:'
+        version: 2.11.1
+      '@peculiar/asn1-x509':
+        specifier: 'catalog:'
+        version: 2.11.1
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../wire
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+    devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../../tools/tidy

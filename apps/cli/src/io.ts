@@ -2,6 +2,7 @@
  * Streams, terminals, environment and signals of the process. Commands get them as an argument, so
  * that tests can run a command without a process.
  */
+import type { QuoteVerifier, TsmFiles } from "@sealane/attestation";
 import { safeLines } from "@sealane/wire";
 
 export type StopSignal = "SIGINT" | "SIGTERM";
@@ -27,6 +28,11 @@ export interface Io {
   onStopSignal(listener: (signal: StopSignal) => void): () => void;
   /** Ends the process at once. */
   exit(code: number): never;
+  /**
+   * Tests put a made-up processor and its root here. `processIo` never sets it, so no flag and no
+   * variable can change the roots that the command trusts.
+   */
+  readonly attestation?: { readonly verifyQuote: QuoteVerifier; readonly files: TsmFiles };
 }
 
 /** Whatever a command prints, no character of it can steer the terminal. */

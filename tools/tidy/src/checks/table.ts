@@ -34,6 +34,7 @@ const WIRE = [
   "@sealane/wire/session",
 ];
 const PURE_PACKAGES = [
+  "@sealane/attestation/policy",
   "@sealane/channel",
   "@sealane/consensus",
   "@sealane/crypto",
@@ -83,6 +84,13 @@ function beside(main: Part, entry: string, more: Partial<Part>): Part {
 
 const crypto = pure([], CRYPTO_NPM);
 const ledger = pure(["@sealane/crypto", "@sealane/crypto/input", ...WIRE], ["cborg"]);
+const attestation: Part = {
+  ...pure(
+    ["@sealane/crypto", "@sealane/crypto/input", "@sealane/wire"],
+    ["@peculiar/asn1-schema", "@peculiar/asn1-x509", "zod"],
+  ),
+  node: ["node:crypto"],
+};
 const channel = pure(["@sealane/crypto", ...WIRE]);
 const transport = pure(WIRE);
 const client = pure([
@@ -134,6 +142,11 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     entry: `src/${entry}.ts`,
   })),
   "packages/channel": [channel, { ...channel, entry: "src/v1.ts" }],
+  "packages/attestation": [
+    attestation,
+    { ...pure(["@sealane/wire"], ["zod"]), entry: "src/policy.ts" },
+    beside(attestation, "src/testing.ts", { npm: [...attestation.npm, "@noble/curves"] }),
+  ],
   "packages/consensus": [pure(WIRE)],
   "packages/kv": [pure(WIRE)],
   "packages/ledger": [
@@ -158,6 +171,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       entry: `src/${entry}.ts`,
       workspace: [
         ...PURE_PACKAGES,
+        "@sealane/attestation",
         "@sealane/crypto/files",
         "@sealane/crypto/native",
         "@sealane/ledger/files",
@@ -240,6 +254,8 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       entry: "src/main.ts",
       workspace: [
         ...APP_WORKSPACE,
+        "@sealane/attestation",
+        "@sealane/attestation/policy",
         "@sealane/channel",
         "@sealane/channel/v1",
         "@sealane/client/proofs",

@@ -1,0 +1,18 @@
+/**
+ * Entry point `@sealane/attestation/policy`: quotes as data, and the rules that allow them. It
+ * checks no signature, so it needs no cryptography and runs everywhere.
+ */
+export { AttestationError, type AttestationErrorCode } from "./errors.js";
+export { checkClaims, nodeIdOf, type Policy, policyOf } from "./policy/check.js";
+export { describeTcb, knownWeakness, type Product, productOf } from "./policy/products.js";
+export {
+  type Claims,
+  parseQuote,
+  Quote,
+  QuoteFormat,
+  type QuoteVerifier,
+  type SnpClaims,
+  type VirtualClaims,
+} from "./policy/quote.js";
+export { type Allowance, allowancesOf, POLICY_TABLES, readPolicy, tableRow } from "./policy/tables.js";
+export { VIRTUAL_MEASUREMENT, verifyVirtualQuote, virtualQuote } from "./policy/virtual.js";

@@ -1,0 +1,113 @@
+/** A quote is a report with the certificates that vouch for it. Its claims are what it proves. */
+import { fromBase64 } from "@sealane/wire";
+import { z } from "zod";
+import { AttestationError } from "../errors.js";
+import type { Product } from "./products.js";
+
+/** A report has 1,580 characters in base64. */
+const QUOTE_CHARACTERS_MAX = 2048;
+/** AMD's three certificates have about 8,700 characters as base64 of PEM. */
+const ENDORSEMENTS_CHARACTERS_MAX = 16_384;
+
+const NO_UVM =
+  "The quote has UVM endorsements, which Sealane does not check. Leave them out, and allow the measurement itself.";
+
+export type QuoteFormat = "AMD_SEV_SNP_v1" | "Insecure_Virtual";
+export const QuoteFormat: z.ZodType<QuoteFormat> = z.enum(["AMD_SEV_SNP_v1", "Insecure_Virtual"]);
+
+/** CCF's `quote_info`, as JSON. */
+export interface Quote {
+  readonly format: QuoteFormat;
+  /** The report in base64. */
+  readonly quote: string;
+  /** Base64 of the PEM of VCEK, ASK and ARK, in this order. It is empty in a virtual quote. */
+  readonly endorsements: string;
+  /** The TCB that the certificates are for, in hex. */
+  readonly endorsed_tcb?: string;
+}
+
+/** Checks the shape and the lengths of a quote. It says nothing about its truth. */
+export const Quote: z.ZodType<Quote> = z.strictObject(
+  {
+    format: QuoteFormat,
+    quote: z.string().max(QUOTE_CHARACTERS_MAX),
+    endorsements: z.string().max(ENDORSEMENTS_CHARACTERS_MAX),
+    endorsed_tcb: z
+      .string()
+      .regex(/^[0-9a-f]{16}$/)
+      .exactOptional(),
+  },
+  {
+    error: (issue) =>
+      issue.code === "unrecognized_keys" && issue.keys.includes("uvm_endorsements") ? NO_UVM : undefined,
+  },
+);
+
+/** What a processor has signed. All bytes are in hex. */
+export interface SnpClaims {
+  readonly format: "AMD_SEV_SNP_v1";
+  /** The digest of the guest's memory at its launch, 48 bytes. */
+  readonly measurement: string;
+  /** 32 bytes that the host fixed at the launch. */
+  readonly hostData: string;
+  /** 64 bytes that the guest chose. A node puts its id there, and then zeros. */
+  readonly reportData: string;
+  readonly product: Product;
+  /** Family, model and stepping, such as "00a10f11". */
+  readonly cpuid: string;
+  /** The firmware levels that AMD vouches for. `describeTcb` writes them for people. */
+  readonly tcb: string;
+  /** 64 bytes, or 8 on Turin. */
+  readonly chipId: string;
+  /** The version of the report's layout. */
+  readonly version: number;
+  /** The guest's policy as a number of 16 hex digits. */
+  readonly guestPolicy: string;
+  /** Whether the guest may share a core with other threads. */
+  readonly smtAllowed: boolean;
+  /** The privilege level (VMPL) of the code that asked for the report. 0 is the highest. */
+  readonly privilegeLevel: number;
+  /** The security version that the guest's owner gave it. */
+  readonly guestSvn: number;
+}
+
+/** What a virtual quote says. Anyone can write one, so it proves nothing. */
+export interface VirtualClaims {
+  readonly format: "Insecure_Virtual";
+  /** It is always `VIRTUAL_MEASUREMENT`. */
+  readonly measurement: string;
+  /** A digest of the program, 32 bytes in hex. */
+  readonly hostData: string;
+  /** The node id. */
+  readonly reportData: string;
+}
+
+export type Claims = SnpClaims | VirtualClaims;
+
+/**
+ * Checks that a quote is genuine at a time. `checkClaims` then decides whether it is allowed.
+ * @throws {AttestationError}
+ */
+export type QuoteVerifier = (quote: Quote, atMs: number) => Claims;
+
+/**
+ * Reads a quote from parsed JSON.
+ * @throws {AttestationError} `malformed`, `uvm-endorsements`.
+ */
+export function parseQuote(json: unknown): Quote {
+  const { data, error } = Quote.safeParse(json);
+  if (error === undefined) return data;
+  if (error.issues.some(({ message }) => message === NO_UVM)) throw new AttestationError("uvm-endorsements", NO_UVM);
+  const field = error.issues[0]?.path[0];
+  const fault = field === undefined ? "is not an object with only the known fields" : `has no valid "${String(field)}"`;
+  throw new AttestationError("malformed", `The quote ${fault}.`, { cause: error });
+}
+
+/** @throws {AttestationError} `malformed`. */
+export function bytesOf(quote: Quote, field: "quote" | "endorsements"): Uint8Array {
+  try {
+    return fromBase64(quote[field]);
+  } catch (cause) {
+    throw new AttestationError("malformed", `The field "${field}" of the quote is not base64.`, { cause });
+  }
+}
