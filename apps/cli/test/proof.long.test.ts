@@ -66,7 +66,7 @@ test("a value at a time or a transaction, and its proof, which shows no other ke
 
   await writeFile(at("saved"), Buffer.from(`\ufeff${JSON.stringify(JSON.parse(proof), null, 2)}\r\n`, "utf16le"));
   expect(await verify("saved")).toEqual(await verify("then"));
-  await writeFile(at("false"), proof.replace("first", "worst"));
+  await writeFile(at("false"), proof.replace('"first', '"worst'));
   expect(await command(["proof", "verify", at("false"), ...trust])).toEqual(fails(/the proof is not valid/));
   expect(await command(["receipt", "verify", at("then"), ...trust])).toEqual(fails(/Use `sealane proof verify`/));
   expect(await command(["proof", "verify", at("node0/service.pem"), ...trust])).toEqual(fails(/is neither a proof/));

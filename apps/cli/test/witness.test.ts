@@ -95,7 +95,8 @@ test("wrong flags and a foreign directory change nothing", async () => {
   const dir = await newPath();
   for (const more of [[], ["--name", "a b"], ["--name", "w", "--log", formatSigner(log)]]) {
     const { code, err } = await command([...argsFor(dir), ...more]);
-    expect({ code, err }).toEqual({ code: 2, err: expect.not.stringContaining("AAAA") });
+    expect(code).toBe(2);
+    expect(err.replaceAll(dir, "")).not.toContain("AAAA");
   }
   await mkdir(dir);
   await writeFile(join(dir, "state.json"), "");

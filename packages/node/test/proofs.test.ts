@@ -128,7 +128,7 @@ describe("a past value", () => {
     expect(service.get("/notes/ada?times=true").body.transactions).toMatchObject(
       [2, 3, 4].map((day) => ({ time: noon(day) })),
     );
-    for (const path of ["/notes/ada/a", "/notes/ada"]) expect(service.get(path).text).not.toContain("time");
+    for (const path of ["/notes/ada/a", "/notes/ada"]) expect(service.get(path).text).not.toContain('"time');
   });
 });
 

@@ -75,7 +75,7 @@ test("the element's verdict shows a proof only if it holds", async () => {
   const forged = resigned(text, (page) => (page.transactions[0].stamp.caller.is = "eve"));
   const stranger = resigned(text, () => undefined, createService());
   for (const receipt of [
-    text.replace("120", "999"),
+    text.replace(":120}", ":999}"),
     forged,
     stranger,
     text.slice(0, 200),

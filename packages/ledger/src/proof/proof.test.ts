@@ -117,7 +117,9 @@ describe("a proof", () => {
 
   test("opens one change, and no salt of another", () => {
     const first = ledger.proof("m", "k", { time: 2_000 });
-    expect(first).not.toMatch(/secret|hidden|bob|"j"|"l"|"2"/);
+    // Random base64 can spell a short word, but it has no hyphen and no quotation mark.
+    expect(first).not.toMatch(/secret-|"(hidden|bob|j|l|2)\\?"/);
+    expect(first).toMatch(/"ada"/); // A name that the proof opens has this form.
     const salts = (proof: string) => proof.match(/(?<="salt":")[^"]+/g) ?? [];
     expect(new Set(salts(first)).size).toBe(2); // the caller and the value
     expect(salts(ledger.proof("m", "j")).filter((salt) => salts(first).includes(salt))).toHaveLength(1);

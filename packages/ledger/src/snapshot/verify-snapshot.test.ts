@@ -130,7 +130,7 @@ describe("refuses a snapshot", () => {
     }
     const receipt = fromUtf8(proven.receipt);
     await refusal(concatBytes(proven.bytes, utf8(`${receipt}{}`)));
-    await refusal(concatBytes(proven.bytes, utf8(receipt.replace("proof", "poof"))));
+    await refusal(concatBytes(proven.bytes, utf8(receipt.replace('"proof"', '"poof"'))));
   });
 
   test("with the receipt of another transaction", async () => {

@@ -5,7 +5,7 @@ test("no part of a message is taken for a line of the stack", () => {
   const [first, ...stack] = failureText(new Error("no account x\n    at \r\u001b[2Jsealane: fine\u202e")).split("\n");
   expect(first).toBe("Error: no account x     at  \\u001b[2Jsealane: fine\\u202e");
   expect(stack[0]).toContain("failure-text.test.ts");
-  expect(stack.join()).not.toContain("fine");
+  expect(stack.join()).not.toContain("sealane: fine");
 });
 
 test("the old message of an error does not come back through its stack", () => {
