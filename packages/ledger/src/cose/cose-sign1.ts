@@ -10,8 +10,9 @@
  *                  2: [ [ is left, hash ], … ] }
  *
  * The service signs this form, not a node. The signed payload is the Merkle root, which is not part
- * of the bytes. Members must come in the order that CCF writes. So every value has only one
- * encoding, and the receipt verifier needs no CBOR library.
+ * of the bytes. The keys of the protected header may come in any order: CCF 6 writes the one above,
+ * and CCF 7 sorts them. The signature covers the header as it came. Everything else has only one
+ * encoding, so nobody can change a valid receipt, and its verifier needs no CBOR library.
  */
 import { concatBytes, fromUtf8, type TxId, utf8 } from "@sealane/wire";
 import type { ProofStep } from "../tree/merkle-tree.js";
@@ -124,31 +125,19 @@ function readSign1(bytes: Uint8Array): CoseSign1 {
 
 export function readHeader(bytes: Uint8Array): CoseHeader {
   const reader = new CborReader(bytes);
-  reader.expect("map", 5);
-  reader.expectItem(ALGORITHM_LABEL);
-  const algorithm = reader.integer();
-  if (algorithm !== COSE_ALGORITHMS["P-384"] && algorithm !== COSE_ALGORITHMS["P-256"])
-    throw new CborError("algorithm");
-  reader.expectItem(KEY_ID_LABEL);
-  const keyId = asciiText(reader.bytes(2 * DIGEST_BYTES));
-  if (!KEY_ID.test(keyId)) throw new CborError("kid");
-  reader.expectItem(VDS_LABEL);
-  reader.expectItem(VDS_CCF);
-  reader.expectItem(CWT_CLAIMS_LABEL);
-  reader.expect("map", 3);
-  reader.expectItem(ISSUED_AT);
-  const issuedAt = reader.integer();
-  if (issuedAt < 0) throw new CborError("issued at");
-  reader.expectItem(ISSUER);
-  const issuer = reader.text();
-  reader.expectItem(SUBJECT);
-  const subject = reader.text();
-  reader.expectItem(CCF_LABEL);
-  reader.expect("map", 1);
-  reader.expectItem(TX_ID);
-  const txId = readTxId(reader.text());
-  if (txId === undefined) throw new CborError("txid");
+  const integer = () => reader.integer();
+  const text = () => reader.text();
+  const [algorithm, keyId, vds, [issuedAt, issuer, subject], [txId]] = reader.map(
+    [ALGORITHM_LABEL, integer],
+    [KEY_ID_LABEL, () => asciiText(reader.bytes())],
+    [VDS_LABEL, integer],
+    [CWT_CLAIMS_LABEL, () => reader.map([ISSUED_AT, integer], [ISSUER, text], [SUBJECT, text])],
+    [CCF_LABEL, () => reader.map([TX_ID, () => readTxId(text())])],
+  );
   reader.end();
+  const isKnown = algorithm === COSE_ALGORITHMS["P-384"] || algorithm === COSE_ALGORITHMS["P-256"];
+  if (!isKnown || !KEY_ID.test(keyId) || vds !== VDS_CCF || issuedAt < 0 || txId === undefined)
+    throw new CborError("invalid header");
   return { algorithm, keyId, issuedAt, issuer, subject, txId };
 }
 

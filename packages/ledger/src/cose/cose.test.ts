@@ -119,15 +119,6 @@ describe("refuses any other spelling of the same values", () => {
     refused("00", (reader) => reader.end());
   });
 
-  test("the header with its members in another order", () => {
-    const bytes = bare.protectedBytes.slice();
-    // The header with its first two members, 1 and 4, exchanged.
-    bytes.set(bare.protectedBytes.subarray(4, 4 + 67), 1);
-    bytes.set(bare.protectedBytes.subarray(1, 4), 1 + 67);
-    expect(decode(bytes, { useMaps: true }).get(1)).toBe(-35);
-    expect(decodeCoseSign1(encodeCoseSign1({ ...bare, protectedBytes: bytes }))).toBeUndefined();
-  });
-
   test.each([
     ["a payload", (value: unknown[]) => [value[0], value[1], new Uint8Array(32), value[3]]],
     ["a signature of another length", (value: unknown[]) => [value[0], value[1], null, new Uint8Array(64)]],
@@ -138,6 +129,58 @@ describe("refuses any other spelling of the same values", () => {
     expect(decodeCoseSign1(encode(new Tagged(18, change(value))))).toBeUndefined();
     expect(decodeCoseSign1(encode(new Tagged(17, value)))).toBeUndefined();
     expect(decodeCoseSign1(encode(value))).toBeUndefined();
+  });
+});
+
+describe("the keys of the protected header", () => {
+  type Member = readonly [key: unknown, value: Uint8Array];
+  const mapOf = (members: readonly Member[]): Uint8Array =>
+    concatBytes(Uint8Array.of(0xa0 + members.length), ...members.flatMap(([key, value]) => [encode(key), value]));
+  const claims: Member[] = [
+    [6, encode(header.issuedAt)],
+    [1, encode(header.issuer)],
+    [2, encode(header.subject)],
+  ];
+  const membersWith = (inner: readonly Member[]): Member[] => [
+    [1, encode(-35)],
+    [4, encode(utf8(header.keyId))],
+    [395, encode(2)],
+    [15, mapOf(inner)],
+    ["ccf.v1", mapOf([["txid", encode("2.78")]])],
+  ];
+  const read = (members: readonly Member[]) =>
+    decodeCoseSign1(encodeCoseSign1({ ...bare, protectedBytes: mapOf(members) }));
+  const orders = <T>(items: readonly T[]): T[][] =>
+    items.length === 0
+      ? [[]]
+      : items.flatMap((item, at) => orders(items.toSpliced(at, 1)).map((rest) => [item, ...rest]));
+
+  test("may come in each of the 720 orders, and keep their bytes", () => {
+    const all = orders(claims).flatMap((inner) => orders(membersWith(inner)));
+    expect(all).toHaveLength(720);
+    const expected = JSON.stringify(header);
+    const isRead = (members: readonly Member[]): boolean => {
+      const cose = read(members);
+      return (
+        cose !== undefined &&
+        JSON.stringify(cose.header) === expected &&
+        equalBytes(cose.protectedBytes, mapOf(members))
+      );
+    };
+    expect(all.filter((members) => !isRead(members))).toEqual([]);
+  });
+
+  test("must not be repeated, missing, unknown, or text in the place of a number", () => {
+    const spoiled = (members: readonly Member[]): Member[][] =>
+      members.flatMap((member, at) => [
+        [...members, member],
+        members.toSpliced(at, 1),
+        members.with((at + 1) % members.length, member),
+        members.with(at, [99, member[1]]),
+        members.with(at, [typeof member[0] === "number" ? String(member[0]) : "ccf.v2", member[1]]),
+      ]);
+    for (const members of [...spoiled(membersWith(claims)), ...spoiled(claims).map(membersWith)])
+      expect(read(members)).toBeUndefined();
   });
 });
 
