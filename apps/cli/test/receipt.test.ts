@@ -14,6 +14,8 @@ import {
 } from "@sealane/ledger/append";
 import { concatBytes, hex, parseNodeId, seqno, utf8, view, type WriteSet } from "@sealane/wire";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { CoseOnlyLedger } from "../../../packages/ledger/test/cose-only.js";
+import { servicePem as coseOnlyPem } from "../../../packages/ledger/test/fixture.js";
 import { run } from "../src/cli.js";
 import { FakeIo, ONE_LINE } from "./fake-io.js";
 
@@ -161,4 +163,20 @@ test("a receipt that was changed, or is of another service, is not valid", async
   expect(other.err).toContain("not-endorsed");
   const huge = await command("receipt", "verify", join(data, "ledger", "ledger_1"), ...service);
   expect(huge.err).toContain("is not valid");
+});
+
+test("a ledger that is signed in COSE form alone verifies, and so does its receipt with a sorted header", async () => {
+  const ledger = new CoseOnlyLedger();
+  const [folder, receipt, pem] = [join(dir, "cose-only"), join(dir, "sorted.cose"), join(dir, "cose-only.pem")];
+  await mkdir(folder);
+  await writeFile(join(folder, "ledger_1"), ledger.chunk());
+  await writeFile(receipt, ledger.receipt(2));
+  await writeFile(pem, coseOnlyPem);
+  const verified = await command("ledger", "verify", folder, "--service-cert", pem, "--contains", receipt);
+  expect([verified.code, verified.out.join("\n")]).toEqual([0, expect.stringContaining("1 signature")]);
+  expect(await command("receipt", "verify", receipt, "--service-cert", pem)).toMatchObject({ code: 0, err: "" });
+  expect((await command("ledger", "show", folder)).out).toContainEqual(
+    expect.stringMatching(/^2\.3 .* by the service$/),
+  );
+  expect((await command("ledger", "verify", folder, ...service)).code).toBe(1);
 });

@@ -18,7 +18,7 @@ export * from "./deprecated/exports.js";
 export { type DecodedEntry, decodeEntry } from "./entry/decode-entry.js";
 export { type LedgerSecret, LedgerSecrets } from "./entry/ledger-secrets.js";
 export { type Shown, type ShownMap, shownMaps } from "./entry/shown-maps.js";
-export type { SignatureRecord } from "./entry/signature-record.js";
+export type { CoseOnlyRecord, SignatureRecord } from "./entry/signature-record.js";
 export { LedgerError, type LedgerErrorCode } from "./errors.js";
 export {
   type BuiltReceipt,

@@ -4,6 +4,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { SHARED } from "@sealane/tidy/shared";
 import { fromBase64, seqno, utf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
+import { CoseOnlyLedger } from "../../ledger/test/cose-only.js";
+import { servicePem as coseOnlyPem } from "../../ledger/test/fixture.js";
 import { receiptWorld } from "../../ledger/test/receipts.js";
 import { judge } from "../src/judge.js";
 import { openLink, type Proof } from "../src/link.js";
@@ -26,6 +28,11 @@ test("names the transaction, who signed it, and the claims", async () => {
   );
   const { parts } = await judge(() => ({ receipt: text }), servicePem);
   expect(parts[1]?.text).toBe(`Node ${json.node_id.slice(0, 8)} signed this root, and the service endorsed the node.`);
+});
+
+test("takes a receipt whose header has sorted keys", async () => {
+  const verdict = await judge(() => ({ receipt: new CoseOnlyLedger().receipt(2) }), coseOnlyPem);
+  expect(verdict).toMatchObject({ holds: true, title: "Transaction 2.2 is committed" });
 });
 
 test("says which part is false", async () => {

@@ -7,6 +7,7 @@ const SHOWN_CHARS_MAX = 160;
 
 export function entryJson({ file, offset }: PlacedEntry, entry: DecodedEntry): object {
   const { view, seqno, flags, entryType, bytes, signature, publicMaps, privateMaps } = entry;
+  const signed = signature ?? entry.coseOnly;
   return {
     txId: formatTxId({ view, seqno }),
     view,
@@ -16,15 +17,15 @@ export function entryJson({ file, offset }: PlacedEntry, entry: DecodedEntry): o
     bytes: bytes.length,
     type: entryType,
     flags,
-    signature: signature === undefined ? null : { node: signature.node, root: hex(signature.root) },
+    signature: signed === undefined ? null : { node: signature?.node ?? null, root: hex(signed.root) },
     public: shownMaps(publicMaps),
     private: privateMaps === undefined ? null : shownMaps(privateMaps),
   };
 }
 
 export function entryLines({ file, offset }: PlacedEntry, entry: DecodedEntry): string[] {
-  const { signature, bytes, publicMaps, privateMaps } = entry;
-  const kind = signature === undefined ? "" : `, signed by ${signature.node}`;
+  const { isSignature, signature, bytes, publicMaps, privateMaps } = entry;
+  const kind = isSignature ? `, signed by ${signature?.node ?? "the service"}` : "";
   return [
     `${formatTxId(entry)}  ${bytes.length} bytes at ${offset} of ${file}${kind}`,
     ...mapLines(publicMaps),

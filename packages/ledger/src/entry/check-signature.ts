@@ -13,11 +13,11 @@ import {
   signatureFromDer,
   spkiHash,
 } from "@sealane/crypto";
-import { equalBytes, type NodeId, type Seqno, type View } from "@sealane/wire";
+import { equalBytes, type NodeId, type Seqno, type TxId, type View } from "@sealane/wire";
 import { COSE_ALGORITHMS, type CoseSign1, coseSignedBytes } from "../cose/cose-sign1.js";
 import { LedgerError } from "../errors.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
-import type { SignatureRecord } from "./signature-record.js";
+import type { CoseOnlyRecord, SignatureRecord, SignedRoot } from "./signature-record.js";
 
 /** Finds a node's certificate (PEM) in the ledger's tables. `undefined` if the node is unknown. */
 export type CertificateLookup = (node: NodeId) => string | undefined;
@@ -79,12 +79,25 @@ export class SignatureChecker {
   }
 
   /**
+   * Like `check`, for an entry that only the service has signed (docs/spec/ledger.md §7.4).
+   * @throws {LedgerError} the errors of `checkRoot`, `no-service`, `bad-kid`, `bad-cose-signature`.
+   */
+  checkCoseOnly(record: CoseOnlyRecord, at: TxId, tree: MerkleTree, service: string | undefined): void {
+    this.#checkCose(record.cose, at, this.checkSignedRoot(record, at, tree), service);
+  }
+
+  /**
    * Checks that the signature belongs to the transaction `at` and signs this tree. Does not check
    * who made it.
    * @returns The root.
    * @throws {LedgerError} `bad-seqno`, `bad-view`, `root-mismatch`, `bad-tree`.
    */
   checkRoot(record: SignatureRecord, at: { readonly seqno: Seqno; readonly view: View }, tree: MerkleTree): Uint8Array {
+    return this.checkSignedRoot(record, at, tree);
+  }
+
+  /** Like `checkRoot`, for a signature of either form. */
+  checkSignedRoot(record: SignedRoot, at: TxId, tree: MerkleTree): Uint8Array {
     if (record.seqno !== at.seqno)
       throw new LedgerError("bad-seqno", `the signature names seqno ${record.seqno}, not ${at.seqno}`);
     if (record.view !== at.view)

@@ -23,7 +23,7 @@ import { type EntryFrame, type EntryType, readFrame } from "./entry-frame.js";
 import { leafHash } from "./leaf-hash.js";
 import type { LedgerSecrets } from "./ledger-secrets.js";
 import { mergeDomains } from "./order.js";
-import { readSignature, type SignatureRecord } from "./signature-record.js";
+import { type CoseOnlyRecord, readSignature, type SignatureRecord } from "./signature-record.js";
 import { Span } from "./span.js";
 import { timeOf } from "./stamp.js";
 
@@ -53,7 +53,10 @@ export interface DecodedEntry {
   readonly leaf: Uint8Array;
   /** Only signature entries can be commit points and end a chunk. */
   readonly isSignature: boolean;
+  /** Only if a node has signed the entry. That is so in every signature entry of Sealane. */
   readonly signature: SignatureRecord | undefined;
+  /** Takes the place of `signature` in an entry that is signed in COSE form alone. */
+  readonly coseOnly?: CoseOnlyRecord | undefined;
   /** The input: borrowed, not copied. */
   readonly bytes: Uint8Array;
 }
@@ -71,12 +74,25 @@ export function decodeEntry(suite: CryptoSuite, secrets: LedgerSecrets | undefin
   return strictly(() => decode(suite, secrets, readFrame(bytes), bytes));
 }
 
+/**
+ * Refuses an entry without the signature of a node, where that signature is needed.
+ * @throws {LedgerError} `malformed-signature`.
+ */
+export function refuseCoseOnly({ seqno, coseOnly }: DecodedEntry, task: string): void {
+  if (coseOnly === undefined) return;
+  throw new LedgerError(
+    "malformed-signature",
+    `entry ${seqno} is signed in COSE form alone, as CCF 7 can do. Sealane can verify it, but cannot ${task}. ` +
+      "Use the tools of CCF for that",
+  );
+}
+
 const NO_MAPS: WriteSet = [];
 
 /** The fields that the verifier needs. */
 export type FollowedEntry = Pick<
   DecodedEntry,
-  "seqno" | "view" | "flags" | "publicMaps" | "leaf" | "isSignature" | "signature" | "bytes"
+  "seqno" | "view" | "flags" | "publicMaps" | "leaf" | "isSignature" | "signature" | "coseOnly" | "bytes"
 >;
 
 /**
@@ -112,9 +128,10 @@ function decode(
   const privateDomain = secrets === undefined ? undefined : open(suite, secrets, frame, bytes);
   const privateMaps = privateDomain === undefined ? undefined : decodeMaps(new Span(privateDomain), "private");
   if (secrets !== undefined && timeOf(privateMaps ?? NO_MAPS) === undefined) checkEvidence(suite, secrets, frame);
-  const signature = readSignature(publicMaps, privateBytes);
-  if (signature === undefined) checkEndsNoChunk(flags);
-  else if ((signature.flags ?? flags) !== flags)
+  const signed = readSignature(suite, publicMaps, privateBytes);
+  const [signature, coseOnly] = signed === undefined || "node" in signed ? [signed] : [undefined, signed];
+  if (signed === undefined) checkEndsNoChunk(flags);
+  if (signature?.flags !== undefined && signature.flags !== flags)
     throw new LedgerError("bad-flags", `the entry has the flags ${flags}, but its signature names ${signature.flags}`);
   const writeSetDigest = suite.sha256(bytes);
   // Each field is listed because a spread would take ten times as long.
@@ -132,8 +149,9 @@ function decode(
     commitEvidenceDigest,
     writeSetDigest,
     leaf: leafHash(suite, writeSetDigest, commitEvidenceDigest, claimsDigest),
-    isSignature: signature !== undefined,
+    isSignature: signed !== undefined,
     signature,
+    coseOnly,
     bytes,
   };
 }

@@ -1,6 +1,7 @@
 /**
  * Reads and writes the tables of a signature entry, and the JSON in them (docs/spec/ledger.md §7).
  */
+import type { CryptoSuite } from "@sealane/crypto";
 import {
   base64,
   equalBytes,
@@ -22,6 +23,7 @@ import { type CoseSign1, decodeCoseSign1 } from "../cose/cose-sign1.js";
 import { encodeCoseSign1 } from "../cose/encode-cose.js";
 import { LedgerError } from "../errors.js";
 import { DIGEST_BYTES } from "../limits.js";
+import { MerkleTree } from "../tree/merkle-tree.js";
 
 export const SIGNATURES_TABLE = "public:ccf.internal.signatures";
 export const TREE_TABLE = "public:ccf.internal.tree";
@@ -75,6 +77,17 @@ export interface SignatureRecord {
   readonly flags?: number;
 }
 
+/** What every signature entry says, in whichever form it is signed. */
+export type SignedRoot = Pick<SignatureRecord, "seqno" | "view" | "root" | "tree">;
+
+/**
+ * The contents of a signature entry that only the service has signed, as CCF 7 can write it
+ * (docs/spec/ledger.md §7.4). The entry does not store `root`, so it is computed from `tree`.
+ */
+export interface CoseOnlyRecord extends SignedRoot {
+  readonly cose: CoseSign1;
+}
+
 /** Whether a write set changes a table that only signature entries may change. */
 export function touchesSignatureTables(writeSet: WriteSet): boolean {
   return writeSet.some(({ name }) => SIGNATURE_TABLES.has(name));
@@ -98,9 +111,13 @@ export function signatureWriteSet(record: SignatureRecord): WriteSet {
  * @param publicMaps - Borrowed: `tree` in the result shares its memory.
  * @param privateBytes - The length of the ciphertext. It must be 0 in a signature entry.
  * @returns `undefined` if the entry has none of the signature tables.
- * @throws {LedgerError} `malformed-signature`.
+ * @throws {LedgerError} `malformed-signature`, `bad-tree`.
  */
-export function readSignature(publicMaps: WriteSet, privateBytes: number): SignatureRecord | undefined {
+export function readSignature(
+  suite: CryptoSuite,
+  publicMaps: WriteSet,
+  privateBytes: number,
+): SignatureRecord | CoseOnlyRecord | undefined {
   if (!touchesSignatureTables(publicMaps)) return undefined;
   const values = new Map<string, Uint8Array>();
   for (const { name, writes, removes } of publicMaps) {
@@ -113,21 +130,14 @@ export function readSignature(publicMaps: WriteSet, privateBytes: number): Signa
   }
   const json = values.get(SIGNATURES_TABLE);
   const tree = values.get(TREE_TABLE);
-  if (json === undefined && values.has(COSE_SIGNATURES_TABLE)) {
-    throw malformed(
-      "this entry is signed with COSE alone, as CCF 7 can do. Sealane reads only ledgers that also have " +
-        `the signature in ${SIGNATURES_TABLE}. Use the tools of CCF for such a ledger`,
-    );
-  }
-  if (json === undefined || tree === undefined || privateBytes !== 0) {
-    throw malformed("a signature entry must have a signature and a tree, and must not have a private part");
-  }
   const coseBytes = values.get(COSE_SIGNATURES_TABLE);
-  return {
-    ...parseSignatureJson(json),
-    tree,
-    ...(coseBytes === undefined ? {} : { cose: parseCoseJson(coseBytes) }),
-  };
+  if (tree !== undefined && privateBytes === 0) {
+    const cose = coseBytes && parseCoseJson(coseBytes);
+    if (json !== undefined) return { ...parseSignatureJson(json), tree, ...(cose && { cose }) };
+    if (cose !== undefined)
+      return { ...cose.header.txId, root: MerkleTree.deserialise(suite, tree).root(), tree, cose };
+  }
+  throw malformed("a signature entry must have a signature and a tree, and must not have a private part");
 }
 
 /** Byte strings are base64 text in JSON. */

@@ -11,7 +11,7 @@ import { type CryptoSuite, type KeyPair, signatureToDer } from "@sealane/crypto"
 import { type NodeId, type Seqno, seqno, type View, type WriteSet } from "@sealane/wire";
 import { type ServiceSigner, signCose } from "../cose/sign-cose.js";
 import { type CertificateLookup, type ServiceLookup, SignatureChecker } from "../entry/check-signature.js";
-import type { DecodedEntry } from "../entry/decode-entry.js";
+import { type DecodedEntry, refuseCoseOnly } from "../entry/decode-entry.js";
 import { type EntryDigests, type EntryInput, planEntry, writeEntry } from "../entry/encode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { signatureWriteSet, touchesSignatureTables } from "../entry/signature-record.js";
@@ -232,12 +232,14 @@ export class Ledger {
    * Appends an entry that another node wrote or that was read from our own files. Checks a
    * signature entry against our tree before anything changes.
    * @param decoded - Decoded with the ledger secrets. The ledger copies its bytes.
-   * @throws {LedgerError} a `ChainErrorCode`. Nothing changed.
+   * @throws {LedgerError} a `ChainErrorCode`, or `malformed-signature` for an entry that is signed
+   * in COSE form alone. Nothing changed.
    * @throws {TypeError} when the entry was decoded without secrets.
    */
   appendReplicated(decoded: DecodedEntry): LedgerEntry {
     const { bytes, writeSetDigest, leaf, signature, flags, isSignature } = decoded;
     if (decoded.privateMaps === undefined) throw new TypeError("decode a replicated entry with the ledger secrets");
+    refuseCoseOnly(decoded, "continue its ledger");
     if (decoded.seqno !== this.#nextSeqno()) {
       throw new LedgerError("bad-seqno", `entry ${decoded.seqno} does not follow ${this.lastSeqno}`);
     }

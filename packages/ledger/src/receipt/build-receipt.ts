@@ -15,7 +15,7 @@ import { encodeCoseSign1 } from "../cose/encode-cose.js";
 import { type ServiceSigner, signCose } from "../cose/sign-cose.js";
 import { writeTxId } from "../cose/tx-id-text.js";
 import { SignatureChecker } from "../entry/check-signature.js";
-import { type DecodedEntry, decodeEntry } from "../entry/decode-entry.js";
+import { type DecodedEntry, decodeEntry, refuseCoseOnly } from "../entry/decode-entry.js";
 import { commitEvidence, type LedgerSecrets } from "../entry/ledger-secrets.js";
 import { ENDORSED_CERTIFICATES_TABLE, NODES_INFO_TABLE, parseNodeRecord } from "../entry/service-tables.js";
 import type { SignatureRecord } from "../entry/signature-record.js";
@@ -120,6 +120,7 @@ export function receiptOf(
 ): BuiltReceipt {
   const { suite, nodeCertificate, serviceEndorsements = [], service } = options;
   const { signature } = signatureEntry;
+  refuseCoseOnly(signatureEntry, "build a receipt from it");
   if (signature === undefined || entry.seqno > signatureEntry.seqno) {
     throw new LedgerError(
       "not-signed",

@@ -42,7 +42,7 @@ export function snapshotBase(suite: CryptoSuite, snapshot: DecodedSnapshot): Led
     const entry = entries.find(({ key, writtenAt }) => writtenAt === at && equalBytes(key, SINGLE_KEY));
     return entry === undefined ? [] : [{ name, writes: [[entry.key, entry.value] as const], removes: [] }];
   });
-  const signature = readSignature(written, 0);
+  const signature = readSignature(suite, written, 0);
   if (signature === undefined) throw new LedgerError("bad-snapshot", `entry ${at} is not a signature in this snapshot`);
   const view = ViewStarts.of(viewHistory).viewAt(at);
   if (signature.seqno !== at || signature.view !== view)

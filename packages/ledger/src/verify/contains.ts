@@ -78,7 +78,8 @@ class Search {
     this.#from = (statement.signed?.txId ?? statement.transactionId)?.seqno;
   }
 
-  handleEntry({ seqno, leaf, signature }: DecodedEntry): void {
+  handleEntry({ seqno, leaf, signature: ofNode, coseOnly }: DecodedEntry): void {
+    const signature = ofNode ?? coseOnly;
     const { root, transactionId, leaf: own } = this.#statement;
     if (signature !== undefined && equalBytes(signature.root, root)) this.#isFound = true;
     else if (signature !== undefined && seqno >= (this.#from ?? Number.POSITIVE_INFINITY)) this.#differs = true;

@@ -139,7 +139,8 @@ export class VerifierWalk {
   async #treeBefore(source: LedgerSource, first: number): Promise<MerkleTree> {
     for await (const { seqno: at, bytes, file, offset } of entriesFrom(source, first)) {
       this.#locateAt(at, file, offset);
-      const { signature } = decodeEntry(this.#suite, undefined, bytes);
+      const entry = decodeEntry(this.#suite, undefined, bytes);
+      const signature = entry.signature ?? entry.coseOnly;
       if (signature === undefined) continue;
       const tree = MerkleTree.deserialise(this.#suite, signature.tree);
       // A chunk starts after a signature, and the tree must have every leaf since the previous
@@ -272,7 +273,8 @@ export class VerifierWalk {
 
   /** Checks that an entry fits those before it, in the order of docs/spec/ledger.md §8.1. */
   #follow(entry: FollowedEntry): void {
-    const { view, signature, flags, isSignature, publicMaps, leaf } = entry;
+    const { view, signature, coseOnly, flags, isSignature, publicMaps, leaf } = entry;
+    const signed = signature ?? coseOnly;
     if (entry.seqno !== this.#lastSeqno + 1) {
       throw new LedgerError("bad-seqno", `found entry ${entry.seqno} in the place of entry ${this.#lastSeqno + 1}`);
     }
@@ -285,16 +287,19 @@ export class VerifierWalk {
     }
     const isInSnapshot = this.#base !== undefined && entry.seqno <= this.#base.seqno;
     if (isInSnapshot) {
-      if (signature !== undefined) this.#checker.checkRoot(signature, entry, this.#tree);
-    } else if (signature === undefined) this.#trust.apply(publicMaps);
+      if (signed !== undefined) this.#checker.checkSignedRoot(signed, entry, this.#tree);
+    } else if (signed === undefined) this.#trust.apply(publicMaps);
     else {
-      this.#checker.check(
-        signature,
-        entry,
-        this.#tree,
-        (node) => this.#trust.certificateOf(node),
-        () => this.#trust.serviceCertificate,
-      );
+      const service = this.#trust.serviceCertificate;
+      if (coseOnly !== undefined) this.#checker.checkCoseOnly(coseOnly, entry, this.#tree, service);
+      if (signature !== undefined)
+        this.#checker.check(
+          signature,
+          entry,
+          this.#tree,
+          (node) => this.#trust.certificateOf(node),
+          () => service,
+        );
       this.#lastSigned = { txId: { view, seqno: entry.seqno }, service: this.#trust.serviceCertificate };
     }
     if (isSignature) this.#signatures++;
