@@ -2,6 +2,7 @@
 export {
   type AppendEntries,
   type AppendEntriesResponse,
+  type ConsensusLayoutOptions,
   type ConsensusMessage,
   consensusHeaderBytes,
   type DecodedConsensus,

@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { fromHex, hex } from "../bytes.js";
+import { WireError } from "../errors.js";
 import { seqno, VIEW_MAX, view } from "../ids.js";
 import type { AppendEntries, AppendEntriesResponse, ConsensusMessage } from "./consensus.js";
 import { consensusHeaderBytes, decodeConsensus, encodeConsensus } from "./consensus.js";
@@ -148,4 +149,41 @@ test("append-entries that ends before it starts is refused, in both directions",
 
 test("encoding a view above 2^31 - 1 throws RangeError", () => {
   expect(() => encodeConsensus({ type: "propose-request-vote", view: view(VIEW_MAX + 1) })).toThrow(RangeError);
+});
+
+describe("the votes of CCF 7", () => {
+  const layout = { version: 1, votes: "kinds" } as const;
+  const ask = { view: view(5), lastCommittableSeqno: seqno(0x0102), viewOfLastCommittableSeqno: view(3) };
+  const askBytes = `${u64("05")}${u64("0201")}${u64("03")}`;
+
+  test.each<[ConsensusMessage, string]>([
+    [{ type: "request-vote", ...ask, election: 1 }, `${u64("03")}${askBytes}`],
+    [{ type: "request-vote", ...ask, election: 0 }, `${u64("06")}${askBytes}`],
+    [{ type: "request-vote-response", view: view(5), granted: true, election: 1 }, `${u64("04")}${u64("05")}01`],
+    [{ type: "request-vote-response", view: view(5), granted: false, election: 0 }, `${u64("07")}${u64("05")}00`],
+  ])("%o has no election field, and each layout refuses the other", (message, golden) => {
+    expect(hex(encodeConsensus(message, undefined, layout))).toBe(golden);
+    expect(decodeConsensus(fromHex(golden), layout)).toEqual({ message });
+    expect(consensusHeaderBytes(fromHex(`${golden}ffff`), layout)).toBe(golden.length / 2);
+    for (const version of [1, 2] as const)
+      expect(() => decodeConsensus(fromHex(golden), { version })).toThrow(WireError);
+    expect(() => decodeConsensus(encodeConsensus(message), layout)).toThrow(WireError);
+  });
+
+  test("do not make kinds 6 and 7 known to the other layouts", () => {
+    for (const version of [1, 2] as const) {
+      const decode = () => decodeConsensus(fromHex(`${u64("06")}${askBytes}00000000`), { version });
+      expect(decode).toThrow(expect.objectContaining({ code: "unknown-kind" }));
+    }
+  });
+
+  test("leave the other messages of version 1 as they are", () => {
+    expect(hex(encodeConsensus(APPEND, undefined, layout))).toBe(APPEND_V1);
+    expect(decodeConsensus(fromHex(APPEND_V1), layout)).toEqual({ message: APPEND });
+    expect(decodeConsensus(fromHex(ACK_V1), layout)).toEqual({ message: ACK });
+  });
+
+  test("do not exist in version 2", () => {
+    expect(() => encodeConsensus(ACK, undefined, { votes: "kinds" })).toThrow(TypeError);
+  });
 });

@@ -10,8 +10,11 @@
  *     propose-request-vote      5 | view
  *
  * Fields without a type are u64, and so is the kind in front. Kind 2 is reserved. Version 1 is
- * CCF's format, which has neither `round` nor `entriesDigest`. These functions check the form of a
- * message. The consensus core decides what it means and whether it is out of date.
+ * CCF's format, which has neither `round` nor `entriesDigest`. It has a second layout for votes,
+ * without `election`: kinds 3 and 4 are regular votes, and kinds 6 and 7 are pre-votes.
+ *
+ * These functions check the form of a message. The consensus core decides what it means and whether
+ * it is out of date.
  */
 import { Reader, Writer } from "../codec.js";
 import { WireError } from "../errors.js";
@@ -89,11 +92,23 @@ const KINDS: Readonly<Record<ConsensusMessage["type"], number>> = {
   "request-vote-response": 4,
   "propose-request-vote": 5,
 };
+const PRE_VOTE_KINDS = { "request-vote": 6, "request-vote-response": 7 } as const;
 /** Length of the header by kind. */
 const HEADER_BYTES = {
   1: [57, 25, undefined, 36, 21, 16],
   2: [97, 33, undefined, 36, 21, 16],
+  kinds: [57, 25, undefined, 32, 17, 16, 32, 17],
 } as const;
+type Layout = keyof typeof HEADER_BYTES;
+
+export interface ConsensusLayoutOptions extends LayoutOptions {
+  /**
+   * What tells a pre-vote from a vote. Both ends must use the same layout.
+   * - `field` (default): the field `election`, as in CCF 7.0.0-dev5.
+   * - `kinds`: the kind of the message, as in CCF 7.0. Only version 1 has this layout.
+   */
+  readonly votes?: "field" | "kinds";
+}
 
 export interface DecodedConsensus {
   readonly message: ConsensusMessage;
@@ -115,14 +130,17 @@ export interface DecodedConsensus {
 export function encodeConsensus(
   message: ConsensusMessage,
   entriesDigest?: Uint8Array,
-  { version = 2 }: LayoutOptions = {},
+  options: ConsensusLayoutOptions = {},
 ): Uint8Array {
+  const { version = 2 } = options;
+  const layout = layoutOf(options);
   if (entriesDigest !== undefined && (message.type !== "append-entries" || version === 1)) {
     throw new TypeError("only append-entries of version 2 carries an entries digest");
   }
   if ("round" in message && version === 1) throw new TypeError("only version 2 carries a round");
-  const kind = KINDS[message.type];
-  const writer = new Writer(headerBytes(kind, version)).u64(kind);
+  const isPreVote = "election" in message && message.election === ELECTION_PRE_VOTE;
+  const kind = layout === "kinds" && isPreVote ? PRE_VOTE_KINDS[message.type] : KINDS[message.type];
+  const writer = new Writer(headerBytes(kind, layout)).u64(kind);
   switch (message.type) {
     case "append-entries":
       if (message.seqno < message.prevSeqno) throw new RangeError("append-entries ends before it starts");
@@ -139,13 +157,12 @@ export function encodeConsensus(
       return writer.done();
     case "request-vote":
       writer.view(message.view).u64(message.lastCommittableSeqno).view(message.viewOfLastCommittableSeqno);
-      return writer.u32(message.election).done();
+      if (layout !== "kinds") writer.u32(message.election);
+      return writer.done();
     case "request-vote-response":
-      return writer
-        .view(message.view)
-        .u8(message.granted ? 1 : 0)
-        .u32(message.election)
-        .done();
+      writer.view(message.view).u8(message.granted ? 1 : 0);
+      if (layout !== "kinds") writer.u32(message.election);
+      return writer.done();
     case "propose-request-vote":
       return writer.view(message.view).done();
   }
@@ -156,8 +173,8 @@ export function encodeConsensus(
  * follow.
  * @throws {WireError} `unknown-kind`; `truncated` when the payload is shorter than its header.
  */
-export function consensusHeaderBytes(payload: Uint8Array, { version = 2 }: LayoutOptions = {}): number {
-  const length = headerBytes(new Reader(payload).u64("kind of consensus message"), version);
+export function consensusHeaderBytes(payload: Uint8Array, options: ConsensusLayoutOptions = {}): number {
+  const length = headerBytes(new Reader(payload).u64("kind of consensus message"), layoutOf(options));
   if (payload.length < length) {
     throw new WireError("truncated", `a consensus header has ${length} bytes, but only ${payload.length} came`);
   }
@@ -169,17 +186,25 @@ export function consensusHeaderBytes(payload: Uint8Array, { version = 2 }: Layou
  * @throws {WireError} `truncated`, `trailing`, `unknown-kind`; `out-of-range` when a field has a
  * value that no correct node sends.
  */
-export function decodeConsensus(header: Uint8Array, { version = 2 }: LayoutOptions = {}): DecodedConsensus {
+export function decodeConsensus(header: Uint8Array, options: ConsensusLayoutOptions = {}): DecodedConsensus {
+  const layout = layoutOf(options);
   const reader = new Reader(header);
-  const message = readMessage(reader, version);
-  const hasDigest = message.type === "append-entries" && version === 2;
+  const message = readMessage(reader, layout);
+  const hasDigest = message.type === "append-entries" && layout === 2;
   const decoded = hasDigest ? { message, entriesDigest: reader.bytes(ENTRIES_DIGEST_BYTES, "digest") } : { message };
   reader.done();
   return decoded;
 }
 
-function readMessage(reader: Reader, version: 1 | 2): ConsensusMessage {
+function layoutOf({ version = 2, votes = "field" }: ConsensusLayoutOptions): Layout {
+  if (votes === "field") return version;
+  if (votes === "kinds" && version === 1) return votes;
+  throw new TypeError('votes must be "field", or "kinds" together with version 1');
+}
+
+function readMessage(reader: Reader, layout: Layout): ConsensusMessage {
   const kind = reader.u64("kind of consensus message");
+  if (HEADER_BYTES[layout][kind] === undefined) throw unknownKind(kind);
   switch (kind) {
     case KINDS["append-entries"]: {
       const [seqno, prevSeqno] = [reader.seqno("seqno"), reader.seqno("prevSeqno")];
@@ -195,23 +220,25 @@ function readMessage(reader: Reader, version: 1 | 2): ConsensusMessage {
         prevView,
         commitSeqno,
         viewOfSeqno,
-        ...readRound(reader, version),
+        ...readRound(reader, layout),
       };
     }
     case KINDS["append-entries-response"]: {
       const [view, lastSeqno] = [reader.view("view"), reader.seqno("lastSeqno")];
       const success = !reader.flag("success");
-      return { type: "append-entries-response", view, lastSeqno, success, ...readRound(reader, version) };
+      return { type: "append-entries-response", view, lastSeqno, success, ...readRound(reader, layout) };
     }
+    case PRE_VOTE_KINDS["request-vote"]:
     case KINDS["request-vote"]: {
       const [view, lastCommittableSeqno] = [reader.view("view"), reader.seqno("lastCommittableSeqno")];
       const viewOfLastCommittableSeqno = reader.view("viewOfLastCommittableSeqno");
-      const election = readElection(reader);
+      const election = readElection(reader, kind, layout);
       return { type: "request-vote", view, lastCommittableSeqno, viewOfLastCommittableSeqno, election };
     }
+    case PRE_VOTE_KINDS["request-vote-response"]:
     case KINDS["request-vote-response"]: {
       const [view, granted] = [reader.view("view"), reader.flag("granted")];
-      return { type: "request-vote-response", view, granted, election: readElection(reader) };
+      return { type: "request-vote-response", view, granted, election: readElection(reader, kind, layout) };
     }
     case KINDS["propose-request-vote"]:
       return { type: "propose-request-vote", view: reader.view("view") };
@@ -220,12 +247,13 @@ function readMessage(reader: Reader, version: 1 | 2): ConsensusMessage {
   }
 }
 
-function readRound(reader: Reader, version: 1 | 2): { readonly round?: number } {
-  const round = version === 1 ? 0 : reader.u64("round");
+function readRound(reader: Reader, layout: Layout): { readonly round?: number } {
+  const round = layout === 2 ? reader.u64("round") : 0;
   return round === 0 ? {} : { round };
 }
 
-function readElection(reader: Reader): ElectionType {
+function readElection(reader: Reader, kind: number, layout: Layout): ElectionType {
+  if (layout === "kinds") return kind >= PRE_VOTE_KINDS["request-vote"] ? ELECTION_PRE_VOTE : ELECTION_REGULAR;
   const value = reader.u32("election type");
   if (value !== ELECTION_PRE_VOTE && value !== ELECTION_REGULAR) {
     throw new WireError("out-of-range", "the election type is neither 0 nor 1");
@@ -233,8 +261,8 @@ function readElection(reader: Reader): ElectionType {
   return value;
 }
 
-function headerBytes(kind: number, version: 1 | 2): number {
-  const bytes = HEADER_BYTES[version][kind];
+function headerBytes(kind: number, layout: Layout): number {
+  const bytes = HEADER_BYTES[layout][kind];
   if (bytes === undefined) throw unknownKind(kind);
   return bytes;
 }
