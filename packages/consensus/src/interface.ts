@@ -262,6 +262,12 @@ export type Input<E extends Entry = Entry> =
   | { readonly type: "peer-down"; readonly node: NodeId }
   /** Hand the role of primary to this voter. The output `transfer` says how it ended. */
   | { readonly type: "transfer"; readonly to: NodeId }
+  /**
+   * Ask the peer that holds the most entries to stand for election at once. Unlike `transfer`, this
+   * waits for nothing and reports nothing, so unsigned entries may be lost. It has an effect only
+   * on a primary without `readLease`.
+   */
+  | { readonly type: "nominate" }
   /** Allow elections before this node is a signed voter. For tests. */
   | { readonly type: "start-ticking" };
 

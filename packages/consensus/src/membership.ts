@@ -117,6 +117,12 @@ export class Membership<E extends Entry> {
     this.#state.becomeBackup();
   }
 
+  /** Names a successor, and leads until that node is elected (docs/spec/consensus.md §9.9). */
+  nominate(): void {
+    // A lease lets this primary answer reads because its peers have promised not to elect another.
+    if (this.#state.lease === undefined) this.#proposeSuccessor();
+  }
+
   #proposeSuccessor(): void {
     const state = this.#state;
     const successor = state.role === "primary" ? this.#successor() : undefined;

@@ -244,6 +244,9 @@ export class Replica<E extends Entry = Entry> {
       case "transfer":
         this.#transfers.request(input.to);
         break;
+      case "nominate":
+        this.#membership.nominate();
+        break;
       case "start-ticking":
         this.#state.log.startTicking();
         break;

@@ -8,7 +8,7 @@
  * - `transfer,<id>,<to>` asks a primary to hand over its role.
  * - `assert_transfer,<id>,<outcome>`: the outcome is `goes on` until the transfer ends.
  */
-import type { NodeId } from "@sealane/wire";
+import { formatTxId, type NodeId } from "@sealane/wire";
 import { detail, logLine, messageText, stateLine } from "./describe.js";
 import { inSync, type Scenario } from "./scenario.js";
 import type { ScenarioNode } from "./world.js";
@@ -58,6 +58,7 @@ export const COMMANDS: ReadonlyMap<string, CommandRule> = new Map(
     emit_signature: exactly(1, (scenario, view) => scenario.sign(view)),
     read: exactly(2, (scenario, id, token) => scenario.read(scenario.world.node(node(id)), number(token))),
     transfer: exactly(2, ({ world }, id, to) => world.node(node(id)).handle({ type: "transfer", to: node(to) })),
+    nominate_successor: exactly(1, ({ world }, id) => world.node(node(id)).handle({ type: "nominate" })),
 
     // Links, time and messages
     connect: exactly(2, ({ world }, a, b) => world.connect(node(a), node(b))),
@@ -74,6 +75,7 @@ export const COMMANDS: ReadonlyMap<string, CommandRule> = new Map(
       for (const id of world.ids) world.tick(id, number(ms));
     }),
     dispatch_one: exactly(1, ({ world }, id) => world.dispatchFrom(node(id))),
+    dispatch_one_first_n: exactly(2, ({ world }, id, count) => world.dispatchFrom(node(id), number(count))),
     dispatch_single: exactly(2, ({ world }, from, to) => world.dispatchNext(node(from), node(to))),
     dispatch_all_once: exactly(0, ({ world }) => world.dispatchAllOnce()),
     dispatch_all: exactly(0, ({ world }) => world.dispatchAll()),
@@ -103,6 +105,13 @@ export const COMMANDS: ReadonlyMap<string, CommandRule> = new Map(
       const { commitSeqno } = world.node(node(id)).replica;
       if (commitSeqno !== number(expected)) throw new Error(`commit is ${commitSeqno}`);
     }),
+    assert_last_txid: exactly(2, ({ world }, id, expected) => {
+      const last = world.node(node(id)).ledger.at(-1);
+      expectText(last === undefined ? "0.0" : formatTxId(last), expected);
+    }),
+    assert_is_primary: exactly(1, ({ world }, id) => expectText(world.node(node(id)).replica.role, "primary")),
+    assert_is_candidate: exactly(1, ({ world }, id) => expectText(world.node(node(id)).replica.role, "candidate")),
+    assert_loop_sync: exactly(3, (scenario, ms, a, b) => scenario.syncPair(node(a), node(b), number(ms))),
     assert_commit_safety: exactly(1, (scenario, id) => scenario.checkCommitSafety(scenario.world.node(node(id)))),
     assert_read: exactly(3, ({ world }, id, token, expected) => {
       expectText(String(world.node(node(id)).answers.get(number(token)) ?? "waits"), expected);

@@ -10,6 +10,10 @@ export interface ScenarioOptions {
   readonly seed?: number;
   /** Replaces the random election timers. Returns an integer from 0 to `max`. */
   readonly random?: (max: number) => number;
+  /** Applies until the file has `pre_vote_enabled`. The driver of CCF 7 starts with true. */
+  readonly preVote?: boolean;
+  /** Applies until the file has `leader_stickiness`. */
+  readonly leaderStickiness?: boolean;
   readonly observers?: readonly ScenarioObserver[];
 }
 
@@ -22,6 +26,8 @@ export function runScenario(text: string, options: ScenarioOptions = {}): readon
   const random = new SeededRandom(options.seed ?? 1);
   const observers = options.observers ?? [];
   const world = new World(options.random ?? ((max) => random.upTo(max)), observers);
+  world.preVote = options.preVote ?? false;
+  world.leaderStickiness = options.leaderStickiness ?? false;
   const scenario = new Scenario(world, random, observers);
   const final: Command = { line: 0, name: "loop_until_sync", fields: [] };
   for (const command of [...parseScenario(text), final]) {

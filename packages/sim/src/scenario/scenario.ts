@@ -116,6 +116,25 @@ export class Scenario {
     throw new Error(`not in sync: ${participants.map(stateLine).join("; ")}`);
   }
 
+  /**
+   * Lets two nodes talk until they agree (docs/spec/scenarios.md §5). A round has one exchange,
+   * so during a long repair the primary steps down unless refusals count as signs of life.
+   */
+  syncPair(a: NodeId, b: NodeId, roundMs: number): void {
+    const { world } = this;
+    const pair = [world.node(a), world.node(b)].sort((one, other) => other.replica.view - one.replica.view);
+    const primary = pair.find(({ replica }) => replica.role === "primary")?.id;
+    if (primary === undefined) throw new Error("neither node is a primary");
+    const backup = primary === a ? b : a;
+    for (let round = 0; round < SYNC_ROUNDS_MAX; round++) {
+      world.tick(primary, roundMs);
+      world.dispatchFrom(primary);
+      world.dispatchFrom(backup);
+      if (inSync(pair)) return;
+    }
+    throw new Error(`not in sync: ${pair.map(stateLine).join("; ")}`);
+  }
+
   /** Checks what must hold after every command. */
   check(): void {
     for (const node of this.world.nodes) {
