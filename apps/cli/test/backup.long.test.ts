@@ -1,5 +1,5 @@
 /** Backs up a running node, and reads the backup. */
-import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { holdsNode, lastBackup, type NodeOptions, startNode } from "@sealane/node";
@@ -65,6 +65,22 @@ test("a backup has the write that was committed just before it", async () => {
     const { out } = await command(["backup", place, "--data-dir", data, "--json"]);
     expect(parseTxId(JSON.parse(out.join()).last).seqno).toBeGreaterThanOrEqual(parseTxId(committed).seqno);
   }
+});
+
+test("says which entries it leaves out, because the node has not noted their commit", async () => {
+  const dir = await newDirectory();
+  const [data, state] = [join(dir, "node0"), join(dir, "node0", "state.json")];
+  const { node, write } = await startService(data);
+  await write("first", 1);
+  const noted = parseTxId(node.state().committed).seqno;
+  await write("second", 1);
+  await node.stop();
+  await writeFile(state, JSON.stringify({ ...JSON.parse(await readFile(state, "utf8")), commitSeqno: noted }));
+  // After a jump of the clock, the entries look too old to wait for.
+  for (const name of await readdir(join(data, "ledger"))) await utimes(join(data, "ledger", name), 0, 0);
+  const { code, out, err } = await command(["backup", join(dir, "backup"), "--data-dir", data]);
+  expect([code, out]).toEqual([0, [expect.stringContaining(`backed up to 2.${noted}:`)]]);
+  expect(err).toContain(`left out the entries ${noted + 1} to `);
 });
 
 test("backs up again and again until it is stopped, and only reports what fails later", async () => {

@@ -1,7 +1,7 @@
 /** Brings a backup up to date, once or again and again. */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { type BackedUp, type BackupPlace, type BackupSource, backUp } from "@sealane/ledger/backup";
+import { type BackedUp, type BackupPlace, backUp } from "@sealane/ledger/backup";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
 import { formatTxId } from "@sealane/wire";
 import { CliError, errorCode } from "../cli-error.js";
@@ -29,16 +29,19 @@ export interface BackupFlags {
  * may succeed.
  */
 export async function backup(io: Io, target: string, flags: BackupFlags): Promise<void> {
-  const { dataDir, every } = flags;
+  const { every } = flags;
   if (await holdsNode(target)) throw new CliError(`"${target}" holds a node. Choose another place for the backup`);
   const place = await openPlace(target);
-  const source = backupSource(dataDir);
-  await runOnce(io, source, place, flags);
-  if (every !== undefined) await repeatEvery(io, every, () => runOnce(io, source, place, flags));
+  await runOnce(io, place, flags);
+  if (every !== undefined) await repeatEvery(io, every, () => runOnce(io, place, flags));
 }
 
-async function runOnce(io: Io, source: BackupSource, place: BackupPlace, flags: BackupFlags): Promise<void> {
+async function runOnce(io: Io, place: BackupPlace, flags: BackupFlags): Promise<void> {
   const { dataDir, serviceCert = join(dataDir, "service.pem"), keepSnapshots, json } = flags;
+  let leftOut: string | undefined;
+  const source = backupSource(dataDir, (first, last) => {
+    leftOut = first === last ? `entry ${first}` : `the entries ${first} to ${last}`;
+  });
   const done = await withCertificate(serviceCert, (serviceCertificate) =>
     backUp(source, place, {
       suite: nativeSuite,
@@ -48,6 +51,9 @@ async function runOnce(io: Io, source: BackupSource, place: BackupPlace, flags: 
   );
   await noteBackup(dataDir);
   await io.printLine(json === true ? JSON.stringify(jsonOf(done)) : lineOf(done));
+  if (leftOut === undefined) return;
+  const advice = "Back up again when the node is running and has a quorum";
+  io.warnLine(`sealane: this run left out ${leftOut}, whose commit the node has not noted. ${advice}`);
 }
 
 /** Runs work on a node's ledger with the service certificate (PEM) that the file has now. */

@@ -18,23 +18,28 @@ const LOOK_EVERY_MS = 50;
 /**
  * Reads the directory without locking it, so the node may run. It never reads a private file. It
  * waits up to five seconds for the commit of the entries that the node has just written.
+ * @param onLeftOut - Hears of the last entries if the node has not noted their commit by then. A
+ * backup lacks them, although a client may have seen them committed.
  * @example
  * await backUp(backupSource("data/node0"), backupDirectory("/mnt/backup"), { suite, serviceCertificate });
  */
-export function backupSource(path: string): BackupSource {
+export function backupSource(path: string, onLeftOut?: (first: number, last: number) => void): BackupSource {
   const dataDir = new DataDir(path);
   return {
     ledger: ledgerDirectory(dataDir.ledgerPath),
     snapshots: snapshotDirectory(dataDir.snapshotsPath),
-    committedSeqno: () => notedCommit(dataDir),
+    async committedSeqno() {
+      const written = await lastWritten(ledgerDirectory(dataDir.ledgerPath));
+      const noted = await notedCommit(dataDir, written);
+      if (noted < written) onLeftOut?.(noted + 1, written);
+      return noted;
+    },
   };
 }
 
 /** Without the wait, a backup would lack a write that a client saw committed a moment ago. */
-async function notedCommit(dataDir: DataDir): Promise<Seqno> {
-  const { ledgerPath } = dataDir;
-  const written = await lastWritten(ledgerDirectory(ledgerPath));
-  const ageMs = Math.max(0, Date.now() - (await lastChangeMs(ledgerPath)));
+async function notedCommit(dataDir: DataDir, written: number): Promise<Seqno> {
+  const ageMs = Math.max(0, Date.now() - (await lastChangeMs(dataDir.ledgerPath)));
   const untilMs = performance.now() + NOTED_MS_MAX - ageMs;
   for (;;) {
     const isLate = performance.now() >= untilMs;
