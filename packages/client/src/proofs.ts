@@ -17,12 +17,14 @@ import { equalBytes, formatTxId, parseTxId, utf8, WireError } from "@sealane/wir
 import { writeJson } from "@sealane/wire/api";
 import { Auditor } from "./auditor.js";
 import type { CallOptions } from "./call-options.js";
+import { systemClock } from "./clock.js";
 import { endpointPath } from "./endpoint-path.js";
 import { ClientError, malformed } from "./errors.js";
 import { pages, type RangeOptions } from "./history.js";
 import type { CallRequest, Client } from "./interface.js";
 import { recordPath } from "./requests.js";
 import { parseChangeAt, parseTimedPage, type TimedChange } from "./timed-changes.js";
+import { Waits } from "./waits.js";
 
 export type { ExportFacts, ProofFacts, ProvenChange, TimedChange };
 
@@ -132,7 +134,7 @@ export class Proofs {
     const untilMs = until === undefined ? Number.POSITIVE_INFINITY : until.getTime();
     if (Number.isNaN(untilMs)) throw malformed('"until" is an invalid Date');
     const { issuedAt } = await new Auditor(this.#client, this.#trust).check(options);
-    if (untilMs > issuedAt * SECOND_MS) await new Promise((resolve) => setTimeout(resolve, SECOND_MS));
+    if (untilMs > issuedAt * SECOND_MS) await new Waits(systemClock).pause(SECOND_MS, options.signal);
     return new Date(Math.min(untilMs, (issuedAt + 1) * SECOND_MS));
   }
 
