@@ -4,6 +4,7 @@
  */
 export { AttestationError, type AttestationErrorCode } from "./errors.js";
 export { checkClaims, nodeIdOf, type Policy, policyOf } from "./policy/check.js";
+export { parsePolicy, type WrittenPolicy } from "./policy/parse-policy.js";
 export { describeTcb, knownWeakness, type Product, productOf } from "./policy/products.js";
 export {
   type Claims,
@@ -11,6 +12,7 @@ export {
   Quote,
   QuoteFormat,
   type QuoteVerifier,
+  quoteOfAnswer,
   type SnpClaims,
   type VirtualClaims,
 } from "./policy/quote.js";

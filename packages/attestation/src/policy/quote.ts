@@ -103,6 +103,15 @@ export function parseQuote(json: unknown): Quote {
   throw new AttestationError("malformed", `The quote ${fault}.`, { cause: error });
 }
 
+/**
+ * Takes the quote out of the parsed answer of `GET /node/quotes/self`.
+ * @throws {AttestationError} `malformed`, `uvm-endorsements`.
+ */
+export function quoteOfAnswer(json: unknown): Quote {
+  const { format, raw, endorsements, uvm_endorsements }: Readonly<Record<string, unknown>> = Object(json);
+  return parseQuote({ format, quote: raw, endorsements, ...(Boolean(uvm_endorsements) && { uvm_endorsements }) });
+}
+
 /** @throws {AttestationError} `malformed`. */
 export function bytesOf(quote: Quote, field: "quote" | "endorsements"): Uint8Array {
   try {

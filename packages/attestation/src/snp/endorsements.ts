@@ -11,6 +11,7 @@ import { readCertificates, readPem } from "@sealane/crypto/input";
 import { hex } from "@sealane/wire";
 import { AttestationError } from "../errors.js";
 import { PRODUCTS, type Product, type TcbPart, tcbOf } from "../policy/products.js";
+import { bytesOf, type Quote } from "../policy/quote.js";
 
 /** The extensions of a VCEK (AMD's publication 57230). */
 export const VCEK_EXTENSIONS: Readonly<Record<TcbPart | "chipId", string>> = {
@@ -84,6 +85,16 @@ export function readEndorsements(inputs: readonly (Uint8Array | string)[]): stri
       `The endorsements ${fault}. Give the chip's certificate (VCEK), AMD's signing key (ASK) and AMD's root (ARK).`,
     );
   }).join("");
+}
+
+/**
+ * Returns the first time at which all certificates of a quote are valid. If you cannot know when a
+ * quote was shown, verify it at that time, and say that its dates were not checked.
+ * @throws {AttestationError} `malformed`, `bad-endorsements`.
+ */
+export function validFromMs(quote: Quote): number {
+  const certificates = reading(() => readPem(bytesOf(quote, "endorsements")).map(({ der }) => open(der).certificate));
+  return Math.max(0, ...certificates.map(({ validFrom }) => Date.parse(validFrom)));
 }
 
 export function rootIdOf(key: KeyObject): string {

@@ -36,6 +36,8 @@ export interface MachineOptions {
   readonly product?: Product | undefined;
   /** By default 541700000000000a on Genoa. */
   readonly tcb?: string | undefined;
+  /** 64 bytes in hex, or 8 on Turin. By default all machines of a product share one chip. */
+  readonly chipId?: string | undefined;
   readonly debugging?: boolean | undefined;
   readonly migrationAgent?: boolean | undefined;
   /** The highest privilege that the guest may ask with. By default 0. */
@@ -87,8 +89,9 @@ function machine(ask: Party, chain: readonly Uint8Array[], options: MachineOptio
   tableRow(format, { kind: "measurement", value: measurement });
   tableRow(format, { kind: "host-data", value: hostData });
   const { family, model, chipIdBytes } = PRODUCTS[product];
-  const chipId = derive(product, chipIdBytes);
-  const key = chipKey(`${product} ${tcb}`);
+  const chipId = options.chipId === undefined ? derive(product, chipIdBytes) : fromHex(options.chipId);
+  if (chipId.length !== chipIdBytes) throw new RangeError(`a chip id of ${product} has ${chipIdBytes} bytes`);
+  const key = chipKey(`${hex(chipId)} ${tcb}`);
   const levels = [...levelsOf(product, tcb)].map(([part, level]) => [
     VCEK_EXTENSIONS[part],
     hex(Uint8Array.from(level < 0x80 ? [2, 1, level] : [2, 2, 0, level])),
