@@ -894,6 +894,9 @@ importers:
         specifier: 'catalog:'
         version: 8.23.0
     devDependencies:
+      '@sealane/attestation':
+        specifier: workspace:*
+        version: link:../attestation
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../../tools/tidy

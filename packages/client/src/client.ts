@@ -96,6 +96,7 @@ export class ServiceClient implements Client {
 
   /** @throws {ClientError} `malformed` when a URL or a timeout is invalid. */
   constructor(options: ConnectOptions, platform: Platform) {
+    if (options.attested && !platform.attests) throw malformed("`attested` needs Node.js");
     this.#clock = options.clock ?? systemClock;
     const random = options.random ?? systemRandom;
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);

@@ -29,7 +29,9 @@ interface TextAnswer {
 export function createClient({ fetch, isFatal, follow = false, ...options }: ClientOptions): Client {
   const whole: Fetch = async (url, init) => wholeAnswer(await fetch(url, init));
   const distrust = (error: unknown) =>
-    isFatal?.(error) ? { mayEnd: false, reason: "Check the address and the service certificate" } : undefined;
+    isFatal?.(error)
+      ? { mayEnd: false, reason: "has no valid certificate from the service. Check the address" }
+      : undefined;
   // With a `fetch` of its own, a client opens no connections of the platform.
   return new ServiceClient({ ...options, follow, fetch: whole }, { ...browserPlatform, distrust });
 }

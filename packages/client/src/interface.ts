@@ -33,6 +33,13 @@ export interface ConnectOptions {
    */
   readonly clientCertificate?: ClientCertificate | undefined;
   /**
+   * Demands attested nodes, in Node.js. Make it with `demand(policy)` of `@sealane/attestation`.
+   * On each connection, the client sends nothing of yours until this function has accepted the
+   * node's quote for the key in TLS. A browser refuses the option, and so does a client with its
+   * own `fetch`.
+   */
+  readonly attested?: ((answer: unknown, nodeId: string, atMs: number) => void) | undefined;
+  /**
    * Returns headers for every request, such as `{ "x-api-key": key }`. The client calls it for each
    * request, so it can return another token when the last one has expired.
    */

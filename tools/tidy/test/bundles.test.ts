@@ -11,6 +11,7 @@ test.each([
   const folder = fileURLToPath(new URL(`../../../packages/${name}`, import.meta.url));
   const bundle = await bundleForWeb(`export * from "@sealane/${name}"`, folder);
   expect(bundle).not.toMatch(/["']node:/);
+  expect(bundle).not.toMatch(/AttestationError|AMD_SEV_SNP|\/node\/quotes/); // attestation is for Node.js
   const kilobytes = gzipSync(bundle).length / 1_000;
   expect(kilobytes).toBeLessThanOrEqual(kilobytesMax);
   expect(kilobytes).toBeGreaterThan(kilobytesMax / 4); // the package is in it

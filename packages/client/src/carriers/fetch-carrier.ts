@@ -56,8 +56,7 @@ export function refuse(attempt: Attempt, distrust: Distrust | undefined, cause: 
     attempt.fail("unreachable", `${origin} cannot be reached`, { cause });
     return;
   }
-  const message = `${origin} has no valid certificate from the service. ${distrust.reason}`;
-  attempt.fail("untrusted", message, { cause, retryable: distrust.mayEnd });
+  attempt.fail("untrusted", `${origin} ${distrust.reason}`, { cause, retryable: distrust.mayEnd });
 }
 
 function headersOf(headers: Iterable<readonly [string, string]>): Headers {

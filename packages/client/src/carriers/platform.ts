@@ -37,8 +37,13 @@ export interface Platform {
    * who could read them could also change the page.
    */
   readonly pageOrigin?: string | undefined;
-  /** Says whether an error means that the server has no valid certificate. */
+  /**
+   * Says whether an error means that the client must not use the server. The reason continues a
+   * sentence that begins with the server's origin.
+   */
   readonly distrust: (error: unknown) => Distrust | undefined;
+  /** Whether its connections obey the option `attested`. */
+  readonly attests?: boolean;
   close(): void;
 }
 

@@ -1,10 +1,13 @@
 /** Connections in Node: `ws` for sessions, and undici for `fetch`. Both trust one certificate. */
+import { setMaxListeners } from "node:events";
 import type { Socket } from "node:net";
 import { SESSION_PROTOCOL } from "@sealane/wire/session";
-import type { Agent } from "undici";
+import type { Agent, buildConnector } from "undici";
 import { WebSocket } from "ws";
 import type { Fetch, OpenSocket, Platform } from "../carriers/platform.js";
+import { malformed } from "../errors.js";
 import type { ConnectOptions } from "../interface.js";
+import { type AttestedConfig, connectAttested, unattested } from "./attested.js";
 import { checkHost, identityIn, trustIn } from "./certificates.js";
 import { SilenceWatch } from "./silence-watch.js";
 
@@ -22,7 +25,7 @@ const CONNECTIONS_MAX = 16;
 const SILENT_REST_MS = 2_000;
 const SILENT = "the node did not answer a ping";
 
-/** @throws {ClientError} `malformed` when TLS cannot use the client's certificate. */
+/** @throws {ClientError} `malformed` when the client's certificate or `attested` cannot be used. */
 export function nodePlatform(options: ConnectOptions): Platform {
   const { urls, follow, serviceCertificate, clientCertificate, fetch: ownFetch } = options;
   const { distrust, ...trust } = trustIn(serviceCertificate);
@@ -32,12 +35,19 @@ export function nodePlatform(options: ConnectOptions): Platform {
     ...trust,
     ...(clientCertificate && ownFetch === undefined && identityIn(clientCertificate)),
   } as const;
+  const demand = demandIn(options);
+  const attested = demand && { demand, tls, timeoutMs: CONNECT_TIMEOUT_MS };
+  const closed = new AbortController();
+  // Each connection that is being opened listens.
+  setMaxListeners(0, closed.signal);
   let agent: Agent | undefined;
   const fetch: Fetch = async (url, init) => {
     // Most programs need only sessions, and undici takes a while to load.
     const undici = await import("undici");
     agent ??= new undici.Agent({
-      connect: { ...tls, timeout: CONNECT_TIMEOUT_MS },
+      connect: attested
+        ? ({ host }, done) => handOver(connectAttested(attested, new URL(`https://${host}`), closed.signal), done)
+        : { ...tls, timeout: CONNECT_TIMEOUT_MS },
       connections: CONNECTIONS_MAX,
       maxResponseSize: ANSWER_BYTES_MAX,
     });
@@ -49,14 +59,42 @@ export function nodePlatform(options: ConnectOptions): Platform {
       if (performance.now() < (restsUntilMs.get(url) ?? 0)) throw new Error(SILENT);
       const onSilent = (): void => void restsUntilMs.set(url, performance.now() + SILENT_REST_MS);
       // A client with one node can only wait for it.
-      return openSocket(tls, urls.length > 1 || follow ? onSilent : undefined, url, handlers);
+      return openSocket(tls, attested, urls.length > 1 || follow ? onSilent : undefined, url, handlers);
     },
     fetch,
     afterTurn: (callback) => void setImmediate(callback),
-    distrust,
-    // `agent.close` would wait for calls that were given up.
-    close: () => void agent?.destroy(),
+    distrust(error) {
+      const found = distrust(error);
+      return (
+        unattested(error) ??
+        (found && { ...found, reason: `has no valid certificate from the service. ${found.reason}` })
+      );
+    },
+    attests: true,
+    close() {
+      // `agent.close` would wait for calls that were given up.
+      void agent?.destroy();
+      closed.abort();
+    },
   };
+}
+
+/** A demand that cannot be met on every connection is an error, and is never left out. */
+function demandIn({ attested, fetch }: ConnectOptions): ConnectOptions["attested"] {
+  if (attested === undefined) return undefined;
+  if (typeof attested !== "function") throw malformed("`attested` must be `demand(policy)` of sealane/attestation");
+  if (fetch !== undefined) throw malformed("`attested` cannot check the connections of your own `fetch`");
+  // These runtimes have their own `ws` or HTTP client, which may open connections past the check.
+  if ("bun" in process.versions || "deno" in process.versions) throw malformed("`attested` needs Node.js");
+  return attested;
+}
+
+/** Both libraries take a connection from a callback. */
+function handOver(connection: Promise<Socket>, done: buildConnector.Callback): void {
+  connection.then(
+    (socket) => done(null, socket),
+    (error: Error) => done(error, null),
+  );
 }
 
 /**
@@ -71,12 +109,25 @@ function generateMask(mask: Buffer): void {
 /** @param onSilent - If given, a silent node ends the socket, and this is called first. */
 function openSocket(
   tls: object,
+  attested: AttestedConfig | undefined,
   onSilent: (() => void) | undefined,
   ...[url, handlers]: Parameters<OpenSocket>
 ): ReturnType<OpenSocket> {
   // `closeTimeout` is not among the types of `ws`.
   const limits = { maxPayload: ANSWER_BYTES_MAX, closeTimeout: CLOSE_TIMEOUT_MS };
-  const socket = new WebSocket(url, SESSION_PROTOCOL, { ...tls, ...limits, perMessageDeflate: false, generateMask });
+  const closed = new AbortController();
+  // `node:http` also takes the connection from a callback, which the types of `ws` do not know.
+  const checked: object | undefined = attested && {
+    createConnection: (_: unknown, done: buildConnector.Callback) =>
+      handOver(connectAttested(attested, new URL(url), closed.signal), done),
+  };
+  const socket = new WebSocket(url, SESSION_PROTOCOL, {
+    ...tls,
+    ...limits,
+    ...checked,
+    perMessageDeflate: false,
+    generateMask,
+  });
   let isRefusal = false;
   let cause: unknown;
   let watch: SilenceWatch | undefined;
@@ -120,6 +171,7 @@ function openSocket(
       watch?.stop();
       socket.removeAllListeners("close");
       socket.terminate();
+      closed.abort();
     },
   };
 }
