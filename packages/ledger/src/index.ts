@@ -32,6 +32,7 @@ export type {
   Checkpoint,
   LedgerRefused,
   LedgerVerified,
+  TableWatcher,
   TrustState,
   VerifiedEntry,
   VerifyOptions,

@@ -11,7 +11,7 @@ import type { FollowedEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { SERVICE_INFO_TABLE } from "../entry/service-tables.js";
 import { LedgerError } from "../errors.js";
-import { readSnapshot } from "../snapshot/decode-snapshot.js";
+import { readSnapshot, type TakeState } from "../snapshot/decode-snapshot.js";
 import type { SnapshotMap } from "../snapshot/layout.js";
 import { isEvidenceOf } from "../snapshot/snapshot-evidence.js";
 import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
@@ -74,12 +74,16 @@ export class SnapshotAudit {
    * @param services - The certificates (PEM) of all service identities in the ledger.
    * @throws {LedgerError} `bad-snapshot`, and the errors of `verifySnapshot`.
    */
-  async check(snapshotFile: SnapshotFile, services: readonly string[]): Promise<VerifiedSnapshot> {
+  async check(
+    snapshotFile: SnapshotFile,
+    services: readonly string[],
+    take: TakeState = takeNothing,
+  ): Promise<VerifiedSnapshot> {
     const { suite, secrets, serviceCertificate } = this.#options;
     const { file, name, seqno, evidenceSeqno } = snapshotFile;
     const verified = await verifySnapshotFile(snapshotFile, file, {
       suite,
-      take: takeNothing,
+      take,
       ...(secrets === undefined ? {} : { secrets }),
       serviceCertificates: [...services, ...(serviceCertificate === undefined ? [] : [serviceCertificate])],
     });
@@ -98,10 +102,10 @@ export class SnapshotAudit {
    * verify with the service certificate in its own state, or with the one that the caller trusts.
    * @throws {LedgerError} the errors of `check`.
    */
-  async checkBase(base: SnapshotFile): Promise<VerifiedSnapshot> {
+  async checkBase(base: SnapshotFile, take?: TakeState): Promise<VerifiedSnapshot> {
     const { publicMaps } = await readSnapshot(this.#options.suite, undefined, base.file, takeNothing);
     const own = serviceCertificateIn(publicMaps);
-    return this.check(base, own === undefined ? [] : [own]);
+    return this.check(base, own === undefined ? [] : [own], take);
   }
 }
 

@@ -1,6 +1,6 @@
 /** The options and results of the ledger verifier. */
 import type { CryptoSuite } from "@sealane/crypto";
-import type { Seqno, TxId } from "@sealane/wire";
+import type { Seqno, TxId, WriteSet } from "@sealane/wire";
 import type { LedgerSource } from "../chunks/ledger-source.js";
 import type { DecodedEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
@@ -26,6 +26,22 @@ export interface VerifyOptions {
    * not read the files before.
    */
   readonly after?: Checkpoint;
+  /** Adds rules for some public tables. It learns nothing about the entries before `after`. */
+  readonly watcher?: TableWatcher;
+}
+
+/** Follows public tables during a verification. It refuses the ledger with a `LedgerError`. */
+export interface TableWatcher {
+  /** The names of the tables. */
+  readonly tables: readonly string[];
+  /** Takes their rows in the snapshot that replaces the first entries. */
+  handleSnapshot(rows: WriteSet): void;
+  /**
+   * Takes each later entry that changes one of them.
+   * @param changes - All its public changes. They are borrowed until the promise settles.
+   * @param timeMs - Its stamp, which only the ledger secrets show.
+   */
+  handleEntry(seqno: Seqno, changes: WriteSet, timeMs: number | undefined): Promise<void>;
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import type { CryptoSuite } from "@sealane/crypto";
-import { base64, equalBytes, fromBase64, type Seqno, seqno, type TxId, view } from "@sealane/wire";
+import { base64, equalBytes, fromBase64, type MapWrites, type Seqno, seqno, type TxId, view } from "@sealane/wire";
 import { ChunkEntries } from "../chunks/chunk-entries.js";
 import { type ChunkFile, entriesFrom } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
@@ -13,6 +13,7 @@ import type { SignatureChecker } from "../entry/check-signature.js";
 import { checkEntry, type DecodedEntry, decodeEntry, type FollowedEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { readTable } from "../entry/service-tables.js";
+import { timeOf } from "../entry/stamp.js";
 import { LedgerError } from "../errors.js";
 import { FLAG_CHUNK_ENDS_BEFORE } from "../limits.js";
 import type { SnapshotMap } from "../snapshot/layout.js";
@@ -22,7 +23,14 @@ import { MerkleTree } from "../tree/merkle-tree.js";
 import { type SnapshotAudit, serviceCertificateIn } from "./snapshot-audit.js";
 import { StampAudit } from "./stamp-audit.js";
 import { TrustTables } from "./trust-tables.js";
-import type { Checkpoint, LedgerRefused, LedgerVerified, VerifiedEntry, VerifyOptions } from "./verification.js";
+import type {
+  Checkpoint,
+  LedgerRefused,
+  LedgerVerified,
+  TableWatcher,
+  VerifiedEntry,
+  VerifyOptions,
+} from "./verification.js";
 
 /**
  * How many leaves to keep in memory. The tree in a signature entry contains earlier leaves.
@@ -42,6 +50,7 @@ export class VerifierWalk {
   readonly #expectedService: string | undefined;
   readonly #stamps: StampAudit | undefined;
   readonly #audit: SnapshotAudit;
+  readonly #watcher: TableWatcher | undefined;
   #tree: MerkleTree;
   readonly #checker: SignatureChecker;
   readonly #trust: TrustTables;
@@ -61,8 +70,13 @@ export class VerifierWalk {
   /** The place to report if the next check fails. */
   #at: Place = { seqno: 1, file: "", offset: 0 };
 
-  constructor({ suite, secrets, serviceCertificate }: VerifyOptions, audit: SnapshotAudit, checker: SignatureChecker) {
+  constructor(
+    { suite, secrets, serviceCertificate, watcher }: VerifyOptions,
+    audit: SnapshotAudit,
+    checker: SignatureChecker,
+  ) {
     this.#audit = audit;
+    this.#watcher = watcher;
     this.#suite = suite;
     this.#secrets = secrets;
     this.#stamps = secrets && new StampAudit(suite, secrets);
@@ -118,9 +132,16 @@ export class VerifierWalk {
       );
     }
     this.#locateAt(first, file.name, 0);
-    const verified = await this.#audit.checkBase(file);
+    const watched: MapWrites[] = [];
+    const verified = await this.#audit.checkBase(file, ({ name }) => {
+      if (this.#watcher?.tables.includes(name) !== true) return undefined;
+      const writes: [Uint8Array, Uint8Array][] = [];
+      watched.push({ name, writes, removes: [] });
+      return ({ key, value }) => void writes.push([Uint8Array.from(key), Uint8Array.from(value)]);
+    });
     const { snapshot, base } = verified;
     this.#trust.install(snapshot.publicMaps);
+    this.#watcher?.handleSnapshot(watched);
     const tree = baseTree(this.#suite, base);
     this.#base = { seqno: base.seqno, file: file.name, root: tree.root(), maps: snapshot.publicMaps };
     // The receipt covers the whole snapshot, including the entry at its seqno.
@@ -203,6 +224,7 @@ export class VerifierWalk {
       const entry = this.#decode(entries.peek() ?? (await entries.read()));
       entries.checkFlags(entry);
       this.#follow(entry);
+      if (this.#isWatched(entry)) await this.#tellWatcher(entry);
       yield { entry, file, offset };
       entries.advance(entry, entry.bytes.length);
     }
@@ -221,6 +243,7 @@ export class VerifierWalk {
       const entry = this.#check(entries.peek() ?? (await entries.read()));
       entries.checkFlags(entry);
       this.#follow(entry);
+      if (this.#isWatched(entry)) await this.#tellWatcher(entry);
       entries.advance(entry, entry.bytes.length);
     }
     entries.checkEnd();
@@ -258,6 +281,17 @@ export class VerifierWalk {
     const entry = decodeEntry(this.#suite, this.#secrets, bytes);
     this.#stamps?.check(entry);
     return entry;
+  }
+
+  #isWatched({ seqno: at, publicMaps }: FollowedEntry): boolean {
+    const tables = this.#watcher?.tables;
+    if (tables === undefined || publicMaps.length === 0 || at <= (this.#base?.seqno ?? 0)) return false;
+    return publicMaps.some(({ name }) => tables.includes(name));
+  }
+
+  async #tellWatcher(entry: FollowedEntry | DecodedEntry): Promise<void> {
+    const timeMs = "writeSet" in entry ? timeOf(entry.writeSet) : undefined;
+    await this.#watcher?.handleEntry(entry.seqno, entry.publicMaps, timeMs);
   }
 
   #locate({ name }: LedgerFile, offset: number): void {
