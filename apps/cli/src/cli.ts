@@ -26,9 +26,11 @@ import { addList } from "./commands/list.js";
 import { addMember } from "./commands/member.js";
 import { addProof } from "./commands/proof.js";
 import { addPut } from "./commands/put.js";
+import { addQuote } from "./commands/quote.js";
 import { addReceipt } from "./commands/receipt.js";
 import { addRecover } from "./commands/recover.js";
 import { addRestore } from "./commands/restore.js";
+import { loadDemand } from "./commands/service-options.js";
 import { addSim } from "./commands/sim.js";
 import { addStart } from "./commands/start.js";
 import { addStatus } from "./commands/status.js";
@@ -45,7 +47,7 @@ import { applySettings } from "./settings.js";
 const COMMANDS: readonly (readonly [heading: string, additions: readonly ((program: Command, io: Io) => void)[]])[] = [
   ["Run nodes:", [addFound, addStart, addJoin, addStatus, addConsole, addRecover, addConfig]],
   ["Write and read records:", [addPut, addGet, addList, addDelete, addAppend, addHistory]],
-  ["Prove what was written:", [addProof, addReceipt, addLedger, addCheckpoint, addWitness]],
+  ["Prove what was written:", [addProof, addReceipt, addLedger, addCheckpoint, addWitness, addQuote]],
   ["Keep a copy:", [addBackup, addRestore]],
   ["Write your own application:", [addInit, addDev, addCall, addSim]],
   [
@@ -97,6 +99,7 @@ function createProgram(argv: readonly string[], io: Io): Command {
     group.hook("preSubcommand", (_group, command) => applySettings(command, argv, io.env));
   }
   program.hook("preAction", (_program, command) => checkPaths(command));
+  program.hook("preAction", (_program, command) => loadDemand(command, io));
   addDeprecated(program, argv, io);
   return program;
 }

@@ -11,6 +11,8 @@ export interface ServiceOptions {
   readonly url?: readonly string[];
   readonly serviceCert: string;
   readonly timeout: number;
+  /** What `--attested` asks of each node. */
+  readonly demand?: ConnectOptions["attested"];
   readonly clientCert?: string;
   readonly clientKey?: string;
   readonly userApiKey?: string;
@@ -47,7 +49,13 @@ export async function withConnection<T>(
   const file = await readCertificate(nativeSuite, options.serviceCert, "the service certificate");
   const headers = await headersOf(options);
   const clientCertificate = await clientCertificateOf(options);
-  const common = { serviceCertificate: file.pem, clientCertificate, headers: () => headers, numbers: "exact" } as const;
+  const common = {
+    serviceCertificate: file.pem,
+    attested: options.demand,
+    clientCertificate,
+    headers: () => headers,
+    numbers: "exact",
+  } as const;
   const askPrimary: Service["askPrimary"] = (address, ask) => {
     const timeoutMs = Math.min(options.timeout, PRIMARY_TIMEOUT_MS);
     return using({ ...common, urls: [`https://${address}`], timeoutMs }, ask).catch((error: unknown) => {

@@ -82,6 +82,7 @@ const COMMANDS = [
   "checkpoint prove",
   "checkpoint verify",
   "witness",
+  "quote verify",
   "config check",
   "config example",
 ];

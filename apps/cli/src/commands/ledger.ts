@@ -23,7 +23,7 @@ export function addLedger(program: Command, io: Io): void {
     .summary("check every entry and signature")
     .description(
       "Check every entry, the Merkle tree, every signature and every snapshot of a ledger. If something is wrong, the command names the " +
-        "first bad entry. If the oldest entries were archived, it starts at the oldest snapshot.",
+        "first bad entry. If the oldest entries were archived, it starts at the oldest snapshot. In an attested service, it also checks the quote of each node.",
     )
     .argument("<dir>", DIRECTORY)
     .option("--secrets <file>", `check the encryption too, with these ledger secrets: ${SECRETS_FORMAT}`)

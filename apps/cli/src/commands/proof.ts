@@ -11,7 +11,7 @@ import { since, until } from "../times.js";
 import { recordKey } from "../values.js";
 import { AGE_S_MAX } from "./checkpoint.js";
 import { addressIn } from "./receipt.js";
-import { addUserOptions, serviceCertOption, timeoutOption } from "./service-options.js";
+import { addUserOptions, attestedOption, serviceCertOption, timeoutOption } from "./service-options.js";
 import { addSubject, atOption, endpointPath, subjectOf } from "./subject.js";
 
 const FORCE = "replace the file of --out if it exists";
@@ -100,6 +100,7 @@ export function addProof(program: Command, io: Io): void {
       "--with <source>",
       "check a proof of any age with the current certificate, using a node's https address, a ledger directory, a consistency receipt or a chain of identities",
     )
+    .addOption(attestedOption())
     .addOption(timeoutOption("with a node: give up after this time"))
     .option("--policy <file>", "demand that a quorum of these witnesses has seen the history")
     .option("--checkpoints <place>", "with --policy: what `sealane checkpoint publish` has written, or its web address")

@@ -7,7 +7,7 @@ import type { Io } from "../io.js";
 import type { GetReceiptFlags } from "../receipt/get.js";
 import type { VerifyReceiptFlags } from "../receipt/verify.js";
 import { nodeUrl, txId } from "../values.js";
-import { serviceCertOption, timeoutOption } from "./service-options.js";
+import { attestedOption, serviceCertOption, timeoutOption } from "./service-options.js";
 
 export function addReceipt(program: Command, io: Io): void {
   const receipt = program
@@ -30,6 +30,7 @@ export function addReceipt(program: Command, io: Io): void {
     .option("--consistency", "from a node: print the proof that today's ledger continues this transaction, in base64")
     .option("--to <txid>", "with --consistency: prove the ledger up to this transaction instead", txId)
     .addOption(serviceCertOption("from a node: the service certificate in PEM"))
+    .addOption(attestedOption())
     .addOption(timeoutOption("from a node: give up after this time"))
     .option("--secrets <file>", 'from a directory: the ledger secrets: [{"from_seqno": 1, "key": "<64 hex digits>"}]')
     .option("--claims <file>", "the exact bytes that the application claimed in the transaction")
@@ -70,6 +71,7 @@ export function addReceipt(program: Command, io: Io): void {
       "--with <source>",
       "check a receipt of any age with the current certificate, using a node's https address, a ledger directory, a consistency receipt or a chain of identities",
     )
+    .addOption(attestedOption())
     .addOption(timeoutOption("with a node: give up after this time"))
     .option("--json", "print each step of the proof, as one JSON line")
     .addHelpText("after", "\nExample:\n  $ sealane receipt verify receipt.json --service-cert service.pem")

@@ -3,11 +3,13 @@ import type { Client } from "@sealane/client";
 import { type Command, Option } from "commander";
 import type { Service, ServiceOptions } from "../connection.js";
 import { duration } from "../durations.js";
+import type { Io } from "../io.js";
 import { collect, nodeUrl } from "../values.js";
 
 export type { ServiceOptions };
 
 export const URL_DEFAULT = "https://127.0.0.1:8001";
+const ATTESTED = "--attested <file>";
 const TIMEOUT_MS_DEFAULT = 30_000;
 const TIMEOUT_MS_MAX = 3_600_000;
 
@@ -22,6 +24,7 @@ export function addUserOptions(command: Command): Command {
     .addOption(
       serviceCertOption("the service certificate in PEM; the command trusts only its nodes").makeOptionMandatory(),
     )
+    .addOption(attestedOption())
     .option("--client-cert <file>", "a certificate that proves who you are")
     .option("--client-key <file>", "the private key of that certificate")
     .option("--user-api-key <file>", "a file with the API key that proves who you are")
@@ -52,6 +55,18 @@ function preferTypedKey(command: Command): void {
 
 export function serviceCertOption(description: string): Option {
   return new Option("--service-cert <file>", description).env("SEALANE_SERVICE_CERT");
+}
+
+export function attestedOption(): Option {
+  return new Option(ATTESTED, "send nothing to a node unless its quote meets this policy (JSON)");
+}
+
+/** Reads the file of `--attested` into the option `demand`, before the command runs. */
+export async function loadDemand(command: Command, io: Io): Promise<void> {
+  const path: string | undefined = command.getOptionValue("attested");
+  if (path === undefined || !command.options.some(({ flags }) => flags === ATTESTED)) return;
+  const { readDemand } = await import("../quote/policy-file.js");
+  command.setOptionValue("demand", await readDemand(io, path));
 }
 
 export function timeoutOption(description: string): Option {

@@ -141,6 +141,7 @@ export class Link {
       connect({
         ...options,
         serviceCertificate: this.#pem,
+        attested: this.#options.demand,
         clientCertificate: this.#clientCertificate,
         headers: () => this.#proofs(),
         timeoutMs: this.#options.timeout,

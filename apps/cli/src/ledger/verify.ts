@@ -7,6 +7,7 @@ import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
 import { findingText, readKeptFile } from "./contains.js";
 import { openDirectory, openSnapshots } from "./directory.js";
+import { QuoteAudit, quoteLines } from "./quotes.js";
 import { readLedgerSecrets } from "./secrets.js";
 
 export interface VerifyOptions {
@@ -26,8 +27,10 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   const service =
     serviceCert === undefined ? undefined : await readCertificate(nativeSuite, serviceCert, "the service certificate");
   const snapshots = await openSnapshots(directory);
+  const watcher = new QuoteAudit(io.attestation?.verifyQuote);
   const options = {
     suite: nativeSuite,
+    watcher,
     ...(keys && { secrets: keys }),
     ...(service && { serviceCertificate: service.pem }),
     ...(snapshots !== undefined && { snapshots }),
@@ -41,6 +44,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
     if (json === true) await io.printLine(JSON.stringify(result));
     throw new CliError(refusal(result));
   }
+  const quotes = watcher.findings;
   const findings = found.map((finding, index) => {
     const file = contains[index] ?? "";
     const message = findingText(file, finding, result, serviceIdOf(result));
@@ -49,13 +53,18 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   const failures = findings.filter((finding) => finding.result !== "contained").map(({ message }) => message);
   if (json === true) {
     const about = findings.length === 0 ? {} : { ok: failures.length === 0, contains: findings };
-    await io.printLine(JSON.stringify({ ...resultJson(result), ...about }));
+    await io.printLine(JSON.stringify({ ...resultJson(result), ...(quotes && { quotes }), ...about }));
   }
   for (const failure of failures.slice(0, -1)) io.warnLine(`sealane: ${failure}.`);
   const last = failures.at(-1);
   if (last !== undefined) throw new CliError(last);
   if (json === true) return;
-  for (const line of [...resultLines(result), ...findings.map(({ message }) => message)]) await io.printLine(line);
+  const lines = [
+    ...resultLines(result),
+    ...(quotes ? quoteLines(quotes) : []),
+    ...findings.map(({ message }) => message),
+  ];
+  for (const line of lines) await io.printLine(line);
 }
 
 function resultJson(result: LedgerVerified): object {

@@ -4,6 +4,7 @@ import type { Anchor, Basis, ProofOptions } from "@sealane/ledger/proof";
 import { utf8 } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { withProofs } from "../commands/subject.js";
+import type { ServiceOptions } from "../connection.js";
 import { nativeSuite } from "../inputs.js";
 import { isLedger, readLink, requireContained } from "../receipt/confirm.js";
 import { anchoredPart, anchorReceipt, type ProofFile } from "./proof-file.js";
@@ -12,7 +13,7 @@ export interface Verification<Facts> {
   readonly path: string;
   readonly file: ProofFile;
   readonly options: ProofOptions & { readonly serviceCertificate: string };
-  readonly flags: { readonly serviceCert: string; readonly timeout: number; readonly with?: string };
+  readonly flags: Pick<ServiceOptions, "serviceCert" | "timeout" | "demand"> & { readonly with?: string };
   /** The address in `--with`, if that names a node. */
   readonly url: string | undefined;
   verify(options: ProofOptions): Promise<Facts>;
@@ -23,11 +24,11 @@ export async function confirmed<Facts extends Anchor & { readonly basis: Basis }
   verification: Verification<Facts>,
 ): Promise<Facts> {
   const { path, file, options, flags, url, verify } = verification;
-  const { serviceCert, timeout, with: source } = flags;
+  const { serviceCert, timeout, demand, with: source } = flags;
   if (source === undefined) return verify(options);
   if (url !== undefined) {
     const proof = await anchoredPart(file);
-    return withProofs({ url: [url], serviceCert, timeout }, (proofs) => proofs.confirm(proof, verify));
+    return withProofs({ url: [url], serviceCert, timeout, demand }, (proofs) => proofs.confirm(proof, verify));
   }
   if (!(await isLedger(source))) return verify({ ...options, ...(await readLink(source, options)) });
 

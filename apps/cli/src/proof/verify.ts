@@ -4,6 +4,7 @@ import { ContradictionError, ReceiptError, suiteCrypto } from "@sealane/ledger/r
 import { AuditFileCheck, describeExport, describeProof, readAuditFile } from "@sealane/receipt/audit";
 import { equalBytes, formatTxId, safeText, type TxId, utf8 } from "@sealane/wire";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
+import type { ServiceOptions } from "../connection.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
 import { confirmed, type Verification } from "./confirm.js";
@@ -19,6 +20,7 @@ export interface VerifyProofFlags {
   readonly list?: boolean;
   readonly with?: string;
   readonly timeout: number;
+  readonly demand?: ServiceOptions["demand"];
   readonly policy?: string;
   readonly checkpoints?: string;
   readonly maxAge?: number;

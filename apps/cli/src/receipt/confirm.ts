@@ -14,7 +14,7 @@ import {
 } from "@sealane/ledger/receipt";
 import { equalBytes } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { withService } from "../commands/service-options.js";
+import { type ServiceOptions, withService } from "../commands/service-options.js";
 import { nativeSuite, readInput } from "../inputs.js";
 import { findingText } from "../ledger/contains.js";
 import { openDirectory, openSnapshots } from "../ledger/directory.js";
@@ -26,7 +26,7 @@ export interface Verification {
   readonly path: string;
   readonly receipt: Uint8Array;
   readonly options: VerifyReceiptOptions & { readonly serviceCertificate: string };
-  readonly flags: { readonly serviceCert: string; readonly timeout: number };
+  readonly flags: Pick<ServiceOptions, "serviceCert" | "timeout" | "demand">;
   readonly url: string | undefined;
 }
 
@@ -34,8 +34,8 @@ export interface Verification {
 export async function confirmWith(source: string, verification: Verification): Promise<ConfirmedReceipt> {
   const { receipt, options, flags, url } = verification;
   if (url !== undefined) {
-    const { serviceCert, timeout } = flags;
-    return withService({ url: [url], serviceCert, timeout }, (client) =>
+    const { serviceCert, timeout, demand } = flags;
+    return withService({ url: [url], serviceCert, timeout, demand }, (client) =>
       new Auditor(client, options).confirm(receipt, { claims: options.claims }),
     );
   }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { type BuiltReceipt, buildReceipt, LedgerError } from "@sealane/ledger";
 import { base64, formatTxId, type Seqno, seqno, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
+import type { ServiceOptions } from "../connection.js";
 import { nativeSuite, readClaims } from "../inputs.js";
 import type { Io } from "../io.js";
 import { openDirectory } from "../ledger/directory.js";
@@ -18,6 +19,7 @@ export interface GetReceiptFlags {
   readonly committed?: boolean;
   readonly serviceCert?: string;
   readonly timeout: number;
+  readonly demand?: ServiceOptions["demand"];
 }
 
 /** @throws {CliError} when something is missing. */

@@ -12,6 +12,7 @@ import {
 } from "@sealane/ledger/receipt";
 import { formatTxId, hex } from "@sealane/wire";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
+import type { ServiceOptions } from "../connection.js";
 import { nativeSuite, readCertificate, readClaims } from "../inputs.js";
 import type { Io } from "../io.js";
 import { readReceiptFile } from "../ledger/contains.js";
@@ -22,6 +23,7 @@ export interface VerifyReceiptFlags {
   readonly claims?: string;
   readonly with?: string;
   readonly timeout: number;
+  readonly demand?: ServiceOptions["demand"];
   readonly json?: boolean;
 }
 
