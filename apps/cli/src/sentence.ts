@@ -49,6 +49,7 @@ const OUR_ERRORS = new Set([
   "KvError",
   "FaultError",
   "WitnessError",
+  "AttestationError",
 ]);
 
 /** What the user can do. The node's own messages do not name the flags of the CLI. */

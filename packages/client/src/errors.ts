@@ -19,7 +19,7 @@ import type { ErrorCode } from "@sealane/wire/api";
  * - `unreachable`: there is no connection to a node.
  * - `bad-answer`: the answer is not valid.
  * - `bad-receipt`: the receipt is not valid. `cause` is a `ReceiptError` that says why.
- * - `untrusted`: no node has a valid certificate, or the demanded attestation, so the client sent nothing.
+ * - `untrusted`: no node has a valid certificate or attestation, so the client sent nothing.
  * - `aborted`: the caller's signal ended the call.
  *
  * A call that runs out of time fails with the last error that it got, or with `timeout`. A write

@@ -1,10 +1,11 @@
 /** Reads a report and AMD's certificates, in the forms in which people save them. */
-import { parseQuote, type Quote, quoteOfAnswer, readEndorsements } from "@sealane/attestation";
+import { parseQuote, type Quote, quoteOfAnswer } from "@sealane/attestation";
 import { shownPath } from "@sealane/crypto/files";
-import { decodeAscii, InputError, readBase64, readCertificates } from "@sealane/crypto/input";
+import { decodeAscii, InputError, readBase64 } from "@sealane/crypto/input";
 import { base64, fromHex, utf8 } from "@sealane/wire";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { readInput } from "../inputs.js";
+import { readEndorsementFiles } from "./endorsement-files.js";
 
 const REPORT_BYTES = 1184;
 
@@ -32,10 +33,7 @@ export async function readQuoteFile(path: string, endorsements: readonly string[
     const message = `${shownPath(path)} has no certificates. Give AMD's VCEK, ASK and ARK with --endorsements`;
     throw new CliError(message, { exitCode: EXIT_USAGE });
   }
-  const certificates: Uint8Array[] = [];
-  for (const each of endorsements)
-    certificates.push(...(await readInput(each, "a certificate of AMD", readCertificates)));
-  return { ...file, quote: { ...quote, endorsements: base64(utf8(readEndorsements(certificates))) } };
+  return { ...file, quote: { ...quote, endorsements: base64(utf8(await readEndorsementFiles(endorsements))) } };
 }
 
 function quoteIn(bytes: Uint8Array): QuoteFile {
