@@ -78,9 +78,10 @@ test("says which entries it leaves out, because the node has not noted their com
   await writeFile(state, JSON.stringify({ ...JSON.parse(await readFile(state, "utf8")), commitSeqno: noted }));
   // After a jump of the clock, the entries look too old to wait for.
   for (const name of await readdir(join(data, "ledger"))) await utimes(join(data, "ledger", name), 0, 0);
-  const { code, out, err } = await command(["backup", join(dir, "backup"), "--data-dir", data]);
-  expect([code, out]).toEqual([0, [expect.stringContaining(`backed up to 2.${noted}:`)]]);
-  expect(err).toContain(`left out the entries ${noted + 1} to `);
+  const io = new FakeIo();
+  expect(await run(["backup", join(dir, "backup"), "--data-dir", data], io)).toBe(0);
+  expect(io.out).toEqual([expect.stringContaining(`backed up to 2.${noted}:`)]);
+  expect(io.err).toEqual([expect.stringContaining(`left out the entries ${noted + 1} to `)]);
 });
 
 test("backs up again and again until it is stopped, and only reports what fails later", async () => {

@@ -145,6 +145,11 @@ describe("a transfer", () => {
   });
 });
 
+test("a nomination names the peer with the most entries at once, but not under a read lease", () => {
+  expect(sent(leading().handle({ type: "nominate" }))).toEqual([proposal(b)]);
+  expect(sent(leading({ readLease: { clockDriftMax: 0 } }).handle({ type: "nominate" }))).toEqual([]);
+});
+
 describe("a transfer is refused", () => {
   test.each([
     ["on a backup", "not-primary", b, () => Bench.restored(a, genesis, { commit: 2 })],

@@ -52,7 +52,7 @@ async function runOnce(io: Io, place: BackupPlace, flags: BackupFlags): Promise<
   await noteBackup(dataDir);
   await io.printLine(json === true ? JSON.stringify(jsonOf(done)) : lineOf(done));
   if (leftOut === undefined) return;
-  const advice = "Back up again when the node is running and has a quorum";
+  const advice = "Back up again when the node is running and has a quorum.";
   io.warnLine(`sealane: this run left out ${leftOut}, whose commit the node has not noted. ${advice}`);
 }
 
