@@ -2,7 +2,9 @@
 import { X509Certificate } from "node:crypto";
 import { pemEncode } from "@sealane/crypto";
 import { describe, expect, test } from "vitest";
-import { verifyReport } from "../src/index.js";
+import { type Product, verifyReport } from "../src/index.js";
+import { verifyEndorsements } from "../src/snp/endorsements.js";
+import { AMD_ROOTS, checkReport } from "../src/snp/verify.js";
 import { outcome } from "./outcome.js";
 import { AT_MS, chainOf, FOLDER, file, NAMES } from "./real.js";
 
@@ -11,16 +13,20 @@ function flipped(bytes: Uint8Array, bit: number): Uint8Array {
 }
 
 describe.runIf(FOLDER)("real reports", () => {
-  test.each(NAMES)("every flipped bit in the report of %s is refused", { timeout: 120_000 }, (name) => {
+  test.each(NAMES)("every flipped bit in the report of %s is refused", (name) => {
     const [report, chain] = [file(`${name}/report.bin`), chainOf(name)];
-    expect(outcome(() => verifyReport(report, chain, AT_MS))).toBe("accepted");
+    // Checking the same chain for each bit would take most of the time.
+    const vcekOf = (product: Product) => verifyEndorsements(chain, product, AMD_ROOTS, AT_MS);
+    const { product } = verifyReport(report, chain, AT_MS);
+    const vcek = vcekOf(product);
+    const isAccepted = (bytes: Uint8Array) =>
+      outcome(() => checkReport(bytes, (named) => (named === product ? vcek : vcekOf(named)))) === "accepted";
+    expect(isAccepted(report)).toBe(true);
     const bits = Array.from({ length: 8 * report.length }, (_, bit) => bit);
-    expect(
-      bits.filter((bit) => outcome(() => verifyReport(flipped(report, bit), chain, AT_MS)) === "accepted"),
-    ).toEqual([]);
+    expect(bits.filter((bit) => isAccepted(flipped(report, bit)))).toEqual([]);
   });
 
-  test("a flipped bit in any byte of a VCEK is refused", { timeout: 120_000 }, () => {
+  test("a flipped bit in any byte of a VCEK is refused", () => {
     const [vcek = "", ...others] = chainOf("genoa").split(/(?=-----BEGIN)/);
     const [der, report] = [Uint8Array.from(new X509Certificate(vcek).raw), file("genoa/report.bin")];
     const accepted = [...der.keys()].filter((index) => {

@@ -2,12 +2,13 @@
 import { verify } from "node:crypto";
 import { decodeAscii } from "@sealane/crypto/input";
 import { AttestationError } from "../errors.js";
+import type { Product } from "../policy/products.js";
 import { bytesOf, type Claims, parseQuote, type Quote, type SnpClaims } from "../policy/quote.js";
 import { verifyVirtualQuote } from "../policy/virtual.js";
-import { type Roots, verifyEndorsements } from "./endorsements.js";
+import { type Roots, type Vcek, verifyEndorsements } from "./endorsements.js";
 import { DEBUGGING, readReport } from "./report.js";
 
-const AMD_ROOTS: Roots = {
+export const AMD_ROOTS: Roots = {
   Milan: "9f056bee44377e29308cb5ffa895bdfb62d18881fa6bed8d6f075b0204089cb9",
   Genoa: "429a69c9422aa258ee4d8db5fcda9c6470ef15f8cd5a9cebd6cbc7d90b863831",
   Turin: "4f125410563a2ab9a50356f9243f6fe0b6f73de98603f53f90339c70e9d7ad08",
@@ -36,14 +37,15 @@ export function verifyQuote(quote: Quote, atMs: number): Claims {
  * @throws {AttestationError}
  */
 export function verifyReport(report: Uint8Array, endorsements: string, atMs: number): SnpClaims {
-  return verifyReportWith(AMD_ROOTS, report, endorsements, atMs);
+  return checkReport(report, (product) => verifyEndorsements(endorsements, product, AMD_ROOTS, atMs));
 }
 
 /** No entry point exports this function, so only `madeUpAmd` can name other roots. */
 export function verifyQuoteWith(roots: Roots, given: Quote, atMs: number): Claims {
   const quote = parseQuote(given);
   if (quote.format === "Insecure_Virtual") return verifyVirtualQuote(quote, atMs);
-  const claims = verifyReportWith(roots, bytesOf(quote, "quote"), decodeAscii(bytesOf(quote, "endorsements")), atMs);
+  const pem = decodeAscii(bytesOf(quote, "endorsements"));
+  const claims = checkReport(bytesOf(quote, "quote"), (product) => verifyEndorsements(pem, product, roots, atMs));
   if (quote.endorsed_tcb !== undefined && quote.endorsed_tcb !== claims.tcb) {
     throw new AttestationError(
       "tcb-mismatch",
@@ -53,11 +55,12 @@ export function verifyQuoteWith(roots: Roots, given: Quote, atMs: number): Claim
   return claims;
 }
 
-function verifyReportWith(roots: Roots, bytes: Uint8Array, endorsements: string, atMs: number): SnpClaims {
+/** @param vcekOf - Checks the certificates against the root of a product. */
+export function checkReport(bytes: Uint8Array, vcekOf: (product: Product) => Vcek): SnpClaims {
   const report = readReport(bytes);
   const { claims } = report;
   // The product is not proved yet. A false one selects a root whose chips never sign that product.
-  const vcek = verifyEndorsements(endorsements, claims.product, roots, atMs);
+  const vcek = vcekOf(claims.product);
   if (!verify("sha384", report.signed, { key: vcek.key, dsaEncoding: "ieee-p1363" }, report.signature)) {
     throw new AttestationError(
       "bad-signature",
