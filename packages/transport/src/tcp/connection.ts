@@ -3,7 +3,7 @@
  * decides nothing about peers. It reports to its owner.
  *
  * A socket that this side dialled reads into memory that the reader provides (`onread`). Node 20
- * does not offer that for accepted sockets, so they use 'data' events.
+ * does not offer that for accepted sockets, so they use 'data' events unless they are adopted.
  */
 import { type OnReadOpts, Socket, type SocketConstructorOpts } from "node:net";
 import { type Address, type NodeId, remoteNetwork, WireError } from "@sealane/wire";
@@ -33,7 +33,12 @@ const UNPROVEN_SILENT_TICKS_MAX = 10;
 const UNPROVEN_MESSAGES_MAX = 16;
 
 export interface ConnectionOwner {
-  readonly settings: TcpSettings;
+  readonly settings: Pick<
+    TcpSettings,
+    "self" | "frameBytesMax" | "unprovenFrameBytesMax" | "dialTimeoutMs" | "closeTimeoutMs" | "linkFrames"
+  >;
+  /** The memory into which a busy connection reads. Default 1 MiB. */
+  readonly segmentBytes?: number;
   /** A connection that this side dialled is established. */
   handleConnected(connection: Connection): void;
   /** A frame has named its sender. @returns false if the owner has closed the connection. */
@@ -77,21 +82,56 @@ export class Connection implements FrameSink {
   #silentTicks = 0;
   #framelessTicks = 0;
 
-  static dial(number: number, peer: NodeId, { host, port }: Address, owner: ConnectionOwner): Connection {
-    // The types of node:net do not declare these two options together, but the constructor takes
-    // both.
+  static dial(number: number, peer: NodeId | undefined, { host, port }: Address, owner: ConnectionOwner): Connection {
+    const connection = Connection.#withSegments(
+      owner,
+      {},
+      (socket) => new Connection(socket, number, peer, true, owner),
+    );
+    // `connect` comes last, because it already asks the reader for a buffer.
+    connection.#socket.connect({ host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: TCP_KEEPALIVE_MS });
+    return connection;
+  }
+
+  /**
+   * Like `accept`, but reads as cheaply as a dialled connection. For that it moves the socket's
+   * handle to a new socket, which Node.js does not document. Other runtimes get `accept`.
+   * @param socket - From a server with `pauseOnConnect`. The caller must not use it again.
+   */
+  static adopt(number: number, socket: Socket, owner: ConnectionOwner): Connection {
+    const handle: unknown = Reflect.get(socket, "_handle");
+    const isNode = process.versions.bun === undefined && process.versions.deno === undefined;
+    if (!isNode || typeof Reflect.get(Object(handle), "useUserBuffer") !== "function") {
+      return Connection.accept(number, socket.resume(), owner);
+    }
+    Reflect.set(socket, "_handle", null);
+    socket.destroy();
+    return Connection.#withSegments(owner, { handle }, (own) => new Connection(own, number, undefined, false, owner));
+  }
+
+  static #withSegments(
+    owner: ConnectionOwner,
+    more: { readonly handle?: unknown },
+    make: (socket: Socket) => Connection,
+  ): Connection {
+    // A socket with a handle asks for a buffer at once, but no bytes arrive before the next turn.
+    const sink: FrameSink = {
+      get frameBytesMax() {
+        return connection.frameBytesMax;
+      },
+      handleFrame: (head, payload) => connection.handleFrame(head, payload),
+    };
+    const reader = new SegmentReader(sink, allocate, owner.segmentBytes);
+    // The types of node:net do not declare these options together, but the constructor takes them.
     const options: SocketConstructorOpts & { readonly onread: OnReadOpts; readonly highWaterMark: number } = {
+      ...more,
       highWaterMark: SOCKET_BUFFER_BYTES,
       onread: {
         buffer: () => reader.nextBuffer(),
         callback: (bytes) => connection.#read(() => reader.received(bytes)),
       },
     };
-    const socket = new Socket(options);
-    const connection = new Connection(socket, number, peer, true, owner);
-    const reader = new SegmentReader(connection, allocate);
-    // `connect` comes last, because it already asks the reader for a buffer.
-    socket.connect({ host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: TCP_KEEPALIVE_MS });
+    const connection = make(new Socket(options));
     return connection;
   }
 
@@ -147,6 +187,10 @@ export class Connection implements FrameSink {
   /** Whether the peer has confirmed that our frames are authentic. Then it accepts large ones. */
   get confirmed(): boolean {
     return this.#confirmed;
+  }
+
+  get bytesRead(): number {
+    return this.#socket.bytesRead;
   }
 
   get bufferedBytes(): number {

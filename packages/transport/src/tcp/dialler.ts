@@ -2,6 +2,7 @@
 import { type Address, backoffMs, formatAddress, type NodeId } from "@sealane/wire";
 import type { CloseReason, DialState, LinkObserver } from "../transport.js";
 import { Connection, type ConnectionOwner } from "./connection.js";
+import type { TcpSettings } from "./settings.js";
 
 /**
  * A connection that lasted this long shows that the address is good, so the next pause is short.
@@ -16,6 +17,7 @@ const PROBE_PAUSES_MS = [0, 5, 20];
 
 /** What peers need from the transport. */
 export interface PeerHost extends ConnectionOwner {
+  readonly settings: TcpSettings;
   readonly notify: LinkObserver;
   notifyDown(peer: NodeId): void;
   nextNumber(): number;

@@ -37,6 +37,7 @@ export class SegmentReader {
   readonly #sink: FrameSink;
   readonly #heads = new HeadParser();
   readonly #allocate: (bytes: number) => Uint8Array;
+  readonly #fullSegmentBytes: number;
   #segment: Uint8Array;
   /** The size of the next segment. It grows once, when a read has filled the first one. */
   #segmentBytes = FIRST_SEGMENT_BYTES;
@@ -48,7 +49,13 @@ export class SegmentReader {
   #needed = FRAME_HEADER_BYTES;
   #stopped = false;
 
-  constructor(sink: FrameSink, allocate: (bytes: number) => Uint8Array = (bytes) => new Uint8Array(bytes)) {
+  /** @param fullSegmentBytes - It should have room for several of the usual frames. */
+  constructor(
+    sink: FrameSink,
+    allocate: (bytes: number) => Uint8Array = (bytes) => new Uint8Array(bytes),
+    fullSegmentBytes = SEGMENT_BYTES,
+  ) {
+    this.#fullSegmentBytes = fullSegmentBytes;
     this.#sink = sink;
     this.#allocate = allocate;
     this.#segment = allocate(FIRST_SEGMENT_BYTES);
@@ -61,7 +68,8 @@ export class SegmentReader {
       this.#end = 0;
       const { length } = this.#segment;
       // Replaces the first segment if it was too small, and one that was enlarged for a huge frame.
-      if (length < this.#segmentBytes || length > SEGMENT_BYTES) this.#segment = this.#allocate(this.#segmentBytes);
+      if (length < this.#segmentBytes || length > this.#fullSegmentBytes)
+        this.#segment = this.#allocate(this.#segmentBytes);
     } else if (this.#start + this.#needed > this.#segment.length) {
       this.#makeRoom();
     }
@@ -74,7 +82,7 @@ export class SegmentReader {
    */
   received(bytes: number): void {
     this.#end += bytes;
-    if (this.#end === this.#segment.length) this.#segmentBytes = SEGMENT_BYTES;
+    if (this.#end === this.#segment.length) this.#segmentBytes = this.#fullSegmentBytes;
     while (this.#end > this.#start && !this.#stopped) {
       const head = this.#heads.parse(this.#segment, this.#start, this.#end, this.#sink.frameBytesMax);
       if (head === undefined || head.frameEnd > this.#end) {
