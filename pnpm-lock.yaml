@@ -860,6 +860,9 @@ importers:
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../../tools/tidy
+      '@sealane/transport':
+        specifier: workspace:*
+        version: link:../transport
       '@stryker-mutator/core':
         specifier: 'catalog:'
         version: 9.6.1(@types/node@20.19.43)

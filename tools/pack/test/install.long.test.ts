@@ -7,6 +7,7 @@ import { chromiumLaunch } from "@sealane/tidy/chromium";
 import { chromium } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readManifest } from "../src/layout.js";
+import { runChannelExample } from "./channel-example.js";
 import { makeRepository, ownNpm, ROOT, reachesRegistry, type Shell, sh, start } from "./machine.js";
 
 /** Downloads can take long, and so does everything on a busy machine. */
@@ -82,6 +83,8 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       for (const name of Object.keys(bin)) expect(await sh(`${name} --help`, user)).toMatch(/usage/i);
     });
 
+    test("the example of the channel runs as two processes", () => runChannelExample(project));
+
     test.skipIf(launch === undefined)("the auditor's file checks itself, and the command checks it", async () => {
       const [, url] = await start(`sealane start --data-dir audited ${ANY_PORT}`, user)(/clients: +(\S+)/);
       const operator = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "audited/service.pem" } };
@@ -153,6 +156,8 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
         alone,
       );
       await sh(`node -e 'import("@sealane/channel").then(({ Channel }) => Channel.name)'`, alone);
+      await sh("npm install ../packs/sealane-transport-*.tgz", alone);
+      await runChannelExample(alone, "@sealane/channel/tcp");
 
       await sh(`npm install $(ls ${dir}/packs/*.tgz | grep -v sealane-cli-)`, project);
       const app = await readFile(join(project.cwd, "dist/app.js"), "utf8");

@@ -24,7 +24,9 @@ test("the package.json at the root has their dependencies, in the versions of th
   const needed = parts.flatMap(({ manifest }) => Object.entries(manifest.dependencies ?? {}));
   expect(sealane.dependencies).toEqual(pinned(needed.flatMap(([name, from]) => (from === "catalog:" ? name : []))));
   expect(sealane.devDependencies).toEqual(pinned(Object.keys(sealane.devDependencies ?? {})));
-  expect(sealane.peerDependencies).toEqual(Object.assign({}, ...parts.map((part) => part.manifest.peerDependencies)));
+  const peers = parts.flatMap(({ manifest }) => Object.entries(manifest.peerDependencies ?? {}));
+  const outside = peers.filter(([name]) => !name.startsWith("@sealane/"));
+  expect(sealane.peerDependencies).toEqual(Object.fromEntries(outside));
   expect(Object.keys(sealane.peerDependenciesMeta)).toEqual(Object.keys(sealane.peerDependencies));
 });
 

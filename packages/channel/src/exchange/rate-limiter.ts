@@ -29,6 +29,11 @@ export class RateLimiter {
     return true;
   }
 
+  /** Returns one token, because its event turned out to be welcome. */
+  giveBack(): void {
+    this.#tokensMilli = Math.min(this.#burstMilli, this.#tokensMilli + 1000);
+  }
+
   /** Whether `take` would succeed now. */
   hasToken(nowMs: number): boolean {
     // A clock that steps back adds nothing.

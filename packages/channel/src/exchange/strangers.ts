@@ -15,13 +15,20 @@ const BURST = 4;
  */
 const ADDRESSES_MAX = 64;
 
+interface Allowance {
+  readonly perSecond: number;
+  readonly burst: number;
+}
+
 export class Strangers {
   readonly #all: RateLimiter;
   // Invariant: in order of use, the least recent first; at most ADDRESSES_MAX.
   readonly #each = new Map<string, RateLimiter>();
+  readonly #perAddress: Allowance;
 
-  /** Sets the allowance that all addresses share. */
-  constructor(perSecond: number, burst: number) {
+  /** Sets the allowance that all addresses share, and that of each one. */
+  constructor(perSecond: number, burst: number, perAddress: Allowance = { perSecond: PER_SECOND, burst: BURST }) {
+    this.#perAddress = perAddress;
     this.#all = new RateLimiter(perSecond, burst);
   }
 
@@ -32,11 +39,17 @@ export class Strangers {
   take(address: string, nowMs: number): boolean {
     // Asked first, because an address does not pay for a check that is refused.
     if (!this.#all.hasToken(nowMs)) return false;
-    const limiter = this.#each.get(address) ?? new RateLimiter(PER_SECOND, BURST);
+    const limiter = this.#each.get(address) ?? new RateLimiter(this.#perAddress.perSecond, this.#perAddress.burst);
     this.#each.delete(address);
     this.#each.set(address, limiter);
     const [oldest] = this.#each.keys();
     if (this.#each.size > ADDRESSES_MAX && oldest !== undefined) this.#each.delete(oldest);
     return limiter.take(nowMs) && this.#all.take(nowMs);
+  }
+
+  /** Returns a check, because the sender has proven that it is no stranger. */
+  giveBack(address: string): void {
+    this.#all.giveBack();
+    this.#each.get(address)?.giveBack();
   }
 }

@@ -141,7 +141,21 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     ...pure([], ["zod"]),
     entry: `src/${entry}.ts`,
   })),
-  "packages/channel": [channel, { ...channel, entry: "src/v1.ts" }],
+  "packages/channel": [
+    channel,
+    { ...channel, entry: "src/v1.ts" },
+    beside(channel, "src/tcp.ts", {
+      workspace: [
+        ...channel.workspace,
+        "@sealane/crypto/files",
+        "@sealane/crypto/input",
+        "@sealane/crypto/native",
+        "@sealane/transport",
+        "@sealane/transport/sockets",
+      ],
+      node: ["node:crypto", "node:net"],
+    }),
+  ],
   "packages/attestation": [
     attestation,
     { ...pure(["@sealane/wire"], ["zod"]), entry: "src/policy.ts" },
@@ -164,6 +178,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
   "packages/transport": [
     transport,
     beside(transport, "src/tcp.ts", { node: "all" }),
+    beside(transport, "src/sockets.ts", { node: "all" }),
     beside(transport, "src/deprecated/testing.ts", { npm: ["vitest"] }),
   ],
   "packages/node": [

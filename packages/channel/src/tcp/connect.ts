@@ -1,0 +1,129 @@
+/** The end of a connection that dials, and dials again after a break. */
+import { nativeSuite as suite } from "@sealane/crypto/native";
+import { type Address, type BackoffRange, backoffMs, formatAddress } from "@sealane/wire";
+import type { Connection } from "./connection.js";
+import { ConnectionError, interrupted } from "./errors.js";
+import { CONNECTION_ID_BYTES, type Frame } from "./frames.js";
+import { codeOf, Link, refusalOf } from "./link.js";
+import { type Peer, quoted } from "./peer.js";
+import { Session, withReason } from "./session.js";
+import { type ConnectionOptions, readSettings, type Settings, wholeNumber } from "./settings.js";
+
+const BACKOFF: BackoffRange = { minMs: 10, maxMs: 1000 };
+
+export interface ConnectOptions extends ConnectionOptions {
+  /** The name that the listener must prove: the common name or a host in its certificate. */
+  readonly peer: string | readonly string[];
+  /** How long `connect` tries while nothing listens or answers. Default 10 s. */
+  readonly connectTimeoutMs?: number | undefined;
+}
+
+/**
+ * Connects to a program that has called `listen`. It resolves when each has proven its name.
+ * @throws {ConnectionError} `bad-credentials`, `untrusted`, `refused` and `incompatible` at once,
+ * and `unreachable` after `connectTimeoutMs`.
+ * @example
+ * const connection = await connect({ port: 7000, credentials: "client.pem", peer: "server" });
+ */
+export async function connect(options: ConnectOptions): Promise<Connection> {
+  // Without a name, each holder of a certificate could pose as the listener.
+  if (options.peer === undefined) throw new TypeError("Give the name in the listener's certificate as `peer`.");
+  const port = wholeNumber("port", options.port, 1, 0xffff);
+  const timeoutMs = wholeNumber("connectTimeoutMs", options.connectTimeoutMs ?? 10_000);
+  const settings = await readSettings(options);
+  return new Promise((resolve, reject) => {
+    new Dialler(settings, { host: settings.host, port }, { timeoutMs, resolve, reject }).dial();
+  });
+}
+
+/** The call of `connect` that waits. */
+interface Caller {
+  readonly timeoutMs: number;
+  readonly resolve: (connection: Connection) => void;
+  readonly reject: (error: ConnectionError) => void;
+}
+
+class Dialler {
+  readonly #settings: Settings;
+  readonly #address: Address;
+  readonly #caller: Caller;
+  readonly #id = suite.randomBytes(CONNECTION_ID_BYTES);
+  readonly #deadline: NodeJS.Timeout;
+  #session: Session | undefined;
+  /** A link that the listener has not welcomed yet. */
+  #attempt: Link | undefined;
+  #pause: NodeJS.Timeout | undefined;
+  #failures = 0;
+  #lastFault: ConnectionError | undefined;
+
+  constructor(settings: Settings, address: Address, caller: Caller) {
+    this.#settings = settings;
+    this.#address = address;
+    this.#caller = caller;
+    this.#deadline = setTimeout(() => this.#giveUp(), caller.timeoutMs);
+  }
+
+  dial(): void {
+    const link: Link = new Link(this.#settings, this.#address, {
+      handleOpen: () => {
+        const progress = this.#session?.progress ?? { received: 0, taken: 0 };
+        const isResumed = this.#session !== undefined;
+        link.send({ kind: "hello", ...progress, tickMs: link.tickMs, isResumed, id: this.#id });
+      },
+      handleFrame: (frame, _, peer) => this.#handleWelcome(link, frame, peer),
+      handleDown: (error) => this.#handleFailure(error),
+    });
+    this.#attempt = link;
+  }
+
+  #handleWelcome(link: Link, frame: Frame, peer: Peer): void {
+    if (frame.kind !== "welcome") throw interrupted("the listener has sent no welcome");
+    if (frame.status === "busy") throw refusalOf("busy");
+    const known = this.#session;
+    if (known !== undefined && (frame.status === "unknown" || peer.fingerprint !== known.peer.fingerprint)) {
+      const what = `${quoted(peer.name)} has restarted, or has given up this connection.`;
+      known.fail("peer-restarted", `${what} Call \`connect\` again.`);
+      return;
+    }
+    const owner = { handleInterrupted: () => this.#dialLater(), handleEnded: () => this.#stop() };
+    const session = known ?? new Session(this.#settings, peer, owner);
+    if (frame.status !== "accepted" || !session.canResume(frame)) throw interrupted("the listener's welcome is wrong");
+    clearTimeout(this.#deadline);
+    this.#session = session;
+    this.#attempt = undefined;
+    this.#failures = 0;
+    session.attach(link, frame);
+    this.#caller.resolve(session);
+  }
+
+  /** A refusal is not authentic. So it ends a first attempt, but never a connection that exists. */
+  #handleFailure(error: ConnectionError): void {
+    this.#lastFault = error;
+    this.#session?.noteFault(error);
+    const isFirst = this.#session === undefined;
+    if (isFirst && error.code !== "interrupted" && error.code !== "busy") {
+      this.#stop();
+      this.#caller.reject(error);
+    } else if (isFirst && codeOf(error.cause) === "ENOTFOUND") {
+      this.#giveUp();
+    } else {
+      this.#dialLater();
+    }
+  }
+
+  #dialLater(): void {
+    this.#pause = setTimeout(() => this.dial(), backoffMs(this.#failures++, BACKOFF, Math.random()));
+  }
+
+  #giveUp(): void {
+    this.#stop();
+    const message = withReason(`Cannot connect to ${formatAddress(this.#address)}`, this.#lastFault);
+    this.#caller.reject(new ConnectionError("unreachable", message, { cause: this.#lastFault }));
+  }
+
+  #stop(): void {
+    clearTimeout(this.#deadline);
+    clearTimeout(this.#pause);
+    this.#attempt?.destroy();
+  }
+}

@@ -1,0 +1,64 @@
+/** The options that `connect` and `listen` share, with their defaults. */
+import { EndorsementCache } from "@sealane/crypto";
+import type { ChannelSelf } from "../party.js";
+import type { ConnectionEvent } from "./connection.js";
+import { type Credentials, readCredentials } from "./credentials.js";
+import type { Trust } from "./peer.js";
+
+/** A timer of Node.js cannot wait longer. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
+
+export interface ConnectionOptions {
+  /** Default "127.0.0.1", so that a listener is reachable from other machines only on purpose. */
+  readonly host?: string | undefined;
+  readonly port: number;
+  readonly credentials: Credentials;
+  /**
+   * How long a broken connection may take to come back. A TCP connection counts as broken after a
+   * third of this time in which nothing arrives. Default 30 s.
+   */
+  readonly timeoutMs?: number | undefined;
+  /** How long `send`, `flush` and `close` wait for a peer that takes nothing. Default 10 min. */
+  readonly stallTimeoutMs?: number | undefined;
+  /** How long keys are used. Default 1 h. They also change after 2^18 frames. */
+  readonly rekeyAfterMs?: number | undefined;
+  /** Gets what a program may want to log. No event needs an answer. */
+  readonly onEvent?: ((event: ConnectionEvent) => void) | undefined;
+}
+
+export interface Settings {
+  readonly host: string;
+  readonly self: ChannelSelf;
+  readonly trust: Trust;
+  readonly timeoutMs: number;
+  readonly stallTimeoutMs: number;
+  readonly rekeyAfterMs: number;
+  readonly notify: (event: ConnectionEvent) => void;
+}
+
+/** @throws {RangeError | TypeError} for a wrong option, and `ConnectionError` for credentials. */
+export async function readSettings(
+  options: ConnectionOptions & { readonly peer?: string | readonly string[] | undefined },
+): Promise<Settings> {
+  const { host = "127.0.0.1", peer, onEvent } = options;
+  const names = peer === undefined ? undefined : [peer].flat();
+  if (names?.length === 0 || names?.some((name) => typeof name !== "string" || name === "")) {
+    throw new TypeError("The option `peer` must be a name, or a list with at least one name.");
+  }
+  if (typeof host !== "string" || host === "")
+    throw new TypeError("The option `host` must be a name or an IP address.");
+  const times = {
+    timeoutMs: wholeNumber("timeoutMs", options.timeoutMs ?? 30_000),
+    stallTimeoutMs: wholeNumber("stallTimeoutMs", options.stallTimeoutMs ?? 600_000),
+    rekeyAfterMs: wholeNumber("rekeyAfterMs", options.rekeyAfterMs ?? 3_600_000),
+  };
+  const { self, authorities } = await readCredentials(options.credentials);
+  // The program's code runs later, so it never sees or disturbs a half-made change.
+  const notify = (event: ConnectionEvent): void => onEvent && queueMicrotask(() => onEvent(event));
+  return { host, self, trust: { authorities, names, cache: new EndorsementCache() }, ...times, notify };
+}
+
+export function wholeNumber(option: string, value: number, min = 1, max = TIMER_MS_MAX): number {
+  if (Number.isInteger(value) && value >= min && value <= max) return value;
+  throw new RangeError(`The option \`${option}\` must be a whole number from ${min} to ${max}.`);
+}
