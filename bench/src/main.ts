@@ -35,8 +35,8 @@ bench("etcd", "Sealane beside etcd (default)", { isDefault: true })
     say([figures.conditions, "", ...comparisonTable([figures])].join("\n"));
     if (options.json !== undefined) await writeFigures(options.json, figures);
   });
-bench("channel", "channels between nodes beside TCP and TLS")
-  .option("--stream", "measure only the first stream, exactly", false)
+bench("channel", "connect() and listen() beside TCP and TLS")
+  .option("--stream", "measure only the streams of 1 MiB messages", false)
   .action((options: Options & { readonly stream: boolean }) =>
     print(benchChannel(options.quick, options.stream), options),
   );

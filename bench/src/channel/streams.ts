@@ -7,21 +7,16 @@ import { Pair } from "./pair.js";
 import type { RoundTrips, StreamShape } from "./traffic.js";
 
 const MB = 1e6;
+const FRAME_1M = 1024 * 1024;
 const FRAME_256K = 256 * 1024;
-/**
- * Together with the head, header and trailer of its frame, a batch is about 64 KiB. So it fits any
- * connection.
- */
-const FRAME_64K = 63 * 1024;
+const FRAME_64K = 64 * 1024;
 const RECEIVERS = 4;
-/**
- * Thousands of small frames let V8 compile the code before the measurement begins. They also prove
- * the connection that the receiver has made, as the heartbeats of a node do. Without a small frame,
- * large ones stay on the other connection, where they cost up to three times as much.
- */
-const WARM_UP: StreamShape = { submit: "batch", itemBytes: 256, batchBytes: 4096, totalBytes: 16 * MB };
+/** Thousands of small frames let V8 compile the code before the measurement begins. */
+const WARM_UP: StreamShape = { submit: "batch", itemBytes: 256, batchBytes: 4096, totalBytes: 64 * MB };
 
-const STREAMERS = ["sealane", "TCP", "TLS", "TLS, simple"] as const satisfies readonly ContestantName[];
+/** "sealane" sends bulks from the listener, and the sink releases them. These differ from it. */
+const VARIANTS = ["to the listener", "not released", "encrypted"] as const;
+const STREAMERS = ["sealane", ...VARIANTS, "TCP", "TLS", "TLS, simple"] as const satisfies readonly ContestantName[];
 type Streamer = (typeof STREAMERS)[number];
 
 /** The size and the number of the rounds. */
@@ -38,6 +33,8 @@ export async function benchStreams(
   onlyFirst: boolean,
 ): Promise<Section> {
   const pairs = new Map<Streamer, Pair>();
+  // Each worker waits for the exit of this process.
+  process.setMaxListeners(process.getMaxListeners() + 2 * STREAMERS.length);
   try {
     for (const name of STREAMERS) pairs.set(name, await warmPair(name, identities.slice(0, 2)));
     const measures: Measure[] = [];
@@ -51,11 +48,14 @@ export async function benchStreams(
       for (const peer of kind.against) {
         verdicts.push(verdict(kind.what, peer, rounds.ratio("sealane", peer)));
       }
+      for (const name of kind.variants ?? []) {
+        verdicts.push(verdict(`${kind.what}, ${name}`, "TLS", rounds.ratio(name, "TLS")));
+      }
     }
     if (!onlyFirst) {
       const what = "100 B round trip, one flush a turn";
       const trips: RoundTrips = { count: effort.roundTrips, inFlight: 32, itemBytes: 100, flush: "turn" };
-      const names = STREAMERS.filter((name) => name !== "TLS, simple");
+      const names = ["sealane", "TCP", "TLS"] as const;
       const rounds = await Rounds.run(names, effort.rounds, (name) => pairOf(pairs, name).roundTrips(trips));
       measures.push(...measuresOf(what, "CPU us", rounds));
       verdicts.push(verdict(what, "TLS", rounds.ratio("sealane", "TLS")));
@@ -72,12 +72,12 @@ export async function benchReceivers(identities: readonly Identity[], effort: Ef
   const pairs = new Map<(typeof names)[number], Pair>();
   try {
     for (const name of names) pairs.set(name, await warmPair(name, identities.slice(0, 1 + RECEIVERS)));
-    const what = `${RECEIVERS} receivers, 256 B entries, 256 KiB frames`;
+    const what = `${RECEIVERS} receivers, 1 MiB messages`;
     const shape: StreamShape = {
       submit: "batch",
       itemBytes: 256,
-      batchBytes: FRAME_256K,
-      totalBytes: (effort.megabytes * MB) / RECEIVERS,
+      batchBytes: FRAME_1M,
+      totalBytes: (2 * effort.megabytes * MB) / RECEIVERS,
     };
     const rounds = await Rounds.run(names, effort.rounds, (name) => pairOf(pairs, name).stream(shape));
     return {
@@ -93,7 +93,7 @@ export async function benchReceivers(identities: readonly Identity[], effort: Ef
 
 async function warmPair(name: ContestantName, identities: readonly Identity[]): Promise<Pair> {
   const pair = await Pair.open(name, identities);
-  await pair.stream(WARM_UP);
+  await pair.stream(name === "TLS, simple" ? { ...WARM_UP, totalBytes: 16 * MB } : WARM_UP);
   return pair;
 }
 
@@ -101,6 +101,7 @@ interface StreamKind {
   readonly what: string;
   readonly shape: StreamShape;
   readonly against: readonly Streamer[];
+  readonly variants?: readonly Streamer[];
 }
 
 function streamKinds(megabytes: number): StreamKind[] {
@@ -112,11 +113,10 @@ function streamKinds(megabytes: number): StreamKind[] {
   });
   const single: StreamShape = { ...batch(256, FRAME_256K), submit: "single" };
   return [
-    { what: "256 B entries, 256 KiB frames", shape: batch(256, FRAME_256K), against: ["TLS", "TCP"] },
-    { what: "16 KiB entries, 256 KiB frames", shape: batch(16_380, FRAME_256K), against: ["TLS", "TCP"] },
-    { what: "256 B entries, 64 KiB frames", shape: batch(256, FRAME_64K), against: ["TLS"] },
-    { what: "16 KiB entries, 64 KiB frames", shape: batch(16_000, FRAME_64K), against: ["TLS"] },
-    { what: "256 B entries, one at a time", shape: single, against: ["TLS, simple"] },
+    { what: "1 MiB messages", shape: batch(256, FRAME_1M), against: ["TLS", "TCP"], variants: VARIANTS },
+    { what: "256 KiB messages", shape: batch(256, FRAME_256K), against: ["TLS"] },
+    { what: "64 KiB messages", shape: batch(256, FRAME_64K), against: ["TLS"] },
+    { what: "256 B items, gathered in each turn", shape: single, against: ["TLS, simple"] },
   ];
 }
 
@@ -125,7 +125,10 @@ function streamKinds(megabytes: number): StreamKind[] {
  * does not decide its round. A slow one gets less, so that a run ends in time.
  */
 const SHARES: Readonly<Record<Streamer, number>> = {
-  sealane: 4,
+  sealane: 3,
+  "to the listener": 2,
+  "not released": 2,
+  encrypted: 1,
   TCP: 4,
   TLS: 1,
   "TLS, simple": 0.1,
@@ -133,10 +136,10 @@ const SHARES: Readonly<Record<Streamer, number>> = {
 
 function runStreams(
   pairs: ReadonlyMap<Streamer, Pair>,
-  { shape }: StreamKind,
+  { shape, against, variants = [] }: StreamKind,
   rounds: number,
 ): Promise<Rounds<Streamer>> {
-  const names = STREAMERS.filter((name) => name !== "TLS, simple" || shape.submit === "single");
+  const names: readonly Streamer[] = ["sealane", ...variants, ...against];
   return Rounds.run(names, rounds, (name) =>
     pairOf(pairs, name).stream({ ...shape, totalBytes: shape.totalBytes * SHARES[name] }),
   );

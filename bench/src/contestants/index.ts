@@ -2,10 +2,13 @@
 import type { Contestant } from "./contestant.js";
 import { tlsBest, tlsSimple } from "./mutual-tls.js";
 import { rawTcp } from "./raw-tcp.js";
-import { sealane, sealaneReconnect } from "./sealane.js";
+import { sealane, sealaneEncrypted, sealaneKept, sealaneReconnect, sealaneUpload } from "./sealane.js";
 
 export const CONTESTANTS = {
   sealane,
+  "to the listener": sealaneUpload,
+  "not released": sealaneKept,
+  encrypted: sealaneEncrypted,
   "sealane, known certificate": sealaneReconnect,
   TCP: rawTcp,
   TLS: tlsBest,
