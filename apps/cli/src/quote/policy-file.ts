@@ -12,7 +12,10 @@ export async function readPolicyFile(path: string): Promise<Policy> {
     return parsePolicy(JSON.parse(text));
   } catch (cause) {
     // The message of the parser would quote the file, which may be a key.
-    const why = cause instanceof AttestationError ? cause.message : "It is not JSON";
+    const why =
+      cause instanceof AttestationError
+        ? cause.message
+        : "It is not JSON, which allows no comments and no comma at an end";
     throw new CliError(`${shownPath(path)} is not a policy. ${why}`, { cause });
   }
 }
