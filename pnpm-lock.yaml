@@ -1067,6 +1067,9 @@ importers:
 
   packages/node:
     dependencies:
+      '@sealane/attestation':
+        specifier: workspace:*
+        version: link:../attestation
       '@sealane/channel':
         specifier: workspace:*
         version: link:../channel

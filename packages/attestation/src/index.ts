@@ -4,7 +4,7 @@
  */
 export { type Demand, demand } from "./demand.js";
 export { AttestationError, type AttestationErrorCode } from "./errors.js";
-export { checkClaims, nodeIdOf, type Policy, policyOf } from "./policy/check.js";
+export { checkClaims, isAtLeast, nodeIdOf, type Policy, policyOf } from "./policy/check.js";
 export { parsePolicy, type WrittenPolicy } from "./policy/parse-policy.js";
 export { describeTcb, knownWeakness, type Product, productOf } from "./policy/products.js";
 export {

@@ -6,3 +6,4 @@ export { lastWritten } from "./backup/committed-part.js";
 export { type BackupExtent, backupExtent } from "./backup/extent.js";
 export { type BackupContents, type BackupPlace, backupContents } from "./backup/place.js";
 export { planRestore, type RestoreOptions, type RestorePlan, restoreLedger } from "./backup/restore.js";
+export { restoreSource } from "./backup/restore-source.js";

@@ -8,6 +8,7 @@ export { type Founding, foundNodes, type PlannedNode } from "./host/found-nodes.
 export { isOwnApp } from "./host/own-app.js";
 export type { CertificateName, RunningNode } from "./host/running-node.js";
 export { NodeError, type NodeErrorCode } from "./host/shared/errors.js";
+export type { AttestationOptions, SnpAttestation, VirtualAttestation } from "./host/start/attest.js";
 export { checkMembers, type MemberOptions } from "./host/start/members.js";
 export type {
   JoinService,

@@ -71,9 +71,10 @@ const app = defineApp({
   },
 });
 
+/** Only an attested service answers these. `share-desk.test.ts` tries who may give a share. */
+const ATTESTED = /^\w+ \/(node\/quotes|node\/recovery|governance\/attestation)/;
 const RIGHTS: Readonly<Record<string, Right>> = {
-  ...HOST_ROUTES,
-  ...SERVICE_ROUTES,
+  ...Object.fromEntries(Object.entries({ ...HOST_ROUTES, ...SERVICE_ROUTES }).filter(([name]) => !ATTESTED.test(name))),
   "GET /notes/:id": ENDPOINTS.read,
   "PUT /notes/:id": ENDPOINTS.write,
   "GET /notes/:id/history": ENDPOINTS.history,

@@ -35,6 +35,17 @@ export type {
   Serialized,
 } from "./api/application.js";
 export {
+  type AttestationState,
+  type GivenShare,
+  givenShareBytes,
+  parseAttestationState,
+  parseGivenShare,
+  parseRecoveryState,
+  parseShareAnswer,
+  type RecoveryState,
+  type ShareAnswer,
+} from "./api/attestation.js";
+export {
   type Consortium,
   consortiumAfter,
   consortiumOf,

@@ -1,6 +1,6 @@
 /** Decides whether a genuine quote is one that a service or a client wants. */
 import { AttestationError } from "../errors.js";
-import { describeTcb, levelsOf } from "./products.js";
+import { describeTcb, levelsOf, productOf } from "./products.js";
 import type { Claims, QuoteFormat, SnpClaims } from "./quote.js";
 
 /** What is allowed. An empty list allows nothing. */
@@ -55,6 +55,16 @@ export function policyOf(claims: Claims): Policy {
   };
 }
 
+/**
+ * Compares TCBs part by part. As one number, new microcode would make up for an old boot loader.
+ * @throws {AttestationError} as `describeTcb`.
+ */
+export function isAtLeast(cpuid: string, tcb: string, minimum: string): boolean {
+  const product = productOf(cpuid);
+  const levels = levelsOf(product, tcb);
+  return [...levelsOf(product, minimum)].every(([part, lowest]) => (levels.get(part) ?? 0) >= lowest);
+}
+
 function checkTcb({ product, cpuid, tcb }: SnpClaims, minimum: string | undefined): void {
   if (minimum === undefined) {
     throw new AttestationError(
@@ -62,9 +72,7 @@ function checkTcb({ product, cpuid, tcb }: SnpClaims, minimum: string | undefine
       `The processor ${cpuid} (${product}) is not allowed, because no lowest TCB is set for it.`,
     );
   }
-  // Compared as one number, new microcode would make up for an old boot loader.
-  const levels = levelsOf(product, tcb);
-  if ([...levelsOf(product, minimum)].every(([part, lowest]) => (levels.get(part) ?? 0) >= lowest)) return;
+  if (isAtLeast(cpuid, tcb, minimum)) return;
   throw new AttestationError(
     "tcb-too-low",
     `The firmware is too old. It has ${describeTcb(cpuid, tcb)}, but needs at least ${describeTcb(cpuid, minimum)}.`,

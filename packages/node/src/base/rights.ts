@@ -65,6 +65,9 @@ export const HOST_ROUTES = {
   "GET /node/session": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
   "GET /node/snapshot": { sender: "recorded", ways: ["client"], cost: "files" },
   "GET /node/snapshot/:name": { sender: "recorded", ways: ["client"], cost: "files" },
+  /** An attested node that recovers its service shows its quote, and takes the members' shares. */
+  "GET /node/recovery": { sender: "anybody", ways: ["client"], cost: "memory" },
+  "POST /node/recovery/shares": { sender: "member", ways: ["client"], cost: "signature" },
 } as const satisfies Record<string, Right>;
 
 /** Routes that the core answers for every application. */
@@ -84,7 +87,10 @@ export const SERVICE_ROUTES = {
   "GET /node/maps/:map/history": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   "GET /node/maps/:map/changes": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   "GET /openapi.json": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
-  "POST /node/join": { sender: "joiner", ways: ["client"], cost: "memory" },
+  "GET /node/quotes": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
+  "GET /node/quotes/self": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
+  /** Only an attested service checks signatures here: those of the joiner's quote. */
+  "POST /node/join": { sender: "joiner", ways: ["client"], cost: "signature" },
   "PUT /node/addresses": { sender: "node", ways: ["client", "forwarded"], cost: "memory" },
   /** A node that has moved tells any other node, which answers where it and others are now. */
   "POST /node/moved": { sender: "node", ways: ["client"], cost: "memory" },
@@ -99,6 +105,7 @@ export const SERVICE_ROUTES = {
   "GET /node/upgrade": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "GET /governance": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "GET /governance/users": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
+  "GET /governance/attestation": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "POST /governance/ballots": { sender: "member", ways: ["client", "forwarded"], cost: "signature" },
 } as const satisfies Record<string, Right>;
 

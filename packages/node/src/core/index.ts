@@ -14,7 +14,14 @@ export type { Input } from "./input.js";
 export { NodeCore, type Replication } from "./node-core.js";
 export type { Output } from "./output.js";
 export { ClockComparisons } from "./state/clock-comparisons.js";
-export { SIGNING_DEFAULTS, type SigningLimits, type Start, type Timing, type Voting } from "./state/config.js";
+export {
+  type Attested,
+  SIGNING_DEFAULTS,
+  type SigningLimits,
+  type Start,
+  type Timing,
+  type Voting,
+} from "./state/config.js";
 export { type Release, THIS_RELEASE } from "./state/formats.js";
 export {
   ALWAYS,

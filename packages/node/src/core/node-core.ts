@@ -18,6 +18,7 @@ import type { Feature } from "./feature.js";
 import { FeatureList } from "./feature-list.js";
 import { application } from "./features/application/application.js";
 import { Issuers } from "./features/application/issuer-keys.js";
+import { attestation } from "./features/attestation/attestation.js";
 import { governance } from "./features/governance/governance.js";
 import { Membership } from "./features/membership/membership.js";
 import { past } from "./features/past/past.js";
@@ -81,6 +82,7 @@ export class NodeCore {
       reads(parts),
       governance(parts, this.#membership.joiners),
       this.#membership,
+      attestation(parts, this.#membership),
       this.#upgrades,
       past(parts),
       application(parts, issuers),

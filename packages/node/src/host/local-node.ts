@@ -79,7 +79,7 @@ export class LocalNode implements RunningNode {
     let node: LocalNode | undefined;
     const host = (): NodeHost | undefined => (node === undefined ? undefined : node.#host);
     const ports = await Ports.open(setup, listening, {
-      ...apiHandlers(settings, host, () => node?.state()),
+      ...apiHandlers(settings, host, () => node?.state(), setup.desk),
       handleFrame: (frame) => host()?.handleFrame(frame) ?? "unproven",
       handlePeerDown: (peer) => host()?.handle({ type: "peer-down", node: peer }),
     });

@@ -123,7 +123,14 @@ export class NodeHost {
   /** Writes the certificates to `node.json`, and whether the service has removed this node. */
   noteKeyring(): Promise<void> {
     const standing = () => (this.state.phase === "retired" ? "retired" : "trusted");
-    return this.#site.record.noteTrusted(this.#keyring, standing);
+    // An attested node comes back without keys, so it must know whom to ask then.
+    const nodes = this.#site.keys.attested && { nodes: this.#knownNodes };
+    return this.#site.record.noteTrusted({ ...this.#keyring, ...nodes }, standing);
+  }
+
+  /** Until this node has caught up, its own records are older than what the service has told it. */
+  get #knownNodes(): Keyring["nodes"] {
+    return this.core.isReady ? this.state.nodes.filter(({ id }) => this.core.isOnRecord(id)) : this.#keyring.nodes;
   }
 
   handle(input: Input): void {
@@ -270,6 +277,7 @@ export class NodeHost {
       if (core.isReady && !this.#isReady) {
         this.#isReady = true;
         void this.#clocks.compare();
+        if (this.#site.keys.attested) this.noteKeyring().catch(this.#fail);
         this.ready.resolve();
       }
       if (core.isRetired) this.retired.resolve();
@@ -336,6 +344,7 @@ export class NodeHost {
         break;
       case "peer":
         this.#ports.setPeer(output.id, output.address);
+        if (this.#site.keys.attested && this.#isReady) this.noteKeyring().catch(this.#fail);
         break;
       case "read":
         void this.#read(output);

@@ -32,6 +32,8 @@ export interface PortOptions {
   readonly api: ListenOptions;
   /** A node that has none yet takes no clients. */
   readonly keyring: Keyring | undefined;
+  /** Members reach the node before it has a keyring. It shows a certificate of its own. */
+  readonly awaitsShares?: boolean;
 }
 
 type Setup = Pick<Site, "settings" | "keys" | "problems">;
@@ -76,7 +78,7 @@ export class Ports {
     });
     let api: ApiServer | undefined;
     try {
-      const waiting = () => (oldClients ? joinerIdentity(suite, keys, at.api.host) : undefined);
+      const waiting = () => (oldClients || at.awaitsShares ? joinerIdentity(suite, keys, at.api.host) : undefined);
       const identity = at.keyring === undefined ? waiting() : identityOf(setup, at.keyring);
       const connectionsMax = connectionsForEach(web === undefined ? 1 : 2);
       const common = { connectionsMax, challenge: challengeOf(app), problems };

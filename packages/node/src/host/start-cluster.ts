@@ -112,6 +112,9 @@ async function checkDirectories(dir: string, count: number): Promise<void> {
     const found = await survey(dataDir);
     if (found.type === "keyless") throw keylessError(path, found.name);
     if (found.type === "unused") continue;
+    if (found.type === "attested") {
+      throw new NodeError("bad-attestation", `${path} holds an attested node. Choose a new directory.`);
+    }
     if (index === 0 && (await dataDir.readMemberKey("member0")) === undefined) {
       const what = `${path} lacks member0.private.pem, with which the cluster votes`;
       throw new NodeError("data-dir-damaged", `${what}. Put the file back, or choose a new directory.`);

@@ -2,19 +2,23 @@
 import type { Curve } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { type Address, formatAddress } from "@sealane/wire";
+import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
-import { type HeldNode, keylessError, survey } from "./directory/survey.js";
+import { type AttestedNode, type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { LocalNode } from "./local-node.js";
 import type { RunningNode } from "./running-node.js";
 import { NodeError, retiredError } from "./shared/errors.js";
 import { type NodeKeys, newNodeKeys, readService } from "./shared/keyring.js";
 import { Problems } from "./shared/problems.js";
+import { attest, formatOf } from "./start/attest.js";
 import type { Site, Starter } from "./start/beginning.js";
+import { comeBackAsNew } from "./start/come-back.js";
 import { found } from "./start/found.js";
 import { becomeTrusted, join } from "./start/join.js";
-import { checkMembers } from "./start/members.js";
+import { checkMembers, checkShareHolders } from "./start/members.js";
 import { type JoinService, type ListenOptions, type NodeOptions, settingsOf } from "./start/options.js";
 import { recover, restore } from "./start/recover.js";
+import { recoverByShares, restoreByShares } from "./start/recover-by-shares.js";
 import { resume } from "./start/resume.js";
 
 interface StartedNode extends RunningNode {
@@ -35,22 +39,27 @@ const LOOPBACK: ListenOptions = { host: "127.0.0.1", port: 0 };
  */
 export async function startNode(options: NodeOptions): Promise<StartedNode> {
   const settings = settingsOf(options);
-  const dataDir = new DataDir(options.dataDir, settings.observer);
+  const { attestation } = options;
+  const dataDir = new DataDir(options.dataDir, settings.observer, attestation && formatOf(attestation));
   await planFor(dataDir, options.service); // It checks before anything is made in the directory.
   await dataDir.claim();
   try {
     // Another node may have used the directory in the meantime.
     const { way, held, curve = "P-256" } = await planFor(dataDir, options.service);
-    const { file, keys = newNodeKeys(suite, wrapping, curve) } = held ?? {};
+    const file = held?.file;
+    const own = held?.type === "node" ? held : undefined;
+    const plain = own?.keys ?? newNodeKeys(suite, wrapping, curve);
+    const keys = attestation === undefined ? plain : { ...plain, attested: await attest(attestation, plain.id) };
     // Recovering makes a new identity, so the node has no valid certificate yet.
     const isRecovery = options.service.type === "recover" || options.service.type === "restore";
     const listening = {
       node: listenOptions(settings.node, file?.node, file?.nodeAddress),
       api: listenOptions(settings.api, file?.api, file?.apiAddress),
-      keyring: isRecovery ? undefined : held?.keyring,
+      keyring: isRecovery ? undefined : own?.keyring,
+      awaitsShares: isRecovery && attestation !== undefined,
     };
     return await LocalNode.start(
-      { settings, dataDir, keys, problems: new Problems(settings.observer) },
+      { settings, dataDir, keys, problems: new Problems(settings.observer), desk: new ShareDesk() },
       listening,
       way,
     );
@@ -72,7 +81,7 @@ export async function holdsNode(path: string): Promise<boolean> {
 interface Plan {
   readonly way: Starter;
   /** The node that is there already. */
-  readonly held?: HeldNode;
+  readonly held?: HeldNode | AttestedNode;
   /** A new node gets a key on the curve of its service. */
   readonly curve?: Curve | undefined;
 }
@@ -86,12 +95,19 @@ interface Plan {
 async function planFor(dataDir: DataDir, service: NodeOptions["service"]): Promise<Plan> {
   const { path } = dataDir;
   const held = await survey(dataDir);
+  if (held.type === "node" || held.type === "attested") checkAttestation(dataDir, held.file.attestation);
   if (service.type === "restore") {
+    const byShares = dataDir.attestation !== undefined && service.ledgerSecrets.length === 0;
     // A restore may continue an earlier one. It refuses every entry here that its backup lacks.
-    const way: Starter = (site) => restore(site, service);
-    if (held.type !== "node") return { way, curve: readService(suite, service.serviceCertificate).curve };
-    if (held.file.recovering) return { way, held };
+    const way: Starter = (site) => (byShares ? restoreByShares : restore)(site, service);
+    const { curve } = readService(suite, service.serviceCertificate);
+    if (!("file" in held)) return { way, curve };
+    if (held.file.recovering) return { way, held, curve };
     throw new NodeError("data-dir-in-use", `${path} already holds a node. Choose another directory.`);
+  }
+  if (held.type === "attested") {
+    const { curve } = readService(suite, (service.type === "join" ? service : held.file).serviceCertificate);
+    return { way: (site) => comeBackAttested(site, held, service), held, curve };
   }
   if (held.type === "keyless") throw keylessError(path, held.name);
   if (held.type === "node" && held.hasOtherKey && service.type !== "recover") {
@@ -106,7 +122,48 @@ async function planFor(dataDir: DataDir, service: NodeOptions["service"]): Promi
     throw new NodeError("data-dir-empty", `There is no node in ${path}. Start a new service, or join one.`);
   }
   checkMembers(service.members ?? [], service.recoveryThreshold);
+  if (dataDir.attestation !== undefined) checkShareHolders(service.members ?? []);
   return { way: (site) => found(site, service), curve: service.curve };
+}
+
+/** @throws NodeError `bad-attestation` unless the node starts as the one before it did. */
+function checkAttestation({ path, attestation }: DataDir, before: DataDir["attestation"]): void {
+  if (attestation === before) return;
+  const how = before === undefined ? "without" : `with "${before === "Insecure_Virtual" ? "virtual" : "snp"}" as its`;
+  throw new NodeError("bad-attestation", `The node in ${path} ran ${how} attestation. Start it in the same way.`);
+}
+
+/** @throws NodeError `retired`, `recovery-unfinished`, `recovery-needed`, `data-dir-empty`. */
+async function comeBackAttested(
+  site: Site,
+  { file }: AttestedNode,
+  service: NodeOptions["service"],
+): ReturnType<Starter> {
+  const given = service.type === "join" ? service : undefined;
+  if (file.retired) throw retiredError(file.nodeId);
+  if (file.joinUrl !== undefined) {
+    if (service.type === "recover") throw nothingToRecover();
+    const { joinUrl: url, serviceCertificate, fromBeginning } = file;
+    return join(
+      site,
+      given ?? { type: "join", url, serviceCertificate, ...(fromBeginning && { from: "beginning" }) },
+      false,
+    );
+  }
+  if (service.type === "recover") return recoverByShares(site, file);
+  if (file.recovering) throw unfinishedRecovery();
+  return comeBackAsNew(site, file, given);
+}
+
+function nothingToRecover(): NodeError {
+  const message = "This node was never trusted, so it has nothing to recover. Recover the service from another node.";
+  return new NodeError("data-dir-empty", message);
+}
+
+function unfinishedRecovery(): NodeError {
+  const message =
+    "The recovery of this node's service was interrupted. Recover the service from this node again. If it came from a backup, restore that again.";
+  return new NodeError("recovery-unfinished", message);
 }
 
 /** @throws NodeError `retired`, `recovery-unfinished`, `data-dir-empty`, `data-dir-damaged`. */
@@ -115,15 +172,10 @@ async function comeBack(site: Site, held: HeldNode, service: NodeOptions["servic
   if (service.type === "join" && mayAsk(held, service)) return join(site, service, false);
   if (file.retired) throw retiredError(file.nodeId);
   if (service.type === "recover") {
-    if (keyring !== undefined) return recover(site, keyring);
-    const message = "This node was never trusted, so it has nothing to recover. Recover the service from another node.";
-    throw new NodeError("data-dir-empty", message);
+    if (keyring === undefined) throw nothingToRecover();
+    return recover(site, keyring);
   }
-  if (file.recovering) {
-    const message =
-      "The recovery of this node's service was interrupted. Recover the service from this node again. If it came from a backup, restore that again.";
-    throw new NodeError("recovery-unfinished", message);
-  }
+  if (file.recovering) throw unfinishedRecovery();
   if (keyring !== undefined) return resume(site, keyring);
   const { joinUrl: url, serviceCertificate } = file;
   if (url === undefined) {

@@ -211,6 +211,29 @@ export function decoders(world: LoneCore): Target[] {
     request("parseBallot", ballot, wire.parseBallot),
     text("parseActionName", [`remove-node:${ID}`, `add-member:${wire.base64(spki)}::${ID}`], wire.parseActionName),
     answer("parseGovernanceState", shown("/governance"), wire.parseGovernanceState),
+    answer(
+      "parseAttestationState",
+      {
+        ...{ format: "AMD_SEV_SNP_v1", measurements: [ID], hostData: [ID], returns: true },
+        ...{ firmware: [{ cpuid: "00a10f11", tcb: "54" }], nodes: [{ id: ID, measurement: ID, hostData: ID }] },
+      },
+      wire.parseAttestationState,
+    ),
+    answer(
+      "parseRecoveryState",
+      { quoteInfo: {}, shares: [{ memberId: ID, encrypted: "AAAA" }] },
+      wire.parseRecoveryState,
+    ),
+    request(
+      "parseGivenShare",
+      {
+        publicKey: wire.base64(spki),
+        share: wire.base64(new Uint8Array(44)),
+        signature: wire.base64(new Uint8Array(64)),
+      },
+      wire.parseGivenShare,
+    ),
+    answer("parseShareAnswer", { given: 1, isEnough: false }, wire.parseShareAnswer),
     answer("parseBallotAnswer", { txId, status: "open" }, wire.parseBallotAnswer),
     answer("parseEntriesPage", shown("/tx"), wire.parseEntriesPage),
     answer("parseHistoricalEntry", shown(`/tx/${txId}/entry`), wire.parseHistoricalEntry),

@@ -57,6 +57,9 @@ const SERVICE_REQUESTS = {
     "/node/maps/records/changes?prefix64=cw%3D%3D&caller=ada&since=1970-01-01T00:00:00Z&until=2026-01-01T00:00:00Z",
   ],
   "GET /openapi.json": ["/openapi.json"],
+  "GET /node/quotes": ["/node/quotes"],
+  "GET /node/quotes/self": ["/node/quotes/self"],
+  "GET /governance/attestation": ["/governance/attestation?consistency=serializable"],
   "POST /node/join": ["/node/join", { publicKey: "AAAA", nodeAddress: "a:1", apiAddress: "b:2" }],
   "PUT /node/addresses": ["/node/addresses", { nodeAddress: "a:1", apiAddress: "b:2" }],
   "POST /node/moved": ["/node/moved", { nodeAddress: "a:1", apiAddress: "b:2" }],
@@ -109,7 +112,9 @@ export function routes(world: LoneCore): Target[] {
     const good = body === undefined ? undefined : utf8(JSON.stringify(body));
     const send = (asked: string, sent: Uint8Array | undefined) => sendTo(world, method, asked, sent);
     const { status } = answerOf(world, method, `/${printable(utf8(path))}`, good);
-    if (status === 404 || status === 405) throw new Error(`${route} is not reached: ${status}`);
+    // This service is not attested, so it has no quotes and no rules.
+    const isAbsent = /quotes|attestation/.test(route);
+    if ((status === 404 && !isAbsent) || status === 405) throw new Error(`${route} is not reached: ${status}`);
     const byPath: Target = {
       ...{ name: `${route}: address`, form: "bytes", sender: "anybody", samples: [utf8(path)], share: 0.2 },
       run: (input) => send(`/${printable(input)}`, good),

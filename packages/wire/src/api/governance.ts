@@ -69,6 +69,12 @@ const GovernanceAction = variant("type", {
   "remove-user": { userId: UserId },
   /** Sets how many members together can recover the ledger secrets. */
   "set-recovery-threshold": { threshold: integer(1, MEMBERS_MAX) },
+  /**
+   * Changes what an attested service admits. A rule is `measurement=HEX`, `host-data=HEX`,
+   * `firmware=CPUID:TCB` (only `firmware=CPUID` to disallow it) or `returns`.
+   */
+  allow: { rule: text(128) },
+  disallow: { rule: text(128) },
 });
 export type GovernanceAction = TypeOf<typeof GovernanceAction>;
 
@@ -148,6 +154,9 @@ export function actionName(action: GovernanceAction): string {
       return `${action.type}:${escaped(action.userId)}`;
     case "set-recovery-threshold":
       return `${action.type}:${action.threshold}`;
+    case "allow":
+    case "disallow":
+      return `${action.type}:${action.rule}`;
   }
 }
 
@@ -173,6 +182,8 @@ export function parseActionName(name: string): GovernanceAction {
     },
     "remove-user": { userId: unescaped(first) },
     "set-recovery-threshold": { threshold: Number(first) },
+    allow: { rule: name.slice("allow:".length) },
+    disallow: { rule: name.slice("disallow:".length) },
   };
   const action = parseAction({ type, ...(Object.hasOwn(fields, type) ? fields[type] : {}) });
   if (actionName(action) !== name) throw new WireError("malformed", "this is not the name of an action");

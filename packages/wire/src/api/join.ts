@@ -10,7 +10,7 @@ import {
   SeqnoNumber,
   ViewNumber,
 } from "./document.js";
-import { list, object, oneOf, optional, type TypeOf, variant } from "./shape.js";
+import { json, list, object, oneOf, optional, type TypeOf, variant } from "./shape.js";
 
 /** The most nodes of one service, including retired ones. */
 export const NODES_MAX = 1024;
@@ -60,6 +60,8 @@ const JoinRequest = object({
    * The seqno of the snapshot that the node starts from. Without it the node needs every entry.
    */
   startupSeqno: optional(SeqnoNumber),
+  /** The quote of an attested node. `@sealane/attestation` reads it. */
+  quoteInfo: optional(json),
 });
 export type JoinRequest = TypeOf<typeof JoinRequest>;
 

@@ -30,7 +30,7 @@ const DIGEST = "d1".repeat(32);
 const pem = (label: string): string => pemEncode(label, filled(3, 0));
 
 const ADDRESSES: Required<NodeAddresses> = { nodeAddress: "127.0.0.1:7001", apiAddress: "127.0.0.1:8001" };
-const JOIN: Required<JoinRequest> = {
+const JOIN: Required<Omit<JoinRequest, "quoteInfo">> = {
   publicKey,
   encryptionKey: pem("PUBLIC KEY"),
   ...ADDRESSES,
@@ -68,6 +68,8 @@ const ACTIONS: { readonly [Action in GovernanceAction as Action["type"]]: Requir
   },
   "remove-user": { type: "remove-user", userId: "ada" },
   "set-recovery-threshold": { type: "set-recovery-threshold", threshold: 2 },
+  allow: { type: "allow", rule: "firmware=00a10f11:541700000000000a" },
+  disallow: { type: "disallow", rule: "returns" },
 };
 /** A ballot has its label, the service's id, a time, a flag and a length before its action. */
 const ACTION_AT = 28 + 32 + 8 + 1 + 4;
@@ -82,6 +84,11 @@ export function documentSamples(): readonly Sample[] {
   });
   return [
     document("join-request", JOIN, parseJoinRequest),
+    document(
+      "join-request-attested",
+      { ...JOIN, quoteInfo: { format: "AMD_SEV_SNP_v1", quote: "AAAA", endorsements: "AAAA" } },
+      parseJoinRequest,
+    ),
     document("join-pending", { status: "pending", nodeId }, parseJoinResponse),
     document("join-trusted", { status: "trusted", nodeId, network: NETWORK }, parseJoinResponse),
     document("addresses", ADDRESSES, parseNodeAddresses),

@@ -1,4 +1,5 @@
 /** The configuration of a node's log and channels. */
+import type { Claims, Quote, QuoteVerifier } from "@sealane/attestation/policy";
 import type { KeyPair } from "@sealane/crypto";
 import type { View } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
@@ -22,6 +23,17 @@ export interface LogConfig extends LogKeys, Voting {
    * same number: a node keeps only snapshots that equal the primary's.
    */
   readonly snapshotEvery?: number;
+  /** Given on the nodes of an attested service, and on no others. */
+  readonly attested?: Attested;
+}
+
+/** What a node proves about itself, and how it checks what others prove. */
+export interface Attested {
+  /** Binds the key of this node. */
+  readonly quote: Quote;
+  /** What that quote says. */
+  readonly claims: Claims;
+  readonly verifyQuote: QuoteVerifier;
 }
 
 /** How this node starts. */

@@ -3,6 +3,7 @@
  * Verifiers of CCF ledgers read the tables whose names begin with `public:ccf.`, and skip those
  * that begin with `public:sealane.`.
  */
+import { Quote } from "@sealane/attestation/policy";
 import type { Entry } from "@sealane/consensus";
 import { type Codec, json, type MapHandle, map, type Reader, rawBytes, u64, utf8Text } from "@sealane/kv";
 import { FORMER_SERVICES_TABLE } from "@sealane/ledger/append";
@@ -38,6 +39,18 @@ const NodeInfo = z.object({
    * be switched off (docs/spec/consensus.md §11.3).
    */
   retired_committed: z.literal(true).optional(),
+  /** In an attested service, until the node is removed. */
+  quote_info: Quote.optional(),
+  /** What that quote says, in hex. */
+  claims: z
+    .object({
+      measurement: z.string(),
+      hostData: z.string(),
+      cpuid: z.string().exactOptional(),
+      tcb: z.string().exactOptional(),
+      chipId: z.string().exactOptional(),
+    })
+    .optional(),
 });
 /** The record of one node. `public_key` is the SPKI in base64. The addresses are `host:port`. */
 export type NodeInfo = z.infer<typeof NodeInfo>;
@@ -153,6 +166,20 @@ const ServiceRotation = z.object({
 export const serviceRotation = table("public:sealane.service.rotation", u64, ServiceRotation);
 
 export { Formats, serviceFormats };
+
+const AttestationMode = z.object({
+  format: z.enum(["AMD_SEV_SNP_v1", "Insecure_Virtual"]),
+  /** A node that has stopped takes its place again without a vote. */
+  returns: z.literal(true).optional(),
+});
+export type AttestationMode = z.infer<typeof AttestationMode>;
+/** Has the key `mode` if the service is attested (docs/spec/attestation.md). */
+export const attestationModes = table("public:sealane.attestation", utf8Text, AttestationMode);
+
+/** The record of a node that is removed. Its quote is large, and stays in the ledger. */
+export function asRetired({ quote_info: _quote, claims: _claims, ...info }: NodeInfo): NodeInfo {
+  return { ...info, status: "Retired" };
+}
 
 const Succession = z.object({ node: NodeId, view: View });
 /** The node that the consortium last chose as primary, and the view in which it did so. */

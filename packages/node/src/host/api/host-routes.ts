@@ -2,14 +2,15 @@
 import { utf8 } from "@sealane/wire";
 import type { NodeState } from "@sealane/wire/api";
 import type { App } from "../../app/app.js";
-import { RequestError } from "../../base/errors.js";
+import { RequestError, toRequestError } from "../../base/errors.js";
 import { methodNotAllowed, refuseConditions } from "../../base/http.js";
-import { type Answer, type ClientRequest, refusal } from "../../base/request.js";
+import { type Answer, type ClientRequest, jsonAnswer, refusal } from "../../base/request.js";
 import { HOST_ROUTES } from "../../base/rights.js";
 import { patternOf } from "../../base/routing.js";
 import type { ApiHandler, ApiHandlers } from "./api-server.js";
 import { forOldClient } from "./deprecated.js";
 import { headersNamed } from "./http-forms.js";
+import { ShareDesk } from "./share-desk.js";
 
 type HostRoute = keyof typeof HOST_ROUTES;
 
@@ -20,7 +21,7 @@ const NO_SESSION = refusal(
   new RequestError("malformed", "This path only opens sessions. Use a WebSocket, or @sealane/client."),
 );
 const NOT_FOR_PAGES = refusal(
-  new RequestError("forbidden", "The port for web pages has no snapshots. Ask the port for clients."),
+  new RequestError("forbidden", "The port for web pages does not have this route. Ask the port for clients."),
 );
 const NOT_TRUSTED = refusal(
   new RequestError(
@@ -39,6 +40,7 @@ export function apiHandlers(
   { app, oldClients = false }: { readonly app: App; readonly oldClients?: boolean },
   hostOf: () => Host | undefined,
   stateOf: () => NodeState | undefined,
+  desk = new ShareDesk(),
 ): ApiHandlers {
   const answer: ApiHandler = async (request, gone) => {
     const host = hostOf();
@@ -54,6 +56,10 @@ export function apiHandlers(
       case "GET /node/snapshot":
       case "GET /node/snapshot/:name":
         return request.way === "web" ? NOT_FOR_PAGES : (host?.handleSnapshotRequest(request) ?? NOT_TRUSTED);
+      case "GET /node/recovery":
+        return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "GET", () => desk.state());
+      case "POST /node/recovery/shares":
+        return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "POST", () => desk.handleShare(request.body));
       case undefined: {
         const headers = headersNamed(app.headers, request.headers);
         if (host !== undefined) return host.handleRequest({ ...request, method, headers }, gone);
@@ -69,6 +75,14 @@ export function apiHandlers(
     },
     openSession: (caller, link) => hostOf()?.openSession(caller, link),
   };
+}
+
+function answerOf(method: string, allowed: "GET" | "POST", run: () => object): Answer {
+  try {
+    return method === allowed ? jsonAnswer(200, run()) : refusal(methodNotAllowed(method, [allowed]));
+  } catch (error) {
+    return refusal(toRequestError(error));
+  }
 }
 
 /**

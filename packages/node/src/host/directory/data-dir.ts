@@ -1,6 +1,7 @@
 /**
  * A node's directory. `node.private.json` holds all secrets of the node, and only its owner can
- * read it. Files without `private` in their names hold no unencrypted secrets.
+ * read it. Files without `private` in their names hold no unencrypted secrets. An attested node
+ * writes no private file.
  *
  *     node.private.json   the node's key; once trusted, also the service key and ledger secrets
  *     node.json           addresses and certificates
@@ -17,6 +18,7 @@
  */
 import { lstat, open, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import type { QuoteFormat } from "@sealane/attestation/policy";
 import { nativeSuite } from "@sealane/crypto/native";
 import { nodeDisk } from "@sealane/ledger/files";
 import type { View } from "@sealane/wire";
@@ -44,13 +46,16 @@ export class DataDir {
   readonly room: Room;
   /** Hears what goes wrong here while no caller waits. */
   readonly observer: ((event: NodeEvent) => void) | undefined;
+  /** Set if the node that runs here is attested. */
+  readonly attestation: QuoteFormat | undefined;
   readonly #problems: Problems;
   #occupancy: Occupancy | undefined;
   /** What `lease.json` said when it was last read or written. */
   #promisedMs: number | undefined;
 
-  constructor(path: string, observer?: (event: NodeEvent) => void) {
+  constructor(path: string, observer?: (event: NodeEvent) => void, attestation?: QuoteFormat) {
     this.observer = observer;
+    this.attestation = attestation;
     this.#problems = new Problems(observer);
     this.path = path;
     this.room = new Room(path, this.#problems);
@@ -96,9 +101,17 @@ export class DataDir {
     await this.#occupancy?.end();
   }
 
-  /** Whether the private file is there. `survey` says what the directory holds. */
+  /** Whether the files of a node are there. `survey` says what the directory holds. */
   async holdsNode(): Promise<boolean> {
-    return (await readText(join(this.path, "node.private.json"))) !== undefined;
+    return (await readText(join(this.path, "node.private.json"))) !== undefined || this.wasAttested();
+  }
+
+  /** Whether `node.json` is there, and belongs to an attested node. */
+  wasAttested(): Promise<boolean> {
+    return this.readNode().then(
+      ({ attestation }) => attestation !== undefined,
+      () => false,
+    );
   }
 
   readPrivate = (): Promise<PrivateFile> => this.#read("node.private.json", PrivateFile);
@@ -108,11 +121,12 @@ export class DataDir {
     return this.#writeJson("node.private.json", file, PRIVATE_MODE);
   }
 
-  writeKeys(keys: NodeKeys, keyring?: Keyring): Promise<void> {
-    return this.writePrivate(privateFile(nativeSuite, keys, keyring));
+  async writeKeys(keys: NodeKeys, keyring?: Keyring): Promise<void> {
+    if (this.attestation === undefined) await this.writePrivate(privateFile(nativeSuite, keys, keyring));
   }
 
   async writeLedgerSecrets(secrets: readonly KeptSecret[]): Promise<void> {
+    if (this.attestation !== undefined) return;
     await this.writePrivate({ ...(await this.readPrivate()), ledgerSecrets: encodeSecrets(secrets) });
   }
 
@@ -157,11 +171,34 @@ export class DataDir {
     if (current > before.view) await this.writeHardState({ ...before, view: current, votedFor: undefined });
   }
 
-  /** Removes the ledger of a node that starts again from a newer snapshot. */
+  /**
+   * Removes the ledger of a node that starts again from a newer snapshot. An attested node may have
+   * inherited years of history, so it sets the files aside.
+   */
   async clearLedger(): Promise<void> {
+    if (this.attestation !== undefined) return this.#setAllAside("ledger");
     await this.#occupancy?.check();
     for (const name of await readdir(this.ledgerPath)) {
       if (name.startsWith("ledger_")) await rm(join(this.ledgerPath, name));
+    }
+  }
+
+  /** Makes room for a node that cannot use what an earlier one has stored here. */
+  async setLedgerAside(): Promise<void> {
+    await this.setAside("state.json");
+    await this.#setAllAside("ledger");
+    await this.#setAllAside("snapshots");
+  }
+
+  /** The folder itself stays, because it may be a volume of its own. */
+  async #setAllAside(folder: "ledger" | "snapshots"): Promise<void> {
+    const path = join(this.path, folder);
+    const names = (await exists(path)) ? await readdir(path) : [];
+    const aside = `earlier.${names.filter((name) => name.startsWith("earlier.")).length + 1}.ignored`;
+    for (const name of names.filter((name) => /^(ledger|snapshot)_/.test(name))) {
+      await this.#occupancy?.check();
+      await makeDirectory(resolve(path, aside));
+      await nodeDisk.rename(join(path, name), join(path, aside, name));
     }
   }
 

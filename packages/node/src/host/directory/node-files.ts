@@ -24,7 +24,10 @@ const Address = z.strictObject({ host: z.string(), port: z.int().min(0).max(65_5
 
 /** `node.json`. Certificates are PEM. */
 export const NodeFile = z.strictObject({
-  version: z.literal(1),
+  /** 2 if the file has `attestation`. */
+  version: z.literal([1, 2]),
+  /** The form of the node's quote. An attested node has no private file. */
+  attestation: z.enum(["AMD_SEV_SNP_v1", "Insecure_Virtual"]).exactOptional(),
   nodeId: NodeId,
   /** Where this node listens for other nodes and for clients. */
   node: Address,
@@ -47,7 +50,7 @@ export const NodeFile = z.strictObject({
   recovering: z.literal(true).optional(),
   /** The service has removed this node for good. */
   retired: z.literal(true).optional(),
-  /** The nodes of the service when this node joined. */
+  /** The nodes of the service when this node joined. An attested node keeps them up to date. */
   nodes: z.array(
     z.strictObject({
       id: NodeId,

@@ -58,7 +58,9 @@ export class NodeRecord {
   }
 
   #write(describe: () => Omit<NodeFile, keyof Whereabouts | "version">): Promise<void> {
-    const written = this.#last.then(() => this.#dataDir.writeNode({ version: 1, ...this.whereabouts, ...describe() }));
+    const { attestation } = this.#dataDir;
+    const kind = attestation === undefined ? ({ version: 1 } as const) : ({ version: 2, attestation } as const);
+    const written = this.#last.then(() => this.#dataDir.writeNode({ ...kind, ...this.whereabouts, ...describe() }));
     this.#last = written.catch(() => {}); // The caller gets the error.
     return written;
   }

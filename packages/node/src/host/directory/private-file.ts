@@ -50,7 +50,12 @@ export function readKeys(
       ledgerSecrets: ledgerSecrets.map(decodeSecret),
       nodes: known.nodes,
       ...(known.introduction !== undefined && { introduction: pemDecode("CERTIFICATE", known.introduction) }),
-      formerServices: (known.formerServices ?? []).map((pem) => pemDecode("CERTIFICATE", pem)),
+      formerServices: formerServicesIn(known),
     },
   };
+}
+
+/** DER, oldest first. */
+export function formerServicesIn({ formerServices = [] }: Pick<NodeFile, "formerServices">): Uint8Array[] {
+  return formerServices.map((pem) => pemDecode("CERTIFICATE", pem));
 }

@@ -32,8 +32,15 @@ export interface HeldNode {
   readonly hasOtherKey: boolean;
 }
 
+/** An attested node has run here. Its keys are gone. */
+export interface AttestedNode {
+  readonly type: "attested";
+  readonly file: NodeFile;
+}
+
 export type Survey =
   | HeldNode
+  | AttestedNode
   /** No service has ever relied on what is here. A first start may have been interrupted. */
   | { readonly type: "unused" }
   /** There is data of a node, but not its keys. `name` is one of the files. */
@@ -56,6 +63,10 @@ export async function survey(dataDir: DataDir): Promise<Survey> {
       throw new NodeError("data-dir-in-use", `${what}. Choose another directory for the node.`);
     }
     const name = data ?? ((await dataDir.readHardState()).view > 0 ? "state.json" : undefined);
+    const file = (await dataDir.wasAttested()) ? await dataDir.readNode() : undefined;
+    // Only a founder that was interrupted has neither data nor somebody to ask.
+    const isUsed = name !== undefined || file?.joinUrl !== undefined || file?.nodes.length !== 0;
+    if (file !== undefined && isUsed) return { type: "attested", file };
     return name === undefined ? { type: "unused" } : { type: "keyless", name };
   }
   if (!names.includes("node.json")) throw damaged(`${path} has the keys of a node, but node.json is missing`, data);

@@ -19,6 +19,8 @@ const ANSWER_BYTES_MAX = 4 * 1024 * 1024;
 export interface JoinOptions extends Asker {
   /** `https://host:port` of any node of the service. */
   readonly url: string;
+  /** The nodes to ask in turn while `url` does not answer. */
+  readonly others?: readonly string[];
   readonly request: JoinRequest;
 }
 
@@ -28,16 +30,19 @@ export interface JoinOptions extends Asker {
  * @throws NodeError `join-refused`, `snapshot-too-old`, `wrong-service`, `aborted`.
  */
 export async function joinService(options: JoinOptions): Promise<JoinedNetwork> {
-  const { url, signal } = options;
+  const { others = [], signal } = options;
+  const urls = [options.url, ...others];
   const client = new NodeClient(options, ANSWER_BYTES_MAX);
   try {
     let isOld: boolean | undefined;
-    for (let retryMs = POLL_MS; ; ) {
+    for (let retryMs = POLL_MS, failures = 0; ; ) {
+      const url = urls[failures % urls.length] ?? options.url;
       isOld ??= await runsFirstRelease(url, options);
       if (isOld) throw oldService(url);
-      const answer = await ask(options, client);
+      const answer = await ask({ ...options, url }, client);
       if (typeof answer === "object") return answer;
-      retryMs = answer === "pending" ? POLL_MS : Math.min(retryMs * 2, RETRY_MS_MAX);
+      if (answer === "pending") retryMs = POLL_MS;
+      else if (++failures % urls.length === 0) retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
       await delay(retryMs, undefined, { signal });
     }
   } catch (cause) {

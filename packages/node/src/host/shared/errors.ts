@@ -36,6 +36,13 @@ export type NodeErrorCode =
    * threshold does not fit the number of members with encryption keys.
    */
   | "bad-members"
+  /**
+   * The node gets no valid quote, or its directory belongs to a node with another kind of
+   * attestation.
+   */
+  | "bad-attestation"
+  /** An attested node has no other node to ask for the secrets. Recover the service. */
+  | "recovery-needed"
   /** The service refused the join request. The message says why. */
   | "join-refused"
   /** A node sent a snapshot that the service has not proven. Nothing was kept. Start again. */

@@ -16,6 +16,7 @@ import { InputError } from "@sealane/crypto/input";
 import { fromBase64, type NodeId, seqno, type View } from "@sealane/wire";
 import type { JoinedNetwork, NetworkNode } from "@sealane/wire/api";
 import type { CertificateOutput } from "../../core/log/log-output.js";
+import type { Attested } from "../../core/state/config.js";
 import {
   ALWAYS,
   endorseNode,
@@ -34,6 +35,8 @@ export interface NodeKeys {
   readonly id: NodeId;
   readonly keyPair: KeyPair;
   readonly encryption: EncryptionKey;
+  /** Given if the node is attested. Its keys never reach a file then. */
+  readonly attested?: Attested;
 }
 
 /** A certificate and its key, as a server or client uses them in TLS. Both are PEM. */

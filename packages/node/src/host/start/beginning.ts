@@ -2,6 +2,7 @@
 import { type FileLedger, openLedger } from "@sealane/ledger/files";
 import { NodeCore } from "../../core/node-core.js";
 import type { Start } from "../../core/state/config.js";
+import type { ShareDesk } from "../api/share-desk.js";
 import type { DataDir } from "../directory/data-dir.js";
 import type { NodeRecord } from "../directory/node-record.js";
 import { diskWith } from "../directory/room.js";
@@ -18,6 +19,7 @@ export interface Site {
   readonly dataDir: DataDir;
   readonly record: NodeRecord;
   readonly problems: Problems;
+  readonly desk: ShareDesk;
   /** Aborted when the node begins to stop. */
   readonly signal: AbortSignal;
 }
@@ -31,7 +33,10 @@ export interface Beginning {
   readonly core: NodeCore;
 }
 
-/** A node that waits until members trust it. That may take days, so `startNode` does not wait. */
+/**
+ * A node that waits until members trust it, or give it their shares. That may take days, so
+ * `startNode` does not wait.
+ */
 export interface Untrusted {
   /** PEM. */
   readonly serviceCertificate: string;

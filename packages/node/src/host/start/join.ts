@@ -36,7 +36,11 @@ const STALE_MS = 300_000;
 
 type Joiner = Pick<Site, "keys" | "record" | "problems" | "signal" | "settings">;
 
-interface JoinTarget extends Omit<JoinService, "type"> {
+export interface JoinTarget extends Omit<JoinService, "type"> {
+  /** The nodes to ask in turn while `url` does not answer. */
+  readonly others?: readonly string[];
+  /** The node has the entries up to here, and wants no snapshot. */
+  readonly heldSeqno?: Seqno;
   /** The oldest acceptable snapshot, for a node that starts over. It then removes its ledger. */
   readonly since?: Seqno;
 }
@@ -117,17 +121,18 @@ export async function askAgain(site: Joiner, options: AskAgainOptions): Promise<
 }
 
 /** @param snapshots - Gets the verified snapshot. Undefined to replay the whole ledger. */
-async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: SnapshotStore): Promise<Keyring> {
-  const { serviceCertificate, url } = target;
+export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: SnapshotStore): Promise<Keyring> {
+  const { serviceCertificate, url, others = [], heldSeqno } = target;
   const asker = askerOf(site, serviceCertificate);
   let oldest = target.since ?? seqno(0);
   for (let tries = 1; ; tries++) {
     const snapshot = snapshots && (await obtainSnapshot(asker, url, snapshots, oldest));
     const obtainedMs = nowMs();
-    const request = { ...requestOf(site), ...(snapshot && { startupSeqno: seqno(snapshot.seqno) }) };
+    const startupSeqno = snapshot === undefined ? heldSeqno : seqno(snapshot.seqno);
+    const request = { ...requestOf(site), ...(startupSeqno !== undefined && { startupSeqno }) };
     oldest = seqno((snapshot?.seqno ?? 0) + 1);
     try {
-      const network = await joinService({ ...asker, url, request });
+      const network = await joinService({ ...asker, url, others, request });
       const keyring = acceptKeyring(suite, site.keys, pemDecode("CERTIFICATE", serviceCertificate), network);
       if (snapshots === undefined || snapshot === undefined) return keyring;
       const isStale = nowMs() - obtainedMs > STALE_MS && tries < TRIES_MAX;
@@ -166,7 +171,8 @@ function askerOf({ keys, record, problems, signal, settings }: Joiner, serviceCe
 function requestOf({ keys, record }: Joiner) {
   const { nodeAddress, apiAddress } = record.whereabouts;
   const publicKey = base64(keys.keyPair.publicKey.spki);
-  return { publicKey, encryptionKey: keys.encryption.publicKey, nodeAddress, apiAddress };
+  const quote = keys.attested && { quoteInfo: keys.attested.quote };
+  return { publicKey, encryptionKey: keys.encryption.publicKey, nodeAddress, apiAddress, ...quote };
 }
 
 function doesNotOpen({ name }: SnapshotName): NodeError {

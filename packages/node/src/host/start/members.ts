@@ -28,6 +28,16 @@ export function checkMembers(members: readonly (string | MemberOptions)[], recov
   if (recoveryThreshold !== undefined) checkThreshold(holders, recoveryThreshold);
 }
 
+/**
+ * An attested node writes no key for a first member. And only shares outlast its last node.
+ * @throws NodeError `bad-members`.
+ */
+export function checkShareHolders(members: readonly (string | MemberOptions)[]): void {
+  if (members.some((member) => typeof member !== "string" && member.encryptionKey !== undefined)) return;
+  const why = "Only their shares can recover it when its nodes have stopped";
+  throw new NodeError("bad-members", `An attested service needs members with encryption keys. ${why}.`);
+}
+
 /** @throws NodeError `bad-members` for an invalid key, a repeated one, or too many members. */
 export function readMembers(members: readonly (string | MemberOptions)[]): Member[] {
   if (members.length > MEMBERS_MAX) {

@@ -12,6 +12,7 @@ import { SIGNING_DEFAULTS, type SigningLimits, type Voting } from "../../core/st
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import type { StandIns } from "../shared/stand-ins.js";
+import type { AttestationOptions } from "./attest.js";
 import type { MemberOptions } from "./members.js";
 
 /** Starts a new service. */
@@ -85,7 +86,10 @@ export interface RestoreService {
   readonly plan: RestorePlan;
   /** The certificate that the service had when it was backed up last, PEM. */
   readonly serviceCertificate: string;
-  /** Members recover them from the backup with their shares (`recoverSecrets`). */
+  /**
+   * Members recover them from the backup with their shares (`recoverSecrets`). An attested node
+   * takes an empty list, and then waits until members give it their shares.
+   */
   readonly ledgerSecrets: readonly LedgerSecret[];
 }
 
@@ -125,6 +129,11 @@ export interface NodeOptions extends Voting {
    * `new` and `join`. So a program can always start its node with the same options.
    */
   readonly service: NewService | JoinService | ResumeNode | RecoverService | RestoreService;
+  /**
+   * Makes this a node of an attested service (docs/attestation.md). It proves what it runs, and
+   * writes no key to a file. So it comes back as a new node. Give it at each start.
+   */
+  readonly attestation?: AttestationOptions;
   /** Where other nodes connect. Default: a free port of 127.0.0.1. */
   readonly node?: ListenOptions;
   /** Where clients connect, over HTTPS. Default: a free port of 127.0.0.1. */
@@ -215,6 +224,9 @@ export function settingsOf({ service, ...options }: NodeOptions): Settings {
   const { readLease } = given;
   if (readLease !== undefined && !(readLease.clockDriftMax >= 0 && readLease.clockDriftMax < 1)) {
     throw new RangeError(`clockDriftMax must be at least 0 and less than 1, not ${readLease.clockDriftMax}`);
+  }
+  if (given.development === true && given.attestation?.type === "snp") {
+    throw new RangeError("development reveals secrets, so an attested node cannot have it");
   }
   return {
     ...rest,

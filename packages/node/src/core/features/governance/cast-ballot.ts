@@ -3,6 +3,7 @@
  * The transaction that records the deciding ballot also carries out the action (docs/spec/node.md
  * §2).
  */
+import type { QuoteVerifier } from "@sealane/attestation/policy";
 import { type PublicKey, spkiHash } from "@sealane/crypto";
 import type { Transaction } from "@sealane/kv";
 import { fromBase64, type NodeId, parseAddress, type Seqno, type View } from "@sealane/wire";
@@ -30,12 +31,15 @@ import {
   SINGLE,
   succession,
 } from "../../state/tables.js";
+import { evidenceOf } from "../attestation/joiner-quotes.js";
+import { isRuleInEffect, prepareRule } from "../attestation/rules.js";
 import { assertLivingMajority, type Liveness } from "../membership/living-majority.js";
 import {
-  assertIsFree,
+  assertMayAsk,
   type Endorser,
   endorsedCertificate,
   endorseFor,
+  predecessorOf,
   removeNode,
   trustNode,
 } from "../membership/node-records.js";
@@ -72,6 +76,8 @@ export interface BallotContext extends Endorser {
   readonly view: View;
   /** Whether a node of the configuration answers the primary now. */
   livenessOf(id: NodeId): Liveness;
+  /** Given in an attested service. */
+  readonly verifyQuote?: QuoteVerifier | undefined;
 }
 
 /**
@@ -118,6 +124,14 @@ export function castBallot(tx: Transaction, ballot: Ballot, context: BallotConte
   }
   if (withdrawn) return "withdrawn";
   return isAccepted ? "accepted" : "open";
+}
+
+/**
+ * Carries out an action that members have allowed in advance, with all checks of a ballot.
+ * @throws RequestError as `castBallot`.
+ */
+export function carryOutNow(tx: Transaction, action: GovernanceAction, context: BallotContext): void {
+  keepingMajority(tx, prepare(tx, action, context), context);
 }
 
 /**
@@ -180,6 +194,9 @@ function isInEffect(tx: Transaction, action: GovernanceAction, { id, secrets, su
       return JSON.stringify(userWith(tx, action.userId)) === JSON.stringify(action.user);
     case "remove-user":
       return userWith(tx, action.userId) === undefined;
+    case "allow":
+    case "disallow":
+      return isRuleInEffect(tx, action);
     default:
       return isMemberActionDone(tx, action, suite);
   }
@@ -191,7 +208,7 @@ function isInEffect(tx: Transaction, action: GovernanceAction, { id, secrets, su
  * @throws RequestError `not-found`, `conflict`, `overloaded`.
  */
 function prepare(tx: Transaction, action: GovernanceAction, context: BallotContext): () => void {
-  const { secrets, suite, view } = context;
+  const { secrets, suite } = context;
   if (action.type === "rotate-ledger-secret") {
     assertMayRotate(tx, action.current, secrets);
     return () => rotateLedgerSecret(tx, suite, secrets);
@@ -205,9 +222,43 @@ function prepare(tx: Transaction, action: GovernanceAction, context: BallotConte
     return () => putUser(tx, action.userId, action.user);
   }
   if (action.type === "remove-user") return () => removeUser(tx, action.userId);
+  if ("rule" in action) return prepareRule(tx, action);
   if (!("nodeId" in action)) return prepareMemberAction(tx, action, context);
+  const info = recordOf(tx, action.nodeId, context);
+  const carryOut = prepareForNode(tx, action, info, context);
+  if (info.status !== "Pending" || !("host" in action)) return carryOut;
+  const makeWay = prepareArrival(tx, action.nodeId, info, context);
+  return () => {
+    makeWay();
+    carryOut();
+  };
+}
+
+/**
+ * Checks the quote of a node that is about to be trusted, in an attested service.
+ * @returns a function that removes the node whose place it takes, if there is one.
+ */
+function prepareArrival(tx: Transaction, id: NodeId, info: NodeInfo, context: BallotContext): () => void {
+  evidenceOf(tx, id, { quoteInfo: info.quote_info }, context);
+  const addresses = { nodeAddress: info.node_address, apiAddress: info.api_address };
+  const old = predecessorOf(tx, id, addresses);
+  if (old === undefined) return () => {};
+  const liveness = context.livenessOf(old.id);
+  if (liveness === "unclear") throw overloaded("The node that has these addresses has only just fallen silent.");
+  if (liveness === "answers")
+    throw conflict(`The node ${old.id} has the same addresses, and it answers. Stop it first.`);
+  assertMayRemove(tx, old.id);
+  return () => removeNode(tx, old.id, old.info);
+}
+
+function prepareForNode(
+  tx: Transaction,
+  action: Extract<GovernanceAction, { readonly nodeId: NodeId }>,
+  info: NodeInfo,
+  context: BallotContext,
+): () => void {
+  const { secrets, view } = context;
   const { nodeId } = action;
-  const info = recordOf(tx, nodeId, context);
   switch (action.type) {
     case "trust-node":
       assertMayTrust(tx, info, action.host, secrets);
@@ -236,7 +287,8 @@ function prepare(tx: Transaction, action: GovernanceAction, context: BallotConte
  * record.
  * @throws RequestError `not-found` when the node has no record and does not ask to join now.
  */
-function recordOf(tx: Transaction, id: NodeId, { joiners }: BallotContext): NodeInfo {
+function recordOf(tx: Transaction, id: NodeId, context: BallotContext): NodeInfo {
+  const { joiners } = context;
   const infos = tx.map(nodeInfos);
   const known = infos.get(id);
   if (known !== undefined && known.status !== "Pending") return known;
@@ -250,13 +302,17 @@ function recordOf(tx: Transaction, id: NodeId, { joiners }: BallotContext): Node
       `${what}. Check the id. If the node is new, start it, then cast this ballot again.`,
     );
   }
-  assertIsFree(networkNodes(tx, tx), id, request);
+  assertMayAsk(tx, id, request);
   const asked: NodeInfo = {
     status: "Pending",
     public_key: request.publicKey,
     node_address: request.nodeAddress,
     api_address: request.apiAddress,
     ...(request.encryptionKey === undefined ? {} : { encryption_pub_key: request.encryptionKey }),
+    // A record keeps its first quote, so that an auditor has one to check for each node.
+    ...(known?.quote_info === undefined
+      ? evidenceOf(tx, id, request, context)
+      : { quote_info: known.quote_info, claims: known.claims }),
   };
   if (known === undefined) forgetOldestPending(tx);
   infos.put(id, asked);

@@ -15,6 +15,8 @@ import {
   serviceFormats,
   serviceInfo,
 } from "../../state/tables.js";
+import { asEvidence } from "../attestation/joiner-quotes.js";
+import { writeFirstRules } from "../attestation/rules.js";
 import { writeFirstShares } from "./member-shares.js";
 
 /**
@@ -36,6 +38,7 @@ export function genesisOf(
     | "encryption"
     | "ledgerSecrets"
     | "release"
+    | "attested"
   >,
   holding: ShareHolding,
   store: Store,
@@ -50,6 +53,7 @@ export function genesisOf(
   if (release.formats > formatsIn(tx)) {
     tx.map(serviceFormats).put(SINGLE, { formats: release.formats, release: release.name });
   }
+  if (config.attested !== undefined) writeFirstRules(tx, config.attested.claims);
   const [first] = config.ledgerSecrets;
   if (encryption !== undefined && first !== undefined) {
     writeFirstShares(tx, config.suite, encryption.wrapping, first, holding);
@@ -63,7 +67,8 @@ export function onlyNode({
   encryption,
   nodeAddress,
   apiAddress,
-}: Pick<CoreConfig, "keyPair" | "encryption" | "nodeAddress" | "apiAddress">): NodeInfo {
+  attested,
+}: Pick<CoreConfig, "keyPair" | "encryption" | "nodeAddress" | "apiAddress" | "attested">): NodeInfo {
   return {
     status: "Trusted",
     public_key: base64(keyPair.publicKey.spki),
@@ -71,5 +76,6 @@ export function onlyNode({
     api_address: apiAddress,
     ...(encryption === undefined ? {} : { encryption_pub_key: encryption.publicKey }),
     joined: true,
+    ...(attested && asEvidence(attested)),
   };
 }

@@ -48,7 +48,11 @@ export function governance(parts: NodeParts, joiners: WaitingJoiners): Feature {
 }
 
 /** @param now - The time of day. */
-function contextOf({ config, machine, log, peers }: NodeParts, joiners: WaitingJoiners, now: number): BallotContext {
+export function contextOf(
+  { config, machine, log, peers }: NodeParts,
+  joiners: WaitingJoiners,
+  now: number,
+): BallotContext {
   const { suite, id, timing, encryption } = config;
   const { view, lastSeqno, commitSeqno } = log.replica;
   const { latest: current, kept } = log.state.secrets;
@@ -60,5 +64,6 @@ function contextOf({ config, machine, log, peers }: NodeParts, joiners: WaitingJ
   };
   const isSettled = current.from <= commitSeqno + 1;
   const secrets = { wrapping: encryption?.wrapping, current, count: kept.length, isSettled };
-  return { suite, service: log.service, nowMs: now, joiners, id, view, livenessOf, lastSeqno, secrets };
+  const verifyQuote = config.attested?.verifyQuote;
+  return { suite, service: log.service, nowMs: now, joiners, id, view, livenessOf, lastSeqno, secrets, verifyQuote };
 }

@@ -12,6 +12,7 @@ import { FaultError } from "../../../base/errors.js";
 import type { CoreConfig } from "../../config.js";
 import { ALWAYS } from "../../state/identity.js";
 import {
+  asRetired,
   configuration,
   endorsedCertificates,
   formerServices,
@@ -21,6 +22,7 @@ import {
   serviceRotation,
   snapshotEvidences,
 } from "../../state/tables.js";
+import { allowRecoverer, modeIn } from "../attestation/rules.js";
 import { forgetAllBallots } from "./ballots.js";
 import { onlyNode } from "./genesis.js";
 import { writeShares } from "./member-shares.js";
@@ -39,7 +41,7 @@ export function recoveryOf(
   const tx = store.begin();
   const infos = tx.map(nodeInfos);
   for (const [other, info] of [...infos.entries()]) {
-    if (other !== id) infos.put(other, { ...info, status: "Retired", retired_committed: true });
+    if (other !== id) infos.put(other, { ...asRetired(info), retired_committed: true });
   }
   const isKnown = infos.has(id) || (start.type === "recover" && start.fromBackup === true);
   const former = tx.map(serviceInfo).get(SINGLE)?.cert;
@@ -49,6 +51,12 @@ export function recoveryOf(
       "The signed entries of this node's ledger do not name this node. Recover the service from another node.",
     );
   }
+  const format = modeIn(tx)?.format;
+  if (format !== config.attested?.quote.format) {
+    const how = format === undefined ? "without attestation" : `with quotes of the form ${format}`;
+    throw new FaultError("nothing-to-recover", `This service was founded ${how}. Recover it in the same way.`);
+  }
+  if (config.attested !== undefined) allowRecoverer(tx, id, config.attested.claims);
   infos.put(id, onlyNode(config));
   tx.map(endorsedCertificates).put(id, pemEncode("CERTIFICATE", certificate));
   tx.map(configuration).put(SINGLE, { nodes: [id] });

@@ -17,6 +17,7 @@ import type { WaitingClient } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { nodeCurves } from "../../state/identity.js";
 import { endorsedCertificates, nodeInfos, SINGLE, serviceFormats, shownNodes } from "../../state/tables.js";
+import type { JoinerQuotes } from "../attestation/joiner-quotes.js";
 import { assertMayAsk } from "./node-records.js";
 import type { WaitingJoiners } from "./waiting-joiners.js";
 
@@ -30,11 +31,13 @@ const READS_MAX = 16;
 export class JoinerEndpoint {
   readonly #parts: NodeParts;
   readonly #waiting: WaitingJoiners;
+  readonly #quotes: JoinerQuotes;
   #reading = 0;
 
-  constructor(parts: NodeParts, waiting: WaitingJoiners) {
+  constructor(parts: NodeParts, waiting: WaitingJoiners, quotes: JoinerQuotes) {
     this.#parts = parts;
     this.#waiting = waiting;
+    this.#quotes = quotes;
   }
 
   /**
@@ -114,7 +117,8 @@ export class JoinerEndpoint {
    * Any node can let a trusted joiner in. It sends other joiners to the primary, which remembers
    * them until members decide.
    * @throws RequestError `conflict` when the joiner was removed or has joined already;
-   * `startup-seqno-old` when this node cannot serve it; `no-quorum` when no primary is known.
+   * `startup-seqno-old` when this node cannot serve it; `no-quorum` when no primary is known; and
+   * those of `JoinerQuotes.check`.
    */
   #answer(
     id: NodeId,
@@ -123,13 +127,18 @@ export class JoinerEndpoint {
     canServe: boolean,
     nowMs: number,
   ): Answer {
-    const { log, outputs } = this.#parts;
+    const { log, outputs, machine } = this.#parts;
+    const latest = log.store.read("latest");
     const admission = this.#admission(id);
+    // A backup that is behind may not know yet what the members allow.
+    if (admission !== undefined || log.standing.role === "primary") {
+      const sender = { remoteAddress, isExpected: admission !== undefined || this.#waiting.isReserved(id) };
+      this.#quotes.check(latest, id, request, sender, machine.timeOfDay(nowMs));
+    }
     if (admission !== undefined) {
       if (!canServe) throw tooOld(request);
       return jsonAnswer(200, admission);
     }
-    const latest = log.store.read("latest");
     if (log.standing.role !== "primary") {
       const primary = log.state.nodes.find((node) => node.id === log.replica.primary);
       if (primary === undefined) {

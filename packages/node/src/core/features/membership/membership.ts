@@ -10,6 +10,7 @@ import type { Duty, Feature, Listeners, Waiting } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { patienceOf } from "../../state/config.js";
 import { memberCertificates, shownNodes } from "../../state/tables.js";
+import { JoinerQuotes } from "../attestation/joiner-quotes.js";
 import { Admissions } from "./admissions.js";
 import { type InquireOutput, Inquiry, peersOf } from "./inquiry.js";
 import { JoinerEndpoint } from "./joiner-endpoint.js";
@@ -23,6 +24,7 @@ const NOT_A_NODE =
 
 export class Membership implements Feature {
   readonly joiners = new WaitingJoiners();
+  readonly quotes: JoinerQuotes;
   readonly duties: readonly Duty[];
   readonly waiting: readonly Waiting[];
   readonly #parts: NodeParts<InquireOutput>;
@@ -32,12 +34,13 @@ export class Membership implements Feature {
   readonly #retirements = new Retirements();
 
   constructor(parts: NodeParts<InquireOutput>, nowMs: number) {
-    const { id, timing, start } = parts.config;
+    const { id, timing, start, attested } = parts.config;
     const replacements = new Replacements(parts);
     this.#parts = parts;
     this.#startedMs = nowMs;
     this.#inquiry = new Inquiry(id, patienceOf(timing), "nodes" in start ? start.nodes : []);
-    this.#joinerEndpoint = new JoinerEndpoint(parts, this.joiners);
+    this.quotes = new JoinerQuotes(attested?.verifyQuote);
+    this.#joinerEndpoint = new JoinerEndpoint(parts, this.joiners, this.quotes);
     this.duties = [this.#retirements, new Admissions(parts.log, timing.heartbeatMs), replacements];
     this.waiting = [this.joiners, this.#inquiry, replacements];
   }

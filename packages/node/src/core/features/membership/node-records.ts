@@ -7,6 +7,7 @@ import { conflict, RequestError } from "../../../base/errors.js";
 import { FORMATS_WITH_LEARNERS, formatsIn } from "../../state/formats.js";
 import { endorseNode, type ServiceKeys } from "../../state/identity.js";
 import {
+  asRetired,
   configuration,
   endorsedCertificates,
   isTakingPart,
@@ -16,6 +17,7 @@ import {
   placeOf,
   SINGLE,
 } from "../../state/tables.js";
+import { modeIn } from "../attestation/rules.js";
 import { leaveConfiguration } from "./spares.js";
 
 /**
@@ -37,7 +39,27 @@ export function assertMayAsk(
     );
   }
   // A trusted node waits only until the entry that trusts it is signed.
-  if (status !== "Trusted") assertIsFree(nodes, id, addresses);
+  if (status === "Trusted") return;
+  // An attested node comes back with a new id, at the addresses that it had.
+  const mayReturn = modeIn(reader) !== undefined;
+  assertIsFree(mayReturn ? nodes.filter((node) => !hasAddresses(node, addresses)) : nodes, id, addresses);
+}
+
+/** @returns the trusted node of an attested service whose place a new node wants to take. */
+export function predecessorOf(
+  reader: Reader,
+  id: NodeId,
+  addresses: NodeAddresses,
+): { readonly id: NodeId; readonly info: NodeInfo } | undefined {
+  if (modeIn(reader) === undefined) return undefined;
+  const trusted = networkNodes(reader, reader).filter((node) => node.status === "trusted" && node.id !== id);
+  const old = trusted.find((node) => hasAddresses(node, addresses));
+  const info = old && reader.map(nodeInfos).get(old.id);
+  return old && info && { id: old.id, info };
+}
+
+export function hasAddresses(node: NodeAddresses, { nodeAddress, apiAddress }: NodeAddresses): boolean {
+  return node.nodeAddress === nodeAddress && node.apiAddress === apiAddress;
 }
 
 /**
@@ -63,11 +85,7 @@ export function recordAddresses(tx: Transaction, id: NodeId, addresses: NodeAddr
 /**
  * @throws RequestError `conflict` when another node that takes part uses one of these addresses.
  */
-export function assertIsFree(
-  nodes: readonly NetworkNode[],
-  id: NodeId,
-  { nodeAddress, apiAddress }: NodeAddresses,
-): void {
+function assertIsFree(nodes: readonly NetworkNode[], id: NodeId, { nodeAddress, apiAddress }: NodeAddresses): void {
   for (const other of nodes) {
     if (other.id === id || !isTakingPart(other)) continue;
     const taken = [nodeAddress, apiAddress].find((own) => own === other.nodeAddress || own === other.apiAddress);
@@ -143,7 +161,7 @@ export function removeNode(tx: Transaction, id: NodeId, info: NodeInfo): void {
   const { spare: _, ...rest } = info;
   // Nothing depends on a learner.
   const isNeeded = place === "voter" || place === "leaving";
-  tx.map(nodeInfos).put(id, { ...rest, status: "Retired", ...(isNeeded ? {} : { retired_committed: true }) });
+  tx.map(nodeInfos).put(id, { ...asRetired(rest), ...(isNeeded ? {} : { retired_committed: true }) });
   if (place === "voter") leaveConfiguration(tx, id);
 }
 

@@ -10,7 +10,8 @@
  * until the joiner asks again. So a member's ballot for a node reserves a place for it.
  */
 import { type NodeId, remoteNetwork } from "@sealane/wire";
-import type { JoinRequest, NetworkNode } from "@sealane/wire/api";
+import type { JoinRequest, NetworkNode, NodeAddresses } from "@sealane/wire/api";
+import { hasAddresses } from "./node-records.js";
 
 /**
  * A joiner that is silent for this long, in ms, is forgotten. After a failure a joiner pauses for
@@ -56,6 +57,17 @@ export class WaitingJoiners {
   /** @returns the node's last request; undefined when the node does not ask now. */
   find(id: NodeId): JoinRequest | undefined {
     return this.#waiting.get(id)?.request;
+  }
+
+  /** The nodes that have asked for these addresses since a time. The latest comes last. */
+  askingFor(addresses: NodeAddresses, sinceMs: number): NodeId[] {
+    return [...this.#waiting].flatMap(([id, { request, askedMs }]) =>
+      askedMs >= sinceMs && hasAddresses(request, addresses) ? id : [],
+    );
+  }
+
+  isReserved(id: NodeId): boolean {
+    return this.#reserved.has(id);
   }
 
   /** Reserves a place for a node, because a member has signed for it. The node need not ask now. */

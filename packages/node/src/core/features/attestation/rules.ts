@@ -1,0 +1,142 @@
+/**
+ * What the members of an attested service allow its nodes to run, and the ballots that change it
+ * (docs/spec/attestation.md). The rules stand in CCF's tables.
+ */
+import {
+  type Allowance,
+  AttestationError,
+  allowancesOf,
+  type Claims,
+  checkClaims,
+  describeTcb,
+  type Policy,
+  policyOf,
+  type QuoteFormat,
+  readPolicy,
+  tableRow,
+} from "@sealane/attestation/policy";
+import { type MapHandle, map, type Reader, rawBytes, type Transaction } from "@sealane/kv";
+import { equalBytes } from "@sealane/wire";
+import type { GovernanceAction } from "@sealane/wire/api";
+import { conflict, RequestError } from "../../../base/errors.js";
+import { type AttestationMode, attestationModes } from "../../state/tables.js";
+
+export type RuleAction = Extract<GovernanceAction, { readonly type: "allow" | "disallow" }>;
+
+const MODE = "mode";
+const RETURNS = "returns";
+const MEASUREMENT = /^measurement=([0-9a-f]{96})$/;
+const HOST_DATA = /^host-data=([0-9a-f]{64})$/;
+const FIRMWARE = /^firmware=([0-9a-f]{8})(?::([0-9a-f]{16}))?$/;
+/** A rule that is withdrawn names no level. Any level gives the same row. */
+const NO_LEVEL = "0".repeat(16);
+/** Each joiner is compared with all rows. */
+const ROWS_MAX = 256;
+
+/** @returns undefined unless the service is attested. */
+export function modeIn(reader: Reader): AttestationMode | undefined {
+  return reader.map(attestationModes).get(MODE);
+}
+
+export function policyIn(reader: Reader, format: QuoteFormat): Policy {
+  return readPolicy(format, (table) => reader.map(rowsOf(table)).entries());
+}
+
+/** Makes a new service an attested one, which allows what its first node runs. */
+export function writeFirstRules(tx: Transaction, claims: Claims): void {
+  tx.map(attestationModes).put(MODE, { format: claims.format });
+  allowAll(tx, claims);
+}
+
+/** Members have given their shares to the node that recovers, so they accept what it runs. */
+export function allowRecoverer(tx: Transaction, id: string, claims: Claims): void {
+  const policy = policyIn(tx, claims.format);
+  const own = policyOf(claims);
+  const fitsFirmware = refusalOf(claims, { ...own, minimumTcbs: policy.minimumTcbs }, id) === undefined;
+  allowAll(tx, claims, fitsFirmware);
+}
+
+/** @returns why a policy does not allow a node; undefined if it does. */
+export function refusalOf(claims: Claims, policy: Policy, id: string): AttestationError | undefined {
+  try {
+    checkClaims(claims, policy, id);
+    return undefined;
+  } catch (error) {
+    if (error instanceof AttestationError) return error;
+    throw error;
+  }
+}
+
+/** @throws RequestError `conflict` if the service is not attested, `malformed`. */
+export function isRuleInEffect(tx: Transaction, action: RuleAction): boolean {
+  const mode = requireMode(tx);
+  if (action.rule === RETURNS) return (mode.returns === true) === (action.type === "allow");
+  const { table, key, value } = tableRow(mode.format, allowanceIn(action, mode));
+  const known = tx.map(rowsOf(table)).get(key);
+  return action.type === "allow" ? known !== undefined && equalBytes(known, value) : known === undefined;
+}
+
+/**
+ * Checks that a change of the rules is possible now. Nodes that take part already are not affected.
+ * @returns a function that carries it out.
+ * @throws RequestError `conflict`, `malformed`.
+ */
+export function prepareRule(tx: Transaction, action: RuleAction): () => void {
+  const mode = requireMode(tx);
+  const { format } = mode;
+  const isAllowed = action.type === "allow";
+  if (action.rule === RETURNS) {
+    if (format === "Insecure_Virtual") {
+      throw conflict("Anybody can make a virtual quote, so a node of this service cannot return without a vote.");
+    }
+    return () => tx.map(attestationModes).put(MODE, isAllowed ? { format, returns: true } : { format });
+  }
+  const { table, key, value } = tableRow(format, allowanceIn(action, mode));
+  const rows = tx.map(rowsOf(table));
+  if (isAllowed && !rows.has(key) && rows.size >= ROWS_MAX) {
+    throw conflict(`This service allows ${ROWS_MAX} such values, which is the maximum. Disallow one first.`);
+  }
+  if (!isAllowed && rows.size === 1) {
+    throw conflict("This is the last value of its kind, so no node could join without it. Allow another one first.");
+  }
+  return () => void (isAllowed ? rows.put(key, value) : rows.delete(key));
+}
+
+function allowAll(tx: Transaction, claims: Claims, keepsFirmware = false): void {
+  for (const allowance of allowancesOf(policyOf(claims))) {
+    if (keepsFirmware && allowance.kind === "tcb") continue;
+    const { table, key, value } = tableRow(claims.format, allowance);
+    tx.map(rowsOf(table)).put(key, value);
+  }
+}
+
+function allowanceIn({ type, rule }: RuleAction, { format }: AttestationMode): Allowance {
+  const [, hostData] = HOST_DATA.exec(rule) ?? [];
+  if (hostData !== undefined) return { kind: "host-data", value: hostData };
+  if (format === "Insecure_Virtual") throw conflict("A virtual quote has only host data. Name that instead.");
+  const [, measurement] = MEASUREMENT.exec(rule) ?? [];
+  if (measurement !== undefined) return { kind: "measurement", value: measurement };
+  const [, cpuid, level] = FIRMWARE.exec(rule) ?? [];
+  if (cpuid === undefined || (level === undefined) === (type === "allow")) {
+    const firmware = type === "allow" ? "firmware=CPUID:TCB" : "firmware=CPUID";
+    const rules = `measurement=HEX, host-data=HEX, ${firmware} or ${RETURNS}`;
+    throw new RequestError("malformed", `This is not a rule. Expected ${rules}, in lower case.`);
+  }
+  const value = level ?? NO_LEVEL;
+  try {
+    describeTcb(cpuid, value);
+  } catch (error) {
+    throw error instanceof AttestationError ? new RequestError("malformed", error.message) : error;
+  }
+  return { kind: "tcb", cpuid, value };
+}
+
+function requireMode(reader: Reader): AttestationMode {
+  const mode = modeIn(reader);
+  if (mode === undefined) throw conflict("This service is not attested. Only a new service can be.");
+  return mode;
+}
+
+function rowsOf(table: string): MapHandle<Uint8Array, Uint8Array> {
+  return map(table, { key: rawBytes, value: rawBytes });
+}

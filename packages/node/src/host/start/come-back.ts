@@ -1,0 +1,61 @@
+/**
+ * Starts an attested node in a directory where one ran before. The old keys are gone, so this is a
+ * new node, which asks the others for the old one's place (docs/spec/attestation.md).
+ *
+ * Nothing in the directory changes until the service trusts the new node. If all nodes have
+ * stopped, their ledgers are all that is left of the service.
+ */
+import { nativeSuite as suite } from "@sealane/crypto/native";
+import { seqno } from "@sealane/wire";
+import type { NodeFile } from "../directory/node-files.js";
+import { formerServicesIn } from "../directory/private-file.js";
+import { NodeError } from "../shared/errors.js";
+import { readService } from "../shared/keyring.js";
+import type { Beginning, Site, Untrusted } from "./beginning.js";
+import { becomeTrusted, type JoinTarget, obtainKeyring } from "./join.js";
+import type { JoinService } from "./options.js";
+import { resume } from "./resume.js";
+
+/**
+ * @param given - Where to ask first, and which service. Default: what the directory says.
+ * @throws NodeError `recovery-needed` if the directory knows no other node.
+ */
+export function comeBackAsNew(site: Site, file: NodeFile, given: JoinService | undefined): Untrusted {
+  const { serviceCertificate } = given ?? file;
+  const known = file.nodes.filter(({ status, apiAddress }) => status !== "retired" && apiAddress !== file.apiAddress);
+  const urls = known.map(({ apiAddress }) => `https://${apiAddress}`);
+  const [url, ...others] = new Set(given === undefined ? urls : [given.url, ...urls]);
+  if (url === undefined) {
+    const what = "This attested node lost its keys when it stopped, and it knows no other node of its service";
+    throw new NodeError("recovery-needed", `${what}. Recover the service here with the shares of its members.`);
+  }
+  const isSame = readService(suite, serviceCertificate).id === readService(suite, file.serviceCertificate).id;
+  const target = { url, others, serviceCertificate };
+  return { serviceCertificate, trusted: continueLedger(site, target, isSame ? file : undefined) };
+}
+
+/**
+ * Keeps the ledger if it fits the service. The node then catches up at once, and still has all its
+ * history. Otherwise the ledger is set aside, and the node joins as any other.
+ * @param file - Undefined if the service has another identity now, and perhaps another history.
+ */
+async function continueLedger(site: Site, target: JoinTarget, file: NodeFile | undefined): Promise<Beginning> {
+  const { dataDir, record, problems } = site;
+  const before = await dataDir.readHardState();
+  try {
+    const keyring = await obtainKeyring(site, { ...target, heldSeqno: before.commitSeqno });
+    if (file !== undefined) {
+      // The host can write this file. So only the primary says which entries are committed.
+      await dataDir.writeHardState({ ...before, votedFor: undefined, commitSeqno: seqno(0) });
+      if (keyring.view !== undefined) await dataDir.noteView(keyring.view);
+      const continued = { ...keyring, formerServices: formerServicesIn(file) };
+      await record.noteTrusted(continued);
+      return await resume(site, continued);
+    }
+  } catch (error) {
+    if (!(error instanceof NodeError) || (error.code !== "fault" && error.code !== "snapshot-too-old")) throw error;
+    problems.failed("continue the ledger in its directory, and sets it aside", error);
+  }
+  await dataDir.setLedgerAside();
+  return becomeTrusted(site, target);
+}
