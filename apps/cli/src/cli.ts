@@ -8,6 +8,7 @@ import { readFileSync } from "node:fs";
 import { Command, CommanderError } from "commander";
 import { CliError, EXIT_FAILURE, EXIT_OK, EXIT_USAGE } from "./cli-error.js";
 import { addAppend } from "./commands/append.js";
+import { addAttestation } from "./commands/attestation.js";
 import { addBackup } from "./commands/backup.js";
 import { addBallot } from "./commands/ballot.js";
 import { addCall } from "./commands/call.js";
@@ -52,7 +53,17 @@ const COMMANDS: readonly (readonly [heading: string, additions: readonly ((progr
   ["Write your own application:", [addInit, addDev, addCall, addSim]],
   [
     "Decide as a member:",
-    [addTrust, addRemove, addTransfer, addRotateSecret, addRotateServiceKey, addMember, addBallot, addUser],
+    [
+      addTrust,
+      addRemove,
+      addTransfer,
+      addRotateSecret,
+      addRotateServiceKey,
+      addMember,
+      addBallot,
+      addUser,
+      addAttestation,
+    ],
   ],
 ];
 

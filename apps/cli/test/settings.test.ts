@@ -42,6 +42,7 @@ test("the example has every setting, and is valid once its comments are taken aw
     "<origin>": "https://a",
     "<version>": "1.2",
     "<level>": "info",
+    "<kind>": "snp",
   };
   const lines = out.filter((line) => /^#[a-z]/.test(line)).map((line) => line.slice(1));
   const filled = lines.map((line) => {

@@ -83,6 +83,10 @@ const COMMANDS = [
   "checkpoint verify",
   "witness",
   "quote verify",
+  "attestation show",
+  "attestation allow",
+  "attestation disallow",
+  "attestation give-share",
   "config check",
   "config example",
 ];

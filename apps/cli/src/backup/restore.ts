@@ -1,6 +1,7 @@
 /** Says what a restored service will lack, and starts it. */
 import { planRestore, type RestorePlan } from "@sealane/ledger/backup";
 import { formatTxId, type TxId } from "@sealane/wire";
+import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { type NodeFlags, runNode } from "../commands/run-node.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
@@ -9,7 +10,7 @@ import { openPlace } from "./place.js";
 
 export interface RestoreFlags extends NodeFlags {
   readonly serviceCert: string;
-  readonly secrets: string;
+  readonly secrets?: string;
   readonly to?: TxId;
   readonly preview?: boolean;
 }
@@ -17,8 +18,12 @@ export interface RestoreFlags extends NodeFlags {
 /** @throws {CliError} when an input cannot be read. */
 export async function restore(io: Io, target: string, flags: RestoreFlags): Promise<void> {
   const { serviceCert, secrets, to, preview, json } = flags;
+  if (secrets === undefined && flags.attestation === undefined) {
+    const help = 'Run "sealane restore --help" for an example';
+    throw new CliError(`--secrets <file> is missing. ${help}`, { exitCode: EXIT_USAGE });
+  }
   const { pem } = await readCertificate(nativeSuite, serviceCert, "the service certificate");
-  const ledgerSecrets = (await readLedgerSecrets(secrets)).list();
+  const ledgerSecrets = secrets === undefined ? [] : (await readLedgerSecrets(secrets)).list();
   const backup = await openPlace(target);
   const plan = await planRestore(backup, to);
   for (const line of lines(plan, to)) {

@@ -48,11 +48,15 @@ export function addBallot(program: Command, io: Io): void {
     .addHelpText("after", "\nExample:\n  $ sealane ballot show 3f2a91c0d1e2 --service-cert service.pem")
     .action(async (id: string, options: VoteOptions) => {
       if (options.digest === true) return castVote(io, options, openBallot(id));
-      const state = await withService(options, (client) => client.governance());
       const { ballotText, findBallot } = await import("../governance/lists.js");
-      const open = findBallot(state, id, Date.now());
-      if (options.json === true) await io.printLine(JSON.stringify(open));
-      else for (const line of ballotText(open, state, Date.now())) await io.printLine(line);
+      const { attestationEffects } = await import("../attestation/rules.js");
+      const lines = await withService(options, async (client, service) => {
+        const state = await client.governance();
+        const open = findBallot(state, id, Date.now());
+        if (options.json === true) return [JSON.stringify(open)];
+        return ballotText(open, state, Date.now(), await attestationEffects(client, service, open.action));
+      });
+      for (const line of lines) await io.printLine(line);
     });
 
   const sign = ballot

@@ -1,9 +1,10 @@
 /** A node's options, and the checks that need no data directory. `config check` runs them too. */
-import type { NewService, WebOptions } from "@sealane/node";
+import type { AttestationOptions, NewService, WebOptions } from "@sealane/node";
 import { defaultTimeouts, NODE_DEFAULTS } from "@sealane/node/defaults";
 import { Option } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { durationText } from "../durations.js";
+import type { Io } from "../io.js";
 import type { LogLevel } from "../log.js";
 import type { ListenAddress } from "../values.js";
 
@@ -28,6 +29,8 @@ export interface NodeFlags {
   readonly webIdle?: number;
   readonly webTlsMin?: "1.2" | "1.3";
   readonly app?: string;
+  readonly attestation?: "snp" | "virtual";
+  readonly endorsements?: readonly string[];
   readonly monitor?: ListenAddress;
   readonly logLevel?: LogLevel;
   readonly logJson?: boolean;
@@ -61,6 +64,7 @@ export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
     const what = `--election-timeout (${durationText(electionTimeout)}) must be longer than --heartbeat (${durationText(heartbeat)})`;
     throw usage(`${what}. A plain number counts milliseconds, so write 5s for five seconds`);
   }
+  await attestationOptions(flags);
   const web = webOptions(flags);
   if (web === undefined) return;
   const { checkWebFiles } = await import("../inputs.js");
@@ -74,6 +78,18 @@ export function webOptions(flags: Partial<NodeFlags>): WebOptions | undefined {
   if (web !== undefined && webCert !== undefined && webKey !== undefined && webOrigin !== undefined)
     return { ...web, certificateFile: webCert, keyFile: webKey, origins: webOrigin, idleMs, tlsMin };
   throw usage("a port for web pages needs all four of --web, --web-cert, --web-key and --web-origin");
+}
+
+/** @throws {CliError} if `--endorsements` is not wanted, or its files are invalid. */
+export async function attestationOptions(
+  { attestation: type, endorsements: paths, app: appFile }: Partial<NodeFlags>,
+  standIn?: Io["attestation"],
+): Promise<AttestationOptions | undefined> {
+  if (type !== "snp" && paths !== undefined) throw usage("--endorsements needs --attestation snp");
+  if (type !== "snp") return type && { type, appFile };
+  if (paths === undefined) return { type, standIn };
+  const { readEndorsementFiles } = await import("../quote/endorsement-files.js");
+  return { type, standIn, endorsements: await readEndorsementFiles(paths) };
 }
 
 /** Reads the files of the members. @throws {CliError} if one is invalid. */

@@ -10,7 +10,7 @@ export function addRecover(program: Command, io: Io): void {
     .description(
       "Start the node in the data directory as the only node of its service. The other nodes can never take part again, and entries that only " +
         "they had are lost. So recover the node with the most entries; `sealane ledger verify` shows how many it has. The service gets a new " +
-        "service.pem, which clients, members and new nodes need. The command runs until you stop it.",
+        "service.pem, which clients, members and new nodes need. An attested node first waits for the shares of the members. The command runs until you stop it.",
     );
   addNodeOptions(command)
     .requiredOption(

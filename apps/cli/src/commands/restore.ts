@@ -25,7 +25,10 @@ export function addRestore(program: Command, io: Io): void {
         "the certificate that the service had when it was backed up last, in PEM",
       ).makeOptionMandatory(),
     )
-    .requiredOption("--secrets <file>", "the ledger secrets, from `sealane ledger recover-secrets`")
+    .option(
+      "--secrets <file>",
+      "the ledger secrets, from `sealane ledger recover-secrets`; with --attestation, members give their shares instead",
+    )
     .option("--to <tx>", "keep nothing that is later than this transaction (default: keep everything)", txId)
     .option("--preview", "only say what will be lost")
     .addHelpText(

@@ -11,8 +11,16 @@ import { CliError, errorCode } from "../cli-error.js";
 import { duration, durationText } from "../durations.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
 import { LOG_LEVELS, makeLogger } from "../log.js";
-import { collect, type ListenAddress, listenAddress, pageOrigin, publishedAddress, wholeNumber } from "../values.js";
-import { checkNodeFlags, type NodeFlags, webOptions } from "./node-checks.js";
+import {
+  collect,
+  type ListenAddress,
+  listenAddress,
+  pageOrigin,
+  paths,
+  publishedAddress,
+  wholeNumber,
+} from "../values.js";
+import { attestationOptions, checkNodeFlags, type NodeFlags, webOptions } from "./node-checks.js";
 
 export type { NodeFlags };
 
@@ -74,6 +82,13 @@ export function addNodeOptions(command: Command): Command {
       "--app <file>",
       "a module that exports your application as its default; use the same one on all nodes (default: records)",
     )
+    .addOption(
+      new Option(
+        "--attestation <kind>",
+        "prove what this node runs, and write no key to a file; give it on all nodes. virtual proves nothing (default: off)",
+      ).choices(["snp", "virtual"]),
+    )
+    .option("--endorsements <file>", "AMD's certificates for this chip, if the machine does not supply them", paths)
     .option(
       "--web <host:port>",
       "where to listen for web pages, with a certificate that browsers trust (default: nowhere)",
@@ -123,6 +138,7 @@ export async function runNode(
 ): Promise<void> {
   await checkNodeFlags(flags);
   const web = webOptions(flags);
+  const attestation = await attestationOptions(flags, io.attestation);
   const stopping = new AbortController();
   let stoppedBy: StopSignal | undefined;
   let running: RunningNode | undefined;
@@ -150,6 +166,7 @@ export async function runNode(
       observeTraffic: monitor.observeTraffic ?? true,
       ...(app && { app }),
       ...(web && { web }),
+      ...(attestation && { attestation }),
     }).catch((cause: unknown) => {
       monitor.stop();
       throw cause;
@@ -168,15 +185,24 @@ export async function runNode(
       const what = `clients will refuse this node at its new host ${unendorsedHost} until a member trusts it again`;
       logger.warn({ event: "unendorsed", host: unendorsedHost }, `${what}. Run: ${trustCommand(node)}`);
     }
+    if (flags.attestation === "virtual") {
+      logger.warn(
+        { event: "virtual" },
+        "this node has a virtual quote, which proves nothing. Its host can read all keys.",
+      );
+    }
+    const isRecovery = beginning.type === "recover" || beginning.type === "restore";
     if (flags.json === true && node.state().phase === "pending") {
-      const message = `This node waits for the votes of the members. They run: ${trustCommand(node, undefined, flags.url)}`;
+      const message = isRecovery
+        ? `This node waits for the shares of the members. They run: ${shareCommand(node)}`
+        : `This node waits for the votes of the members. They run: ${trustCommand(node, undefined, flags.url)}`;
       const warn = () => node.state().phase === "pending" && logger.warn({ event: "waiting" }, message);
       const timer = setTimeout(warn, VOTES_PATIENCE_MS).unref();
       stopping.signal.addEventListener("abort", () => clearTimeout(timer));
     }
     // The node may fail while `announce` still prints.
     const isFirst = !resumed && beginning.type === "new";
-    await Promise.race([announce(io, flags, node, monitor.url, { resumed, isFirst }), node.closed]);
+    await Promise.race([announce(io, flags, node, monitor.url, { resumed, isFirst, isRecovery }), node.closed]);
     await node.closed;
   } catch (error) {
     if (stoppedBy !== undefined && errorCode(error) === "aborted") return;
@@ -256,7 +282,7 @@ async function announce(
   flags: NodeFlags,
   node: RunningNode,
   monitorUrl: string | undefined,
-  { resumed, isFirst }: { readonly resumed: boolean; readonly isFirst: boolean },
+  { resumed, isFirst, isRecovery }: Readonly<Record<"resumed" | "isFirst" | "isRecovery", boolean>>,
 ): Promise<void> {
   const dataDir = resolve(flags.dataDir);
   const serviceCertificate = join(dataDir, "service.pem");
@@ -280,7 +306,7 @@ async function announce(
     return;
   }
   const rows: [label: string, text: string][] = [
-    ["node", `${node.nodeId}${resumed ? " (continues)" : ""}`],
+    ["node", `${node.nodeId}${resumed ? (flags.attestation ? " (new)" : " (continues)") : ""}`],
     ["clients", node.apiUrl],
     ["nodes", node.nodeAddress],
     ...(node.webAddress === undefined ? [] : [["web pages", node.webAddress] satisfies [string, string]]),
@@ -302,14 +328,36 @@ async function announce(
   }
   if (phase === "pending") {
     await io.printLine("");
-    await io.printLine("This node waits until a member of the service trusts it. Run in another terminal:");
-    await io.printLine(`  ${trustCommand(node, serviceCertificate, flags.url)}`);
+    for (const line of waitingLines(flags, node, { resumed, isRecovery })) await io.printLine(line);
     const isReady = await node.ready.then(
       () => true,
       () => false, // it stopped before that
     );
     if (isReady) await io.printLine("The node takes part in the service now.");
   }
+}
+
+function waitingLines(
+  { dataDir, url, attestation }: NodeFlags,
+  node: RunningNode,
+  { resumed, isRecovery }: Readonly<Record<"resumed" | "isRecovery", boolean>>,
+): string[] {
+  if (isRecovery)
+    return ["This node waits for the shares of the members. Each of them runs:", `  ${shareCommand(node)}`];
+  const trust = `  ${trustCommand(node, join(resolve(dataDir), "service.pem"), url)}`;
+  if (!resumed || attestation === undefined) {
+    return ["This node waits until a member of the service trusts it. Run in another terminal:", trust];
+  }
+  return [
+    "This node has new keys, and asks for its old place. Unless the members allow returns, they run:",
+    trust,
+    "If most of the nodes have stopped, nobody can let it in. Then run `sealane recover` on one of them.",
+  ];
+}
+
+function shareCommand({ apiUrl }: RunningNode): string {
+  const keys = "--member-key MEMBER_KEY.pem --encryption-key ENCRYPTION_KEY.pem";
+  return `sealane attestation give-share --url ${shellWord(apiUrl)} --attested POLICY.json ${keys}`;
 }
 
 /** The command with which a member trusts this node. */

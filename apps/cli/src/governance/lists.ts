@@ -33,11 +33,16 @@ export function ballotLines(state: GovernanceState, nowMs: number): string[] {
   return lines.length > 0 ? lines : ["no ballot is open"];
 }
 
-/** Everything about one ballot. */
-export function ballotText(open: OpenAction, state: GovernanceState, nowMs: number): string[] {
+/** Everything about one ballot. @param effects - What follows from it beside the members. */
+export function ballotText(
+  open: OpenAction,
+  state: GovernanceState,
+  nowMs: number,
+  effects: readonly string[] = [],
+): string[] {
   return [
     `this ballot is to ${changeText(open.action, state)}`,
-    ...effectLines(open.action, state).map((line) => `  ${line}`),
+    ...[...effectLines(open.action, state), ...effects].map((line) => `  ${line}`),
     `signed by:`,
     ...countingVotes(open, nowMs).map(
       ({ memberId, signedAtMs }) => `  ${memberId}  ${new Date(signedAtMs).toISOString()}`,

@@ -54,7 +54,21 @@ export function changeText(action: GovernanceAction, { members }: GovernanceStat
       return `remove the user ${action.userId}`;
     case "set-recovery-threshold":
       return `let any ${action.threshold} members with a share recover the ledger secrets`;
+    case "allow":
+    case "disallow":
+      return ruleText(action.type === "allow", action.rule);
   }
+}
+
+function ruleText(allows: boolean, rule: string): string {
+  const [kind = "", value, level] = rule.split(/[=:]/);
+  if (kind === "returns") {
+    return allows
+      ? "let a node that has stopped take its place again without a vote, on the same chip"
+      : "demand a vote for each node that returns";
+  }
+  const what = kind === "firmware" ? "processor" : kind.replace("-", " ");
+  return `${allows ? "let in" : "refuse"} new nodes with the ${what} ${value}${level ? ` from the TCB ${level} on` : ""}`;
 }
 
 /** What the service will be like after an action that changes its members. Empty for others. */

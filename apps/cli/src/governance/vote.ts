@@ -1,6 +1,7 @@
 /** Casts a member's vote as the flags say, or shows what the vote would change. */
 import type { Client } from "@sealane/client";
 import { actionName, type Ballot, type GovernanceAction } from "@sealane/wire/api";
+import { attestationEffects } from "../attestation/rules.js";
 import { CliError } from "../cli-error.js";
 import type { Service } from "../connection.js";
 import type { CertificateFile } from "../inputs.js";
@@ -74,8 +75,9 @@ async function nextStep(client: Client, action: GovernanceAction): Promise<strin
 
 async function printPreview(io: Io, service: Service, client: Client, action: GovernanceAction): Promise<void> {
   const state = await client.governance();
+  const effects = [...effectLines(action, state), ...(await attestationEffects(client, service, action))];
   await io.printLine(`this vote is to ${changeText(action, state)}`);
-  for (const line of effectLines(action, state)) await io.printLine(`  ${line}`);
+  for (const line of effects) await io.printLine(`  ${line}`);
   const warning = await majorityWarning(client, service, action);
   if (warning !== undefined) await io.printLine(`  warning:   ${warning}`);
 }

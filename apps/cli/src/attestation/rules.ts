@@ -1,0 +1,132 @@
+/** Says in words what an attested service allows, and what a ballot would change about it. */
+import { AttestationError, describeTcb, isAtLeast, knownWeakness, productOf } from "@sealane/attestation/policy";
+import { type Client, ClientError } from "@sealane/client";
+import { type AttestationState, type GovernanceAction, parseAttestationState } from "@sealane/wire/api";
+import { CliError } from "../cli-error.js";
+import type { Service } from "../connection.js";
+import { serviceIdOf } from "../governance/preview.js";
+import { networkWithJoiners } from "../joining-nodes.js";
+
+type RuleAction = Extract<GovernanceAction, { readonly rule: string }>;
+type Node = AttestationState["nodes"][number];
+
+export const NOT_ATTESTED = "this service is not attested. Only a new service can be";
+const VIRTUAL = "virtual quotes, which prove nothing and only keep a wrong build out";
+
+/** @returns undefined unless the service is attested. */
+export async function attestationOf(client: Client): Promise<AttestationState | undefined> {
+  try {
+    return parseAttestationState(await client.call("GET /governance/attestation"));
+  } catch (error) {
+    if (error instanceof ClientError && error.code === "not-found") return undefined;
+    throw error;
+  }
+}
+
+/**
+ * @param client - It must demand attested nodes. The word of any other node is worth nothing.
+ * @returns the id of the node that answers if it has made the service key, or else null.
+ */
+export async function makerOfKey(client: Client, { pem }: Service): Promise<string | null> {
+  const { node_id, made_service }: Readonly<Record<string, unknown>> = Object(
+    await client.call("GET /node/quotes/self"),
+  );
+  return made_service === serviceIdOf(pem) ? String(node_id) : null;
+}
+
+/** @param keyMadeIn - From `makerOfKey`, if the user has checked the node. */
+export function stateLines(state: AttestationState, keyMadeIn?: string | null): string[] {
+  const { format, measurements, hostData, firmware, returns, nodes } = state;
+  const origin = keyMadeIn ? `made in the node ${keyMadeIn}` : "not made in the node that answers";
+  const isVirtual = format === "Insecure_Virtual";
+  const used = (runs: (node: Node) => boolean): string => `(${nodes.filter(runs).length} of ${nodes.length} nodes)`;
+  const rows: (readonly [label: string, text: string])[] = [
+    ["attestation", isVirtual ? VIRTUAL : "AMD SEV-SNP"],
+    ...(isVirtual ? [] : measurements).map(
+      (each) => ["measurement", `${each} ${used((node) => node.measurement === each)}`] as const,
+    ),
+    ...hostData.map((each) => ["host data", `${each} ${used((node) => node.hostData === each)}`] as const),
+    ...firmware.map(({ cpuid, tcb }) => ["firmware", `${cpuid}:${tcb}, ${levelText(cpuid, tcb)}`] as const),
+    ["returns", returns ? "a node that has stopped takes its place again on the same chip" : "only by a vote"],
+    ...(keyMadeIn === undefined ? [] : [["service key", origin] as const]),
+  ];
+  return [
+    ...rows.map(([label, text]) => `${`${label}:`.padEnd(13)}${text}`),
+    "nodes:",
+    ...nodes.map(({ id, measurement, hostData, cpuid, tcb }) =>
+      isVirtual
+        ? `  ${id}  host data ${hostData.slice(0, 12)}…`
+        : `  ${id}  measurement ${measurement.slice(0, 12)}…  host data ${hostData.slice(0, 12)}…  firmware ${cpuid}:${tcb}`,
+    ),
+  ];
+}
+
+/**
+ * What follows from a ballot in an attested service, as lines of a preview.
+ * @throws {CliError} for a rule that this service cannot have.
+ */
+export async function attestationEffects(
+  client: Client,
+  service: Service,
+  action: GovernanceAction,
+): Promise<string[]> {
+  if (!("rule" in action || "host" in action)) return [];
+  const state = await attestationOf(client);
+  if ("rule" in action) {
+    if (state === undefined) throw new CliError(NOT_ATTESTED);
+    return ruleEffects(action, state);
+  }
+  if (state === undefined) return [];
+  const { nodes } = await networkWithJoiners(client, service);
+  const own = nodes.find(({ id }) => id === action.nodeId);
+  const old = nodes.find(
+    (node) => node !== own && node.apiAddress === own?.apiAddress && state.nodes.some(({ id }) => id === node.id),
+  );
+  return old === undefined ? [] : [`removes:   the node ${old.id}, which had the same addresses`];
+}
+
+export function ruleEffects({ type, rule }: RuleAction, state: AttestationState): string[] {
+  const [kind, value = "", level] = rule.split(/[=:]/);
+  if (state.format === "Insecure_Virtual" && kind !== "host-data") {
+    throw new CliError(`this service has ${VIRTUAL}. Its only rules are about host data`);
+  }
+  if (kind === "returns")
+    return [`now:       ${state.returns ? "nodes return without a vote" : "each return needs a vote"}`];
+  if (kind === "firmware") return firmwareEffects(value, level, state);
+  const [field, allowed] =
+    kind === "measurement" ? (["measurement", state.measurements] as const) : (["hostData", state.hostData] as const);
+  const after = new Set(type === "allow" ? [...allowed, value] : allowed.filter((each) => each !== value));
+  return [
+    `allowed:   ${after.size} of this kind (now ${allowed.length})`,
+    ...(after.size === 0 ? ["warning:   no node could join, so the service will refuse this change"] : []),
+    ...shutOut(type === "allow" ? [] : state.nodes.filter((node) => node[field] === value)),
+  ];
+}
+
+/** @param level - Undefined if this kind of processor is to be refused. */
+function firmwareEffects(cpuid: string, level: string | undefined, { firmware, nodes }: AttestationState): string[] {
+  const now = firmware.find((each) => each.cpuid === cpuid)?.tcb;
+  const text = (tcb: string | undefined): string => (tcb === undefined ? "not allowed" : levelText(cpuid, tcb));
+  try {
+    const weakness = level === undefined ? undefined : knownWeakness(productOf(cpuid));
+    const isLower = now !== undefined && level !== undefined && !isAtLeast(cpuid, level, now);
+    const isBelow = ({ tcb = "" }: Node): boolean => level === undefined || !isAtLeast(cpuid, tcb, level);
+    return [
+      `after:     ${text(level)}`,
+      `now:       ${text(now)}`,
+      ...(isLower ? ["warning:   this lets in older firmware than before"] : []),
+      ...(weakness === undefined ? [] : [`warning:   ${weakness}`]),
+      ...shutOut(nodes.filter((node) => node.cpuid === cpuid && isBelow(node))),
+    ];
+  } catch (cause) {
+    throw cause instanceof AttestationError ? new CliError(cause.message, { cause }) : cause;
+  }
+}
+
+function shutOut(nodes: readonly Node[]): string[] {
+  return nodes.map(({ id }) => `warning:   the node ${id} stays until it stops, but cannot return as it is`);
+}
+
+function levelText(cpuid: string, tcb: string): string {
+  return `${productOf(cpuid)} with at least ${describeTcb(cpuid, tcb)}`;
+}

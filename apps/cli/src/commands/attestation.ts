@@ -1,0 +1,126 @@
+/** `sealane attestation`: what the nodes of an attested service may run, and its recovery. */
+import { Argument, type Command } from "commander";
+import type { ShareFlags } from "../attestation/give-share.js";
+import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { castVote } from "../governance/cast-vote.js";
+import { addVoteOptions, type VoteOptions } from "../governance/vote-options.js";
+import type { Io } from "../io.js";
+import { nodeUrl } from "../values.js";
+import {
+  addMemberOptions,
+  addServiceOptions,
+  type ServiceOptions,
+  timeoutOption,
+  withService,
+} from "./service-options.js";
+
+type Verb = "allow" | "disallow";
+type Kind = (typeof KINDS)[number];
+
+const KINDS = ["measurement", "host-data", "firmware", "returns"] as const;
+const EXAMPLE_FLAGS = "--service-cert service.pem --member-key alice.pem";
+
+export function addAttestation(program: Command, io: Io): void {
+  const group = program
+    .command("attestation")
+    .summary("show or vote on what attested nodes may run")
+    .description(
+      "Show what the nodes of an attested service may run, vote to change it, or help to recover the service.",
+    )
+    .addHelpText("after", "\nExample:\n  $ sealane attestation show --service-cert service.pem");
+
+  const show = group
+    .command("show")
+    .summary("show what members allow, and what the nodes run")
+    .description(
+      "Show what the members allow, and what the nodes run. With --attested, also show whether the node that answers has made the service key.",
+    )
+    .option("--json", "print both as one JSON line");
+  addServiceOptions(show)
+    .addHelpText("after", "\nExample:\n  $ sealane attestation show --service-cert service.pem")
+    .action(async (options: ServiceOptions & { readonly json?: boolean }) => {
+      const { attestationOf, makerOfKey, NOT_ATTESTED, stateLines } = await import("../attestation/rules.js");
+      const [state, keyMadeIn] = await withService(
+        options,
+        async (client, service) =>
+          [
+            await attestationOf(client),
+            options.demand === undefined ? undefined : await makerOfKey(client, service),
+          ] as const,
+      );
+      if (state === undefined) throw new CliError(NOT_ATTESTED);
+      if (options.json === true) await io.printLine(JSON.stringify({ ...state, keyMadeIn }));
+      else for (const line of stateLines(state, keyMadeIn)) await io.printLine(line);
+    });
+
+  const allow = group
+    .command("allow")
+    .summary("vote to allow a value")
+    .description(
+      "Vote to let in nodes with a measurement or with host data, to set the lowest firmware level of a kind of processor, or to let a " +
+        "node that has stopped return to its place without a vote.",
+    );
+  addRule(io, allow, "allow", "hex as `sealane quote verify` prints it; CPUID:TCB for firmware; nothing for returns");
+  const disallow = group
+    .command("disallow")
+    .summary("vote to withdraw a value")
+    .description("Vote to withdraw what was allowed. Nodes that take part already stay until they stop.");
+  addRule(
+    io,
+    disallow,
+    "disallow",
+    "hex as `sealane attestation show` prints it; CPUID for firmware; nothing for returns",
+  );
+
+  const give = group
+    .command("give-share")
+    .summary("give your share to a node that recovers the service")
+    .description(
+      "Give your share of the ledger secrets to a node that `sealane recover` or `sealane restore` has started. The command first checks " +
+        "the node's quote against your own values. The share goes only to the key in that quote.",
+    )
+    .requiredOption("--url <url>", "the address of that node", nodeUrl)
+    .requiredOption("--attested <file>", "what you accept that node to run, as JSON")
+    .requiredOption("--encryption-key <file>", "your private encryption key")
+    .addOption(timeoutOption("give up on a request after this time"));
+  addMemberOptions(give)
+    .addHelpText(
+      "after",
+      "\nExample:\n  $ sealane attestation give-share --url https://10.0.0.1:8001 --attested policy.json \\\n" +
+        "      --member-key alice.pem --encryption-key alice.enc.pem",
+    )
+    .action(async (flags: ShareFlags) => {
+      const { giveShare } = await import("../attestation/give-share.js");
+      await giveShare(io, flags);
+    });
+}
+
+function addRule(io: Io, command: Command, type: Verb, valueText: string): void {
+  command.addArgument(new Argument("<what>", "the kind of rule").choices(KINDS)).argument("[value]", valueText);
+  addVoteOptions(command)
+    .addHelpText("after", `\nExample:\n  $ sealane attestation ${type} measurement 5f…a0 ${EXAMPLE_FLAGS}`)
+    .action((kind: Kind, value: string | undefined, options: VoteOptions) => {
+      const rule = ruleOf(type, kind, value);
+      return castVote(io, options, {
+        action: async () => ({ type, rule }),
+        outcome: () => "the rules have changed. `sealane attestation show` lists them",
+      });
+    });
+}
+
+/** @throws {CliError} unless the value fits the kind. */
+function ruleOf(type: Verb, kind: Kind, value = ""): string {
+  const forms: Record<Kind, readonly [form: RegExp, expected: string]> = {
+    measurement: [/^[0-9a-f]{96}$/, "96 hex digits"],
+    "host-data": [/^[0-9a-f]{64}$/, "64 hex digits"],
+    firmware:
+      type === "allow"
+        ? [/^[0-9a-f]{8}:[0-9a-f]{16}$/, "CPUID:TCB, such as 00a10f11:541700000000000a"]
+        : [/^[0-9a-f]{8}$/, "a CPUID, such as 00a10f11"],
+    returns: [/^$/, "no value"],
+  };
+  const [form, expected] = forms[kind];
+  const hex = value.trim().toLowerCase().replace(/^0x/, "");
+  if (!form.test(hex)) throw new CliError(`"${kind}" takes ${expected}`, { exitCode: EXIT_USAGE });
+  return hex === "" ? kind : `${kind}=${hex}`;
+}
