@@ -54,6 +54,7 @@ Usage: sim [options]
   --seconds N       cause faults for N virtual seconds (default 60)
   --intensity X     cause X faults in ten virtual seconds (default 8)
   --kinds A,B       cause only these kinds of fault; "--kinds list" prints all kinds
+  --attested        run an attested service, whose nodes come back with new keys
   --suite NAME      use the crypto suite ${SUITE_NAMES.join(", ")} (default ${SUITE_NAMES[0]})
   --no-shrink       do not look for a smaller run that fails in the same way
   --out FILE        save the smallest failing run in FILE (default sim-SEED.json)
@@ -71,6 +72,7 @@ const OPTIONS = {
   seconds: { type: "string" },
   intensity: { type: "string" },
   kinds: { type: "string" },
+  attested: { type: "boolean" },
   suite: { type: "string" },
   "no-shrink": { type: "boolean" },
   out: { type: "string" },
@@ -120,7 +122,7 @@ function settingsOf(values: Values): Omit<RunSettings, "seed"> {
     }
     numbers[name] = value * unit;
   }
-  const { suite } = values;
+  const { suite, attested } = values;
   const kinds = values.kinds?.split(",");
   const unknown = kinds?.find((kind) => !isKind(kind));
   if (unknown !== undefined) {
@@ -129,7 +131,12 @@ function settingsOf(values: Values): Omit<RunSettings, "seed"> {
   if (suite !== undefined && !isSuite(suite)) {
     throw new UsageError(`--suite needs one of ${SUITE_NAMES.join(", ")}, not "${suite}".`);
   }
-  return { ...numbers, ...(kinds && { kinds: kinds.filter(isKind) }), ...(suite && { suite }) };
+  return {
+    ...numbers,
+    ...(kinds && { kinds: kinds.filter(isKind) }),
+    ...(suite && { suite }),
+    ...(attested && { attested }),
+  };
 }
 
 function isKind(text: string): text is FaultKind {
@@ -208,7 +215,7 @@ function violationText({ settings, violation }: Summary): string {
 
 /** The command that repeats a run. */
 function repeatCommand(settings: RunSettings): string {
-  const { seed, nodes, clients, durationMs, intensity, kinds, suite, plan } = settings;
+  const { seed, nodes, clients, durationMs, intensity, kinds, suite, plan, attested } = settings;
   const command = "npx -y pnpm@12 sim";
   if (plan !== undefined) return `${command} --plan FILE, with the same file`;
   if (JSON.stringify(campaignSettings(seed)) === JSON.stringify(settings))
@@ -223,7 +230,9 @@ function repeatCommand(settings: RunSettings): string {
     suite,
   };
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  return [command, ...given.map(([name, value]) => `--${name} ${value}`)].join(" ");
+  return [command, ...given.map(([name, value]) => `--${name} ${value}`), ...(attested ? ["--attested"] : [])].join(
+    " ",
+  );
 }
 
 function tableOf(summaries: readonly Summary[], seconds: number): string {

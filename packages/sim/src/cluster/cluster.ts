@@ -16,11 +16,12 @@ import {
 } from "@sealane/node/core";
 import { type InMemoryNetwork, inMemoryNetwork, type NetworkFaults, NO_FAULTS } from "@sealane/transport";
 import { fromUtf8, type NodeId, parseAddress, type Seqno, View } from "@sealane/wire";
-import { type NetworkState, parseNetworkState } from "@sealane/wire/api";
+import { type GovernanceAction, type NetworkState, parseNetworkState } from "@sealane/wire/api";
 import type { Fault, FaultKind, TimedFault } from "../faults/fault.js";
 import { FaultInjector } from "../faults/injector.js";
 import { Timeline } from "../faults/timeline.js";
 import { SeededRandom } from "../random.js";
+import { attestedOn, chipAt } from "./attested.js";
 import { checkAgreement } from "./check-agreement.js";
 import { Consortium, type OwnConfig } from "./consortium.js";
 import { Joining, type JoiningWorld, type Trust } from "./joining.js";
@@ -35,6 +36,7 @@ import {
   type SimulatedConfig,
   SimulatedNode,
   type SimulatedRequest,
+  type SimulatedWorld,
 } from "./simulated-node.js";
 import { openSnapshot, type SnapshotFile } from "./simulated-snapshots.js";
 
@@ -71,6 +73,11 @@ export interface ClusterOptions {
   readonly upgradeAfterMs?: number;
   /** How long a node is silent before a spare takes its place. Default: five minutes. */
   readonly replaceAfterMs?: number;
+  /**
+   * The service is attested, and its member allows returns. A node whose process ends comes back as
+   * a new one. Faults end only as many processes as a majority can spare.
+   */
+  readonly attested?: boolean;
   readonly observer?: NodeObserver;
   /** The network without faults. Default: every frame takes 1 ms. */
   readonly network?: Partial<NetworkFaults>;
@@ -144,7 +151,9 @@ export class Cluster {
         return cluster.#roster.newcomers;
       },
       change: (node) => this.#change(node),
+      isAttested: options.attested === true,
       join: (place) => this.#join(place),
+      bringBack: (old) => this.#join(this.#places.indexOf(old), undefined, old),
       remove: (node, whenRetired) => this.#remove(node, whenRetired),
     });
   }
@@ -224,6 +233,10 @@ export class Cluster {
     const node = this.#add(config, this.#places.length);
     node.start({ type: "new", members: this.#consortium.members }, this.#nowMs);
     this.#roster.addFounder(node);
+    if (config.attested !== undefined) {
+      const ballot = this.ballot({ type: "allow", rule: "returns" });
+      this.until(() => this.ask(node, ballot)?.status === 200);
+    }
     return node;
   }
 
@@ -294,6 +307,11 @@ export class Cluster {
     const action = { type: "set-user", userId, user: userWithKey(this.#suite, user) } as const;
     const ballot = this.#consortium.ballot(action, this.#nowMs);
     this.until(() => this.ask(via, ballot)?.status === 200);
+  }
+
+  /** The member's ballot for any action. */
+  ballot(action: GovernanceAction): SimulatedRequest {
+    return this.#consortium.ballot(action, this.#nowMs);
   }
 
   /** The ballot to trust or remove a node. */
@@ -408,24 +426,30 @@ export class Cluster {
     checkAgreement(this.#nodes, this.#options.seed);
   }
 
-  /** @param place - The place of the node to replace, or the next free place. */
-  #join(place: number, via?: SimulatedNode, ballot: Trust = "trust-node"): Joining {
+  /**
+   * @param place - The place of the node to replace, or the next free place.
+   * @param way - The ballot that lets the node in, or the attested node that it succeeds.
+   */
+  #join(place: number, via?: SimulatedNode, way: Trust | SimulatedNode = "trust-node"): Joining {
+    const old = typeof way === "string" ? undefined : way;
     const start: JoiningWorld["start"] = (own, network, snapshot, running) => {
       const config = this.#consortium.joinerConfig(own, network);
       if (snapshot !== undefined && openSnapshot(snapshot, config) === undefined) {
         return undefined;
       }
       running?.kill();
-      const node = running ?? this.#add(config, place);
+      const heir = running === undefined && snapshot === undefined ? old : undefined;
+      const node = running ?? this.#add(config, place, heir);
       const { nodes, view = View.parse(1) } = network;
-      if (snapshot === undefined) node.start({ type: "join", nodes, view }, this.#nowMs);
+      if (heir !== undefined) node.inherit({ nodes, view }, this.#nowMs);
+      else if (snapshot === undefined) node.start({ type: "join", nodes, view }, this.#nowMs);
       else node.startFrom(snapshot, config, { nodes, view }, this.#nowMs);
       this.#faults.refresh();
       return node;
     };
     const snapshotSince = (since: Seqno): SnapshotFile | undefined => this.#snapshotSince(since);
     const world = Object.assign(this.#requestWorld(), { start, snapshotSince });
-    const joining = new Joining(world, this.#ownConfig(), ballot, via);
+    const joining = new Joining(world, this.#ownConfig(old), way, via);
     this.#roster.addJoining(joining);
     return joining;
   }
@@ -474,7 +498,8 @@ export class Cluster {
     return known ?? (up.length === 0 ? undefined : this.random.pick(up));
   }
 
-  #ownConfig(): OwnConfig {
+  /** @param old - The node whose machine the new one has. */
+  #ownConfig(old?: SimulatedNode): OwnConfig {
     const {
       electionTimeoutMs: usualMs = ELECTION_TIMEOUT_MS,
       heartbeatMs = 100,
@@ -490,6 +515,7 @@ export class Cluster {
     const { keyPair, id, encryption } = this.#consortium.newIdentity();
     const number = this.#nextNumber++;
     const { electionTimeoutMs = usualMs, ...own } = this.#options.settingsOf?.(number) ?? {};
+    const { nodeAddress = `node${number}.sim:7001`, apiAddress = `node${number}.sim:8001` } = old?.config ?? {};
     return {
       suite: this.#suite,
       ...this.#current,
@@ -497,8 +523,9 @@ export class Cluster {
       id,
       keyPair,
       encryption,
-      nodeAddress: `node${number}.sim:7001`,
-      apiAddress: `node${number}.sim:8001`,
+      nodeAddress,
+      apiAddress,
+      ...(this.#options.attested === true && { attested: attestedOn(id, { chipId: chipAt(apiAddress) }) }),
       timing: { electionTimeoutMs, heartbeatMs, commitTimeoutMs },
       signing: SIGNING_DEFAULTS,
       ...voting,
@@ -516,8 +543,8 @@ export class Cluster {
     return nodes && { from: node.id, nodes };
   }
 
-  #add(config: SimulatedConfig, place: number): SimulatedNode {
-    const node = new SimulatedNode(config, {
+  #add(config: SimulatedConfig, place: number, old?: SimulatedNode): SimulatedNode {
+    const world: SimulatedWorld = {
       network: this.network,
       trace: this.trace,
       random: this.#disks,
@@ -527,7 +554,8 @@ export class Cluster {
         this.#roster.live
           .filter(({ id }) => id !== self)
           .map(({ isUp, isPaused, clock }) => (isUp && !isPaused ? clock.timeOfDay(this.#nowMs) : undefined)),
-    });
+    };
+    const node = new SimulatedNode(config, world, old);
     this.#nodes.push(node);
     this.#places[place] = node;
     return node;

@@ -21,7 +21,7 @@ import {
   type ServiceKeys,
   serviceKeys,
 } from "@sealane/node/core";
-import { base64, fromBase64, type NodeId, type Seqno, seqno, utf8 } from "@sealane/wire";
+import { base64, fromBase64, type NodeId, parseAddress, type Seqno, seqno, utf8 } from "@sealane/wire";
 import { ballotBytes, type GovernanceAction, type JoinedNetwork } from "@sealane/wire/api";
 import { trueTimeOfDay } from "./node-clock.js";
 import type { SimulatedConfig, SimulatedRequest } from "./simulated-node.js";
@@ -77,8 +77,10 @@ export class Consortium {
   }
 
   founderConfig(own: OwnConfig): SimulatedConfig {
-    const { id, keyPair } = own;
-    const certificate = endorseNode(this.#suite, this.#service, { id, publicKey: keyPair.publicKey, hosts: [] });
+    const { id, keyPair, attested, apiAddress } = own;
+    // The successor of an attested node gets a certificate only for the same host.
+    const hosts = attested === undefined ? [] : [parseAddress(apiAddress).host];
+    const certificate = endorseNode(this.#suite, this.#service, { id, publicKey: keyPair.publicKey, hosts });
     const key = this.#suite.randomBytes(32);
     return { ...own, service: this.#service, certificate, ledgerSecrets: [{ from: seqno(1), key }] };
   }
@@ -96,13 +98,13 @@ export class Consortium {
 
   /** @param startupSeqno - The seqno of the snapshot that the node starts from; 0 without one. */
   joinRequest(
-    { keyPair, id, encryption, nodeAddress, apiAddress, release }: OwnConfig,
+    { keyPair, id, encryption, nodeAddress, apiAddress, release, attested }: OwnConfig,
     startupSeqno: Seqno,
   ): SimulatedRequest {
     const callerCertificate = createSelfSigned(this.#suite, keyPair, { name: id, hosts: [], ...ALWAYS });
     const publicKey = base64(keyPair.publicKey.spki);
     const own = { publicKey, encryptionKey: encryption?.publicKey, nodeAddress, apiAddress };
-    const body = utf8(JSON.stringify({ ...own, startupSeqno }));
+    const body = utf8(JSON.stringify({ ...own, startupSeqno, quoteInfo: attested?.quote }));
     return { method: "POST", path: `/node/join?formats=${release?.formats}`, body, callerCertificate };
   }
 

@@ -53,15 +53,19 @@ export class Joining {
   #node: SimulatedNode | undefined;
   #isActive = false;
   readonly #whenActive: ((node: SimulatedNode) => void)[] = [];
-  readonly #ballot: Trust;
+  readonly #way: Trust | SimulatedNode;
 
-  /** @param via - The node to ask first. */
-  constructor(world: JoiningWorld, own: OwnConfig, ballot: Trust, via?: SimulatedNode) {
+  /**
+   * @param way - The ballot that lets the node in, or the attested node whose files and place it
+   * takes without a vote.
+   * @param via - The node to ask first.
+   */
+  constructor(world: JoiningWorld, own: OwnConfig, way: Trust | SimulatedNode, via?: SimulatedNode) {
     this.#world = world;
     this.#own = own;
-    this.#ballot = ballot;
+    this.#way = way;
     this.#requests = new RepeatedRequest(world, via);
-    this.#snapshot = world.snapshotSince(seqno(0));
+    this.#snapshot = typeof way === "string" ? world.snapshotSince(seqno(0)) : undefined;
     this.#ask();
   }
 
@@ -95,7 +99,8 @@ export class Joining {
 
   /** The node needs all entries after this seqno. */
   get #startupSeqno(): Seqno {
-    return this.#snapshot?.seqno ?? this.#node?.disk.ledger.lastSeqno ?? seqno(0);
+    const inherited = typeof this.#way === "string" ? seqno(0) : this.#way.disk.hardState.commitSeqno;
+    return this.#snapshot?.seqno ?? this.#node?.disk.ledger.lastSeqno ?? inherited;
   }
 
   #currentRequest(): SimulatedRequest {
@@ -141,8 +146,12 @@ export class Joining {
   }
 
   #vote(again: () => void): void {
+    if (typeof this.#way !== "string") {
+      this.#requests.later(RETRY_MS, again);
+      return;
+    }
     const { id: nodeId, apiAddress } = this.#own;
-    const action = { type: this.#ballot, nodeId, host: parseAddress(apiAddress).host };
+    const action = { type: this.#way, nodeId, host: parseAddress(apiAddress).host };
     const ballot = this.#world.consortium.ballot(action, this.#world.nowMs);
     // A primary whose time of day is wrong refuses ballots until its clock is right again.
     const counted = ({ status }: Answer): void => this.#requests.later(status === 200 ? 0 : RETRY_MS, again);
@@ -157,8 +166,7 @@ export class Joining {
   #checkActive(): boolean {
     const node = this.#node;
     const phase = node?.state(this.#world.nowMs)?.phase;
-    if (node === undefined || (phase !== "active" && (phase !== "spare" || this.#ballot !== "trust-spare")))
-      return false;
+    if (node === undefined || (phase !== "active" && (phase !== "spare" || this.#way === "trust-node"))) return false;
     this.#isActive = true;
     for (const callback of this.#whenActive) callback(node);
     return true;

@@ -198,6 +198,14 @@ export class SimulatedDisk {
     this.ledger.startOver(snapshotSeqno);
   }
 
+  /** Keeps the ledger for a new node, which believes nothing else that the disk says. */
+  passOn(current: View): void {
+    const later = view(Math.max(current, this.#hardState.view));
+    this.#hardState = { ...this.#hardState, view: later, votedFor: undefined, commitSeqno: seqno(0) };
+    this.#commitSeqno = seqno(0);
+    this.#secrets = undefined;
+  }
+
   #endSync(nowMs: number): FlushResult {
     const { armed } = this;
     const votedFor = this.#newVote;

@@ -92,7 +92,7 @@ const CLOCK_STEP_MS = 1_000;
 const COMPARISON_MS = 20;
 
 export class SimulatedNode {
-  readonly snapshots = new SimulatedSnapshots();
+  readonly snapshots: SimulatedSnapshots;
   readonly disk: SimulatedDisk;
   readonly clock = new NodeClock();
   #config: SimulatedConfig;
@@ -129,7 +129,8 @@ export class SimulatedNode {
   /** Called when the node goes down without being killed. */
   onDownfall: () => void = () => {};
 
-  constructor(config: SimulatedConfig, world: SimulatedWorld) {
+  /** @param old - A node that has stopped. This one gets its files. */
+  constructor(config: SimulatedConfig, world: SimulatedWorld, old?: SimulatedNode) {
     this.#config = config;
     this.#certificate = config.certificate;
     this.#network = world.network;
@@ -137,7 +138,8 @@ export class SimulatedNode {
     this.#observer = world.observer;
     this.#networkAt = world.networkAt;
     this.#timesOfOthers = world.timesOfOthers;
-    this.disk = new SimulatedDisk(world.random);
+    this.disk = old?.disk ?? new SimulatedDisk(world.random);
+    this.snapshots = old?.snapshots ?? new SimulatedSnapshots();
   }
 
   get config(): SimulatedConfig {
@@ -261,6 +263,20 @@ export class SimulatedNode {
     const found = readBack(this.config, this.disk, this.snapshots);
     if (found.type !== "read") throw new Error(`a valid snapshot cannot be used: ${found.type}`);
     this.#begin(found, nowMs);
+  }
+
+  /** Starts with the files of the node before it, or without them if they cannot be used. */
+  inherit(info: JoinInfo, nowMs: number): void {
+    this.#knownNodes = info.nodes;
+    this.disk.passOn(info.view);
+    const found = readBack(this.config, this.disk, this.snapshots);
+    if (found.type === "read" && !found.lostSynced) {
+      this.#begin(found, nowMs);
+      return;
+    }
+    this.snapshots.committed.clear();
+    this.disk.startOver(seqno(0), info.view);
+    this.start({ type: "join", ...info }, nowMs);
   }
 
   #begin({ replay, fromSnapshot, unusable }: Extract<ReadBack, { type: "read" }>, nowMs: number): void {

@@ -25,6 +25,10 @@ export interface FaultyWorld {
   change(node: SimulatedNode): boolean;
   /** Lets a new node join at a place. */
   join(place: number): Joining;
+  /** Whether a node loses its keys when its process ends. */
+  readonly isAttested: boolean;
+  /** Starts a new node on the machine of an attested one that has stopped. */
+  bringBack(old: SimulatedNode): Joining;
   /** Removes a node from the service. */
   remove(node: SimulatedNode, whenRetired: () => void): void;
 }

@@ -27,6 +27,18 @@ const LOSS_POLL_MS = 5;
 /** How often a node that stops checks whether another one has taken its role. */
 const HAND_OVER_POLL_MS = 5;
 
+/** These faults never end a process, or check by themselves that the service can spare it. */
+const SAFE_FOR_KEYS: ReadonlySet<Fault["kind"]> = new Set<Fault["kind"]>([
+  "pause",
+  "clock-drift",
+  "clock-stall",
+  "wrong-time",
+  "slow-disk",
+  "archive",
+  "restart-empty",
+  "wiped",
+]);
+
 export type NodeFault = Extract<Fault, { readonly node: number }>;
 type ArmedFault =
   | PowerCut
@@ -56,6 +68,10 @@ export class NodeInjector {
   disturb(fault: NodeFault): void {
     const node = this.#world.places[fault.node];
     if (node === undefined || !node.isUp) return;
+    if (this.#world.isAttested && !SAFE_FOR_KEYS.has(fault.kind)) {
+      // No file has a key that a thief could steal.
+      if (fault.kind.startsWith("stolen-key") || !this.#canSpare(node)) return;
+    }
     switch (fault.kind) {
       case "kill":
       case "crash":
@@ -88,6 +104,12 @@ export class NodeInjector {
     }
   }
 
+  /** An attested node that is about to stop is as good as lost. */
+  #canSpare(node: SimulatedNode): boolean {
+    const { isAttested, roster } = this.#world;
+    return roster.canSpare(node) && !(isAttested && this.#armed.size + this.#leaving.size > 0);
+  }
+
   addNode(fault: Extract<MembershipFault, { kind: "add-node" }>): void {
     const { places, roster } = this.#world;
     if (roster.size >= NODES_MAX || !roster.canGrow) return;
@@ -98,6 +120,7 @@ export class NodeInjector {
 
   /** Waits for the moment that the fault describes. The fault counts only if that moment comes. */
   cutPower(fault: PowerCut): void {
+    if (this.#world.isAttested) return; // only the members' shares survive that
     const nodes = fault.nodes.flatMap((place) => this.#world.places[place] ?? []).filter(({ isUp }) => isUp);
     for (const [index, node] of nodes.entries()) {
       this.#arm(node, fault, fault.withinMs);
@@ -270,10 +293,10 @@ export class NodeInjector {
   #changeVoters(node: SimulatedNode, fault: Exclude<MembershipFault, { kind: "add-node" }>): void {
     const { roster, places } = this.#world;
     if (fault.kind === "remove-node") {
-      if (roster.size <= NODES_MIN || !roster.canSpare(node)) return;
+      if (roster.size <= NODES_MIN || !this.#canSpare(node)) return;
       this.#remove(node);
       this.#counter.count(fault);
-    } else if (roster.canGrow && roster.canSpare(node)) {
+    } else if (roster.canGrow && this.#canSpare(node)) {
       this.#world.join(places.indexOf(node)).whenActive(() => this.#remove(node));
       this.#counter.count(fault);
     }
@@ -300,7 +323,7 @@ export class NodeInjector {
 
   #damage(node: SimulatedNode, fault: Extract<DiskFault, { forMs: number }>, damage: () => boolean): void {
     const { roster } = this.#world;
-    if (!roster.canSpare(node)) return;
+    if (!this.#canSpare(node)) return;
     roster.markDamaged(node);
     this.#takeDown(node, fault.forMs);
     if (damage()) this.#counter.count(fault);
@@ -369,7 +392,7 @@ export class NodeInjector {
    */
   #loseWhenSpared(node: SimulatedNode, fault: NodeFault, downMs: number, waitMs = LOSS_WAIT_MS): void {
     const { roster } = this.#world;
-    if (roster.canSpare(node)) {
+    if (this.#canSpare(node)) {
       this.#endNode(node);
       roster.lose(node);
       this.#counter.count(fault);

@@ -43,6 +43,12 @@ export class Restarts {
     const { roster, nowMs } = this.#world;
     this.#dueMs.delete(node);
     if (node.isUp) return;
+    if (this.#world.isAttested && !roster.isLost(node)) {
+      roster.endDamaged(node);
+      roster.lose(node);
+      this.#world.bringBack(node).whenActive(() => roster.remove(node));
+      return;
+    }
     if (!roster.isLost(node)) {
       const outcome = node.restart(nowMs);
       if (outcome === "unreadable") {
