@@ -16,7 +16,17 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
       "Guides",
       [
         "README.md",
-        ...docs("install", "applications", "operations", "console", "auditor", "audit-log", "witnesses", "upgrading"),
+        ...docs(
+          "install",
+          "applications",
+          "operations",
+          "console",
+          "auditor",
+          "audit-log",
+          "witnesses",
+          "attestation",
+          "upgrading",
+        ),
       ],
       false,
     ),
