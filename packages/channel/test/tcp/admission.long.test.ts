@@ -44,7 +44,7 @@ test.each([
 ])("%s is an error at once", async (_, listening, dialling, code, message) => {
   const { port, accepted, events } = await startListener(listening);
   expect(await errorOf(dial(port, dialling))).toMatchObject({ code, message: expect.stringMatching(message) });
-  await events.find(is("turned-away"));
+  expect(await events.find()).toMatchObject({ type: "turned-away", address: "127.0.0.1" });
   expect(accepted.all).toEqual([]);
 });
 
