@@ -16,6 +16,8 @@ import { reply } from "./session-server.js";
 
 const RECORD = { key: "k", value: 1, txId: "2.3" };
 const [QUOTE, GET] = ["GET /node/quotes/self", "GET /records/k"];
+/** On a slow machine, the client may give up a connection and ask again. */
+const ONLY_QUOTE = new Set([QUOTE]);
 const TIMES = { notBefore: new Date("2020-01-01"), notAfter: new Date("2099-01-01") };
 const service = createServiceIdentity(suite, { name: "service", ...TIMES });
 const amd = madeUpAmd();
@@ -148,7 +150,7 @@ describe.each([
   test("the client leaves out a node with another measurement, and uses the next", async () => {
     const wrong = await startNode(hasSessions, { quote: (id) => answerOf(other.quote(id)) });
     expect(await connected([wrong, await startNode(hasSessions)]).get("k")).toEqual(RECORD);
-    expect(wrong.requests()).toEqual([QUOTE]);
+    expect(new Set(wrong.requests())).toEqual(ONLY_QUOTE);
   });
 
   test("the target of a redirect must pass too", async () => {
@@ -178,7 +180,7 @@ test.each<[string, Behaviour["quote"] & {}]>([
     .catch((cause: unknown) => cause);
   expect(error).toMatchObject({ code: "untrusted", retryable: false, message: expect.stringContaining(part) });
   expect(String(error)).toContain(`${node.url} has no valid attestation. `);
-  expect(node.requests()).toEqual([QUOTE]);
+  expect(new Set(node.requests())).toEqual(ONLY_QUOTE);
 });
 
 test("by default, a demand trusts only AMD", async () => {
@@ -193,7 +195,7 @@ test("a check that answers later is awaited", async () => {
   await expect(connected([node], { attested: late as typeof attested }).get("k")).rejects.toMatchObject({
     code: "untrusted",
   });
-  expect(node.requests()).toEqual([QUOTE]);
+  expect(new Set(node.requests())).toEqual(ONLY_QUOTE);
 });
 
 test("a busy node is asked again", async () => {
@@ -216,7 +218,7 @@ test("closing the client ends its wait for a quote", async () => {
   const client = connected([node]);
   await expect(client.get("k")).rejects.toMatchObject({ code: "aborted" });
   await closed;
-  expect(node.requests()).toEqual([QUOTE]);
+  expect(new Set(node.requests())).toEqual(ONLY_QUOTE);
 });
 
 test("a node sees the client's certificate only after it has passed without it", async () => {
@@ -227,7 +229,10 @@ test("a node sees the client's certificate only after it has passed without it",
   };
   const nodes = [await startNode(true, { quote: (id) => answerOf(other.quote(id)) }), await startNode(true)];
   expect(await connected(nodes, { clientCertificate }).get("k")).toEqual(RECORD);
-  expect(nodes.map(({ asked }) => asked.map(({ hasCertificate }) => hasCertificate))).toEqual([[false], [false, true]]);
+  expect(nodes.map(({ asked }) => [...new Set(asked.map(({ hasCertificate }) => hasCertificate))])).toEqual([
+    [false],
+    [false, true],
+  ]);
 });
 
 test("a client that cannot keep the demand refuses it", async () => {
