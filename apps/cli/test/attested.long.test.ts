@@ -5,7 +5,16 @@
 import { spawn } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
-import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { request } from "node:https";
 import { createServer, connect as dial } from "node:net";
 import { tmpdir } from "node:os";
@@ -193,6 +202,12 @@ const trustedIds = ({ nodes }) => nodes.flatMap(({ id, status }) => (status === 
 const runningIds = () => machines.map(({ node }) => node.nodeId).sort();
 const written: string[] = [];
 
+/** @param of - The directory with the certificate of the service that the member wants. */
+function giving({ signs, decrypts }, url: string, measurement: string, of: string): string[] {
+  const service = ["--url", url, "--service-cert", join(of, "service.pem")];
+  return ["attestation", "give-share", ...service, ...policy(measurement), ...signs, ...decrypts];
+}
+
 async function origin(machine: Machine, measurement: string) {
   const { out } = await succeeds("attestation", "show", ...machine.service, ...policy(measurement));
   return /^service key.*/m.exec(out)?.[0];
@@ -272,6 +287,21 @@ describe("an attested service", { timeout: TEST_MS }, () => {
   test("gives a node that was killed its place again, by a vote", async () => {
     const before = c.node.nodeId;
     await c.stop("SIGKILL");
+    // The node misses a new secret and a new service key.
+    const { serviceCertificate } = JSON.parse(readFileSync(join(a.path, "node.json"), "utf8"));
+    writeFileSync(at("members", "first.pem"), serviceCertificate);
+    const first = ["--url", a.node.apiUrl, "--service-cert", at("members", "first.pem")];
+    await succeeds("rotate-service-key", ...first, ...alice.signs);
+    await eventually(
+      async () => {
+        await sealane("rotate-service-key", ...first, ...bob.signs);
+        return readFileSync(join(a.path, "service.pem"), "utf8");
+      },
+      (now) => now !== serviceCertificate,
+    );
+    // Its host lies about what is committed.
+    const state = JSON.parse(readFileSync(join(c.path, "state.json"), "utf8"));
+    writeFileSync(join(c.path, "state.json"), JSON.stringify({ ...state, commitSeqno: 1_000_000 }));
     const { nodeId } = await c.start(["start"]);
     const preview = await succeeds("trust", nodeId, ...a.service, "--preview");
     expect(preview.out).toContain(`removes:   the node ${before}`);
@@ -284,7 +314,6 @@ describe("an attested service", { timeout: TEST_MS }, () => {
     await decide("attestation", "allow", "measurement", NEW);
     const preview = await succeeds("attestation", "disallow", "measurement", OLD, ...a.service, "--preview");
     for (const id of runningIds()) expect(preview.out).toContain(`the node ${id} stays until it stops`);
-    await decide("rotate-secret");
 
     const serviceCertificate = readFileSync(join(a.path, "service.pem"), "utf8");
     const client = connect({ urls: machines.map(({ node }) => node.apiUrl), serviceCertificate, timeoutMs: TEST_MS });
@@ -343,8 +372,8 @@ describe("an attested service", { timeout: TEST_MS }, () => {
     );
 
     const { nodeId, apiUrl } = await b.start(["recover", "--majority-is-lost"], NEW);
-    const give = ({ signs, decrypts }, measurement = NEW) =>
-      sealane("attestation", "give-share", "--url", apiUrl, ...policy(measurement), ...signs, ...decrypts);
+    const give = (member, measurement = NEW, of = c.path) => sealane(...giving(member, apiUrl, measurement, of));
+    expect((await give(alice, NEW, at("hosts", "lone"))).err).toContain("not that of --service-cert");
     expect((await give(alice, OLD)).err).toContain(`measurement ${NEW} is not allowed`);
     expect((await give(stranger)).err).toContain("has no share");
     expect((await give({ ...alice, decrypts: bob.decrypts })).err).toContain("does not decrypt");
@@ -363,22 +392,22 @@ describe("an attested service", { timeout: TEST_MS }, () => {
     for (const machine of [a, b]) await machine.stop("SIGTERM");
   });
 
+  test("is not recovered from a ledger that a host passes off as this service's", async () => {
+    const path = at("forged");
+    cpSync(at("hosts", "lone"), path, { recursive: true, filter: (name) => !/lock\.|occupant/.test(name) });
+    const { serviceCertificate } = JSON.parse(readFileSync(join(c.path, "node.json"), "utf8"));
+    const file = JSON.parse(readFileSync(join(path, "node.json"), "utf8"));
+    writeFileSync(join(path, "node.json"), JSON.stringify({ ...file, serviceCertificate }));
+    const { code, stderr } = await finished(launch(["recover", "--majority-is-lost", "--data-dir", path, ...SNP]));
+    expect([code, stderr]).toEqual([1, expect.stringContaining("cannot be recovered from these files")]);
+  });
+
   test("is restored from a backup by the shares, also with a measurement that is new", async () => {
     const [restored, measurement] = [new Machine("restored", "0d"), "dd".repeat(48)];
     const from = ["restore", at("hosts", "backup"), "--service-cert", join(c.path, "service.pem")];
     // Its relays find it only when it has written where it listens.
     restored.node = await started(launch([...from, "--data-dir", restored.path, ...SNP, ...LISTEN], { measurement }));
-    for (const { signs, decrypts } of [alice, bob]) {
-      await succeeds(
-        "attestation",
-        "give-share",
-        "--url",
-        restored.node.apiUrl,
-        ...policy(measurement),
-        ...signs,
-        ...decrypts,
-      );
-    }
+    for (const member of [alice, bob]) await succeeds(...giving(member, restored.node.apiUrl, measurement, c.path));
     await restored.takesPart();
     await expectAllWritten(restored, measurement);
     await restored.stop("SIGTERM");

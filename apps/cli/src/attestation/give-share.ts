@@ -19,14 +19,16 @@ import {
   parseShareAnswer,
 } from "@sealane/wire/api";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { serviceIdOf } from "../governance/preview.js";
 import { type SignerOptions, withKey } from "../governance/signer.js";
-import { readPrivateEncryptionKey, nativeSuite as suite } from "../inputs.js";
+import { readCertificate, readPrivateEncryptionKey, nativeSuite as suite } from "../inputs.js";
 import type { Io } from "../io.js";
 import { readPolicyFile } from "../quote/policy-file.js";
 import { sentenceOf } from "../sentence.js";
 
 export interface ShareFlags extends Pick<SignerOptions, "memberKey" | "member" | "signWith"> {
   readonly url: string;
+  readonly serviceCert: string;
   readonly attested: string;
   readonly encryptionKey: string;
   readonly timeout: number;
@@ -41,10 +43,16 @@ export async function giveShare(io: Io, flags: ShareFlags): Promise<void> {
     throw new CliError("give --member-key or --sign-with, so that the member can sign", { exitCode: EXIT_USAGE });
   }
   const policy = await readPolicyFile(flags.attested);
+  const { pem } = await readCertificate(suite, flags.serviceCert, "the service certificate");
   const { nodeId, json } = await ask(flags, "/node/recovery");
-  const { quoteInfo, shares } = parseRecoveryState(json);
+  const { quoteInfo, serviceId, shares } = parseRecoveryState(json);
   const claims = (io.attestation?.verifyQuote ?? verifyQuote)(parseQuote(quoteInfo), Date.now());
   checkClaims(claims, policy, nodeId);
+  if (serviceId !== serviceIdOf(pem)) {
+    throw new CliError(
+      `this node has the ledger of the service ${serviceId}, not that of --service-cert. It gets no share`,
+    );
+  }
   const given = await withKey(flags, async ({ publicKey: { spki }, sign }): Promise<GivenShare> => {
     const own = shares.find(({ memberId }) => memberId === spkiHash(suite, spki));
     if (own === undefined) throw new CliError("this member has no share in the ledger of that node");

@@ -5,7 +5,7 @@ import { type AttestationState, type GovernanceAction, parseAttestationState } f
 import { CliError } from "../cli-error.js";
 import type { Service } from "../connection.js";
 import { serviceIdOf } from "../governance/preview.js";
-import { networkWithJoiners } from "../joining-nodes.js";
+import { findNode, untilFound } from "../joining-nodes.js";
 
 type RuleAction = Extract<GovernanceAction, { readonly rule: string }>;
 type Node = AttestationState["nodes"][number];
@@ -77,10 +77,10 @@ export async function attestationEffects(
     return ruleEffects(action, state);
   }
   if (state === undefined) return [];
-  const { nodes } = await networkWithJoiners(client, service);
-  const own = nodes.find(({ id }) => id === action.nodeId);
-  const old = nodes.find(
-    (node) => node !== own && node.apiAddress === own?.apiAddress && state.nodes.some(({ id }) => id === node.id),
+  const own = await untilFound(() => findNode(client, service, action.nodeId));
+  const old = (await client.network()).nodes.find(
+    ({ id, apiAddress }) =>
+      id !== own.id && apiAddress === own.apiAddress && state.nodes.some((node) => node.id === id),
   );
   return old === undefined ? [] : [`removes:   the node ${old.id}, which had the same addresses`];
 }

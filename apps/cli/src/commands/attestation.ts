@@ -10,6 +10,7 @@ import {
   addMemberOptions,
   addServiceOptions,
   type ServiceOptions,
+  serviceCertOption,
   timeoutOption,
   withService,
 } from "./service-options.js";
@@ -80,6 +81,7 @@ export function addAttestation(program: Command, io: Io): void {
         "the node's quote against your own values. The share goes only to the key in that quote.",
     )
     .requiredOption("--url <url>", "the address of that node", nodeUrl)
+    .addOption(serviceCertOption("your own copy of the certificate that the service had, in PEM").makeOptionMandatory())
     .requiredOption("--attested <file>", "what you accept that node to run, as JSON")
     .requiredOption("--encryption-key <file>", "your private encryption key")
     .addOption(timeoutOption("give up on a request after this time"));
@@ -87,7 +89,7 @@ export function addAttestation(program: Command, io: Io): void {
     .addHelpText(
       "after",
       "\nExample:\n  $ sealane attestation give-share --url https://10.0.0.1:8001 --attested policy.json \\\n" +
-        "      --member-key alice.pem --encryption-key alice.enc.pem",
+        "      --service-cert service.pem --member-key alice.pem --encryption-key alice.enc.pem",
     )
     .action(async (flags: ShareFlags) => {
       const { giveShare } = await import("../attestation/give-share.js");

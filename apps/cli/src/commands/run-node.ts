@@ -356,7 +356,7 @@ function waitingLines(
 }
 
 function shareCommand({ apiUrl }: RunningNode): string {
-  const keys = "--member-key MEMBER_KEY.pem --encryption-key ENCRYPTION_KEY.pem";
+  const keys = "--service-cert OLD_SERVICE.pem --member-key MEMBER_KEY.pem --encryption-key ENCRYPTION_KEY.pem";
   return `sealane attestation give-share --url ${shellWord(apiUrl)} --attested POLICY.json ${keys}`;
 }
 

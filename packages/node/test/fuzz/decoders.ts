@@ -221,7 +221,7 @@ export function decoders(world: LoneCore): Target[] {
     ),
     answer(
       "parseRecoveryState",
-      { quoteInfo: {}, shares: [{ memberId: ID, encrypted: "AAAA" }] },
+      { quoteInfo: {}, serviceId: ID, shares: [{ memberId: ID, encrypted: "AAAA" }] },
       wire.parseRecoveryState,
     ),
     request(

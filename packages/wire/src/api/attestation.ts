@@ -41,6 +41,8 @@ export type AttestationState = TypeOf<typeof AttestationState>;
 const RecoveryState = object({
   /** The quote of the node that waits for shares. `@sealane/attestation` reads it. */
   quoteInfo: json,
+  /** The node recovers only a ledger of the service with this id. */
+  serviceId: Sha256Text,
   /** Each member's share, encrypted for that member. */
   shares: list(object({ memberId: Sha256Text, encrypted: base64Text(1, ENCRYPTED_SHARE_BYTES) }), MEMBERS_MAX),
 });

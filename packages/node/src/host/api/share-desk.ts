@@ -22,6 +22,8 @@ import { NodeError } from "../shared/errors.js";
 interface Recovery {
   readonly id: NodeId;
   readonly quote: Quote;
+  /** Whose ledger the node has. */
+  readonly serviceId: string;
   readonly records: RecoveryRecords;
   /** By member id. A member's later share replaces its earlier one. */
   readonly shares: Map<string, Uint8Array>;
@@ -35,7 +37,10 @@ export class ShareDesk {
    * Waits until the shares open the ledger secrets. Members may take days.
    * @throws NodeError `aborted`, `fault` if the records of the ledger do not fit together.
    */
-  async collect(of: Pick<Recovery, "id" | "quote" | "records">, signal: AbortSignal): Promise<readonly LedgerSecret[]> {
+  async collect(
+    of: Pick<Recovery, "id" | "quote" | "serviceId" | "records">,
+    signal: AbortSignal,
+  ): Promise<readonly LedgerSecret[]> {
     const recovery: Recovery = { ...of, shares: new Map(), secrets: new Deferred() };
     const abort = (): void => recovery.secrets.reject(new NodeError("aborted", "The node was stopped."));
     signal.addEventListener("abort", abort);
@@ -52,9 +57,13 @@ export class ShareDesk {
 
   /** @throws RequestError `not-found`. */
   state(): RecoveryState {
-    const { quote, records } = this.#waiting();
+    const { quote, serviceId, records } = this.#waiting();
     const shares = [...records.shares.encryptedShares];
-    return { quoteInfo: quote, shares: shares.map(([memberId, share]) => ({ memberId, encrypted: base64(share) })) };
+    return {
+      quoteInfo: quote,
+      serviceId,
+      shares: shares.map(([memberId, share]) => ({ memberId, encrypted: base64(share) })),
+    };
   }
 
   /**

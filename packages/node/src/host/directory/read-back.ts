@@ -50,7 +50,11 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
   const { suite, app, keys: own, keyring } = owner;
   const { id, encryption } = own;
   const keys = { suite, app, release: RELEASE, id, encryption, ledgerSecrets: keyring.ledgerSecrets };
-  const hardState = await dataDir.findHardState();
+  const stored = await dataDir.findHardState();
+  // An attested node is new, and its host can write any file. So only the primary says what is
+  // committed.
+  const isNew = dataDir.attestation !== undefined && purpose === "resume";
+  const hardState = stored && isNew ? { ...stored, votedFor: undefined, commitSeqno: seqno(0) } : stored;
   const skip = ({ name }: SnapshotName, why: string): void =>
     dataDir.observer?.({ type: "snapshot-skipped", name, why, atMs: nowMs() });
   try {

@@ -5,8 +5,8 @@
  * Nothing in the directory changes until the service trusts the new node. If all nodes have
  * stopped, their ledgers are all that is left of the service.
  */
+import { pemDecode, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { seqno } from "@sealane/wire";
 import type { NodeFile } from "../directory/node-files.js";
 import { formerServicesIn } from "../directory/private-file.js";
 import { NodeError } from "../shared/errors.js";
@@ -29,33 +29,29 @@ export function comeBackAsNew(site: Site, file: NodeFile, given: JoinService | u
     const what = "This attested node lost its keys when it stopped, and it knows no other node of its service";
     throw new NodeError("recovery-needed", `${what}. Recover the service here with the shares of its members.`);
   }
-  const isSame = readService(suite, serviceCertificate).id === readService(suite, file.serviceCertificate).id;
-  const target = { url, others, serviceCertificate };
-  return { serviceCertificate, trusted: continueLedger(site, target, isSame ? file : undefined) };
+  return { serviceCertificate, trusted: continueLedger(site, { url, others, serviceCertificate }, file) };
 }
 
 /**
  * Keeps the ledger if it fits the service. The node then catches up at once, and still has all its
  * history. Otherwise the ledger is set aside, and the node joins as any other.
- * @param file - Undefined if the service has another identity now, and perhaps another history.
  */
-async function continueLedger(site: Site, target: JoinTarget, file: NodeFile | undefined): Promise<Beginning> {
+async function continueLedger(site: Site, target: JoinTarget, file: NodeFile): Promise<Beginning> {
   const { dataDir, record, problems } = site;
-  const before = await dataDir.readHardState();
+  const keyring = await obtainKeyring(site, { ...target, isBack: true });
+  const [known, asked] = [file, target].map(({ serviceCertificate }) => readService(suite, serviceCertificate).id);
   try {
-    const keyring = await obtainKeyring(site, { ...target, heldSeqno: before.commitSeqno });
-    if (file !== undefined) {
-      // The host can write this file. So only the primary says which entries are committed.
-      await dataDir.writeHardState({ ...before, votedFor: undefined, commitSeqno: seqno(0) });
-      if (keyring.view !== undefined) await dataDir.noteView(keyring.view);
-      const continued = { ...keyring, formerServices: formerServicesIn(file) };
-      await record.noteTrusted(continued);
-      return await resume(site, continued);
-    }
+    // A recovery may have dropped entries that this ledger has.
+    if (known !== asked) throw new NodeError("fault", "The service has another key than this ledger knows.");
+    const former = known === keyring.service.id ? [] : [pemDecode("CERTIFICATE", file.serviceCertificate)];
+    const continued = { ...keyring, formerServices: [...formerServicesIn(file), ...former] };
+    if (keyring.view !== undefined) await dataDir.noteView(keyring.view);
+    await record.noteTrusted(continued);
+    return await resume(site, continued);
   } catch (error) {
-    if (!(error instanceof NodeError) || (error.code !== "fault" && error.code !== "snapshot-too-old")) throw error;
+    if (!(error instanceof NodeError) || error.code !== "fault") throw error;
     problems.failed("continue the ledger in its directory, and sets it aside", error);
   }
   await dataDir.setLedgerAside();
-  return becomeTrusted(site, target);
+  return becomeTrusted(site, { ...target, serviceCertificate: pemEncode("CERTIFICATE", keyring.service.certificate) });
 }

@@ -34,13 +34,19 @@ const RETRY_MS = 500;
  */
 const STALE_MS = 300_000;
 
+/** A joiner that names this seqno needs no entry that a node could lack. */
+const BEYOND_ANY_LEDGER = seqno(2 ** 50);
+
 type Joiner = Pick<Site, "keys" | "record" | "problems" | "signal" | "settings">;
 
 export interface JoinTarget extends Omit<JoinService, "type"> {
   /** The nodes to ask in turn while `url` does not answer. */
   readonly others?: readonly string[];
-  /** The node has the entries up to here, and wants no snapshot. */
-  readonly heldSeqno?: Seqno;
+  /**
+   * The node was in the service before. It finds out later whether its ledger is recent enough, and
+   * it follows a new service key that the one in `serviceCertificate` has introduced.
+   */
+  readonly isBack?: boolean;
   /** The oldest acceptable snapshot, for a node that starts over. It then removes its ledger. */
   readonly since?: Seqno;
 }
@@ -122,22 +128,23 @@ export async function askAgain(site: Joiner, options: AskAgainOptions): Promise<
 
 /** @param snapshots - Gets the verified snapshot. Undefined to replay the whole ledger. */
 export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: SnapshotStore): Promise<Keyring> {
-  const { serviceCertificate, url, others = [], heldSeqno } = target;
+  const { serviceCertificate, url, others = [], isBack = false } = target;
   const asker = askerOf(site, serviceCertificate);
   let oldest = target.since ?? seqno(0);
   for (let tries = 1; ; tries++) {
-    const snapshot = snapshots && (await obtainSnapshot(asker, url, snapshots, oldest));
+    const snapshot = snapshots && (await obtainSnapshot(asker, target, snapshots, oldest));
     const obtainedMs = nowMs();
-    const startupSeqno = snapshot === undefined ? heldSeqno : seqno(snapshot.seqno);
+    const startupSeqno = isBack ? BEYOND_ANY_LEDGER : snapshot && seqno(snapshot.seqno);
     const request = { ...requestOf(site), ...(startupSeqno !== undefined && { startupSeqno }) };
     oldest = seqno((snapshot?.seqno ?? 0) + 1);
     try {
       const network = await joinService({ ...asker, url, others, request });
-      const keyring = acceptKeyring(suite, site.keys, pemDecode("CERTIFICATE", serviceCertificate), network);
+      const pinned = isBack ? network.serviceCertificate : serviceCertificate;
+      const keyring = acceptKeyring(suite, site.keys, pemDecode("CERTIFICATE", pinned), network);
       if (snapshots === undefined || snapshot === undefined) return keyring;
       const isStale = nowMs() - obtainedMs > STALE_MS && tries < TRIES_MAX;
       // Ask again with a newer snapshot, because it may need a secret that this answer lacks.
-      if (isStale && (await obtainSnapshot(asker, url, snapshots, oldest)) !== undefined) continue;
+      if (isStale && (await obtainSnapshot(asker, target, snapshots, oldest)) !== undefined) continue;
       // The receipt alone does not prove that a node of the service made the snapshot.
       const only = { from: snapshot.seqno, to: snapshot.seqno };
       if (await snapshots.newest(only, serviceCertificate, keyring.ledgerSecrets)) return keyring;
@@ -152,11 +159,11 @@ export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: 
 }
 
 /** Finds the newest snapshot: one from the service, or one that this node fetched before. */
-async function obtainSnapshot(asker: Asker, url: string, snapshots: SnapshotStore, oldest: Seqno) {
+async function obtainSnapshot(asker: Asker, { url, others = [] }: JoinTarget, snapshots: SnapshotStore, oldest: Seqno) {
   const own = await snapshots.newest({ from: oldest, to: Number.MAX_SAFE_INTEGER }, asker.serviceCertificate);
   const { origin } = new URL(url);
   const { nodes = [] } = (await askNetwork(origin, { ...asker, problems: undefined })) ?? {};
-  const urls = [...new Set([origin, ...otherUrls({ nodes })])];
+  const urls = [...new Set([origin, ...others, ...otherUrls({ nodes })])];
   const since = own === undefined ? oldest : seqno(own.seqno + 1);
   const fetched = await fetchSnapshot({ ...asker, suite, urls, since, snapshots });
   if (fetched !== undefined) await snapshots.keep(fetched);
