@@ -1,5 +1,6 @@
 /** Entry point `@sealane/sim/cluster`: a simulated cluster that a test drives step by step. */
-export { Cluster, type ClusterOptions, type NodeSettings, type Rotation } from "./cluster/cluster.js";
+export { Cluster, type Rotation } from "./cluster/cluster.js";
+export type { ClusterOptions, NodeSettings } from "./cluster/cluster-options.js";
 export type { NodeObserver, ObservedHost } from "./cluster/node-observer.js";
 export type {
   Answer,

@@ -1,11 +1,10 @@
 /** Runs a node for `start`, `join` and `recover`, with the flags that all three have. */
-import { access } from "node:fs/promises";
-import { join, resolve } from "node:path";
 import type { Logger, Monitor } from "@sealane/monitor";
 import type { NodeOptions, RunningNode } from "@sealane/node";
 import { NODE_DEFAULTS } from "@sealane/node/defaults";
-import { parseAddress, shellWord } from "@sealane/wire";
+import { parseAddress } from "@sealane/wire";
 import { type Command, Option } from "commander";
+import { announce, shareCommand, trustCommand } from "../announce.js";
 import { importLike, readApp } from "../app.js";
 import { CliError, errorCode } from "../cli-error.js";
 import { duration, durationText } from "../durations.js";
@@ -274,103 +273,4 @@ function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOptions, "ser
 
 function withPublished(listen: ListenAddress, published: string | undefined): ListenAddress & { published?: string } {
   return published === undefined ? listen : { ...listen, published };
-}
-
-/** Prints the node's addresses and files, for a person or as one JSON line. */
-async function announce(
-  io: Io,
-  flags: NodeFlags,
-  node: RunningNode,
-  monitorUrl: string | undefined,
-  { resumed, isFirst, isRecovery }: Readonly<Record<"resumed" | "isFirst" | "isRecovery", boolean>>,
-): Promise<void> {
-  const dataDir = resolve(flags.dataDir);
-  const serviceCertificate = join(dataDir, "service.pem");
-  const memberKey = await ifExists(join(dataDir, "member0.private.pem"));
-  const { phase } = node.state();
-  const facts = {
-    nodeId: node.nodeId,
-    phase,
-    resumed,
-    apiUrl: node.apiUrl,
-    nodeAddress: node.nodeAddress,
-    webAddress: node.webAddress ?? null,
-    monitorUrl: monitorUrl ?? null,
-    dataDir,
-    serviceCertificate,
-    memberKey: memberKey ?? null,
-    pid: process.pid,
-  };
-  if (flags.json === true) {
-    await io.printLine(JSON.stringify(facts));
-    return;
-  }
-  const rows: [label: string, text: string][] = [
-    ["node", `${node.nodeId}${resumed ? (flags.attestation ? " (new)" : " (continues)") : ""}`],
-    ["clients", node.apiUrl],
-    ["nodes", node.nodeAddress],
-    ...(node.webAddress === undefined ? [] : [["web pages", node.webAddress] satisfies [string, string]]),
-    ...(monitorUrl === undefined ? [] : [["monitoring", monitorUrl] satisfies [string, string]]),
-    ["data", dataDir],
-    ["service certificate", serviceCertificate],
-    ...(memberKey === undefined ? [] : [["member key", memberKey] satisfies [string, string]]),
-  ];
-  for (const [label, text] of rows) await io.printLine(`${`${label}:`.padEnd(21)}${text}`);
-  if (isFirst) {
-    const certificate = shellWord(serviceCertificate);
-    await io.printLine("");
-    await io.printLine("The node runs until you press Ctrl-C. Try it in another terminal:");
-    if (flags.app === undefined) {
-      await io.printLine(`  export SEALANE_URL=${shellWord(node.apiUrl)} SEALANE_SERVICE_CERT=${certificate}`);
-      await io.printLine(`  sealane put ship-1 '{"name":"Vega"}'`);
-      await io.printLine("  sealane get ship-1");
-    } else await io.printLine(`  curl --cacert ${certificate} ${shellWord(`${node.apiUrl}/openapi.json`)}`);
-  }
-  if (phase === "pending") {
-    await io.printLine("");
-    for (const line of waitingLines(flags, node, { resumed, isRecovery })) await io.printLine(line);
-    const isReady = await node.ready.then(
-      () => true,
-      () => false, // it stopped before that
-    );
-    if (isReady) await io.printLine("The node takes part in the service now.");
-  }
-}
-
-function waitingLines(
-  { dataDir, url, attestation }: NodeFlags,
-  node: RunningNode,
-  { resumed, isRecovery }: Readonly<Record<"resumed" | "isRecovery", boolean>>,
-): string[] {
-  if (isRecovery)
-    return ["This node waits for the shares of the members. Each of them runs:", `  ${shareCommand(node)}`];
-  const trust = `  ${trustCommand(node, join(resolve(dataDir), "service.pem"), url)}`;
-  if (!resumed || attestation === undefined) {
-    return ["This node waits until a member of the service trusts it. Run in another terminal:", trust];
-  }
-  return [
-    "This node has new keys, and asks for its old place. Unless the members allow returns, they run:",
-    trust,
-    "If most of the nodes have stopped, nobody can let it in. Then run `sealane recover` on one of them.",
-  ];
-}
-
-function shareCommand({ apiUrl }: RunningNode): string {
-  const keys = "--service-cert OLD_SERVICE.pem --member-key MEMBER_KEY.pem --encryption-key ENCRYPTION_KEY.pem";
-  return `sealane attestation give-share --url ${shellWord(apiUrl)} --attested POLICY.json ${keys}`;
-}
-
-/** The command with which a member trusts this node. */
-function trustCommand({ nodeId }: RunningNode, serviceCertificate = "service.pem", url?: string): string {
-  const service = `--service-cert ${shellWord(serviceCertificate)} --url ${url === undefined ? "https://…" : shellWord(url)}`;
-  return `sealane trust ${nodeId} --member-key MEMBER_KEY.pem ${service}`;
-}
-
-async function ifExists(path: string): Promise<string | undefined> {
-  try {
-    await access(path);
-    return path;
-  } catch {
-    return undefined;
-  }
 }

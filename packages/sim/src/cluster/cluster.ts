@@ -4,17 +4,8 @@
  */
 import { type CryptoSuite, withRandom } from "@sealane/crypto";
 import { simulatedSuite } from "@sealane/crypto/simulated";
-import {
-  type App,
-  type CoreConfig,
-  recordsApp,
-  SIGNING_DEFAULTS,
-  type TestUser,
-  THIS_RELEASE,
-  userWithKey,
-  type Voting,
-} from "@sealane/node/core";
-import { type InMemoryNetwork, inMemoryNetwork, type NetworkFaults, NO_FAULTS } from "@sealane/transport";
+import { recordsApp, SIGNING_DEFAULTS, type TestUser, THIS_RELEASE, userWithKey } from "@sealane/node/core";
+import { type InMemoryNetwork, inMemoryNetwork, NO_FAULTS } from "@sealane/transport";
 import { fromUtf8, type NodeId, parseAddress, type Seqno, View } from "@sealane/wire";
 import { type GovernanceAction, type NetworkState, parseNetworkState } from "@sealane/wire/api";
 import type { Fault, FaultKind, TimedFault } from "../faults/fault.js";
@@ -23,9 +14,9 @@ import { Timeline } from "../faults/timeline.js";
 import { SeededRandom } from "../random.js";
 import { attestedOn, chipAt } from "./attested.js";
 import { checkAgreement } from "./check-agreement.js";
+import type { ClusterOptions } from "./cluster-options.js";
 import { Consortium, type OwnConfig } from "./consortium.js";
 import { Joining, type JoiningWorld, type Trust } from "./joining.js";
-import type { NodeObserver } from "./node-observer.js";
 import { Removing, type RemovingWorld } from "./removing.js";
 import { Roster } from "./roster.js";
 import { RunTrace } from "./run-trace.js";
@@ -39,53 +30,6 @@ import {
   type SimulatedWorld,
 } from "./simulated-node.js";
 import { openSnapshot, type SnapshotFile } from "./simulated-snapshots.js";
-
-export interface ClusterOptions {
-  /**
-   * A 32-bit unsigned integer. The same seed gives the same run, down to every byte on the network,
-   * if the suite always makes the same signature for the same input.
-   */
-  readonly seed: number;
-  /** Default: a fast suite that protects nothing. */
-  readonly suite?: CryptoSuite;
-  readonly app?: App;
-  /** The number of entries from one snapshot to the next. Default: nodes take no snapshots. */
-  readonly snapshotEvery?: number;
-  /** Virtual time, like all times here. Default 1,000. */
-  readonly electionTimeoutMs?: number;
-  /** Default 100. */
-  readonly heartbeatMs?: number;
-  /** Default 3,000. */
-  readonly commitTimeoutMs?: number;
-  /** The same for all nodes. Its defaults are those of a real node. */
-  readonly voting?: Voting;
-  /**
-   * Gives a node settings of its own, which replace those of the cluster.
-   * @param number - Counts the nodes from 0, in the order in which they are created.
-   */
-  readonly settingsOf?: (number: number) => NodeSettings;
-  /**
-   * What nodes run before an upgrade. They start with it, and so do some of the joiners. Faults of
-   * the kind `upgrade` install `app` and the release of this package, or go back.
-   */
-  readonly before?: Program;
-  /** How long all nodes know new formats before the service uses them. Default: one hour. */
-  readonly upgradeAfterMs?: number;
-  /** How long a node is silent before a spare takes its place. Default: five minutes. */
-  readonly replaceAfterMs?: number;
-  /**
-   * The service is attested, and its member allows returns. A node whose process ends comes back as
-   * a new one. Faults end only as many processes as a majority can spare.
-   */
-  readonly attested?: boolean;
-  readonly observer?: NodeObserver;
-  /** The network without faults. Default: every frame takes 1 ms. */
-  readonly network?: Partial<NetworkFaults>;
-}
-
-export interface NodeSettings extends Pick<CoreConfig, "readLease" | "tokens" | "answersBytesMax"> {
-  readonly electionTimeoutMs?: number;
-}
 
 const ELECTION_TIMEOUT_MS = 1_000;
 /** The time at which a simulation starts. It leaves room to set clocks back. */

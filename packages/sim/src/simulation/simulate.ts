@@ -5,7 +5,8 @@
 import type { Reader } from "@sealane/kv";
 import type { App, TestUser } from "@sealane/node/core";
 import { type NodeId, parseTxId } from "@sealane/wire";
-import { Cluster, type ClusterOptions } from "../cluster/cluster.js";
+import { Cluster } from "../cluster/cluster.js";
+import type { ClusterOptions } from "../cluster/cluster-options.js";
 import { type NodeObserver, observeAll } from "../cluster/node-observer.js";
 import type { Program, SimulatedNode } from "../cluster/simulated-node.js";
 import type { FaultKind, TimedFault } from "../faults/fault.js";

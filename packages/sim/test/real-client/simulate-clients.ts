@@ -3,7 +3,7 @@
  * of `simulate`. The seed also chooses the settings of nodes and clients.
  */
 import { ClientError, connect } from "@sealane/client";
-import type { Cluster, NodeSettings } from "../../src/cluster/cluster.js";
+import type { Cluster, NodeSettings } from "../../src/cluster.js";
 import type { FaultKind } from "../../src/faults/fault.js";
 import type { Outcome } from "../../src/history/history.js";
 import { SeededRandom } from "../../src/random.js";

@@ -12,7 +12,8 @@ import type { Duty } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { isEndorsedFor } from "../../state/identity.js";
 import { nodeInfos, type RecordedNode } from "../../state/tables.js";
-import { type BallotContext, carryOutNow } from "../governance/cast-ballot.js";
+import type { BallotContext } from "../governance/ballot-context.js";
+import { keepingMajority, prepareNodeAction } from "../governance/node-actions.js";
 import { endorsedCertificate } from "../membership/node-records.js";
 import type { WaitingJoiners } from "../membership/waiting-joiners.js";
 import type { JoinerQuotes } from "./joiner-quotes.js";
@@ -50,7 +51,9 @@ export class Returns implements Duty {
       const type = latest.map(nodeInfos).get(old.id)?.spare || old.spare ? "trust-spare" : "trust-node";
       const tx = store.begin();
       try {
-        carryOutNow(tx, { type, nodeId, host: parseAddress(old.apiAddress).host }, this.#contextAt(timeOfDay));
+        const context = this.#contextAt(timeOfDay);
+        const action = { type, nodeId, host: parseAddress(old.apiAddress).host } as const;
+        keepingMajority(tx, prepareNodeAction(tx, action, context), context);
         return tx.writeSet();
       } catch (error) {
         // A ballot would be refused too, mostly because the old node has not been silent for long.
