@@ -380,6 +380,7 @@ describe("an attested service", { timeout: TEST_MS }, () => {
     for (const _ of ["once", "twice"]) expect((await give(alice)).out).toContain(`${nodeId} has 1 share, and waits`);
     expect((await give(bob)).out).toContain(`${nodeId} has 2 shares, and recovers`);
     await b.takesPart();
+    expect((await give(bob)).err).toContain("takes no share: this node does not wait for shares.");
     await expectAllWritten(b, NEW);
     expect(await origin(b, NEW)).toBe(`service key: made in the node ${nodeId}`);
 

@@ -91,16 +91,16 @@ async function ask(
   const name = hostname.replace(/^\[|\]$/g, "");
   const server = { host: name, port: Number(port || 443), ...(isIP(name) === 0 && { servername: name }) };
   const socket = connect({ ...server, rejectUnauthorized: false, minVersion: "TLSv1.3" });
-  const timer = setTimeout(() => socket.destroy(new Error("there is no answer in time (--timeout)")), timeout);
+  const timer = setTimeout(() => socket.destroy(new CliError("there is no answer in time (--timeout)")), timeout);
   try {
     await once(socket, "secureConnect");
     const nodeId = spkiHash(suite, parseCertificate(suite, socket.getPeerCertificate().raw).publicKey.spki);
-    if (secret !== undefined && secret.nodeId !== nodeId) throw new Error("another node answers there now");
+    if (secret !== undefined && secret.nodeId !== nodeId) throw new CliError("another node answers there now");
     const headers = { host, "content-type": "application/json" };
     const sent = request({ createConnection: () => socket, method: secret ? "POST" : "GET", path, headers });
     const [answer]: IncomingMessage[] = await once(sent.end(secret && JSON.stringify(secret.given)), "response");
     const json = await jsonOf(answer ?? []);
-    if (answer?.statusCode !== 200) throw new Error(parseErrorAnswer(json).error.message);
+    if (answer?.statusCode !== 200) throw new CliError(parseErrorAnswer(json).error.message);
     return { nodeId, json };
   } catch (cause) {
     throw new CliError(`${url} takes no share: ${sentenceOf(cause)}`, { cause });
@@ -115,7 +115,7 @@ async function jsonOf(body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): P
   let text = "";
   for await (const piece of body) {
     text += decoder.decode(piece, { stream: true });
-    if (text.length > ANSWER_BYTES_MAX) throw new Error("its answer is too long");
+    if (text.length > ANSWER_BYTES_MAX) throw new CliError("its answer is too long");
   }
   return JSON.parse(text);
 }

@@ -1,4 +1,5 @@
 /** The tables of a service for tests of its governance, and ballots of its members. */
+import { verifyVirtualQuote } from "@sealane/attestation/policy";
 import { createSelfSigned, type KeyPair, parseCertificate, pemDecode, pemEncode } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { simulatedKeyWrapping, simulatedSuite } from "@sealane/crypto/simulated";
@@ -118,6 +119,7 @@ export class World {
       lastSeqno,
       id: this.first.id,
       view: view(2),
+      verifyQuote: verifyVirtualQuote,
       livenessOf: (id) => this.liveness.get(id) ?? "answers",
     };
   }
