@@ -1,10 +1,10 @@
 /**
  * Binds bytes that travel in clear to an encrypted record (docs/spec/connection.md §3).
  *
- * The proof is a new random key, and the tag that ChaCha20-Poly1305 gives for the bulk as
- * additional data (RFC 8439 §2.8). The proof travels inside the record, so an attacker neither sees
- * nor changes it, and would have to guess a tag under an unknown key. Poly1305 is used because it
- * takes less than a third of the time of SHA-256, and less than GMAC in Node.js 20.
+ * The proof is a new random key, and the tag that AES-256-GCM gives for the bulk as additional data
+ * (GMAC, NIST SP 800-38D). The proof travels inside the record, so an attacker neither sees nor
+ * changes it, and would have to guess a tag under an unknown key. A hash would cost several times
+ * as much.
  */
 import { createCipheriv, randomBytes, timingSafeEqual } from "node:crypto";
 import { concatBytes } from "@sealane/wire";
@@ -25,8 +25,8 @@ export function verifyBulk(proof: Uint8Array, bulk: Uint8Array): boolean {
 }
 
 function tagOf(key: Uint8Array, bulk: Uint8Array): Uint8Array {
-  const cipher = createCipheriv("chacha20-poly1305", key, NONCE, { authTagLength: TAG_BYTES });
-  cipher.setAAD(bulk, { plaintextLength: 0 });
+  const cipher = createCipheriv("aes-256-gcm", key, NONCE, { authTagLength: TAG_BYTES });
+  cipher.setAAD(bulk);
   cipher.final();
   return cipher.getAuthTag();
 }
