@@ -22,7 +22,7 @@ export interface ClusterOptions {
   readonly heartbeatMs?: number;
   /** Default 3,000. */
   readonly commitTimeoutMs?: number;
-  /** The same for all nodes. Its defaults are those of a real node. */
+  /** All nodes follow these rules. The defaults are those of a real node. */
   readonly voting?: Voting;
   /**
    * Gives a node settings of its own, which replace those of the cluster.
