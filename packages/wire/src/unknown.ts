@@ -1,0 +1,23 @@
+/** Reads values whose type is unknown, such as parsed JSON or what a `catch` has got. */
+
+/**
+ * Returns the fields of a value, each as `unknown`. A value that is not an object has none. Use it
+ * to look at one or two fields, and a schema for more.
+ * @example
+ * typeof fieldsOf(JSON.parse("null")).version; // "undefined"
+ */
+export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
+  const hasFields = (typeof value === "object" && value !== null) || typeof value === "function";
+  return hasFields ? (value as Record<string, unknown>) : {}; // any field of an object can be read
+}
+
+/** The `code` that Node.js and Sealane put on their errors, such as `ENOENT`. */
+export function errorCode(error: unknown): string | undefined {
+  const { code } = fieldsOf(error);
+  return typeof code === "string" ? code : undefined;
+}
+
+/** The message of an error. Whatever else was thrown is turned into text. */
+export function errorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
