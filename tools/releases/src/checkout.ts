@@ -53,6 +53,15 @@ export function entryPoints(root: string): readonly EntryPoint[] {
 }
 
 /**
+ * The entry points of the package `sealane` at the root, such as `sealane/wire/api`. Each one is the
+ * file of another package's entry point, so their types need no record of their own.
+ */
+export function rootEntryPoints(root: string): readonly string[] {
+  const { name, exports = {} } = readManifest(root);
+  return Object.keys(exports).map((subpath) => name + subpath.slice(1));
+}
+
+/**
  * Loads a module of a checkout, even one that its package does not export.
  * @param folder - The package, such as `packages/node`.
  * @param name - The path below `src`, without an extension.

@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import type { Argument, Command, Option } from "commander";
-import { type Checkout, entryPoints, load, publishedFolders, readManifest } from "./checkout.js";
+import { type Checkout, entryPoints, load, publishedFolders, readManifest, rootEntryPoints } from "./checkout.js";
 import type { Break } from "./release.js";
 
 /** The traits of each item. An item may gain traits, except `required`, and may lose only that. */
@@ -22,6 +22,7 @@ export async function readLists(checkout: Checkout): Promise<Lists> {
   const named = (kind: string, names: readonly string[]): Item[] => names.map((name) => [`${kind} ${name}`, []]);
   return new Map([
     ...entryPoints(root).map(({ name }): Item => [`entry ${name}`, []]),
+    ...named("entry", rootEntryPoints(root)),
     ...named("bin", programs),
     ...named("script", Object.keys(readManifest(root).scripts ?? {})),
     ...(await commands(checkout)),

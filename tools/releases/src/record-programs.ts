@@ -4,7 +4,7 @@ import path from "node:path";
 import { publishedFolders, readManifest } from "./checkout.js";
 
 /** These tests read a README, or need a built page and a browser. */
-const LEFT_OUT = /(readme|guide|browser(\.long)?)\.test\.ts$/;
+const LEFT_OUT = /(readme|guide|browser)(\.long)?\.test\.ts$/;
 
 /**
  * @returns the files by their path. `texts/` has the examples of each page. `examples/` has the
@@ -31,7 +31,8 @@ export function recordPrograms(root: string): ReadonlyMap<string, string> {
 
   for (const example of readdirSync(path.join(root, "examples"))) {
     const folder = `examples/${example}`;
-    const sources = ["src", "test"].flatMap((part) =>
+    const parts = ["src", "test"].filter((part) => existsSync(path.join(root, folder, part)));
+    const sources = parts.flatMap((part) =>
       readdirSync(path.join(root, folder, part), { recursive: true, encoding: "utf8" }).map(
         (file) => `${part}/${file}`,
       ),

@@ -69,8 +69,13 @@ export function recordTypes(root: string): string {
       .replace(/^( {4})+/gm, (indent) => indent.slice(indent.length / 2));
   }
 
+  const typeNamespaces: string[] = [];
   const namespaces = entries.map(({ name, types }) => {
     const lines = [...exportsOfFile(program, types)].map(([exported, symbol]) => {
+      if (isNamespaceOfTypes(checker, symbol)) {
+        typeNamespaces.push(`declare namespace ${exported} {}`);
+        return `    type ${exported},\n`;
+      }
       const local = nameOf(resolved(checker, symbol));
       return `    ${isValue(checker, symbol) ? "" : "type "}${local}${local === exported ? "" : ` as ${exported}`},\n`;
     });
@@ -92,7 +97,7 @@ export function recordTypes(root: string): string {
     declarations.push(`\n// ${folder}`, ...[...texts].sort(byKey).map(([, text]) => text));
   }
   const head = [...imports].sort(byKey).map(([specifier, name]) => `import * as ${name} from ${specifier};`);
-  return `${[...head, ...namespaces, ...declarations].join("\n")}\n`;
+  return `${[...head, ...namespaces, ...typeNamespaces, ...declarations].join("\n")}\n`;
 }
 
 /** The statements at the top of the checkout's files that declare a symbol. */
@@ -104,6 +109,14 @@ function statementsOf(checker: ts.TypeChecker, symbol: ts.Symbol): readonly ts.N
     .filter(isOwn)
     .map((declaration) => (ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration))
     .filter((node) => !ts.isSourceFile(node) && ts.isSourceFile(node.parent) && !isForeign(node));
+}
+
+/**
+ * Whether an export passes on the types of a whole file. The console does that for the messages
+ * between its page and its server, which may change in any release. So only the name is recorded.
+ */
+function isNamespaceOfTypes(checker: ts.TypeChecker, symbol: ts.Symbol): boolean {
+  return !isValue(checker, symbol) && resolved(checker, symbol).declarations?.some(ts.isSourceFile) === true;
 }
 
 /** A private constructor stays, because without it the class would have a public one. */

@@ -8,8 +8,8 @@ import { KINDS, REPOSITORY, readExceptions } from "../src/release.js";
 const breaksByVersion = await findBreaks({ root: REPOSITORY, modules: "src" });
 const guide = readFileSync(path.join(REPOSITORY, "docs/upgrading.md"), "utf8");
 
-test("the first two releases are recorded", () => {
-  expect([...breaksByVersion.keys()].slice(0, 2)).toEqual(["0.1.0", "0.2.0"]);
+test("the first three releases are recorded", () => {
+  expect([...breaksByVersion.keys()].slice(0, 3)).toEqual(["0.1.0", "0.2.0", "0.3.0"]);
 });
 
 describe.each([...breaksByVersion])("%s", (version, breaks) => {
