@@ -398,6 +398,21 @@ importers:
       '@preact/signals':
         specifier: 'catalog:'
         version: 2.11.4(preact@11.2.0)
+      '@sealane/client':
+        specifier: workspace:*
+        version: link:../../packages/client
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../../packages/crypto
+      '@sealane/ledger':
+        specifier: workspace:*
+        version: link:../../packages/ledger
+      '@sealane/receipt':
+        specifier: workspace:*
+        version: link:../../packages/receipt
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../../packages/wire
       diff:
         specifier: 'catalog:'
         version: 10.0.1

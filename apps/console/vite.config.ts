@@ -1,4 +1,4 @@
-/** Builds the page into dist/page, with the names that `src/index.ts` lists. */
+/** Builds the page into dist/page, with the names that `src/server/page-file.ts` lists. */
 import { defineConfig } from "vite";
 
 export default defineConfig({

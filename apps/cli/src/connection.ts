@@ -36,7 +36,7 @@ export interface Service extends CertificateFile {
 const PRIMARY_TIMEOUT_MS = 5_000;
 /** The pass of a command stays in its memory. A day outlasts a wrong clock and a long watch. */
 const PASS_MS = 86_400_000;
-export const NO_PROOF =
+const NO_PROOF =
   "this service answers only those who prove who they are. A member adds --member-key, --sign-with and --member, " +
   "or --member-pass with a file from `sealane member pass`. A user adds --user-api-key, --user-token, or --client-cert and --client-key";
 
@@ -65,8 +65,7 @@ export async function withConnection<T>(
   };
   const run = async (client: Client): Promise<T> => {
     // A token may ask for a PIN for each signature, so the key signs a pass only if it must.
-    const canSign = options.memberKey !== undefined || options.signWith !== undefined;
-    if (canSign && (await isShutOut(client))) {
+    if (canSign(options) && (await isShutOut(client))) {
       const { signedPass } = await import("./governance/pass.js");
       headers["member-pass"] = await signedPass(options, file.certificate, Date.now() + PASS_MS);
     }
@@ -80,9 +79,7 @@ export async function withConnection<T>(
       );
     });
   } catch (cause) {
-    const hasProof = clientCertificate !== undefined || Object.keys(headers).length > 0;
-    if (!hasProof && isRefusal(cause, "unauthenticated")) throw new CliError(NO_PROOF, { cause });
-    if (!isRefusal(cause, "timeout")) throw cause;
+    if (!isRefusal(cause, "timeout")) throw explainNoProof(cause, options);
     throw new CliError(`${sentenceOf(cause)} The command has waited ${durationText(options.timeout)} (--timeout)`, {
       cause,
     });
@@ -98,7 +95,18 @@ async function using<T>(options: ConnectOptions, work: (client: Client) => Promi
   }
 }
 
-export async function isShutOut(client: Client): Promise<boolean> {
+export function canSign({ memberKey, signWith }: ServiceOptions): boolean {
+  return memberKey !== undefined || signWith !== undefined;
+}
+
+/** If the service has refused a caller who gave no proof, returns an error that names the flags. */
+export function explainNoProof(cause: unknown, options: ServiceOptions): unknown {
+  const { clientCert, userApiKey, userToken, memberPass } = options;
+  const hasProof = canSign(options) || (clientCert ?? userApiKey ?? userToken ?? memberPass) !== undefined;
+  return !hasProof && isRefusal(cause, "unauthenticated") ? new CliError(NO_PROOF, { cause }) : cause;
+}
+
+async function isShutOut(client: Client): Promise<boolean> {
   try {
     await client.network();
     return false;

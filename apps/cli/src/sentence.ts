@@ -32,7 +32,7 @@ function describe(error: unknown): string {
   const chain = chainOf(error);
   const [first] = chain;
   if (first === undefined) return `unexpected failure: ${String(error)}`;
-  if (first.name === "CliError") return first.message;
+  if (first.name === "CliError" || first.name === "ConsoleError") return first.message;
   if (first.name === "ClientError") return describeClient(first, chain);
   if (first.name === "NodeError") return withReason(first.message, NODE_HINTS[first.code ?? ""]);
   const system = chain.map(describeSystem).find((text) => text !== undefined);

@@ -1,29 +1,9 @@
-/** The built page of `sealane console`, and what it asks its server. It needs Node. */
-import { readFile } from "node:fs/promises";
+/** The console: a page that shows a service, and the server behind it. It needs Node. */
 import type * as views from "./views.js";
 
+export type { Credentials } from "./server/link.js";
+export { pageFile } from "./server/page-file.js";
+export { ConsoleError, type ConsoleErrorCode } from "./server/problems.js";
+export type { RunningConsole } from "./server/server.js";
+export { type ConsoleOptions, startConsole } from "./server/start.js";
 export type { views };
-
-/** The build creates it. This relative path works from `src` and from `dist`. */
-const PAGE = new URL("../dist/page/", import.meta.url);
-const FILES: ReadonlyMap<string, readonly [name: string, type: string]> = new Map([
-  ["/", ["index.html", "text/html; charset=utf-8"]],
-  ["/console.js", ["console.js", "text/javascript; charset=utf-8"]],
-  ["/console.css", ["console.css", "text/css; charset=utf-8"]],
-  ["/icon.svg", ["icon.svg", "image/svg+xml"]],
-]);
-
-/**
- * @param path - The path of a request, such as `/`.
- * @returns undefined if the page has no such file.
- */
-export async function pageFile(
-  path: string,
-): Promise<{ readonly type: string; readonly bytes: Uint8Array } | undefined> {
-  const [name, type] = FILES.get(path) ?? [];
-  if (name === undefined || type === undefined) return undefined;
-  const bytes = await readFile(new URL(name, PAGE)).catch((cause: unknown) => {
-    throw new Error("the page of the console is not built. Run pnpm build first", { cause });
-  });
-  return { type, bytes };
-}

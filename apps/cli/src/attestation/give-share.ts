@@ -7,6 +7,7 @@ import { type IncomingMessage, request } from "node:http";
 import { isIP } from "node:net";
 import { connect } from "node:tls";
 import { checkClaims, parseQuote, verifyQuote } from "@sealane/attestation";
+import { serviceIdOf } from "@sealane/console/wording";
 import { parseCertificate, spkiHash } from "@sealane/crypto";
 import { shownPath } from "@sealane/crypto/files";
 import { nativeKeyWrapping } from "@sealane/crypto/native";
@@ -19,7 +20,6 @@ import {
   parseShareAnswer,
 } from "@sealane/wire/api";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
-import { serviceIdOf } from "../governance/preview.js";
 import { type SignerOptions, withKey } from "../governance/signer.js";
 import { readCertificate, readPrivateEncryptionKey, nativeSuite as suite } from "../inputs.js";
 import type { Io } from "../io.js";

@@ -1,10 +1,10 @@
 /** Says in words what an attested service allows, and what a ballot would change about it. */
 import { AttestationError, describeTcb, isAtLeast, knownWeakness, productOf } from "@sealane/attestation/policy";
 import { type Client, ClientError } from "@sealane/client";
+import { serviceIdOf } from "@sealane/console/wording";
 import { type AttestationState, type GovernanceAction, parseAttestationState } from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
 import type { Service } from "../connection.js";
-import { serviceIdOf } from "../governance/preview.js";
 import { findNode, untilFound } from "../joining-nodes.js";
 
 type RuleAction = Extract<GovernanceAction, { readonly rule: string }>;

@@ -29,7 +29,8 @@ export function addBallot(program: Command, io: Io): void {
     .addHelpText("after", "\nExample:\n  $ sealane ballot list --service-cert service.pem")
     .action(async (options: ShowOptions) => {
       const state = await withService(options, (client) => client.governance());
-      const { ballotLines, openNow } = await import("../governance/lists.js");
+      const { ballotLines } = await import("../governance/lists.js");
+      const { openNow } = await import("@sealane/console/wording");
       if (options.json === true) await io.printLine(JSON.stringify(openNow(state, Date.now())));
       else for (const line of ballotLines(state, Date.now())) await io.printLine(line);
     });

@@ -1,12 +1,21 @@
 /** `sealane console`: serves a page on this machine that shows a service. */
+
+import { errorCode, errorMessage } from "@sealane/wire";
 import type { Command } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
-import type { ConsoleOptions } from "../console/start.js";
+import type { ServiceOptions } from "../connection.js";
 import type { Io } from "../io.js";
 import { wholeNumber } from "../values.js";
 import { addServiceOptions } from "./service-options.js";
 
 export const PORT_MAX = 65_535;
+
+interface ConsoleFlags extends ServiceOptions {
+  readonly port?: number;
+  readonly backup?: string;
+  readonly checkpoints?: string;
+  readonly policy?: string;
+}
 
 export function addConsole(program: Command, io: Io): void {
   const command = program
@@ -22,14 +31,29 @@ export function addConsole(program: Command, io: Io): void {
     .option("--policy <file>", "with --checkpoints: the log and the witnesses that you trust");
   addServiceOptions(command)
     .addHelpText("after", "\nExample:\n  $ sealane console --service-cert service.pem --member-key alice.pem")
-    .action(async (options: ConsoleOptions) => {
+    .action(async (options: ConsoleFlags) => {
       if ((options.checkpoints === undefined) !== (options.policy === undefined)) {
         throw new CliError("--checkpoints and --policy belong together: give both", { exitCode: EXIT_USAGE });
       }
       if (options.backup?.trim() === "")
         throw new CliError("--backup is empty. Give a place", { exitCode: EXIT_USAGE });
-      const { startConsole } = await import("../console/start.js");
-      const running = await startConsole(options, (line) => io.warnLine(`sealane: ${line}.`));
+      const { openConsole } = await import("../console.js");
+      const { openPlace } = await import("../backup/place.js");
+      const { openLogSource } = await import("../witness/log-place.js");
+      const { parsePolicy } = await import("@sealane/ledger/witness");
+      const { readText } = await import("../inputs.js");
+      const { port = 0, backup, checkpoints, policy } = options;
+      const running = await openConsole(io, options, {
+        port,
+        backup: backup === undefined ? undefined : { place: await openPlace(backup), location: backup },
+        checkpoints:
+          checkpoints === undefined || policy === undefined
+            ? undefined
+            : { log: await openLogSource(checkpoints), policy: parsePolicy(await readText(policy, "the policy")) },
+      }).catch((cause: unknown) => {
+        if (errorCode(cause) !== "cannot-listen") throw cause;
+        throw new CliError(`${errorMessage(cause)}, or leave out --port`, { cause });
+      });
       const stop = new AbortController();
       const restoreSignals = io.onStopSignal(() => stop.abort());
       const stopped = new Promise((resolve) => stop.signal.addEventListener("abort", resolve));

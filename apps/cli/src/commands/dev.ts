@@ -3,16 +3,18 @@
  * application, and starts a process with all nodes anew when one changes.
  */
 import { spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { shellWord } from "@sealane/wire";
+import type { RunningConsole } from "@sealane/console";
+import { errorCode, shellWord } from "@sealane/wire";
 import type { Command } from "commander";
 import { importLike, readApp } from "../app.js";
-import type { RunningConsole } from "../console/server.js";
 import type { Io } from "../io.js";
 import { sentenceOf } from "../sentence.js";
 import { wholeNumber } from "../values.js";
@@ -30,6 +32,7 @@ interface DevOptions extends Pick<FoundingFlags, "curve"> {
  * console, because other users can read a command line.
  */
 const RUNNING = "SEALANE_DEV_RUNNING";
+const SECRET_BYTES = 18;
 const NODES_MAX = 9;
 const CONSOLE_TIMEOUT_MS = 30_000;
 const MAIN = fileURLToPath(new URL("../main.js", import.meta.url));
@@ -65,14 +68,13 @@ async function watch(io: Io, file: string, { nodes, dir, consolePort, curve }: D
     io.warnLine(`sealane: ${what}, so it may have no quorum. Choose another --dir for a smaller service.`);
   }
   // An open page of the console keeps working when the nodes start again.
-  const { freePort, newSecret } = await import("../console/server.js");
   const port = consolePort || (await freePort());
   const data = dir ?? (await mkdtemp(join(tmpdir(), "sealane-dev-")));
   const args = ["--watch", "--watch-preserve-output", MAIN, "dev", file, "--nodes", `${nodes}`, "--dir", resolve(data)];
   if (curve !== undefined) args.push("--curve", curve);
   const child = spawn(process.execPath, [...args, "--console-port", `${port}`], {
     stdio: "inherit",
-    env: { ...io.env, [RUNNING]: newSecret() },
+    env: { ...io.env, [RUNNING]: randomBytes(SECRET_BYTES).toString("base64url") },
   });
   const ignoreSignals = io.onStopSignal((signal) => child.kill(signal));
   try {
@@ -81,6 +83,15 @@ async function watch(io: Io, file: string, { nodes, dir, consolePort, curve }: D
     ignoreSignals();
     if (dir === undefined) await rm(data, { recursive: true, force: true });
   }
+}
+
+/** Returns a port that is free right now. */
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo; // it listens with TCP
+  await once(server.close(), "close");
+  return port;
 }
 
 async function runNodes(io: Io, file: string, options: DevOptions): Promise<void> {
@@ -95,12 +106,12 @@ async function runNodes(io: Io, file: string, options: DevOptions): Promise<void
     ...(dir !== undefined && { dir }),
     ...(curve && { curve }),
   });
-  const { curveOf } = await import("../governance/preview.js");
+  const { curveOf } = await import("@sealane/console/wording");
   const actual = curveOf(cluster.serviceCertificate);
   if (curve !== undefined && curve !== actual)
     io.warnLine(`sealane: --curve is not used: the service in ${dir} keeps the curve ${actual}.`);
   for (const [index, url] of cluster.urls.entries()) await io.printLine(`node ${index}: ${url}`);
-  const running = await openConsole(io, cluster.urls, options);
+  const running = await tryConsole(io, cluster.urls, options);
   if (running !== undefined) await io.printLine(`console: ${running.url}`);
   const certificate = join(dir ?? "", "node0", "service.pem");
   await io.printLine(`${app.name} runs. Try: curl --cacert ${shellWord(certificate)} ${cluster.urls[0]}/openapi.json`);
@@ -110,12 +121,12 @@ async function runNodes(io: Io, file: string, options: DevOptions): Promise<void
 }
 
 /** The nodes run even if the console cannot. */
-async function openConsole(
+async function tryConsole(
   io: Io,
   url: readonly string[],
   { dir = "", consolePort = 0 }: DevOptions,
 ): Promise<RunningConsole | undefined> {
-  const { startConsole } = await import("../console/start.js");
+  const { openConsole } = await import("../console.js");
   const { [RUNNING]: secret = "" } = io.env;
   const warn = (line: string) => io.warnLine(`sealane: ${line}.`);
   const options = {
@@ -125,11 +136,11 @@ async function openConsole(
     timeout: CONSOLE_TIMEOUT_MS,
   };
   try {
-    return await startConsole({ ...options, port: consolePort, secret }, warn).catch((error: unknown) => {
-      if (Object(Object(error).cause).syscall !== "listen") throw error;
+    return await openConsole(io, options, { port: consolePort, secret }).catch((error: unknown) => {
+      if (errorCode(error) !== "cannot-listen") throw error;
       warn(`port ${consolePort} is not free, so the console uses another one`);
       // An open page may have sent the old secret to the program that has the port.
-      return startConsole(options, warn);
+      return openConsole(io, options, {});
     });
   } catch (error) {
     warn(`the console cannot start: ${sentenceOf(error).replace(/\.$/, "")}`);

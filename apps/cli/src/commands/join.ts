@@ -54,7 +54,7 @@ async function urlFor(io: Io, url: string, isHeld: boolean): Promise<string> {
 /** The node continues, whatever the flags say. That may surprise its operator. */
 async function warnOfOtherService(io: Io, dataDir: string, given: string): Promise<void> {
   const { nativeSuite, readCertificate } = await import("../inputs.js");
-  const { serviceIdOf } = await import("../governance/preview.js");
+  const { serviceIdOf } = await import("@sealane/console/wording");
   const { pem } = await readCertificate(nativeSuite, join(dataDir, "service.pem"), "the service certificate");
   if (serviceIdOf(pem) === serviceIdOf(given)) return;
   const what = `${dataDir} already holds a node, whose service has another certificate than --service-cert`;

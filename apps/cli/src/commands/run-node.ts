@@ -236,7 +236,7 @@ async function unusedOptions(
       ...(recoveryThreshold === undefined ? [] : ["--recovery-threshold"]),
     ];
     if (founding.length > 0) unused.push(`${founding.join(", ")}: only a vote changes that. See "sealane member"`);
-    const { curveOf } = await import("../governance/preview.js");
+    const { curveOf } = await import("@sealane/console/wording");
     const actual = node.serviceCertificate === undefined ? curve : curveOf(node.serviceCertificate);
     if (curve !== undefined && curve !== actual) unused.push(`--curve: its service keeps the curve ${actual}`);
   }

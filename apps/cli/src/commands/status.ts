@@ -38,7 +38,7 @@ export function addStatus(program: Command, io: Io): void {
         const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
         return { node, network, upgrade: standingOf(node).canCommit ? await upgradeOf(client) : undefined, pem };
       });
-      const { endingCertificate, isCurrentService, NEW_SERVICE_KEY } = await import("../governance/preview.js");
+      const { endingCertificate, isCurrentService, NEW_SERVICE_KEY } = await import("@sealane/console/wording");
       const warning = isCurrentService(pem, network) ? endingCertificate(pem, Date.now()) : NEW_SERVICE_KEY;
       if (warning !== undefined) io.warnLine(`sealane: ${warning}.`);
       if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade }));

@@ -117,7 +117,7 @@ export function addRotateServiceKey(program: Command, io: Io): void {
     .action((options: VoteOptions) =>
       castVote(io, options, {
         action: async (_client, { pem }) => {
-          const { serviceIdOf } = await import("../governance/preview.js");
+          const { serviceIdOf } = await import("@sealane/console/wording");
           return { type: "rotate-service-key", current: serviceIdOf(pem) };
         },
         outcome: () => "the service has a new key. Give the new service.pem from a node's directory to all clients",

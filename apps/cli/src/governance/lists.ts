@@ -1,10 +1,5 @@
 /** What `sealane member` and `sealane ballot` read and show. */
 import type { Client } from "@sealane/client";
-import { pemDecode } from "@sealane/crypto";
-import { base64 } from "@sealane/wire";
-import { consortiumOf, type GovernanceAction, type GovernanceState, type OpenAction } from "@sealane/wire/api";
-import { CliError } from "../cli-error.js";
-import { nativeSuite, readMember, readPublicEncryptionKey } from "../inputs.js";
 import {
   ballotId,
   changeText,
@@ -13,7 +8,13 @@ import {
   effectLines,
   missingVotes,
   moreMembers,
-} from "./preview.js";
+  openNow,
+} from "@sealane/console/wording";
+import { pemDecode } from "@sealane/crypto";
+import { base64 } from "@sealane/wire";
+import { consortiumOf, type GovernanceAction, type GovernanceState, type OpenAction } from "@sealane/wire/api";
+import { CliError } from "../cli-error.js";
+import { nativeSuite, readMember, readPublicEncryptionKey } from "../inputs.js";
 
 export function memberLines(state: GovernanceState): string[] {
   const [members, recovery] = consortiumLines(consortiumOf(state));
@@ -49,10 +50,6 @@ export function ballotText(
     ),
     `${moreMembers(missingVotes(open, state, nowMs))} must sign`,
   ];
-}
-
-export function openNow(state: GovernanceState, nowMs: number): OpenAction[] {
-  return state.open.filter((open) => countingVotes(open, nowMs).length > 0);
 }
 
 /** @param id - The beginning of a ballot's id is enough. */

@@ -1,13 +1,5 @@
 /** Casts a member's vote as the flags say, or shows what the vote would change. */
 import type { Client } from "@sealane/client";
-import { actionName, type Ballot, type GovernanceAction } from "@sealane/wire/api";
-import { attestationEffects } from "../attestation/rules.js";
-import { CliError } from "../cli-error.js";
-import type { Service } from "../connection.js";
-import type { CertificateFile } from "../inputs.js";
-import type { Io } from "../io.js";
-import { untilFound } from "../joining-nodes.js";
-import { majorityWarning } from "./majority-warning.js";
 import {
   ballotId,
   changeText,
@@ -16,7 +8,15 @@ import {
   missingVotes,
   moreMembers,
   NEW_SERVICE_KEY,
-} from "./preview.js";
+} from "@sealane/console/wording";
+import { actionName, type Ballot, type GovernanceAction } from "@sealane/wire/api";
+import { attestationEffects } from "../attestation/rules.js";
+import { CliError } from "../cli-error.js";
+import type { Service } from "../connection.js";
+import type { CertificateFile } from "../inputs.js";
+import type { Io } from "../io.js";
+import { untilFound } from "../joining-nodes.js";
+import { majorityWarning } from "./majority-warning.js";
 import { printDigest } from "./print-digest.js";
 import { digestOf, type Signer, withSigner } from "./signer.js";
 import { signerIn, type Vote, type VoteOptions } from "./vote-options.js";

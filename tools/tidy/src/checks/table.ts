@@ -275,6 +275,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/channel/v1",
         "@sealane/client/proofs",
         "@sealane/console",
+        "@sealane/console/wording",
         "@sealane/ledger/proof",
         "@sealane/ledger/witness",
         "@sealane/monitor",
@@ -310,7 +311,14 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     },
   ],
   "apps/console": [
-    { entry: "src/index.ts", workspace: [], npm: [], node: ["node:fs/promises"], pure: false },
+    {
+      entry: "src/index.ts",
+      workspace: [...APP_WORKSPACE, "@sealane/client/proofs", "@sealane/ledger/witness", "@sealane/receipt/audit"],
+      npm: [],
+      node: "all",
+      pure: false,
+    },
+    beside(pure(["@sealane/crypto", "@sealane/crypto/native", ...WIRE]), "src/wording.ts", {}),
     beside(pure([], ["@preact/signals", "preact"]), "src/ui/index.ts", { closed: ["src/ui"] }),
     beside(pure([], ["@preact/signals", "diff", "preact"]), "src/page/main.tsx", { folder: "src/page" }),
   ],

@@ -1,5 +1,9 @@
-/** Says in words what a ballot will change, and who still has to sign it. */
+/**
+ * Puts ballots and the state of a service certificate into words. The console and the command show
+ * the same ones.
+ */
 import { type PublicKey, parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
+import { nativeSuite as suite } from "@sealane/crypto/native";
 import { fromBase64, hex, utf8 } from "@sealane/wire";
 import {
   actionName,
@@ -14,7 +18,6 @@ import {
   type NetworkState,
   type OpenAction,
 } from "@sealane/wire/api";
-import { nativeSuite as suite } from "../inputs.js";
 
 /** Enough to tell the open ballots of a service apart, and short enough to type. */
 const ID_CHARS = 12;
@@ -99,6 +102,10 @@ function decidingShare({ members }: Consortium): string {
 
 function recoveringShare({ members, recoveryThreshold }: Consortium): string {
   return recoveryThreshold === undefined ? "none" : `${recoveryThreshold} of ${countShares(members)}`;
+}
+
+export function openNow(state: GovernanceState, nowMs: number): OpenAction[] {
+  return state.open.filter((open) => countingVotes(open, nowMs).length > 0);
 }
 
 /** The votes that count now, and when the first of them is over. */

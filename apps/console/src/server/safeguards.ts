@@ -5,24 +5,21 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type Client, ClientError } from "@sealane/client";
-import type { views } from "@sealane/console";
+import { nativeSuite } from "@sealane/crypto/native";
 import { type BackupPlace, backupExtent } from "@sealane/ledger/backup";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import {
   buildWitnessProof,
   type LogSource,
   openCheckpoint,
-  parsePolicy,
   quorumTime,
   verifyCosignatures,
   verifyWitnessProof,
   type WitnessPolicy,
 } from "@sealane/ledger/witness";
 import { fromUtf8, parseTxId } from "@sealane/wire";
-import { openPlace } from "../backup/place.js";
-import { serviceIdOf } from "../governance/preview.js";
-import { nativeSuite, readText } from "../inputs.js";
-import { openLogSource } from "../witness/log-place.js";
+import type * as views from "../views.js";
+import { serviceIdOf } from "../wording.js";
 import type { Link } from "./link.js";
 import { problemOf } from "./problems.js";
 
@@ -33,25 +30,22 @@ const NO_BACKUP = "Nodes do not report their backups. Start the console with `--
 const NO_LOG =
   "Nodes do not know their witnesses. Start the console with `--checkpoints PLACE --policy FILE` to see yours.";
 
-export interface SafeguardPlaces {
-  readonly backup?: string;
-  readonly checkpoints?: string;
-  readonly policy?: string;
+export interface SafeguardOptions {
+  /** The backup to show. */
+  readonly backup?: { readonly place: BackupPlace; readonly location: string } | undefined;
+  /** The published log to show, with the log and the witnesses that you trust. */
+  readonly checkpoints?: { readonly log: LogSource; readonly policy: WitnessPolicy } | undefined;
 }
 
-export type Safeguards = Record<"backup" | "witnesses", (link: Link) => Promise<views.Safeguard>>;
-
-/** @throws {CliError} for an invalid place, and `WitnessError` for an invalid policy. */
-export async function openSafeguards({ backup = "", checkpoints, policy }: SafeguardPlaces): Promise<Safeguards> {
-  const place = backup === "" ? undefined : await openPlace(backup);
-  const log = checkpoints === undefined ? undefined : await openLogSource(checkpoints);
-  const trusted = policy === undefined ? undefined : parsePolicy(await readText(policy, "the policy"));
-  const failed = (error: unknown) => said("bad", "The check fails", problemOf(error));
+export function safeguardsOf(link: Link, { backup, checkpoints }: SafeguardOptions) {
+  const failed = (error: unknown) => said("bad", "The check fails", problemOf(error, link.explain));
   return {
-    backup: async (link) =>
-      place ? backupOf(link, place, backup).catch(failed) : said("unknown", "Unknown", NO_BACKUP),
-    witnesses: async (link) =>
-      log && trusted ? witnessesOf(link, log, trusted).catch(failed) : said("unknown", "Unknown", NO_LOG),
+    backup: async () =>
+      backup ? backupOf(link, backup.place, backup.location).catch(failed) : said("unknown", "Unknown", NO_BACKUP),
+    witnesses: async () =>
+      checkpoints
+        ? witnessesOf(link, checkpoints.log, checkpoints.policy).catch(failed)
+        : said("unknown", "Unknown", NO_LOG),
   };
 }
 
@@ -99,7 +93,7 @@ async function witnessesOf(link: Link, log: LogSource, policy: WitnessPolicy): P
     return said(
       "unknown",
       "Unknown",
-      `The console cannot compare the log with the service. ${problemOf(error)}`,
+      `The console cannot compare the log with the service. ${problemOf(error, link.explain)}`,
       facts,
     );
   }

@@ -1,9 +1,8 @@
 /** Shows ballots with the words of `sealane ballot show`, and the members and users. */
 import type { Client } from "@sealane/client";
-import type { views } from "@sealane/console";
 import { safeText } from "@sealane/wire";
 import { consortiumOf, parseUsersPage } from "@sealane/wire/api";
-import { openNow } from "../governance/lists.js";
+import type * as views from "../views.js";
 import {
   ballotId,
   changeText,
@@ -12,7 +11,8 @@ import {
   effectLines,
   missingVotes,
   moreMembers,
-} from "../governance/preview.js";
+  openNow,
+} from "../wording.js";
 import type { Question } from "./server.js";
 import { shownName } from "./shown.js";
 

@@ -1,5 +1,5 @@
 /** Decides from what the nodes say whether writes commit. It does no I/O. */
-import type { views } from "@sealane/console";
+
 import { parseTxId } from "@sealane/wire";
 import {
   countsForMajorities,
@@ -10,6 +10,7 @@ import {
   standingOf,
   type UpgradeState,
 } from "@sealane/wire/api";
+import type * as views from "../views.js";
 import { asSentence } from "./problems.js";
 
 /** A healthy service commits an entry within milliseconds. */

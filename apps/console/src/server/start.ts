@@ -1,26 +1,29 @@
 /** Puts the console together: the link to a service, the answers, and the server of the page. */
-import type { ServiceOptions } from "../connection.js";
 import { callEndpoint, listEndpoints } from "./endpoints.js";
 import { auditFile, proofFile } from "./evidence.js";
 import { listUsers, showGovernance } from "./governance.js";
 import { HealthCheck } from "./health-check.js";
-import { Link } from "./link.js";
+import { Link, type LinkOptions } from "./link.js";
 import { listChanges, listHistory, listKeys, listMaps } from "./maps.js";
 import { problemOf } from "./problems.js";
-import { openSafeguards, type SafeguardPlaces } from "./safeguards.js";
+import { type SafeguardOptions, safeguardsOf } from "./safeguards.js";
 import { type Address, type Handlers, type RunningConsole, serve } from "./server.js";
 
-export interface ConsoleOptions extends ServiceOptions, SafeguardPlaces, Address {}
+export interface ConsoleOptions extends LinkOptions, SafeguardOptions, Address {}
 
-/** @throws {CliError} for wrong flags, files or ports, and `ClientError` without a service. */
-export async function startConsole(options: ConsoleOptions, warn: (line: string) => void): Promise<RunningConsole> {
-  const safeguards = await openSafeguards(options);
-  const link = await Link.open(options, warn);
+/**
+ * Serves the console on 127.0.0.1. Anyone who has its address acts with the given credentials.
+ * @throws {ConsoleError} for a wrong port or secret, and `ClientError` if no node accepts the
+ * credentials.
+ * @example
+ * const { url, stop } = await startConsole({ urls, credentials: () => ({ serviceCertificate }) });
+ */
+export async function startConsole(options: ConsoleOptions): Promise<RunningConsole> {
+  const link = await Link.open(options);
   const health = new HealthCheck(link);
   const handlers: Handlers = {
     health: () => health.look(),
-    backup: () => safeguards.backup(link),
-    witnesses: () => safeguards.witnesses(link),
+    ...safeguardsOf(link, options),
     maps: ({ signal }) => listMaps(link.client, signal),
     keys: (question) => listKeys(link.client, question),
     history: (question) => listHistory(link.client, question),
@@ -33,7 +36,11 @@ export async function startConsole(options: ConsoleOptions, warn: (line: string)
     call: (question) => callEndpoint(link, question),
   };
   try {
-    const { url, stop } = await serve(options, { handlers, problemOf, before: () => link.refresh() });
+    const { url, stop } = await serve(options, {
+      handlers,
+      problemOf: (error) => problemOf(error, link.explain),
+      before: () => link.refresh(),
+    });
     return { url, stop: () => stop().finally(() => link.close()) };
   } catch (error) {
     link.close();

@@ -1,7 +1,7 @@
 import { createServiceIdentity, pemEncode } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { expect, test } from "vitest";
-import { endingCertificate } from "./preview.js";
+import { endingCertificate } from "./wording.js";
 
 test("a certificate that an earlier version made is reported 90 days before it ends", () => {
   const notAfter = new Date("2036-06-01");

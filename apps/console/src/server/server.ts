@@ -13,8 +13,10 @@ import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { pageFile, type views } from "@sealane/console";
-import { CliError, errorCode } from "../cli-error.js";
+import { errorCode, fieldsOf } from "@sealane/wire";
+import type * as views from "../views.js";
+import { pageFile } from "./page-file.js";
+import { ConsoleError } from "./problems.js";
 
 const HOST = "127.0.0.1";
 /** A tunnel may have another port on its near side. */
@@ -38,9 +40,9 @@ const HEADERS = {
 };
 
 export interface Address {
-  /** Default: a free one. */
+  /** The port on 127.0.0.1. Default: a free one. */
   readonly port?: number;
-  /** Default: a new one. */
+  /** At least 24 random characters. Default: a new one. */
   readonly secret?: string;
 }
 
@@ -65,22 +67,13 @@ export interface RunningConsole {
   stop(): Promise<void>;
 }
 
-export function newSecret(): string {
+function newSecret(): string {
   return randomBytes((SECRET_CHARS * 3) / 4).toString("base64url");
 }
 
-/** Returns a port that is free right now. */
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, HOST);
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo; // it listens with TCP
-  await once(server.close(), "close");
-  return port;
-}
-
-/** @throws {CliError} if it cannot listen. */
+/** @throws {ConsoleError} if it cannot listen. */
 export async function serve({ port = 0, secret = newSecret() }: Address, api: Api): Promise<RunningConsole> {
-  if (secret.length < SECRET_CHARS) throw new CliError("the secret of the console is too short");
+  if (secret.length < SECRET_CHARS) throw new ConsoleError("bad-secret", "the secret of the console is too short");
   const server = createServer(
     { requestTimeout: REQUEST_MS_MAX, headersTimeout: REQUEST_MS_MAX },
     (request, response) => {
@@ -99,7 +92,7 @@ export async function serve({ port = 0, secret = newSecret() }: Address, api: Ap
   server.maxConnections = CONNECTIONS_MAX;
   await once(server.listen(port, HOST), "listening").catch((cause: unknown) => {
     const why = errorCode(cause) === "EADDRINUSE" ? "is already in use" : "cannot be used";
-    throw new CliError(`port ${port} ${why}. Choose another one, or leave out --port`, { cause });
+    throw new ConsoleError("cannot-listen", `port ${port} ${why}. Choose another one`, { cause });
   });
   return {
     url: `http://${HOST}:${(server.address() as AddressInfo).port}/#secret=${secret}`, // it listens with TCP
@@ -152,7 +145,7 @@ async function readFields(request: IncomingMessage): Promise<views.Fields> {
   for await (const chunk of request) chunks.push(chunk);
   try {
     const fields = JSON.parse(Buffer.concat(chunks).toString());
-    if (Object(fields) === fields && Object.values(fields).every((value) => typeof value === "string")) return fields;
+    if (fieldsOf(fields) === fields && Object.values(fields).every((value) => typeof value === "string")) return fields;
   } catch {
     // It gets the same answer as other JSON.
   }

@@ -1,13 +1,12 @@
 /** Asks all nodes how they are. It writes nothing. */
 import type { Client } from "@sealane/client";
-import type { views } from "@sealane/console";
-import { parseTxId } from "@sealane/wire";
+import { fieldsOf, parseTxId } from "@sealane/wire";
 import { type NodeState, parseUpgradeState } from "@sealane/wire/api";
-import { errorCode } from "../cli-error.js";
-import { endingCertificate, isCurrentService, NEW_SERVICE_KEY } from "../governance/preview.js";
+import type * as views from "../views.js";
+import { endingCertificate, isCurrentService, NEW_SERVICE_KEY } from "../wording.js";
 import { bestOf, healthOf } from "./health.js";
 import type { Link } from "./link.js";
-import { asSentence, problemOf } from "./problems.js";
+import { asSentence, isRefusal, problemOf } from "./problems.js";
 
 /** A node answers these questions from its memory, or after one round of messages. */
 const SOON = { timeoutMs: 2_000 };
@@ -39,7 +38,7 @@ export class HealthCheck {
     );
     const answers = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
     const [first, ...others] = answers.map(({ state }) => state);
-    if (first === undefined) return this.#unknown(results.map((result) => Object(result).reason));
+    if (first === undefined) return this.#unknown(results.map((result) => fieldsOf(result).reason));
     const states = [first, ...others] as const;
     const best = bestOf(states);
     const client = answers.find(({ state }) => state === best)?.client ?? link.client;
@@ -66,13 +65,14 @@ export class HealthCheck {
   }
 
   #unknown(errors: readonly unknown[]): views.Health {
-    const refusal = errors.find((error) => ["forbidden", "unauthenticated"].includes(errorCode(error) ?? ""));
+    const refusal = errors.find(isRefusal);
+    const { explain } = this.#link;
     const rest = { committed: null, warnings: [] };
     if (refusal !== undefined)
-      return { state: "unknown", text: "Health is unknown", detail: problemOf(refusal), nodes: [], ...rest };
+      return { state: "unknown", text: "Health is unknown", detail: problemOf(refusal, explain), nodes: [], ...rest };
     const silent = { state: "unknown", role: "no answer", note: null, committed: null, uptimeMs: null } as const;
     const nodes = this.#nodes.map((node) => ({ ...node, ...silent }));
-    return { state: "bad", text: "No node answers", detail: problemOf(errors[0]), nodes, ...rest };
+    return { state: "bad", text: "No node answers", detail: problemOf(errors[0], explain), nodes, ...rest };
   }
 }
 

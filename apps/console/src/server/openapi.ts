@@ -1,7 +1,8 @@
 /** Reads the OpenAPI description of an application, as far as a form needs it. */
-import type { views } from "@sealane/console";
+
 import { safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
+import type * as views from "../views.js";
 
 /** A schema may name itself. */
 const DEPTH_MAX = 6;

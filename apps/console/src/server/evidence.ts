@@ -1,14 +1,13 @@
 /** Gets proofs and auditor's files. The page gets them only after they are verified. */
 import { Proofs } from "@sealane/client/proofs";
-import type { views } from "@sealane/console";
+import { nativeSuite } from "@sealane/crypto/native";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport, describeProof } from "@sealane/receipt/audit";
 import { base64, equalBytes, safeText, shellWord, utf8 } from "@sealane/wire";
-import { CliError } from "../cli-error.js";
-import { nativeSuite } from "../inputs.js";
-import { explainOldNode } from "../proof/export.js";
+import type * as views from "../views.js";
 import type { Link } from "./link.js";
-import { explainRefusal, mapPath } from "./maps.js";
+import { explainOldNode, explainRefusal, mapPath } from "./maps.js";
+import { ConsoleError } from "./problems.js";
 import type { Question } from "./server.js";
 
 /** The file waits in memory, here and in the page. The command writes one of any size. */
@@ -21,7 +20,7 @@ export async function proofFile(link: Link, question: Question): Promise<views.E
   const { map, key = "", at } = fields;
   const endpoint = `${mapPath(question)}/history?key64=${encodeURIComponent(key)}`;
   const { proof, facts } = await proofsOf(link).proof({ endpoint }, { at, signal }).catch(explainRefusal);
-  if (facts.map !== map || base64(facts.key) !== key) throw new CliError(OTHER_QUESTION);
+  if (facts.map !== map || base64(facts.key) !== key) throw new ConsoleError("wrong-answer", OTHER_QUESTION);
   const description = describeProof(facts);
   return {
     ...description,
@@ -41,14 +40,15 @@ export async function auditFile(link: Link, question: Question): Promise<views.E
   const endpoint = `${mapPath(question)}/changes`;
   const since = timeOf(fields.since) ?? new Date(0);
   const until = await proofs.endOfPeriod({ until: timeOf(fields.until), signal }).catch(explainOldNode);
-  if (since >= until) throw new CliError("the period must begin in the past, and before its end");
+  if (since >= until) throw new ConsoleError("bad-question", "the period must begin in the past, and before its end");
   let content = auditFileStart(link.pem);
   try {
     for await (const { page, facts } of proofs.pages({ since, until, prefix, endpoint, signal })) {
       content += auditFilePage(page);
       if (content.length > FILE_MIB_MAX * 1024 * 1024) break;
       if (facts === undefined) continue;
-      if (facts.map !== map || !equalBytes(facts.prefix, utf8(prefix ?? ""))) throw new CliError(OTHER_QUESTION);
+      if (facts.map !== map || !equalBytes(facts.prefix, utf8(prefix ?? "")))
+        throw new ConsoleError("wrong-answer", OTHER_QUESTION);
       const fileName = `audit-${until.toISOString().slice(0, 10)}.html`;
       return { ...describeExport(facts), fileName, content: content + auditFileEnd() };
     }
@@ -56,7 +56,10 @@ export async function auditFile(link: Link, question: Question): Promise<views.E
     explainRefusal(error);
   }
   const command = `sealane proof export --endpoint ${shellWord(endpoint)}`;
-  throw new CliError(`this file would have over ${FILE_MIB_MAX} MiB. Choose a shorter period, or use \`${command}\``);
+  throw new ConsoleError(
+    "bad-question",
+    `this file would have over ${FILE_MIB_MAX} MiB. Choose a shorter period, or use \`${command}\``,
+  );
 }
 
 function proofsOf({ client, pem }: Link): Proofs {
@@ -65,6 +68,7 @@ function proofsOf({ client, pem }: Link): Proofs {
 
 function timeOf(text: string | undefined): Date | undefined {
   if (text === undefined) return undefined;
-  if (Number.isNaN(Date.parse(text))) throw new CliError("expected a time such as 2026-03-01T12:00:00Z");
+  if (Number.isNaN(Date.parse(text)))
+    throw new ConsoleError("bad-question", "expected a time such as 2026-03-01T12:00:00Z");
   return new Date(text);
 }

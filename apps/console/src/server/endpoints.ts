@@ -1,13 +1,11 @@
 /** Lists the endpoints of an application, and calls one. */
 import { type Client, ClientError } from "@sealane/client";
-import type { views } from "@sealane/console";
-import { safeText } from "@sealane/wire";
+import { errorMessage, safeText } from "@sealane/wire";
 import { exactNumber, parseExactJson, writeJson } from "@sealane/wire/api";
-import { CliError } from "../cli-error.js";
-import { sentenceOf } from "../sentence.js";
+import type * as views from "../views.js";
 import type { Link } from "./link.js";
 import { endpointsOf } from "./openapi.js";
-import { asSentence } from "./problems.js";
+import { asSentence, ConsoleError } from "./problems.js";
 import type { Question } from "./server.js";
 import { shownValue } from "./shown.js";
 
@@ -23,7 +21,8 @@ export async function callEndpoint(link: Link, { fields, signal }: Question): Pr
   const { client } = link;
   const { endpoints } = await listEndpoints(client, signal);
   const endpoint = endpoints.find(({ method, path }) => `${method} ${path}` === fields.endpoint);
-  if (endpoint === undefined) throw new CliError("the application has no such endpoint. Load the page again");
+  if (endpoint === undefined)
+    throw new ConsoleError("bad-question", "the application has no such endpoint. Load the page again");
   const valuesIn = (wanted: views.Parameter["place"]): Record<string, string> =>
     Object.fromEntries(
       endpoint.parameters.flatMap(({ place, name }) => {
@@ -52,7 +51,7 @@ export async function callEndpoint(link: Link, { fields, signal }: Question): Pr
     if (!(error instanceof ClientError)) throw error;
     const { status, code } = error;
     const advice = code === "unauthenticated" || code === "forbidden" ? ` ${AS_USER}` : "";
-    return outcome(false, status === undefined ? code : `${status} ${code}`, asSentence(sentenceOf(error)) + advice);
+    return outcome(false, status === undefined ? code : `${status} ${code}`, asSentence(link.explain(error)) + advice);
   }
 }
 
@@ -60,10 +59,12 @@ function headersIn({ headers = "" }: views.Fields): Record<string, string> {
   const lines = headers.split("\n").filter((line) => line.trim() !== "");
   const pairs = lines.map((line) => {
     const [, name, value] = /^\s*([\w-]+):(.*)$/s.exec(line) ?? [];
-    if (name === undefined) throw new CliError("write each header on a line of its own, as `name: value`");
+    if (name === undefined)
+      throw new ConsoleError("bad-question", "write each header on a line of its own, as `name: value`");
     return [name, value];
   });
-  if (new Set(pairs.map(([name]) => name)).size < pairs.length) throw new CliError("give each header only once");
+  if (new Set(pairs.map(([name]) => name)).size < pairs.length)
+    throw new ConsoleError("bad-question", "give each header only once");
   return Object.fromEntries(pairs);
 }
 
@@ -71,6 +72,6 @@ function bodyIn({ body }: views.Fields): unknown {
   try {
     return body === undefined ? undefined : parseExactJson(body, exactNumber);
   } catch (cause) {
-    throw new CliError(`the body must be JSON: ${sentenceOf(cause)}`, { cause });
+    throw new ConsoleError("bad-question", `the body must be JSON: ${errorMessage(cause)}`, { cause });
   }
 }

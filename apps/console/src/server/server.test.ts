@@ -7,7 +7,7 @@ const handlers = {
   maps: async () => ({ maps: [], hidden: ++asked }),
   health: () => Promise.reject(new Error("broken")),
 } satisfies Partial<Handlers>;
-const api = { handlers: Object(handlers), before: async () => {}, problemOf: String };
+const api = { handlers: handlers as unknown as Handlers, before: async () => {}, problemOf: String };
 const running = await serve({}, api);
 afterAll(() => running.stop());
 const { host, hostname, port, origin, hash } = new URL(running.url);

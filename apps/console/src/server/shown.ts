@@ -1,6 +1,7 @@
 /** Makes the bytes and text of users fit for a page. Two different keys never look the same. */
-import type { views } from "@sealane/console";
+
 import { base64, fromBase64, fromUtf8, hex, safeLines, safeText, utf8 } from "@sealane/wire";
+import type * as views from "../views.js";
 
 /** A key or a value, as a node sends it. */
 export type Content = string | { readonly base64: string };

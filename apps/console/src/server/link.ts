@@ -3,14 +3,9 @@
  * a member's pass, and reads tokens and certificates again.
  */
 import { type Client, type ConnectOptions, connect } from "@sealane/client";
+import { errorCode, errorMessage } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
-import { CliError, errorCode } from "../cli-error.js";
-import { URL_DEFAULT } from "../commands/service-options.js";
-import { clientCertificateOf, headersOf, isShutOut, NO_PROOF, type ServiceOptions } from "../connection.js";
-import { signedPass } from "../governance/pass.js";
-import { nativeSuite, readCertificate } from "../inputs.js";
-import { sentenceOf } from "../sentence.js";
-import { NO_RIGHT } from "./problems.js";
+import { ConsoleError, type Explain, isRefusal, NO_RIGHT } from "./problems.js";
 
 const READ_EVERY_MS = 10_000;
 /** The pass is renewed after half of this time, which outlasts a wrong clock. */
@@ -18,15 +13,32 @@ const PASS_MS = 86_400_000;
 /** A client accepts at most this many addresses. */
 const URLS_MAX = 64;
 
+export interface Credentials {
+  /** PEM. */
+  readonly serviceCertificate: string;
+  /** The headers that prove who calls, such as `authorization`. */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+export interface LinkOptions extends Pick<ConnectOptions, "attested" | "clientCertificate" | "timeoutMs"> {
+  /** The addresses of some nodes. The console finds the others. */
+  readonly urls: readonly string[];
+  /** The console calls it again from time to time, so that it learns of new tokens. */
+  readonly credentials: () => Credentials | Promise<Credentials>;
+  /** Signs a member's pass that ends at `endMs`. It is called only if the service demands one. */
+  readonly signPass?: ((serviceCertificate: string, endMs: number) => Promise<string>) | undefined;
+  /** Puts an error into words for the page. Default: its message. */
+  readonly explain?: Explain;
+  readonly onWarning?: (text: string) => void;
+}
+
 export class Link {
-  readonly #options: ServiceOptions;
-  readonly #warn: (line: string) => void;
-  readonly #given: readonly string[];
+  readonly explain: Explain;
+  readonly #options: LinkOptions;
   /** The trusted nodes, as a node has last listed them. */
   #learned: readonly string[] = [];
   /** By URL. The one for all nodes has the empty string. */
   readonly #clients = new Map<string, Client>();
-  readonly #clientCertificate: ConnectOptions["clientCertificate"];
   #pem = "";
   #headers: Readonly<Record<string, string>> = {};
   #pass: { readonly text: string; readonly renewAtMs: number } | undefined;
@@ -35,33 +47,29 @@ export class Link {
   #warning: string | undefined;
   #isClosed = false;
 
-  private constructor(
-    options: ServiceOptions,
-    clientCertificate: ConnectOptions["clientCertificate"],
-    warn: (line: string) => void,
-  ) {
+  private constructor(options: LinkOptions) {
     this.#options = options;
-    this.#clientCertificate = clientCertificate;
-    this.#warn = warn;
-    this.#given = options.url ?? [URL_DEFAULT];
+    this.explain = options.explain ?? errorMessage;
   }
 
-  /** @throws {CliError} for wrong flags or files, and `ClientError` if no node accepts them. */
-  static async open(options: ServiceOptions, warn: (line: string) => void): Promise<Link> {
-    const link = new Link(options, await clientCertificateOf(options), warn);
+  /** @throws {ClientError} if no node accepts the credentials. */
+  static async open(options: LinkOptions): Promise<Link> {
+    const link = new Link(options);
     try {
       await link.#read();
       // A token may ask for a PIN for each signature, so the key signs a pass only if it must.
-      const canSign = options.memberKey !== undefined || options.signWith !== undefined;
-      if (canSign && (await isShutOut(link.client))) await link.#read({ needsPass: true });
-      link.learn((await link.client.network()).nodes);
-    } catch (cause) {
-      if (errorCode(cause) !== "forbidden") {
+      const { nodes } = await link.client.network().catch(async (error: unknown) => {
+        if (options.signPass === undefined || !isRefusal(error)) throw error;
+        await link.#read({ needsPass: true });
+        return link.client.network();
+      });
+      link.learn(nodes);
+    } catch (error) {
+      if (errorCode(error) !== "forbidden") {
         link.close();
-        const hasProof = link.#clientCertificate !== undefined || link.secrets.length > 0;
-        throw !hasProof && errorCode(cause) === "unauthenticated" ? new CliError(NO_PROOF, { cause }) : cause;
+        throw error;
       }
-      warn(NO_RIGHT);
+      options.onWarning?.(NO_RIGHT);
     }
     return link;
   }
@@ -73,7 +81,7 @@ export class Link {
 
   /** The addresses of all nodes that may answer. */
   get urls(): readonly string[] {
-    return [...new Set([...this.#given, ...this.#learned])].slice(0, URLS_MAX);
+    return [...new Set([...this.#options.urls, ...this.#learned])].slice(0, URLS_MAX);
   }
 
   /** The texts that prove who calls. */
@@ -103,8 +111,8 @@ export class Link {
     this.#readAtMs = Number.POSITIVE_INFINITY; // a signature may take long, and one is enough
     this.#reading = this.#read().catch((error: unknown) => {
       this.#readAtMs = Date.now();
-      const warning = `the console keeps its old credentials: ${sentenceOf(error).replace(/\.$/, "")}`;
-      if (warning !== this.#warning) this.#warn(warning);
+      const warning = `the console keeps its old credentials: ${this.explain(error).replace(/\.$/, "")}`;
+      if (warning !== this.#warning) this.#options.onWarning?.(warning);
       this.#warning = warning;
     });
     return this.#reading;
@@ -116,13 +124,14 @@ export class Link {
   }
 
   async #read({ needsPass = false } = {}): Promise<void> {
-    const options = this.#options;
-    const { pem, certificate } = await readCertificate(nativeSuite, options.serviceCert, "the service certificate");
+    const { credentials, signPass } = this.#options;
+    const { serviceCertificate: pem, headers = {} } = await credentials();
     const isNew = pem !== this.#pem;
-    this.#headers = await headersOf(options);
+    this.#headers = headers;
     // A pass names the key of the service.
-    if (needsPass || (this.#pass !== undefined && (isNew || this.#pass.renewAtMs < Date.now()))) {
-      const text = await signedPass(options, certificate, Date.now() + PASS_MS);
+    const isOutdated = this.#pass !== undefined && (isNew || this.#pass.renewAtMs < Date.now());
+    if (signPass !== undefined && (needsPass || isOutdated)) {
+      const text = await signPass(pem, Date.now() + PASS_MS);
       this.#pass = { text, renewAtMs: Date.now() + PASS_MS / 2 };
     }
     this.#pem = pem;
@@ -135,16 +144,16 @@ export class Link {
   }
 
   #connect(name: string, options: Pick<ConnectOptions, "urls" | "follow">): Client {
-    if (this.#isClosed) throw new CliError("the console has stopped");
+    if (this.#isClosed) throw new ConsoleError("stopped", "the console has stopped");
     const client =
       this.#clients.get(name) ??
       connect({
         ...options,
         serviceCertificate: this.#pem,
-        attested: this.#options.demand,
-        clientCertificate: this.#clientCertificate,
+        attested: this.#options.attested,
+        clientCertificate: this.#options.clientCertificate,
         headers: () => this.#proofs(),
-        timeoutMs: this.#options.timeout,
+        timeoutMs: this.#options.timeoutMs,
         numbers: "exact",
       });
     this.#clients.set(name, client);

@@ -1,8 +1,9 @@
 /** Lists maps, their keys and their changes for the page. */
 import type { CallRequest, Client } from "@sealane/client";
-import type { views } from "@sealane/console";
+import { errorCode } from "@sealane/wire";
 import type { MapChanges } from "@sealane/wire/api";
-import { CliError, errorCode } from "../cli-error.js";
+import type * as views from "../views.js";
+import { ConsoleError, isRefusal } from "./problems.js";
 import type { Question } from "./server.js";
 import { type Content, shownKey, shownName, shownValue } from "./shown.js";
 
@@ -44,9 +45,7 @@ interface HistoryPage {
 }
 
 export async function listMaps(client: Client, signal: AbortSignal): Promise<views.Maps> {
-  const { maps, hidden } = (await client.call("GET /node/maps", { signal }).catch((cause: unknown) => {
-    throw errorCode(cause) === "not-found" ? new CliError(TOO_OLD, { cause }) : cause;
-  })) as MapList; // TLS has shown that a node of the service answers
+  const { maps, hidden } = (await client.call("GET /node/maps", { signal }).catch(explainOldNode)) as MapList; // TLS has shown that a node of the service answers
   return { maps: maps.map((map) => ({ ...map, label: shownName(map.name).text })), hidden };
 }
 
@@ -98,14 +97,18 @@ export function listChanges(client: Client, question: Question): Promise<views.P
 
 /** The path of the map that a question names. */
 export function mapPath({ fields: { map } }: Question): string {
-  if (!map) throw new CliError("the name of the map is missing");
+  if (!map) throw new ConsoleError("bad-question", "the name of the map is missing");
   return `/node/maps/${encodeURIComponent(map)}`;
 }
 
 /** For `catch`. The node's own words do not say how to get the right. */
 export function explainRefusal(cause: unknown): never {
-  const isRefusal = errorCode(cause) === "forbidden" || errorCode(cause) === "unauthenticated";
-  throw isRefusal ? new CliError(HIDDEN, { cause }) : cause;
+  throw isRefusal(cause) ? new ConsoleError("refused", HIDDEN, { cause }) : cause;
+}
+
+/** For `catch` after a request for a route that older nodes do not have. */
+export function explainOldNode(cause: unknown): never {
+  throw errorCode(cause) === "not-found" ? new ConsoleError("old-node", TOO_OLD, { cause }) : cause;
 }
 
 function ask<T>(client: Client, path: string, question: Question, query: CallRequest["query"]): Promise<T> {
