@@ -325,6 +325,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../../packages/verify
       '@sealane/wire':
         specifier: workspace:*
         version: link:../../packages/wire
@@ -495,6 +498,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../../packages/verify
       '@sealane/wire':
         specifier: workspace:*
         version: link:../../packages/wire
@@ -902,6 +908,9 @@ importers:
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../ledger
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../verify
       '@sealane/wire':
         specifier: workspace:*
         version: link:../wire
@@ -1014,15 +1023,12 @@ importers:
 
   packages/ledger:
     dependencies:
-      '@noble/curves':
-        specifier: 'catalog:'
-        version: 2.4.0
-      '@noble/hashes':
-        specifier: 'catalog:'
-        version: 2.4.0
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../verify
       '@sealane/wire':
         specifier: workspace:*
         version: link:../wire
@@ -1173,6 +1179,9 @@ importers:
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../ledger
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../verify
       '@sealane/wire':
         specifier: workspace:*
         version: link:../wire
@@ -1275,6 +1284,40 @@ importers:
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../../tools/tidy
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
+  packages/verify:
+    dependencies:
+      '@noble/curves':
+        specifier: 'catalog:'
+        version: 2.4.0
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.4.0
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../wire
+    devDependencies:
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../../tools/tidy
+      '@stryker-mutator/core':
+        specifier: 'catalog:'
+        version: 9.6.1(@types/node@20.19.43)
+      '@stryker-mutator/vitest-runner':
+        specifier: 'catalog:'
+        version: 9.6.1(@stryker-mutator/core@9.6.1(@types/node@20.19.43))(vitest@4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1)))
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

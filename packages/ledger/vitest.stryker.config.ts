@@ -3,7 +3,7 @@ import type { ViteUserConfig } from "vitest/config";
 
 /** The tests of the mutated files. Other tests also run these files but would find little more. */
 const include = [
-  "src/{entry,receipt,tree}/*.test.ts",
+  "src/{entry,prove,tree}/*.test.ts",
   "src/log/{cose-signatures,ledger}.test.ts",
   "test/ccf-ledgers.test.ts",
 ];

@@ -2,6 +2,9 @@
  * Entry point `@sealane/ledger/append`: for programs that write a ledger, such as a node. It also
  * exports the layout of an entry, for programs that read its fields themselves.
  */
+
+export type { FormerIdentity } from "@sealane/verify/parts";
+export { contentOf, type Moment } from "@sealane/verify/parts";
 export type { LedgerStorage, StorageStats, StoredEntry } from "./chunks/ledger-storage.js";
 export type { ServiceSigner } from "./cose/sign-cose.js";
 export { addStamp, firstStamp, lastChangeOf, lastTime, type StampedState, trailHead } from "./entry/add-stamp.js";
@@ -27,10 +30,8 @@ export {
   TAG_OFFSET,
 } from "./limits.js";
 export { Ledger, type LedgerEntry, type LedgerOptions, type SignatureEntry } from "./log/ledger.js";
-export { contentOf, type Moment } from "./proof/document.js";
-export { type ExportQuestion, makeExportPage } from "./proof/make-export.js";
-export { type KeyQuestion, makeKeyProof } from "./proof/make-proof.js";
-export type { Making, Prover, WantedEntry } from "./proof/page-maker.js";
-export type { FormerIdentity } from "./receipt/identities.js";
-export { makeConsistencyReceipt, signIdentities } from "./receipt/vouch.js";
+export { type ExportQuestion, makeExportPage } from "./prove/make-export.js";
+export { type KeyQuestion, makeKeyProof } from "./prove/make-proof.js";
+export type { Making, Prover, WantedEntry } from "./prove/page-maker.js";
+export { makeConsistencyReceipt, signIdentities } from "./prove/vouch.js";
 export { MerkleTree } from "./tree/merkle-tree.js";

@@ -2,6 +2,8 @@
  * Entry point `@sealane/ledger`: reads and verifies a ledger, answers questions about its past, and
  * builds receipts. It does no I/O: `@sealane/ledger/files` opens directories.
  */
+
+export type { Shown } from "@sealane/verify/parts";
 export { entriesFrom, type PlacedEntry } from "./chunks/chunk-walk.js";
 export { directoryReader } from "./chunks/directory-reader.js";
 export {
@@ -17,7 +19,7 @@ export type { EntryReader } from "./chunks/ledger-storage.js";
 export * from "./deprecated/exports.js";
 export { type DecodedEntry, decodeEntry } from "./entry/decode-entry.js";
 export { type LedgerSecret, LedgerSecrets } from "./entry/ledger-secrets.js";
-export { type Shown, type ShownMap, shownMaps } from "./entry/shown-maps.js";
+export { type ShownMap, shownMaps } from "./entry/shown-maps.js";
 export type { CoseOnlyRecord, SignatureRecord } from "./entry/signature-record.js";
 export { LedgerError, type LedgerErrorCode } from "./errors.js";
 export {
@@ -26,7 +28,7 @@ export {
   type ReceiptOptions,
   receiptOf,
   type SourceReceiptOptions,
-} from "./receipt/build-receipt.js";
+} from "./prove/build-receipt.js";
 export { type ContainsResult, type ReceiptFinding, verifyLedgerContains } from "./verify/contains.js";
 export type {
   Checkpoint,

@@ -3,7 +3,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { hex, seqno, view } from "@sealane/wire";
 import { expect } from "vitest";
 import { ledgerDirectory } from "../src/files/ledger-directory.js";
-import { buildReceipt } from "../src/receipt/build-receipt.js";
+import { buildReceipt } from "../src/prove/build-receipt.js";
 import { type ReceiptFacts, suiteCrypto, verifyReceipt } from "../src/receipt.js";
 import { expectedOf, ledgerDirectoryOf, secretsOf, serviceCertificatesOf, transactionsOf } from "./shared.js";
 

@@ -1,7 +1,8 @@
 /** Writes a ledger as CCF 7 does when it signs in COSE form alone, with sorted headers. */
+
+import { coseSignedBytes } from "@sealane/verify/parts";
 import { base64, concatBytes, seqno, utf8, type WriteSet } from "@sealane/wire";
 import { decode as decodeCbor, encode as encodeCbor } from "cborg";
-import { coseSignedBytes } from "../src/cose/cose-sign1.js";
 import { encodeCoseSign1 } from "../src/cose/encode-cose.js";
 import { signCose } from "../src/cose/sign-cose.js";
 import type { DecodedEntry } from "../src/entry/decode-entry.js";

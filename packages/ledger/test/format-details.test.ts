@@ -1,10 +1,10 @@
 /** Details of CCF's format that are easy to get wrong. */
 import { endorse, pemEncode, signatureFromDer, spkiHash } from "@sealane/crypto";
+import { coseSignedBytes } from "@sealane/verify/parts";
 import { concatBytes, hex, seqno, utf8, type View, view, type WriteSet } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
 import { directoryReader } from "../src/chunks/directory-reader.js";
 import { memorySource } from "../src/chunks/ledger-source.js";
-import { coseSignedBytes } from "../src/cose/cose-sign1.js";
 import { encodeCoseHeader } from "../src/cose/encode-cose.js";
 import { type DecodedEntry, decodeEntry } from "../src/entry/decode-entry.js";
 import { encodeEntry } from "../src/entry/encode-entry.js";

@@ -1,13 +1,13 @@
 /** Ledgers that begin alike and then differ, with their receipts. */
 import { pemEncode, type ServiceIdentity, spkiHash } from "@sealane/crypto";
+import { suiteCrypto } from "@sealane/verify/parts";
 import { seqno } from "@sealane/wire";
 import { memorySource } from "../src/chunks/ledger-source.js";
 import type { DecodedEntry } from "../src/entry/decode-entry.js";
 import { openLedger } from "../src/files/node-ledger.js";
 import { Ledger } from "../src/log/ledger.js";
-import { receiptOf } from "../src/receipt/build-receipt.js";
-import { suiteCrypto } from "../src/receipt/receipt-crypto.js";
-import { makeConsistencyReceipt } from "../src/receipt/vouch.js";
+import { receiptOf } from "../src/prove/build-receipt.js";
+import { makeConsistencyReceipt } from "../src/prove/vouch.js";
 import { MemoryDisk } from "../src/testing/memory-disk.js";
 import { at, createNode, createService, decode, genesis, put, secrets, serviceSigner, suite, V2 } from "./fixture.js";
 

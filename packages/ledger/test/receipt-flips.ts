@@ -1,10 +1,9 @@
 /** Flips single bits of receipts. */
+
+import type { ReceiptFacts } from "@sealane/verify/parts";
+import { ReceiptError, suiteCrypto, verifyReceipt } from "@sealane/verify/parts";
 import { utf8 } from "@sealane/wire";
 import { expect } from "vitest";
-import { ReceiptError } from "../src/receipt/errors.js";
-import type { ReceiptFacts } from "../src/receipt/facts.js";
-import { suiteCrypto } from "../src/receipt/receipt-crypto.js";
-import { verifyReceipt } from "../src/receipt/verify-receipt.js";
 import { suite } from "./fixture.js";
 import { receiptWorld } from "./receipts.js";
 

@@ -3,7 +3,7 @@ import { type Curve, pemDecode, pemEncode, type ServiceIdentity, signatureToDer 
 import { concatBytes, type Seqno, seqno, utf8 } from "@sealane/wire";
 import { decodeEntry } from "../src/entry/decode-entry.js";
 import { Ledger } from "../src/log/ledger.js";
-import { type BuiltReceipt, receiptOf } from "../src/receipt/build-receipt.js";
+import { type BuiltReceipt, receiptOf } from "../src/prove/build-receipt.js";
 import {
   at,
   createNode,

@@ -1,16 +1,14 @@
 /** A ledger with stamps, and a plain list of its changes to compare proofs with. */
+
+import type { Moment, ProofOptions, ProvenChange } from "@sealane/verify/parts";
+import { compareBytes, ExportCheck, suiteCrypto } from "@sealane/verify/parts";
 import { fromUtf8, seqno, utf8, view, type WriteSet } from "@sealane/wire";
 import { addStamp, firstStamp, lastChangeOf, type StampedState } from "../src/entry/add-stamp.js";
 import type { DecodedEntry } from "../src/entry/decode-entry.js";
-import { compareBytes } from "../src/entry/order.js";
 import { CALLER_TABLE } from "../src/entry/stamp.js";
-import type { Moment } from "../src/proof/document.js";
-import { ExportCheck } from "../src/proof/export-check.js";
-import { makeExportPage } from "../src/proof/make-export.js";
-import { makeKeyProof } from "../src/proof/make-proof.js";
-import type { ProofOptions, ProvenChange } from "../src/proof/page-check.js";
-import type { Making, Prover } from "../src/proof/page-maker.js";
-import { suiteCrypto } from "../src/receipt/receipt-crypto.js";
+import { makeExportPage } from "../src/prove/make-export.js";
+import { makeKeyProof } from "../src/prove/make-proof.js";
+import type { Making, Prover } from "../src/prove/page-maker.js";
 import { createLedger, decode, genesis, secrets, service, servicePem, serviceSigner, sign, suite } from "./fixture.js";
 
 export const trust = { crypto: suiteCrypto(suite), serviceCertificate: servicePem };

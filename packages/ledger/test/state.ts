@@ -3,7 +3,7 @@ import { concatBytes, hex, type Seqno, seqno, utf8 } from "@sealane/wire";
 import { decodeEntry } from "../src/entry/decode-entry.js";
 import { splitEntries } from "../src/entry/entry-header.js";
 import type { Ledger, LedgerEntry } from "../src/log/ledger.js";
-import { receiptOf } from "../src/receipt/build-receipt.js";
+import { receiptOf } from "../src/prove/build-receipt.js";
 import { type EncodedSnapshot, encodeSnapshot } from "../src/snapshot/encode-snapshot.js";
 import type { SnapshotEntry, SnapshotMap } from "../src/snapshot/layout.js";
 import { snapshotEvidence } from "../src/snapshot/snapshot-evidence.js";

@@ -1,10 +1,7 @@
 /** A log of a small ledger, three witnesses, and proofs for its receipts. */
+
+import { buildWitnessProof, cosign, formatKey, parsePolicy, signCheckpoint, suiteCrypto } from "@sealane/verify/parts";
 import { utf8 } from "@sealane/wire";
-import { suiteCrypto } from "../src/receipt/receipt-crypto.js";
-import { cosign, signCheckpoint } from "../src/witness/checkpoint.js";
-import { formatKey } from "../src/witness/keys.js";
-import { parsePolicy } from "../src/witness/policy.js";
-import { buildWitnessProof } from "../src/witness/proof.js";
 import { suite } from "./fixture.js";
 import { receiptWorld } from "./receipts.js";
 import { leavesOf, logOf, signerOf } from "./witness.js";

@@ -2,16 +2,23 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { SHARED } from "@sealane/tidy/shared";
+import {
+  formatKey,
+  isConsistent,
+  isIncluded,
+  parseCheckpoint,
+  parseKey,
+  parseNote,
+  parsePolicy,
+  parseProof,
+  TileReader,
+  verifyCosignatures,
+  verifyEntry,
+  verifyNote,
+} from "@sealane/verify/parts";
 import { fromBase64, fromHex } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
-import { parseCheckpoint, verifyCosignatures } from "../src/witness/checkpoint.js";
-import { formatKey, parseKey } from "../src/witness/keys.js";
-import { parseNote, verifyNote } from "../src/witness/note.js";
-import { parsePolicy } from "../src/witness/policy.js";
-import { parseProof, verifyEntry } from "../src/witness/proof.js";
 import { decideCosigning, formatCosignRequest } from "../src/witness/protocol.js";
-import { TileReader } from "../src/witness/tiles.js";
-import { isConsistent, isIncluded } from "../src/witness/tree.js";
 import { ccfLedgersPresent, transactionsOf } from "./shared.js";
 import { logOf, signerOf } from "./witness.js";
 

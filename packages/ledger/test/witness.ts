@@ -1,10 +1,10 @@
 /** Keys, places and a slow tree for the tests of witnesses. */
 import { createHash } from "node:crypto";
+import type { LogPlace } from "@sealane/verify/parts";
+import { createSigner, type KeyRole } from "@sealane/verify/parts";
 import { seqno } from "@sealane/wire";
 import type { Ledger } from "../src/log/ledger.js";
-import { createSigner, type KeyRole } from "../src/witness/keys.js";
 import { TileWriter } from "../src/witness/tile-writer.js";
-import type { LogPlace } from "../src/witness/tiles.js";
 import { at, decode } from "./fixture.js";
 
 const sha256 = (...parts: (Uint8Array | string)[]): Uint8Array =>

@@ -6,10 +6,13 @@ export {
   type AuditFacts,
   AuditFileCheck,
   type AuditRow,
+  auditFileEnd,
+  auditFilePage,
+  type Description,
+  describeExport,
+  describeProof,
   EVENTS_FORMAT,
   readBatch,
   readErased,
-} from "./audit/events.js";
+} from "@sealane/verify/parts";
 export { type AuditFileStart, auditFileStart, isAuditFile, readAuditFile } from "./audit/file.js";
-export { auditFileEnd, auditFilePage } from "./audit/lines.js";
-export { type Description, describeExport, describeProof } from "./describe.js";

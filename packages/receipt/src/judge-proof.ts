@@ -2,8 +2,8 @@
 import { decodeAscii, decodeText, InputError } from "@sealane/crypto/input";
 import { PROOF_BYTES_MAX, type ProofOptions, verifyProof } from "@sealane/ledger/proof";
 import { ReceiptError } from "@sealane/ledger/receipt";
+import { describeProof } from "@sealane/verify/parts";
 import { equalBytes, fromHex, hex, utf8 } from "@sealane/wire";
-import { describeProof } from "./describe.js";
 import type { Verdict } from "./verdict.js";
 
 /** HMAC pads or hashes a key of another length, so two salts could give one digest. */

@@ -1,7 +1,7 @@
 /** Says in words what a receipt or a proof shows, or which part of it is false. */
 import { ReceiptError, verifyReceipt, webCrypto } from "@sealane/ledger/receipt";
+import { iso } from "@sealane/verify/parts";
 import { equalBytes } from "@sealane/wire";
-import { iso } from "./describe.js";
 import { judgeProof, looksLikeProof } from "./judge-proof.js";
 import type { Proof } from "./link.js";
 import type { Verdict } from "./verdict.js";

@@ -1,11 +1,11 @@
 /** What people read about proofs and exports. */
 import { createHmac } from "node:crypto";
 import { verifyProof } from "@sealane/ledger/proof";
+import { type Description, describeExport, describeProof } from "@sealane/verify/parts";
 import { parseTxId, utf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { createService, servicePem } from "../../ledger/test/fixture.js";
 import { checkExport, resigned, StampedLedger, trust } from "../../ledger/test/stamped.js";
-import { type Description, describeExport, describeProof } from "../src/describe.js";
 import { judge } from "../src/judge.js";
 import { APRIL, HOSTILE, invoices, MARCH, writeHostile } from "./exports.js";
 

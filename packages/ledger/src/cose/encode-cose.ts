@@ -1,7 +1,6 @@
 /** Writes the COSE forms that `cose-sign1.ts` reads. */
-import { utf8 } from "@sealane/wire";
-import { encode, Tagged } from "cborg";
-import type { ConsistencyProof } from "../tree/consistency.js";
+
+import type { ConsistencyProof } from "@sealane/verify/parts";
 import {
   ALGORITHM_LABEL,
   CCF_LABEL,
@@ -22,8 +21,10 @@ import {
   TX_ID,
   VDS_CCF,
   VDS_LABEL,
-} from "./cose-sign1.js";
-import { writeTxId } from "./tx-id-text.js";
+  writeTxId,
+} from "@sealane/verify/parts";
+import { utf8 } from "@sealane/wire";
+import { encode, Tagged } from "cborg";
 
 export function encodeCoseHeader({ algorithm, keyId, issuedAt, issuer, subject, txId }: CoseHeader): Uint8Array {
   const claims: Members = [

@@ -1,7 +1,7 @@
 /** Signs a Merkle root as the service, in COSE form (docs/spec/ledger.md §7.3). */
 import { type CryptoSuite, type KeyPair, spkiHash } from "@sealane/crypto";
+import { COSE_ALGORITHMS, type CoseHeader, type CoseSign1, coseSignedBytes } from "@sealane/verify/parts";
 import type { TxId } from "@sealane/wire";
-import { COSE_ALGORITHMS, type CoseHeader, type CoseSign1, coseSignedBytes } from "./cose-sign1.js";
 import { encodeCoseHeader } from "./encode-cose.js";
 
 export interface ServiceSigner {

@@ -1,4 +1,13 @@
 /** What `@sealane/ledger` exported in 0.1.0, and keeps for programs of that release. */
+
+export type {
+  /** @deprecated Use the result type of `MerkleTree.path`. */
+  ProofStep,
+} from "@sealane/verify/parts";
+export {
+  /** @deprecated Use `shownMaps`. */
+  shownBytes,
+} from "@sealane/verify/parts";
 export {
   /** @deprecated Import it from `@sealane/ledger/append`. */
   CHUNK_BYTES_DEFAULT,
@@ -69,10 +78,6 @@ export type {
   /** @deprecated Use `ReturnType<typeof parseEntryHeader>`. */
   EntryHeader,
 } from "../entry/entry-header.js";
-export {
-  /** @deprecated Use `shownMaps`. */
-  shownBytes,
-} from "../entry/shown-maps.js";
 export type {
   /** @deprecated Use `LedgerErrorCode`. */
   ChainErrorCode,
@@ -168,8 +173,6 @@ export {
   verifySnapshotFile,
 } from "../snapshot.js";
 export type {
-  /** @deprecated Use the result type of `MerkleTree.path`. */
-  ProofStep,
   /** @deprecated Use `CryptoSuite`. */
   TreeSuite,
 } from "../tree/merkle-tree.js";

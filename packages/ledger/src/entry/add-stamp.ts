@@ -1,9 +1,9 @@
 /** Adds the stamp to the write set of a new entry (docs/spec/proofs.md §1). */
 import type { CryptoSuite } from "@sealane/crypto";
+import { compareBytes } from "@sealane/verify/parts";
 import { type MapWrites, utf8, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import type { LedgerSecrets } from "./ledger-secrets.js";
-import { compareBytes } from "./order.js";
 import {
   bucketOf,
   FIRST_STAMP_KEY,

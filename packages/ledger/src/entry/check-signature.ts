@@ -13,8 +13,8 @@ import {
   signatureFromDer,
   spkiHash,
 } from "@sealane/crypto";
+import { COSE_ALGORITHMS, type CoseSign1, coseSignedBytes } from "@sealane/verify/parts";
 import { equalBytes, type NodeId, type Seqno, type TxId, type View } from "@sealane/wire";
-import { COSE_ALGORITHMS, type CoseSign1, coseSignedBytes } from "../cose/cose-sign1.js";
 import { LedgerError } from "../errors.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
 import type { CoseOnlyRecord, SignatureRecord, SignedRoot } from "./signature-record.js";

@@ -4,9 +4,9 @@
  * does not store them, and every node can open a change later.
  */
 import type { CryptoSuite } from "@sealane/crypto";
+import { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "@sealane/verify/parts";
 import { type TxId, utf8 } from "@sealane/wire";
 import { DIGEST_BYTES } from "../limits.js";
-import { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "../proof/preimages.js";
 import { bytesOfName } from "./map-names.js";
 import type { Stamped } from "./stamp.js";
 

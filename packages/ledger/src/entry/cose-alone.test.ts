@@ -20,7 +20,7 @@ import {
 } from "../../test/fixture.js";
 import { stateOf } from "../../test/state.js";
 import { memorySource } from "../chunks/ledger-source.js";
-import { receiptOf } from "../receipt/build-receipt.js";
+import { receiptOf } from "../prove/build-receipt.js";
 import { encodeSnapshot } from "../snapshot/encode-snapshot.js";
 import { snapshotEvidence } from "../snapshot/snapshot-evidence.js";
 import { verifyLedgerContains } from "../verify/contains.js";

@@ -11,6 +11,7 @@
  * plaintext and replaces them with the ciphertext.
  */
 import type { CryptoSuite } from "@sealane/crypto";
+import { compareBytes } from "@sealane/verify/parts";
 import { type Seqno, VIEW_MAX, type View, type WriteSet } from "@sealane/wire";
 import { assert, LedgerError } from "../errors.js";
 import {
@@ -31,7 +32,7 @@ import { FieldWriter } from "./field-writer.js";
 import { leafHash } from "./leaf-hash.js";
 import { commitmentOf, type LedgerSecrets } from "./ledger-secrets.js";
 import { bytesOfName } from "./map-names.js";
-import { compareBytes, findCommonKey, isPublicMap } from "./order.js";
+import { findCommonKey, isPublicMap } from "./order.js";
 
 const VERSION = 1;
 const ENTRY_TYPE = 4;

@@ -1,3 +1,4 @@
+import { compareBytes } from "@sealane/verify/parts";
 import { seqno, utf8, VIEW_MAX, view, type WriteSet } from "@sealane/wire";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -5,7 +6,6 @@ import { codeOf, secrets, suite } from "../../test/fixture.js";
 import { LedgerError } from "../errors.js";
 import { decodeEntry } from "./decode-entry.js";
 import { encodeEntry } from "./encode-entry.js";
-import { compareBytes } from "./order.js";
 
 const key = fc.uint8Array({ maxLength: 6 });
 const value = fc.uint8Array({ maxLength: 40 });

@@ -1,15 +1,6 @@
 /** Byte order, and the order of maps in a write set (docs/spec/ledger.md §3.2). */
+import { compareBytes } from "@sealane/verify/parts";
 import { PUBLIC_PREFIX, utf8, type WriteSet } from "@sealane/wire";
-
-/** Compares as unsigned bytes. A prefix comes first. The result is negative, zero or positive. */
-export function compareBytes(a: Uint8Array, b: Uint8Array): number {
-  const length = Math.min(a.length, b.length);
-  for (let index = 0; index < length; index++) {
-    const difference = (a[index] ?? 0) - (b[index] ?? 0); // both within bounds
-    if (difference !== 0) return difference;
-  }
-  return a.length - b.length;
-}
 
 /** Like `compareBytes`, for two ranges of the same memory. */
 export function compareRanges(bytes: Uint8Array, a: number, aEnd: number, b: number, bEnd: number): number {

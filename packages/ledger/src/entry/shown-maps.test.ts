@@ -1,6 +1,7 @@
+import { shownBytes } from "@sealane/verify/parts";
 import { utf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
-import { shownBytes, shownMaps } from "./shown-maps.js";
+import { shownMaps } from "./shown-maps.js";
 
 test.each([
   [utf8("Vega ä 🚢"), "Vega ä 🚢"],

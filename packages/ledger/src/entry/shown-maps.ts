@@ -1,14 +1,6 @@
 /** Shows keys and values to people: as text if they are text, else as hex. */
-import { fromUtf8, hex, type WriteSet } from "@sealane/wire";
-
-/**
- * Tabs and line ends are text. Other control characters could harm a terminal, so they count as
- * bytes.
- */
-const CONTROL = /(?![\t\r\n])\p{Cc}/u;
-
-/** A string for text, `{ hex }` for other bytes. */
-export type Shown = string | { readonly hex: string };
+import { type Shown, shownBytes } from "@sealane/verify/parts";
+import type { WriteSet } from "@sealane/wire";
 
 export interface ShownMap {
   readonly name: string;
@@ -27,14 +19,4 @@ export function shownMaps(writeSet: WriteSet): ShownMap[] {
     writes: writes.map(([key, value]) => ({ key: shownBytes(key), value: shownBytes(value) })),
     removes: removes.map(shownBytes),
   }));
-}
-
-/** Returns a string if the bytes are printable UTF-8. */
-export function shownBytes(bytes: Uint8Array): Shown {
-  try {
-    const text = fromUtf8(bytes);
-    return CONTROL.test(text) ? { hex: hex(bytes) } : text;
-  } catch {
-    return { hex: hex(bytes) };
-  }
 }

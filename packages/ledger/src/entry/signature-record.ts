@@ -2,6 +2,7 @@
  * Reads and writes the tables of a signature entry, and the JSON in them (docs/spec/ledger.md §7).
  */
 import type { CryptoSuite } from "@sealane/crypto";
+import { type CoseSign1, decodeCoseSign1 } from "@sealane/verify/parts";
 import {
   base64,
   equalBytes,
@@ -19,7 +20,6 @@ import {
   view,
   type WriteSet,
 } from "@sealane/wire";
-import { type CoseSign1, decodeCoseSign1 } from "../cose/cose-sign1.js";
 import { encodeCoseSign1 } from "../cose/encode-cose.js";
 import { LedgerError } from "../errors.js";
 import { DIGEST_BYTES } from "../limits.js";

@@ -6,10 +6,11 @@
  * writes one of 65,536 buckets, which names its own previous write. The creation of a key names the
  * newest write of its bucket. If the key was ever removed, that chain leads to the removal.
  */
+
+import { compareBytes } from "@sealane/verify/parts";
 import { equalBytes, type MapWrites, type TxId, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import { DIGEST_BYTES } from "../limits.js";
-import { compareBytes } from "./order.js";
 
 export const STAMP_TABLE = "sealane.stamp";
 export const REMOVED_TABLE = "sealane.removed";

@@ -1,5 +1,6 @@
 /** The COSE form of signature entries: written, replicated and verified. */
 import { pemEncode } from "@sealane/crypto";
+import { coseSignedBytes } from "@sealane/verify/parts";
 import { concatBytes, seqno, view } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
 import {
@@ -18,7 +19,6 @@ import {
   V2,
 } from "../../test/fixture.js";
 import { memorySource } from "../chunks/ledger-source.js";
-import { coseSignedBytes } from "../cose/cose-sign1.js";
 import { encodeCoseHeader } from "../cose/encode-cose.js";
 import type { ServiceSigner } from "../cose/sign-cose.js";
 import type { DecodedEntry } from "../entry/decode-entry.js";

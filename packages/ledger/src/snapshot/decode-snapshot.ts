@@ -8,6 +8,7 @@
  */
 
 import type { CryptoSuite, HashStream, OpeningStream } from "@sealane/crypto";
+import { RECEIPT_BYTES_MAX } from "@sealane/verify/parts";
 import { concatBytes, type Seqno, seqno, WireError } from "@sealane/wire";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { streamsOf } from "../deprecated/streams.js";
@@ -25,7 +26,6 @@ import {
   SNAPSHOT_PIECE_BYTES,
   TAG_OFFSET,
 } from "../limits.js";
-import { RECEIPT_BYTES_MAX } from "../receipt/read-receipt.js";
 import { FieldWindow } from "./field-window.js";
 import { SNAPSHOT_IV_VIEW, type SnapshotEntry, type SnapshotMap } from "./layout.js";
 import { type MapHead, readMaps, readStart, type SnapshotStart, type TakeMap } from "./read-domain.js";

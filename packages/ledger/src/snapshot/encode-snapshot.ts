@@ -12,12 +12,13 @@
  */
 
 import type { CryptoSuite } from "@sealane/crypto";
+import { compareBytes } from "@sealane/verify/parts";
 import { concatBytes, equalBytes, type Seqno, utf8 } from "@sealane/wire";
 import { streamsOf } from "../deprecated/streams.js";
 import { type IterableMaps, indexedMaps, type WithBytes, withBytes } from "../deprecated/whole-snapshot.js";
 import { FieldWriter } from "../entry/field-writer.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
-import { compareBytes, isPublicMap } from "../entry/order.js";
+import { isPublicMap } from "../entry/order.js";
 import { assert, LedgerError } from "../errors.js";
 import {
   DIGEST_BYTES,

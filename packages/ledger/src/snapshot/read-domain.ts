@@ -2,8 +2,10 @@
  * Reads the two domains of a snapshot while their bytes arrive. The functions here yield when they
  * need more bytes. They refuse a wrong order, padding that is not zero, and repeated keys.
  */
+
+import { compareBytes } from "@sealane/verify/parts";
 import { fromUtf8, type Seqno, seqno } from "@sealane/wire";
-import { compareBytes, isPublicMap } from "../entry/order.js";
+import { isPublicMap } from "../entry/order.js";
 import { LedgerError } from "../errors.js";
 import {
   DIGEST_BYTES,

@@ -6,7 +6,7 @@
  * Each key needs 16 bytes while sorting, and 4 bytes afterwards.
  */
 
-import { compareBytes } from "../entry/order.js";
+import { compareBytes } from "@sealane/verify/parts";
 import { LedgerError } from "../errors.js";
 import { SNAPSHOT_KEYS_MAX } from "../limits.js";
 import { keyRank } from "./key-order.js";

@@ -20,7 +20,7 @@ import {
 import { entriesOf, flip, type ProvenSnapshot, proveSnapshot, stateOf, takeSnapshot } from "../../test/state.js";
 import { LedgerError } from "../errors.js";
 import { FLAG_CHUNK_ENDS_AFTER } from "../limits.js";
-import { receiptOf } from "../receipt/build-receipt.js";
+import { receiptOf } from "../prove/build-receipt.js";
 import { decodeSnapshot } from "./decode-snapshot.js";
 import { isEvidenceOf, SNAPSHOT_EVIDENCE_TABLE, snapshotEvidence } from "./snapshot-evidence.js";
 import { verifySnapshot } from "./verify-snapshot.js";

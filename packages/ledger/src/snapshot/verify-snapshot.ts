@@ -8,15 +8,12 @@
  * `verifyLedger` does.
  */
 import type { CryptoSuite } from "@sealane/crypto";
+import type { ReceiptFacts } from "@sealane/verify/parts";
+import { RECEIPT_BYTES_MAX, ReceiptError, suiteCrypto, verifyReceipt } from "@sealane/verify/parts";
 import { equalBytes, type TxId } from "@sealane/wire";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { SNAPSHOT_BYTES_MAX } from "../limits.js";
-import { ReceiptError } from "../receipt/errors.js";
-import type { ReceiptFacts } from "../receipt/facts.js";
-import { RECEIPT_BYTES_MAX } from "../receipt/read-receipt.js";
-import { suiteCrypto } from "../receipt/receipt-crypto.js";
-import { verifyReceipt } from "../receipt/verify-receipt.js";
 import { type DecodedSnapshot, readSnapshot, type SnapshotBytes, type TakeState } from "./decode-snapshot.js";
 import { type LedgerBase, snapshotBase } from "./snapshot-base.js";
 import type { SnapshotName } from "./snapshot-name.js";

@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { SHARED } from "@sealane/tidy/shared";
+import { rootsOf } from "@sealane/verify/parts";
 import { hex } from "@sealane/wire";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { suite } from "../../test/fixture.js";
 import { slowConsistency, slowRoot } from "../../test/reference/slow-tree.js";
-import { rootsOf } from "../receipt/fold.js";
 import { consistencyProof, lastLeafProof } from "./consistency.js";
 import { MerkleTree } from "./merkle-tree.js";
 

@@ -5,16 +5,10 @@
  * it, with their left siblings. That is enough for every subtree that ends among these leaves. So a
  * proof needs at most one signature entry for each level of the tree.
  */
+import type { ConsistencyProof, ProofStep } from "@sealane/verify/parts";
 import { concatBytes } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
-import type { MerkleTree, ProofStep, TreeSuite } from "./merkle-tree.js";
-
-export interface ConsistencyProof {
-  /** The root of the last complete subtree of the older tree. 32 bytes. */
-  readonly anchor: Uint8Array;
-  /** From the anchor to the newer root. The left siblings alone lead to the older root. */
-  readonly path: readonly ProofStep[];
-}
+import type { MerkleTree, TreeSuite } from "./merkle-tree.js";
 
 /** The leaves from `start` up to, but not including, `end`. */
 interface Range {

@@ -14,6 +14,7 @@
  * Indexes are divided, not shifted, because JavaScript shifts only 32-bit numbers.
  */
 import type { CryptoSuite } from "@sealane/crypto";
+import type { ProofStep } from "@sealane/verify/parts";
 import { concatBytes } from "@sealane/wire";
 import { assert, LedgerError } from "../errors.js";
 import { DIGEST_BYTES } from "../limits.js";
@@ -21,9 +22,6 @@ import { HashColumn } from "./hash-column.js";
 
 /** The tree needs only the hash function of a crypto suite. */
 export type TreeSuite = Pick<CryptoSuite, "sha256">;
-
-/** One step of a path from a leaf to the root: the sibling, and on which side it is. */
-export type ProofStep = { readonly left: Uint8Array } | { readonly right: Uint8Array };
 
 /** The top of a tree with `size` leaves. */
 interface Edge {

@@ -2,14 +2,20 @@
  * Checks a ledger against receipts that somebody has kept (docs/spec/ledger.md §9.7). A ledger that
  * was forked or cut off is valid in itself, so only such a receipt shows it.
  */
+
+import {
+  isConsistencyReceipt,
+  type ReceiptCrypto,
+  ReceiptError,
+  type ReceiptStatement,
+  statementOf,
+  suiteCrypto,
+  verifyConsistencyReceipt,
+  verifyReceipt,
+} from "@sealane/verify/parts";
 import { equalBytes, type TxId } from "@sealane/wire";
 import type { LedgerSource } from "../chunks/ledger-source.js";
 import type { DecodedEntry } from "../entry/decode-entry.js";
-import { isConsistencyReceipt, verifyConsistencyReceipt } from "../receipt/consistency-receipt.js";
-import { ReceiptError } from "../receipt/errors.js";
-import { type ReceiptCrypto, suiteCrypto } from "../receipt/receipt-crypto.js";
-import { type ReceiptStatement, statementOf } from "../receipt/statement.js";
-import { verifyReceipt } from "../receipt/verify-receipt.js";
 import type { LedgerRefused, LedgerVerified, VerifyOptions } from "./verification.js";
 import { verifiedEntries } from "./verify-ledger.js";
 

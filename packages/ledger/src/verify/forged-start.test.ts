@@ -22,7 +22,7 @@ import {
 import { entriesOf, stateOf } from "../../test/state.js";
 import { memorySource } from "../chunks/ledger-source.js";
 import { FORMER_SERVICES_TABLE, SERVICE_INFO_TABLE } from "../entry/service-tables.js";
-import { receiptOf } from "../receipt/build-receipt.js";
+import { receiptOf } from "../prove/build-receipt.js";
 import { encodeSnapshot } from "../snapshot/encode-snapshot.js";
 import { snapshotEvidence } from "../snapshot/snapshot-evidence.js";
 import { verifyLedger } from "./verify-ledger.js";

@@ -21,7 +21,7 @@ import { archiveBelow } from "../files/archive.js";
 import { ledgerDirectory, snapshotDirectory } from "../files/ledger-directory.js";
 import { openLedger } from "../files/node-ledger.js";
 import type { LedgerEntry } from "../log/ledger.js";
-import { receiptOf } from "../receipt/build-receipt.js";
+import { receiptOf } from "../prove/build-receipt.js";
 import { encodeSnapshot } from "../snapshot/encode-snapshot.js";
 import { MemoryDisk } from "../testing/memory-disk.js";
 import { verifyLedger } from "./verify-ledger.js";

@@ -6,6 +6,8 @@
  * finds every fork, however old.
  */
 import type { CryptoSuite } from "@sealane/crypto";
+import type { LogCheckpoint } from "@sealane/verify/parts";
+import { HASH_BYTES, type LogPlace, TileReader, WitnessError } from "@sealane/verify/parts";
 import { base64, equalBytes, fromBase64 } from "@sealane/wire";
 import type { BackupSource } from "../backup/back-up.js";
 import { committedPart, type FixedPart, firstEntries } from "../backup/committed-part.js";
@@ -15,11 +17,7 @@ import { decodeEntry } from "../entry/decode-entry.js";
 import { assert, LedgerError } from "../errors.js";
 import type { Checkpoint, LedgerVerified, VerifyOptions, VerifyResult } from "../verify/verification.js";
 import { verifiedEntries, verifyLedger } from "../verify/verify-ledger.js";
-import type { LogCheckpoint } from "./checkpoint.js";
-import { WitnessError } from "./errors.js";
-import { HASH_BYTES } from "./fields.js";
 import { outgrownFolders, TileWriter } from "./tile-writer.js";
-import { type LogPlace, TileReader } from "./tiles.js";
 
 /** How often to start again when a node removes or renames a file while it is being read. */
 const ATTEMPTS = 5;

@@ -1,10 +1,8 @@
+import { createSigner, signCheckpoint, TileReader } from "@sealane/verify/parts";
 import { base64 } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { entriesOf, logOf, signerOf, slowRoot } from "../../test/witness.js";
-import { signCheckpoint } from "./checkpoint.js";
-import { createSigner } from "./keys.js";
 import { decideCosigning, formatCosignRequest } from "./protocol.js";
-import { TileReader } from "./tiles.js";
 
 const log = signerOf("log", "log");
 const entries = entriesOf(12);

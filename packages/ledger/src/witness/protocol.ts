@@ -1,10 +1,19 @@
 /** What a log asks a witness, and what the witness decides (docs/spec/witnesses.md §6). */
+
+import type { NoteKey, NoteSigner } from "@sealane/verify/parts";
+import {
+  cosign,
+  isConsistent,
+  openCheckpoint,
+  parseCheckpoint,
+  readHash,
+  readNumber,
+  rootOf,
+  type SignedCheckpoint,
+  splitAtNote,
+  WitnessError,
+} from "@sealane/verify/parts";
 import { base64 } from "@sealane/wire";
-import { cosign, openCheckpoint, parseCheckpoint, type SignedCheckpoint } from "./checkpoint.js";
-import { WitnessError } from "./errors.js";
-import { readHash, readNumber, splitAtNote } from "./fields.js";
-import type { NoteKey, NoteSigner } from "./keys.js";
-import { isConsistent, rootOf } from "./tree.js";
 
 const PROOF_HASHES_MAX = 63;
 

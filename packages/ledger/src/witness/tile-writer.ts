@@ -1,16 +1,20 @@
 /** Adds entries to a log. It keeps only the unfinished tile of each level in memory. */
-import { concatBytes, equalBytes } from "@sealane/wire";
+
 import {
   countAt,
   ENTRY_PREFIX,
+  hashChildren,
+  hashEntry,
   type LogPlace,
   readTile,
+  rootOf,
   TILE_WIDTH,
   type TileLevel,
+  type TreeHead,
   tilePath,
   tilesDoNotFit,
-} from "./tiles.js";
-import { hashChildren, hashEntry, rootOf, type TreeHead } from "./tree.js";
+} from "@sealane/verify/parts";
+import { concatBytes, equalBytes } from "@sealane/wire";
 
 export class TileWriter {
   readonly #place: LogPlace;

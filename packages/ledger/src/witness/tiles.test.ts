@@ -1,9 +1,8 @@
+import { hashEntry, inclusionClimb, isConsistent, isIncluded, TileReader, tilePath } from "@sealane/verify/parts";
 import { expect, test } from "vitest";
 import { at } from "../../test/fixture.js";
 import { entriesOf, logOf, memoryPlace, slowRoot } from "../../test/witness.js";
 import { outgrownFolders, TileWriter } from "./tile-writer.js";
-import { TileReader, tilePath } from "./tiles.js";
-import { hashEntry, inclusionClimb, isConsistent, isIncluded } from "./tree.js";
 
 const entries = entriesOf(600);
 const headOf = (size: number) => ({ size, root: slowRoot(entries.slice(0, size)) });

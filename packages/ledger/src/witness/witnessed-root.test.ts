@@ -1,10 +1,10 @@
+import { cosign, signCheckpoint } from "@sealane/verify/parts";
 import { seqno, utf8, view } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { suite } from "../../test/fixture.js";
 import { entriesOf, logOf, signerOf } from "../../test/witness.js";
 import { log, optionsFor } from "../../test/witness-proof.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
-import { cosign, signCheckpoint } from "./checkpoint.js";
 import { verifyWitnessedRoot } from "./witnessed-root.js";
 
 const leaves = [new Uint8Array(32), ...entriesOf(299)];

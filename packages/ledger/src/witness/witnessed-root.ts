@@ -6,12 +6,21 @@
  * root to the other. The signature entry that holds the root is no shortcut either. Witnesses see
  * only its hash, so operators could have them cosign signatures over two histories.
  */
+
+import {
+  type LogSource,
+  type QuorumOptions,
+  readNote,
+  readTile,
+  TILE_WIDTH,
+  tilesDoNotFit,
+  verifyQuorum,
+  WitnessError,
+  type WitnessedCheckpoint,
+} from "@sealane/verify/parts";
 import { equalBytes, formatTxId, type TxId } from "@sealane/wire";
 import { MerkleTree, type TreeSuite } from "../tree/merkle-tree.js";
-import { WitnessError } from "./errors.js";
-import { type QuorumOptions, readNote, verifyQuorum, type WitnessedCheckpoint } from "./proof.js";
 import { TileWriter } from "./tile-writer.js";
-import { type LogSource, readTile, TILE_WIDTH, tilesDoNotFit } from "./tiles.js";
 
 /** A web server or a bucket answers this many requests at the same time. */
 const TILES_AHEAD = 16;

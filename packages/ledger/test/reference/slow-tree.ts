@@ -3,7 +3,7 @@
  * (docs/spec/ledger.md §6.2 and §9.2).
  */
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import type { ProofStep } from "../../src/tree/merkle-tree.js";
+import type { ProofStep } from "@sealane/verify/parts";
 
 function parents(level: readonly Uint8Array[]): Uint8Array[] {
   const next: Uint8Array[] = [];

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { decodeAscii, decodeTextStream, InputError } from "@sealane/crypto/input";
 import { ReceiptError } from "@sealane/ledger/receipt";
-import { DATA_START, firstLine, linesOf, readCertificate, readPages } from "./lines.js";
+import { DATA_START, firstLine, linesOf, readCertificate, readPages } from "@sealane/verify/parts";
 
 /** The build creates it. This relative path works from `src` and from `dist`. */
 const VIEWER = new URL("../../dist/audit.html", import.meta.url);

@@ -61,7 +61,7 @@ export const PROOF_FAULTS: readonly Fault[] = [
   fault(
     "newest salts",
     "a proof takes its salts from the newest ledger secret",
-    "ledger/src/proof/page-maker",
+    "ledger/src/prove/page-maker",
     "keysFor(suite, txId.seqno)",
     "keysFor(suite, secrets.lastFrom)",
   ),

@@ -33,6 +33,7 @@ const WIRE = [
   "@sealane/wire/messages",
   "@sealane/wire/session",
 ];
+const VERIFY = ["@sealane/verify", "@sealane/verify/parts"];
 const PURE_PACKAGES = [
   "@sealane/attestation/policy",
   "@sealane/channel",
@@ -62,6 +63,7 @@ const APP_WORKSPACE = [
   "@sealane/ledger/files",
   "@sealane/ledger/receipt",
   "@sealane/node",
+  ...VERIFY,
   ...WIRE,
 ];
 const CRYPTO_NPM = [
@@ -83,7 +85,8 @@ function beside(main: Part, entry: string, more: Partial<Part>): Part {
 }
 
 const crypto = pure([], CRYPTO_NPM);
-const ledger = pure(["@sealane/crypto", "@sealane/crypto/input", ...WIRE], ["cborg"]);
+const verify = pure(["@sealane/crypto", "@sealane/crypto/input", "@sealane/wire"], ["@noble/curves", "@noble/hashes"]);
+const ledger = pure(["@sealane/crypto", "@sealane/crypto/input", ...VERIFY, ...WIRE], ["cborg"]);
 const attestation: Part = {
   ...pure(
     ["@sealane/crypto", "@sealane/crypto/input", "@sealane/wire"],
@@ -98,9 +101,16 @@ const client = pure([
   "@sealane/crypto/input",
   "@sealane/ledger",
   "@sealane/ledger/receipt",
+  ...VERIFY,
   ...WIRE,
 ]);
-const receipt = pure(["@sealane/crypto/input", "@sealane/ledger/proof", "@sealane/ledger/receipt", "@sealane/wire"]);
+const receipt = pure([
+  "@sealane/crypto/input",
+  "@sealane/ledger/proof",
+  "@sealane/ledger/receipt",
+  ...VERIFY,
+  "@sealane/wire",
+]);
 const sim = pure(
   [
     ...PURE_PACKAGES,
@@ -163,6 +173,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
   ],
   "packages/consensus": [pure(WIRE)],
   "packages/kv": [pure(WIRE)],
+  "packages/verify": [verify, { ...verify, entry: "src/parts.ts" }],
   "packages/ledger": [
     ledger,
     { ...ledger, entry: "src/append.ts" },
@@ -171,7 +182,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     { ...ledger, entry: "src/receipt.ts" },
     { ...ledger, entry: "src/proof.ts" },
     { ...ledger, entry: "src/backup.ts" },
-    { ...ledger, entry: "src/witness.ts", npm: [...ledger.npm, "@noble/curves", "@noble/hashes"] },
+    { ...ledger, entry: "src/witness.ts" },
     { ...ledger, entry: "src/testing.ts" },
     beside(ledger, "src/files.ts", { node: "all" }),
   ],
@@ -341,6 +352,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/ledger/append",
         "@sealane/ledger/receipt",
         "@sealane/receipt",
+        ...VERIFY,
         ...WIRE,
       ],
       npm: ["@preact/signals", "preact", "zod"],

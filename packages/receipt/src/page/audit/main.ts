@@ -1,11 +1,16 @@
 /** The script of the auditor's file. It checks the data that follows it, and shows the result. */
 import { nobleVerifier } from "@sealane/crypto/verifier";
 import { ReceiptError, suiteCrypto } from "@sealane/ledger/receipt";
+import {
+  type AuditFacts,
+  AuditFileCheck,
+  describeExport,
+  linesOf,
+  readCertificate,
+  readPages,
+} from "@sealane/verify/parts";
 import { safeText } from "@sealane/wire";
-import { type AuditFacts, AuditFileCheck } from "../../audit/events.js";
-import { linesOf, readCertificate, readPages } from "../../audit/lines.js";
 import { create } from "../../create.js";
-import { describeExport } from "../../describe.js";
 import { find } from "../find.js";
 import { type Row, rowOf } from "./rows.js";
 import { showRows } from "./table.js";

@@ -1,8 +1,8 @@
 /** The rows of the auditor's table, and the search in them. */
 import { shownBytes } from "@sealane/ledger/proof";
+import type { AuditRow } from "@sealane/verify/parts";
+import { iso } from "@sealane/verify/parts";
 import { formatTxId } from "@sealane/wire";
-import type { AuditRow } from "../../audit/events.js";
-import { iso } from "../../describe.js";
 
 /** Plain text of a user, or a word of ours with the text that it explains. */
 export type Cell = string | { readonly mark: string; readonly text: string };

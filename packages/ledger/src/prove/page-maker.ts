@@ -1,0 +1,182 @@
+/**
+ * Makes the parts that proofs and exports have in common (docs/spec/proofs.md §4). It does no I/O,
+ * and yields whenever it needs an entry.
+ */
+import type { CryptoSuite } from "@sealane/crypto";
+import {
+  type ExportPage,
+  type HiddenContent,
+  type KeyProof,
+  type OpenedStamp,
+  type OpenedTransaction,
+  type Page,
+  subtreesOf,
+  writePage,
+} from "@sealane/verify/parts";
+import { base64, fromHex, type TxId } from "@sealane/wire";
+import type { ServiceSigner } from "../cose/sign-cose.js";
+import { type Hidden, rootOf } from "../entry/committer.js";
+import type { DecodedEntry } from "../entry/decode-entry.js";
+import { commitEvidence, type LedgerSecrets } from "../entry/ledger-secrets.js";
+import type { SignatureRecord } from "../entry/signature-record.js";
+import type { Stamped } from "../entry/stamp.js";
+import { assert, LedgerError } from "../errors.js";
+import { DIGEST_BYTES } from "../limits.js";
+import { MerkleTree } from "../tree/merkle-tree.js";
+import { makeConsistencyReceipt } from "./vouch.js";
+
+/** The longest proof or page that a node makes. It fits into one message of a session. */
+const PAGE_CHARS_MAX = 6 * 1_048_576;
+
+export interface Prover {
+  readonly suite: CryptoSuite;
+  readonly secrets: LedgerSecrets;
+  readonly service: ServiceSigner;
+  /** The last committed transaction. It is a signature. */
+  readonly committed: TxId;
+  /** In ms since 1970. */
+  readonly now: number;
+}
+
+/** The entry at a seqno, or the first signature from there on. */
+export interface WantedEntry {
+  readonly type: "entry" | "signature";
+  readonly at: number;
+  /** The following entries will be wanted too. */
+  readonly ahead?: true;
+}
+
+/** Answer with the decrypted entry, which must be committed, or undefined if it cannot be read. */
+export type Making<T> = Generator<WantedEntry, T, DecodedEntry | undefined>;
+
+/** Which changes of one map to show. Without `content`, values and the caller stay hidden. */
+export interface Selection {
+  readonly map: string;
+  readonly first: number;
+  readonly end: number;
+  readonly content: boolean;
+}
+
+type Common = "transactions" | "issuedAt" | "last" | "service";
+
+export class PageMaker {
+  readonly #prover: Prover;
+  readonly #transactions: OpenedTransaction[] = [];
+  #tree: MerkleTree | undefined;
+  #covered: number;
+
+  /** @param covered - Earlier pages cover the leaves before this index. */
+  constructor(prover: Prover, covered: number) {
+    this.#prover = prover;
+    this.#covered = covered;
+  }
+
+  get covered(): number {
+    return this.#covered;
+  }
+
+  /** Takes note of an entry that was read anyway, which saves reading a signature. */
+  handleEntry({ seqno, leaf }: DecodedEntry): void {
+    if (this.#tree?.size === seqno) this.#tree.append(leaf);
+  }
+
+  /** Adds a transaction that is not earlier than the last one. @param stamped - Its stamp. */
+  *add(entry: DecodedEntry, stamped: Stamped | undefined, selection: Selection): Making<void> {
+    const { suite, secrets } = this.#prover;
+    const { view, seqno, writeSetDigest, claimsDigest } = entry;
+    if (entry.entryType !== 4) throw new LedgerError("not-found", `entry ${seqno} has no commit evidence`);
+    const hashes = yield* this.#hashesUpTo(seqno);
+    this.#covered = seqno + 1;
+    this.#transactions.push({
+      txId: { view, seqno },
+      hashes,
+      writeSetDigest,
+      claimsDigest: claimsDigest?.some((byte) => byte !== 0) ? claimsDigest : undefined,
+      ...(stamped === undefined
+        ? { nonce: fromHex(commitEvidence(suite, secrets, entry).slice(-2 * DIGEST_BYTES)) }
+        : { stamp: this.#open(entry, stamped, selection) }),
+    });
+  }
+
+  /** The earliest root that covers all transactions. Witnesses have it sooner than a later one. */
+  *root(): Making<Page["root"]> {
+    const { suite, service, committed } = this.#prover;
+    const signature = yield* signatureFrom(this.#covered === 0 ? committed.seqno : this.#covered);
+    const hashes = yield* this.#hashesUpTo(signature.seqno, MerkleTree.deserialise(suite, signature.tree));
+    const steps = makeConsistencyReceipt(suite, service, signature.seqno, signature.seqno);
+    let step = steps.next();
+    while (step.done !== true) step = steps.next(signature);
+    return { hashes, receipt: base64(step.value) };
+  }
+
+  /** @throws {LedgerError} `too-large`. */
+  sign(own: Omit<KeyProof, Common> | Omit<ExportPage, Common>): string {
+    const { suite, service, committed, now } = this.#prover;
+    const { publicKey, privateKey } = service.keyPair;
+    const rest = { transactions: this.#transactions, issuedAt: Math.floor(now), last: committed };
+    const text = writePage({ ...own, ...rest, service: publicKey.spki }, (bytes) => suite.sign(privateKey, bytes));
+    if (text.length > PAGE_CHARS_MAX) throw new LedgerError("too-large", "a value is too large for a proof");
+    return text;
+  }
+
+  #open(txId: TxId, stamped: Stamped, { map, first, end, content }: Selection): OpenedStamp {
+    const { suite, secrets } = this.#prover;
+    const commitment = secrets.keysFor(suite, txId.seqno).committer.open(txId, stamped);
+    const index = stamped.maps.findIndex(({ name }) => name === map);
+    const [own, committed] = [stamped.maps[index], commitment.maps[index]];
+    assert(own !== undefined && committed !== undefined, "the entry changes the map");
+    const reveal = ({ salt, digest }: Hidden, is: Uint8Array | undefined): HiddenContent =>
+      content ? { salt, is } : { digest };
+    const around = (leaves: readonly { readonly leaf: Uint8Array }[], from: number, to: number) => {
+      const cover = (start: number, stop: number): Uint8Array[] =>
+        subtreesOf(start, stop).map((part) => rootOf(suite, leaves, part.from, part.from + part.leaves));
+      return { count: leaves.length, first: from, before: cover(0, from), after: cover(to, leaves.length) };
+    };
+    const shown = own.changes.slice(first, end).map(({ key, value, previous }, offset) => {
+      const change = committed.changes[first + offset];
+      assert(change !== undefined, "each change has a commitment");
+      return { key, value: reveal(change.value, value), previous };
+    });
+    return {
+      time: stamped.time,
+      caller: reveal(commitment.caller, stamped.caller),
+      maps: around(commitment.maps, index, index + 1),
+      previous: own.previous,
+      changes: { ...around(committed.changes, first, end), shown },
+    };
+  }
+
+  /**
+   * The tree in a signature has each subtree that ends after the previous signature, and those to
+   * the left of them. So this reads at most one signature for each level of the tree.
+   */
+  *#hashesUpTo(to: number, known?: MerkleTree): Making<Uint8Array[]> {
+    const near = this.#tree;
+    if (known !== undefined) this.#tree = known;
+    else if (to > (near?.size ?? 0)) this.#tree = yield* this.#treeFrom(to);
+    const hashes: Uint8Array[] = [];
+    let between = near;
+    for (const { from, leaves } of subtreesOf(this.#covered, to)) {
+      let hash = this.#tree?.subtree(from, leaves) ?? between?.subtree(from, leaves);
+      if (hash === undefined) {
+        between = yield* this.#treeFrom(from + leaves);
+        hash = between.subtree(from, leaves);
+      }
+      if (hash === undefined) throw new LedgerError("bad-tree", `no signature has the leaves from ${from} on`);
+      hashes.push(hash);
+    }
+    return hashes;
+  }
+
+  *#treeFrom(at: number): Making<MerkleTree> {
+    return MerkleTree.deserialise(this.#prover.suite, (yield* signatureFrom(at)).tree);
+  }
+}
+
+function* signatureFrom(at: number): Making<SignatureRecord> {
+  return (yield { type: "signature", at })?.signature ?? notHeld(at);
+}
+
+export function notHeld(at: number): never {
+  throw new LedgerError("not-found", `entry ${at} cannot be read`);
+}

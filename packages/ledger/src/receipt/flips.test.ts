@@ -1,8 +1,0 @@
-/**
- * The verifier refuses receipts with a flipped bit. This samples the bits; `flips.long.test.ts`
- * tries all.
- */
-import { test } from "vitest";
-import { checkFlips, RECEIPTS } from "../../test/receipt-flips.js";
-
-test.each(RECEIPTS)("$form", ({ whole, bytes }) => checkFlips(whole, bytes, 61));

@@ -1,0 +1,172 @@
+/**
+ * Checks the lines of an auditor's file (docs/spec/proofs.md §7 and §8). They are the pages of an
+ * export, or the events of an audit log. The ledger has only the digests of those:
+ *
+ *     {"format":"sealane/events/1","log":…}
+ *     {…}                  the pages of the export of erasures
+ *     {…}                  a page of the export of batches, one or more times, each followed by
+ *     {"salt","event"}     one line for each event of the log on it, or {} without its content
+ */
+
+import { base64, concatBytes, equalBytes, fromBase64, fromHex, fromUtf8, utf8 } from "@sealane/wire";
+import { ExportCheck, type ExportFacts } from "../proof/export-check.js";
+import type { ProofOptions, ProvenChange } from "../proof/page-check.js";
+import { ReceiptError } from "../receipt/errors.js";
+
+export const EVENTS_FORMAT = "sealane/events/1";
+const [BATCHES, ERASURES] = ["audit", "audit.erased"];
+
+/**
+ * For an event, `key` is its number, `value` its text, and `caller` whom that text names. The time
+ * and the transaction are those of its batch.
+ */
+export interface AuditRow extends ProvenChange {
+  /** Why an event has no text. */
+  readonly absent?: "erased" | "missing";
+}
+
+export interface AuditFacts extends ExportFacts {
+  /** Only for an audit log. `missing` events are gone without a record of their erasure. */
+  readonly events?: { readonly log: string; readonly count: number; readonly erased: number; readonly missing: number };
+}
+
+/** Like `ExportCheck`, for any auditor's file. It keeps the numbers of erased events. */
+export class AuditFileCheck {
+  readonly #options: ProofOptions;
+  readonly #pages: ExportCheck;
+  #events: { log: string; count: number; erased: number; missing: number } | undefined;
+  #erasures: ExportCheck | undefined;
+  #erasedBy: string | undefined;
+  readonly #erased = new Set<number>();
+  /** The events whose lines must follow, the last one first. */
+  #awaited: { readonly number: number; readonly digest: string; readonly batch: ProvenChange }[] = [];
+  #nextNumber: number | undefined;
+
+  constructor(options: ProofOptions) {
+    this.#options = options;
+    this.#pages = new ExportCheck(options);
+  }
+
+  get time(): number | undefined {
+    return this.#pages.time;
+  }
+
+  /** Whether the next line must be an event, whose digest an earlier line has. */
+  get awaitsEvent(): boolean {
+    return this.#awaited.length > 0;
+  }
+
+  /** @returns Rows that **are not proven until `end` succeeds.** Add nothing after an error. */
+  async add(line: string): Promise<readonly AuditRow[]> {
+    if (this.#events === undefined) {
+      const { format, log } = this.#pages.cursor === undefined ? fieldsOf(line) : {};
+      if (format !== EVENTS_FORMAT || typeof log !== "string") return this.#pages.add(line);
+      this.#events = { log, count: 0, erased: 0, missing: 0 };
+    } else if (this.#erasedBy === undefined) await this.#addErasures(line);
+    else if (this.#awaited.length === 0) await this.#addBatches(line);
+    else return [await this.#addEvent(line, this.#events)];
+    return [];
+  }
+
+  async end(): Promise<AuditFacts> {
+    const facts = await this.#pages.end();
+    if (this.#events === undefined) return facts;
+    if (this.#awaited.length > 0) throw falseFile("an event is left out");
+    const isLog = facts.map === BATCHES && facts.prefix.length === 0 && facts.serviceId === this.#erasedBy;
+    if (!isLog) throw falseFile("its parts are not from one audit log");
+    return { ...facts, events: this.#events };
+  }
+
+  /** These pages have a root of their own. They count if the key of the other pages signed them. */
+  async #addErasures(line: string): Promise<void> {
+    this.#erasures ??= new ExportCheck({
+      crypto: this.#options.crypto,
+      serviceCertificate: strictly(() => fromBase64(String(fieldsOf(line).service))),
+    });
+    const changes = await this.#erasures.add(line).catch((error: unknown) => {
+      throw Object(error).code === "bad-service-certificate" ? falseFile("a page names no key") : error;
+    });
+    for (const { value } of this.#own(changes)) for (const number of readErased(value)) this.#erased.add(number);
+    if (this.#erasures.cursor !== null) return;
+    const { map, serviceId } = await this.#erasures.end();
+    if (map !== ERASURES) throw falseFile("its erasures are left out");
+    this.#erasedBy = serviceId;
+  }
+
+  async #addBatches(line: string): Promise<void> {
+    for (const batch of this.#own(await this.#pages.add(line))) {
+      const { first, digests } = readBatch(batch.value);
+      if (first !== (this.#nextNumber ?? first)) throw falseFile("the numbers of its events have a gap");
+      this.#nextNumber = first + digests.length;
+      for (const [index, digest] of digests.entries()) this.#awaited.push({ number: first + index, digest, batch });
+    }
+    this.#awaited = this.#awaited.reverse();
+  }
+
+  async #addEvent(line: string, counts: { count: number; erased: number; missing: number }): Promise<AuditRow> {
+    const awaited = this.#awaited.pop();
+    const { salt, event, ...others } = fieldsOf(line);
+    if (awaited === undefined || Object.keys(others).length > 0) throw falseFile("an event is left out");
+    const { number, digest, batch } = awaited;
+    const row = { ...batch, key: utf8(`${number}`), caller: undefined, value: undefined };
+    counts.count += 1;
+    if (salt === undefined && event === undefined) {
+      const absent = this.#erased.has(number) ? "erased" : "missing";
+      counts[absent] += 1;
+      return { ...row, absent };
+    }
+    // With another length, the beginning of an event could pass as a part of its salt.
+    if (typeof salt !== "string" || !/^[0-9a-f]{64}$/.test(salt) || typeof event !== "string")
+      throw falseFile(`event ${number} is damaged`);
+    const value = utf8(event);
+    const found = await this.#options.crypto.sha256(concatBytes(fromHex(salt), value));
+    if (base64(found) !== digest) throw falseFile(`event ${number} is not the one in the ledger`);
+    const { who } = fieldsOf(fromUtf8(value));
+    return { ...row, value, caller: typeof who === "string" ? who : undefined };
+  }
+
+  #own(changes: readonly ProvenChange[]): readonly ProvenChange[] {
+    const log = utf8(this.#events?.log ?? "");
+    return changes.filter(({ key }) => equalBytes(key, log));
+  }
+}
+
+/** Reads a value of the map of batches. @throws {ReceiptError} `false-proof`. */
+export function readBatch(value: Uint8Array | undefined): { first: number; digests: readonly string[] } {
+  const { first, digests } = Object(jsonOf(value));
+  const isValid =
+    Number.isSafeInteger(first) && Array.isArray(digests) && digests.every((one) => typeof one === "string");
+  if (isValid) return { first, digests };
+  throw falseFile("the ledger has no batch of events here");
+}
+
+/** Reads a value of the map of erasures. @throws {ReceiptError} `false-proof`. */
+export function readErased(value: Uint8Array | undefined): readonly number[] {
+  const numbers = jsonOf(value);
+  if (Array.isArray(numbers) && numbers.every(Number.isSafeInteger)) return numbers;
+  throw falseFile("the ledger has no list of erased events here");
+}
+
+function jsonOf(value: Uint8Array | undefined): unknown {
+  return value && strictly(() => JSON.parse(fromUtf8(value)));
+}
+
+function fieldsOf(text: string): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(text));
+  } catch {
+    return { isNoJson: true };
+  }
+}
+
+function strictly<T>(read: () => T): T {
+  try {
+    return read();
+  } catch {
+    throw falseFile("a line is damaged");
+  }
+}
+
+function falseFile(why: string): ReceiptError {
+  return new ReceiptError("false-proof", `the file is false: ${why}`);
+}

@@ -1,0 +1,155 @@
+/** Puts the facts of a proof or an export into words, for the command and for the pages alike. */
+
+import { formatTxId, safeText } from "@sealane/wire";
+import type { AuditFacts } from "./audit-file/events.js";
+import { shownBytes } from "./proof/bytes.js";
+import type { Anchor, Basis } from "./proof/page-check.js";
+import type { ProofFacts } from "./proof/verify-proof.js";
+
+/** All text is one line, and cannot steer a terminal or change the direction of other text. */
+export interface Description {
+  readonly title: string;
+  /** False if it is valid, but leaves something open. A limit then says what. */
+  readonly isWhole: boolean;
+  readonly fields: readonly Field[];
+  readonly parts: readonly Part[];
+}
+
+interface Field {
+  readonly label: string;
+  readonly text: string;
+}
+
+interface Part {
+  /** Whether the sentence says what is not proven. */
+  readonly isLimit: boolean;
+  readonly text: string;
+}
+
+const ONE_HISTORY = limit(
+  "Operators can sign a second history. Only a witness, or a proof that you kept from earlier, rules that out.",
+);
+const FORMER_KEY = limit("A former key of the service signed this. Anyone who has that key can make it today.");
+
+/** Says what was written, by whom and when, and who vouches that no other change came between. */
+export function describeProof(facts: ProofFacts): Description {
+  const { change, older, next, at, basis } = facts;
+  const moment = at === undefined ? iso(facts.issuedAt) : "time" in at ? iso(at.time) : formatTxId(at.txId);
+  const then = at !== undefined && "txId" in at ? `transaction ${moment}` : moment;
+  const fields = [bytesField("Key", facts.key), field("Map", facts.map)];
+  const parts: Part[] = [];
+  let title = `The key had no change until ${then}`;
+  if (change !== undefined) {
+    const txId = formatTxId(change.txId);
+    title = `Transaction ${txId} ${change.value === undefined ? "removed this key" : "wrote this value"}`;
+    if (change.value !== undefined) fields.splice(1, 0, bytesField("Value", change.value));
+    fields.push(callerField(change.caller), field("Time", iso(change.time)), field("Transaction", txId));
+    parts.push(holds("The signed ledger commits to this change, its caller and its time by the primary's clock."));
+  } else if (older !== undefined) {
+    title = `Transaction ${formatTxId(older)} is committed, but its content cannot be shown`;
+    parts.push(limit("An earlier release wrote this entry, so no proof can show its key, value, caller or time."));
+  }
+  if (next !== undefined) fields.push(field("Next change", `${iso(next.time)}, in ${formatTxId(next.txId)}`));
+  const last = change?.txId ?? older;
+  // Nothing can come between a transaction and itself.
+  const isAtChange = at !== undefined && "txId" in at && at.txId.seqno === change?.txId.seqno;
+  if (!isAtChange) parts.push(vouching(basis, `the key had no ${last ? "later " : ""}change until ${then}`));
+  return ended(isAtChange ? { ...facts, basis: "ledger" } : facts, {
+    title,
+    isWhole: older === undefined,
+    fields,
+    parts,
+  });
+}
+
+/** Says whether the period is complete, and who vouches for that. */
+export function describeExport(facts: AuditFacts): Description {
+  const { changes, basis, isOver, hasOlder, prefix, events } = facts;
+  const { erased = 0, missing = 0 } = events ?? {};
+  const count = [
+    events === undefined ? counted(changes, "change") : counted(events.count, "event"),
+    ...(erased > 0 ? [`${erased.toLocaleString("en-US")} erased`] : []),
+    ...(missing > 0 ? [`${missing.toLocaleString("en-US")} missing`] : []),
+  ].join(", ");
+  const source = events === undefined ? field("Map", facts.map) : field("Audit log", events.log);
+  const fields = [field("From", iso(facts.since)), field("Before", iso(facts.until)), source];
+  if (prefix.length > 0) fields.push(bytesField("Key prefix", prefix));
+  const parts =
+    events === undefined
+      ? [
+          holds("The signed ledger commits to each change, its caller and its time by the primary's clock."),
+          vouching(basis, `no change${prefix.length > 0 ? " of a key with this prefix" : ""} is left out`),
+        ]
+      : [
+          holds("The signed ledger commits to the text of each event, and to the time when it arrived there."),
+          vouching(basis, "it has no other event of this log in the period"),
+          limit("An event says what the database said, also about who made the change."),
+        ];
+  if (erased > 0) parts.push(holds("The ledger has a record of each erasure."));
+  if (missing > 0) parts.push(limit("Some events were changed or removed, and the ledger has no record of that."));
+  if (!isOver) parts.push(limit(`The period had not ended at ${iso(facts.issuedAt)}. More changes can follow.`));
+  if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
+  const isVouched = !hasOlder && isSound(facts);
+  const state = isVouched ? (isOver ? "is complete" : "is complete so far") : "may not be complete";
+  const title = `The period ${missing > 0 ? "is not complete" : state}: ${count}`;
+  return ended(facts, { title, isWhole: isOver && !hasOlder && missing === 0, fields, parts });
+}
+
+function counted(count: number, noun: string): string {
+  return `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+export function iso(timeMs: number): string {
+  return new Date(timeMs).toISOString();
+}
+
+/** Adds what proofs and exports share. */
+function ended(facts: Anchor & { readonly basis: Basis }, { title, isWhole, fields, parts }: Description): Description {
+  return {
+    title,
+    isWhole: isWhole && isSound(facts),
+    fields: [...fields, field("Proof issued", iso(facts.issuedAt))],
+    parts: [...parts, facts.standing === "former" ? FORMER_KEY : ONE_HISTORY],
+  };
+}
+
+function isSound({ basis, standing }: Anchor & { readonly basis: Basis }): boolean {
+  return (basis === "ledger" || basis === "service") && standing !== "former";
+}
+
+function vouching(basis: Basis, claim: string): Part {
+  switch (basis) {
+    case "ledger":
+      return holds(`The links between the ledger's entries prove that ${claim}.`);
+    case "service":
+      return holds(`The service states with its signature that ${claim}. For this, you rely on its operators.`);
+    case "former-key":
+      return limit(`Only a former key of the service states that ${claim}.`);
+    case "none":
+      return limit(`Nothing shows that ${claim}.`);
+  }
+}
+
+/** What is no plain text shows in the label, because any text could be the user's own. */
+function bytesField(label: string, bytes: Uint8Array): Field {
+  const shown = shownBytes(bytes);
+  return typeof shown === "string" ? field(label, shown) : field(`${label} (hex)`, shown.hex);
+}
+
+function callerField(caller: string | undefined): Field {
+  return caller === undefined ? field("No caller", "the service recorded none") : field("Caller", caller);
+}
+
+function field(label: string, text: string): Field {
+  const safe = safeText(text);
+  if (safe !== text) return { label: `${label} (JSON string)`, text: safeText(JSON.stringify(text)) };
+  return { label: text === "" ? `${label} (empty)` : label, text };
+}
+
+function holds(text: string): Part {
+  return { isLimit: false, text };
+}
+
+function limit(text: string): Part {
+  return { isLimit: true, text };
+}

@@ -1,0 +1,2 @@
+/** Entry point `@sealane/verify`. */
+export { verifyReceipt } from "./receipt/verify-receipt.js";

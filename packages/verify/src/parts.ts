@@ -1,0 +1,155 @@
+/**
+ * Entry point `@sealane/verify/parts`: the formats and single steps behind `verify`. They are for
+ * programs that make evidence, such as a node or a witness, or that check it page by page.
+ */
+export {
+  type AuditFacts,
+  AuditFileCheck,
+  type AuditRow,
+  EVENTS_FORMAT,
+  readBatch,
+  readErased,
+} from "./audit-file/events.js";
+export {
+  auditFileEnd,
+  auditFilePage,
+  DATA_START,
+  firstLine,
+  linesOf,
+  readCertificate,
+  readPages,
+} from "./audit-file/lines.js";
+export { CborError, CborReader } from "./cose/cbor-reader.js";
+export {
+  ALGORITHM_LABEL,
+  CCF_LABEL,
+  CONSISTENCY_PROOFS,
+  COSE_ALGORITHMS,
+  COSE_SIGN1_TAG,
+  type CoseHeader,
+  type CoseProof,
+  type CoseSign1,
+  CWT_CLAIMS_LABEL,
+  coseSignedBytes,
+  decodeCoseSign1,
+  INCLUSION_PROOFS,
+  ISSUED_AT,
+  ISSUER,
+  KEY_ID_LABEL,
+  PROOF_LEAF,
+  PROOF_PATH,
+  PROOFS_LABEL,
+  SUBJECT,
+  TX_ID,
+  VDS_CCF,
+  VDS_LABEL,
+} from "./cose/cose-sign1.js";
+export { writeTxId } from "./cose/tx-id-text.js";
+export { type Description, describeExport, describeProof, iso } from "./describe.js";
+export {
+  hashChildren,
+  hashEntry,
+  inclusionClimb,
+  isConsistent,
+  isIncluded,
+  rootOf,
+  type TreeHead,
+} from "./merkle/log-tree.js";
+export type { ConsistencyProof, ProofStep } from "./merkle/tree.js";
+export { compareBytes, type Shown, shownBytes } from "./proof/bytes.js";
+export {
+  contentOf,
+  EXPORT_FORMAT,
+  type ExportPage,
+  type HiddenContent,
+  type KeyProof,
+  type Moment,
+  type OpenedStamp,
+  type OpenedTransaction,
+  type Page,
+  PROOF_BYTES_MAX,
+  PROOF_FORMAT,
+  writePage,
+} from "./proof/document.js";
+export { ExportCheck, type ExportFacts } from "./proof/export-check.js";
+export { subtreesOf } from "./proof/frontier.js";
+export type { Anchor, Basis, ProofOptions, ProvenChange } from "./proof/page-check.js";
+export { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "./proof/preimages.js";
+export { anchorOf, isProof, type ProofFacts, verifyProof } from "./proof/verify-proof.js";
+export { type ConfirmedReceipt, type ConfirmReceiptOptions, confirmReceipt } from "./receipt/confirm-receipt.js";
+export {
+  type ConsistencyFacts,
+  isConsistencyReceipt,
+  type VerifyConsistencyOptions,
+  verifyConsistencyReceipt,
+} from "./receipt/consistency-receipt.js";
+export { type ContradictionCode, ContradictionError } from "./receipt/contradiction.js";
+export { ReceiptError, type ReceiptErrorCode } from "./receipt/errors.js";
+export type { ReceiptFacts, ReceiptStep } from "./receipt/facts.js";
+export { rootsOf } from "./receipt/fold.js";
+export {
+  type FormerIdentity,
+  IDENTITIES_FORMAT,
+  identitiesBytes,
+  requireBeforeEnd,
+  verifyIdentities,
+} from "./receipt/identities.js";
+export { type JsonReceipt, RECEIPT_BYTES_MAX } from "./receipt/read-receipt.js";
+export {
+  type ReceiptCrypto,
+  type SubtleLike,
+  suiteCrypto,
+  type VerifyingKey,
+  webCrypto,
+} from "./receipt/receipt-crypto.js";
+export { type ReceiptStatement, statementOf } from "./receipt/statement.js";
+export { type VerifyReceiptOptions, verifyReceipt } from "./receipt/verify-receipt.js";
+export {
+  type Cosignature,
+  cosign,
+  type LogCheckpoint,
+  openCheckpoint,
+  parseCheckpoint,
+  type SignedCheckpoint,
+  signCheckpoint,
+  verifyCosignatures,
+} from "./witness/checkpoint.js";
+export { WitnessError, type WitnessErrorCode } from "./witness/errors.js";
+export { HASH_BYTES, readHash, readNumber, splitAtNote } from "./witness/fields.js";
+export {
+  createSigner,
+  formatKey,
+  formatSigner,
+  type KeyRole,
+  type NoteKey,
+  type NoteSigner,
+  parseKey,
+  parseSigner,
+} from "./witness/keys.js";
+export { NOTE_BYTES_MAX, parseNote, verifyNote } from "./witness/note.js";
+export { type PolicyWitness, parsePolicy, quorumTime, type WitnessPolicy } from "./witness/policy.js";
+export {
+  buildWitnessProof,
+  parseProof,
+  type QuorumOptions,
+  readNote,
+  type VerifyWitnessProofOptions,
+  verifyEntry,
+  verifyQuorum,
+  verifyWitnessProof,
+  WITNESS_PROOF_BYTES_MAX,
+  type WitnessedCheckpoint,
+  type WitnessedFacts,
+} from "./witness/proof.js";
+export {
+  countAt,
+  ENTRY_PREFIX,
+  type LogPlace,
+  type LogSource,
+  readTile,
+  TILE_WIDTH,
+  type TileLevel,
+  TileReader,
+  tilePath,
+  tilesDoNotFit,
+} from "./witness/tiles.js";

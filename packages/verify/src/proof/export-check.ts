@@ -1,0 +1,164 @@
+/** Verifies the changes of a map in a period, page by page (docs/spec/proofs.md §5.2). */
+import { equalBytes, type TxId } from "@sealane/wire";
+import { writeTxId } from "../cose/tx-id-text.js";
+import { compareBytes } from "./bytes.js";
+import {
+  EXPORT_FORMAT,
+  type ExportPage,
+  exportPage,
+  type OpenedStamp,
+  type OpenedTransaction,
+  readPage,
+} from "./document.js";
+import { falseProof } from "./errors.js";
+import {
+  type Anchor,
+  type Basis,
+  PageCheck,
+  type ProofOptions,
+  type ProvenChange,
+  provenChange,
+} from "./page-check.js";
+
+export interface ExportFacts extends Anchor {
+  readonly map: string;
+  /** The export has the keys that begin so. Empty for the whole map. */
+  readonly prefix: Uint8Array;
+  /** The period, in ms since 1970. It ends before `until`. */
+  readonly since: number;
+  readonly until: number;
+  readonly changes: number;
+  /**
+   * Who vouches that no change of the period is missing. The ledger can do so only for a whole map
+   * that has changed again after the period. For a whole map, it always shows that none is missing
+   * between the first and the last.
+   */
+  readonly basis: Basis;
+  /** False if the period had not ended at `issuedAt`. More changes may have followed. */
+  readonly isOver: boolean;
+  /** Whether the period may hold entries without a stamp. The export cannot show their changes. */
+  readonly hasOlder: boolean;
+}
+
+/** The last transaction so far. */
+interface Listed {
+  readonly txId: TxId;
+  readonly time: number;
+  /** The index after its last shown change, the key of that one, and the number of all. */
+  readonly end: number;
+  readonly key: Uint8Array | undefined;
+  readonly count: number;
+}
+
+/**
+ * Its memory is that of one page. Its methods throw as `verifyProof` does. After an error, it
+ * refuses everything.
+ * @example
+ * const check = new ExportCheck({ crypto, serviceCertificate });
+ * for (const page of pages) rows.push(...(await check.add(page)));
+ * const { changes, basis } = await check.end(); // only now are the rows proven
+ */
+export class ExportCheck {
+  readonly #pages: PageCheck;
+  #page: ExportPage | undefined;
+  #listed: Listed | undefined;
+  #changes = 0;
+  #hasStart = false;
+  /** Stays set if a page fails. */
+  #isAdding = false;
+
+  constructor(options: ProofOptions) {
+    this.#pages = new PageCheck(options);
+  }
+
+  /** Asks for the next page. It is undefined before the first page, and null after the last. */
+  get cursor(): string | null | undefined {
+    return this.#page && (this.#page.next ?? null);
+  }
+
+  /** The time of the last transaction so far, to show progress. */
+  get time(): number | undefined {
+    return this.#listed?.time;
+  }
+
+  /** @returns The changes on the page. **They are not proven until `end` succeeds.** */
+  async add(json: Uint8Array | string): Promise<readonly ProvenChange[]> {
+    this.#requireSound();
+    this.#isAdding = true;
+    const page = readPage(exportPage, EXPORT_FORMAT, json);
+    if (page.cursor !== this.cursor) throw falseProof("a page is missing, repeated or out of order");
+    if (!isSameExport(this.#page ?? page, page)) throw falseProof("a page belongs to another export");
+    await this.#pages.add(page);
+    const changes = page.transactions.flatMap((transaction) => this.#follow(page, transaction));
+    this.#changes += changes.length;
+    this.#page = { ...page, transactions: [] };
+    this.#isAdding = false;
+    return changes;
+  }
+
+  async end(): Promise<ExportFacts> {
+    this.#requireSound();
+    const page = this.#page;
+    if (page === undefined || page.next !== undefined) throw falseProof("its last pages are missing");
+    this.#requireWhole(page);
+    const { anchor, word } = await this.#pages.end(page);
+    const { map, prefix, since, until, issuedAt } = page;
+    const hasEnd = this.#listed !== undefined && this.#listed.time >= until;
+    const basis = prefix.length === 0 && this.#hasStart && hasEnd ? "ledger" : word;
+    const [isOver, hasOlder] = [hasEnd || until <= issuedAt, page.hasOlder === true];
+    return { ...anchor, map, prefix, since, until, changes: this.#changes, basis, isOver, hasOlder };
+  }
+
+  #follow(page: ExportPage, { txId, stamp }: OpenedTransaction): ProvenChange[] {
+    if (stamp === undefined) throw falseProof("it has a transaction without a stamp");
+    const { map, prefix, since, until } = page;
+    const { time, changes } = stamp;
+    const { first, shown, count } = changes;
+    const before = this.#listed;
+    const continues = before?.txId.seqno === txId.seqno;
+    if (!continues) this.#begin(page, stamp);
+    const isInside = since <= time && time < until;
+    if (isInside ? shown.length === 0 : shown.length > 0) throw falseProof("it lists changes of another period");
+    const expected = continues ? before.end : 0;
+    if ((continues || prefix.length === 0) && first !== expected) throw missing(txId);
+    let key = continues ? before.key : undefined;
+    for (const change of shown) {
+      if (!equalBytes(change.key.subarray(0, prefix.length), prefix)) throw falseProof("it lists another key");
+      if (key !== undefined && compareBytes(key, change.key) >= 0) throw falseProof("it lists a key twice");
+      key = change.key;
+    }
+    this.#listed = { txId, time, end: isInside ? first + shown.length : count, key, count };
+    return shown.map((change) => provenChange(map, txId, stamp, change));
+  }
+
+  /** Checks that a transaction follows the last one. */
+  #begin(page: ExportPage, { time, previous }: OpenedStamp): void {
+    const before = this.#listed;
+    if (before === undefined) {
+      this.#hasStart = time < page.since || previous === 0;
+      return;
+    }
+    this.#requireWhole(page);
+    if (time < before.time) throw falseProof("its time runs backwards");
+    if (page.prefix.length === 0 && previous !== before.txId.seqno)
+      throw falseProof(`a transaction after ${writeTxId(before.txId)} is missing`);
+  }
+
+  #requireWhole({ prefix }: ExportPage): void {
+    const listed = this.#listed;
+    if (prefix.length === 0 && listed !== undefined && listed.end !== listed.count) throw missing(listed.txId);
+  }
+
+  #requireSound(): void {
+    if (this.#isAdding) throw falseProof("an earlier page has failed, or is still being checked");
+  }
+}
+
+function isSameExport(a: ExportPage, b: ExportPage): boolean {
+  const isSamePeriod = a.since === b.since && a.until === b.until && a.hasOlder === b.hasOlder;
+  return isSamePeriod && a.map === b.map && equalBytes(a.prefix, b.prefix);
+}
+
+function missing(txId: TxId): Error {
+  return falseProof(`a change of transaction ${writeTxId(txId)} is missing`);
+}

@@ -1,0 +1,8 @@
+/**
+ * The verifier refuses receipts with a flipped bit. This samples the bits; `flips.long.test.ts`
+ * tries all.
+ */
+import { test } from "vitest";
+import { checkFlips, RECEIPTS } from "../../../ledger/test/receipt-flips.js";
+
+test.each(RECEIPTS)("$form", ({ whole, bytes }) => checkFlips(whole, bytes, 61));

@@ -1,0 +1,144 @@
+/** The published files of a log, and the proofs from them (docs/spec/witnesses.md §4). */
+
+import {
+  type Climb,
+  consistencyClimb,
+  hashChildren,
+  hashEntry,
+  inclusionClimb,
+  leadsTo,
+  leftSize,
+  type Range,
+  rootOf,
+  type TreeHead,
+} from "../merkle/log-tree.js";
+import { WitnessError } from "./errors.js";
+import { HASH_BYTES } from "./fields.js";
+
+/** How many hashes or entries a full tile has. */
+export const TILE_WIDTH = 256;
+/** In a tile, each entry follows its length as u16. Ours are leaves of the ledger. */
+export const ENTRY_PREFIX = Uint8Array.of(0, HASH_BYTES);
+
+export type TileLevel = number | "entries";
+
+/** Where the files of a log can be read: a directory, a bucket or a web server. */
+export interface LogSource {
+  /**
+   * @param path - Such as `checkpoint` or `tile/0/017.p/5`. No file is above `NOTE_BYTES_MAX`.
+   * @returns undefined if there is no such file.
+   */
+  read(path: string): Promise<Uint8Array | undefined>;
+}
+
+export interface LogPlace extends LogSource {
+  /** Writes or replaces a file. It appears under its name when it is complete and durable. */
+  write(path: string, bytes: Uint8Array): Promise<void>;
+}
+
+export function tilePath(level: TileLevel, index: number, width = TILE_WIDTH): string {
+  const digits = String(index);
+  const groups = digits.padStart(Math.ceil(digits.length / 3) * 3, "0").replace(/\d{3}(?=\d)/g, "x$&/");
+  return `tile/${level}/${groups}${width === TILE_WIDTH ? "" : `.p/${width}`}`;
+}
+
+/** How many hashes or entries all tiles of a level have together. */
+export function countAt(level: TileLevel, size: number): number {
+  return level === "entries" ? size : Math.floor(size / TILE_WIDTH ** level);
+}
+
+/**
+ * Makes proofs from the tiles of one checkpoint. It does not trust the files, so it checks each
+ * result against the root. It keeps the tiles that it has read: make one for each task.
+ */
+export class TileReader {
+  readonly #source: LogSource;
+  readonly #tree: TreeHead;
+  readonly #tiles = new Map<string, Promise<Uint8Array[]>>();
+
+  constructor(source: LogSource, checkpoint: TreeHead) {
+    this.#source = source;
+    this.#tree = checkpoint;
+  }
+
+  /** @throws {WitnessError} `bad-tile`. */
+  async inclusionProof(index: number): Promise<Uint8Array[]> {
+    return (await this.#climb(inclusionClimb(index, this.#tree.size))).path;
+  }
+
+  /** @throws {WitnessError} `bad-tile`. */
+  async consistencyProof(oldSize: number): Promise<Uint8Array[]> {
+    if (oldSize === 0 || oldSize === this.#tree.size) return [];
+    const climb = consistencyClimb(oldSize, this.#tree.size);
+    const { first, path } = await this.#climb(climb);
+    return climb.from.start === 0 ? path : [first, ...path];
+  }
+
+  /** The ledger's leaf with this seqno. @throws {WitnessError} `bad-tile`. */
+  async entry(index: number): Promise<Uint8Array> {
+    const climb = inclusionClimb(index, this.#tree.size);
+    const tile = await this.#tile("entries", Math.floor(index / TILE_WIDTH));
+    const entry = tile[index % TILE_WIDTH];
+    const { path } = await this.#climb(climb);
+    if (entry === undefined || !leadsTo(this.#tree.root, climb, hashEntry(entry), path)) throw tilesDoNotFit();
+    return entry;
+  }
+
+  async #climb(climb: Climb): Promise<{ first: Uint8Array; path: Uint8Array[] }> {
+    const first = await this.#hash(climb.from);
+    const path: Uint8Array[] = [];
+    for (const sibling of climb.siblings) path.push(await this.#hash(sibling));
+    if (!leadsTo(this.#tree.root, climb, first, path)) throw tilesDoNotFit();
+    return { first, path };
+  }
+
+  /** @param range - A node of the tree. */
+  async #hash({ start, end }: Range): Promise<Uint8Array> {
+    const size = end - start;
+    const split = start + leftSize(size);
+    if (size > 1 && split - start !== end - split)
+      return hashChildren(await this.#hash({ start, end: split }), await this.#hash({ start: split, end }));
+    // The size is a power of two, so one tile has all that is needed.
+    let level = 0;
+    while (countAt(level, size) >= TILE_WIDTH) level++;
+    const first = countAt(level, start);
+    const tile = await this.#tile(level, Math.floor(first / TILE_WIDTH));
+    return rootOf(tile.slice(first % TILE_WIDTH, (first % TILE_WIDTH) + countAt(level, size)));
+  }
+
+  #tile(level: TileLevel, index: number): Promise<Uint8Array[]> {
+    const path = tilePath(level, index);
+    const tile = this.#tiles.get(path) ?? readTile(this.#source, this.#tree.size, level, index);
+    this.#tiles.set(path, tile);
+    return tile;
+  }
+}
+
+/**
+ * Reads a tile as it is in a tree of this size, and checks only its form.
+ * @throws {WitnessError} `bad-tile`.
+ */
+export async function readTile(
+  source: LogSource,
+  size: number,
+  level: TileLevel,
+  index: number,
+): Promise<Uint8Array[]> {
+  const width = Math.min(TILE_WIDTH, countAt(level, size) - index * TILE_WIDTH);
+  if (width === 0) return [];
+  const path = tilePath(level, index, width);
+  const own = await source.read(path);
+  // An unfinished tile is removed when the full one exists.
+  const bytes = own ?? (width < TILE_WIDTH ? await source.read(tilePath(level, index)) : undefined);
+  if (bytes === undefined) throw new WitnessError("bad-tile", `the published file ${path} is missing`);
+  const itemBytes = HASH_BYTES + (level === "entries" ? ENTRY_PREFIX.length : 0);
+  if (bytes.length !== itemBytes * (own === undefined ? TILE_WIDTH : width))
+    throw new WitnessError("bad-tile", `the published file ${path} has the wrong length`);
+  return Array.from({ length: width }, (_, at) =>
+    bytes.subarray((at + 1) * itemBytes - HASH_BYTES, (at + 1) * itemBytes),
+  );
+}
+
+export function tilesDoNotFit(): WitnessError {
+  return new WitnessError("bad-tile", "the published tiles do not fit the checkpoint");
+}
