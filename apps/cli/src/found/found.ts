@@ -2,7 +2,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import { lstat, mkdir, mkdtemp, rename, rm, rmdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { nodeDisk } from "@sealane/ledger/files";
+import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
 import { formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
@@ -12,7 +12,6 @@ import { newServiceOf } from "../commands/node-checks.js";
 import { apiKeyIn } from "../governance/users.js";
 import { type Io, signalExitCode } from "../io.js";
 import { pathOf } from "../paths.js";
-import { makeDurably, unlessMissing, writeDurably } from "../witness/durable.js";
 import { nextSteps } from "./next-steps.js";
 import {
   type FoundFlags,
@@ -66,7 +65,7 @@ export async function found(io: Io, given: string, typed: FoundFlags): Promise<v
       stopping.signal,
     );
     const steps = nextSteps({ folder, flags, places, names, others, majority, nodeIds });
-    await writeDurably(join(part, "README.txt"), `${steps}\n`);
+    await writeAtomically(join(part, "README.txt"), `${steps}\n`);
     stopping.signal.throwIfAborted();
     await publish(part, target, folder);
     await io.printLine(steps);
@@ -107,8 +106,8 @@ async function fill(dir: string, { flags, places, service, names, votes }: Plan,
     actions,
     signal,
   });
-  for (const place of places) await writeDurably(join(dir, place.name, SETTINGS_FILE), settingsOf(place, flags.app));
-  await writeDurably(join(dir, "service.pem"), serviceCertificate);
+  for (const place of places) await writeAtomically(join(dir, place.name, SETTINGS_FILE), settingsOf(place, flags.app));
+  await writeAtomically(join(dir, "service.pem"), serviceCertificate);
   return nodeIds;
 }
 
@@ -117,10 +116,10 @@ async function makeMember(dir: string): Promise<{ readonly member: MemberOptions
   const privateKeyEncoding = { type: "pkcs8", format: "pem" } as const;
   const signing = generateKeyPairSync("ec", { namedCurve: "P-384", publicKeyEncoding, privateKeyEncoding });
   const encryption = generateKeyPairSync("rsa", { modulusLength: 2_048, publicKeyEncoding, privateKeyEncoding });
-  await makeDurably(dir, ONLY_OWNER.directory);
+  await nodeDisk.makeDirectory(dir, ONLY_OWNER.directory);
   for (const [name, { privateKey, publicKey }] of Object.entries({ signing, encryption })) {
-    await writeDurably(join(dir, `${name}.pem`), privateKey, ONLY_OWNER.file);
-    await writeDurably(join(dir, `${name}.pub.pem`), publicKey);
+    await writeAtomically(join(dir, `${name}.pem`), privateKey, { mode: ONLY_OWNER.file });
+    await writeAtomically(join(dir, `${name}.pub.pem`), publicKey);
   }
   return {
     member: { certificate: signing.publicKey, encryptionKey: encryption.publicKey },

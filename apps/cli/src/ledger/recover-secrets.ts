@@ -1,12 +1,12 @@
 /** Recovers the ledger secrets and writes them to a new file. It never prints a secret. */
-import { open } from "node:fs/promises";
 import { nativeKeyWrapping } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
 import { type RecoveredSecrets, readRecovery, recoverSecrets } from "@sealane/ledger/recovery";
 import { hex } from "@sealane/wire";
-import { CliError, errorCode } from "../cli-error.js";
+import { CliError } from "../cli-error.js";
 import { nativeSuite, readPrivateEncryptionKey } from "../inputs.js";
 import type { Io } from "../io.js";
+import { writeNewFile } from "../proof/new-file.js";
 import { openDirectory, openSnapshots } from "./directory.js";
 
 export interface RecoverFlags {
@@ -30,7 +30,8 @@ export async function recover(io: Io, directory: string, { encryptionKey, out }:
     for (const share of shares) nativeSuite.wipe(share);
   }
   const { secrets, openFrom } = recovered;
-  await writeSecrets(out, JSON.stringify(secrets.map(({ from, key }) => ({ from_seqno: from, key: hex(key) }))));
+  const text = JSON.stringify(secrets.map(({ from, key }) => ({ from_seqno: from, key: hex(key) })));
+  await writeNewFile({ out, force: undefined, mode: 0o600 }, [`${text}\n`]);
   const what = secrets.length === 1 ? "1 ledger secret" : `${secrets.length} ledger secrets`;
   await io.printLine(`${what} written to ${out}. Only you can read this file; anyone who has it can read the ledger`);
   if (openFrom !== undefined) {
@@ -53,19 +54,4 @@ async function shareOf(path: string, encrypted: readonly Uint8Array[]): Promise<
   throw new CliError(
     `"${path}" decrypts no share of this ledger. Use the private encryption key of one of its members`,
   );
-}
-
-async function writeSecrets(path: string, text: string): Promise<void> {
-  try {
-    const file = await open(path, "wx", 0o600);
-    try {
-      await file.writeFile(`${text}\n`);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-  } catch (cause) {
-    if (errorCode(cause) !== "EEXIST") throw cause;
-    throw new CliError(`"${path}" already exists. Choose another file with --out`, { cause });
-  }
 }

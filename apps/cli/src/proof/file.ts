@@ -1,5 +1,6 @@
 /** Records the salted digest of a file, and saves its proof. */
 import { stat } from "node:fs/promises";
+import { unlessMissing } from "@sealane/ledger/files";
 import { describeProof } from "@sealane/receipt/audit";
 import { hex, safeText } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
@@ -7,7 +8,6 @@ import type { ServiceOptions } from "../commands/service-options.js";
 import { withProofs } from "../commands/subject.js";
 import { nativeSuite, readInput } from "../inputs.js";
 import type { Io } from "../io.js";
-import { unlessMissing } from "../witness/durable.js";
 import { requireFree, writeNewFile } from "./new-file.js";
 import { descriptionLines } from "./render.js";
 import { parseSalted, SALT_BYTES, type Salted, saltedDigest } from "./salted.js";

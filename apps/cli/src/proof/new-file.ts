@@ -1,10 +1,10 @@
 /** Writes the file of `--out`. It appears whole and durable, or not at all. */
 import { randomBytes } from "node:crypto";
-import { link, lstat, open, rm } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { link, lstat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { nodeDisk } from "@sealane/ledger/files";
-import { CliError, errorCode } from "../cli-error.js";
-import { unlessMissing } from "../witness/durable.js";
+import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { CliError } from "../cli-error.js";
 
 export interface NewFile {
   readonly out: string;
@@ -23,35 +23,23 @@ export async function requireFree(target: NewFile): Promise<void> {
 
 /** @throws {CliError} if the name is taken, and what `parts` throws. */
 export async function writeNewFile(target: NewFile, parts: Iterable<string> | AsyncIterable<string>): Promise<void> {
-  const { out, force, mode = 0o666 } = target;
-  const part = `${out}.${randomBytes(4).toString("hex")}.part`;
-  const file = await open(part, "wx", mode).catch((cause: unknown) => {
-    if (errorCode(cause) !== "ENOENT") throw cause;
-    throw new CliError(`the directory "${dirname(out)}" of --out does not exist`, { cause });
-  });
-  try {
-    try {
-      for await (const text of parts) await file.appendFile(text);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    if (force === true) await nodeDisk.rename(part, out);
-    else await addName(part, target);
-  } finally {
-    await rm(part, { force: true });
-  }
-  await nodeDisk.syncDirectory(dirname(out));
+  const { out, force, mode } = target;
+  if (!existsSync(dirname(out))) throw new CliError(`the directory "${dirname(out)}" of --out does not exist`);
+  // Another command may write other content to the same name at the same time.
+  const draft = `${out}.${randomBytes(4).toString("hex")}.part`;
+  const disk = force === true ? nodeDisk : { ...nodeDisk, rename: () => takeName(draft, target) };
+  await writeAtomically(out, parts, { mode, draft, disk });
 }
 
 /** Unlike a rename, a link fails if somebody has taken the name meanwhile. */
-async function addName(part: string, target: NewFile): Promise<void> {
+async function takeName(draft: string, target: NewFile): Promise<void> {
   try {
-    await link(part, target.out);
+    await link(draft, target.out);
   } catch {
     await requireFree(target);
-    await nodeDisk.rename(part, target.out); // FAT and some network drives have no links
+    return nodeDisk.rename(draft, target.out); // FAT and some network drives have no links
   }
+  await nodeDisk.remove(draft);
 }
 
 function taken({ out, force }: NewFile): CliError {

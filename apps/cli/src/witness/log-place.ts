@@ -2,11 +2,11 @@
 import { createReadStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import type { LogSource } from "@sealane/ledger/witness";
 import { needsS3 } from "../backup/place.js";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { request } from "./bodies.js";
-import { makeDurably, unlessMissing, writeDurably } from "./durable.js";
 import { type PublishedPlace, readLogFile } from "./published-place.js";
 
 export async function openLogPlace(target: string): Promise<PublishedPlace> {
@@ -16,8 +16,8 @@ export async function openLogPlace(target: string): Promise<PublishedPlace> {
   return {
     read: (path) => readLogFile(join(target, path), createReadStream(join(target, path))).catch(unlessMissing),
     async write(path, bytes) {
-      await makeDurably(dirname(join(target, path)));
-      await writeDurably(join(target, path), bytes);
+      await nodeDisk.makeDirectory(dirname(join(target, path)));
+      await writeAtomically(join(target, path), bytes);
     },
     removeFolder: (path) => rm(join(target, path), { recursive: true, force: true }),
   };

@@ -1,8 +1,8 @@
 /** A prefix in an S3 bucket as the place of a log's files. */
 import type { Readable } from "node:stream";
 import { DeleteObjectCommand, GetObjectCommand, ListObjectsV2Command, PutObjectCommand } from "@aws-sdk/client-s3";
+import { unlessMissing } from "@sealane/ledger/files";
 import { openBucket } from "../backup/s3-place.js";
-import { unlessMissing } from "./durable.js";
 import { type PublishedPlace, readLogFile } from "./published-place.js";
 
 const CHECKPOINT = { ContentType: "text/plain; charset=utf-8", CacheControl: "no-cache" };

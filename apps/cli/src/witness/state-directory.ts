@@ -6,6 +6,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import {
   createSigner,
   formatSigner,
@@ -16,7 +17,6 @@ import {
 } from "@sealane/ledger/witness";
 import { type HeldDirectory, holdDirectory } from "@sealane/node/lock";
 import { CliError, EXIT_USAGE, errorCode } from "../cli-error.js";
-import { makeDurably, unlessMissing, writeDurably } from "./durable.js";
 
 const VERSION = 1;
 const NAME_FLAGS = { log: "--origin", witness: "--name" } as const;
@@ -52,7 +52,7 @@ export class StateDirectory<State> {
         );
       if (!names.includes(stateName)) newSigner(role, name); // A wrong flag leaves nothing behind.
     }
-    await makeDurably(path, 0o700);
+    await nodeDisk.makeDirectory(path, 0o700);
     const held = await holdDirectory(path).catch((cause: unknown) => {
       if (errorCode(cause) !== "data-dir-in-use") throw cause;
       throw new CliError(`another process already runs in "${path}". Stop it first`, { cause });
@@ -73,8 +73,8 @@ export class StateDirectory<State> {
           `"${path}" belongs to ${signer.key.name}. Another ${NAME_FLAGS[role]} needs an empty directory`,
         );
       if (key === undefined) {
-        await writeDurably(stateFile, encode(null));
-        await writeDurably(keyFile, `${formatSigner(signer)}\n`, 0o600);
+        await writeAtomically(stateFile, encode(null));
+        await writeAtomically(keyFile, `${formatSigner(signer)}\n`, { mode: 0o600 });
       }
       return new StateDirectory(signer, stateFile, held, state);
     } catch (error) {
@@ -91,7 +91,7 @@ export class StateDirectory<State> {
   /** The state is durable when this returns. Calls must not overlap. */
   async save(state: State): Promise<void> {
     await this.#held.check();
-    await writeDurably(this.#file, encode(state));
+    await writeAtomically(this.#file, encode(state));
     this.#state = state;
   }
 

@@ -1,6 +1,7 @@
 /** Keeps a follower's cursor in a file that survives a crash of the machine. */
-import { access, constants, open, readFile, rename } from "node:fs/promises";
+import { access, constants, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
+import { unlessMissing, writeAtomically } from "@sealane/ledger/files";
 
 /** Keeps one text of a few kilobytes. An error of these methods ends the follower. */
 export interface CursorStore {
@@ -11,30 +12,12 @@ export interface CursorStore {
 }
 
 export function cursorFile(path: string): CursorStore {
-  const draft = `${path}.new`;
   return {
     async load() {
       // A file that cannot be written must fail before the first delivery, and not after it.
       await access(dirname(path), constants.W_OK);
-      return readFile(path, "utf8").catch((error: unknown) => {
-        if (Object(error).code === "ENOENT") return undefined;
-        throw error;
-      });
+      return readFile(path, "utf8").catch(unlessMissing);
     },
-    async save(cursor) {
-      await synced(draft, "w", cursor);
-      await rename(draft, path);
-      if (process.platform !== "win32") await synced(dirname(path), "r");
-    },
+    save: (cursor) => writeAtomically(path, cursor),
   };
-}
-
-async function synced(path: string, flags: string, text?: string): Promise<void> {
-  const file = await open(path, flags);
-  try {
-    if (text !== undefined) await file.writeFile(text);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
 }

@@ -2,9 +2,8 @@
 import { isCopy } from "../backup/same-entries.js";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
 import { LedgerError } from "../errors.js";
-import { type Disk, locate } from "./disk.js";
+import { type Disk, locate, unless } from "./disk.js";
 import { ledgerFile } from "./ledger-directory.js";
-import { unless } from "./whole-file.js";
 
 export interface ArchivePaths {
   readonly ledger: string;
@@ -32,10 +31,8 @@ export async function checkTarget(disk: Disk, paths: ArchivePaths, moving: reado
   for (const { name, first, last = first } of moving) {
     for (const other of there.filter((chunk) => chunk.first <= last && (chunk.last ?? chunk.first) >= first)) {
       // An interrupted attempt may have left a copy.
-      const [own, copy] = [
-        await ledgerFile(disk, `${ledger}/${name}`, name),
-        await ledgerFile(disk, `${target}/${other.name}`, name),
-      ];
+      const own = await ledgerFile(disk, `${ledger}/${name}`, name);
+      const copy = await ledgerFile(disk, `${target}/${other.name}`, name);
       if (other.name !== name || !(await isCopy(own, copy))) throw unfit(`${target} has a different ${other.name}`);
       const place = await own.locate?.();
       if (place !== undefined && place === (await copy.locate?.()))

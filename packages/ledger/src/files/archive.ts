@@ -20,7 +20,7 @@ import { checkTarget } from "./archive-target.js";
 import type { Disk } from "./disk.js";
 import { ledgerDirectory, ledgerFile, snapshotDirectory } from "./ledger-directory.js";
 import { nodeDisk } from "./node-disk.js";
-import { writeWhole } from "./whole-file.js";
+import { piecesOf, writeAtomically } from "./whole-file.js";
 
 export interface ArchiveOptions {
   readonly suite: CryptoSuite;
@@ -135,7 +135,8 @@ async function move(disk: Disk, from: string, to: string, name: string): Promise
       await disk.syncDirectory(from);
       return;
     }
-    await writeWhole(disk, to, await ledgerFile(disk, source, name)); // it is on another file system
+    // The target is on another file system.
+    await writeAtomically(target, piecesOf(await ledgerFile(disk, source, name)), { disk, isShared: true });
   }
   // An earlier run may have ended between the copy and this.
   await disk.syncDirectory(to);

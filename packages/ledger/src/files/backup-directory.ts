@@ -2,10 +2,10 @@
 import { type BackupPlace, LEDGER_FOLDER, SNAPSHOTS_FOLDER } from "../backup/place.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
-import type { Disk } from "./disk.js";
+import { type Disk, unless } from "./disk.js";
 import { ledgerFile } from "./ledger-directory.js";
 import { nodeDisk } from "./node-disk.js";
-import { unless, writeWhole } from "./whole-file.js";
+import { piecesOf, writeAtomically } from "./whole-file.js";
 
 /**
  * The beginnings of the names that count, by folder. Chunks and snapshots at the top show that the
@@ -43,7 +43,7 @@ export function backupDirectory(directory: string, disk: Disk = nodeDisk): Backu
       const slash = name.lastIndexOf("/");
       const folder = slash < 0 ? directory : `${directory}/${name.slice(0, slash)}`;
       await disk.makeDirectory(folder);
-      await writeWhole(disk, folder, { name: name.slice(slash + 1), size, read });
+      await writeAtomically(`${directory}/${name}`, piecesOf({ name, size, read }), { disk, isShared: true });
     },
     async remove(name) {
       await disk.remove(`${directory}/${name}`).catch(unless("ENOENT", undefined));

@@ -2,17 +2,22 @@
  * The file operations that the storage needs. Tests replace them with a disk that is full, fails,
  * or loses unsynced data.
  */
+import { errorCode } from "@sealane/wire";
 
 export interface Disk {
-  /** Creates the directory durably if it is missing. */
-  makeDirectory(directory: string): Promise<void>;
+  /**
+   * Creates the directory and its parents durably if they are missing.
+   * @param permissions - Those of the last one, such as `0o700`.
+   */
+  makeDirectory(directory: string, permissions?: number): Promise<void>;
   /** Returns the names of the files in the directory. */
   list(directory: string): Promise<string[]>;
   /**
    * `create` fails if the file exists.
    * @param syncsWrites - Asks for a file with `DiskFile.syncsWrites`. Not every disk has that.
+   * @param permissions - Those of a new file, such as `0o600`.
    */
-  open(path: string, mode: "read" | "write" | "create", syncsWrites?: boolean): Promise<DiskFile>;
+  open(path: string, mode: "read" | "write" | "create", syncsWrites?: boolean, permissions?: number): Promise<DiskFile>;
   rename(from: string, to: string): Promise<void>;
   remove(path: string): Promise<void>;
   /** Makes all created, renamed and removed files in the directory durable. */
@@ -49,3 +54,14 @@ export async function locate(disk: Disk, path: string): Promise<string[]> {
   const parts = path.split("/").filter((part) => part !== "" && part !== ".");
   return [...parts.map((_, index) => parts.slice(0, parts.length - index).join("/")), ""];
 }
+
+/** For `catch`: returns `value` if the error has this code of the operating system. */
+export function unless<T>(code: string, value: T): (error: unknown) => T {
+  return (error) => {
+    if (errorCode(error) === code) return value;
+    throw error;
+  };
+}
+
+/** For `catch`: returns undefined if a file is missing, and throws every other error again. */
+export const unlessMissing: (error: unknown) => undefined = unless("ENOENT", undefined);

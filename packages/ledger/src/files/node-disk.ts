@@ -2,8 +2,8 @@
 import { constants, type FileHandle, mkdir, open, readdir, realpath, rename, stat, unlink } from "node:fs/promises";
 import { basename, dirname, normalize } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import type { Disk, DiskFile } from "./disk.js";
-import { unless } from "./whole-file.js";
+import { errorCode } from "@sealane/wire";
+import { type Disk, type DiskFile, unlessMissing } from "./disk.js";
 
 /** One writev call takes at most IOV_MAX buffers, which is 1,024 on Linux and macOS. */
 const WRITE_PARTS_MAX = 512;
@@ -27,14 +27,19 @@ const IN_USE: ReadonlySet<unknown> = new Set(["EPERM", "EACCES", "EBUSY"]);
 const IN_USE_PAUSES_MS = [5, 10, 20, 50, 100, 200, ...Array.from({ length: 20 }, () => 500)];
 
 export const nodeDisk: Disk = {
-  async makeDirectory(directory) {
-    const created = await mkdir(directory, { recursive: true });
-    if (created !== undefined) await nodeDisk.syncDirectory(dirname(created));
+  // In Node 20, a recursive `mkdir` never returns if a parent, such as `/proc`, allows no new one.
+  async makeDirectory(directory, permissions) {
+    if (await isDirectory(directory)) return;
+    if (dirname(directory) !== directory) await nodeDisk.makeDirectory(dirname(directory));
+    await mkdir(directory, permissions).catch(async (error: unknown) => {
+      if (!(await isDirectory(directory))) throw error;
+    });
+    await nodeDisk.syncDirectory(dirname(directory));
   },
   list: (directory) => readdir(directory),
-  async open(path, mode, syncsWrites = false) {
+  async open(path, mode, syncsWrites = false, permissions = 0o666) {
     const flag = syncsWrites ? SYNCS_WRITES : 0;
-    return diskFile(await open(path, FLAGS[mode] | flag), flag !== 0);
+    return diskFile(await open(path, FLAGS[mode] | flag, permissions), flag !== 0);
   },
   rename: (from, to) => whenFree(() => rename(from, to)),
   remove: (path) => whenFree(() => unlink(path)),
@@ -51,13 +56,17 @@ export const nodeDisk: Disk = {
   },
 };
 
+export async function isDirectory(path: string): Promise<boolean> {
+  return (await stat(path).catch(() => undefined))?.isDirectory() === true;
+}
+
 /** On Windows, tries again while another process has the file open. */
 async function whenFree(change: () => Promise<void>): Promise<void> {
   for (const pauseMs of process.platform === "win32" ? IN_USE_PAUSES_MS : []) {
     try {
       return await change();
     } catch (error) {
-      if (!IN_USE.has(Object(error).code)) throw error;
+      if (!IN_USE.has(errorCode(error))) throw error;
       await delay(pauseMs);
     }
   }
@@ -66,13 +75,16 @@ async function whenFree(change: () => Promise<void>): Promise<void> {
 
 /** A directory is named by its device and inode, and anything else by its name in its directory. */
 async function locate(path: string): Promise<string[]> {
-  const real = await realpath(path).catch(unless("ENOENT", undefined));
+  const real = await realpath(path).catch(unlessMissing);
   // The path may lead into a directory that has yet to be made, and out of it again.
   if (real === undefined && normalize(path) !== path) return locate(normalize(path));
   const found = real === undefined ? undefined : await stat(real, { bigint: true });
-  const [name, parent] = [basename(real ?? path), dirname(real ?? path)];
+  const parent = dirname(real ?? path);
   const above = parent === (real ?? path) ? [] : await locate(parent);
-  return [found?.isDirectory() === true ? `${found.dev}:${found.ino}` : `${above[0]}/${name}`, ...above];
+  return [
+    found?.isDirectory() === true ? `${found.dev}:${found.ino}` : `${above[0]}/${basename(real ?? path)}`,
+    ...above,
+  ];
 }
 
 function diskFile(handle: FileHandle, syncsWrites: boolean): DiskFile {

@@ -12,8 +12,8 @@ import { commitProvisional, readWhole, storeWhole, writeProvisional } from "../d
 import { LedgerError } from "../errors.js";
 import { committedSnapshotName, parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
 import type { Disk, DiskFile } from "./disk.js";
+import { unless } from "./disk.js";
 import { nodeDisk } from "./node-disk.js";
-import { unless } from "./whole-file.js";
 
 const TEMPORARY_SUFFIX = ".part";
 /**

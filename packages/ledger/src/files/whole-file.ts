@@ -1,41 +1,77 @@
-/** Writes whole files, which appear under their names when they are complete and durable. */
+/** The one way to write a whole file: into a draft beside it, which then takes its name. */
+import { basename, dirname } from "node:path";
+import { errorCode, utf8 } from "@sealane/wire";
 import type { LedgerFile } from "../chunks/ledger-source.js";
-import type { Disk, DiskFile } from "./disk.js";
+import { type Disk, unlessMissing } from "./disk.js";
+import { nodeDisk } from "./node-disk.js";
 
 const PIECE_BYTES = 1024 * 1024;
 
+type Piece = string | Uint8Array;
+
+export interface AtomicWriteOptions {
+  /** The permissions of the file, such as `0o600`. Default: `0o666`, less the umask. */
+  readonly mode?: number | undefined;
+  /** The path of the draft. Default: `part-<name>`, which the next write replaces after a crash. */
+  readonly draft?: string;
+  /**
+   * Set it if other processes may write the same bytes to this path at the same time. All then use
+   * one draft, so that none gives the name to another one's unfinished draft.
+   */
+  readonly isShared?: boolean;
+  readonly disk?: Disk;
+}
+
 /**
- * Writes a copy of `source`, and replaces a file of that name. If a crash interrupts it, it leaves
- * `part-<name>`, which the next attempt uses again. The caller makes the directory.
+ * Writes or replaces a file. After a crash there is either the old file or the new one. When this
+ * returns, the new one is durable. The caller makes the directory.
+ * @throws the error of the disk, or what `content` throws.
+ * @example
+ * await writeAtomically("data/key.pem", pem, { mode: 0o600 });
  */
-export async function writeWhole(disk: Disk, directory: string, source: LedgerFile): Promise<void> {
-  const temporary = `${directory}/part-${source.name}`;
-  const output = await openOrCreate(disk, temporary);
+export async function writeAtomically(
+  path: string,
+  content: Piece | Iterable<Piece> | AsyncIterable<Piece>,
+  { mode, draft = draftOf(path), isShared = false, disk = nodeDisk }: AtomicWriteOptions = {},
+): Promise<void> {
+  // An old draft could have wider permissions, or be a link.
+  if (!isShared) await disk.remove(draft).catch(unlessMissing);
+  const file = await disk.open(draft, "create", false, mode).catch((error: unknown) => {
+    if (!isShared || errorCode(error) !== "EEXIST") throw error;
+    return disk.open(draft, "write");
+  });
   try {
-    let position = 0;
-    while (position < source.size) {
-      const piece = await source.read(position, Math.min(PIECE_BYTES, source.size - position));
-      if (piece.length === 0) throw new Error(`${source.name} became shorter while it was copied`);
-      await output.write([piece], position);
-      position += piece.length;
+    try {
+      let position = 0;
+      for await (const piece of typeof content === "string" || content instanceof Uint8Array ? [content] : content) {
+        const bytes = typeof piece === "string" ? utf8(piece) : piece;
+        await file.write([bytes], position);
+        position += bytes.length;
+      }
+      if (isShared) await file.truncate(position);
+      await file.sync();
+    } finally {
+      await file.close();
     }
-    await output.truncate(position);
-    await output.sync();
-  } finally {
-    await output.close();
-  }
-  await disk.rename(temporary, `${directory}/${source.name}`);
-  await disk.syncDirectory(directory);
-}
-
-async function openOrCreate(disk: Disk, path: string): Promise<DiskFile> {
-  return (await disk.open(path, "create").catch(unless("EEXIST", undefined))) ?? disk.open(path, "write");
-}
-
-/** For `catch`: returns `value` if the error has this code of the operating system. */
-export function unless<T>(code: string, value: T): (error: unknown) => T {
-  return (error) => {
-    if (error instanceof Error && "code" in error && error.code === code) return value;
+    await disk.rename(draft, path);
+  } catch (error) {
+    if (!isShared) await disk.remove(draft).catch(() => undefined); // the first error says more
     throw error;
-  };
+  }
+  await disk.syncDirectory(dirname(path));
+}
+
+/** Reads a file from its start to its end, 1 MiB at a time. */
+export async function* piecesOf(file: LedgerFile): AsyncGenerator<Uint8Array, void, undefined> {
+  for (let position = 0; position < file.size; ) {
+    const piece = await file.read(position, Math.min(PIECE_BYTES, file.size - position));
+    if (piece.length === 0) throw new Error(`${file.name} became shorter while it was copied`);
+    position += piece.length;
+    yield piece;
+  }
+}
+
+function draftOf(path: string): string {
+  const name = basename(path);
+  return `${path.slice(0, -name.length)}part-${name}`;
 }

@@ -249,7 +249,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     }),
     beside(client, "src/browser.ts", {}),
     beside(client, "src/auditor.ts", {}),
-    beside(client, "src/follow.ts", { node: "all", pure: false }),
+    beside(client, "src/follow.ts", { workspace: [...client.workspace, "@sealane/ledger/files"], node: "all" }),
     beside(client, "src/proofs.ts", { workspace: [...client.workspace, "@sealane/ledger/proof"] }),
   ],
   "packages/sim": [

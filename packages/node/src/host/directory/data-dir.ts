@@ -16,11 +16,11 @@
  *     *.ignored           files that a node found and did not use, see `setAside`
  *     occupant, lock.*    exist while a node runs here, see occupancy.ts
  */
-import { lstat, open, readdir, readFile, rm } from "node:fs/promises";
+import { lstat, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import type { QuoteFormat } from "@sealane/attestation/policy";
 import { nativeSuite } from "@sealane/crypto/native";
-import { nodeDisk } from "@sealane/ledger/files";
+import { nodeDisk, writeAtomically } from "@sealane/ledger/files";
 import type { View } from "@sealane/wire";
 import type { z } from "zod";
 import type { NodeEvent } from "../../base/events.js";
@@ -263,28 +263,11 @@ export class DataDir {
     return this.#write(name, `${JSON.stringify(value, undefined, 2)}\n`, mode);
   }
 
-  /**
-   * Replaces a whole file. After a crash there is either the old file or the new one. When this
-   * returns, the new one is durable.
-   */
   #write(name: string, text: string, mode: number): Promise<void> {
-    return this.room.use(() => this.#replace(name, text, mode));
-  }
-
-  async #replace(name: string, text: string, mode: number): Promise<void> {
-    await this.#occupancy?.check();
-    const path = join(this.path, name);
-    const temporary = `${path}.tmp`;
-    await rm(temporary, { force: true });
-    const file = await open(temporary, "wx", mode);
-    try {
-      await file.writeFile(text);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await nodeDisk.rename(temporary, path);
-    await nodeDisk.syncDirectory(this.path);
+    return this.room.use(async () => {
+      await this.#occupancy?.check();
+      await writeAtomically(join(this.path, name), text, { mode });
+    });
   }
 }
 
