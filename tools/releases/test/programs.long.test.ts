@@ -5,6 +5,7 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { beforeAll, describe, expect, test } from "vitest";
+import { entryPoints } from "../src/checkout.js";
 import { REPOSITORY, recordPath, versionsWith } from "../src/release.js";
 
 /** The type errors that follow from an exception in docs/upgrading.md. These programs still run. */
@@ -45,6 +46,10 @@ describe.each(versionsWith("texts"))("%s", (version) => {
 /** Checks the files against the built types, which are the ones that users get. */
 async function typeErrors(version: string, files: readonly string[]): Promise<readonly string[]> {
   const folder = fileURLToPath(new URL(`../.sealane/${version}`, import.meta.url));
+  // `sealane/kv` is `@sealane/kv`, as people install it.
+  const paths = entryPoints(REPOSITORY).flatMap(({ name, types }) =>
+    name.startsWith("@") && types !== undefined ? [[name.slice(1), [types]]] : [],
+  );
   const config = {
     extends: path.join(REPOSITORY, "tsconfig.base.json"),
     compilerOptions: {
@@ -55,6 +60,7 @@ async function typeErrors(version: string, files: readonly string[]): Promise<re
       allowImportingTsExtensions: true,
       lib: ["es2023", "dom", "dom.iterable"],
       types: ["node"],
+      paths: Object.fromEntries(paths),
     },
     files: files.map((file) => recordPath(version, file)),
   };
