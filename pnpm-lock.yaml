@@ -1445,6 +1445,12 @@ importers:
 
   tools/release-data:
     devDependencies:
+      '@electric-sql/pglite':
+        specifier: 'catalog:'
+        version: 0.6.3
+      '@sealane/audit':
+        specifier: workspace:*
+        version: link:../../packages/audit
       '@sealane/client':
         specifier: workspace:*
         version: link:../../packages/client
@@ -1460,9 +1466,18 @@ importers:
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../tidy
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../../packages/wire
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      '@types/pg':
+        specifier: 'catalog:'
+        version: 8.23.1
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
       undici:
         specifier: 'catalog:'
         version: 7.30.2
@@ -1497,6 +1512,12 @@ importers:
       '@peculiar/asn1-x509':
         specifier: 'catalog:'
         version: 2.11.1
+      '@sealane/attestation':
+        specifier: workspace:*
+        version: link:../../packages/attestation
+      '@sealane/audit':
+        specifier: workspace:*
+        version: link:../../packages/audit
       '@sealane/channel':
         specifier: workspace:*
         version: link:../../packages/channel

@@ -1,6 +1,7 @@
 /** Asks a node over plain HTTPS. No client comes between, and a path stays as it is. */
 import { request } from "node:https";
 import { buffer } from "node:stream/consumers";
+import { errorCode, fieldsOf } from "@sealane/wire";
 
 export interface Server {
   readonly apiUrl: string;
@@ -37,9 +38,9 @@ export function ask(
 /** @returns the id of the transaction. @throws unless the write is committed. */
 export async function commit(...args: Parameters<typeof ask>): Promise<string> {
   const { body } = await ask(...args);
-  const { status, txId } = Object(body);
+  const { status, txId } = fieldsOf(body);
   if (status !== "committed") throw new Error(`${args[1]} ${args[2]} failed: ${JSON.stringify(body)}`);
-  return txId;
+  return String(txId);
 }
 
 /**
@@ -54,10 +55,11 @@ export async function contentAt(
   const items: unknown[] = [];
   for (let from = ""; ; ) {
     const { body } = await ask(server, "GET", path + from, undefined, headers);
-    const { error, changes, entries, next } = Object(body);
-    if (error !== undefined) return { error: error.code };
-    if (changes === undefined && entries === undefined) return body;
-    items.push(...(changes ?? entries));
+    const { error, changes, entries, next } = fieldsOf(body);
+    if (error !== undefined) return { error: errorCode(error) };
+    const page = changes ?? entries;
+    if (!Array.isArray(page)) return body;
+    items.push(...page);
     if (next === null) return items;
     from = `&from=${next}`;
   }

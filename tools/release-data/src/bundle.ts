@@ -1,13 +1,24 @@
-/** Turns the built checkout of a release into two files that need nothing but Node. */
-import { readFileSync } from "node:fs";
+/** Turns the built checkout of a release into a few files that need nothing but Node. */
+import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type Plugin } from "vite";
 
-/** Writes `command.mjs` and `library.mjs` to a folder. */
+/** The file of each part of `Library`, below `packages`. An early release lacks some. */
+const LIBRARY = {
+  client: "client/dist/index.js",
+  kv: "kv/dist/index.js",
+  node: "node/dist/index.js",
+  audit: "audit/dist/index.js",
+  auditApp: "audit/dist/app.js",
+};
+
+/** Writes `command.mjs`, `library.mjs` and the viewer of auditors' files to a folder. */
 export async function bundle(checkout: string, folder: string): Promise<void> {
   const library = join(checkout, "library.js");
-  const libraryCode = ["client", "kv", "node"]
-    .map((name) => `export * as ${name} from ${JSON.stringify(join(checkout, "packages", name, "dist/index.js"))};`)
+  const libraryCode = Object.entries(LIBRARY)
+    .map(([name, file]) => ({ name, file: join(checkout, "packages", file) }))
+    .filter(({ file }) => existsSync(file))
+    .map(({ name, file }) => `export * as ${name} from ${JSON.stringify(file)};`)
     .join("");
   const withoutFile: Plugin = {
     name: "library-without-a-file",
@@ -20,7 +31,7 @@ export async function bundle(checkout: string, folder: string): Promise<void> {
       root: checkout,
       configFile: false,
       logLevel: "warn",
-      plugins: [withoutFile, withManifest],
+      plugins: [withoutFile, withManifest, withViewer(folder)],
       ssr: { noExternal: true },
       build: {
         ssr: true,
@@ -46,3 +57,18 @@ const withManifest: Plugin = {
       return JSON.stringify(JSON.stringify({ version }));
     }),
 };
+
+const VIEWER = /new URL\("([^"]+\/audit\.html)", import\.meta\.url\)/g;
+
+/** Programs copy a built page into each auditor's file. The bundles find it beside themselves. */
+function withViewer(folder: string): Plugin {
+  return {
+    name: "with-viewer",
+    enforce: "pre",
+    transform: (code, id) =>
+      code.replace(VIEWER, (_, path: string) => {
+        copyFileSync(join(dirname(id), path), join(folder, "audit.html"));
+        return 'new URL("audit.html", import.meta.url)';
+      }),
+  };
+}

@@ -6,9 +6,11 @@ import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { pack } from "./archive.js";
 import { bundle } from "./bundle.js";
+import { makeAuditLog } from "./make-audit-log.js";
+import { makeEvidence } from "./make-evidence.js";
 import { makeNotes } from "./make-notes.js";
 import { makeRecords } from "./make-records.js";
-import { loadPrograms } from "./programs.js";
+import { hasProofs, loadPrograms } from "./programs.js";
 import type { Report } from "./report.js";
 
 const [release, checkout] = process.argv.slice(2);
@@ -18,15 +20,18 @@ if (git("status", "--porcelain") !== "") throw new Error(`${checkout} has change
 const commit = git("rev-parse", "HEAD");
 
 const work = await mkdtemp(join(tmpdir(), "sealane-release-"));
-const [programsDir, dataDir] = [join(work, "programs"), join(work, "data")];
+const programsDir = join(work, "programs");
+const dataDir = join(work, "data");
 try {
   for (const dir of [programsDir, dataDir]) await mkdir(dir);
   await bundle(resolve(checkout), programsDir);
   const programs = await loadPrograms(release, programsDir);
   // With relative paths, nothing that the release writes or prints names this machine's folders.
   process.chdir(dataDir);
-  const [records, notes] = [await makeRecords(programs), await makeNotes(programs)];
-  const report: Report = { release, commit, madeAtMs: Date.now(), records, notes };
+  const records = await makeRecords(programs);
+  const notes = await makeNotes(programs);
+  const proofs = hasProofs(release) && { evidence: await makeEvidence(programs), audit: await makeAuditLog(programs) };
+  const report: Report = { release, commit, madeAtMs: Date.now(), records, notes, ...proofs };
   await writeFile("report.json", JSON.stringify(report));
 
   const target = fileURLToPath(new URL(`../${release}`, import.meta.url));

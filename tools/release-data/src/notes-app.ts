@@ -12,7 +12,7 @@ export const SESSION_MS = 3_600_000;
 
 const Note = z.strictObject({ text: z.string() });
 
-export function notesApp(release: string, { kv, node }: Omit<Library, "client">): App {
+export function notesApp(release: string, { kv, node }: Pick<Library, "kv" | "node">): App {
   const notes = kv.map("notes", { key: kv.utf8Text, value: kv.utf8Text });
   const lengths = kv.map("public:lengths", { key: kv.utf8Text, value: kv.u64 });
   const show = (state: Reader, id = "") => ({ text: state.map(notes).get(id), length: state.map(lengths).get(id) });

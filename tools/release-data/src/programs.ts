@@ -5,6 +5,7 @@ import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { fieldsOf } from "@sealane/wire";
 import { ask, type Server } from "./ask.js";
 
 /** The release without users, expiry, backups and rolling upgrades. */
@@ -14,30 +15,69 @@ export const PATIENCE_MS = 120_000;
 const POLL_MS = 50;
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
+/** Whether a release has proofs, witnesses and audit logs. */
+export function hasProofs(release: string): boolean {
+  return release !== FIRST_RELEASE && release !== "0.2.0";
+}
+
 /** Today's types describe an earlier release too, as far as its programs still work. */
 export interface Library {
   readonly client: typeof import("@sealane/client");
   readonly kv: typeof import("@sealane/kv");
   readonly node: typeof import("@sealane/node");
+  /** Only a release that has proofs has these two. */
+  readonly audit: typeof import("@sealane/audit");
+  readonly auditApp: typeof import("@sealane/audit/app");
+}
+
+/** What a command that verifies a file has said about it. */
+export interface Verdict {
+  readonly args: readonly string[];
+  readonly exitCode: number;
+  /** What it printed with `--json`. */
+  readonly lines: readonly unknown[];
 }
 
 export class Command {
   readonly main: string;
+  /** The directory in which it runs. */
+  readonly cwd: string;
 
-  constructor(main: string) {
+  constructor(main: string, cwd = ".") {
     this.main = main;
+    this.cwd = cwd;
+  }
+
+  /** The same command, in another directory. */
+  in(cwd: string): Command {
+    return new Command(this.main, cwd);
   }
 
   /** @returns what it printed. @throws when it fails, with what it said. */
   async run(...args: readonly string[]): Promise<string> {
-    return (await promisify(execFile)(process.execPath, [this.main, ...args], { maxBuffer: OUTPUT_BYTES_MAX })).stdout;
+    const options = { cwd: this.cwd, maxBuffer: OUTPUT_BYTES_MAX };
+    return (await promisify(execFile)(process.execPath, [this.main, ...args], options)).stdout;
   }
 
   /** Runs with `--json`. @returns the value of each line. */
   async json(...args: readonly string[]): Promise<unknown[]> {
-    const lines = (await this.run(...args, "--json")).trim().split("\n");
-    return lines.map((line) => JSON.parse(line));
+    return jsonLines(await this.run(...args, "--json"));
   }
+
+  /** Runs with `--json`, and takes a failure as a result. */
+  async verdict(...args: readonly string[]): Promise<Verdict> {
+    try {
+      return { args, exitCode: 0, lines: await this.json(...args) };
+    } catch (error) {
+      const { code, stdout } = fieldsOf(error);
+      if (typeof code !== "number") throw error;
+      return { args, exitCode: code, lines: jsonLines(String(stdout)) };
+    }
+  }
+}
+
+function jsonLines(text: string): unknown[] {
+  return text.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line)]));
 }
 
 export interface Programs {
@@ -68,8 +108,8 @@ export class NodeProcess {
   }
 
   /** Resolves when the node listens. @throws when it ends before that, with what it said. */
-  async start({ main }: Command, ...args: readonly string[]): Promise<void> {
-    const child = spawn(process.execPath, [main, ...args, "--data-dir", this.dir, "--json"]);
+  async start({ main, cwd }: Command, ...args: readonly string[]): Promise<void> {
+    const child = spawn(process.execPath, [main, ...args, "--data-dir", this.dir, "--json"], { cwd });
     this.#process = child;
     this.log = "";
     this.ended = new Promise((resolve) => child.on("close", resolve));
@@ -103,7 +143,7 @@ export function voting(dir: string, { apiUrl }: Pick<Server, "apiUrl">): string[
 /** Waits until a node takes part in its service, and knows the primary. */
 export function untilActive(server: Server): Promise<void> {
   return until(async () => {
-    const { phase, primary } = Object((await ask(server, "GET", "/node/state")).body);
+    const { phase, primary } = fieldsOf((await ask(server, "GET", "/node/state")).body);
     return phase === "active" && primary !== null;
   });
 }

@@ -1,5 +1,8 @@
 /** What a release has said about its own data. Today's code must say the same. */
+import type { Report as AuditCheck } from "@sealane/audit";
+import { fieldsOf } from "@sealane/wire";
 import { type Answer, ask, contentAt, type Server, seqnoOf } from "./ask.js";
+import type { Verdict } from "./programs.js";
 
 /** The file `report.json`, beside the directories that it describes. */
 export interface Report {
@@ -9,6 +12,9 @@ export interface Report {
   readonly madeAtMs: number;
   readonly records: RecordsReport;
   readonly notes: NotesReport;
+  /** Only a release that has proofs has these two. */
+  readonly evidence?: EvidenceReport;
+  readonly audit?: AuditLogReport;
 }
 
 export interface ServiceReport {
@@ -40,6 +46,19 @@ export interface NotesReport extends ServiceReport {
   readonly firstAnswer?: Answer;
 }
 
+export interface EvidenceReport {
+  readonly logKey: string;
+  /** Their paths are relative to the folder `evidence`. */
+  readonly verdicts: readonly Verdict[];
+}
+
+export interface AuditLogReport {
+  /** What `check` found before the last event, which never reached the ledger. */
+  readonly checked: AuditCheck;
+  /** Their paths are relative to the folder `audit`. */
+  readonly verdicts: readonly Verdict[];
+}
+
 export const IDEMPOTENT = { "idempotency-key": "only-once" };
 
 /** Asks for each of these paths, for their histories, and for all entries through `lastTxId`. */
@@ -53,7 +72,7 @@ export async function contentsOf(
   const contents: Record<string, unknown> = {};
   for (const path of [...paths, ...paths.map((each) => `${each}/history${range}`), `/tx${range}`]) {
     const content = await contentAt(server, path, headers);
-    if (Object(content).error !== undefined) throw new Error(`GET ${path} failed: ${JSON.stringify(content)}`);
+    if (fieldsOf(content).error !== undefined) throw new Error(`GET ${path} failed: ${JSON.stringify(content)}`);
     contents[path] = content;
   }
   return contents;

@@ -1,6 +1,4 @@
 /** Today's library continues the application that each release has stored. */
-import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import * as kv from "@sealane/kv";
 import * as library from "@sealane/node";
@@ -9,19 +7,10 @@ import { ask, commit, contentAt } from "../src/ask.js";
 import { notesApp, SESSION_MS } from "../src/notes-app.js";
 import { untilActive } from "../src/programs.js";
 import { IDEMPOTENT } from "../src/report.js";
-import { dataOf, expectWhole, RELEASES } from "./support.js";
-
-/** With port 0, a node would listen where it did before. That port may be taken by now. */
-async function freeAddress(): Promise<library.ListenOptions> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { address: host, port } = server.address() as AddressInfo; // it listens on TCP
-  await once(server.close(), "close");
-  return { host, port };
-}
+import { dataOf, expectWhole, freeAddress, RELEASES } from "./support.js";
 
 test("no release is missing", () => {
-  expect(RELEASES).toEqual(expect.arrayContaining(["0.1.0", "0.2.0"]));
+  expect(RELEASES).toEqual(expect.arrayContaining(["0.1.0", "0.2.0", "0.3.0"]));
 });
 
 test.each(RELEASES)("an application's data of %s opens whole", async (release) => {

@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { verifyProof } from "@sealane/ledger/proof";
 import { webCrypto } from "@sealane/ledger/receipt";
+import { fieldsOf } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { commit, contentAt } from "../src/ask.js";
-import { FIRST_RELEASE, until, untilActive } from "../src/programs.js";
+import { FIRST_RELEASE, hasProofs, until, untilActive } from "../src/programs.js";
 import { clientOf, dataOf, expectWhole, LISTEN, RELEASES, serviceIn, TODAY } from "./support.js";
 
 test.each(RELEASES)(
@@ -41,7 +42,7 @@ test.each(RELEASES)("three nodes of %s that were killed under load open whole", 
     const own = (key: string) => client.get(key, { consistency: "serializable" });
     for (const [key, txId] of Object.entries(confirmed)) expect(await own(key)).toEqual({ key, value: key, txId });
     for (const [path, content] of Object.entries(contents)) {
-      if (!path.includes("?")) expect(await own(Object(content).key)).toEqual(content);
+      if (!path.includes("?")) expect(await own(String(fieldsOf(content).key))).toEqual(content);
     }
   }
   if (release === FIRST_RELEASE) {
@@ -69,11 +70,13 @@ test.each(RELEASES.filter((each) => each !== FIRST_RELEASE))("the backup of %s r
   await commit(service.server(), "PUT", "/records/new", { value: "today" });
 });
 
-test.each(RELEASES)("a service of %s gets stamps, and its receipts and histories stay", async (release) => {
+const BEFORE_PROOFS = RELEASES.filter((each) => !hasProofs(each));
+
+test.each(BEFORE_PROOFS)("a service of %s gets stamps, and its receipts and histories stay", async (release) => {
   const { dir, report } = await dataOf(release);
   const service = serviceIn(join(dir, "records"));
   await service.resume(TODAY, service.nodes, "--upgrade-after", "1");
-  await until(async () => Object(await contentAt(service.server(), "/node/upgrade")).formats >= 3);
+  await until(async () => Number(fieldsOf(await contentAt(service.server(), "/node/upgrade")).formats) >= 3);
   const server = service.server();
   const [[key, oldTxId] = ["", ""]] = Object.entries(report.records.confirmed);
   const txId = await commit(server, "PUT", `/records/${key}`, { value: "today" });

@@ -1,6 +1,7 @@
 /** Nodes of each release meet today's nodes. All of them are processes. */
 import { join } from "node:path";
 import { connect } from "@sealane/client";
+import { fieldsOf } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { commit, contentAt } from "../src/ask.js";
 import {
@@ -63,8 +64,8 @@ test.each(RELEASES.filter((each) => each !== FIRST_RELEASE))(
 
     await replace(second, TODAY); // a backup of an earlier primary
     await replace(first, TODAY); // the primary
-    // No node takes what the earlier release could not read.
-    for (const client of clients.slice(urls.length)) {
+    // No node takes what 0.2.0 could not read.
+    for (const client of release === "0.2.0" ? clients.slice(urls.length) : []) {
       await expect(client.put("Zoë", 1)).rejects.toMatchObject({ code: "malformed" });
       await expect(client.put("id", 2n ** 63n)).rejects.toMatchObject({ code: "malformed" });
     }
@@ -122,7 +123,7 @@ test("nodes that meet 0.1.0 say that all nodes must stop, and that upgrades the 
   const all = [...service.nodes, newJoiner]; // The primary's flag counts, and any node may lead.
   for (const node of all) await node.stop();
   await service.resume(TODAY, all, "--upgrade-after", "1");
-  await until(async () => Object(await contentAt(service.server(), "/node/upgrade")).formats > 1);
+  await until(async () => Number(fieldsOf(await contentAt(service.server(), "/node/upgrade")).formats) > 1);
   await third.stop();
   await expect(third.start(earlier, "start")).rejects.toThrow("state.json");
 });

@@ -1,0 +1,57 @@
+/**
+ * Makes an audit log with the library of a release: the tables of a real PostgreSQL, the node that
+ * proves them, and an auditor's file. One person is erased, and the last event still waits in the
+ * database.
+ */
+import { execFileSync } from "node:child_process";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import pg from "pg";
+import { type Programs, voting } from "./programs.js";
+import type { AuditLogReport } from "./report.js";
+
+/** The name of the log, and what it watches. */
+export const SHOP = { name: "shop", tables: { invoices: { person: "customer", omit: ["pin"] } } } as const;
+
+/** Writes the folder `audit` in the current directory. The variables of `psql` name an empty database. */
+export async function makeAuditLog({ command, library }: Programs): Promise<AuditLogReport> {
+  await mkdir("audit");
+  const database = new pg.Client();
+  await database.connect();
+  const node = await library.node.startNode({
+    app: library.auditApp.auditApp,
+    dataDir: "audit/node0",
+    service: { type: "new" },
+  });
+  try {
+    const keyFile = ["--api-key", "audit/shop.key"];
+    await command.run("user", "add", "shop", "--role", "recorder", ...keyFile, ...voting("audit/node0", node));
+    await database.query("create table invoices (id int primary key, customer text, cents int, pin text)");
+    const audit = await library.audit.attach({
+      ...SHOP,
+      database,
+      urls: [node.apiUrl],
+      serviceCertificate: node.serviceCertificate ?? "",
+      apiKey: await readFile("audit/shop.key", "utf8"),
+    });
+    await database.query(`
+      set audit.who = 'ada';
+      insert into invoices values (1, 'Zoë', 900, '1234'), (2, 'Kim', 500, '5678');
+      update invoices set cents = 950 where id = 1;
+      delete from invoices where customer = 'Kim';
+    `);
+    await audit.record({ what: "login", who: "web", person: "Zoë" });
+    await audit.erase("Kim");
+    await writeFile("audit/audit.html", audit.export());
+    const checked = await audit.check();
+    await audit.close();
+    await database.query("insert into invoices values (3, 'Grace', 100, '9012')");
+
+    const dump = execFileSync("pg_dump", ["--inserts", "--no-owner"], { encoding: "utf8" });
+    // Lines with a backslash are commands of psql, which no server knows.
+    await writeFile("audit/database.sql", dump.replace(/^\\.*\n/gm, ""));
+    const check = ["proof", "verify", "audit.html", "--list", "--service-cert", "node0/service.pem"];
+    return { checked, verdicts: [await command.in("audit").verdict(...check)] };
+  } finally {
+    await Promise.all([node.stop(), database.end()]);
+  }
+}
