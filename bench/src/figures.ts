@@ -63,7 +63,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const proofs = await read<Report>("proofs");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
-    ["etcd", [etcd.map(({ conditions }) => conditions).join(" "), ...comparisonTable(etcd)]],
+    ["etcd", [conditionsOf(etcd), ...comparisonTable(etcd)]],
     ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
     ["proofs", [proofs.conditions, ...verdictTable(verdictsOf(proofs))]],
     ["million", [million.conditions, ...lifeTable(million)]],
@@ -71,6 +71,12 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);
   for (const [name, chart] of drawLife(million)) texts.set(`docs/performance/${name}.svg`, chart);
   return texts;
+}
+
+/** Runs on the same day and machine share the beginning of their sentence. */
+function conditionsOf(runs: readonly Conditions[]): string {
+  const text = runs.map(({ conditions }) => conditions).join(" ");
+  return text.replace(/^(Measured on .+? with )(.+\d)\. \1/, "$1$2, and with ");
 }
 
 function ratiosOf(report: Report): Verdict[] {

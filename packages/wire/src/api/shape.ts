@@ -2,9 +2,9 @@
  * Checks the parts of JSON documents. A shape is a function that returns a value with its type, or
  * throws at the first mistake.
  *
- * Schema libraries can do this too, but web pages load this code with the client, and the smallest
- * of them is half as long as all of the client (docs/design.md#dependencies). The
- * annotations let bundlers leave out the shapes that a page does not use.
+ * Schema libraries can do this too, but web pages load this code with the client, and even the
+ * smallest of them is large (docs/design.md#dependencies). The annotations let bundlers leave out
+ * the shapes that a page does not use.
  */
 
 export interface Shape<T> {
