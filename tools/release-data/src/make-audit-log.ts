@@ -12,7 +12,7 @@ import type { AuditLogReport } from "./report.js";
 /** The name of the log, and what it watches. */
 export const SHOP = { name: "shop", tables: { invoices: { person: "customer", omit: ["pin"] } } } as const;
 
-/** Writes the folder `audit` in the current directory. The variables of `psql` name an empty database. */
+/** Writes the folder `audit` in the current directory. `PGDATABASE` names an empty database. */
 export async function makeAuditLog({ command, library }: Programs): Promise<AuditLogReport> {
   await mkdir("audit");
   const database = new pg.Client();

@@ -1,4 +1,4 @@
-/** Files that auditors have kept from a release stay valid, and its log and its audit log continue. */
+/** Files that auditors have kept from a release stay valid, and its logs continue. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { PGlite } from "@electric-sql/pglite";

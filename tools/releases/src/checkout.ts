@@ -53,8 +53,8 @@ export function entryPoints(root: string): readonly EntryPoint[] {
 }
 
 /**
- * The entry points of the package `sealane` at the root, such as `sealane/wire/api`. Each one is the
- * file of another package's entry point, so their types need no record of their own.
+ * The entry points of the package `sealane` at the root, such as `sealane/wire/api`. Each one is
+ * the file of another package's entry point, so their types need no record of their own.
  */
 export function rootEntryPoints(root: string): readonly string[] {
   const { name, exports = {} } = readManifest(root);

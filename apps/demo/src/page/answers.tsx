@@ -18,7 +18,7 @@ const ANSWERS: readonly { readonly question: string; readonly answer: string }[]
   {
     question: "How do I prove a write to my auditor?",
     answer:
-      "Send them its proof, or one file with all changes of a period. Anybody who has the service certificate can check what was written, by whom and when, without asking a node. If they also run a witness, even the operators cannot show them a second history.",
+      "Send them its proof, or one file with all changes of a period. Anybody who has the service certificate can check what was written, by whom and when, without asking a node. If they also run a witness, even the operators cannot swap a change that it has cosigned for another.",
   },
 ];
 
