@@ -9,6 +9,7 @@ export {
   formatKey,
   formatSigner,
   type KeyRole,
+  type LedgerRoot,
   type LogCheckpoint,
   type LogPlace,
   type LogSource,
@@ -27,6 +28,7 @@ export {
   TileReader,
   type VerifyWitnessProofOptions,
   verifyCosignatures,
+  verifyWitnessedRoot,
   verifyWitnessProof,
   WITNESS_PROOF_BYTES_MAX,
   WitnessError,
@@ -37,4 +39,3 @@ export {
 } from "@sealane/verify/parts";
 export { type ExtendedLog, type ExtendOptions, extendLog, type LogProgress } from "./witness/extend-log.js";
 export { decideCosigning, formatCosignRequest, type WitnessDecision, type WitnessState } from "./witness/protocol.js";
-export { type LedgerRoot, verifyWitnessedRoot } from "./witness/witnessed-root.js";

@@ -5,19 +5,17 @@ import { SHARED } from "@sealane/tidy/shared";
 import {
   formatKey,
   isConsistent,
-  isIncluded,
   parseCheckpoint,
   parseKey,
-  parseNote,
   parsePolicy,
-  parseProof,
   TileReader,
   verifyCosignatures,
-  verifyEntry,
-  verifyNote,
 } from "@sealane/verify/parts";
 import { fromBase64, fromHex } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
+import { isIncluded } from "../../verify/src/witness/log-proofs.js";
+import { parseNote, verifyNote } from "../../verify/src/witness/note.js";
+import { parseProof, verifyEntry } from "../../verify/src/witness/proof.js";
 import { decideCosigning, formatCosignRequest } from "../src/witness/protocol.js";
 import { ccfLedgersPresent, transactionsOf } from "./shared.js";
 import { logOf, signerOf } from "./witness.js";

@@ -19,7 +19,6 @@ export {
   readCertificate,
   readPages,
 } from "./audit-file/lines.js";
-export { CborError, CborReader } from "./cose/cbor-reader.js";
 export {
   ALGORITHM_LABEL,
   CCF_LABEL,
@@ -44,18 +43,21 @@ export {
   VDS_CCF,
   VDS_LABEL,
 } from "./cose/cose-sign1.js";
-export { writeTxId } from "./cose/tx-id-text.js";
 export { type Description, describeExport, describeProof, iso } from "./describe.js";
+export { emptyLogRoot, ledgerJoin, logJoin, logLeaf } from "./merkle/hash-rules.js";
 export {
-  hashChildren,
-  hashEntry,
+  type ConsistencyProof,
+  consistencyClimb,
+  DIGEST_BYTES,
+  Frontier,
+  foldPath,
   inclusionClimb,
-  isConsistent,
-  isIncluded,
+  type Join,
+  type LeafRange,
+  type ProofStep,
   rootOf,
-  type TreeHead,
-} from "./merkle/log-tree.js";
-export type { ConsistencyProof, ProofStep } from "./merkle/tree.js";
+  subtreesOf,
+} from "./merkle/tree.js";
 export { compareBytes, type Shown, shownBytes } from "./proof/bytes.js";
 export {
   contentOf,
@@ -72,7 +74,6 @@ export {
   writePage,
 } from "./proof/document.js";
 export { ExportCheck, type ExportFacts } from "./proof/export-check.js";
-export { subtreesOf } from "./proof/frontier.js";
 export type { Anchor, Basis, ProofOptions, ProvenChange } from "./proof/page-check.js";
 export { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "./proof/preimages.js";
 export { anchorOf, isProof, type ProofFacts, verifyProof } from "./proof/verify-proof.js";
@@ -86,7 +87,6 @@ export {
 export { type ContradictionCode, ContradictionError } from "./receipt/contradiction.js";
 export { ReceiptError, type ReceiptErrorCode } from "./receipt/errors.js";
 export type { ReceiptFacts, ReceiptStep } from "./receipt/facts.js";
-export { rootsOf } from "./receipt/fold.js";
 export {
   type FormerIdentity,
   IDENTITIES_FORMAT,
@@ -115,7 +115,7 @@ export {
   verifyCosignatures,
 } from "./witness/checkpoint.js";
 export { WitnessError, type WitnessErrorCode } from "./witness/errors.js";
-export { HASH_BYTES, readHash, readNumber, splitAtNote } from "./witness/fields.js";
+export { readHash, readNumber, splitAtNote } from "./witness/fields.js";
 export {
   createSigner,
   formatKey,
@@ -126,16 +126,13 @@ export {
   parseKey,
   parseSigner,
 } from "./witness/keys.js";
-export { NOTE_BYTES_MAX, parseNote, verifyNote } from "./witness/note.js";
+export { isConsistent, type TreeHead } from "./witness/log-proofs.js";
+export { NOTE_BYTES_MAX } from "./witness/note.js";
 export { type PolicyWitness, parsePolicy, quorumTime, type WitnessPolicy } from "./witness/policy.js";
 export {
   buildWitnessProof,
-  parseProof,
   type QuorumOptions,
-  readNote,
   type VerifyWitnessProofOptions,
-  verifyEntry,
-  verifyQuorum,
   verifyWitnessProof,
   WITNESS_PROOF_BYTES_MAX,
   type WitnessedCheckpoint,
@@ -153,3 +150,4 @@ export {
   tilePath,
   tilesDoNotFit,
 } from "./witness/tiles.js";
+export { type LedgerRoot, verifyWitnessedRoot } from "./witness/witnessed-root.js";

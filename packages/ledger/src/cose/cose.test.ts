@@ -1,15 +1,9 @@
-import {
-  CborError,
-  CborReader,
-  type CoseHeader,
-  type CoseSign1,
-  coseSignedBytes,
-  decodeCoseSign1,
-} from "@sealane/verify/parts";
+import { type CoseHeader, type CoseSign1, coseSignedBytes, decodeCoseSign1 } from "@sealane/verify/parts";
 import { concatBytes, equalBytes, fromHex, seqno, utf8, view } from "@sealane/wire";
 import { decode, encode, Tagged } from "cborg";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { CborError, CborReader } from "../../../verify/src/cose/cbor-reader.js";
 import { encodeCoseHeader, encodeCoseSign1 } from "./encode-cose.js";
 
 const header = {

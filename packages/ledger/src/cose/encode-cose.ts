@@ -21,9 +21,8 @@ import {
   TX_ID,
   VDS_CCF,
   VDS_LABEL,
-  writeTxId,
 } from "@sealane/verify/parts";
-import { utf8 } from "@sealane/wire";
+import { formatTxId, utf8 } from "@sealane/wire";
 import { encode, Tagged } from "cborg";
 
 export function encodeCoseHeader({ algorithm, keyId, issuedAt, issuer, subject, txId }: CoseHeader): Uint8Array {
@@ -37,7 +36,7 @@ export function encodeCoseHeader({ algorithm, keyId, issuedAt, issuer, subject, 
     [KEY_ID_LABEL, utf8(keyId)],
     [VDS_LABEL, VDS_CCF],
     [CWT_CLAIMS_LABEL, new Map(claims)],
-    [CCF_LABEL, new Map([[TX_ID, writeTxId(txId)]])],
+    [CCF_LABEL, new Map([[TX_ID, formatTxId(txId)]])],
   ];
   return encodeCbor(new Map(members));
 }

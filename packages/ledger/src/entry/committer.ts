@@ -4,7 +4,17 @@
  * does not store them, and every node can open a change later.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "@sealane/verify/parts";
+import {
+  changeBytes,
+  headBytes,
+  hiddenBytes,
+  type Join,
+  ledgerJoin,
+  mapBytes,
+  putU32,
+  rootOf,
+  SALT_BYTES,
+} from "@sealane/verify/parts";
 import { type TxId, utf8 } from "@sealane/wire";
 import { DIGEST_BYTES } from "../limits.js";
 import { bytesOfName } from "./map-names.js";
@@ -14,7 +24,6 @@ const SALT_SECRET_LABEL = utf8("sealane salts");
 /** The secret, a view, a seqno and an index. */
 const SALT_INPUT_BYTES = DIGEST_BYTES + 4 + 8 + 4;
 const NO_MAPS = new Uint8Array(DIGEST_BYTES);
-const siblings = new Uint8Array(2 * DIGEST_BYTES);
 
 export interface Hidden {
   readonly salt: Uint8Array;
@@ -36,12 +45,14 @@ export interface Commitment {
 /** Makes the commitments of all transactions under one ledger secret. */
 export class Committer {
   readonly #suite: CryptoSuite;
+  readonly #join: Join<Uint8Array>;
   readonly #saltInput = new Uint8Array(SALT_INPUT_BYTES);
   #salts: Uint8Array = NO_MAPS;
 
   /** @param ledgerSecret - 32 bytes. Borrowed for the call. */
   constructor(suite: CryptoSuite, ledgerSecret: Uint8Array) {
     this.#suite = suite;
+    this.#join = ledgerJoin(suite);
     const saltSecret = suite.hmacSha256(ledgerSecret, SALT_SECRET_LABEL);
     this.#saltInput.set(saltSecret);
     suite.wipe(saltSecret);
@@ -66,11 +77,16 @@ export class Committer {
         const value = this.#hide(index++, content);
         changes.push({ value, leaf: suite.sha256(changeBytes(previous, value.digest, key)) });
       }
-      const root = rootOf(suite, changes, 0, changes.length);
+      const root = this.#rootOf(changes);
       maps.push({ leaf: suite.sha256(mapBytes(map.previous, changes.length, root, bytesOfName(map.name))), changes });
     }
-    const mapsRoot = maps.length === 0 ? NO_MAPS : rootOf(suite, maps, 0, maps.length);
+    const mapsRoot = this.#rootOf(maps);
     return { root: suite.sha256(headBytes(stamped.time, maps.length, caller.digest, mapsRoot)), caller, maps };
+  }
+
+  #rootOf(nodes: readonly { readonly leaf: Uint8Array }[]): Uint8Array {
+    const leaves = nodes.map(({ leaf }) => leaf);
+    return leaves.length === 0 ? NO_MAPS : rootOf(this.#join, leaves);
   }
 
   /**
@@ -88,19 +104,4 @@ export class Committer {
     for (let at = 0; at < SALT_BYTES; at++) salt[at] = this.#salts[offset + at] ?? 0; // faster than `slice`
     return { salt, digest: this.#suite.sha256(hiddenBytes(salt, content)) };
   }
-}
-
-/** The root over the leaves from `from` to before `to`. The tree has the shape of the ledger's. */
-export function rootOf(
-  suite: Pick<CryptoSuite, "sha256">,
-  leaves: readonly { readonly leaf: Uint8Array }[],
-  from: number,
-  to: number,
-): Uint8Array {
-  if (to - from <= 1) return leaves[from]?.leaf ?? NO_MAPS;
-  const middle = from + 2 ** (31 - Math.clz32(to - from - 1));
-  const [left, right] = [rootOf(suite, leaves, from, middle), rootOf(suite, leaves, middle, to)];
-  siblings.set(left);
-  siblings.set(right, DIGEST_BYTES);
-  return suite.sha256(siblings);
 }

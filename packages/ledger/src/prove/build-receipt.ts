@@ -8,9 +8,8 @@
  * committed: in a committed chunk file, or up to the seqno that the caller names.
  */
 import { type CryptoSuite, signatureFromDer } from "@sealane/crypto";
-import type { JsonReceipt } from "@sealane/verify/parts";
-import { type ProofStep, writeTxId } from "@sealane/verify/parts";
-import { base64, equalBytes, fromUtf8, hex, type Seqno, type TxId, utf8 } from "@sealane/wire";
+import type { JsonReceipt, ProofStep } from "@sealane/verify/parts";
+import { base64, equalBytes, formatTxId, fromUtf8, hex, type Seqno, type TxId, utf8 } from "@sealane/wire";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerSource } from "../chunks/ledger-source.js";
 import { encodeCoseSign1 } from "../cose/encode-cose.js";
@@ -92,7 +91,7 @@ export async function buildReceipt(
     if (seqno === txId.seqno && decoded.view === txId.view) entry = decoded;
     if (entry === undefined) break;
     if (entry.seqno > committed) {
-      throw new LedgerError("not-committed", `transaction ${writeTxId(txId)} is not known to be committed`);
+      throw new LedgerError("not-committed", `transaction ${formatTxId(txId)} is not known to be committed`);
     }
     if (decoded.isSignature) {
       const pem = decoded.signature?.cert ?? (await findCertificate(source, decoded, suite));
@@ -100,8 +99,8 @@ export async function buildReceipt(
     }
   }
   if (entry === undefined)
-    throw new LedgerError("not-found", `there is no transaction ${writeTxId(txId)} in this ledger`);
-  throw new LedgerError("not-signed", `no signature comes after transaction ${writeTxId(txId)} yet`);
+    throw new LedgerError("not-found", `there is no transaction ${formatTxId(txId)} in this ledger`);
+  throw new LedgerError("not-signed", `no signature comes after transaction ${formatTxId(txId)} yet`);
 }
 
 /**

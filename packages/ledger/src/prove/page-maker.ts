@@ -7,15 +7,17 @@ import {
   type ExportPage,
   type HiddenContent,
   type KeyProof,
+  ledgerJoin,
   type OpenedStamp,
   type OpenedTransaction,
   type Page,
+  rootOf,
   subtreesOf,
   writePage,
 } from "@sealane/verify/parts";
 import { base64, fromHex, type TxId } from "@sealane/wire";
 import type { ServiceSigner } from "../cose/sign-cose.js";
-import { type Hidden, rootOf } from "../entry/committer.js";
+import type { Hidden } from "../entry/committer.js";
 import type { DecodedEntry } from "../entry/decode-entry.js";
 import { commitEvidence, type LedgerSecrets } from "../entry/ledger-secrets.js";
 import type { SignatureRecord } from "../entry/signature-record.js";
@@ -123,13 +125,15 @@ export class PageMaker {
     const { suite, secrets } = this.#prover;
     const commitment = secrets.keysFor(suite, txId.seqno).committer.open(txId, stamped);
     const index = stamped.maps.findIndex(({ name }) => name === map);
-    const [own, committed] = [stamped.maps[index], commitment.maps[index]];
+    const own = stamped.maps[index];
+    const committed = commitment.maps[index];
     assert(own !== undefined && committed !== undefined, "the entry changes the map");
     const reveal = ({ salt, digest }: Hidden, is: Uint8Array | undefined): HiddenContent =>
       content ? { salt, is } : { digest };
-    const around = (leaves: readonly { readonly leaf: Uint8Array }[], from: number, to: number) => {
+    const around = (nodes: readonly { readonly leaf: Uint8Array }[], from: number, to: number) => {
+      const leaves = nodes.map(({ leaf }) => leaf);
       const cover = (start: number, stop: number): Uint8Array[] =>
-        subtreesOf(start, stop).map((part) => rootOf(suite, leaves, part.from, part.from + part.leaves));
+        subtreesOf(start, stop).map((part) => rootOf(ledgerJoin(suite), leaves, part.start, part.end));
       return { count: leaves.length, first: from, before: cover(0, from), after: cover(to, leaves.length) };
     };
     const shown = own.changes.slice(first, end).map(({ key, value, previous }, offset) => {
@@ -156,13 +160,13 @@ export class PageMaker {
     else if (to > (near?.size ?? 0)) this.#tree = yield* this.#treeFrom(to);
     const hashes: Uint8Array[] = [];
     let between = near;
-    for (const { from, leaves } of subtreesOf(this.#covered, to)) {
-      let hash = this.#tree?.subtree(from, leaves) ?? between?.subtree(from, leaves);
+    for (const { start, end } of subtreesOf(this.#covered, to)) {
+      let hash = this.#tree?.subtree(start, end - start) ?? between?.subtree(start, end - start);
       if (hash === undefined) {
-        between = yield* this.#treeFrom(from + leaves);
-        hash = between.subtree(from, leaves);
+        between = yield* this.#treeFrom(end);
+        hash = between.subtree(start, end - start);
       }
-      if (hash === undefined) throw new LedgerError("bad-tree", `no signature has the leaves from ${from} on`);
+      if (hash === undefined) throw new LedgerError("bad-tree", `no signature has the leaves from ${start} on`);
       hashes.push(hash);
     }
     return hashes;

@@ -1,7 +1,14 @@
 /** What the current key of a service signs about its past (docs/spec/ledger.md §9.5 and §9.6). */
 import { type CryptoSuite, type KeyPair, spkiHash } from "@sealane/crypto";
-import { type ConsistencyProof, type FormerIdentity, IDENTITIES_FORMAT, identitiesBytes } from "@sealane/verify/parts";
-import { base64, concatBytes, equalBytes, formatTxId } from "@sealane/wire";
+import {
+  type ConsistencyProof,
+  type FormerIdentity,
+  foldPath,
+  IDENTITIES_FORMAT,
+  identitiesBytes,
+  ledgerJoin,
+} from "@sealane/verify/parts";
+import { base64, equalBytes, formatTxId } from "@sealane/wire";
 import { encodeConsistencyReceipt } from "../cose/encode-cose.js";
 import { type ServiceSigner, signCose } from "../cose/sign-cose.js";
 import type { SignatureRecord } from "../entry/signature-record.js";
@@ -31,11 +38,7 @@ export function* makeConsistencyReceipt(
     older.seqno === newer.seqno
       ? lastLeafProof(MerkleTree.deserialise(suite, newer.tree))
       : yield* proofBetween(suite, older, newer);
-  const { anchor, path } = proof;
-  const root = path.reduce(
-    (node, each) => suite.sha256("left" in each ? concatBytes(each.left, node) : concatBytes(node, each.right)),
-    anchor,
-  );
+  const root = foldPath(ledgerJoin(suite), proof.anchor, proof.path);
   // A damaged file must not look like a fork to a client.
   if (!equalBytes(root, newer.root))
     throw new LedgerError("root-mismatch", `the trees do not lead to the root of signature ${newer.seqno}`);

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { SHARED } from "@sealane/tidy/shared";
-import { rootsOf } from "@sealane/verify/parts";
 import { hex } from "@sealane/wire";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { rootsOf } from "../../../verify/src/receipt/fold.js";
 import { suite } from "../../test/fixture.js";
 import { slowConsistency, slowRoot } from "../../test/reference/slow-tree.js";
 import { consistencyProof, lastLeafProof } from "./consistency.js";

@@ -6,15 +6,9 @@
  * proof needs at most one signature entry for each level of the tree.
  */
 import type { ConsistencyProof, ProofStep } from "@sealane/verify/parts";
-import { concatBytes } from "@sealane/wire";
+import { consistencyClimb, foldPath, inclusionClimb, type LeafRange, ledgerJoin } from "@sealane/verify/parts";
 import { LedgerError } from "../errors.js";
 import type { MerkleTree, TreeSuite } from "./merkle-tree.js";
-
-/** The leaves from `start` up to, but not including, `end`. */
-interface Range {
-  readonly start: number;
-  readonly end: number;
-}
 
 /**
  * Makes the proof from `olderSize` leaves to `newerSize` leaves. It yields a size whenever it needs
@@ -29,27 +23,17 @@ export function* consistencyProof(
 ): Generator<number, ConsistencyProof, MerkleTree> {
   if (!(Number.isSafeInteger(olderSize) && Number.isSafeInteger(newerSize) && 0 < olderSize && olderSize < newerSize))
     throw new RangeError(`no proof leads from ${olderSize} leaves to ${newerSize}`);
-  const rights: (Range | undefined)[] = [];
-  let [start, end] = [0, newerSize];
-  while (end > olderSize) {
-    let half = 1;
-    while (2 * half < end - start) half *= 2;
-    const split = start + half;
-    rights.unshift(olderSize <= split ? { start: split, end } : undefined);
-    if (olderSize <= split) end = split;
-    else start = split;
-  }
-
+  const { from, siblings } = consistencyClimb(olderSize, newerSize);
   let tree = yield olderSize;
-  const { root: anchor, lefts } = subtree(suite, tree, { start, end });
+  const { root: anchor, lefts } = subtree(suite, tree, from);
   const path: ProofStep[] = [];
-  for (const right of rights) {
-    if (right === undefined) {
+  for (const sibling of siblings) {
+    if (sibling.isLeft) {
       path.push(...lefts.splice(0, 1));
       continue;
     }
-    if (tree.size < right.end) tree = yield right.end;
-    path.push({ right: subtree(suite, tree, right).root });
+    if (tree.size < sibling.end) tree = yield sibling.end;
+    path.push({ right: subtree(suite, tree, sibling).root });
   }
   return { anchor, path };
 }
@@ -65,15 +49,14 @@ export function lastLeafProof(tree: MerkleTree): ConsistencyProof {
 }
 
 /** The root of a subtree, and the left siblings above it in the tree that ends with it. */
-function subtree(suite: TreeSuite, tree: MerkleTree, { start, end }: Range): { root: Uint8Array; lefts: ProofStep[] } {
+function subtree(
+  suite: TreeSuite,
+  tree: MerkleTree,
+  { start, end }: LeafRange,
+): { root: Uint8Array; lefts: ProofStep[] } {
   const last = end - 1;
   if (last < tree.first || last >= tree.size) throw new LedgerError("bad-tree", `the tree does not have leaf ${last}`);
   const lefts = tree.path(last, end);
-  let root = tree.leaf(last);
-  // The last leaf has one left sibling in the subtree for each 1-bit of its place in it.
-  for (let place = last - start; place > 0; place = Math.floor(place / 2)) {
-    const step = place % 2 === 1 ? lefts.shift() : undefined;
-    if (step !== undefined && "left" in step) root = suite.sha256(concatBytes(step.left, root));
-  }
-  return { root, lefts };
+  const inside = lefts.splice(0, inclusionClimb(last - start, end - start).siblings.length);
+  return { root: foldPath(ledgerJoin(suite), tree.leaf(last), inside), lefts };
 }

@@ -71,7 +71,8 @@ export class MerkleTree {
    * @param leaves - A power of two that divides `from`.
    */
   subtree(from: number, leaves: number): Uint8Array | undefined {
-    const [row, index] = [this.#rows[Math.log2(leaves)], from / leaves];
+    const row = this.#rows[Math.log2(leaves)];
+    const index = from / leaves;
     return row !== undefined && index >= row.base && index < row.end ? row.view(index).slice() : undefined;
   }
 

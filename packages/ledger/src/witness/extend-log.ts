@@ -7,8 +7,8 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import type { LogCheckpoint } from "@sealane/verify/parts";
-import { HASH_BYTES, type LogPlace, TileReader, WitnessError } from "@sealane/verify/parts";
-import { base64, equalBytes, fromBase64 } from "@sealane/wire";
+import { DIGEST_BYTES, type LogPlace, TileReader, WitnessError } from "@sealane/verify/parts";
+import { base64, equalBytes, errorCode, fromBase64 } from "@sealane/wire";
 import type { BackupSource } from "../backup/back-up.js";
 import { committedPart, type FixedPart, firstEntries } from "../backup/committed-part.js";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
@@ -144,7 +144,7 @@ async function appendLeaves(
   size: number,
   options: VerifyOptions,
 ): Promise<void> {
-  if (writer.size === 0) await writer.append(new Uint8Array(HASH_BYTES)); // docs/spec/ledger.md §6.1
+  if (writer.size === 0) await writer.append(new Uint8Array(DIGEST_BYTES)); // docs/spec/ledger.md §6.1
   const walk = verifiedEntries(ledger, options);
   for (;;) {
     const step = await walk.next();
@@ -195,7 +195,7 @@ function accepted(result: VerifyResult): LedgerVerified {
 }
 
 function isGone(error: unknown): boolean {
-  return error instanceof Error && "code" in error && error.code === "ENOENT";
+  return errorCode(error) === "ENOENT";
 }
 
 function fork(seqno: number): WitnessError {

@@ -3,12 +3,12 @@
 import type { NoteKey, NoteSigner } from "@sealane/verify/parts";
 import {
   cosign,
+  emptyLogRoot,
   isConsistent,
   openCheckpoint,
   parseCheckpoint,
   readHash,
   readNumber,
-  rootOf,
   type SignedCheckpoint,
   splitAtNote,
   WitnessError,
@@ -55,7 +55,7 @@ export function decideCosigning({ signer, logs, notes }: WitnessState, request: 
   const { oldSize, proof, checkpoint } = read;
   if (oldSize > checkpoint.size) return { status: 400, body: "the old size is above that of the checkpoint\n" };
   const stored = notes.get(checkpoint.origin);
-  const known = stored === undefined ? { size: 0, root: rootOf([]) } : parseCheckpoint(stored);
+  const known = stored === undefined ? { size: 0, root: emptyLogRoot() } : parseCheckpoint(stored);
   const { size } = known;
   if (oldSize !== size) return { status: 409, body: `${size}\n`, checkpoint, size };
   if (!isConsistent(known, checkpoint, proof))

@@ -3,9 +3,11 @@
 import {
   countAt,
   ENTRY_PREFIX,
-  hashChildren,
-  hashEntry,
+  emptyLogRoot,
+  Frontier,
   type LogPlace,
+  logJoin,
+  logLeaf,
   readTile,
   rootOf,
   TILE_WIDTH,
@@ -34,7 +36,10 @@ export class TileWriter {
     writer.#size = size;
     writer.#entries = await last("entries");
     for (let level = 0; countAt(level, size) > 0; level++) writer.#rows.push(await last(level));
-    const entriesFit = equalBytes(rootOf(writer.#entries.map(hashEntry)), rootOf(writer.#rows[0] ?? []));
+    const entriesFit = equalBytes(
+      concatBytes(...writer.#entries.map(logLeaf)),
+      concatBytes(...(writer.#rows[0] ?? [])),
+    );
     if (!entriesFit || !equalBytes(writer.#root(), root)) throw tilesDoNotFit();
     return writer;
   }
@@ -48,11 +53,11 @@ export class TileWriter {
     this.#size++;
     this.#entries.push(entry);
     if (this.#entries.length === TILE_WIDTH) await this.#write("entries", this.#entries.splice(0));
-    for (let level = 0, hash = hashEntry(entry); ; level++) {
+    for (let level = 0, hash = logLeaf(entry); ; level++) {
       const row = this.#rows[level] ?? [];
       this.#rows[level] = row;
       if (row.push(hash) < TILE_WIDTH) return;
-      hash = rootOf(row);
+      hash = rootOf(logJoin, row);
       await this.#write(level, row.splice(0));
     }
   }
@@ -64,18 +69,11 @@ export class TileWriter {
     return { size: this.#size, root: this.#root() };
   }
 
-  /** Each 1-bit of the size stands for a complete subtree. This joins them, the smallest first. */
   #root(): Uint8Array {
-    let root: Uint8Array | undefined;
-    for (const row of this.#rows) {
-      for (let count = 1, end = row.length; end > 0; count *= 2) {
-        if (end % (2 * count) === 0) continue;
-        const subtree = rootOf(row.slice(end - count, end));
-        root = root === undefined ? subtree : hashChildren(subtree, root);
-        end -= count;
-      }
-    }
-    return root ?? rootOf([]);
+    const tree = new Frontier(logJoin);
+    for (const [level, row] of [...this.#rows.entries()].reverse())
+      for (const hash of row) tree.push(hash, TILE_WIDTH ** level);
+    return tree.root() ?? emptyLogRoot();
   }
 
   async #write(level: TileLevel, items: readonly Uint8Array[]): Promise<void> {

@@ -1,5 +1,6 @@
-import { hashEntry, inclusionClimb, isConsistent, isIncluded, TileReader, tilePath } from "@sealane/verify/parts";
+import { inclusionClimb, isConsistent, logLeaf, TileReader, tilePath } from "@sealane/verify/parts";
 import { expect, test } from "vitest";
+import { isIncluded } from "../../../verify/src/witness/log-proofs.js";
 import { at } from "../../test/fixture.js";
 import { entriesOf, logOf, memoryPlace, slowRoot } from "../../test/witness.js";
 import { outgrownFolders, TileWriter } from "./tile-writer.js";
@@ -36,7 +37,7 @@ test("a log that grows in steps has the right roots and proofs, also without its
       expect(isConsistent(older, { ...newer, root: at(entries, 0) }, proof)).toBe(false);
       expect(isConsistent(older, newer, [...proof, newer.root])).toBe(false);
       const index = older.size - 1;
-      expect(isIncluded(newer, index, hashEntry(at(entries, index)), await tiles.inclusionProof(index))).toBe(true);
+      expect(isIncluded(newer, index, logLeaf(at(entries, index)), await tiles.inclusionProof(index))).toBe(true);
     }
   }
 });

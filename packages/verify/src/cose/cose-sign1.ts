@@ -15,7 +15,7 @@
  * encoding, so nobody can change a valid receipt, and its verifier needs no CBOR library.
  */
 import { concatBytes, fromUtf8, type TxId, utf8 } from "@sealane/wire";
-import type { ProofStep } from "../merkle/tree.js";
+import { DIGEST_BYTES, type ProofStep } from "../merkle/tree.js";
 import { CborError, CborReader } from "./cbor-reader.js";
 import { readTxId } from "./tx-id-text.js";
 
@@ -39,7 +39,6 @@ export const CONSISTENCY_PROOFS = -2;
 export const PROOF_LEAF = 1;
 export const PROOF_PATH = 2;
 
-const DIGEST_BYTES = 32;
 const KEY_ID = /^[0-9a-f]{64}$/;
 /** A tree with fewer than 2^53 leaves has at most this many levels above them. */
 export const PROOF_STEPS_MAX = 53;
@@ -158,6 +157,13 @@ export function readProof(bytes: Uint8Array): CoseProof {
   const writeSetDigest = reader.bytes(DIGEST_BYTES);
   const commitEvidence = reader.text();
   const claimsDigest = reader.bytes(DIGEST_BYTES);
+  const path = readPath(reader);
+  reader.end();
+  return { writeSetDigest, commitEvidence, claimsDigest, path };
+}
+
+/** Leaves and inner nodes hash alike, so a hash of another length could stand for two. */
+export function readPath(reader: CborReader): ProofStep[] {
   reader.expectItem(PROOF_PATH);
   const steps = reader.array();
   if (steps > PROOF_STEPS_MAX) throw new CborError("too many steps");
@@ -168,8 +174,7 @@ export function readProof(bytes: Uint8Array): CoseProof {
     const hash = reader.bytes(DIGEST_BYTES);
     path.push(isLeft ? { left: hash } : { right: hash });
   }
-  reader.end();
-  return { writeSetDigest, commitEvidence, claimsDigest, path };
+  return path;
 }
 
 function asciiText(bytes: Uint8Array): string {

@@ -5,7 +5,7 @@
  *                   nil, signature bstr ])
  *     proof:   { 1: anchor, 2: [ + [ is left, hash ] ] }
  */
-import type { ConsistencyProof, ProofStep } from "../merkle/tree.js";
+import { type ConsistencyProof, DIGEST_BYTES } from "../merkle/tree.js";
 import { CborError, CborReader } from "./cbor-reader.js";
 import {
   CONSISTENCY_PROOFS,
@@ -15,15 +15,12 @@ import {
   type CoseSign1,
   INCLUSION_PROOFS,
   PROOF_LEAF,
-  PROOF_PATH,
-  PROOF_STEPS_MAX,
   PROOFS_LABEL,
   readHeader,
+  readPath,
   readProof,
 } from "./cose-sign1.js";
 
-/** Leaves and inner nodes hash alike, so a hash of another length could stand for two. */
-const DIGEST_BYTES = 32;
 /** `coseSignedBytes` encodes no longer header. */
 const BYTES_MAX = 0xffff;
 
@@ -86,17 +83,8 @@ function readConsistencyProof(bytes: Uint8Array): ConsistencyProof {
   reader.expect("map", 2);
   reader.expectItem(PROOF_LEAF);
   const anchor = reader.bytes(DIGEST_BYTES);
-  reader.expectItem(PROOF_PATH);
-  const steps = reader.array();
-  if (steps === 0 || steps > PROOF_STEPS_MAX) throw new CborError("the number of steps");
-  const path: ProofStep[] = [];
-  while (path.length < steps) {
-    reader.expect("array", 2);
-    const isLeft = reader.boolean();
-    if (isLeft && path.length === 0) throw new CborError("a path begins with a right sibling");
-    const hash = reader.bytes(DIGEST_BYTES);
-    path.push(isLeft ? { left: hash } : { right: hash });
-  }
+  const path = readPath(reader);
+  if (path[0] === undefined || "left" in path[0]) throw new CborError("a path begins with a right sibling");
   reader.end();
   return { anchor, path };
 }

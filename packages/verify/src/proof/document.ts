@@ -4,8 +4,8 @@
  * and each value has one spelling. Only white space and the order of members may vary.
  */
 import { decodeText, InputError } from "@sealane/crypto/input";
-import { base64, fromBase64, type TxId, utf8, WireError } from "@sealane/wire";
-import { readTxId, writeTxId } from "../cose/tx-id-text.js";
+import { base64, formatTxId, fromBase64, type TxId, utf8, WireError } from "@sealane/wire";
+import { readTxId } from "../cose/tx-id-text.js";
 import { DIGEST_BYTES } from "../merkle/tree.js";
 import { ReceiptError } from "../receipt/errors.js";
 import { shownBytes } from "./bytes.js";
@@ -28,7 +28,7 @@ interface Field<T> {
 type TypeOf<F> = F extends Field<infer T> ? T : never;
 
 const text = textField((given) => given, String);
-const txId = textField(readTxId, writeTxId);
+const txId = textField(readTxId, formatTxId);
 const time = textField(
   (given) => (Date.parse(given) >= 0 ? Date.parse(given) : undefined),
   (ms) => new Date(ms).toISOString(),

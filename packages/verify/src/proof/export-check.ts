@@ -1,6 +1,5 @@
 /** Verifies the changes of a map in a period, page by page (docs/spec/proofs.md §5.2). */
-import { equalBytes, type TxId } from "@sealane/wire";
-import { writeTxId } from "../cose/tx-id-text.js";
+import { equalBytes, formatTxId, type TxId } from "@sealane/wire";
 import { compareBytes } from "./bytes.js";
 import {
   EXPORT_FORMAT,
@@ -141,7 +140,7 @@ export class ExportCheck {
     this.#requireWhole(page);
     if (time < before.time) throw falseProof("its time runs backwards");
     if (page.prefix.length === 0 && previous !== before.txId.seqno)
-      throw falseProof(`a transaction after ${writeTxId(before.txId)} is missing`);
+      throw falseProof(`a transaction after ${formatTxId(before.txId)} is missing`);
   }
 
   #requireWhole({ prefix }: ExportPage): void {
@@ -160,5 +159,5 @@ function isSameExport(a: ExportPage, b: ExportPage): boolean {
 }
 
 function missing(txId: TxId): Error {
-  return falseProof(`a change of transaction ${writeTxId(txId)} is missing`);
+  return falseProof(`a change of transaction ${formatTxId(txId)} is missing`);
 }

@@ -6,9 +6,9 @@
  * an operator cannot change it once somebody else has that root. All else is the word of the key
  * that signed the page.
  */
-import { concatBytes, equalBytes, fromUtf8, hex, type TxId, utf8, WireError } from "@sealane/wire";
-import { writeTxId } from "../cose/tx-id-text.js";
-import { DIGEST_BYTES } from "../merkle/tree.js";
+import { concatBytes, equalBytes, formatTxId, fromUtf8, hex, type TxId, utf8, WireError } from "@sealane/wire";
+import { type LateHash, lateLedgerJoin } from "../merkle/hash-rules.js";
+import { DIGEST_BYTES, Frontier } from "../merkle/tree.js";
 import { readKey } from "../receipt/certificates.js";
 import { consistencyIn, type Trust, trustedKey, verifyConsistencyReceipt } from "../receipt/consistency-receipt.js";
 import { ReceiptError } from "../receipt/errors.js";
@@ -23,7 +23,6 @@ import {
   signedBytes,
 } from "./document.js";
 import { falseProof, malformed } from "./errors.js";
-import { Frontier } from "./frontier.js";
 import { changeBytes, headBytes, hiddenBytes, mapBytes } from "./preimages.js";
 
 const NO_CLAIMS = new Uint8Array(DIGEST_BYTES);
@@ -75,13 +74,13 @@ export interface Anchor {
 
 export class PageCheck {
   readonly #options: ProofOptions;
-  readonly #ledger: Frontier;
+  readonly #ledger: Frontier<LateHash>;
   #service: Uint8Array | undefined;
   #previous: { readonly txId: TxId; readonly leaf: Uint8Array } | undefined;
 
   constructor(options: ProofOptions) {
     this.#options = options;
-    this.#ledger = new Frontier(options.crypto);
+    this.#ledger = new Frontier(lateLedgerJoin(options.crypto));
   }
 
   /**
@@ -106,11 +105,11 @@ export class PageCheck {
       const leaf = await this.#leafOf(transaction, utf8(page.map));
       // A long transaction continues on the next page.
       if (this.#previous?.txId.seqno === txId.seqno && hashes.length === 0) {
-        if (!equalBytes(this.#previous.leaf, leaf)) throw falseProof(`it has ${writeTxId(txId)} in two forms`);
+        if (!equalBytes(this.#previous.leaf, leaf)) throw falseProof(`it has ${formatTxId(txId)} in two forms`);
         continue;
       }
-      await this.#ledger.skip(txId.seqno, hashes);
-      await this.#ledger.push(leaf);
+      if (!this.#ledger.skipTo(txId.seqno, hashes)) throw misplaced();
+      this.#ledger.push(leaf);
       this.#previous = { txId, leaf };
     }
   }
@@ -125,8 +124,7 @@ export class PageCheck {
     const { receipt, hashes } = given;
     const signed = await verifyConsistencyReceipt(receipt, { crypto, serviceCertificate: service });
     const { root, txId: rootTxId, serviceId } = signed;
-    await this.#ledger.skip(rootTxId.seqno, hashes);
-    if (!equalBytes(await this.#ledger.root(), root))
+    if (!equalBytes(await rootAt(this.#ledger, rootTxId.seqno, hashes), root))
       throw falseProof("its changes are not those of the signed ledger");
     if (last.seqno < rootTxId.seqno) throw falseProof("its root is newer than the last commit");
 
@@ -147,7 +145,7 @@ export class PageCheck {
     const { txId, writeSetDigest, claimsDigest = NO_CLAIMS, nonce, stamp } = transaction;
     const digits = stamp === undefined ? nonce : await this.#commitmentOf(stamp, map);
     if (digits === undefined || (stamp && nonce)) throw malformed("a transaction needs a stamp or a nonce");
-    const commitEvidence = `ce:${writeTxId(txId)}:${hex(digits)}`;
+    const commitEvidence = `ce:${formatTxId(txId)}:${hex(digits)}`;
     return leafOf(this.#options.crypto, { writeSetDigest, commitEvidence, claimsDigest });
   }
 
@@ -156,26 +154,26 @@ export class PageCheck {
     for (const { key, value, previous: link } of changes.shown)
       leaves.push(await this.#hash(changeBytes(link, await this.#digestOf(value), key)));
     const mapLeaf = await this.#hash(mapBytes(previous, changes.count, await this.#rootOf(changes, leaves), map));
-    const [callerDigest, mapsRoot] = [await this.#digestOf(caller), await this.#rootOf(maps, [mapLeaf])];
+    const callerDigest = await this.#digestOf(caller);
+    const mapsRoot = await this.#rootOf(maps, [mapLeaf]);
     return this.#hash(headBytes(time, maps.count, callerDigest, mapsRoot));
   }
 
-  async #rootOf({ count, first, before, after }: OpenedStamp["maps"], leaves: Uint8Array[]): Promise<Uint8Array> {
-    const tree = new Frontier(this.#options.crypto);
-    await tree.skip(first, before);
-    for (const leaf of leaves) await tree.push(leaf);
-    await tree.skip(count, after);
-    return tree.root();
+  #rootOf({ count, first, before, after }: OpenedStamp["maps"], leaves: Uint8Array[]): LateHash {
+    const tree = new Frontier(lateLedgerJoin(this.#options.crypto));
+    if (!tree.skipTo(first, before)) throw misplaced();
+    for (const leaf of leaves) tree.push(leaf);
+    return rootAt(tree, count, after);
   }
 
-  #digestOf({ salt, is, digest }: HiddenContent): Promise<Uint8Array> | Uint8Array {
+  #digestOf({ salt, is, digest }: HiddenContent): LateHash {
     if (salt !== undefined && digest === undefined) return this.#hash(hiddenBytes(salt, is));
     if (salt === undefined && is === undefined && digest !== undefined) return digest;
     throw malformed("a value needs a salt or a digest");
   }
 
   /** Copies the bytes, because another verification may overwrite them before they are hashed. */
-  #hash(shared: Uint8Array): Promise<Uint8Array> | Uint8Array {
+  #hash(shared: Uint8Array): LateHash {
     return this.#options.crypto.sha256(concatBytes(shared));
   }
 }
@@ -189,6 +187,18 @@ export function provenChange(map: string, txId: TxId, stamp: OpenedStamp, { key,
   } catch (error) {
     throw error instanceof WireError ? malformed("a caller is not text") : error;
   }
+}
+
+/** Completes a tree to `size` leaves with these hashes. */
+function rootAt(tree: Frontier<LateHash>, size: number, hashes: readonly Uint8Array[]): LateHash {
+  if (!tree.skipTo(size, hashes)) throw misplaced();
+  const root = tree.root();
+  if (root === undefined) throw falseProof("it has an empty tree");
+  return root;
+}
+
+function misplaced(): ReceiptError {
+  return falseProof("its hashes do not fit their places");
 }
 
 function otherService(): ReceiptError {

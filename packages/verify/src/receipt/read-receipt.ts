@@ -6,14 +6,13 @@ import { pemDecode } from "@sealane/crypto";
 import { fromBase64, fromHex, fromUtf8, type TxId } from "@sealane/wire";
 import { type CoseSign1, decodeCoseSign1, PROOF_STEPS_MAX } from "../cose/cose-sign1.js";
 import { readTxId } from "../cose/tx-id-text.js";
-import type { ProofStep } from "../merkle/tree.js";
+import { DIGEST_BYTES, type ProofStep } from "../merkle/tree.js";
 import { ReceiptError } from "./errors.js";
 
 /** A receipt has 2 to 8 KB. Each endorsement adds about 1 KB. */
 export const RECEIPT_BYTES_MAX = 131_072;
 /** Each disaster recovery of the service adds one. */
 const ENDORSEMENTS_MAX = 32;
-const DIGEST_BYTES = 32;
 /** A COSE receipt starts with CBOR tag 18. */
 export const COSE_FIRST_BYTE = 0xd2;
 

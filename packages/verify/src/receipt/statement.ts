@@ -1,8 +1,10 @@
 /** Reads what a receipt says, before anybody knows whether it is true. */
 import type { TxId } from "@sealane/wire";
+import { lateLedgerJoin } from "../merkle/hash-rules.js";
+import { foldPath } from "../merkle/tree.js";
 import { unwrapReceipt } from "./as-given.js";
 import { consistencyIn } from "./consistency-receipt.js";
-import { foldPath, leafOf, rootsOf } from "./fold.js";
+import { leafOf, rootsOf } from "./fold.js";
 import { readReceipt } from "./read-receipt.js";
 import type { VerifyReceiptOptions } from "./verify-receipt.js";
 
@@ -31,11 +33,12 @@ export async function statementOf(
   const consistency = consistencyIn(receipt);
   if (consistency !== undefined) return { root: (await rootsOf(crypto, consistency)).root, signed: consistency.header };
   const { leaf: given, path, signature } = readReceipt(unwrapReceipt(receipt));
-  if (given.type === "digest") return { leaf: given.digest, root: await foldPath(crypto, given.digest, path) };
+  const join = lateLedgerJoin(crypto);
+  if (given.type === "digest") return { leaf: given.digest, root: await foldPath(join, given.digest, path) };
   const claimsDigest = given.claimsDigest ?? (claims && (await crypto.sha256(claims)));
   const leaf = await leafOf(crypto, { ...given, claimsDigest });
   return {
-    root: await foldPath(crypto, leaf, path),
+    root: await foldPath(join, leaf, path),
     leaf,
     transactionId: given.txId,
     writeSetDigest: given.writeSetDigest,

@@ -1,8 +1,7 @@
 /** The numbers and bytes in the text formats of docs/spec/witnesses.md. Each has one valid form. */
 import { fromBase64 } from "@sealane/wire";
+import { DIGEST_BYTES } from "../merkle/tree.js";
 import { WitnessError } from "./errors.js";
-
-export const HASH_BYTES = 32;
 
 /** @param what - Such as "the size". Errors never quote the text. */
 export function readNumber(text: string | undefined, what: string): number {
@@ -21,7 +20,7 @@ export function readBytes(text: string, what: string): Uint8Array {
 
 export function readHash(text: string | undefined, what: string): Uint8Array {
   const hash = readBytes(text ?? "", what);
-  if (hash.length !== HASH_BYTES) throw new WitnessError("malformed", `${what} does not have ${HASH_BYTES} bytes`);
+  if (hash.length !== DIGEST_BYTES) throw new WitnessError("malformed", `${what} does not have ${DIGEST_BYTES} bytes`);
   return hash;
 }
 

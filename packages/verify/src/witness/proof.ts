@@ -6,7 +6,7 @@
  * of all that the receipt says about the transaction, and the index must be its seqno.
  */
 import { base64, equalBytes, formatTxId, fromUtf8, type TxId, utf8 } from "@sealane/wire";
-import { hashEntry, isIncluded } from "../merkle/log-tree.js";
+import { logLeaf } from "../merkle/hash-rules.js";
 import { unwrapReceipt } from "../receipt/as-given.js";
 import type { ReceiptFacts } from "../receipt/facts.js";
 import { RECEIPT_BYTES_MAX } from "../receipt/read-receipt.js";
@@ -14,6 +14,7 @@ import { type VerifyReceiptOptions, verifyReceipt } from "../receipt/verify-rece
 import { type LogCheckpoint, openCheckpoint, parseCheckpoint, verifyCosignatures } from "./checkpoint.js";
 import { WitnessError } from "./errors.js";
 import { readBytes, readHash, readNumber, splitAtNote } from "./fields.js";
+import { isIncluded } from "./log-proofs.js";
 import { NOTE_BYTES_MAX } from "./note.js";
 import { quorumTime, type WitnessPolicy } from "./policy.js";
 import { type LogSource, TileReader } from "./tiles.js";
@@ -119,7 +120,7 @@ export function verifyEntry(
   entry: Uint8Array,
   options: QuorumOptions,
 ): WitnessedCheckpoint {
-  if (!isIncluded(parseCheckpoint(note), index, hashEntry(entry), path))
+  if (!isIncluded(parseCheckpoint(note), index, logLeaf(entry), path))
     throw new WitnessError("not-included", "the checkpoint does not contain the transaction");
   return verifyQuorum(note, options);
 }

@@ -1,24 +1,22 @@
 /** The published files of a log, and the proofs from them (docs/spec/witnesses.md §4). */
 
+import { logJoin, logLeaf } from "../merkle/hash-rules.js";
 import {
   type Climb,
   consistencyClimb,
-  hashChildren,
-  hashEntry,
+  DIGEST_BYTES,
   inclusionClimb,
-  leadsTo,
-  leftSize,
-  type Range,
+  type LeafRange,
   rootOf,
-  type TreeHead,
-} from "../merkle/log-tree.js";
+  subtreesOf,
+} from "../merkle/tree.js";
 import { WitnessError } from "./errors.js";
-import { HASH_BYTES } from "./fields.js";
+import { leadsTo, type TreeHead } from "./log-proofs.js";
 
 /** How many hashes or entries a full tile has. */
 export const TILE_WIDTH = 256;
 /** In a tile, each entry follows its length as u16. Ours are leaves of the ledger. */
-export const ENTRY_PREFIX = Uint8Array.of(0, HASH_BYTES);
+export const ENTRY_PREFIX = Uint8Array.of(0, DIGEST_BYTES);
 
 export type TileLevel = number | "entries";
 
@@ -80,7 +78,7 @@ export class TileReader {
     const tile = await this.#tile("entries", Math.floor(index / TILE_WIDTH));
     const entry = tile[index % TILE_WIDTH];
     const { path } = await this.#climb(climb);
-    if (entry === undefined || !leadsTo(this.#tree.root, climb, hashEntry(entry), path)) throw tilesDoNotFit();
+    if (entry === undefined || !leadsTo(this.#tree.root, climb, logLeaf(entry), path)) throw tilesDoNotFit();
     return entry;
   }
 
@@ -92,18 +90,17 @@ export class TileReader {
     return { first, path };
   }
 
-  /** @param range - A node of the tree. */
-  async #hash({ start, end }: Range): Promise<Uint8Array> {
-    const size = end - start;
-    const split = start + leftSize(size);
-    if (size > 1 && split - start !== end - split)
-      return hashChildren(await this.#hash({ start, end: split }), await this.#hash({ start: split, end }));
-    // The size is a power of two, so one tile has all that is needed.
-    let level = 0;
-    while (countAt(level, size) >= TILE_WIDTH) level++;
-    const first = countAt(level, start);
-    const tile = await this.#tile(level, Math.floor(first / TILE_WIDTH));
-    return rootOf(tile.slice(first % TILE_WIDTH, (first % TILE_WIDTH) + countAt(level, size)));
+  /** @param range - A node of the tree. One tile has all hashes for each of its complete parts. */
+  async #hash(range: LeafRange): Promise<Uint8Array> {
+    const parts: Uint8Array[] = [];
+    for (const { start, end } of subtreesOf(range.start, range.end)) {
+      let level = 0;
+      while (countAt(level, end - start) >= TILE_WIDTH) level++;
+      const first = countAt(level, start);
+      const tile = await this.#tile(level, Math.floor(first / TILE_WIDTH));
+      parts.push(rootOf(logJoin, tile, first % TILE_WIDTH, (first % TILE_WIDTH) + countAt(level, end - start)));
+    }
+    return parts.reduceRight((right, left) => logJoin(left, right));
   }
 
   #tile(level: TileLevel, index: number): Promise<Uint8Array[]> {
@@ -131,11 +128,11 @@ export async function readTile(
   // An unfinished tile is removed when the full one exists.
   const bytes = own ?? (width < TILE_WIDTH ? await source.read(tilePath(level, index)) : undefined);
   if (bytes === undefined) throw new WitnessError("bad-tile", `the published file ${path} is missing`);
-  const itemBytes = HASH_BYTES + (level === "entries" ? ENTRY_PREFIX.length : 0);
+  const itemBytes = DIGEST_BYTES + (level === "entries" ? ENTRY_PREFIX.length : 0);
   if (bytes.length !== itemBytes * (own === undefined ? TILE_WIDTH : width))
     throw new WitnessError("bad-tile", `the published file ${path} has the wrong length`);
   return Array.from({ length: width }, (_, at) =>
-    bytes.subarray((at + 1) * itemBytes - HASH_BYTES, (at + 1) * itemBytes),
+    bytes.subarray((at + 1) * itemBytes - DIGEST_BYTES, (at + 1) * itemBytes),
   );
 }
 

@@ -7,20 +7,13 @@
  * only its hash, so operators could have them cosign signatures over two histories.
  */
 
-import {
-  type LogSource,
-  type QuorumOptions,
-  readNote,
-  readTile,
-  TILE_WIDTH,
-  tilesDoNotFit,
-  verifyQuorum,
-  WitnessError,
-  type WitnessedCheckpoint,
-} from "@sealane/verify/parts";
 import { equalBytes, formatTxId, type TxId } from "@sealane/wire";
-import { MerkleTree, type TreeSuite } from "../tree/merkle-tree.js";
-import { TileWriter } from "./tile-writer.js";
+import { lateLedgerJoin, logJoin, logLeaf } from "../merkle/hash-rules.js";
+import { DIGEST_BYTES, Frontier } from "../merkle/tree.js";
+import type { ReceiptCrypto } from "../receipt/receipt-crypto.js";
+import { WitnessError } from "./errors.js";
+import { type QuorumOptions, readNote, verifyQuorum, type WitnessedCheckpoint } from "./proof.js";
+import { type LogSource, readTile, TILE_WIDTH, tilesDoNotFit } from "./tiles.js";
 
 /** A web server or a bucket answers this many requests at the same time. */
 const TILES_AHEAD = 16;
@@ -42,7 +35,7 @@ export interface LedgerRoot {
 export async function verifyWitnessedRoot(
   { root, rootTxId }: LedgerRoot,
   log: LogSource,
-  options: QuorumOptions & { readonly suite: TreeSuite },
+  options: QuorumOptions & { readonly suite: Pick<ReceiptCrypto, "sha256"> },
 ): Promise<WitnessedCheckpoint> {
   const witnessed = verifyQuorum(await readNote(log), options);
   const { size } = witnessed.checkpoint;
@@ -50,17 +43,18 @@ export async function verifyWitnessedRoot(
     const what = `the checkpoint ends with entry ${size - 1}, before the signature ${formatTxId(rootTxId)}`;
     throw new WitnessError("not-published", `${what}. Try again when the next one is published`);
   }
-  const logTree = new TileWriter({ read: async () => undefined, write: async () => {} });
-  const ledgerTree = new MerkleTree(options.suite); // It has leaf 0 already.
+  const logTree = new Frontier(logJoin);
+  const ledgerTree = new Frontier(lateLedgerJoin(options.suite));
+  ledgerTree.push(new Uint8Array(DIGEST_BYTES)); // docs/spec/ledger.md §6.1
   for await (const leaves of entryTiles(log, size)) {
     for (const leaf of leaves) {
-      if (logTree.size > 0 && logTree.size < rootTxId.seqno) ledgerTree.append(leaf);
-      await logTree.append(leaf);
+      if (logTree.size > 0 && logTree.size < rootTxId.seqno) ledgerTree.push(leaf);
+      logTree.push(logLeaf(leaf));
     }
-    ledgerTree.flush(ledgerTree.size - 1);
+    await ledgerTree.root(); // Hashes that are still to come would fill the memory.
   }
-  if (!equalBytes((await logTree.finish()).root, witnessed.checkpoint.root)) throw tilesDoNotFit();
-  if (!equalBytes(ledgerTree.root(), root)) {
+  if (!equalBytes(logTree.root() ?? new Uint8Array(), witnessed.checkpoint.root)) throw tilesDoNotFit();
+  if (!equalBytes((await ledgerTree.root()) ?? new Uint8Array(), root)) {
     const what = `the witnesses have seen another history up to ${formatTxId(rootTxId)}`;
     throw new WitnessError("not-included", `${what}. Keep the proof and the log`);
   }

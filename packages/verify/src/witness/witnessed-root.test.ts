@@ -1,10 +1,10 @@
 import { cosign, signCheckpoint } from "@sealane/verify/parts";
 import { seqno, utf8, view } from "@sealane/wire";
 import { expect, test } from "vitest";
-import { suite } from "../../test/fixture.js";
-import { entriesOf, logOf, signerOf } from "../../test/witness.js";
-import { log, optionsFor } from "../../test/witness-proof.js";
-import { MerkleTree } from "../tree/merkle-tree.js";
+import { MerkleTree } from "../../../ledger/src/tree/merkle-tree.js";
+import { suite } from "../../../ledger/test/fixture.js";
+import { entriesOf, logOf, signerOf } from "../../../ledger/test/witness.js";
+import { log, optionsFor } from "../../../ledger/test/witness-proof.js";
 import { verifyWitnessedRoot } from "./witnessed-root.js";
 
 const leaves = [new Uint8Array(32), ...entriesOf(299)];
