@@ -1,8 +1,8 @@
 /** Counts the entries that a node opens for keys whose trails are very long. */
 import { seqno } from "@sealane/wire";
 import { beforeAll, expect, it } from "vitest";
-import { momentQuery } from "../src/core/features/past/history-query.js";
-import type { Moment } from "../src/core/features/past/key-history.js";
+import { momentQuery } from "../src/core/features/history/history-query.js";
+import type { Moment } from "../src/core/past/key-history.js";
 import { type HistoryWorld, keyOf, V2 } from "./core/history-world.js";
 import { BUCKET_MATES, pagesOf, StampedLedger, seqnoAt, timeAt } from "./core/stamped-ledger.js";
 

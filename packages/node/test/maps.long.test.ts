@@ -1,7 +1,7 @@
 import { connect } from "@sealane/client";
 import { expect, it, onTestFinished } from "vitest";
 import { everyone } from "../src/app/index.js";
-import { KEYS_SEEN_MAX } from "../src/core/features/past/map-keys.js";
+import { KEYS_SEEN_MAX } from "../src/core/features/maps/map-keys.js";
 import { startCluster } from "../src/testing.js";
 import { appWith, compareWithModel, Service } from "./maps-world.js";
 

@@ -3,7 +3,7 @@ import { utf8 } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { type App, callerOfEntry, everyone, type Rule, recordsApp } from "../src/app/index.js";
 import type { CoreConfig } from "../src/core/config.js";
-import { VALUE_SHOWN_BYTES_MAX } from "../src/core/features/past/map-keys.js";
+import { VALUE_SHOWN_BYTES_MAX } from "../src/core/features/maps/map-keys.js";
 import { THIS_RELEASE } from "../src/core/state/formats.js";
 import { appWith, compareWithModel, memberCertificate, minute, Service, salaries } from "./maps-world.js";
 

@@ -4,6 +4,7 @@ import { parseErrorAnswer, parseJson } from "@sealane/wire/api";
 import { expect, test } from "vitest";
 import { OutputQueue } from "../src/base/outputs.js";
 import { type Answer, jsonAnswer } from "../src/base/request.js";
+import { EntryReads, type ReadOutput } from "../src/core/log/entry-reads.js";
 import {
   ENTRIES_PER_TURN_MAX,
   QUESTIONS_MAX,
@@ -12,8 +13,7 @@ import {
   type SearchLog,
   SIGNATURE_COST,
   unreadable,
-} from "../src/core/features/past/searches.js";
-import { EntryReads, type ReadOutput } from "../src/core/log/entry-reads.js";
+} from "../src/core/past/searches.js";
 import { LogState } from "../src/core/state/log-state.js";
 import { LoneCore } from "./lone-core.js";
 import { outputsOf } from "./outputs-of.js";

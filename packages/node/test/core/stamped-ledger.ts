@@ -4,9 +4,9 @@ import { Store } from "@sealane/kv";
 import { addStamp, Ledger } from "@sealane/ledger/append";
 import { seqno, utf8, type WriteSet } from "@sealane/wire";
 import { parseKeyHistoryPage } from "@sealane/wire/api";
-import { changesQuery, momentQuery } from "../../src/core/features/past/history-query.js";
-import type { Moment } from "../../src/core/features/past/key-history.js";
-import { KnownTrails } from "../../src/core/features/past/landmarks.js";
+import { changesQuery, momentQuery } from "../../src/core/features/history/history-query.js";
+import type { Moment } from "../../src/core/past/key-history.js";
+import { KnownTrails } from "../../src/core/past/landmarks.js";
 import { type Change, changesIn, HistoryWorld, keyOf, SECRETS, V2 } from "./history-world.js";
 
 /** Three entries in a row have the same time. */

@@ -6,7 +6,8 @@ function fault(name: string, what: string, file: string, find: string, replace: 
 }
 
 const STAMP = "ledger/src/entry/add-stamp";
-const PAST = "node/src/core/features/past";
+const PAST = "node/src/core/past";
+const HISTORY = "node/src/core/features/history";
 
 export const PROOF_FAULTS: readonly Fault[] = [
   fault(
@@ -33,14 +34,14 @@ export const PROOF_FAULTS: readonly Fault[] = [
   fault(
     "dirty trails",
     "a trail begins at a write that is not committed",
-    `${PAST}/past`,
+    `${HISTORY}/history`,
     'state: log.store.read("committed")',
     'state: log.store.read("latest")',
   ),
   fault(
     "stale proofs",
     "a node makes a proof without asking whether there is something newer",
-    `${PAST}/endpoint-question`,
+    `${HISTORY}/endpoint-question`,
     'if (query.proof === "true") return false;',
     'if (query.proof === "true") return true;',
   ),

@@ -13,7 +13,7 @@ test.each([
   expect(checkStacks(repository, STACKS)).toHaveLength(count);
 });
 
-test.each(["app/app.ts", "core/config.ts", "core/features/past/past.ts"])(
+test.each(["app/app.ts", "core/config.ts", "core/features/history/history.ts"])(
   "the node's log must not import %s",
   (name) => {
     const source = `import type { X } from "../../${name.replace(".ts", ".js")}";`;

@@ -20,6 +20,7 @@ const STACKS: Readonly<Record<string, readonly string[]>> = {
     "core/input.ts",
     "core/feature.ts",
     "core/requests",
+    "core/past",
     "core/features",
     "core",
     "host",

@@ -13,7 +13,7 @@ import type { NodeParts } from "../../requests/node-parts.js";
 import { isEndorsedFor } from "../../state/identity.js";
 import { nodeInfos, type RecordedNode } from "../../state/tables.js";
 import type { BallotContext } from "../governance/ballot-context.js";
-import { keepingMajority, prepareNodeAction } from "../governance/node-actions.js";
+import { keepingMajority, prepareNodeAction } from "../membership/node-actions.js";
 import { endorsedCertificate } from "../membership/node-records.js";
 import type { WaitingJoiners } from "../membership/waiting-joiners.js";
 import type { JoinerQuotes } from "./joiner-quotes.js";

@@ -19,11 +19,11 @@ import { conflict, RequestError } from "../../../base/errors.js";
 import { isEndorsedFor, readMember } from "../../state/identity.js";
 import { ballots, formerServices, memberCertificates, nodeInfos, placeOf } from "../../state/tables.js";
 import { isRuleInEffect, prepareRule } from "../attestation/rules.js";
+import { keepingMajority, prepareNodeAction } from "../membership/node-actions.js";
 import { endorsedCertificate } from "../membership/node-records.js";
 import type { BallotContext } from "./ballot-context.js";
 import { assertIsTimely, countVotes, forgottenUntil, makeRoomFor, withBallot } from "./ballots.js";
 import { consortiumIn, isMemberActionDone, memberIdOf, prepareMemberAction } from "./members.js";
-import { keepingMajority, prepareNodeAction } from "./node-actions.js";
 import { assertMayRotate, rotateLedgerSecret } from "./rotate-ledger-secret.js";
 import { assertMayRotateService, rotateServiceKey } from "./rotate-service-key.js";
 

@@ -10,14 +10,14 @@ import { contentOf, REMOVED_TABLE } from "@sealane/ledger/append";
 import { formatTxId, hex, type TxId } from "@sealane/wire";
 import { HISTORY_PAGE_ITEMS_MAX } from "@sealane/wire/api";
 import type { Answer } from "../../../base/request.js";
-import { type Asking, requirePassed } from "./endpoint-question.js";
-import { type Past, textAnswer, trailIn } from "./history-query.js";
-import { around, type Moment } from "./key-history.js";
+import { around, type Moment } from "../../past/key-history.js";
+import { PAGE_BYTES_MAX } from "../../past/page.js";
+import { bytesIn, momentIn, type Query, rangeIn } from "../../past/parameters.js";
+import { needed, type Question, type Search } from "../../past/searches.js";
+import { changeIn } from "../../past/trail.js";
+import { type Asking, requirePassed } from "../history/endpoint-question.js";
+import { type Past, textAnswer, trailIn } from "../history/history-query.js";
 import { firstLaterThan, lastEntryOf } from "./map-changes.js";
-import { PAGE_BYTES_MAX } from "./page.js";
-import { bytesIn, momentIn, type Query, rangeIn } from "./parameters.js";
-import { needed, type Question, type Search } from "./searches.js";
-import { changeIn } from "./trail.js";
 
 /** A longer value is cut. Its history has all of it. */
 export const VALUE_SHOWN_BYTES_MAX = 4_096;

@@ -8,14 +8,14 @@ import { malformed, RequestError } from "../../../base/errors.js";
 import { isSerializable } from "../../../base/query.js";
 import { type Answering, guard, refusal } from "../../../base/request.js";
 import type { Feature, Route, WaitingClient } from "../../feature.js";
+import { KnownTrails } from "../../past/landmarks.js";
+import { type Question, Searches } from "../../past/searches.js";
 import type { NodeParts } from "../../requests/node-parts.js";
+import { mapRoutes } from "../maps/maps.js";
+import { Receipts } from "../proofs/receipts.js";
+import { vouchingRoutes } from "../proofs/vouching.js";
 import { type Asking, endpointQuestion, hasOwnEnd, watchedQuery } from "./endpoint-question.js";
 import { entriesQuery, entryQuery, type Past } from "./history-query.js";
-import { KnownTrails } from "./landmarks.js";
-import { mapRoutes } from "./map-routes.js";
-import { Receipts } from "./receipts.js";
-import { type Question, Searches } from "./searches.js";
-import { vouchingRoutes } from "./vouching.js";
 
 /**
  * Append the receipt (JSON, UTF-8) to the file of the snapshot at `seqno`, and keep the file for

@@ -1,7 +1,7 @@
 /** Reads the parameters of questions about the past (docs/api.md#the-past). */
 import { fromBase64, parseTxId, utf8, WireError } from "@sealane/wire";
 import { HISTORY_PAGE_ITEMS_MAX } from "@sealane/wire/api";
-import { malformed } from "../../../base/errors.js";
+import { malformed } from "../../base/errors.js";
 import type { Moment } from "./key-history.js";
 
 /** The number of items on a page, unless the request asks for another. */

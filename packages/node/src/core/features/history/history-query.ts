@@ -11,11 +11,11 @@ import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { RequestError } from "../../../base/errors.js";
 import { type Answer, answerText } from "../../../base/request.js";
 import { callerOfEntry } from "../../../base/tables.js";
-import { around, fillFrom, type Moment } from "./key-history.js";
-import { Page, type PageOrder, scan } from "./page.js";
-import { isTrue, type Query, rangeIn } from "./parameters.js";
-import { type CommitState, needed, type Question, type Search } from "./searches.js";
-import { type Committed, changeIn, type Key, Trail } from "./trail.js";
+import { around, fillFrom, type Moment } from "../../past/key-history.js";
+import { Page, type PageOrder, scan } from "../../past/page.js";
+import { isTrue, type Query, rangeIn } from "../../past/parameters.js";
+import { type CommitState, needed, type Question, type Search } from "../../past/searches.js";
+import { type Committed, changeIn, type Key, Trail } from "../../past/trail.js";
 
 /** The longest JSON text of one item. An entry of `SHOWN_ENTRY_BYTES_MAX` fits, in base64. */
 const ITEM_CHARS_MAX = 6 * 1_048_576;

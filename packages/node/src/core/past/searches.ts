@@ -12,14 +12,14 @@ import { type DecodedEntry, LedgerError } from "@sealane/ledger";
 import { isSignatureEntry } from "@sealane/ledger/append";
 import { remoteNetwork, type Seqno, seqno, type TxId } from "@sealane/wire";
 import type { TxStatus } from "@sealane/wire/api";
-import { overloaded, RequestError, toRequestError } from "../../../base/errors.js";
-import { FairPlaces } from "../../../base/fair-places.js";
-import { type Answer, refusal } from "../../../base/request.js";
-import type { QueueState } from "../../../base/vitals.js";
-import type { WaitingClient } from "../../feature.js";
-import type { EntryReads } from "../../log/entry-reads.js";
-import type { KnownSecrets } from "../../state/known-secrets.js";
-import type { LogState } from "../../state/log-state.js";
+import { overloaded, RequestError, toRequestError } from "../../base/errors.js";
+import { FairPlaces } from "../../base/fair-places.js";
+import { type Answer, refusal } from "../../base/request.js";
+import type { QueueState } from "../../base/vitals.js";
+import type { WaitingClient } from "../feature.js";
+import type { EntryReads } from "../log/entry-reads.js";
+import type { KnownSecrets } from "../state/known-secrets.js";
+import type { LogState } from "../state/log-state.js";
 import { EntryWindow } from "./entry-window.js";
 
 /** At most this many questions are open. */

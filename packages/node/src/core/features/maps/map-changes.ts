@@ -3,12 +3,12 @@ import type { DecodedEntry } from "@sealane/ledger";
 import { firstStamp, lastChangeOf, lastTime } from "@sealane/ledger/append";
 import type { MapHistory } from "../../../app/endpoint.js";
 import { malformed } from "../../../base/errors.js";
-import { requireStamped } from "./endpoint-question.js";
-import { callerIn, changesText, type Past, pageQuery } from "./history-query.js";
-import { firstAfter } from "./key-history.js";
-import { type Page, scan } from "./page.js";
-import { isTrue, openPeriodIn, type Query } from "./parameters.js";
-import { needed, type Question, type Search } from "./searches.js";
+import { firstAfter } from "../../past/key-history.js";
+import { type Page, scan } from "../../past/page.js";
+import { isTrue, openPeriodIn, type Query } from "../../past/parameters.js";
+import { needed, type Question, type Search } from "../../past/searches.js";
+import { requireStamped } from "../history/endpoint-question.js";
+import { callerIn, changesText, type Past, pageQuery } from "../history/history-query.js";
 
 /** @throws RequestError `malformed`. */
 export function filteredChanges(past: Past, history: MapHistory, query: Query): Question {

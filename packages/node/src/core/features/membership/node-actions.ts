@@ -13,11 +13,11 @@ import {
   succession,
 } from "../../state/tables.js";
 import { evidenceOf } from "../attestation/joiner-quotes.js";
-import { assertLivingMajority } from "../membership/living-majority.js";
-import { assertMayAsk, endorseFor, predecessorOf, removeNode, trustNode } from "../membership/node-records.js";
-import { assertMayBeSpare, keepAsSpare } from "../membership/spares.js";
-import type { BallotContext } from "./ballot-context.js";
-import type { SecretsState } from "./rotate-ledger-secret.js";
+import type { BallotContext } from "../governance/ballot-context.js";
+import type { SecretsState } from "../governance/rotate-ledger-secret.js";
+import { assertLivingMajority } from "./living-majority.js";
+import { assertMayAsk, endorseFor, predecessorOf, removeNode, trustNode } from "./node-records.js";
+import { assertMayBeSpare, keepAsSpare } from "./spares.js";
 
 type NodeAction = Extract<GovernanceAction, { readonly nodeId: NodeId }>;
 

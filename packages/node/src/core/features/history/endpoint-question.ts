@@ -16,12 +16,12 @@ import { formatTxId } from "@sealane/wire";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { malformed, RequestError } from "../../../base/errors.js";
 import { isSerializable } from "../../../base/query.js";
+import { around, type Moment } from "../../past/key-history.js";
+import { isTrue, momentIn, periodIn, type Query } from "../../past/parameters.js";
+import type { CommitState, Question, Search } from "../../past/searches.js";
+import { hasLinks, type Trail } from "../../past/trail.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { changesQuery, momentQuery, type Past, textAnswer, trailIn } from "./history-query.js";
-import { around, type Moment } from "./key-history.js";
-import { isTrue, momentIn, periodIn, type Query } from "./parameters.js";
-import type { CommitState, Question, Search } from "./searches.js";
-import { hasLinks, type Trail } from "./trail.js";
 
 const PAGE = ["from", "to", "limit", "order", "watch", "times"];
 const PERIOD = ["since", "until", "cursor"];

@@ -15,9 +15,9 @@ import { malformed, RequestError } from "../../../base/errors.js";
 import { isSerializable } from "../../../base/query.js";
 import { guard, jsonAnswer, refusal } from "../../../base/request.js";
 import type { Feature, Handler } from "../../feature.js";
+import { type Asker, type Search, type Searches, unreadable } from "../../past/searches.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { formerServices, SINGLE, serviceRotation } from "../../state/tables.js";
-import { type Asker, type Search, type Searches, unreadable } from "./searches.js";
 
 export function vouchingRoutes(
   parts: NodeParts,

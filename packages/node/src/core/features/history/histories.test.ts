@@ -17,10 +17,10 @@ import {
   SHOWN,
   V2,
 } from "../../../../test/core/history-world.js";
+import { SCANNED_ENTRIES_MAX } from "../../past/page.js";
+import type { Query } from "../../past/parameters.js";
+import { ENTRIES_PER_TURN_MAX, QUESTIONS_MAX } from "../../past/searches.js";
 import * as queries from "./history-query.js";
-import { SCANNED_ENTRIES_MAX } from "./page.js";
-import type { Query } from "./parameters.js";
-import { ENTRIES_PER_TURN_MAX, QUESTIONS_MAX } from "./searches.js";
 
 const entryQuery =
   (txId: TxId, shown: ReadonlySet<string>): Asked =>

@@ -1,6 +1,6 @@
 /** Holds the entries that the host has last read for one search, and decides what it reads next. */
 import { seqno } from "@sealane/wire";
-import type { EntryRange } from "../../log/entry-reads.js";
+import type { EntryRange } from "../log/entry-reads.js";
 
 /** The size of one read from files. */
 const READ_BYTES_MAX = 256 * 1024;

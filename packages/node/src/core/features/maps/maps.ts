@@ -8,13 +8,13 @@ import { malformed } from "../../../base/errors.js";
 import { type Answering, jsonAnswer } from "../../../base/request.js";
 import { callerOfEntry } from "../../../base/tables.js";
 import type { Feature, Handler, WaitingClient } from "../../feature.js";
+import { bytesIn, isTrue, type Query } from "../../past/parameters.js";
+import type { Question } from "../../past/searches.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { type Asking, endpointQuestion } from "./endpoint-question.js";
+import { type Asking, endpointQuestion } from "../history/endpoint-question.js";
 import { filteredChanges } from "./map-changes.js";
 import { keysQuestion } from "./map-keys.js";
 import { MapRights } from "./map-rights.js";
-import { bytesIn, isTrue, type Query } from "./parameters.js";
-import type { Question } from "./searches.js";
 
 const HISTORY = ["from", "to", "limit", "order", "watch", "times", "proof"];
 const NO_NAMES: ReadonlySet<string> = new Set();
