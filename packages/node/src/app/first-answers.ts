@@ -3,13 +3,15 @@
  * gets the first answer, and nothing is executed again. The answers are in the ledger, so the next
  * primary knows them too.
  */
-import { json, map, type Transaction, u64, utf8Text } from "@sealane/kv";
+
+import { type Transaction, u64, utf8Text } from "@sealane/kv";
 import { formatTxId, hex, parseTxId, type TxId, utf8 } from "@sealane/wire";
 import { exactNumber, parseJsonNumbers } from "@sealane/wire/api";
 import { z } from "zod";
 import { conflict, malformed } from "../base/errors.js";
 import { withStatus } from "../base/http.js";
 import { answerText } from "../base/request.js";
+import { jsonTable } from "../base/tables.js";
 import type { Circumstances, RoutedRequest } from "./accept.js";
 
 /** The name of the header in which a client sends its key. */
@@ -28,10 +30,10 @@ const Answer = z.object({ request: z.string(), endMs: z.number(), reply: z.strin
 const Place = z.object({ id: z.string(), endMs: z.number(), bytes: z.number() });
 const Queue = z.object({ first: z.number(), next: z.number(), bytes: z.number() });
 /** By the hash of caller and key. */
-const answers = map("sealane.answers", { key: utf8Text, value: json((value) => Answer.parse(value)) });
+const answers = jsonTable("sealane.answers", utf8Text, Answer);
 /** The ids of the answers, numbered in the order in which they came. */
-const places = map("sealane.answers.places", { key: u64, value: json((value) => Place.parse(value)) });
-const queue = map("sealane.answers.queue", { key: u64, value: json((value) => Queue.parse(value)) });
+const places = jsonTable("sealane.answers.places", u64, Place);
+const queue = jsonTable("sealane.answers.queue", u64, Queue);
 const SINGLE = 0;
 
 export interface KeyedRequest {

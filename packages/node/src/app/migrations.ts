@@ -5,9 +5,11 @@
  * This file defines them and says whether an application fits the data. `log/migrator.ts` runs
  * them.
  */
-import { json, type MapHandle, map, type Reader, type Transaction, u64 } from "@sealane/kv";
+
+import { type MapHandle, type Reader, type Transaction, u64 } from "@sealane/kv";
 import { base64, fromBase64 } from "@sealane/wire";
 import { z } from "zod";
+import { jsonTable } from "../base/tables.js";
 import { atOnce } from "./at-once.js";
 import type { Random } from "./random.js";
 
@@ -113,7 +115,7 @@ const Progress = z.strictObject({
 type Progress = z.infer<typeof Progress>;
 const SINGLE = 0;
 /** What the data has been through. It has one value, and is private. */
-const progress = map("sealane.migrations", { key: u64, value: json((value) => Progress.parse(value)) });
+const progress = jsonTable("sealane.migrations", u64, Progress);
 
 export function migrationProgress(state: Reader): Progress {
   return state.map(progress).get(SINGLE) ?? { done: [] };

@@ -1,6 +1,8 @@
 /** Transactions of an application that run by themselves. */
-import { json, map, type Transaction, utf8Text } from "@sealane/kv";
+
+import { type Transaction, utf8Text } from "@sealane/kv";
 import { z } from "zod";
+import { jsonTable } from "../base/tables.js";
 import type { Random } from "./random.js";
 
 /** A transaction that runs by itself. */
@@ -16,4 +18,4 @@ const Run = z.object({ dueMs: z.number(), failure: z.string().optional() });
  * When each scheduled transaction is due, by its name. `failure` says why the last run failed. The
  * map is private.
  */
-export const scheduledRuns = map("sealane.schedule", { key: utf8Text, value: json((value) => Run.parse(value)) });
+export const scheduledRuns = jsonTable("sealane.schedule", utf8Text, Run);

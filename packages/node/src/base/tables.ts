@@ -1,5 +1,5 @@
 /** The two tables that an application shares with the log: callers of entries, and formats. */
-import { json, map, type Reader, u64, utf8Text } from "@sealane/kv";
+import { type Codec, json, type MapHandle, map, type Reader, u64, utf8Text } from "@sealane/kv";
 import { z } from "zod";
 import { malformed } from "./errors.js";
 
@@ -22,10 +22,7 @@ export const Formats = z.strictObject({
 });
 export type Formats = z.infer<typeof Formats>;
 /** The formats that the service uses from this entry on. Missing in services that use the first. */
-export const serviceFormats = map("public:sealane.service.formats", {
-  key: u64,
-  value: json((value) => Formats.parse(value)),
-});
+export const serviceFormats = jsonTable("public:sealane.service.formats", u64, Formats);
 
 /** The formats that the service uses. */
 export function formatsIn(reader: Reader): number {
@@ -48,4 +45,9 @@ export function assertTakesAnyData(reader: Reader, what: string): void {
     `This service uses formats ${formatsIn(reader)}, which have no ${what}. Upgrade all nodes, and send this again when ` +
       `\`sealane status\` shows formats ${FORMATS_WITH_ANY_DATA}.`,
   );
+}
+
+/** A table whose values are JSON with this schema. */
+export function jsonTable<K, V>(name: string, key: Codec<K>, schema: z.ZodType<V>): MapHandle<K, V> {
+  return map(name, { key, value: json((value) => schema.parse(value)) });
 }

@@ -1,12 +1,15 @@
 /** Runs the features of a node, in the order of their list. */
 import type { QueueState } from "../base/vitals.js";
-import type { CoreEvent, Duty, Feature, Waiting } from "./feature.js";
+import type { Actions, CoreEvent, Duty, Feature, JoinerCheck, Waiting } from "./feature.js";
 import type { ReplicatedLog } from "./log/replicated-log.js";
 import type { Machine } from "./state/machine.js";
 
 type Listener = (event: CoreEvent, nowMs: number) => void;
 
 export class FeatureList {
+  readonly actions: Actions;
+  /** A joiner must pass the checks of all features. */
+  readonly admit: JoinerCheck;
   readonly #log: ReplicatedLog;
   readonly #machine: Machine;
   readonly #listeners = new Map<string, Listener[]>();
@@ -16,6 +19,14 @@ export class FeatureList {
   constructor(log: ReplicatedLog, machine: Machine, features: readonly Feature[]) {
     this.#log = log;
     this.#machine = machine;
+    this.actions = Object.assign({}, ...features.map(({ actions }) => actions));
+    const checks = features.flatMap(({ admit = [] }) => admit);
+    this.admit = {
+      checkRequest: (...asked) => void checks.map((check) => check.checkRequest(...asked)),
+      checkBallot: (...asked) => Object.assign({}, ...checks.map((check) => check.checkBallot(...asked))),
+      checkFirst: (tx) => Object.assign({}, ...checks.map((check) => check.checkFirst(tx))),
+      allowsReturn: (reader) => checks.some((check) => check.allowsReturn(reader)),
+    };
     this.#duties = features.flatMap(({ duties = [] }) => duties);
     this.#waiting = features.flatMap(({ waiting = [] }) => waiting);
     for (const [type, listener] of features.flatMap(({ on = {} }) => Object.entries(on))) {

@@ -1,9 +1,11 @@
 /**
- * What a feature of the node consists of. It brings its routes, hears the host's inputs and the
- * log's events, and may write when its node leads. `node-core.ts` has the list of all features.
+ * What a feature of the node consists of. It brings its routes, its ballot actions and its check of
+ * joiners. It hears the host's inputs and the log's events, and may write when its node leads.
+ * `node-core.ts` has the list of all features.
  */
-import type { Store } from "@sealane/kv";
-import type { WriteSet } from "@sealane/wire";
+import type { Reader, Store, Transaction } from "@sealane/kv";
+import type { NodeId, WriteSet } from "@sealane/wire";
+import type { GovernanceAction, JoinRequest } from "@sealane/wire/api";
 import type { RoutedRequest } from "../app/accept.js";
 import type { GuardedRoute } from "../app/app.js";
 import type { ReadEndpoint, WriteEndpoint } from "../app/endpoint.js";
@@ -12,12 +14,15 @@ import type { SERVICE_ROUTES } from "../base/rights.js";
 import type { QueueState } from "../base/vitals.js";
 import type { Input } from "./input.js";
 import type { LogEvent } from "./log/log-output.js";
+import type { NodeInfo } from "./state/tables.js";
 
 export interface Feature {
   /** Answers rows of the table of rights. The node has checked the right before. */
   readonly routes?: { readonly [Name in keyof typeof SERVICE_ROUTES]?: Handler };
   /** Answers endpoints of the application. */
   readonly endpoints?: readonly Route[];
+  readonly actions?: Actions;
+  readonly admit?: JoinerCheck;
   readonly on?: Listeners;
   readonly duties?: readonly Duty[];
   readonly waiting?: readonly Waiting[];
@@ -26,6 +31,37 @@ export interface Feature {
 /** `start` comes once, before all else. */
 export type CoreEvent = Input | LogEvent | { readonly type: "start" };
 export type Listeners = { readonly [Event in CoreEvent as Event["type"]]?: (event: Event, nowMs: number) => void };
+
+export type Actions = { readonly [Each in GovernanceAction as Each["type"]]?: Action<Each> };
+
+/** Something that members decide with ballots. Both methods refuse a ballot with a RequestError. */
+export interface Action<Wanted = GovernanceAction> {
+  /** Whether it has taken effect already. Then a ballot on it decides nothing. */
+  isInEffect(tx: Transaction, action: Wanted, timeOfDay: number): boolean;
+  /** Checks that it is possible now. @returns a function that carries it out in `tx`. */
+  prepare(tx: Transaction, action: Wanted, timeOfDay: number): () => void;
+}
+
+/** What a node must show, besides the members' ballots. A method refuses a node by throwing. */
+export interface JoinerCheck {
+  /** A node asks to join. Anyone can do so, and a joiner does four times a second. */
+  checkRequest(latest: Reader, id: NodeId, request: JoinRequest, sender: JoinSender, timeOfDay: number): void;
+  /** A member signs for a node. */
+  checkBallot(reader: Reader, id: NodeId, request: Pick<JoinRequest, "quoteInfo">, timeOfDay: number): Evidence;
+  /** This node founds or recovers the service in `tx`, so it has nobody to ask. */
+  checkFirst(tx: Transaction): Evidence;
+  /** Whether a new node may ask for the addresses of a trusted one, to take its place. */
+  allowsReturn(reader: Reader): boolean;
+}
+
+/** What a node's record keeps of a check. */
+export type Evidence = Pick<NodeInfo, "quote_info" | "claims">;
+
+export interface JoinSender {
+  readonly remoteAddress: string | undefined;
+  /** A member has signed for this node. A flood from other addresses must not hold it up. */
+  readonly isExpected: boolean;
+}
 
 /** Something that the primary writes by itself. */
 export interface Duty {

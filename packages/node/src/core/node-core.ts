@@ -71,16 +71,20 @@ export class NodeCore {
     const issuers = new Issuers({ config, log, forwarder });
     const execution = new Execution({ config, outputs, machine, log, forwarder, issuers });
     const callers = new CallerKeys(config.suite);
-    const parts = { config, outputs, machine, log, entryReads, peers, forwarder, execution, callers };
-    [this.#outputs, this.#parts, this.#log, this.#issuers] = [outputs, parts, log, issuers];
+    const features = () => this.#features;
+    const parts = { config, outputs, machine, log, entryReads, peers, forwarder, execution, callers, features };
+    this.#outputs = outputs;
+    this.#parts = parts;
+    this.#log = log;
+    this.#issuers = issuers;
     this.#membership = new Membership(parts, nowMs);
     this.#upgrades = upgrades(parts);
     // They hear events and write in this order. The log ticks first, the service is founded before
     // channels open, and the schedule is planned after every other duty has written.
-    const features = [
+    const list = [
       groundwork(parts, sender),
       reads(parts),
-      governance(parts, this.#membership.joiners),
+      governance(parts),
       this.#membership,
       attestation(parts, this.#membership),
       this.#upgrades,
@@ -88,8 +92,8 @@ export class NodeCore {
       application(parts, issuers),
     ];
     // It comes last, because its end of a turn sends what the features have asked of the primary.
-    this.#dispatch = new Dispatch(parts, features);
-    this.#features = new FeatureList(log, machine, [...features, this.#dispatch]);
+    this.#dispatch = new Dispatch(parts, list);
+    this.#features = new FeatureList(log, machine, [...list, this.#dispatch]);
     this.#frames = new Frames(config, { peers, log, requests: this.#dispatch, outputs });
     this.#features.tell({ type: "start" }, nowMs);
     this.#readyFrom = config.start.type === "recover" ? log.lastTxId.seqno : seqno(1);

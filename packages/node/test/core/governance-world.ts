@@ -7,10 +7,13 @@ import { Store, type Transaction } from "@sealane/kv";
 import type { LedgerSecret } from "@sealane/ledger";
 import { base64, fromBase64, type NodeId, seqno, view, type WriteSet } from "@sealane/wire";
 import { type BallotAnswer, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
-import type { BallotContext } from "../../src/core/features/governance/ballot-context.js";
-import { castBallot } from "../../src/core/features/governance/cast-ballot.js";
+import { JoinerQuotes } from "../../src/core/features/attestation/joiner-quotes.js";
+import { RULE_ACTIONS } from "../../src/core/features/attestation/rules.js";
+import { governanceActions } from "../../src/core/features/governance/actions.js";
+import { type BallotContext, castBallot } from "../../src/core/features/governance/cast-ballot.js";
 import { genesisOf } from "../../src/core/features/governance/genesis.js";
 import type { Liveness } from "../../src/core/features/membership/living-majority.js";
+import { nodeActions } from "../../src/core/features/membership/node-actions.js";
 import { admitNode, assertMayAsk, recordAddresses } from "../../src/core/features/membership/node-records.js";
 import { WaitingJoiners } from "../../src/core/features/membership/waiting-joiners.js";
 import {
@@ -60,6 +63,7 @@ export class World {
   readonly store = new Store();
   readonly first = newNode();
   readonly joiners = new WaitingJoiners();
+  readonly #admit = new JoinerQuotes({ attested: { verifyQuote: verifyVirtualQuote } });
   readonly #encryption = wrapping.generateKeyPair();
   secret: LedgerSecret = { from: seqno(1), key: suite.randomBytes(32) };
   /** Nodes that are not named here answer. */
@@ -74,7 +78,7 @@ export class World {
     const encryption = { wrapping, ...this.#encryption };
     const config = { suite, id, keyPair, certificate, service, ...addresses, ledgerSecrets: [this.secret], encryption };
     const holding = { members: founders, ...(threshold === undefined ? {} : { threshold }) };
-    this.apply(genesisOf(config, holding, this.store));
+    this.apply(genesisOf(config, holding, this.store, new JoinerQuotes({ id, start: { type: "new", ...holding } })));
   }
 
   change<T>(run: (tx: Transaction) => T): T {
@@ -102,7 +106,7 @@ export class World {
       nodeAddress: `${name}:1`,
       apiAddress: `${name}:2`,
     };
-    assertMayAsk(this.store.read("latest"), node.id, request);
+    assertMayAsk(this.store.read("latest"), node.id, request, this.#admit);
     this.joiners.add(node.id, request, undefined, this.nowMs);
     return node.id;
   }
@@ -110,18 +114,20 @@ export class World {
   get #context(): BallotContext {
     const secrets = { wrapping, current: this.secret, count: 1, isSettled: true };
     const lastSeqno = seqno(this.#seqno);
-    return {
-      suite,
-      service,
-      nowMs: this.nowMs,
-      joiners: this.joiners,
-      secrets,
-      lastSeqno,
+    const primary = {
       id: this.first.id,
       view: view(2),
-      verifyQuote: verifyVirtualQuote,
-      livenessOf: (id) => this.liveness.get(id) ?? "answers",
+      joiners: this.joiners,
+      admit: this.#admit,
+      isSecretSettled: true,
     };
+    const livenessOf = (id: NodeId) => this.liveness.get(id) ?? "answers";
+    const actions = {
+      ...governanceActions(suite, () => ({ service, secrets, lastSeqno })),
+      ...nodeActions((timeOfDay) => ({ suite, service, timeOfDay, ...primary, livenessOf })),
+      ...RULE_ACTIONS,
+    };
+    return { suite, service, timeOfDay: this.nowMs, actions };
   }
 
   /**

@@ -130,6 +130,11 @@ export class ReplicatedLog {
     return this.#txIdAt(this.replica.commitSeqno);
   }
 
+  /** Whether the transaction that brought the latest ledger secret is committed. */
+  get isSecretSettled(): boolean {
+    return this.state.secrets.latest.from <= this.replica.commitSeqno + 1;
+  }
+
   /** Entries that storage does not have yet. */
   get pendingAppends(): readonly LedgerEntry[] {
     return this.#pending.entries;

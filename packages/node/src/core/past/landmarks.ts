@@ -2,7 +2,9 @@
  * Remembers places on long trails, so that the next question need not walk them from their heads.
  * Committed entries never change, so nothing here is ever out of date. Losing it costs only time.
  */
+
 import { base64 } from "@sealane/wire";
+import { BoundedMap } from "../../base/bounded-map.js";
 
 /** The node remembers the trails of this many keys. The one that was used least recently goes. */
 export const TRAILS_MAX = 64;
@@ -21,7 +23,7 @@ export class Landmarks {
   /** Ascending. */
   #marks: Landmark[] = [];
   /** From a place on the trail to an earlier one. The key has no change after that one. */
-  readonly #shortcuts = new Map<number, number>();
+  readonly #shortcuts = new BoundedMap<number, number>(SHORTCUTS_MAX);
 
   get size(): number {
     return this.#marks.length;
@@ -44,8 +46,6 @@ export class Landmarks {
 
   addShortcut(from: number, to: number): void {
     this.#shortcuts.set(from, to);
-    const [oldest = 0] = this.#shortcuts.keys();
-    if (this.#shortcuts.size > SHORTCUTS_MAX) this.#shortcuts.delete(oldest);
   }
 
   #indexOf(isLate: (mark: Landmark) => boolean): number {
@@ -74,21 +74,19 @@ export class Landmarks {
 
 export class KnownTrails {
   /** The one that was used last comes last. */
-  readonly #trails = new Map<string, Landmarks>();
+  readonly #trails = new BoundedMap<string, Landmarks>(TRAILS_MAX);
 
   find(map: string, key: Uint8Array): Landmarks | undefined {
     if (this.#trails.size === 0) return undefined;
     const name = nameOf(map, key);
     const found = this.#trails.get(name);
-    if (found !== undefined && this.#trails.delete(name)) this.#trails.set(name, found);
+    if (found !== undefined) this.#trails.renew(name, found);
     return found;
   }
 
   findOrAdd(map: string, key: Uint8Array): Landmarks {
     const found = this.find(map, key) ?? new Landmarks();
     this.#trails.set(nameOf(map, key), found);
-    const [oldest = ""] = this.#trails.keys();
-    if (this.#trails.size > TRAILS_MAX) this.#trails.delete(oldest);
     return found;
   }
 }

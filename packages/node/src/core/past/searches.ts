@@ -8,10 +8,12 @@
  * is not trusted: an entry must open with the ledger secret, and must be the transaction that was
  * committed at its seqno.
  */
+
 import { type DecodedEntry, LedgerError } from "@sealane/ledger";
 import { isSignatureEntry } from "@sealane/ledger/append";
 import { remoteNetwork, type Seqno, seqno, type TxId } from "@sealane/wire";
 import type { TxStatus } from "@sealane/wire/api";
+import { BoundedMap } from "../../base/bounded-map.js";
 import { overloaded, RequestError, toRequestError } from "../../base/errors.js";
 import { FairPlaces } from "../../base/fair-places.js";
 import { type Answer, refusal } from "../../base/request.js";
@@ -120,7 +122,7 @@ export class Searches {
   /** A question whose search runs keeps its place. */
   readonly #places = new FairPlaces<Pending>(QUESTIONS_MAX, (pending) => this.#running.has(pending));
   /** By seqno, the oldest first. All are committed. */
-  readonly #kept = new Map<number, DecodedEntry>();
+  readonly #kept = new BoundedMap<number, DecodedEntry>(KEPT_MAX);
   /** Invariant: no deadline in `#pending` is earlier. */
   #dueMs = Number.POSITIVE_INFINITY;
   #reads = 0;
@@ -283,8 +285,6 @@ export class Searches {
       const entry = this.#log.state.secrets.decode(bytes);
       if (entry.seqno !== at || this.#log.replica.status(entry) !== "committed") return undefined;
       if (bytes.length <= KEPT_BYTES_MAX) this.#kept.set(at, entry);
-      const [oldest = 0] = this.#kept.keys();
-      if (this.#kept.size > KEPT_MAX) this.#kept.delete(oldest);
       return entry;
     } catch (error) {
       if (error instanceof LedgerError) return undefined;

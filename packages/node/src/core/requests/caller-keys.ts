@@ -2,8 +2,10 @@
  * Remembers the keys in clients' certificates. A joiner sends the same certificate four times a
  * second, and parsing it takes longer than the rest of the request.
  */
+
 import { CertificateError, type CryptoSuite, type PublicKey, parseCertificate } from "@sealane/crypto";
 import { hex, type NodeId } from "@sealane/wire";
+import { BoundedMap } from "../../base/bounded-map.js";
 import { nodeIdOf } from "../state/identity.js";
 
 /** How many certificates are remembered: twice as many as there can be waiting joiners. */
@@ -17,7 +19,7 @@ export interface CallerKey {
 export class CallerKeys {
   readonly #suite: CryptoSuite;
   /** By SHA-256 of the certificate. The least recently used comes first. */
-  readonly #known = new Map<string, CallerKey>();
+  readonly #known = new BoundedMap<string, CallerKey>(CALLERS_MAX);
 
   constructor(suite: CryptoSuite) {
     this.#suite = suite;
@@ -27,10 +29,7 @@ export class CallerKeys {
   of(certificate: Uint8Array): CallerKey {
     const digest = hex(this.#suite.sha256(certificate));
     const key = this.#known.get(digest) ?? this.#read(certificate);
-    this.#known.delete(digest);
-    this.#known.set(digest, key);
-    const [oldest] = this.#known.keys();
-    if (this.#known.size > CALLERS_MAX && oldest !== undefined) this.#known.delete(oldest);
+    this.#known.renew(digest, key);
     return key;
   }
 

@@ -1,8 +1,10 @@
 /** Checks the passes with which members look into a service. `@sealane/wire/api` has the format. */
+
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
 import { fromHex } from "@sealane/wire";
 import { memberPassBytes } from "@sealane/wire/api";
+import { BoundedMap } from "../../base/bounded-map.js";
 import { overloaded, RequestError } from "../../base/errors.js";
 import { readMember } from "../state/identity.js";
 import { memberCertificates } from "../state/tables.js";
@@ -20,7 +22,7 @@ const PASS = /^([0-9a-f]{64})\.([0-9]{1,15})\.([0-9a-f]{128}|[0-9a-f]{192})$/;
 export class MemberPasses {
   readonly #suite: CryptoSuite;
   /** The service id for which each pass has a right signature. The oldest comes first. */
-  readonly #known = new Map<string, string>();
+  readonly #known = new BoundedMap<string, string>(KNOWN_MAX);
   #second = 0;
   #checks = 0;
 
@@ -55,8 +57,6 @@ export class MemberPasses {
       );
     }
     this.#known.set(pass, serviceId);
-    const [oldest = ""] = this.#known.keys();
-    if (this.#known.size > KNOWN_MAX) this.#known.delete(oldest);
   }
 
   #spendCheck(now: number): void {

@@ -1,6 +1,7 @@
 /** The parts of a node that every feature may use. */
 import type { Outputs } from "../../base/outputs.js";
 import type { CoreConfig } from "../config.js";
+import type { Actions, JoinerCheck } from "../feature.js";
 import type { EntryReads } from "../log/entry-reads.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Peers } from "../peers/peers.js";
@@ -20,4 +21,6 @@ export interface NodeParts<Output = never> {
   readonly forwarder: Forwarder;
   readonly execution: Execution;
   readonly callers: CallerKeys;
+  /** What all features bring together. It exists from the event `start` on. */
+  features(): { readonly actions: Actions; readonly admit: JoinerCheck };
 }

@@ -3,9 +3,11 @@
  * (docs/spec/node.md §2.6). The entry that does so holds the new key, wrapped for each node. So the
  * state of the maps always tells the current key, also after a rollback or a restart.
  */
+
 import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
 import { formatTxId, fromBase64 } from "@sealane/wire";
+import { BoundedMap } from "../../base/bounded-map.js";
 import type { LogConfig } from "./config.js";
 import type { ServiceKeys } from "./identity.js";
 import { SINGLE, serviceInfo, serviceRotation } from "./tables.js";
@@ -35,7 +37,7 @@ export class KnownServices {
    * The identities by the transactions that wrote them. Each commit and each key exchange needs
    * one, and reading a record takes 100 µs.
    */
-  readonly #known = new Map<string, CurrentService>();
+  readonly #known = new BoundedMap<string, CurrentService>(KNOWN_MAX);
 
   constructor(config: Pick<LogConfig, "suite" | "id" | "encryption" | "service">) {
     this.#config = config;
@@ -52,8 +54,6 @@ export class KnownServices {
     const key = formatTxId(txId);
     const known = this.#known.get(key) ?? this.#read(reader);
     this.#known.set(key, known);
-    const [oldest] = this.#known.keys();
-    if (this.#known.size > KNOWN_MAX && oldest !== undefined) this.#known.delete(oldest);
     return known;
   }
 

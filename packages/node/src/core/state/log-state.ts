@@ -9,6 +9,7 @@ import { type BuiltReceipt, type DecodedEntry, LedgerError, type LedgerSecret, r
 import { Ledger, type LedgerEntry, type ServiceSigner, splitEntries } from "@sealane/ledger/append";
 import type { SnapshotInput } from "@sealane/ledger/snapshot";
 import { formatTxId, type NodeId, type Seqno, seqno, type TxId, type View, type WriteSet } from "@sealane/wire";
+import { serviceFormats } from "../../base/tables.js";
 import { assertKnown, type Release, THIS_RELEASE } from "./formats.js";
 import { type EncryptionKey, KnownSecrets } from "./known-secrets.js";
 import { SnapshotSpacing } from "./snapshot-spacing.js";
@@ -25,7 +26,6 @@ import {
   type RecordedNode,
   releasedIn,
   SINGLE,
-  serviceFormats,
   serviceInfo,
 } from "./tables.js";
 import { WriteIds } from "./write-ids.js";

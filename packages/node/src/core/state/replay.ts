@@ -4,11 +4,12 @@ import type { Reader } from "@sealane/kv";
 import { LedgerError } from "@sealane/ledger";
 import { NodeId, type Seqno, type View } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
+import type { Formats } from "../../base/tables.js";
 import { assertKnown, THIS_RELEASE } from "./formats.js";
 import { type KeptSecret, KnownSecrets } from "./known-secrets.js";
 import { type LogKeys, LogState, logEntry } from "./log-state.js";
 import { type StartSnapshot, viewStarts } from "./snapshot-state.js";
-import { configuration, endorsedCertificates, type Formats, nodeInfos, placeOf, SINGLE } from "./tables.js";
+import { configuration, endorsedCertificates, nodeInfos, participationOf, SINGLE } from "./tables.js";
 
 /** What a node must remember besides its ledger. */
 export interface HardState {
@@ -150,7 +151,7 @@ function membershipIn(reader: Reader, own: NodeId): Pick<RestoredState, "configu
   const removed = infos.filter(([id, info]) =>
     info.status === "Retired"
       ? !info.retired_committed && reader.map(endorsedCertificates).has(id)
-      : placeOf(reader, id, info) === "leaving",
+      : participationOf(reader, id, info) === "leaving",
   );
   return {
     configurations: [{ seqno: written.seqno, nodes }],

@@ -1,18 +1,19 @@
 /**
- * The tables that a node itself writes, and their values (docs/spec/ledger.md §3.4 and §8).
- * Verifiers of CCF ledgers read the tables whose names begin with `public:ccf.`, and skip those
- * that begin with `public:sealane.`.
+ * The tables that the log and the channels read, or that several features share
+ * (docs/spec/ledger.md §3.4 and §8). Any other table lies in the folder of its feature. Verifiers
+ * of CCF ledgers read the tables whose names begin with `public:ccf.`, and skip those that begin
+ * with `public:sealane.`.
  */
+
 import { Quote } from "@sealane/attestation/policy";
 import type { Entry } from "@sealane/consensus";
-import { type Codec, json, type MapHandle, map, type Reader, rawBytes, u64, utf8Text } from "@sealane/kv";
+import { type MapHandle, map, type Reader, u64, utf8Text } from "@sealane/kv";
 import { FORMER_SERVICES_TABLE } from "@sealane/ledger/append";
-import { HISTORICAL_SECRET_TABLE, RECOVERY_SHARES_TABLE } from "@sealane/ledger/recovery";
 import { SNAPSHOT_EVIDENCE_TABLE } from "@sealane/ledger/snapshot";
 import { NodeId, Seqno, View, type WriteSet } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
 import { z } from "zod";
-import { Formats, serviceFormats } from "../../base/tables.js";
+import { type Formats, jsonTable, serviceFormats } from "../../base/tables.js";
 
 /** The key in tables with only one value: eight zero bytes. */
 export const SINGLE = 0;
@@ -61,82 +62,32 @@ const WrappedSecrets = z.record(
 );
 const SnapshotEvidence = z.object({ hash: z.hash("sha256"), version: Seqno });
 const ServiceInfo = z.object({ cert: z.string(), status: z.enum(["Opening", "Open"]) });
-/** `recovery_threshold` members together can open the ledger with their shares. */
-const ServiceConfig = z.object({ recovery_threshold: z.int().positive() });
-const RecordedBallot = z.object({
-  /** Member id. */
-  member: z.string(),
-  /** When the member signed it, in ms since 1970. */
-  signed_at: z.int(),
-  /** Raw r‖s over `ballotBytes`, in base64. */
-  signature: z.base64(),
-  /**
-   * A `spent` ballot never counts again. Either it counted in an earlier round, or both the
-   * member's and the primary's clock were ahead when it was cast.
-   */
-  state: z.enum(["cast", "withdrawn", "spent"]),
-});
-export type RecordedBallot = z.infer<typeof RecordedBallot>;
-/** Older records have `signatures` without times, not `ballots`. Such signatures do not count. */
-const BallotRecord = z.object({ accepted: z.boolean(), ballots: z.array(RecordedBallot).default([]) });
-export type BallotRecord = z.infer<typeof BallotRecord>;
 const Configuration = z.object({ nodes: z.array(NodeId) });
 
 /** Maps a node id to the node's record. */
-export const nodeInfos = table("public:ccf.gov.nodes.info", utf8Text, NodeInfo);
+export const nodeInfos = jsonTable("public:ccf.gov.nodes.info", utf8Text, NodeInfo);
 /** Maps a node id to the node's certificate (PEM). */
 export const endorsedCertificates = map("public:ccf.gov.nodes.endorsed_certificates", {
   key: utf8Text,
   value: utf8Text,
 });
-export const serviceInfo = table("public:ccf.gov.service.info", u64, ServiceInfo);
+export const serviceInfo = jsonTable("public:ccf.gov.service.info", u64, ServiceInfo);
 /** Maps a member id to the member's certificate or public key (PEM). */
 export const memberCertificates = map("public:ccf.gov.members.certs", { key: utf8Text, value: utf8Text });
-/**
- * Maps the id of a removed member to the certificate or public key (PEM) that it had. Such a key
- * can never be a member's again.
- */
-export const formerMembers = map("public:sealane.gov.members.former", { key: utf8Text, value: utf8Text });
-/** Maps a member id to the member's encryption key (PEM), if the member has one. */
-export const memberEncryptionKeys = map("public:ccf.gov.members.encryption_public_keys", {
-  key: utf8Text,
-  value: utf8Text,
-});
-/** Set only if members can recover the ledger secrets. */
-export const serviceConfig = table("public:ccf.gov.service.config", u64, ServiceConfig);
-/**
- * Maps an action to the members' ballots on it. The key is the name of the action, for example
- * `remove-node:<node id>`.
- */
-export const ballots = table("public:sealane.gov.ballots", utf8Text, BallotRecord);
-/** Maps a member id to the names of the actions on which a ballot of this member is on record. */
-export const ballotsOfMembers = table("public:sealane.gov.members.ballots", utf8Text, z.array(z.string()));
-/**
- * Maps a member id to when this member signed the latest ballot that was deleted to make room, in
- * ms since 1970.
- */
-export const forgottenBallots = table("public:sealane.gov.members.forgotten", utf8Text, z.int());
 /**
  * All nodes that replicate from this entry on. It is one value, so that each entry that changes it
  * holds the whole configuration.
  */
-export const configuration = table("public:sealane.gov.configuration", u64, Configuration);
+export const configuration = jsonTable("public:sealane.gov.configuration", u64, Configuration);
 
 /**
  * A new ledger secret, wrapped for each node that takes part (docs/spec/ledger.md §11.1). It
  * applies from the next entry.
  */
-export const encryptedLedgerSecrets = table("public:ccf.internal.encrypted_ledger_secrets", u64, WrappedSecrets);
-
-/**
- * Members' shares of the latest ledger secret, and the secret before it (docs/spec/ledger.md
- * §11.2). `makeRecovery` of `@sealane/ledger` makes both values.
- */
-export const recoveryShares = map(RECOVERY_SHARES_TABLE, { key: u64, value: rawBytes });
-export const historicalSecrets = map(HISTORICAL_SECRET_TABLE, { key: u64, value: rawBytes });
+export const encryptedLedgerSecrets = jsonTable("public:ccf.internal.encrypted_ledger_secrets", u64, WrappedSecrets);
 
 /** The digest of the last snapshot, and the seqno of its state (docs/spec/ledger.md §10.3). */
-export const snapshotEvidences = table(SNAPSHOT_EVIDENCE_TABLE, u64, SnapshotEvidence);
+export const snapshotEvidences = jsonTable(SNAPSHOT_EVIDENCE_TABLE, u64, SnapshotEvidence);
 
 /** Clients and joiners see at most this many removed nodes, the latest ones. */
 const GONE_NODES_SHOWN_MAX = 512;
@@ -147,7 +98,7 @@ const FormerService = z.object({ until: Seqno, cert: z.string().optional() });
  * recovery, `cert` (PEM) is its certificate, signed by the next identity. After a change of the
  * service key it is missing, because somebody else may have the old key.
  */
-export const formerServices = table(FORMER_SERVICES_TABLE, utf8Text, FormerService);
+export const formerServices = jsonTable(FORMER_SERVICES_TABLE, utf8Text, FormerService);
 
 const ServiceRotation = z.object({
   /** The service certificate before the change, PEM. */
@@ -163,47 +114,25 @@ const ServiceRotation = z.object({
   certificates: z.record(NodeId, z.string()),
 });
 /** The last change of the service key (docs/spec/node.md §2.6). */
-export const serviceRotation = table("public:sealane.service.rotation", u64, ServiceRotation);
-
-export { Formats, serviceFormats };
-
-const AttestationMode = z.object({
-  format: z.enum(["AMD_SEV_SNP_v1", "Insecure_Virtual"]),
-  /** A node that has stopped takes its place again without a vote. */
-  returns: z.literal(true).optional(),
-});
-export type AttestationMode = z.infer<typeof AttestationMode>;
-/** Has the key `mode` if the service is attested (docs/spec/attestation.md). */
-export const attestationModes = table("public:sealane.attestation", utf8Text, AttestationMode);
-
-/** The record of a node that is removed. Its quote is large, and stays in the ledger. */
-export function asRetired({ quote_info: _quote, claims: _claims, ...info }: NodeInfo): NodeInfo {
-  return { ...info, status: "Retired" };
-}
+export const serviceRotation = jsonTable("public:sealane.service.rotation", u64, ServiceRotation);
 
 const Succession = z.object({ node: NodeId, view: View });
 /** The node that the consortium last chose as primary, and the view in which it did so. */
-export const succession = table("public:sealane.gov.succession", u64, Succession);
+export const succession = jsonTable("public:sealane.gov.succession", u64, Succession);
 
-/** A table whose values are JSON with this schema. */
-function table<K, V>(name: string, key: Codec<K>, schema: z.ZodType<V>): MapHandle<K, V> {
-  return map(name, { key, value: json((value) => schema.parse(value)) });
+/** The nodes of the latest configuration. They count for majorities. */
+export function votersIn(reader: Reader): readonly NodeId[] {
+  return reader.map(configuration).get(SINGLE)?.nodes ?? [];
 }
 
 /**
- * The place of a trusted node in its service. A `learner` joins the configuration when it has
- * caught up. A `leaving` node becomes a spare with the next entry that the primary writes about it.
+ * How a trusted node takes part. A `learner` joins the configuration when it has caught up. A
+ * `leaving` node becomes a spare with the next entry that the primary writes about it.
  */
-export type Place = "learner" | "voter" | "leaving" | "spare";
+export type Participation = "learner" | "voter" | "leaving" | "spare";
 
-export function placeOf(reader: Reader, id: string, { joined, spare }: NodeInfo): Place {
-  if (
-    reader
-      .map(configuration)
-      .get(SINGLE)
-      ?.nodes.some((node) => node === id)
-  )
-    return "voter";
+export function participationOf(reader: Reader, id: string, { joined, spare }: NodeInfo): Participation {
+  if (votersIn(reader).some((node) => node === id)) return "voter";
   if (spare !== undefined) return spare ? "spare" : "learner";
   return joined ? "leaving" : "learner";
 }
@@ -212,13 +141,6 @@ export function placeOf(reader: Reader, id: string, { joined, spare }: NodeInfo)
 export interface RecordedNode extends NetworkNode {
   /** The node takes part, but the configuration does not have it. */
   readonly learns?: true;
-}
-
-/** Shows nodes that have never caught up as pending, because they serve nobody yet. */
-export function shownNodes(nodes: readonly RecordedNode[]): readonly NetworkNode[] {
-  return nodes.map(({ learns, ...node }) =>
-    learns && node.status === "trusted" && !node.spare ? { ...node, status: "pending" } : node,
-  );
 }
 
 const STATUS = { Pending: "pending", Trusted: "trusted", Retired: "retired" } as const;
@@ -232,7 +154,7 @@ const STATUS = { Pending: "pending", Trusted: "trusted", Retired: "retired" } as
 export function networkNodes(latest: Reader, committed: Reader): RecordedNode[] {
   const settled = committed.map(nodeInfos);
   const endorsed = latest.map(endorsedCertificates);
-  const voters = latest.map(configuration).get(SINGLE)?.nodes ?? [];
+  const voters = votersIn(latest);
   const nodes = [...latest.map(nodeInfos).entries()].map(([id, info]): RecordedNode => {
     // A node without a certificate was never trusted, so it never took part.
     const isGone = info.status === "Retired" && (settled.get(id)?.retired_committed === true || !endorsed.has(id));

@@ -1,7 +1,7 @@
 /** The JSON files in a node's directory. `data-dir.ts` lists all files. */
 import { NodeId, Seqno, View } from "@sealane/wire";
 import { z } from "zod";
-import { Formats } from "../../core/state/tables.js";
+import { Formats } from "../../base/tables.js";
 
 /** `node.private.json`. Private keys are PKCS#8 in PEM. */
 export const PrivateFile = z.strictObject({

@@ -2,6 +2,7 @@
  * Tells the observer about work in the background that fails, where no caller gets the error. Such
  * work is tried again and again, so the observer hears once that it fails, and once that it works.
  */
+import { BoundedMap } from "../../base/bounded-map.js";
 import type { NodeEvent } from "../../base/events.js";
 import { nowMs } from "./clock.js";
 import { codeOf, messageOf } from "./errors.js";
@@ -27,7 +28,7 @@ interface Problem {
 export class Problems {
   readonly #observer: ((event: NodeEvent) => void) | undefined;
   readonly #nowMs: () => number;
-  readonly #problems = new Map<string, Problem>();
+  readonly #problems = new BoundedMap<string, Problem>(KEPT_MAX);
 
   constructor(observer?: (event: NodeEvent) => void, clock = nowMs) {
     this.#observer = observer;
@@ -37,7 +38,8 @@ export class Problems {
   /** @param graceMs - Say nothing unless the work has failed for so long without a success. */
   failed(what: string, cause: unknown, graceMs = 0): void {
     const atMs = this.#nowMs();
-    const problem = this.#problems.get(what) ?? this.#add(what);
+    const problem = this.#problems.get(what) ?? { sinceMs: atMs, toldMs: Number.NEGATIVE_INFINITY, isOpen: false };
+    this.#problems.set(what, problem);
     problem.sinceMs ??= atMs;
     if (problem.isOpen || atMs - problem.sinceMs < graceMs || atMs - problem.toldMs < PAUSE_MS) return;
     problem.isOpen = true;
@@ -69,14 +71,6 @@ export class Problems {
       this.failed(what, cause);
       return undefined;
     }
-  }
-
-  #add(what: string): Problem {
-    const [oldest] = this.#problems.keys();
-    if (oldest !== undefined && this.#problems.size >= KEPT_MAX) this.#problems.delete(oldest);
-    const problem = { sinceMs: undefined, toldMs: Number.NEGATIVE_INFINITY, isOpen: false };
-    this.#problems.set(what, problem);
-    return problem;
   }
 }
 

@@ -12,6 +12,7 @@ import type { WriteSet } from "@sealane/wire";
 import { applySchema, type IssuerKeys, parseJson } from "@sealane/wire/api";
 import { z } from "zod";
 import { keysNamed, keysOfIssuers } from "../../../app/jwt.js";
+import { BoundedMap } from "../../../base/bounded-map.js";
 import { RequestError } from "../../../base/errors.js";
 import type { Answering } from "../../../base/request.js";
 import type { Duty } from "../../feature.js";
@@ -31,7 +32,7 @@ type Parts = Pick<NodeParts, "config" | "log" | "forwarder">;
 
 class Issuer {
   /** When each unknown key was first seen. The oldest comes first. */
-  readonly unknown = new Map<string, number>();
+  readonly unknown = new BoundedMap<string, number>(UNKNOWN_MAX);
   isAsking = false;
   askedMs = Number.NEGATIVE_INFINITY;
   /** The record has all keys that the issuer published at this time. */
@@ -82,8 +83,6 @@ export class Issuers implements Duty {
     const name = kid?.slice(0, KID_CHARS_MAX) ?? "";
     const seenMs = issuer.unknown.get(name) ?? nowMs;
     issuer.unknown.set(name, seenMs);
-    const [oldest = ""] = issuer.unknown.keys();
-    if (issuer.unknown.size > UNKNOWN_MAX) issuer.unknown.delete(oldest);
     this.#ask(url, issuer, nowMs);
     if (issuer.problem !== undefined) {
       const why = `This service cannot check this token, because it cannot get the keys of its issuer. ${issuer.problem}`;

@@ -2,6 +2,7 @@
  * Shows what the nodes of an attested service run, and what its members allow. It also lets nodes
  * return. In another service its routes say that there is nothing to show.
  */
+
 import type { Quote } from "@sealane/attestation/policy";
 import type { Reader } from "@sealane/kv";
 import type { AttestationState } from "@sealane/wire/api";
@@ -9,13 +10,15 @@ import { RequestError } from "../../../base/errors.js";
 import type { Feature } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { type NodeInfo, nodeInfos, type RecordedNode } from "../../state/tables.js";
-import { contextOf } from "../governance/governance.js";
-import { type Joiners, Returns } from "./returns.js";
-import { modeIn, policyIn } from "./rules.js";
+import type { Membership } from "../membership/membership.js";
+import { JoinerQuotes } from "./joiner-quotes.js";
+import { Returns } from "./returns.js";
+import { modeIn, policyIn, RULE_ACTIONS } from "./rules.js";
 
-export function attestation(parts: NodeParts, waiting: Joiners): Feature {
+export function attestation(parts: NodeParts, membership: Membership): Feature {
   const { config, log } = parts;
   const { id, attested } = config;
+  const admit = new JoinerQuotes(config);
   /** Anyone may ask for the quotes, so the records are decoded only when they have changed. */
   let known: { readonly of: readonly RecordedNode[]; readonly quotes: readonly object[] } | undefined;
   const quotes = (): readonly object[] => {
@@ -40,7 +43,9 @@ export function attestation(parts: NodeParts, waiting: Joiners): Feature {
       },
       "GET /governance/attestation": { type: "read", run: (committed) => stateIn(committed, log.state.nodes) },
     },
-    duties: attested ? [new Returns(parts, waiting, (now) => contextOf(parts, waiting.joiners, now))] : [],
+    actions: RULE_ACTIONS,
+    admit,
+    duties: attested ? [new Returns(parts, membership, admit)] : [],
   };
 }
 

@@ -2,13 +2,16 @@
  * Checks the quotes of nodes that ask to join. Anyone can send one, and verifying it takes four
  * signature checks. So strangers have a budget, and a joiner that asks again costs nothing.
  */
-import { AttestationError, type Claims, Quote, type QuoteVerifier } from "@sealane/attestation/policy";
-import type { Reader } from "@sealane/kv";
+
+import { AttestationError, type Claims, Quote } from "@sealane/attestation/policy";
+import type { Reader, Transaction } from "@sealane/kv";
 import { type NodeId, remoteNetwork } from "@sealane/wire";
 import type { JoinRequest } from "@sealane/wire/api";
-import { conflict, overloaded, RequestError } from "../../../base/errors.js";
-import type { NodeInfo } from "../../state/tables.js";
-import { modeIn, policyIn, refusalOf } from "./rules.js";
+import { BoundedMap } from "../../../base/bounded-map.js";
+import { conflict, FaultError, overloaded, RequestError } from "../../../base/errors.js";
+import type { Evidence, JoinerCheck, JoinSender } from "../../feature.js";
+import type { LogConfig } from "../../state/config.js";
+import { allowRecoverer, modeIn, policyIn, refusalOf, writeFirstRules } from "./rules.js";
 
 /** A node verifies at most this many quotes of strangers in a second, and this many of a sender. */
 export const QUOTES_MAX = 16;
@@ -16,42 +19,59 @@ export const QUOTES_OF_SENDER_MAX = 4;
 /** As many quotes are remembered as there can be waiting joiners. */
 const KNOWN_MAX = 256;
 
-/** Who sends a quote. */
-export interface QuoteSender {
-  readonly remoteAddress: string | undefined;
-  /** A member has signed for this node. A flood from other addresses does not hold it up. */
-  readonly isExpected: boolean;
-}
+type Config = Pick<LogConfig, "id" | "start" | "attested">;
 
-export class JoinerQuotes {
-  readonly #verify: QuoteVerifier | undefined;
+export class JoinerQuotes implements JoinerCheck {
+  readonly #config: Config;
   /** The oldest comes first. */
-  readonly #known = new Map<NodeId, { readonly text: string; readonly claims: Claims }>();
+  readonly #known = new BoundedMap<NodeId, { readonly text: string; readonly claims: Claims }>(KNOWN_MAX);
   #second = Number.NaN;
   #spent = 0;
   readonly #spentBy = new Map<string, number>();
 
-  constructor(verify: QuoteVerifier | undefined) {
-    this.#verify = verify;
+  constructor(config: Config) {
+    this.#config = config;
   }
 
-  /**
-   * Checks that the service allows a joiner now.
-   * @param now - The time of day, in ms since 1970.
-   * @throws RequestError `forbidden`, `conflict`, `malformed`, and `overloaded` beyond the budget.
-   */
-  check(latest: Reader, id: NodeId, request: JoinRequest, sender: QuoteSender, now: number): void {
+  /** @throws RequestError `forbidden`, `conflict`, `malformed`; `overloaded` beyond the budget. */
+  checkRequest(latest: Reader, id: NodeId, request: JoinRequest, sender: JoinSender, now: number): void {
     const quote = quoteIn(latest, request);
     if (quote === undefined) return;
     const text = JSON.stringify(quote);
     const known = this.#known.get(id);
     const isKnown = known?.text === text;
     if (!isKnown) this.#spend(sender, now);
-    const claims = isKnown ? known.claims : verified(this.#verify, quote, now);
+    const claims = isKnown ? known.claims : verified(this.#config, quote, now);
     assertAllowed(latest, id, claims);
     this.#known.set(id, { text, claims });
-    const [oldest] = this.#known.keys();
-    if (this.#known.size > KNOWN_MAX && oldest !== undefined) this.#known.delete(oldest);
+  }
+
+  /** Verifies a quote anew, because the rules or the time may have changed since the node asked. */
+  checkBallot(reader: Reader, id: NodeId, request: Pick<JoinRequest, "quoteInfo">, now: number): Evidence {
+    const quote = quoteIn(reader, request);
+    if (quote === undefined) return {};
+    const claims = verified(this.#config, quote, now);
+    assertAllowed(reader, id, claims);
+    return asEvidence({ quote, claims });
+  }
+
+  /** Writes rules that allow what this node runs. @throws FaultError `nothing-to-recover`. */
+  checkFirst(tx: Transaction): Evidence {
+    const { id, start, attested } = this.#config;
+    const format = modeIn(tx)?.format;
+    if (start.type === "recover" && format !== attested?.quote.format) {
+      const how = format === undefined ? "without attestation" : `with quotes of the form ${format}`;
+      throw new FaultError("nothing-to-recover", `This service was founded ${how}. Recover it in the same way.`);
+    }
+    if (attested === undefined) return {};
+    if (start.type === "recover") allowRecoverer(tx, id, attested.claims);
+    else writeFirstRules(tx, attested.claims);
+    return asEvidence(attested);
+  }
+
+  /** An attested node comes back with a new id, at the addresses that it had. */
+  allowsReturn(reader: Reader): boolean {
+    return modeIn(reader) !== undefined;
   }
 
   /** What a joiner's quote said when it last passed. */
@@ -59,10 +79,11 @@ export class JoinerQuotes {
     return this.#known.get(id)?.claims;
   }
 
-  #spend({ remoteAddress, isExpected }: QuoteSender, now: number): void {
+  #spend({ remoteAddress, isExpected }: JoinSender, now: number): void {
     const second = Math.floor(now / 1_000);
     if (second !== this.#second) {
-      [this.#second, this.#spent] = [second, 0];
+      this.#second = second;
+      this.#spent = 0;
       this.#spentBy.clear();
     }
     const sender = remoteNetwork(remoteAddress ?? "");
@@ -75,28 +96,7 @@ export class JoinerQuotes {
   }
 }
 
-/** What a node's record says about its attestation. */
-export type Evidence = Pick<NodeInfo, "quote_info" | "claims">;
-
-/**
- * Verifies a quote anew, because the rules or the time may have changed since the node asked.
- * @returns nothing in a service that is not attested.
- * @throws RequestError as `JoinerQuotes.check`.
- */
-export function evidenceOf(
-  reader: Reader,
-  id: NodeId,
-  request: Pick<JoinRequest, "quoteInfo">,
-  { verifyQuote, nowMs }: { readonly verifyQuote?: QuoteVerifier | undefined; readonly nowMs: number },
-): Evidence {
-  const quote = quoteIn(reader, request);
-  if (quote === undefined) return {};
-  const claims = verified(verifyQuote, quote, nowMs);
-  assertAllowed(reader, id, claims);
-  return asEvidence({ quote, claims });
-}
-
-export function asEvidence({ quote, claims }: { readonly quote: Quote; readonly claims: Claims }): Evidence {
+function asEvidence({ quote, claims }: { readonly quote: Quote; readonly claims: Claims }): Evidence {
   const { measurement, hostData } = claims;
   const chip = claims.format === "AMD_SEV_SNP_v1" && { cpuid: claims.cpuid, tcb: claims.tcb, chipId: claims.chipId };
   return { quote_info: quote, claims: { measurement, hostData, ...chip } };
@@ -116,10 +116,10 @@ function quoteIn(reader: Reader, { quoteInfo }: Pick<JoinRequest, "quoteInfo">):
   throw new RequestError("forbidden", `This service takes only quotes of the form ${mode.format}. Join with ${flag}.`);
 }
 
-function verified(verify: QuoteVerifier | undefined, quote: Quote, now: number): Claims {
-  if (verify === undefined) throw conflict("This node cannot verify quotes. Ask another node.");
+function verified({ attested }: Config, quote: Quote, now: number): Claims {
+  if (attested === undefined) throw conflict("This node cannot verify quotes. Ask another node.");
   try {
-    return verify(quote, now);
+    return attested.verifyQuote(quote, now);
   } catch (error) {
     throw error instanceof AttestationError ? invalidQuote(error) : error;
   }

@@ -12,31 +12,24 @@ import type { Duty } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { isEndorsedFor } from "../../state/identity.js";
 import { nodeInfos, type RecordedNode } from "../../state/tables.js";
-import type { BallotContext } from "../governance/ballot-context.js";
-import { keepingMajority, prepareNodeAction } from "../membership/node-actions.js";
+import type { Membership } from "../membership/membership.js";
 import { endorsedCertificate } from "../membership/node-records.js";
-import type { WaitingJoiners } from "../membership/waiting-joiners.js";
 import type { JoinerQuotes } from "./joiner-quotes.js";
 import { modeIn } from "./rules.js";
 
 /** A joiner that has not asked for this many ms may have stopped again. It asks every 250 ms. */
 const ASKED_MS_MAX = 1_000;
 
-export interface Joiners {
-  readonly joiners: WaitingJoiners;
-  readonly quotes: JoinerQuotes;
-}
-
 export class Returns implements Duty {
   readonly #parts: NodeParts;
-  readonly #waiting: Joiners;
-  readonly #contextAt: (timeOfDay: number) => BallotContext;
+  readonly #membership: Membership;
+  readonly #quotes: JoinerQuotes;
   #lookedMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: NodeParts, waiting: Joiners, contextAt: (timeOfDay: number) => BallotContext) {
+  constructor(parts: NodeParts, membership: Membership, quotes: JoinerQuotes) {
     this.#parts = parts;
-    this.#waiting = waiting;
-    this.#contextAt = contextAt;
+    this.#membership = membership;
+    this.#quotes = quotes;
   }
 
   take(store: Store, timeOfDay: number, nowMs: number): WriteSet {
@@ -51,9 +44,8 @@ export class Returns implements Duty {
       const type = latest.map(nodeInfos).get(old.id)?.spare || old.spare ? "trust-spare" : "trust-node";
       const tx = store.begin();
       try {
-        const context = this.#contextAt(timeOfDay);
         const action = { type, nodeId, host: parseAddress(old.apiAddress).host } as const;
-        keepingMajority(tx, prepareNodeAction(tx, action, context), context);
+        this.#membership.actions[type].prepare(tx, action, timeOfDay)();
         return tx.writeSet();
       } catch (error) {
         // A ballot would be refused too, mostly because the old node has not been silent for long.
@@ -64,8 +56,7 @@ export class Returns implements Duty {
   }
 
   #successorOf(latest: Reader, old: RecordedNode, nowMs: number): NodeId | undefined {
-    const { joiners, quotes } = this.#waiting;
-    const asking = joiners.askingFor(old, nowMs - ASKED_MS_MAX);
+    const asking = this.#membership.joiners.askingFor(old, nowMs - ASKED_MS_MAX);
     if (asking.length === 0) return undefined;
     const infos = latest.map(nodeInfos);
     const certificate = endorsedCertificate(latest, old.id);
@@ -73,7 +64,7 @@ export class Returns implements Duty {
     if (certificate === undefined || !isEndorsedFor(this.#parts.config.suite, certificate, host)) return undefined;
     const chipId = infos.get(old.id)?.claims?.chipId;
     return asking.findLast((id) => {
-      const claims = quotes.claimsOf(id);
+      const claims = this.#quotes.claimsOf(id);
       const isNew = (infos.get(id)?.status ?? "Pending") === "Pending";
       return isNew && claims?.format === "AMD_SEV_SNP_v1" && claims.chipId === chipId;
     });

@@ -2,6 +2,7 @@
  * What the members of an attested service allow its nodes to run, and the ballots that change it
  * (docs/spec/attestation.md). The rules stand in CCF's tables.
  */
+
 import {
   type Allowance,
   AttestationError,
@@ -15,13 +16,24 @@ import {
   readPolicy,
   tableRow,
 } from "@sealane/attestation/policy";
-import { type MapHandle, map, type Reader, rawBytes, type Transaction } from "@sealane/kv";
+import { type MapHandle, map, type Reader, rawBytes, type Transaction, utf8Text } from "@sealane/kv";
 import { equalBytes } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
+import { z } from "zod";
 import { conflict, RequestError } from "../../../base/errors.js";
-import { type AttestationMode, attestationModes } from "../../state/tables.js";
+import { jsonTable } from "../../../base/tables.js";
+import type { Action, Actions } from "../../feature.js";
 
-export type RuleAction = Extract<GovernanceAction, { readonly type: "allow" | "disallow" }>;
+type RuleAction = Extract<GovernanceAction, { readonly type: "allow" | "disallow" }>;
+
+const AttestationMode = z.object({
+  format: z.enum(["AMD_SEV_SNP_v1", "Insecure_Virtual"]),
+  /** A node that has stopped takes its place again without a vote. */
+  returns: z.literal(true).optional(),
+});
+type AttestationMode = z.infer<typeof AttestationMode>;
+/** Has the key `mode` if the service is attested (docs/spec/attestation.md). */
+const attestationModes = jsonTable("public:sealane.attestation", utf8Text, AttestationMode);
 
 const MODE = "mode";
 const RETURNS = "returns";
@@ -32,6 +44,9 @@ const FIRMWARE = /^firmware=([0-9a-f]{8})(?::([0-9a-f]{16}))?$/;
 const NO_LEVEL = "0".repeat(16);
 /** Each joiner is compared with all rows. */
 const ROWS_MAX = 256;
+
+const changeOfRule: Action<RuleAction> = { isInEffect: isRuleInEffect, prepare: prepareRule };
+export const RULE_ACTIONS: Actions = { allow: changeOfRule, disallow: changeOfRule };
 
 /** @returns undefined unless the service is attested. */
 export function modeIn(reader: Reader): AttestationMode | undefined {
@@ -68,7 +83,7 @@ export function refusalOf(claims: Claims, policy: Policy, id: string): Attestati
 }
 
 /** @throws RequestError `conflict` if the service is not attested, `malformed`. */
-export function isRuleInEffect(tx: Transaction, action: RuleAction): boolean {
+function isRuleInEffect(tx: Transaction, action: RuleAction): boolean {
   const mode = requireMode(tx);
   if (action.rule === RETURNS) return (mode.returns === true) === (action.type === "allow");
   const { table, key, value } = tableRow(mode.format, allowanceIn(action, mode));
@@ -77,11 +92,10 @@ export function isRuleInEffect(tx: Transaction, action: RuleAction): boolean {
 }
 
 /**
- * Checks that a change of the rules is possible now. Nodes that take part already are not affected.
- * @returns a function that carries it out.
+ * A change of the rules does not affect the nodes that take part already.
  * @throws RequestError `conflict`, `malformed`.
  */
-export function prepareRule(tx: Transaction, action: RuleAction): () => void {
+function prepareRule(tx: Transaction, action: RuleAction): () => void {
   const mode = requireMode(tx);
   const { format } = mode;
   const isAllowed = action.type === "allow";

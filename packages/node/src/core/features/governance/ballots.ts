@@ -17,13 +17,7 @@ import type { WriteSet } from "@sealane/wire";
 import { BALLOT_MS, type Ballot } from "@sealane/wire/api";
 import { conflict } from "../../../base/errors.js";
 import type { Duty } from "../../feature.js";
-import {
-  type BallotRecord,
-  ballots,
-  ballotsOfMembers,
-  forgottenBallots,
-  type RecordedBallot,
-} from "../../state/tables.js";
+import { type BallotRecord, ballots, ballotsOfMembers, forgottenBallots, type RecordedBallot } from "./tables.js";
 
 /**
  * A member has ballots on record for at most this many actions. The primary looks at all of them
@@ -39,12 +33,12 @@ export const SIGNER_AHEAD_MS_MAX = 300_000;
  * @throws RequestError `conflict` when the ballot has expired, or the clocks of the member and the
  * primary disagree.
  */
-export function assertIsTimely({ signedAtMs }: Ballot, nowMs: number): void {
-  const clocks = `The ballot was signed at ${time(signedAtMs)} by the member's clock. The primary's clock says ${time(nowMs)}`;
-  if (isEarly(signedAtMs, nowMs)) {
+export function assertIsTimely({ signedAtMs }: Ballot, timeOfDay: number): void {
+  const clocks = `The ballot was signed at ${time(signedAtMs)} by the member's clock. The primary's clock says ${time(timeOfDay)}`;
+  if (isEarly(signedAtMs, timeOfDay)) {
     throw conflict(`This ballot is from the future. ${clocks}. Set the clock that is wrong, then sign again.`);
   }
-  if (isOver(signedAtMs, nowMs)) {
+  if (isOver(signedAtMs, timeOfDay)) {
     const days = BALLOT_MS / 86_400_000;
     throw conflict(`This ballot has expired after ${days} days. ${clocks}. Sign another one.`);
   }
@@ -62,7 +56,11 @@ export function assertIsTimely({ signedAtMs }: Ballot, nowMs: number): void {
 export function withBallot(
   record: BallotRecord | undefined,
   { memberId: member, signedAtMs, withdrawn, signature }: Ballot,
-  { isDone, nowMs, forgottenMs }: { readonly isDone: boolean; readonly nowMs: number; readonly forgottenMs: number },
+  {
+    isDone,
+    timeOfDay,
+    forgottenMs,
+  }: { readonly isDone: boolean; readonly timeOfDay: number; readonly forgottenMs: number },
 ): BallotRecord {
   const before = record ?? { accepted: false, ballots: [] };
   const state = withdrawn ? "withdrawn" : "cast";
@@ -76,10 +74,10 @@ export function withBallot(
   }
   const isNewRound = before.accepted && !isDone;
   const kept = before.ballots
-    .map((known) => (isNewRound ? { ...known, state: "spent" as const } : spentIfEarly(known, nowMs)))
+    .map((known) => (isNewRound ? { ...known, state: "spent" as const } : spentIfEarly(known, timeOfDay)))
     .filter((known) => known.member !== member || known.signed_at >= signedAtMs);
   // A ballot from the future stays on record as `spent`, but it does not prevent a new one.
-  const later = kept.find((known) => known.member === member && !isEarly(known.signed_at, nowMs));
+  const later = kept.find((known) => known.member === member && !isEarly(known.signed_at, timeOfDay));
   if (later !== undefined) {
     const when = `at ${time(later.signed_at)}. This one was signed at ${time(signedAtMs)}`;
     throw conflict(`This member signed another ballot on the same action ${when}. Sign a new one.`);
@@ -94,12 +92,12 @@ export function withBallot(
  * Keeps the number of a member's ballots bounded. Call it after a ballot on `action` was recorded.
  * If the member has too many, those signed first are deleted. Other members' ballots stay.
  */
-export function makeRoomFor(tx: Transaction, member: string, action: string, nowMs: number): void {
+export function makeRoomFor(tx: Transaction, member: string, action: string, timeOfDay: number): void {
   const lists = tx.map(ballotsOfMembers);
   const known = lists.get(member) ?? [];
   if (known.includes(action)) return;
   const actions = [...known, action];
-  for (const { name, signedAtMs } of takingRoom(tx, member, actions, nowMs).slice(0, -BALLOTS_OF_MEMBER_MAX)) {
+  for (const { name, signedAtMs } of takingRoom(tx, member, actions, timeOfDay).slice(0, -BALLOTS_OF_MEMBER_MAX)) {
     const forgotten = tx.map(forgottenBallots);
     forgotten.put(member, Math.max(signedAtMs, forgotten.get(member) ?? signedAtMs));
     forgetBallot(tx, member, name);
@@ -112,11 +110,11 @@ export function makeRoomFor(tx: Transaction, member: string, action: string, now
  * @returns the time until which this member's ballots count only if they are on record. If there is
  * no more room, an older ballot than those on record would be deleted at once.
  */
-export function forgottenUntil(reader: Reader, member: string, nowMs: number): number {
+export function forgottenUntil(reader: Reader, member: string, timeOfDay: number): number {
   const forgottenMs = reader.map(forgottenBallots).get(member) ?? Number.NEGATIVE_INFINITY;
   const actions = reader.map(ballotsOfMembers).get(member) ?? [];
   if (actions.length < BALLOTS_OF_MEMBER_MAX) return forgottenMs;
-  const oldest = takingRoom(reader, member, actions, nowMs).at(-BALLOTS_OF_MEMBER_MAX);
+  const oldest = takingRoom(reader, member, actions, timeOfDay).at(-BALLOTS_OF_MEMBER_MAX);
   return oldest === undefined ? forgottenMs : Math.max(forgottenMs, oldest.signedAtMs - 1);
 }
 
@@ -129,14 +127,14 @@ function takingRoom(
   reader: Reader,
   member: string,
   actions: readonly string[],
-  nowMs: number,
+  timeOfDay: number,
 ): readonly { readonly name: string; readonly signedAtMs: number }[] {
   const records = reader.map(ballots);
   const signedAt = (name: string): number =>
     records.get(name)?.ballots.find((ballot) => ballot.member === member)?.signed_at ?? 0;
   return actions
     .map((name) => ({ name, signedAtMs: signedAt(name) }))
-    .filter(({ signedAtMs }) => !isEarly(signedAtMs, nowMs))
+    .filter(({ signedAtMs }) => !isEarly(signedAtMs, timeOfDay))
     .sort((a, b) => a.signedAtMs - b.signedAtMs);
 }
 
@@ -172,10 +170,10 @@ function forgetBallot(tx: Transaction, member: string, action: string): void {
 export function countVotes(
   { ballots }: BallotRecord,
   members: Pick<ReadonlySet<string>, "has">,
-  nowMs: number,
+  timeOfDay: number,
 ): number {
   return ballots.filter(
-    ({ member, signed_at, state }) => state === "cast" && members.has(member) && !isOver(signed_at, nowMs),
+    ({ member, signed_at, state }) => state === "cast" && members.has(member) && !isOver(signed_at, timeOfDay),
   ).length;
 }
 
@@ -203,16 +201,16 @@ export class EarlyBallots implements Duty {
   }
 }
 
-function spentIfEarly(known: RecordedBallot, nowMs: number): RecordedBallot {
-  return known.state !== "spent" && isEarly(known.signed_at, nowMs) ? { ...known, state: "spent" } : known;
+function spentIfEarly(known: RecordedBallot, timeOfDay: number): RecordedBallot {
+  return known.state !== "spent" && isEarly(known.signed_at, timeOfDay) ? { ...known, state: "spent" } : known;
 }
 
-function isEarly(signedAtMs: number, nowMs: number): boolean {
-  return signedAtMs > nowMs + SIGNER_AHEAD_MS_MAX;
+function isEarly(signedAtMs: number, timeOfDay: number): boolean {
+  return signedAtMs > timeOfDay + SIGNER_AHEAD_MS_MAX;
 }
 
-function isOver(signedAtMs: number, nowMs: number): boolean {
-  return signedAtMs + BALLOT_MS <= nowMs;
+function isOver(signedAtMs: number, timeOfDay: number): boolean {
+  return signedAtMs + BALLOT_MS <= timeOfDay;
 }
 
 function time(ms: number): string {

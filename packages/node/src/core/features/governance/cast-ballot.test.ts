@@ -3,10 +3,11 @@ import { actionName, BALLOT_MS, parseActionName } from "@sealane/wire/api";
 import { describe, expect, it, vi } from "vitest";
 import { members, newNode, pairOf, service, suite, World } from "../../../../test/core/governance-world.js";
 import { listUsers } from "../../../app/users.js";
-import { ballots, configuration, isTakingPart, nodeInfos, releasedIn, SINGLE } from "../../state/tables.js";
+import { configuration, isTakingPart, nodeInfos, releasedIn, SINGLE } from "../../state/tables.js";
 import { PENDING_NODES_MAX } from "../membership/node-actions.js";
 import { completeRemovals, renewCertificate } from "../membership/node-records.js";
 import { BALLOTS_OF_MEMBER_MAX, EarlyBallots, SIGNER_AHEAD_MS_MAX } from "./ballots.js";
+import { ballots } from "./tables.js";
 
 const conflict = expect.objectContaining({ name: "RequestError", code: "conflict" });
 

@@ -2,8 +2,8 @@
 import type { Reader, Store } from "@sealane/kv";
 import type { Seqno } from "@sealane/wire";
 import { type GovernanceState, OPEN_ACTIONS_MAX, type OpenAction, parseActionName } from "@sealane/wire/api";
-import { ballots } from "../../state/tables.js";
 import { consortiumIn } from "./members.js";
+import { ballots } from "./tables.js";
 
 /**
  * At most this many records are searched for one answer, in the order of their names. Anyone may

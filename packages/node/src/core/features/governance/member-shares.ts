@@ -10,7 +10,8 @@ import type { LedgerSecret } from "@sealane/ledger";
 import { makeRecovery, type NewSecret } from "@sealane/ledger/recovery";
 import { RequestError } from "../../../base/errors.js";
 import type { ShareHolding } from "../../state/identity.js";
-import { historicalSecrets, memberEncryptionKeys, recoveryShares, SINGLE, serviceConfig } from "../../state/tables.js";
+import { SINGLE } from "../../state/tables.js";
+import { historicalSecrets, memberEncryptionKeys, recoveryShares, serviceConfig } from "./tables.js";
 
 /**
  * Adds to the first transaction the members' encryption keys, the threshold, and the shares of the

@@ -3,9 +3,9 @@ import { base64, view } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
 import { expect, it } from "vitest";
 import { newMember, type TestMember, World } from "../../../../test/core/governance-world.js";
-import { ballots, ballotsOfMembers } from "../../state/tables.js";
 import { BALLOTS_OF_MEMBER_MAX } from "./ballots.js";
 import { governanceState } from "./governance-state.js";
+import { ballots, ballotsOfMembers } from "./tables.js";
 
 const conflict = expect.objectContaining({ name: "RequestError", code: "conflict" });
 const forbidden = expect.objectContaining({ name: "RequestError", code: "forbidden" });

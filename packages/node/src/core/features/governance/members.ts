@@ -9,9 +9,10 @@ import type { Reader, Transaction } from "@sealane/kv";
 import { fromBase64 } from "@sealane/wire";
 import { type Consortium, consortiumAfter, countShares, type GovernanceAction, MEMBERS_MAX } from "@sealane/wire/api";
 import { conflict, RequestError } from "../../../base/errors.js";
-import { formerMembers, memberCertificates, memberEncryptionKeys, SINGLE, serviceConfig } from "../../state/tables.js";
+import { memberCertificates, SINGLE } from "../../state/tables.js";
 import { forgetBallotsOf } from "./ballots.js";
-import { assertMayRotate, rotateLedgerSecret, type SecretsState } from "./rotate-ledger-secret.js";
+import { prepareNewSecret, type SecretsState } from "./rotate-ledger-secret.js";
+import { formerMembers, memberEncryptionKeys, serviceConfig } from "./tables.js";
 
 export type MemberAction = Extract<
   GovernanceAction,
@@ -59,7 +60,8 @@ export function isMemberActionDone(tx: Transaction, action: MemberAction, suite:
 export function prepareMemberAction(
   tx: Transaction,
   action: MemberAction,
-  { suite, secrets }: { readonly suite: CryptoSuite; readonly secrets: SecretsState },
+  suite: CryptoSuite,
+  secrets: SecretsState,
 ): () => void {
   const now = consortiumIn(tx);
   const after = consortiumAfter(now, action, (publicKey) => memberIdOf(suite, publicKey));
@@ -67,16 +69,16 @@ export function prepareMemberAction(
   if (leaving !== undefined && !now.members.has(leaving)) {
     throw new RequestError("not-found", `No member of this service has the id ${leaving}.`);
   }
-  if (action.type === "add-member") assertMayAdd(tx, action, { suite, secrets });
+  if (action.type === "add-member") assertMayAdd(tx, action, suite, secrets);
   assertCanGoOn(now, after);
   const hasShares = after.recoveryThreshold !== undefined;
-  if (hasShares) assertMayRotate(tx, secrets.current.from, secrets);
+  const rotateSecret = hasShares ? prepareNewSecret(tx, suite, secrets) : undefined;
   return () => {
     if (leaving !== undefined) removeMember(tx, leaving);
     if (action.type === "add-member") addMember(tx, action, suite);
     if (after.recoveryThreshold === undefined) return;
     tx.map(serviceConfig).put(SINGLE, { recovery_threshold: after.recoveryThreshold });
-    rotateLedgerSecret(tx, suite, secrets);
+    rotateSecret?.();
   };
 }
 
@@ -88,7 +90,8 @@ function leaverOf(action: MemberAction): string | undefined {
 function assertMayAdd(
   tx: Transaction,
   { publicKey, encryptionKey, replaces }: Extract<MemberAction, { readonly type: "add-member" }>,
-  { suite, secrets }: { readonly suite: CryptoSuite; readonly secrets: SecretsState },
+  suite: CryptoSuite,
+  secrets: SecretsState,
 ): void {
   const id = memberIdOf(suite, publicKey);
   if (id === replaces) throw conflict("A member cannot replace itself. Make a new key for the new member.");

@@ -7,22 +7,15 @@
  * Clients that know the old service certificate can use the service until that certificate ends.
  */
 
-import { type CryptoSuite, endorseService, parseCertificate, pemDecode, pemEncode } from "@sealane/crypto";
+import { type CryptoSuite, endorseService, parseCertificate, pemDecode } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import type { NodeId, WriteSet } from "@sealane/wire";
 import type { Duty } from "../../feature.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
 import { ALWAYS } from "../../state/identity.js";
-import {
-  configuration,
-  endorsedCertificates,
-  formerServices,
-  nodeInfos,
-  SINGLE,
-  serviceInfo,
-  snapshotEvidences,
-} from "../../state/tables.js";
+import { endorsedCertificates, formerServices, nodeInfos, SINGLE, serviceInfo, votersIn } from "../../state/tables.js";
 import { renewCertificate } from "../membership/node-records.js";
+import { replaceServiceCertificate } from "./tables.js";
 
 const NOTHING: WriteSet = [];
 
@@ -64,7 +57,7 @@ export class Renewals implements Duty {
     if (this.#unseen === undefined && service !== undefined && !this.#isAlwaysValid(service)) {
       return this.#renewService(store);
     }
-    this.#unseen ??= [...(latest.map(configuration).get(SINGLE)?.nodes ?? [])];
+    this.#unseen ??= [...votersIn(latest)];
     const node = this.#unseen.pop();
     if (node === undefined) return NOTHING;
     const certificate = latest.map(endorsedCertificates).get(node);
@@ -81,8 +74,7 @@ export class Renewals implements Duty {
     const { service } = this.#log;
     const pathLength = tx.map(formerServices).size;
     const renewed = endorseService(this.#suite, service, service.certificate, { pathLength, ...ALWAYS });
-    tx.map(serviceInfo).put(SINGLE, { cert: pemEncode("CERTIFICATE", renewed), status: "Open" });
-    tx.map(snapshotEvidences).delete(SINGLE); // a new snapshot is due, which this certificate proves
+    replaceServiceCertificate(tx, renewed);
     return tx.writeSet();
   }
 

@@ -6,7 +6,7 @@
 import { CryptoError, type CryptoSuite, type KeyWrapping } from "@sealane/crypto";
 import type { Transaction } from "@sealane/kv";
 import type { LedgerSecret } from "@sealane/ledger";
-import { base64, type Seqno } from "@sealane/wire";
+import { base64 } from "@sealane/wire";
 import { LEDGER_SECRETS_MAX } from "@sealane/wire/api";
 import { conflict, overloaded } from "../../../base/errors.js";
 import { LEDGER_SECRET_BYTES } from "../../state/known-secrets.js";
@@ -25,10 +25,16 @@ export interface SecretsState {
 
 /**
  * @param current - The first seqno of the secret that the ballot wants to replace.
+ * @returns a function that writes the new secret.
  * @throws RequestError `conflict` when the secret cannot be changed; `overloaded` when it can be
  * changed later.
  */
-export function assertMayRotate(tx: Transaction, current: Seqno, secrets: SecretsState): void {
+export function prepareNewSecret(
+  tx: Transaction,
+  suite: CryptoSuite,
+  secrets: SecretsState,
+  current = secrets.current.from,
+): () => void {
   const { from } = secrets.current;
   if (current > from)
     throw conflict(
@@ -53,10 +59,10 @@ export function assertMayRotate(tx: Transaction, current: Seqno, secrets: Secret
       `The ledger secret cannot be changed, because ${who} has no encryption key. Replace that node first.`,
     );
   }
+  return () => rotateLedgerSecret(tx, suite, secrets);
 }
 
-/** Writes the new secret. Call `assertMayRotate` first. */
-export function rotateLedgerSecret(tx: Transaction, suite: CryptoSuite, { wrapping, current }: SecretsState): void {
+function rotateLedgerSecret(tx: Transaction, suite: CryptoSuite, { wrapping, current }: SecretsState): void {
   const secret = suite.randomBytes(LEDGER_SECRET_BYTES);
   try {
     const shares = networkNodes(tx, tx)

@@ -3,54 +3,58 @@
  * the old one, and can endorse nodes with it. The same transaction brings a new ledger secret,
  * because that host has the old one too.
  */
-import { CryptoError, endorseService, pemEncode } from "@sealane/crypto";
+
+import { CryptoError, type CryptoSuite, endorseService, pemEncode } from "@sealane/crypto";
 import type { Transaction } from "@sealane/kv";
 import { base64, NodeId, type Seqno } from "@sealane/wire";
 import { conflict, overloaded } from "../../../base/errors.js";
+import type { ServiceKeys } from "../../state/identity.js";
 import { ALWAYS, newServiceKeys } from "../../state/identity.js";
-import {
-  endorsedCertificates,
-  formerServices,
-  nodeInfos,
-  SINGLE,
-  serviceInfo,
-  serviceRotation,
-  snapshotEvidences,
-} from "../../state/tables.js";
-import { type Endorser, renewCertificate } from "../membership/node-records.js";
+import { endorsedCertificates, formerServices, nodeInfos, SINGLE, serviceRotation } from "../../state/tables.js";
+import { renewCertificate } from "../membership/node-records.js";
 import { forgetAllBallots } from "./ballots.js";
-import { assertMayRotate, rotateLedgerSecret, type SecretsState } from "./rotate-ledger-secret.js";
+import { prepareNewSecret, type SecretsState } from "./rotate-ledger-secret.js";
+import { replaceServiceCertificate } from "./tables.js";
 
-/**
- * @param current - The id of the service that the ballot wants to replace.
- * @throws RequestError `conflict` when the key cannot be changed; `overloaded` when it can be
- * changed later.
- */
-export function assertMayRotateService(
-  tx: Transaction,
-  current: string,
-  { service, secrets }: { readonly service: Endorser["service"]; readonly secrets: SecretsState },
-): void {
-  if (current !== service.id)
-    throw conflict("This ballot names another service. Sign one with the current service.pem.");
-  assertMayRotate(tx, secrets.current.from, secrets);
-  const isJoining = [...tx.map(nodeInfos).entries()].some(([, { status, joined }]) => status === "Trusted" && !joined);
-  // Such a node still needs the keys from its answer, and they must fit its certificate.
-  if (isJoining) throw overloaded("A trusted node has not taken part yet. Wait until it has, or remove it.");
+export interface ServiceState {
+  readonly service: ServiceKeys;
+  readonly secrets: SecretsState;
+  /** The last entry of the log. */
+  readonly lastSeqno: Seqno;
 }
 
 /**
- * Writes the new identity. Call `assertMayRotateService` first.
- * @param lastSeqno - The last entry under the old identity.
+ * @param current - The id of the service that the ballot wants to replace.
+ * @returns a function that writes the new identity.
+ * @throws RequestError `conflict` when the key cannot be changed; `overloaded` when it can be
+ * changed later.
  */
-export function rotateServiceKey(
+export function prepareNewServiceKey(
   tx: Transaction,
-  { suite, service: old, secrets, lastSeqno }: Endorser & { readonly secrets: SecretsState; readonly lastSeqno: Seqno },
+  suite: CryptoSuite,
+  state: ServiceState,
+  current: string,
+): () => void {
+  if (current !== state.service.id)
+    throw conflict("This ballot names another service. Sign one with the current service.pem.");
+  const rotateSecret = prepareNewSecret(tx, suite, state.secrets);
+  const isJoining = [...tx.map(nodeInfos).entries()].some(([, { status, joined }]) => status === "Trusted" && !joined);
+  // Such a node still needs the keys from its answer, and they must fit its certificate.
+  if (isJoining) throw overloaded("A trusted node has not taken part yet. Wait until it has, or remove it.");
+  return () => {
+    rotateSecret();
+    rotateServiceKey(tx, suite, state);
+  };
+}
+
+function rotateServiceKey(
+  tx: Transaction,
+  suite: CryptoSuite,
+  { service: old, secrets, lastSeqno }: ServiceState,
 ): void {
-  rotateLedgerSecret(tx, suite, secrets);
   const former = tx.map(formerServices).size + 1;
   const service = newServiceKeys(suite, { curve: old.keyPair.publicKey.curve, former });
-  const [infos, certificates] = [tx.map(nodeInfos), tx.map(endorsedCertificates)];
+  const infos = tx.map(nodeInfos);
   const key = suite.exportPrivateKey(service.keyPair.privateKey);
   try {
     const nodes = nodesIn(tx);
@@ -65,7 +69,7 @@ export function rotateServiceKey(
         endorseService(suite, old, service.certificate, { pathLength: 0, ...ALWAYS }),
       ),
       keys: Object.fromEntries(wrapped),
-      certificates: Object.fromEntries(nodes.map((id) => [id, certificates.get(id) ?? ""])),
+      certificates: Object.fromEntries(nodes.map((id) => [id, tx.map(endorsedCertificates).get(id) ?? ""])),
     });
     for (const id of nodes) {
       const info = infos.get(id);
@@ -78,9 +82,7 @@ export function rotateServiceKey(
     suite.wipe(key);
   }
   tx.map(formerServices).put(old.id, { until: lastSeqno });
-  tx.map(serviceInfo).put(SINGLE, { cert: pemEncode("CERTIFICATE", service.certificate), status: "Open" });
-  // Without this record, a new snapshot is soon due. The new identity will prove it.
-  tx.map(snapshotEvidences).delete(SINGLE);
+  replaceServiceCertificate(tx, service.certificate);
   forgetAllBallots(tx);
 }
 

@@ -4,28 +4,21 @@
  * because the lost nodes may still run elsewhere, and nobody must mistake one service for the
  * other.
  */
+
 import { endorseService, parseCertificate, pemDecode, pemEncode, spkiHash } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import type { LedgerSecret } from "@sealane/ledger";
 import type { WriteSet } from "@sealane/wire";
 import { FaultError } from "../../../base/errors.js";
 import type { CoreConfig } from "../../config.js";
+import type { JoinerCheck } from "../../feature.js";
 import { ALWAYS } from "../../state/identity.js";
-import {
-  asRetired,
-  configuration,
-  endorsedCertificates,
-  formerServices,
-  nodeInfos,
-  SINGLE,
-  serviceInfo,
-  serviceRotation,
-  snapshotEvidences,
-} from "../../state/tables.js";
-import { allowRecoverer, modeIn } from "../attestation/rules.js";
+import { formerServices, nodeInfos, SINGLE, serviceInfo, serviceRotation } from "../../state/tables.js";
+import { asRetired } from "../membership/node-records.js";
 import { forgetAllBallots } from "./ballots.js";
-import { onlyNode } from "./genesis.js";
+import { writeOnlyNode } from "./genesis.js";
 import { writeShares } from "./member-shares.js";
+import { replaceServiceCertificate } from "./tables.js";
 
 /**
  * The first transaction of a recovered service. It records the new identity and the previous one,
@@ -36,8 +29,9 @@ export function recoveryOf(
   config: CoreConfig,
   store: Store,
   secrets: { readonly previous: LedgerSecret; readonly current: LedgerSecret },
+  admit: JoinerCheck,
 ): WriteSet {
-  const { id, suite, service, certificate, start } = config;
+  const { id, suite, service, start } = config;
   const tx = store.begin();
   const infos = tx.map(nodeInfos);
   for (const [other, info] of [...infos.entries()]) {
@@ -51,20 +45,10 @@ export function recoveryOf(
       "The signed entries of this node's ledger do not name this node. Recover the service from another node.",
     );
   }
-  const format = modeIn(tx)?.format;
-  if (format !== config.attested?.quote.format) {
-    const how = format === undefined ? "without attestation" : `with quotes of the form ${format}`;
-    throw new FaultError("nothing-to-recover", `This service was founded ${how}. Recover it in the same way.`);
-  }
-  if (config.attested !== undefined) allowRecoverer(tx, id, config.attested.claims);
-  infos.put(id, onlyNode(config));
-  tx.map(endorsedCertificates).put(id, pemEncode("CERTIFICATE", certificate));
-  tx.map(configuration).put(SINGLE, { nodes: [id] });
-  tx.map(serviceInfo).put(SINGLE, { cert: pemEncode("CERTIFICATE", service.certificate), status: "Open" });
+  writeOnlyNode(tx, config, admit);
+  replaceServiceCertificate(tx, service.certificate);
   forgetAllBallots(tx);
   tx.map(serviceRotation).delete(SINGLE);
-  // Without this record, a new snapshot is soon due. The new identity will prove it.
-  tx.map(snapshotEvidences).delete(SINGLE);
 
   const der = pemDecode("CERTIFICATE", former);
   const formerId = spkiHash(suite, parseCertificate(suite, der).publicKey.spki);

@@ -10,6 +10,7 @@ import { SIGNING_DEFAULTS } from "../../state/config.js";
 import { endorseNode, newServiceKeys, nodeIdOf } from "../../state/identity.js";
 import { Machine } from "../../state/machine.js";
 import { configuration, type NodeInfo, nodeInfos, SINGLE } from "../../state/tables.js";
+import { JoinerQuotes } from "../attestation/joiner-quotes.js";
 import { genesisOf } from "../governance/genesis.js";
 import { Admissions } from "./admissions.js";
 
@@ -37,7 +38,7 @@ class World {
       observe: false,
     };
     this.log = bareLog(config);
-    this.log.append(genesisOf(config, start, this.log.store), 0);
+    this.log.append(genesisOf(config, start, this.log.store, new JoinerQuotes(config)), 0);
     const joinerKey = suite.generateKeyPair("P-384").publicKey;
     this.joiner = nodeIdOf(suite, joinerKey);
     const trust = this.log.store.begin();

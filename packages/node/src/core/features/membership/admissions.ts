@@ -12,7 +12,7 @@ import type { Reader, Store } from "@sealane/kv";
 import type { NodeId, Seqno, WriteSet } from "@sealane/wire";
 import type { Duty } from "../../feature.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
-import { type NodeInfo, nodeInfos, placeOf, type RecordedNode } from "../../state/tables.js";
+import { type NodeInfo, nodeInfos, participationOf, type RecordedNode } from "../../state/tables.js";
 import { admitNode } from "./node-records.js";
 
 /**
@@ -55,7 +55,7 @@ export class Admissions implements Duty {
       const info = status === "trusted" ? latest.map(nodeInfos).get(id) : undefined;
       const trustedIn = latest.map(nodeInfos).versionOf(id)?.seqno;
       if (info === undefined || trustedIn === undefined) return [];
-      return info.joined && placeOf(latest, id, info) !== "learner" ? [] : { id, info, trustedIn };
+      return info.joined && participationOf(latest, id, info) !== "learner" ? [] : { id, info, trustedIn };
     });
   }
 }

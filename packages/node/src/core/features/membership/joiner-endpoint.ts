@@ -13,12 +13,12 @@ import { type JoinRequest, type JoinResponse, parseExactJson, parseJoinRequest }
 import type { RoutedRequest } from "../../../app/accept.js";
 import { conflict, RequestError } from "../../../base/errors.js";
 import { type Answer, guard, jsonAnswer } from "../../../base/request.js";
+import { serviceFormats } from "../../../base/tables.js";
 import type { WaitingClient } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { nodeCurves } from "../../state/identity.js";
-import { endorsedCertificates, nodeInfos, SINGLE, serviceFormats, shownNodes } from "../../state/tables.js";
-import type { JoinerQuotes } from "../attestation/joiner-quotes.js";
-import { assertMayAsk } from "./node-records.js";
+import { endorsedCertificates, nodeInfos, SINGLE } from "../../state/tables.js";
+import { assertMayAsk, shownNodes } from "./node-records.js";
 import type { WaitingJoiners } from "./waiting-joiners.js";
 
 /**
@@ -31,13 +31,11 @@ const READS_MAX = 16;
 export class JoinerEndpoint {
   readonly #parts: NodeParts;
   readonly #waiting: WaitingJoiners;
-  readonly #quotes: JoinerQuotes;
   #reading = 0;
 
-  constructor(parts: NodeParts, waiting: WaitingJoiners, quotes: JoinerQuotes) {
+  constructor(parts: NodeParts, waiting: WaitingJoiners) {
     this.#parts = parts;
     this.#waiting = waiting;
-    this.#quotes = quotes;
   }
 
   /**
@@ -118,7 +116,7 @@ export class JoinerEndpoint {
    * them until members decide.
    * @throws RequestError `conflict` when the joiner was removed or has joined already;
    * `startup-seqno-old` when this node cannot serve it; `no-quorum` when no primary is known; and
-   * those of `JoinerQuotes.check`.
+   * those of the features' checks.
    */
   #answer(
     id: NodeId,
@@ -127,13 +125,14 @@ export class JoinerEndpoint {
     canServe: boolean,
     nowMs: number,
   ): Answer {
-    const { log, outputs, machine } = this.#parts;
+    const { log, outputs, machine, features } = this.#parts;
+    const { admit } = features();
     const latest = log.store.read("latest");
     const admission = this.#admission(id);
     // A backup that is behind may not know yet what the members allow.
     if (admission !== undefined || log.standing.role === "primary") {
       const sender = { remoteAddress, isExpected: admission !== undefined || this.#waiting.isReserved(id) };
-      this.#quotes.check(latest, id, request, sender, machine.timeOfDay(nowMs));
+      admit.checkRequest(latest, id, request, sender, machine.timeOfDay(nowMs));
     }
     if (admission !== undefined) {
       if (!canServe) throw tooOld(request);
@@ -147,7 +146,7 @@ export class JoinerEndpoint {
       return jsonAnswer(308, {}, `https://${primary.apiAddress}${target.slice("POST ".length)}`);
     }
     if (!canServe) throw tooOld(request);
-    assertMayAsk(latest, id, request, log.state.nodes);
+    assertMayAsk(latest, id, request, admit, log.state.nodes);
     const { apiAddress } = request;
     if (this.#waiting.add(id, request, remoteAddress, nowMs)) outputs.observe?.({ type: "joiner", id, apiAddress });
     return jsonAnswer(200, { status: "pending", nodeId: id } satisfies JoinResponse);

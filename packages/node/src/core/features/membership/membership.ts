@@ -2,19 +2,23 @@
  * Which nodes belong to the service: how they join, move, are replaced and leave, and to which of
  * them this node has channels.
  */
+
 import { pemEncode } from "@sealane/crypto";
-import { formatTxId } from "@sealane/wire";
+import { formatTxId, type NodeId } from "@sealane/wire";
 import { type NetworkState, type NodeState, parseExactJson, parseNodeAddresses } from "@sealane/wire/api";
 import { RequestError } from "../../../base/errors.js";
 import type { Duty, Feature, Listeners, Waiting } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { patienceOf } from "../../state/config.js";
-import { memberCertificates, shownNodes } from "../../state/tables.js";
-import { JoinerQuotes } from "../attestation/joiner-quotes.js";
+import { memberCertificates } from "../../state/tables.js";
 import { Admissions } from "./admissions.js";
 import { type InquireOutput, Inquiry, peersOf } from "./inquiry.js";
 import { JoinerEndpoint } from "./joiner-endpoint.js";
-import { recordAddresses } from "./node-records.js";
+import type { Liveness } from "./living-majority.js";
+import { livenessAfter } from "./living-majority.js";
+import type { NodeContext } from "./node-actions.js";
+import { nodeActions } from "./node-actions.js";
+import { recordAddresses, shownNodes } from "./node-records.js";
 import { Replacements } from "./replacements.js";
 import { Retirements } from "./retirements.js";
 import { WaitingJoiners } from "./waiting-joiners.js";
@@ -24,7 +28,7 @@ const NOT_A_NODE =
 
 export class Membership implements Feature {
   readonly joiners = new WaitingJoiners();
-  readonly quotes: JoinerQuotes;
+  readonly actions = nodeActions((timeOfDay) => this.#contextAt(timeOfDay));
   readonly duties: readonly Duty[];
   readonly waiting: readonly Waiting[];
   readonly #parts: NodeParts<InquireOutput>;
@@ -34,13 +38,12 @@ export class Membership implements Feature {
   readonly #retirements = new Retirements();
 
   constructor(parts: NodeParts<InquireOutput>, nowMs: number) {
-    const { id, timing, start, attested } = parts.config;
+    const { id, timing, start } = parts.config;
     const replacements = new Replacements(parts);
     this.#parts = parts;
     this.#startedMs = nowMs;
     this.#inquiry = new Inquiry(id, patienceOf(timing), "nodes" in start ? start.nodes : []);
-    this.quotes = new JoinerQuotes(attested?.verifyQuote);
-    this.#joinerEndpoint = new JoinerEndpoint(parts, this.joiners, this.quotes);
+    this.#joinerEndpoint = new JoinerEndpoint(parts, this.joiners);
     this.duties = [this.#retirements, new Admissions(parts.log, timing.heartbeatMs), replacements];
     this.waiting = [this.joiners, this.#inquiry, replacements];
   }
@@ -133,6 +136,21 @@ export class Membership implements Feature {
       ledgerSecretSeqno: state.secrets.latest.from,
       members: [...store.read("latest").map(memberCertificates).entries()].map(([id]) => id),
     };
+  }
+
+  #contextAt(timeOfDay: number): NodeContext {
+    const { config, machine, log, peers, features } = this.#parts;
+    const { suite, id, timing } = config;
+    const { service, replica, isSecretSettled } = log;
+    const nowMs = machine.timerAt(timeOfDay);
+    const livenessOf = (other: NodeId): Liveness => {
+      if (other === id) return "answers";
+      const lastAckMs = replica.peers.find(({ node }) => node === other)?.lastAckMs ?? nowMs;
+      return livenessAfter(nowMs - peers.heardMs(other), nowMs - lastAckMs, timing.heartbeatMs);
+    };
+    const { admit } = features();
+    const { joiners } = this;
+    return { suite, service, timeOfDay, joiners, admit, id, view: replica.view, isSecretSettled, livenessOf };
   }
 
   #followRole(nowMs: number): void {

@@ -1,23 +1,26 @@
 /** The actions that trust a node, remove it, or make it the primary (docs/spec/node.md §2). */
+
 import type { Transaction } from "@sealane/kv";
 import { type NodeId, parseAddress, type View } from "@sealane/wire";
-import type { GovernanceAction, NetworkNode } from "@sealane/wire/api";
+import type { GovernanceAction } from "@sealane/wire/api";
 import { conflict, overloaded, RequestError } from "../../../base/errors.js";
+import type { Action, JoinerCheck } from "../../feature.js";
+import { isEndorsedFor } from "../../state/identity.js";
 import {
-  configuration,
   type NodeInfo,
   networkNodes,
   nodeInfos,
-  placeOf,
+  participationOf,
   SINGLE,
   succession,
+  votersIn,
 } from "../../state/tables.js";
-import { evidenceOf } from "../attestation/joiner-quotes.js";
-import type { BallotContext } from "../governance/ballot-context.js";
-import type { SecretsState } from "../governance/rotate-ledger-secret.js";
+import type { Liveness } from "./living-majority.js";
 import { assertLivingMajority } from "./living-majority.js";
-import { assertMayAsk, endorseFor, predecessorOf, removeNode, trustNode } from "./node-records.js";
+import type { Endorser } from "./node-records.js";
+import { assertMayAsk, endorsedCertificate, endorseFor, predecessorOf, removeNode, trustNode } from "./node-records.js";
 import { assertMayBeSpare, keepAsSpare } from "./spares.js";
+import type { WaitingJoiners } from "./waiting-joiners.js";
 
 type NodeAction = Extract<GovernanceAction, { readonly nodeId: NodeId }>;
 
@@ -33,47 +36,77 @@ export const PENDING_NODES_MAX = 100;
  */
 const TRUSTED_NODES_MAX = 64;
 
-/**
- * Checks that an action is possible now.
- * @returns a function that carries it out. Call it through `keepingMajority`.
- * @throws RequestError `not-found`, `forbidden`, `conflict`, `overloaded`.
- */
-export function prepareNodeAction(tx: Transaction, action: NodeAction, context: BallotContext): () => void {
+/** What the primary knows when a ballot comes. */
+export interface NodeContext extends Endorser {
+  readonly timeOfDay: number;
+  /** The nodes that ask to join. Most of them have no record yet. */
+  readonly joiners: WaitingJoiners;
+  readonly admit: JoinerCheck;
+  /** The primary, and the view that it leads. */
+  readonly id: NodeId;
+  readonly view: View;
+  readonly isSecretSettled: boolean;
+  /** Whether a node of the configuration answers the primary now. */
+  livenessOf(id: NodeId): Liveness;
+}
+
+export type NodeActions = Readonly<Record<NodeAction["type"], Action<NodeAction>>>;
+
+export function nodeActions(contextAt: (timeOfDay: number) => NodeContext): NodeActions {
+  const onNode: Action<NodeAction> = {
+    isInEffect: (tx, action, timeOfDay) => isInEffect(tx, action, contextAt(timeOfDay)),
+    prepare: (tx, action, timeOfDay) => prepare(tx, action, contextAt(timeOfDay)),
+  };
+  return { "trust-node": onNode, "trust-spare": onNode, "remove-node": onNode, "transfer-primary": onNode };
+}
+
+function isInEffect(tx: Transaction, action: NodeAction, { id, suite }: NodeContext): boolean {
+  if (action.type === "transfer-primary") return action.nodeId === id; // only the primary counts ballots
+  const info = tx.map(nodeInfos).get(action.nodeId);
+  if (action.type === "remove-node") return info?.status === "Retired";
+  const certificate = endorsedCertificate(tx, action.nodeId);
+  if (info?.status !== "Trusted" || certificate === undefined) return false;
+  const part = participationOf(tx, action.nodeId, info);
+  const isSpare = part === "spare" || part === "leaving";
+  return isSpare === (action.type === "trust-spare") && isEndorsedFor(suite, certificate, action.host);
+}
+
+/** @throws RequestError `not-found`, `forbidden`, `conflict`, `overloaded`. */
+function prepare(tx: Transaction, action: NodeAction, context: NodeContext): () => void {
   const info = recordOf(tx, action.nodeId, context);
   const carryOut = prepareForNode(tx, action, info, context);
-  if (info.status !== "Pending" || !("host" in action)) return carryOut;
-  const makeWay = prepareArrival(tx, action.nodeId, info, context);
+  const isArrival = info.status === "Pending" && "host" in action;
+  const makeWay = isArrival ? prepareArrival(tx, action.nodeId, info, context) : undefined;
   return () => {
-    makeWay();
+    const before = votersIn(tx);
+    makeWay?.();
     carryOut();
+    assertKeepsMajority(before, votersIn(tx), context);
   };
 }
 
 /**
- * Carries an action out, and checks the configuration that results. Ballots stay open for days, so
- * only the last one can tell which nodes answer. A node that joins at once answers if it asks to.
+ * Ballots stay open for days, so only the last one can tell which nodes answer. A node that joins
+ * at once answers if it asks to.
  */
-export function keepingMajority(tx: Transaction, carryOut: () => void, { livenessOf, joiners }: BallotContext): void {
-  const configured = (): readonly NodeId[] => tx.map(configuration).get(SINGLE)?.nodes ?? [];
-  const before = configured();
-  carryOut();
-  const after = configured();
+function assertKeepsMajority(before: readonly NodeId[], after: readonly NodeId[], context: NodeContext): void {
   if (after.join() === before.join()) return;
   assertLivingMajority(before, after, (id) => {
-    if (before.includes(id)) return livenessOf(id);
-    return joiners.find(id) === undefined ? "silent" : "answers";
+    if (before.includes(id)) return context.livenessOf(id);
+    return context.joiners.find(id) === undefined ? "silent" : "answers";
   });
 }
 
 /**
- * Checks the quote of a node that is about to be trusted, in an attested service.
+ * Checks a node once more that is about to be trusted.
  * @returns a function that removes the node whose place it takes, if there is one.
  */
-function prepareArrival(tx: Transaction, id: NodeId, info: NodeInfo, context: BallotContext): () => void {
-  evidenceOf(tx, id, { quoteInfo: info.quote_info }, context);
+function prepareArrival(tx: Transaction, id: NodeId, info: NodeInfo, context: NodeContext): (() => void) | undefined {
+  const { admit, timeOfDay } = context;
+  admit.checkBallot(tx, id, { quoteInfo: info.quote_info }, timeOfDay);
   const addresses = { nodeAddress: info.node_address, apiAddress: info.api_address };
-  const old = predecessorOf(tx, id, addresses);
-  if (old === undefined) return () => {};
+  const old = admit.allowsReturn(tx) ? predecessorOf(tx, id, addresses) : undefined;
+  if (old === undefined) return undefined;
   const liveness = context.livenessOf(old.id);
   if (liveness === "unclear") throw overloaded("The node that has these addresses has only just fallen silent.");
   if (liveness === "answers")
@@ -82,17 +115,17 @@ function prepareArrival(tx: Transaction, id: NodeId, info: NodeInfo, context: Ba
   return () => removeNode(tx, old.id, old.info);
 }
 
-function prepareForNode(tx: Transaction, action: NodeAction, info: NodeInfo, context: BallotContext): () => void {
-  const { secrets, view } = context;
+function prepareForNode(tx: Transaction, action: NodeAction, info: NodeInfo, context: NodeContext): () => void {
+  const { view } = context;
   const { nodeId } = action;
   switch (action.type) {
     case "trust-node":
-      assertMayTrust(tx, info, action.host, secrets);
-      if (placeOf(tx, nodeId, info) === "leaving") throw overloaded("This node is just becoming a spare.");
+      assertMayTrust(tx, info, action.host, context);
+      if (participationOf(tx, nodeId, info) === "leaving") throw overloaded("This node is just becoming a spare.");
       if (info.status === "Trusted" && !info.spare) return () => endorseFor(tx, nodeId, info, [action.host], context);
       return () => trustNode(tx, nodeId, info, action.host, context);
     case "trust-spare":
-      assertMayTrust(tx, info, action.host, secrets);
+      assertMayTrust(tx, info, action.host, context);
       assertMayBeSpare(tx, nodeId, info);
       assertMayRemove(tx, nodeId);
       return () => {
@@ -113,8 +146,8 @@ function prepareForNode(tx: Transaction, action: NodeAction, info: NodeInfo, con
  * record.
  * @throws RequestError `not-found` when the node has no record and does not ask to join now.
  */
-function recordOf(tx: Transaction, id: NodeId, context: BallotContext): NodeInfo {
-  const { joiners } = context;
+function recordOf(tx: Transaction, id: NodeId, context: NodeContext): NodeInfo {
+  const { joiners, admit, timeOfDay } = context;
   const infos = tx.map(nodeInfos);
   const known = infos.get(id);
   if (known !== undefined && known.status !== "Pending") return known;
@@ -128,7 +161,7 @@ function recordOf(tx: Transaction, id: NodeId, context: BallotContext): NodeInfo
       `${what}. Check the id. If the node is new, start it, then cast this ballot again.`,
     );
   }
-  assertMayAsk(tx, id, request);
+  assertMayAsk(tx, id, request, admit);
   const asked: NodeInfo = {
     status: "Pending",
     public_key: request.publicKey,
@@ -137,7 +170,7 @@ function recordOf(tx: Transaction, id: NodeId, context: BallotContext): NodeInfo
     ...(request.encryptionKey === undefined ? {} : { encryption_pub_key: request.encryptionKey }),
     // A record keeps its first quote, so that an auditor has one to check for each node.
     ...(known?.quote_info === undefined
-      ? evidenceOf(tx, id, request, context)
+      ? admit.checkBallot(tx, id, request, timeOfDay)
       : { quote_info: known.quote_info, claims: known.claims }),
   };
   if (known === undefined) forgetOldestPending(tx);
@@ -155,7 +188,7 @@ function forgetOldestPending(tx: Transaction): void {
   if (oldest !== undefined) infos.delete(oldest);
 }
 
-function assertMayTrust(tx: Transaction, info: NodeInfo, host: string, secrets: SecretsState): void {
+function assertMayTrust(tx: Transaction, info: NodeInfo, host: string, { isSecretSettled }: NodeContext): void {
   const { status } = info;
   if (status === "Retired") {
     throw conflict(
@@ -170,10 +203,8 @@ function assertMayTrust(tx: Transaction, info: NodeInfo, host: string, secrets: 
   }
   if (status === "Trusted") return;
   // A joiner keeps the secrets that it gets. So a rollback must no longer be able to undo one.
-  if (!secrets.isSettled) {
-    throw overloaded("The ledger secret is being changed.");
-  }
-  if (trustedNodes(tx).length >= TRUSTED_NODES_MAX) {
+  if (!isSecretSettled) throw overloaded("The ledger secret is being changed.");
+  if (networkNodes(tx, tx).filter((node) => node.status === "trusted").length >= TRUSTED_NODES_MAX) {
     throw conflict(
       `This service already has ${TRUSTED_NODES_MAX} trusted nodes, which is the maximum. Remove one first.`,
     );
@@ -199,7 +230,7 @@ function assertMayLead({ status, joined, spare }: NodeInfo, asked: View, view: V
  * nothing more, not even a repair.
  */
 function assertMayRemove(tx: Transaction, id: NodeId): void {
-  const members = tx.map(configuration).get(SINGLE)?.nodes ?? [];
+  const members = votersIn(tx);
   if (!members.includes(id)) return;
   const left = members.filter((node) => node !== id);
   if (left.length === 0) {
@@ -209,8 +240,4 @@ function assertMayRemove(tx: Transaction, id: NodeId): void {
   if (joined.length <= left.length / 2) {
     throw conflict("Too few of the remaining nodes have taken part yet. Wait until they have, or remove them first.");
   }
-}
-
-function trustedNodes(tx: Transaction): NetworkNode[] {
-  return networkNodes(tx, tx).filter(({ status }) => status === "trusted");
 }

@@ -1,23 +1,25 @@
 /** The service's records of its nodes, and how transactions change them. */
+
 import { type CryptoSuite, parseCertificate, pemDecode, pemEncode } from "@sealane/crypto";
 import type { Reader, Transaction } from "@sealane/kv";
 import { fromBase64, type NodeId } from "@sealane/wire";
 import type { NetworkNode, NodeAddresses } from "@sealane/wire/api";
 import { conflict, RequestError } from "../../../base/errors.js";
+import type { JoinerCheck } from "../../feature.js";
 import { FORMATS_WITH_LEARNERS, formatsIn } from "../../state/formats.js";
 import { endorseNode, type ServiceKeys } from "../../state/identity.js";
+import type { RecordedNode } from "../../state/tables.js";
 import {
-  asRetired,
   configuration,
   endorsedCertificates,
   isTakingPart,
   type NodeInfo,
   networkNodes,
   nodeInfos,
-  placeOf,
+  participationOf,
   SINGLE,
+  votersIn,
 } from "../../state/tables.js";
-import { modeIn } from "../attestation/rules.js";
 import { leaveConfiguration } from "./spares.js";
 
 /**
@@ -30,6 +32,7 @@ export function assertMayAsk(
   reader: Reader,
   id: NodeId,
   addresses: NodeAddresses,
+  admit: JoinerCheck,
   nodes: readonly NetworkNode[] = networkNodes(reader, reader),
 ): void {
   const status = reader.map(nodeInfos).get(id)?.status;
@@ -40,18 +43,16 @@ export function assertMayAsk(
   }
   // A trusted node waits only until the entry that trusts it is signed.
   if (status === "Trusted") return;
-  // An attested node comes back with a new id, at the addresses that it had.
-  const mayReturn = modeIn(reader) !== undefined;
+  const mayReturn = admit.allowsReturn(reader);
   assertIsFree(mayReturn ? nodes.filter((node) => !hasAddresses(node, addresses)) : nodes, id, addresses);
 }
 
-/** @returns the trusted node of an attested service whose place a new node wants to take. */
+/** @returns the trusted node whose place a new node wants to take. */
 export function predecessorOf(
   reader: Reader,
   id: NodeId,
   addresses: NodeAddresses,
 ): { readonly id: NodeId; readonly info: NodeInfo } | undefined {
-  if (modeIn(reader) === undefined) return undefined;
   const trusted = networkNodes(reader, reader).filter((node) => node.status === "trusted" && node.id !== id);
   const old = trusted.find((node) => hasAddresses(node, addresses));
   const info = old && reader.map(nodeInfos).get(old.id);
@@ -148,7 +149,7 @@ export function admitNode(tx: Transaction, id: NodeId, { spare, ...info }: NodeI
 }
 
 function configure(tx: Transaction, id: NodeId): void {
-  const nodes = new Set(tx.map(configuration).get(SINGLE)?.nodes);
+  const nodes = new Set(votersIn(tx));
   tx.map(configuration).put(SINGLE, { nodes: [...nodes.add(id)].sort() });
 }
 
@@ -157,12 +158,12 @@ function configure(tx: Transaction, id: NodeId): void {
  * record says `retired_committed` (docs/spec/consensus.md §10.1).
  */
 export function removeNode(tx: Transaction, id: NodeId, info: NodeInfo): void {
-  const place = placeOf(tx, id, info);
+  const part = participationOf(tx, id, info);
   const { spare: _, ...rest } = info;
   // Nothing depends on a learner.
-  const isNeeded = place === "voter" || place === "leaving";
+  const isNeeded = part === "voter" || part === "leaving";
   tx.map(nodeInfos).put(id, { ...asRetired(rest), ...(isNeeded ? {} : { retired_committed: true }) });
-  if (place === "voter") leaveConfiguration(tx, id);
+  if (part === "voter") leaveConfiguration(tx, id);
 }
 
 /**
@@ -173,7 +174,19 @@ export function completeRemovals(tx: Transaction, ids: readonly NodeId[]): void 
   for (const id of ids) {
     const info = tx.map(nodeInfos).get(id);
     if (info?.status === "Retired") tx.map(nodeInfos).put(id, { ...info, retired_committed: true });
-    else if (info !== undefined && placeOf(tx, id, info) === "leaving")
+    else if (info !== undefined && participationOf(tx, id, info) === "leaving")
       tx.map(nodeInfos).put(id, { ...info, spare: true });
   }
+}
+
+/** The record of a node that is removed. Its quote is large, and stays in the ledger. */
+export function asRetired({ quote_info: _quote, claims: _claims, ...info }: NodeInfo): NodeInfo {
+  return { ...info, status: "Retired" };
+}
+
+/** Shows nodes that have never caught up as pending, because they serve nobody yet. */
+export function shownNodes(nodes: readonly RecordedNode[]): readonly NetworkNode[] {
+  return nodes.map(({ learns, ...node }) =>
+    learns && node.status === "trusted" && !node.spare ? { ...node, status: "pending" } : node,
+  );
 }

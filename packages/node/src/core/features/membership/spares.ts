@@ -7,11 +7,12 @@
  * second entry of the removal, because a majority may need the node until then
  * (docs/spec/consensus.md §11.3).
  */
+
 import type { Transaction } from "@sealane/kv";
 import type { NodeId } from "@sealane/wire";
 import { conflict, overloaded } from "../../../base/errors.js";
 import { FORMATS_WITH_LEARNERS, formatsIn } from "../../state/formats.js";
-import { configuration, type NodeInfo, nodeInfos, placeOf, SINGLE } from "../../state/tables.js";
+import { configuration, type NodeInfo, nodeInfos, participationOf, SINGLE, votersIn } from "../../state/tables.js";
 
 /**
  * Checks whether members can make a node a spare now.
@@ -24,7 +25,7 @@ export function assertMayBeSpare(tx: Transaction, id: NodeId, info: NodeInfo): v
         `\`sealane status\` shows formats ${FORMATS_WITH_LEARNERS}.`,
     );
   }
-  if (placeOf(tx, id, info) === "voter" && !info.joined) throw overloaded("This node has not caught up yet.");
+  if (participationOf(tx, id, info) === "voter" && !info.joined) throw overloaded("This node has not caught up yet.");
 }
 
 /**
@@ -33,9 +34,9 @@ export function assertMayBeSpare(tx: Transaction, id: NodeId, info: NodeInfo): v
  * earlier, a restarted node would take that for proof that the removal is committed (`LogReplay`).
  */
 export function keepAsSpare(tx: Transaction, id: NodeId, info: NodeInfo): void {
-  const place = placeOf(tx, id, info);
-  if (place === "voter") leaveConfiguration(tx, id);
-  else if (place !== "leaving") tx.map(nodeInfos).put(id, { ...info, status: "Trusted", spare: true });
+  const part = participationOf(tx, id, info);
+  if (part === "voter") leaveConfiguration(tx, id);
+  else if (part !== "leaving") tx.map(nodeInfos).put(id, { ...info, status: "Trusted", spare: true });
 }
 
 /** Lets a spare take the place of a voter, which leaves the configuration to become a spare. */
@@ -49,6 +50,6 @@ export function replaceVoter(tx: Transaction, voter: NodeId, spare: NodeId): voi
 
 /** @param successor - Takes the place of the node in the same entry. */
 export function leaveConfiguration(tx: Transaction, id: NodeId, ...successor: readonly NodeId[]): void {
-  const nodes = tx.map(configuration).get(SINGLE)?.nodes ?? [];
+  const nodes = votersIn(tx);
   tx.map(configuration).put(SINGLE, { nodes: [...nodes.filter((node) => node !== id), ...successor].sort() });
 }

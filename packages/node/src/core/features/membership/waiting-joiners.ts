@@ -9,8 +9,10 @@
  * flood from other addresses cannot push a joiner out. A flood from the joiner's own address can,
  * until the joiner asks again. So a member's ballot for a node reserves a place for it.
  */
+
 import { type NodeId, remoteNetwork } from "@sealane/wire";
 import type { JoinRequest, NetworkNode, NodeAddresses } from "@sealane/wire/api";
+import { BoundedMap } from "../../../base/bounded-map.js";
 import { hasAddresses } from "./node-records.js";
 
 /**
@@ -37,7 +39,7 @@ export class WaitingJoiners {
   /** The joiner that has been silent longest comes first. */
   readonly #waiting = new Map<NodeId, Joiner>();
   /** The time of the last ballot for each node. The oldest comes first. */
-  readonly #reserved = new Map<NodeId, number>();
+  readonly #reserved = new BoundedMap<NodeId, number>(RESERVED_MAX);
   /** The timers' clock, which never jumps. */
   #nowMs = 0;
 
@@ -72,10 +74,7 @@ export class WaitingJoiners {
 
   /** Reserves a place for a node, because a member has signed for it. The node need not ask now. */
   reserve(id: NodeId): void {
-    this.#reserved.delete(id);
-    this.#reserved.set(id, this.#nowMs);
-    const [oldest] = this.#reserved.keys();
-    if (this.#reserved.size > RESERVED_MAX && oldest !== undefined) this.#reserved.delete(oldest);
+    this.#reserved.renew(id, this.#nowMs);
   }
 
   /**
