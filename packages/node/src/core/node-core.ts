@@ -4,6 +4,7 @@
  *
  * After each turn of its loop the host hands in `flush`. Then it carries out all outputs in order.
  */
+
 import type { FrameVerdict } from "@sealane/channel";
 import type { Replica } from "@sealane/consensus";
 import type { LedgerEntry } from "@sealane/ledger/append";
@@ -20,14 +21,17 @@ import { application } from "./features/application/application.js";
 import { Issuers } from "./features/application/issuer-keys.js";
 import { attestation } from "./features/attestation/attestation.js";
 import { governance } from "./features/governance/governance.js";
-import { past } from "./features/history/history.js";
+import { history } from "./features/history/history.js";
+import { maps } from "./features/maps/maps.js";
 import { Membership } from "./features/membership/membership.js";
+import { proofs } from "./features/proofs/proofs.js";
 import { upgrades } from "./features/upgrades/upgrades.js";
 import type { Input } from "./input.js";
 import { EntryReads } from "./log/entry-reads.js";
 import type { LogEvent } from "./log/log-output.js";
 import { ReplicatedLog } from "./log/replicated-log.js";
 import type { Output } from "./output.js";
+import { Questions } from "./past/questions.js";
 import { Frames } from "./peers/frames.js";
 import { MessageSender } from "./peers/message-sender.js";
 import { Payloads } from "./peers/payloads.js";
@@ -79,6 +83,7 @@ export class NodeCore {
     this.#issuers = issuers;
     this.#membership = new Membership(parts, nowMs);
     this.#upgrades = upgrades(parts);
+    const questions = new Questions(parts);
     // They hear events and write in this order. The log ticks first, the service is founded before
     // channels open, and the schedule is planned after every other duty has written.
     const list = [
@@ -88,7 +93,10 @@ export class NodeCore {
       this.#membership,
       attestation(parts, this.#membership),
       this.#upgrades,
-      past(parts),
+      proofs(parts, questions),
+      questions,
+      history(parts, questions),
+      maps(parts, questions),
       application(parts, issuers),
     ];
     // It comes last, because its end of a turn sends what the features have asked of the primary.

@@ -2,8 +2,8 @@
 
 import type { EventOutput } from "../base/events.js";
 import type { RespondOutput } from "../base/request.js";
-import type { SnapshotCommittedOutput } from "./features/history/history.js";
 import type { InquireOutput } from "./features/membership/inquiry.js";
+import type { SnapshotCommittedOutput } from "./features/proofs/proofs.js";
 import type { BindOutput } from "./features/upgrades/releases.js";
 import type { ReadOutput } from "./log/entry-reads.js";
 import type { CertificateOutput, SnapshotOutput, StorageOutput } from "./log/log-output.js";

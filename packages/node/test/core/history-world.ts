@@ -9,9 +9,10 @@ import { parseJson, parseKeyHistoryPage } from "@sealane/wire/api";
 import type { KeyHistory } from "../../src/app/endpoint.js";
 import { OutputQueue } from "../../src/base/outputs.js";
 import type { Answer } from "../../src/base/request.js";
-import { changesQuery, type Past } from "../../src/core/features/history/history-query.js";
+import { changesQuery } from "../../src/core/features/history/history-query.js";
 import { EntryReads, type ReadOutput } from "../../src/core/log/entry-reads.js";
 import { KnownTrails } from "../../src/core/past/landmarks.js";
+import type { Past } from "../../src/core/past/past.js";
 import { type Question, Searches } from "../../src/core/past/searches.js";
 import { outputsOf } from "../outputs-of.js";
 

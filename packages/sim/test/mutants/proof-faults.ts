@@ -7,7 +7,6 @@ function fault(name: string, what: string, file: string, find: string, replace: 
 
 const STAMP = "ledger/src/entry/add-stamp";
 const PAST = "node/src/core/past";
-const HISTORY = "node/src/core/features/history";
 
 export const PROOF_FAULTS: readonly Fault[] = [
   fault(
@@ -34,16 +33,16 @@ export const PROOF_FAULTS: readonly Fault[] = [
   fault(
     "dirty trails",
     "a trail begins at a write that is not committed",
-    `${HISTORY}/history`,
+    `${PAST}/questions`,
     'state: log.store.read("committed")',
     'state: log.store.read("latest")',
   ),
   fault(
     "stale proofs",
     "a node makes a proof without asking whether there is something newer",
-    `${HISTORY}/endpoint-question`,
-    'if (query.proof === "true") return false;',
-    'if (query.proof === "true") return true;',
+    `${PAST}/questions`,
+    'if (query.proof === "true") return "now";',
+    'if (query.proof === "true") return "own-end";',
   ),
   fault(
     "forget older entries",

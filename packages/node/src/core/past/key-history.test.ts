@@ -3,10 +3,11 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { changesIn, historyOf, keyOf, V2 } from "../../../test/core/history-world.js";
 import { BUCKET_MATES, pagesOf, StampedLedger, seqnoAt, timeAt } from "../../../test/core/stamped-ledger.js";
-import { type Asking, endpointQuestion } from "../features/history/endpoint-question.js";
-import { changesQuery, type Past, textAnswer, trailIn } from "../features/history/history-query.js";
+import { endpointQuestion } from "../features/history/endpoint-question.js";
+import { changesQuery } from "../features/history/history-query.js";
 import { around, type Moment } from "./key-history.js";
 import { KnownTrails, LANDMARKS_MAX, Landmarks, TRAILS_MAX } from "./landmarks.js";
+import { type Asking, type Past, textAnswer, trailIn } from "./past.js";
 import type { Question } from "./searches.js";
 
 const [MATE, OTHER_MATE] = BUCKET_MATES;

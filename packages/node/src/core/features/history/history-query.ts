@@ -3,9 +3,10 @@
  * range, and the changes of one key or map. Answers show all public maps. They show a private map
  * only if the application lets every client read it.
  */
+
 import type { DecodedEntry } from "@sealane/ledger";
 import { timeOf } from "@sealane/ledger/append";
-import { base64, equalBytes, formatTxId, hex, seqno, type TxId, utf8, type WriteSet } from "@sealane/wire";
+import { base64, equalBytes, formatTxId, hex, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import { SHOWN_ENTRY_BYTES_MAX } from "@sealane/wire/api";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { RequestError } from "../../../base/errors.js";
@@ -14,16 +15,13 @@ import { callerOfEntry } from "../../../base/tables.js";
 import { around, fillFrom, type Moment } from "../../past/key-history.js";
 import { Page, type PageOrder, scan } from "../../past/page.js";
 import { isTrue, type Query, rangeIn } from "../../past/parameters.js";
-import { type CommitState, needed, type Question, type Search } from "../../past/searches.js";
-import { type Committed, changeIn, type Key, Trail } from "../../past/trail.js";
+import type { Past } from "../../past/past.js";
+import { textAnswer, trailIn } from "../../past/past.js";
+import { needed, type Question, type Search } from "../../past/searches.js";
+import { changeIn, type Trail } from "../../past/trail.js";
 
 /** The longest JSON text of one item. An entry of `SHOWN_ENTRY_BYTES_MAX` fits, in base64. */
 const ITEM_CHARS_MAX = 6 * 1_048_576;
-
-/** The committed part of a node's log, as it is at each moment. */
-export interface Past extends Omit<Committed, "seqno"> {
-  readonly replica: CommitState;
-}
 
 /** @param shown - The private maps that every client may read. */
 export function entryQuery({ replica }: Past, txId: TxId, shown: ReadonlySet<string>): Question {
@@ -62,14 +60,6 @@ export function momentQuery(past: Past, history: KeyHistory, moment: Moment): Qu
     return textAnswer(`{"change":${(change && changeText(change, history, true)) ?? "null"}}`);
   }
   return { what: "the entries of this key", begin: () => search(trailIn(past, history)) };
-}
-
-export function trailIn({ replica, state, trails }: Past, history: Key): Trail {
-  return new Trail(history, { seqno: replica.commitSeqno, state, trails });
-}
-
-export function textAnswer(json: string): Answer {
-  return { status: 200, body: utf8(json) };
 }
 
 /** @param name - The field that has the items. */

@@ -6,9 +6,9 @@ import { malformed } from "../../../base/errors.js";
 import { firstAfter } from "../../past/key-history.js";
 import { type Page, scan } from "../../past/page.js";
 import { isTrue, openPeriodIn, type Query } from "../../past/parameters.js";
+import { type Past, requireStamped } from "../../past/past.js";
 import { needed, type Question, type Search } from "../../past/searches.js";
-import { requireStamped } from "../history/endpoint-question.js";
-import { callerIn, changesText, type Past, pageQuery } from "../history/history-query.js";
+import { callerIn, changesText, pageQuery } from "../history/history-query.js";
 
 /** @throws RequestError `malformed`. */
 export function filteredChanges(past: Past, history: MapHistory, query: Query): Question {

@@ -13,10 +13,9 @@ import type { Answer } from "../../../base/request.js";
 import { around, type Moment } from "../../past/key-history.js";
 import { PAGE_BYTES_MAX } from "../../past/page.js";
 import { bytesIn, momentIn, type Query, rangeIn } from "../../past/parameters.js";
+import { type Asking, type Past, requirePassed, textAnswer, trailIn } from "../../past/past.js";
 import { needed, type Question, type Search } from "../../past/searches.js";
 import { changeIn } from "../../past/trail.js";
-import { type Asking, requirePassed } from "../history/endpoint-question.js";
-import { type Past, textAnswer, trailIn } from "../history/history-query.js";
 import { firstLaterThan, lastEntryOf } from "./map-changes.js";
 
 /** A longer value is cut. Its history has all of it. */

@@ -1,34 +1,29 @@
 /** The routes under `/node/maps`: any map by its name, as it is stored (docs/spec/node.md §5.8). */
+
 import { isPublicMap, type Reader } from "@sealane/kv";
 import { contentOf, isProvable, REMOVED_TABLE } from "@sealane/ledger/append";
 import { fromUtf8 } from "@sealane/wire";
 import { type RoutedRequest, refuseBody } from "../../../app/accept.js";
 import type { KeyHistory } from "../../../app/endpoint.js";
 import { malformed } from "../../../base/errors.js";
-import { type Answering, jsonAnswer } from "../../../base/request.js";
+import { jsonAnswer } from "../../../base/request.js";
 import { callerOfEntry } from "../../../base/tables.js";
-import type { Feature, Handler, WaitingClient } from "../../feature.js";
+import type { Feature, Handler } from "../../feature.js";
 import { bytesIn, isTrue, type Query } from "../../past/parameters.js";
+import type { Asking } from "../../past/past.js";
+import type { Questions } from "../../past/questions.js";
 import type { Question } from "../../past/searches.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { type Asking, endpointQuestion } from "../history/endpoint-question.js";
+import { endpointQuestion } from "../history/endpoint-question.js";
 import { filteredChanges } from "./map-changes.js";
 import { keysQuestion } from "./map-keys.js";
 import { MapRights } from "./map-rights.js";
 
 const HISTORY = ["from", "to", "limit", "order", "watch", "times", "proof"];
-const NO_NAMES: ReadonlySet<string> = new Set();
-
-/** How the feature answers questions about the past. */
-export interface Asker {
-  ask(question: () => Question, request: RoutedRequest, client: WaitingClient, nowMs: number): void;
-  whenCurrent(run: () => void, request: RoutedRequest, answer: Answering, nowMs: number): void;
-  askingAt(nowMs: number): Asking;
-}
 
 type ShownMap = Omit<KeyHistory, "key">;
 
-export function mapRoutes(parts: NodeParts, { ask, whenCurrent, askingAt }: Asker): NonNullable<Feature["routes"]> {
+export function maps(parts: NodeParts, questions: Questions): Feature {
   const state = parts.log.store.read("committed");
 
   /** @throws RequestError unless the request may have what it asks for. */
@@ -54,26 +49,24 @@ export function mapRoutes(parts: NodeParts, { ask, whenCurrent, askingAt }: Aske
     run(request, client, nowMs) {
       refuseBody(request.body);
       let shown: ShownMap | undefined;
-      const asking = askingAt(nowMs);
       const requireRight = (): void => {
         client.requireRight();
         allowed(request, nowMs, shown?.hidesCallers === false);
       };
-      const begin = (): Question => {
+      questions.ask(request, { ...client, requireRight }, nowMs, (asking) => {
         shown = allowed(request, nowMs, false);
         return question(asking, shown, request.query);
-      };
-      ask(begin, request, { ...client, requireRight }, nowMs);
+      });
     },
   });
 
-  return {
+  const routes: Required<Feature>["routes"] = {
     "GET /node/maps": {
       type: "later",
       run(request, { answer }, nowMs) {
         refuseBody(request.body);
         const list = () => answer(jsonAnswer(200, listOf(state, new MapRights(parts, request, nowMs))));
-        whenCurrent(list, request, answer, nowMs);
+        questions.whenCurrent(request, "now", answer, nowMs, list);
       },
     },
     "GET /node/maps/:map": route(
@@ -83,7 +76,7 @@ export function mapRoutes(parts: NodeParts, { ask, whenCurrent, askingAt }: Aske
     "GET /node/maps/:map/history": route(["key", "key64", ...HISTORY, "at"], (asking, shown, query) => {
       const key = bytesIn(query, "key");
       if (key === undefined) throw malformed('A history needs the parameter "key", or "key64" with base64.');
-      return endpointQuestion(asking, { ...shown, key }, query, NO_NAMES);
+      return endpointQuestion(asking, { ...shown, key }, query);
     }),
     "GET /node/maps/:map/changes": route(
       ["prefix", "prefix64", ...HISTORY, "since", "until", "cursor", "caller"],
@@ -92,10 +85,11 @@ export function mapRoutes(parts: NodeParts, { ask, whenCurrent, askingAt }: Aske
         if (!isTrue(query, "proof")) return filteredChanges(asking.past, history, query);
         if (query.caller !== undefined)
           throw malformed('The parameter "caller" does not go with "proof". Leave it out.');
-        return endpointQuestion(asking, history, query, NO_NAMES);
+        return endpointQuestion(asking, history, query);
       },
     ),
   };
+  return { routes };
 }
 
 function listOf(state: Reader, rights: MapRights): object {

@@ -2,6 +2,7 @@
  * What the service's current key says about its past: consistency receipts and the chain of
  * identities (docs/spec/node.md §5.6).
  */
+
 import { type CryptoSuite, parseCertificate, pemDecode } from "@sealane/crypto";
 import {
   type FormerIdentity,
@@ -10,24 +11,20 @@ import {
   signIdentities,
 } from "@sealane/ledger/append";
 import { base64, formatTxId, parseTxId, type TxId } from "@sealane/wire";
-import { refuseBody } from "../../../app/accept.js";
 import { malformed, RequestError } from "../../../base/errors.js";
-import { isSerializable } from "../../../base/query.js";
-import { guard, jsonAnswer, refusal } from "../../../base/request.js";
+import { jsonAnswer, refusal } from "../../../base/request.js";
 import type { Feature, Handler } from "../../feature.js";
-import { type Asker, type Search, type Searches, unreadable } from "../../past/searches.js";
+import type { Questions } from "../../past/questions.js";
+import { type Asker, type Search, unreadable } from "../../past/searches.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { formerServices, SINGLE, serviceRotation } from "../../state/tables.js";
+import { serviceSigner } from "./proof-question.js";
 
-export function vouchingRoutes(
-  parts: NodeParts,
-  searches: Searches,
-  signer: (nowMs: number) => ServiceSigner,
-): NonNullable<Feature["routes"]> {
-  const { config, log, execution } = parts;
+export function vouchingRoutes(parts: NodeParts, questions: Questions): NonNullable<Feature["routes"]> {
+  const { config, log } = parts;
   const { commitTimeoutMs } = config.timing;
   const ask = (search: Search, client: Asker, nowMs: number): void =>
-    searches.handleRequest(
+    questions.proofs.handleRequest(
       { what: "the entries for this proof", begin: () => search },
       client,
       nowMs + commitTimeoutMs,
@@ -35,27 +32,23 @@ export function vouchingRoutes(
 
   const consistency: Handler = {
     type: "later",
-    run({ params, query, body }, client, nowMs) {
-      const { answer } = client;
+    run(request, client, nowMs) {
+      const { params, query } = request;
       const { form = "cose" } = query;
       if (form !== "json" && form !== "cose") throw malformed('The parameter "form" must be "json" or "cose".');
       const [from, to] = [params.txId, query.to].map((text) => (text === undefined ? undefined : parseTxId(text)));
       if (from !== undefined && to !== undefined && to.seqno < from.seqno)
         throw malformed('The parameter "to" must not name an earlier transaction than the path does.');
       const isCommitted = (txId: TxId | undefined) => txId === undefined || log.replica.status(txId) === "committed";
-      const ready = (): void =>
-        guard(answer, () => {
-          const missing = [from, to].find((txId) => !isCommitted(txId));
-          if (missing !== undefined)
-            throw new RequestError("not-found", `Transaction ${formatTxId(missing)} is not committed in this ledger.`);
-          const last = to?.seqno ?? log.replica.commitSeqno;
-          const search = receiptSearch(config.suite, signer(nowMs), from?.seqno ?? last, last, form);
-          ask(search, client, nowMs);
-        });
-      if (isSerializable(query) || (to !== undefined && isCommitted(from) && isCommitted(to))) return ready();
-      refuseBody(body); // now, because a question that waits would keep it in memory
+      const end = to !== undefined && isCommitted(from) && isCommitted(to) ? "own-end" : "now";
       // A node that is merely behind must not look like a service that has lost entries.
-      execution.whenNewest({ ready, refuse: (error) => answer(refusal(error)) }, nowMs);
+      questions.whenCurrent(request, end, client.answer, nowMs, () => {
+        const missing = [from, to].find((txId) => !isCommitted(txId));
+        if (missing !== undefined)
+          throw new RequestError("not-found", `Transaction ${formatTxId(missing)} is not committed in this ledger.`);
+        const last = to?.seqno ?? log.replica.commitSeqno;
+        ask(receiptSearch(config.suite, serviceSigner(parts, nowMs), from?.seqno ?? last, last, form), client, nowMs);
+      });
     },
   };
 

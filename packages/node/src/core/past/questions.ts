@@ -1,0 +1,98 @@
+/**
+ * Takes the questions about the past that the features ask for their clients. A question waits
+ * until this node is current, and then joins the queue of histories or that of proofs.
+ */
+
+import type { RoutedRequest } from "../../app/accept.js";
+import { refuseBody } from "../../app/accept.js";
+import { RequestError } from "../../base/errors.js";
+import { isSerializable } from "../../base/query.js";
+import type { Answering } from "../../base/request.js";
+import { guard, refusal } from "../../base/request.js";
+import type { Feature, Listeners, Waiting, WaitingClient } from "../feature.js";
+import type { NodeParts } from "../requests/node-parts.js";
+import { KnownTrails } from "./landmarks.js";
+import type { Query } from "./parameters.js";
+import { momentIn } from "./parameters.js";
+import type { Asking, Past } from "./past.js";
+import { type CommitState, type Question, Searches } from "./searches.js";
+
+/** Without this, a client could wait for ever at a node that is cut off. */
+const HEARS_NO_NEWS = "This node knows no primary, so it does not hear what is committed. Watch at another node.";
+
+/** An answer with its `own-end` is the same on every node. One that ends `now` is not. */
+type End = "own-end" | "now";
+
+export class Questions implements Feature {
+  readonly proofs: Searches;
+  readonly waiting: readonly Waiting[];
+  readonly #histories: Searches;
+  readonly #parts: NodeParts;
+  readonly #past: Past;
+
+  constructor(parts: NodeParts) {
+    const { log, entryReads } = parts;
+    this.#parts = parts;
+    this.#past = { replica: log.replica, state: log.store.read("committed"), trails: new KnownTrails() };
+    this.#histories = new Searches("histories", log, entryReads);
+    this.proofs = new Searches("proofs", log, entryReads);
+    this.waiting = [this.#histories, this.proofs];
+  }
+
+  readonly on: Listeners = {
+    flush: () => {
+      this.#histories.handleFlush();
+      this.proofs.handleFlush();
+    },
+    commit: () => {
+      this.#histories.handleCommit();
+      this.proofs.handleCommit();
+    },
+  };
+
+  /** @param questionOf - Called once this node is current. What it throws becomes the answer. */
+  ask(
+    request: RoutedRequest,
+    client: WaitingClient,
+    nowMs: number,
+    questionOf: (asking: Asking) => Question,
+    end = endOf(request.query, this.#past.replica),
+  ): void {
+    const { config, log, machine } = this.#parts;
+    const { query } = request;
+    const { answer, requireRight } = client;
+    const asking = { past: this.#past, parts: this.#parts, nowMs, timeOfDay: machine.agreedTime(nowMs) };
+    this.whenCurrent(request, end, answer, nowMs, () => {
+      const question = questionOf(asking);
+      if (query.watch === "true" && log.replica.primary === undefined)
+        throw new RequestError("no-quorum", HEARS_NO_NEWS);
+      const askedAt = log.replica.commitSeqno;
+      // A question can wait, and can take many turns. Its reader may have lost the right meanwhile.
+      const answerIfAllowed: Answering = (page) =>
+        guard(answer, () => {
+          if (page.status === 200 && log.replica.commitSeqno > askedAt) requireRight();
+          answer(page);
+        });
+      const searches = query.proof === "true" ? this.proofs : this.#histories;
+      searches.handleRequest(question, { ...client, answer: answerIfAllowed }, nowMs + config.timing.commitTimeoutMs);
+    });
+  }
+
+  /** An answer that ends now must have every write that was answered before. */
+  whenCurrent({ query, body }: RoutedRequest, end: End, answer: Answering, nowMs: number, run: () => void): void {
+    const ready = (): void => guard(answer, run);
+    if (isSerializable(query) || end === "own-end") {
+      ready();
+      return;
+    }
+    refuseBody(body); // now, because a question that waits would keep it in memory
+    this.#parts.execution.whenNewest({ ready, refuse: (error) => answer(refusal(error)) }, nowMs);
+  }
+}
+
+function endOf(query: Query, replica: CommitState): End {
+  if (query.proof === "true") return "now"; // it also says whether a later change exists
+  if (query.to !== undefined || query.watch === "true") return "own-end";
+  const moment = /^[1-9]\d{0,8}\.[1-9]\d{0,14}$/.test(query.at ?? "") ? momentIn(query) : undefined;
+  return moment !== undefined && "txId" in moment && replica.status(moment.txId) === "committed" ? "own-end" : "now";
+}
