@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { checkDeadSources, checkImportTable, checkIndexes } from "../src/checks/check-imports.js";
 import { checkDependencies, checkReadmes, checkVersions } from "../src/checks/check-packages.js";
 import { checkPurity, checkReminders } from "../src/checks/check-sources.js";
-import { checkStacks } from "../src/checks/check-stacks.js";
+import { checkFeatures, checkStacks } from "../src/checks/check-stacks.js";
 import { isSource, readRepository } from "../src/checks/repository.js";
 
 const repository = readRepository(fileURLToPath(new URL("../../..", import.meta.url)));
@@ -20,6 +20,7 @@ test.each([
   ["no source imports an index above it, and index files list names", checkIndexes],
   ["an entry point uses every source", checkDeadSources],
   ["folders in a stack import only from those below", checkStacks],
+  ["the features of the node import each other in no circle", checkFeatures],
   ["pure parts use no clock, timer, random number, console or Node global", checkPurity],
   ["reminders have an issue number", checkReminders],
   ["versions come from the catalog, and peer dependencies are ranges", checkVersions],

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkStacks } from "./check-stacks.js";
+import { checkFeatures, checkStacks } from "./check-stacks.js";
 
 const STACKS = { "packages/a/src": ["low", "high"] };
 
@@ -24,3 +24,21 @@ test.each(["app/app.ts", "core/config.ts", "core/features/history/history.ts"])(
     expect(checkStacks(files)).toHaveLength(1);
   },
 );
+
+test.each([
+  ["two features in a circle", { "a/x.ts": "b/x", "b/y.ts": "a/y" }, 2],
+  [
+    "three features in a circle, and one outside",
+    { "a/x.ts": "b/x", "b/y.ts": "c/x", "c/y.ts": "a/y", "d/x.ts": "a/x" },
+    3,
+  ],
+  ["two ways to one feature", { "a/x.ts": "b/x", "a/y.ts": "c/x", "b/y.ts": "c/x" }, 0],
+  ["imports inside a feature", { "a/x.ts": "a/y" }, 0],
+])("%s", (_, imports, count) => {
+  const root = "packages/node/src/core/features";
+  const repository = new Map(Object.values(imports).map((target) => [`${root}/${target}.ts`, ""]));
+  for (const [file, target] of Object.entries(imports)) {
+    repository.set(`${root}/${file}`, `import type { X } from "../${target}.js";`);
+  }
+  expect(checkFeatures(repository)).toHaveLength(count);
+});

@@ -28,6 +28,9 @@ const STACKS: Readonly<Record<string, readonly string[]>> = {
   "packages/node/src/host": ["shared", "directory", "api", "joining", "start"],
 };
 
+/** Each folder in here is a feature. One may import another, but never in a circle. */
+const FEATURES = "packages/node/src/core/features";
+
 /** Finds imports from a higher folder, and folders that their stack does not list. */
 export function checkStacks(repository: Repository, stacks = STACKS): readonly Violation[] {
   const violations: Violation[] = [];
@@ -43,6 +46,25 @@ export function checkStacks(repository: Repository, stacks = STACKS): readonly V
     }
   }
   return violations;
+}
+
+/** Finds the imports between features that are part of a circle. Imports of types count too. */
+export function checkFeatures(repository: Repository, root = FEATURES): readonly Violation[] {
+  const featureOf = (file: string) =>
+    file.startsWith(`${root}/`) ? file.slice(root.length + 1).split("/")[0] : undefined;
+  const edges = [...importGraph(repository)].flatMap(([file, imports]) =>
+    imports.flatMap(({ target = "" }) => {
+      const from = featureOf(file);
+      const to = featureOf(target);
+      return from === undefined || to === undefined || from === to ? [] : { file, from, to };
+    }),
+  );
+  return edges.flatMap(({ file, from, to }) => {
+    // A loop over a set also visits what is added meanwhile.
+    const reached = new Set([to]);
+    for (const feature of reached) for (const edge of edges) if (edge.from === feature) reached.add(edge.to);
+    return reached.has(from) ? `${file}: it imports the feature ${to}, which depends on ${from}` : [];
+  });
 }
 
 /** @returns undefined when a file is outside of the stack; -1 when its folder is not listed. */
