@@ -32,7 +32,7 @@ describe("the first answer", () => {
     expect(find("b")).toBeUndefined();
     expect(find("a", { callerId: "bob" })).toBeUndefined();
     expect(find("a", { callerId: undefined })).toBeUndefined();
-    expect(() => find("a", { target: "POST /b" })).toThrow(expect.objectContaining({ code: "conflict" }));
+    expect(find("a", { target: "POST /b" })).toBe("other-request");
     for (const key of ["", "k".repeat(256)]) {
       expect(() => find(key)).toThrow(expect.objectContaining({ code: "malformed" }));
     }

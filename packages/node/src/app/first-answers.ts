@@ -8,8 +8,7 @@ import { type Transaction, u64, utf8Text } from "@sealane/kv";
 import { formatTxId, hex, parseTxId, type TxId, utf8 } from "@sealane/wire";
 import { exactNumber, parseJsonNumbers } from "@sealane/wire/api";
 import { z } from "zod";
-import { conflict, malformed } from "../base/errors.js";
-import { withStatus } from "../base/http.js";
+import { malformed } from "../base/errors.js";
 import { answerText } from "../base/request.js";
 import { jsonTable } from "../base/tables.js";
 import type { Circumstances, RoutedRequest } from "./accept.js";
@@ -27,12 +26,12 @@ const OVERHEAD_BYTES = 512;
 const FORGOTTEN_MAX = 8;
 
 const Answer = z.object({ request: z.string(), endMs: z.number(), reply: z.string() });
-const Place = z.object({ id: z.string(), endMs: z.number(), bytes: z.number() });
+const QueuedAnswer = z.object({ id: z.string(), endMs: z.number(), bytes: z.number() });
 const Queue = z.object({ first: z.number(), next: z.number(), bytes: z.number() });
 /** By the hash of caller and key. */
 const answers = jsonTable("sealane.answers", utf8Text, Answer);
 /** The ids of the answers, numbered in the order in which they came. */
-const places = jsonTable("sealane.answers.places", u64, Place);
+const queued = jsonTable("sealane.answers.places", u64, QueuedAnswer);
 const queue = jsonTable("sealane.answers.queue", u64, Queue);
 const SINGLE = 0;
 
@@ -53,6 +52,8 @@ interface GivenAnswer {
   /** The transaction that the handler has named, if any. */
   readonly txId: TxId | undefined;
 }
+
+type StoredReply = { readonly body?: object; readonly status?: number; readonly txId?: string };
 
 export interface FirstAnswer extends GivenAnswer {
   readonly writtenIn: TxId;
@@ -83,22 +84,21 @@ export function keyedRequest(
 /**
  * Finds the answer to a request that came before.
  * @param isRepeated - Whether the write's id shows that it came before. Then no clock is asked.
- * @throws RequestError `conflict` when the key belongs to a request with another content.
+ * @returns `other-request` when the key belongs to a request with another content.
  */
-export function firstAnswer(tx: Transaction, asked: KeyedRequest, isRepeated: boolean): FirstAnswer | undefined {
+export function firstAnswer(
+  tx: Transaction,
+  asked: KeyedRequest,
+  isRepeated: boolean,
+): FirstAnswer | "other-request" | undefined {
   const answer = tx.map(answers).get(asked.id);
   const writtenIn = answer && tx.map(answers).versionOf(asked.id);
   if (answer === undefined || writtenIn === undefined || (asked.endedMs >= answer.endMs && !isRepeated))
     return undefined;
-  if (answer.request !== asked.digest) {
-    // The status is that of the IETF's draft "The Idempotency-Key HTTP Header Field".
-    throw withStatus(
-      conflict("This idempotency key was used for another request. Use a new key for each request."),
-      422,
-    );
-  }
-  const { body, status = 200, txId } = Object(parseJsonNumbers(answer.reply, exactNumber));
-  return { body, status, txId: txId && parseTxId(txId), writtenIn };
+  if (answer.request !== asked.digest) return "other-request";
+  // `rememberAnswer` has written this text.
+  const { body, status = 200, txId } = parseJsonNumbers(answer.reply, exactNumber) as StoredReply;
+  return { body, status, txId: txId === undefined ? undefined : parseTxId(txId), writtenIn };
 }
 
 /** Remembers an answer, and forgets old ones. */
@@ -109,24 +109,27 @@ export function rememberAnswer(
   bytesMax = ANSWERS_BYTES_MAX,
 ): void {
   const reply = answerText({ body, status: status === 200 ? undefined : status, txId: txId && formatTxId(txId) });
-  const [id, endMs, bytes] = [asked.id, asked.now + ANSWER_MS, OVERHEAD_BYTES + reply.length];
+  const { id } = asked;
+  const endMs = asked.now + ANSWER_MS;
+  const bytes = OVERHEAD_BYTES + reply.length;
   const known = tx.map(queue).get(SINGLE) ?? { first: 0, next: 0, bytes: 0 };
   const { first, bytes: left } = forgetOld(tx, { ...known, bytes: known.bytes + bytes }, asked.endedMs, bytesMax);
   tx.map(answers).put(id, { request: asked.digest, endMs, reply });
-  tx.map(places).put(known.next, { id, endMs, bytes });
+  tx.map(queued).put(known.next, { id, endMs, bytes });
   tx.map(queue).put(SINGLE, { first, next: known.next + 1, bytes: left });
 }
 
 function forgetOld(tx: Transaction, { first, next, bytes }: z.infer<typeof Queue>, endedMs: number, bytesMax: number) {
   for (let forgotten = 0; first < next; forgotten += 1) {
-    const place = tx.map(places).get(first);
-    const isTooOld = place !== undefined && endedMs >= place.endMs && forgotten < FORGOTTEN_MAX;
+    const oldest = tx.map(queued).get(first);
+    const isTooOld = oldest !== undefined && endedMs >= oldest.endMs && forgotten < FORGOTTEN_MAX;
     if (bytes <= bytesMax && !isTooOld) break;
-    tx.map(places).delete(first);
+    tx.map(queued).delete(first);
     first += 1;
-    bytes -= place?.bytes ?? 0;
+    bytes -= oldest?.bytes ?? 0;
     // The same key may have a newer answer.
-    if (place !== undefined && tx.map(answers).get(place.id)?.endMs === place.endMs) tx.map(answers).delete(place.id);
+    if (oldest !== undefined && tx.map(answers).get(oldest.id)?.endMs === oldest.endMs)
+      tx.map(answers).delete(oldest.id);
   }
   return { first, bytes };
 }

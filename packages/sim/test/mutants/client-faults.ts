@@ -16,7 +16,7 @@ const CLIENT = "client/src/client.ts";
 const WRITER = "client/src/writer.ts";
 const WRITE_IDS = "client/src/write-ids.ts";
 const WRITES = "node/src/core/requests/writes.ts";
-const FIND_FATE = "const fate = write && log.state.writeIds.find(write, callerId);";
+const FIND_FATE = "const fate = write && log.state.writeIds.find(write, circumstances.caller?.id);";
 const IS_CALL = 'request.headers["call-id"] !== undefined';
 const FIND_ANSWER = "const first = keyed && firstAnswer(tx, keyed, fate !== undefined);";
 
@@ -43,14 +43,14 @@ export const CLIENT_FAULTS: readonly Fault[] = [
   ]),
   fault("call after large answers", "a call runs again when other answers have pushed out its own", [
     WRITES,
-    "if (fate !== undefined) throw undecided(",
-    `if (fate !== undefined && !(${IS_CALL})) throw undecided(`,
+    "decideWrite({ fate, first,",
+    `decideWrite({ fate: typeof fate === "number" && ${IS_CALL} ? undefined : fate, first,`,
   ]),
   fault("call after a clock jump", "a call runs again when the clock says that its answer is too old", [
     WRITES,
     FIND_FATE,
     `const isOld = ${IS_CALL} && firstAnswer(tx, keyed, true) && !firstAnswer(tx, keyed, false);\n` +
-      "const fate = isOld ? undefined : write && log.state.writeIds.find(write, callerId);",
+      "const fate = isOld ? undefined : write && log.state.writeIds.find(write, circumstances.caller?.id);",
   ]),
   fault("refused call runs later", "the refusal of a repeated call is not recorded", [
     WRITES,
@@ -80,8 +80,8 @@ export const CLIENT_FAULTS: readonly Fault[] = [
   ]),
   fault("late attempt after a snapshot", "a node runs a late first attempt although it has forgotten ids", [
     WRITES,
-    "throw this.#tooOld();",
-    ";",
+    "first, hasForgotten });",
+    "first, hasForgotten: false });",
   ]),
   fault("lease without promises", "a primary assumes that its peers refuse votes for as long as it would", [
     "consensus/src/reads.ts",

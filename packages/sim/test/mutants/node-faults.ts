@@ -57,8 +57,8 @@ export const NODE_FAULTS: readonly Fault[] = [
     "execute twice",
     "a write that a client sends again is executed again",
     "requests/writes",
-    "const fate = write && log.state.writeIds.find(write, callerId);",
-    'const fate = write?.id === "" ? log.state.writeIds.find(write, callerId) : undefined;',
+    "const fate = write && log.state.writeIds.find(write, circumstances.caller?.id);",
+    'const fate = write?.id === "" ? log.state.writeIds.find(write, circumstances.caller?.id) : undefined;',
   ),
   fault(
     "acknowledge before persist",

@@ -8,22 +8,25 @@
  * A client may send a write several times, and the attempts may arrive in any order. They have one
  * id, and the first entry with that id decides for all of them.
  */
+
 import type { Transaction } from "@sealane/kv";
 import { formatTxId, type TxId } from "@sealane/wire";
 import type { Circumstances, RoutedRequest } from "../../app/accept.js";
 import type { GuardedRoute } from "../../app/app.js";
 import type { WriteEndpoint } from "../../app/endpoint.js";
 import { beginWithEnds } from "../../app/expiry.js";
+import type { KeyedRequest } from "../../app/first-answers.js";
 import { type FirstAnswer, firstAnswer, keyedRequest, rememberAnswer } from "../../app/first-answers.js";
 import { withDetails } from "../../app/reply.js";
 import { conflict, overloaded, RequestError, undecided } from "../../base/errors.js";
-import { allowsBody, TX_ID_HEADER } from "../../base/http.js";
+import { allowsBody, TX_ID_HEADER, withStatus } from "../../base/http.js";
 import { type Answer, type Answering, jsonAnswer, refusal } from "../../base/request.js";
 import { callerOfEntry } from "../../base/tables.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import { SINGLE } from "../state/tables.js";
 import { type NamedWrite, recordWrite, writeIn } from "../state/write-ids.js";
 import type { CommitOutcome, CommitWaiters } from "./commit-waiters.js";
+import { decideWrite } from "./decide-write.js";
 import type { Execution } from "./execution.js";
 import type { NodeParts } from "./node-parts.js";
 
@@ -39,6 +42,13 @@ export interface WriteListener {
 }
 
 export type WriteRoute = GuardedRoute & Pick<WriteEndpoint, "run">;
+
+interface Attempt {
+  readonly tx: Transaction;
+  readonly circumstances: Circumstances;
+  readonly write: NamedWrite | undefined;
+  readonly keyed: KeyedRequest | undefined;
+}
 
 export class Writes {
   readonly #parts: NodeParts;
@@ -83,29 +93,31 @@ export class Writes {
       // Credentials can expire between two attempts.
       throw write !== undefined && log.state.writeIds.find(write, undefined) === "unknown" ? CANNOT_TELL : error;
     }
-    const callerId = circumstances.caller?.id;
     const keyed = isApplication ? keyedRequest(request, circumstances, this.#parts.machine.hasRightClock) : undefined;
-    const fate = write && log.state.writeIds.find(write, callerId);
-    const run = () => route.run(tx, request, circumstances);
-    if (fate === "refused") {
-      run(); // If it still refuses, that says why. The transaction is dropped.
-      throw conflict("This write was refused before. Read the data that it depends on.");
-    }
+    const fate = write && log.state.writeIds.find(write, circumstances.caller?.id);
     // This comes before the endpoint's rule, because a write may take its caller's right away.
     const first = keyed && firstAnswer(tx, keyed, fate !== undefined);
-    if (first !== undefined) {
-      this.#answerAgain(first, request, listener.answer, nowMs);
-      return;
-    }
-    if (fate === "unknown") throw CANNOT_TELL;
-    if (fate !== undefined) throw undecided(EXECUTED_BEFORE, { view: log.replica.viewAt(fate), seqno: fate });
-    if (write?.since !== undefined && !log.state.writeIds.knowsAllAfter(write.since)) throw this.#tooOld();
+    const hasForgotten = write?.since !== undefined && !log.state.writeIds.knowsAllAfter(write.since);
+    const decision = decideWrite({ fate, first, hasForgotten });
+    if (decision.type === "run") this.#run(route, request, { tx, circumstances, write, keyed }, listener, nowMs);
+    else if (decision.type === "replay") this.#answerAgain(decision.first, request, listener.answer, nowMs);
+    else if (decision.type === "undecided") {
+      const { executedAt: seqno } = decision;
+      throw seqno === undefined ? CANNOT_TELL : undecided(EXECUTED_BEFORE, { view: log.replica.viewAt(seqno), seqno });
+    } else if (decision.why === "refused-before") {
+      route.run(tx, request, circumstances); // If it still refuses, that says why. Its changes are dropped.
+      throw conflict("This write was refused before. Read the data that it depends on.");
+    } else throw decision.why === "key-in-use" ? KEY_IN_USE : this.#tooOld();
+  }
 
+  #run(route: WriteRoute, request: RoutedRequest, attempt: Attempt, listener: WriteListener, nowMs: number): void {
+    const { tx, circumstances, write, keyed } = attempt;
+    const callerId = circumstances.caller?.id;
     // An earlier attempt may still arrive. So a repeated write leaves its id whatever it does.
     const isRepeated = write?.after !== undefined;
     let returned: unknown;
     try {
-      returned = run();
+      returned = route.run(tx, request, circumstances);
     } catch (error) {
       if (!isRepeated || !isRefusal(error, FINAL)) throw error;
       this.#refuseForGood(write, callerId, error, listener.answer, nowMs);
@@ -117,7 +129,7 @@ export class Writes {
     if (write !== undefined && (tx.hasChanges || isRepeated)) recordWrite(tx, write, "executed");
 
     const hasWritten = tx.hasChanges;
-    const seen = hasWritten ? this.#append(tx, callerId, nowMs, claimsDigest) : log.lastTxId;
+    const seen = hasWritten ? this.#append(tx, callerId, nowMs, claimsDigest) : this.#log.lastTxId;
     const reply = replyWith(status, body, txId ?? seen);
     if (request.query.commit === "async") listener.answer(reply(this.#statusOf(seen)));
     else if (!hasWritten) this.#answerAsRead(reply("committed"), NOT_CONFIRMED, listener.answer, nowMs);
@@ -230,6 +242,11 @@ function isRefusal(error: unknown, codes: ReadonlySet<string>): error is Request
 
 const CANNOT_TELL = undecided("This node cannot tell whether this write was executed before.", undefined);
 const EXECUTED_BEFORE = "This write was executed before.";
+/** The status is that of the IETF's draft "The Idempotency-Key HTTP Header Field". */
+const KEY_IN_USE = withStatus(
+  conflict("This idempotency key was used for another request. Use a new key for each request."),
+  422,
+);
 /** The handler wrote nothing, so the client can safely send the request again. */
 const NOT_CONFIRMED = new RequestError(
   "no-quorum",
