@@ -31,7 +31,7 @@ class Service {
         "GET /open": read({ allow: everyone, handler: (_state, { caller }) => ({ caller }) }),
       },
     });
-    this.node = new LoneCore({}, undefined, undefined, { app, tokens, fetchesKeys: true });
+    this.node = new LoneCore({}, undefined, undefined, { app, tokens, fetchesKeys: true, tellsHost: true });
     this.node.settle();
   }
 
@@ -51,7 +51,7 @@ class Service {
     const request = { id: 0, method: "GET", path, headers, body: new Uint8Array() };
     this.node.core.handle({ type: "request", request }, this.node.nowMs);
     const outputs = this.node.settle();
-    while (this.node.core.pollWantedIssuer() !== undefined) this.fetches += 1;
+    this.fetches += outputs.filter(({ type }) => type === "fetch-keys").length;
     const answer = outputs.find((output) => output.type === "respond");
     const body = JSON.parse(fromUtf8(answer?.body ?? new Uint8Array()));
     return body.error === undefined ? body : `${answer?.status} ${body.error.message}`;

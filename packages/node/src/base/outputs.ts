@@ -10,6 +10,11 @@ export interface Outputs<Output = never> {
   readonly observeTraffic?: Outputs["observe"];
   /** Runs `work` at the end of the current input. So no part is entered while it is at work. */
   later(work: (nowMs: number) => void): void;
+  /**
+   * Adds outputs that are made only when the host has taken all others. The queue calls `make` then,
+   * in each turn, until it returns undefined. So one output can sum up a whole turn.
+   */
+  atEnd(make: () => Output | undefined): void;
 }
 
 export class OutputQueue<Output> implements Outputs<Output> {
@@ -17,6 +22,7 @@ export class OutputQueue<Output> implements Outputs<Output> {
   readonly observeTraffic: Outputs["observe"];
   readonly #outputs: (Output | EventOutput)[] = [];
   readonly #later: ((nowMs: number) => void)[] = [];
+  readonly #atEnd: (() => Output | undefined)[] = [];
   #nowMs = 0;
 
   constructor(isObserved = false, observesTraffic = true) {
@@ -35,6 +41,10 @@ export class OutputQueue<Output> implements Outputs<Output> {
     this.#later.push(work);
   }
 
+  atEnd(make: () => Output | undefined): void {
+    this.#atEnd.push(make);
+  }
+
   beginInput(nowMs: number): void {
     this.#nowMs = nowMs;
   }
@@ -44,6 +54,8 @@ export class OutputQueue<Output> implements Outputs<Output> {
   }
 
   pollOutput(): Output | EventOutput | undefined {
-    return this.#outputs.shift();
+    let output = this.#outputs.shift();
+    for (let index = 0; output === undefined && index < this.#atEnd.length; index++) output = this.#atEnd[index]?.();
+    return output;
   }
 }

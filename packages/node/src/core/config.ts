@@ -7,7 +7,13 @@ export interface CoreConfig extends LogConfig {
   readonly app: App;
   /** Checks the tokens of the application's callers. Without it, every token is refused. */
   readonly tokens?: TokenSignatures;
-  /** Whether the host fetches the keys of issuers when `pollWantedIssuer` asks for it. */
+  /**
+   * Whether the core gives the outputs `ready`, `left`, `retired` and `fetch-keys`. Default: false,
+   * because a host that was written for an earlier release may fail at an output that it does not
+   * know.
+   */
+  readonly tellsHost?: boolean;
+  /** Whether the host fetches the keys of an issuer when the output `fetch-keys` asks for it. */
   readonly fetchesKeys?: boolean;
   /**
    * The service uses new formats when all nodes have known them for this long, in ms. Until then

@@ -30,6 +30,7 @@ import type { Input } from "./input.js";
 import { EntryReads } from "./log/entry-reads.js";
 import type { LogEvent } from "./log/log-output.js";
 import { ReplicatedLog } from "./log/replicated-log.js";
+import { Milestones } from "./milestones.js";
 import type { Output } from "./output.js";
 import { Questions } from "./past/questions.js";
 import { Frames } from "./peers/frames.js";
@@ -58,8 +59,7 @@ export class NodeCore {
   readonly #dispatch: Dispatch;
   readonly #features: FeatureList;
   readonly #frames: Frames;
-  /** The node is ready once this entry is committed. */
-  readonly #readyFrom: Seqno;
+  readonly #milestones: Milestones;
 
   constructor(config: CoreConfig, nowMs: number) {
     const outputs = new OutputQueue<Output>(config.observe, config.observeTraffic);
@@ -72,7 +72,7 @@ export class NodeCore {
     const payloads = new Payloads(config.suite, log.state.ledger);
     const sender: MessageSender = new MessageSender({ replica: log.replica, payloads, peers, entryReads, outputs });
     const forwarder = new Forwarder(config, { log, peers }, outputs.observeTraffic);
-    const issuers = new Issuers({ config, log, forwarder });
+    const issuers = new Issuers({ config, outputs, log, forwarder });
     const execution = new Execution({ config, outputs, machine, log, forwarder, issuers });
     const callers = new CallerKeys(config.suite);
     const features = () => this.#features;
@@ -101,10 +101,10 @@ export class NodeCore {
     ];
     // It comes last, because its end of a turn sends what the features have asked of the primary.
     this.#dispatch = new Dispatch(parts, list);
-    this.#features = new FeatureList(log, machine, [...list, this.#dispatch]);
+    this.#milestones = new Milestones(parts);
+    this.#features = new FeatureList(log, machine, [...list, this.#milestones, this.#dispatch]);
     this.#frames = new Frames(config, { peers, log, requests: this.#dispatch, outputs });
     this.#features.tell({ type: "start" }, nowMs);
-    this.#readyFrom = config.start.type === "recover" ? log.lastTxId.seqno : seqno(1);
     outputs.endInput();
   }
 
@@ -137,17 +137,15 @@ export class NodeCore {
 
   /** @returns the next output. The last one of a turn is `wait`. */
   pollOutput(): Output {
-    // A session gets all replies of a turn in one message, which is made last.
-    const output = this.#outputs.pollOutput() ?? this.#dispatch.sessions.nextMessage();
-    return output ?? { type: "wait", untilMs: this.#features.waitUntilMs };
+    return this.#outputs.pollOutput() ?? { type: "wait", untilMs: this.#features.waitUntilMs };
   }
 
   /**
-   * With `fetchesKeys`, the host calls this after each turn.
+   * @deprecated Set `tellsHost`, and carry out the output `fetch-keys`.
    * @returns an issuer whose keys the host must fetch now. It then hands in `issuer-fetched`.
    */
   pollWantedIssuer(): string | undefined {
-    return this.#issuers.pollWanted();
+    return this.#issuers.wanted.shift();
   }
 
   /** Whether this node works on a call of the session with this number. */
@@ -180,9 +178,7 @@ export class NodeCore {
    * this node recovers a service, the first transaction of the recovery must be committed.
    */
   get isReady(): boolean {
-    const { replica, standing } = this.#log;
-    const hasPlace = replica.configurations[0]?.nodes.includes(this.#parts.config.id) === true || standing.isSpare;
-    return hasPlace && replica.commitSeqno >= this.#readyFrom;
+    return this.#milestones.isReady;
   }
 
   /** The first entry under the service's current identity: 1, or that of the last recovery. */

@@ -2,11 +2,13 @@
 
 import type { EventOutput } from "../base/events.js";
 import type { RespondOutput } from "../base/request.js";
+import type { FetchKeysOutput } from "./features/application/issuer-keys.js";
 import type { InquireOutput } from "./features/membership/inquiry.js";
 import type { SnapshotCommittedOutput } from "./features/proofs/proofs.js";
 import type { BindOutput } from "./features/upgrades/releases.js";
 import type { ReadOutput } from "./log/entry-reads.js";
 import type { CertificateOutput, SnapshotOutput, StorageOutput } from "./log/log-output.js";
+import type { MilestoneOutput } from "./milestones.js";
 import type { PeerAddressOutput, TransmitOutput } from "./peers/peers.js";
 import type { SessionOutput } from "./requests/sessions.js";
 
@@ -23,6 +25,8 @@ export type Output =
   | InquireOutput
   | RespondOutput
   | SessionOutput
+  | FetchKeysOutput
+  | MilestoneOutput
   | EventOutput
   /** Nothing is left to do. Hand in a `tick` at this time, if no other input comes before. */
   | { readonly type: "wait"; readonly untilMs: number };

@@ -123,9 +123,13 @@ export class NodeHost {
   /** Writes the certificates to `node.json`, and whether the service has removed this node. */
   noteKeyring(): Promise<void> {
     const standing = () => (this.state.phase === "retired" ? "retired" : "trusted");
-    // An attested node comes back without keys, so it must know whom to ask then.
     const nodes = this.#site.keys.attested && { nodes: this.#knownNodes };
     return this.#site.record.noteTrusted({ ...this.#keyring, ...nodes }, standing);
+  }
+
+  /** An attested node comes back without keys, so its directory must say whom to ask then. */
+  #noteNodes(): void {
+    if (this.#site.keys.attested && this.#isReady) this.noteKeyring().catch(this.#fail);
   }
 
   /** Until this node has caught up, its own records are older than what the service has told it. */
@@ -266,21 +270,10 @@ export class NodeHost {
   #turn(): void {
     this.#turnIsDue = false;
     if (this.#stopped) return;
-    const { core } = this;
     try {
-      core.handle({ type: "flush" }, this.#now());
+      this.core.handle({ type: "flush" }, this.#now());
       this.#dueMs = this.#carryOutAll();
       this.#wait();
-      for (let issuer = core.pollWantedIssuer(); issuer; issuer = core.pollWantedIssuer())
-        this.#issuers.get(issuer)?.fetchNow();
-      if (core.role !== "primary" && core.replication.primary !== undefined) this.#left?.resolve();
-      if (core.isReady && !this.#isReady) {
-        this.#isReady = true;
-        void this.#clocks.compare();
-        if (this.#site.keys.attested) this.noteKeyring().catch(this.#fail);
-        this.ready.resolve();
-      }
-      if (core.isRetired) this.retired.resolve();
     } catch (error) {
       this.#fail(error);
     }
@@ -344,7 +337,7 @@ export class NodeHost {
         break;
       case "peer":
         this.#ports.setPeer(output.id, output.address);
-        if (this.#site.keys.attested && this.#isReady) this.noteKeyring().catch(this.#fail);
+        this.#noteNodes();
         break;
       case "read":
         void this.#read(output);
@@ -361,6 +354,21 @@ export class NodeHost {
         break;
       case "session-end":
         this.#sessions.get(output.session)?.end(output.code, output.reason);
+        break;
+      case "fetch-keys":
+        this.#issuers.get(output.issuer)?.fetchNow();
+        break;
+      case "ready":
+        this.#isReady = true;
+        void this.#clocks.compare();
+        this.#noteNodes();
+        this.ready.resolve();
+        break;
+      case "left":
+        this.#left?.resolve();
+        break;
+      case "retired":
+        this.retired.resolve();
         break;
       case "event":
         this.#site.settings.observer?.(output.event);

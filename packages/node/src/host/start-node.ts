@@ -107,7 +107,7 @@ async function planFor(dataDir: DataDir, service: NodeOptions["service"]): Promi
   }
   if (held.type === "attested") {
     const { curve } = readService(suite, (service.type === "join" ? service : held.file).serviceCertificate);
-    return { way: (site) => comeBackAttested(site, held, service), held, curve };
+    return { way: (site) => comeBack(site, held, service), held, curve };
   }
   if (held.type === "keyless") throw keylessError(path, held.name);
   if (held.type === "node" && held.hasOtherKey && service.type !== "recover") {
@@ -133,57 +133,49 @@ function checkAttestation({ path, attestation }: DataDir, before: DataDir["attes
   throw new NodeError("bad-attestation", `The node in ${path} ran ${how} attestation. Start it in the same way.`);
 }
 
-/** @throws NodeError `retired`, `recovery-unfinished`, `recovery-needed`, `data-dir-empty`. */
-async function comeBackAttested(
+/**
+ * Continues where a node ran before. An attested one has lost its keys, so it returns as a new node.
+ * @throws NodeError `retired`, `recovery-unfinished`, `recovery-needed`, `data-dir-empty`,
+ *   `data-dir-damaged`.
+ */
+async function comeBack(
   site: Site,
-  { file }: AttestedNode,
+  held: HeldNode | AttestedNode,
   service: NodeOptions["service"],
 ): ReturnType<Starter> {
-  const given = service.type === "join" ? service : undefined;
-  if (file.retired) throw retiredError(file.nodeId);
-  if (file.joinUrl !== undefined) {
-    if (service.type === "recover") throw nothingToRecover();
-    const { joinUrl: url, serviceCertificate, fromBeginning } = file;
-    return join(
-      site,
-      given ?? { type: "join", url, serviceCertificate, ...(fromBeginning && { from: "beginning" }) },
-      false,
-    );
-  }
-  if (service.type === "recover") return recoverByShares(site, file);
-  if (file.recovering) throw unfinishedRecovery();
-  return comeBackAsNew(site, file, given);
-}
-
-function nothingToRecover(): NodeError {
-  const message = "This node was never trusted, so it has nothing to recover. Recover the service from another node.";
-  return new NodeError("data-dir-empty", message);
-}
-
-function unfinishedRecovery(): NodeError {
-  const message =
-    "The recovery of this node's service was interrupted. Recover the service from this node again. If it came from a backup, restore that again.";
-  return new NodeError("recovery-unfinished", message);
-}
-
-/** @throws NodeError `retired`, `recovery-unfinished`, `data-dir-empty`, `data-dir-damaged`. */
-async function comeBack(site: Site, held: HeldNode, service: NodeOptions["service"]): ReturnType<Starter> {
-  const { file, keyring } = held;
-  if (service.type === "join" && mayAsk(held, service)) return join(site, service, false);
-  if (file.retired) throw retiredError(file.nodeId);
-  if (service.type === "recover") {
-    if (keyring === undefined) throw nothingToRecover();
-    return recover(site, keyring);
-  }
-  if (file.recovering) throw unfinishedRecovery();
-  if (keyring !== undefined) return resume(site, keyring);
+  const { file } = held;
   const { joinUrl: url, serviceCertificate } = file;
+  const given = service.type === "join" ? service : undefined;
+  if (given !== undefined && held.type === "node" && mayAsk(held, given)) return join(site, given, false);
+  if (file.retired) throw retiredError(file.nodeId);
+  const keyring = held.type === "node" ? held.keyring : undefined;
+  const wasTrustedAsAttested = held.type === "attested" && url === undefined;
+  if (service.type === "recover") {
+    if (keyring !== undefined) return recover(site, keyring);
+    if (wasTrustedAsAttested) return recoverByShares(site, file);
+    const message = "This node was never trusted, so it has nothing to recover. Recover the service from another node.";
+    throw new NodeError("data-dir-empty", message);
+  }
+  if (file.recovering) {
+    const message =
+      "The recovery of this node's service was interrupted. Recover the service from this node again. If it came from a backup, restore that again.";
+    throw new NodeError("recovery-unfinished", message);
+  }
+  if (keyring !== undefined) return resume(site, keyring);
+  if (wasTrustedAsAttested) return comeBackAsNew(site, file, given);
   if (url === undefined) {
     const message = "The directory does not say which service this node wants to join. Remove it, and join again.";
     throw new NodeError("data-dir-damaged", message);
   }
-  const from = file.fromBeginning ? "beginning" : "snapshot";
-  return { serviceCertificate, trusted: becomeTrusted(site, { url, serviceCertificate, from }) };
+  const target = {
+    type: "join",
+    url,
+    serviceCertificate,
+    from: file.fromBeginning ? "beginning" : "snapshot",
+  } as const;
+  // The directory must name the new id of an attested node.
+  if (held.type === "attested") return join(site, given ?? target, false);
+  return { serviceCertificate, trusted: becomeTrusted(site, target) };
 }
 
 /** A node that was never trusted may ask at another address, and even another service. */

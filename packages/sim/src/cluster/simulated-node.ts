@@ -498,6 +498,12 @@ export class SimulatedNode {
         case "certificate":
           this.#certificate = output.certificate;
           break;
+        // These need `tellsHost`. A simulation looks at the state of the core instead.
+        case "ready":
+        case "left":
+        case "retired":
+        case "fetch-keys":
+          break;
         case "wait":
           this.#untilMs = output.untilMs;
           this.#observer?.handleTurn(this);

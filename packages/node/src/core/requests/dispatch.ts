@@ -3,6 +3,7 @@
  * or forwards it to the primary. Every request gets exactly one answer, at its deadline at the
  * latest.
  */
+
 import type { NodeId, TxId, View } from "@sealane/wire";
 import { CERTIFICATE_BYTES_MAX } from "@sealane/wire/channel";
 import type { Call, Headers, Reply } from "@sealane/wire/session";
@@ -24,6 +25,7 @@ import type { Feature, Handler, Listeners, Route, Waiting } from "../feature.js"
 import { CommitWaiters } from "./commit-waiters.js";
 import { Inspectors } from "./inspectors.js";
 import type { NodeParts } from "./node-parts.js";
+import type { SessionOutput } from "./sessions.js";
 import { Sessions } from "./sessions.js";
 import { primaryChanged, SIGNED_BODY_BYTES_MAX, SignedWrites } from "./signed-writes.js";
 import { type WriteListener, type WriteRoute, Writes } from "./writes.js";
@@ -44,7 +46,7 @@ const NO_HEADERS: Headers = {};
 export class Dispatch implements Feature {
   readonly sessions: Sessions;
   readonly waiting: readonly Waiting[];
-  readonly #parts: NodeParts<RespondOutput>;
+  readonly #parts: NodeParts<RespondOutput | SessionOutput>;
   readonly #router: Router<Route>;
   readonly #inspectors: Inspectors;
   readonly #commits = new CommitWaiters();
@@ -53,7 +55,7 @@ export class Dispatch implements Feature {
   /** The parts of the features in which requests may wait. */
   readonly #holders: readonly Waiting[];
 
-  constructor(parts: NodeParts<RespondOutput>, features: readonly Feature[]) {
+  constructor(parts: NodeParts<RespondOutput | SessionOutput>, features: readonly Feature[]) {
     this.#parts = parts;
     this.#router = routerOf(features);
     this.#inspectors = new Inspectors(parts);

@@ -25,7 +25,7 @@ class World {
   /** Requests that end when their client goes away. */
   readonly droppable = new Set<number>();
   readonly #answers: Answering[] = [];
-  readonly #queue = new OutputQueue<never>();
+  readonly #queue = new OutputQueue<SessionOutput>();
   readonly sessions = new Sessions(
     {
       handleRequest: (request, answer) => {
@@ -80,7 +80,7 @@ class World {
 
   outputs(): SessionOutput[] {
     const outputs: SessionOutput[] = [];
-    for (let output = this.sessions.nextMessage(); output !== undefined; output = this.sessions.nextMessage()) {
+    for (let output = this.#queue.pollOutput(); output !== undefined; output = this.#queue.pollOutput()) {
       outputs.push(output);
     }
     return outputs;

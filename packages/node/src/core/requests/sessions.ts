@@ -97,7 +97,7 @@ interface Session {
 
 export class Sessions {
   readonly #requests: Requests;
-  readonly #outputs: Outputs;
+  readonly #outputs: Outputs<SessionOutput>;
   readonly #sessions = new Map<number, Session>();
   readonly #calls = new Map<number, OpenCall>();
   /** Sessions with replies that can leave now. */
@@ -107,13 +107,14 @@ export class Sessions {
   /** These ids differ from those of the host. */
   #nextRequestId = NO_CLIENT - 1;
 
-  constructor(requests: Requests, outputs: Outputs) {
+  constructor(requests: Requests, outputs: Outputs<SessionOutput>) {
     this.#outputs = outputs;
     this.#requests = requests;
+    outputs.atEnd(() => this.#nextMessage());
   }
 
-  /** Call this after all other outputs of a turn. Replies depend on them. */
-  nextMessage(): SessionOutput | undefined {
+  /** Replies depend on the other outputs, and the host may block a session after any message. */
+  #nextMessage(): SessionOutput | undefined {
     for (const session of this.#ready) {
       const message = takeMessage(session);
       if (session.replies.length === 0) this.#ready.delete(session);

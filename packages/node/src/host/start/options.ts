@@ -233,6 +233,7 @@ export function settingsOf({ service, ...options }: NodeOptions): Settings {
     suite,
     tokens,
     release: RELEASE,
+    tellsHost: true,
     fetchesKeys: true,
     observe: given.observer !== undefined,
     timing: { ...timeouts, heartbeatMs, commitTimeoutMs },

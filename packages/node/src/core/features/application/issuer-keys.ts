@@ -25,10 +25,13 @@ const KID_CHARS_MAX = 257;
 const PROBLEM_CHARS_MAX = 500;
 
 const Question = z.object({ issuer: z.string() });
-const Standing = z.object({ checkedAgoMs: z.number().optional(), problem: z.string().optional() });
-type Standing = z.infer<typeof Standing>;
+const FetchState = z.object({ checkedAgoMs: z.number().optional(), problem: z.string().optional() });
+type FetchState = z.infer<typeof FetchState>;
 
-type Parts = Pick<NodeParts, "config" | "log" | "forwarder">;
+/** Fetch the keys of this issuer now. Then hand in `issuer-keys` and `issuer-fetched`. */
+export type FetchKeysOutput = { readonly type: "fetch-keys"; readonly issuer: string };
+
+type Parts = Pick<NodeParts<FetchKeysOutput>, "config" | "outputs" | "log" | "forwarder">;
 
 class Issuer {
   /** When each unknown key was first seen. The oldest comes first. */
@@ -45,7 +48,8 @@ export class Issuers implements Duty {
   readonly #parts: Parts;
   /** Those whose keys the host fetches when asked. */
   readonly #issuers: ReadonlyMap<string, Issuer>;
-  readonly #wanted: string[] = [];
+  /** Holds the fetches for a host that does not know the output `fetch-keys`. */
+  readonly wanted: string[] = [];
   /** What the host has brought in this turn. It does so again and again. */
   readonly #given = new Map<string, IssuerKeys>();
 
@@ -70,10 +74,6 @@ export class Issuers implements Duty {
     return tx.writeSet();
   }
 
-  pollWanted(): string | undefined {
-    return this.#wanted.shift();
-  }
-
   /** @returns the refusal for a caller who should come again; undefined if the token is invalid. */
   handleUnknownKey(url: string, kid: string | undefined, nowMs: number): RequestError | undefined {
     const issuer = this.#issuers.get(url);
@@ -92,7 +92,7 @@ export class Issuers implements Duty {
   }
 
   /** Answers `PUT /node/issuer`: a backup has met an unknown key. */
-  handleQuestion(body: Uint8Array, nowMs: number): Standing {
+  handleQuestion(body: Uint8Array, nowMs: number): FetchState {
     const { issuer: url } = applySchema(Question, parseJson(body), "body");
     const issuer = this.#issuers.get(url);
     if (issuer === undefined || this.#parts.log.standing.role !== "primary") return {};
@@ -117,17 +117,19 @@ export class Issuers implements Duty {
   }
 
   #ask(url: string, issuer: Issuer, nowMs: number): void {
-    const leads = this.#parts.log.standing.role === "primary";
+    const { config, outputs, log } = this.#parts;
+    const leads = log.standing.role === "primary";
     if (issuer.isAsking || (leads && nowMs < issuer.askedMs + FETCH_EVERY_MS)) return;
     [issuer.isAsking, issuer.askedMs] = [true, nowMs];
     if (leads) {
-      this.#wanted.push(url);
+      if (config.tellsHost === true) outputs.push({ type: "fetch-keys", issuer: url });
+      else this.wanted.push(url);
       return;
     }
     const handleAnswer: Answering = ({ status, body }) => {
       issuer.isAsking = false;
       // A primary of 0.2.0 fetches only by its clock, so the caller would wait in vain.
-      const { checkedAgoMs, problem }: Standing = status === 404 ? { checkedAgoMs: 0 } : standingIn(status, body);
+      const { checkedAgoMs, problem }: FetchState = status === 404 ? { checkedAgoMs: 0 } : fetchStateIn(status, body);
       if (checkedAgoMs !== undefined) issuer.checkedMs = nowMs - checkedAgoMs;
       issuer.problem = problem?.slice(0, PROBLEM_CHARS_MAX);
     };
@@ -135,9 +137,9 @@ export class Issuers implements Duty {
   }
 }
 
-function standingIn(status: number, body: Uint8Array): Standing {
+function fetchStateIn(status: number, body: Uint8Array): FetchState {
   try {
-    if (status === 200) return Standing.parse(parseJson(body));
+    if (status === 200) return FetchState.parse(parseJson(body));
   } catch {
     // An invalid answer says as little as a refusal.
   }
