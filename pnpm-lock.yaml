@@ -319,6 +319,9 @@ importers:
       '@sealane/node':
         specifier: workspace:*
         version: link:../../packages/node
+      '@sealane/operate':
+        specifier: workspace:*
+        version: link:../../packages/operate
       '@sealane/receipt':
         specifier: workspace:*
         version: link:../../packages/receipt
@@ -343,26 +346,14 @@ importers:
       csv-parse:
         specifier: 'catalog:'
         version: 7.0.3
-      http-proxy-agent:
-        specifier: 'catalog:'
-        version: 9.1.0
-      https-proxy-agent:
-        specifier: 'catalog:'
-        version: 9.1.0
       pino:
         specifier: 'catalog:'
         version: 10.4.0
-      proxy-from-env:
-        specifier: 'catalog:'
-        version: 2.1.0
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
     devDependencies:
       '@aws-sdk/client-s3':
-        specifier: 'catalog:'
-        version: 3.1193.0
-      '@aws-sdk/lib-storage':
         specifier: 'catalog:'
         version: 3.1193.0
       '@sealane/kv':
@@ -377,9 +368,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
-      '@types/proxy-from-env':
-        specifier: 'catalog:'
-        version: 1.0.4
       axe-core:
         specifier: 'catalog:'
         version: 4.14.1
@@ -410,6 +398,9 @@ importers:
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../../packages/ledger
+      '@sealane/operate':
+        specifier: workspace:*
+        version: link:../../packages/operate
       '@sealane/receipt':
         specifier: workspace:*
         version: link:../../packages/receipt
@@ -1171,6 +1162,52 @@ importers:
         specifier: 'catalog:'
         version: 1.7.1
 
+  packages/operate:
+    dependencies:
+      '@sealane/attestation':
+        specifier: workspace:*
+        version: link:../attestation
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@sealane/ledger':
+        specifier: workspace:*
+        version: link:../ledger
+      '@sealane/node':
+        specifier: workspace:*
+        version: link:../node
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../wire
+      http-proxy-agent:
+        specifier: 'catalog:'
+        version: 9.1.0
+      https-proxy-agent:
+        specifier: 'catalog:'
+        version: 9.1.0
+      proxy-from-env:
+        specifier: 'catalog:'
+        version: 2.1.0
+    devDependencies:
+      '@aws-sdk/client-s3':
+        specifier: 'catalog:'
+        version: 3.1193.0
+      '@aws-sdk/lib-storage':
+        specifier: 'catalog:'
+        version: 3.1193.0
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../../tools/tidy
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      '@types/proxy-from-env':
+        specifier: 'catalog:'
+        version: 1.0.4
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
   packages/receipt:
     dependencies:
       '@sealane/crypto':
@@ -1622,6 +1659,9 @@ importers:
         specifier: 'catalog:'
         version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
     devDependencies:
+      '@aws-sdk/client-s3':
+        specifier: 'catalog:'
+        version: 3.1193.0
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

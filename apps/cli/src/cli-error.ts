@@ -1,4 +1,5 @@
 /** The command's own error class, and its exit codes. */
+import { errorCode, fieldsOf } from "@sealane/wire";
 
 export const EXIT_OK = 0;
 export const EXIT_FAILURE = 1;
@@ -14,8 +15,14 @@ export class CliError extends Error {
   }
 }
 
-/** The `code` that Node and our packages put on their errors. */
-export function errorCode(error: unknown): string | undefined {
-  const code: unknown = error instanceof Error ? Reflect.get(error, "code") : undefined;
-  return typeof code === "string" ? code : undefined;
+/** An error for wrong flags or arguments. */
+export function usageError(message: string, options?: ErrorOptions): CliError {
+  return new CliError(message, { ...options, exitCode: EXIT_USAGE });
 }
+
+export function exitCodeOf(error: unknown): number {
+  if (error instanceof CliError) return error.exitCode;
+  return fieldsOf(error).name === "OperateError" && errorCode(error) === "bad-option" ? EXIT_USAGE : EXIT_FAILURE;
+}
+
+export { errorCode };

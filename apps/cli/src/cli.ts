@@ -6,7 +6,7 @@
  */
 import { readFileSync } from "node:fs";
 import { Command, CommanderError } from "commander";
-import { CliError, EXIT_FAILURE, EXIT_OK, EXIT_USAGE } from "./cli-error.js";
+import { CliError, EXIT_OK, EXIT_USAGE, exitCodeOf } from "./cli-error.js";
 import { addAppend } from "./commands/append.js";
 import { addAttestation } from "./commands/attestation.js";
 import { addBackup } from "./commands/backup.js";
@@ -80,7 +80,7 @@ export async function run(argv: readonly string[], io: Io): Promise<number> {
   } catch (error) {
     if (!(error instanceof CommanderError)) {
       report(error);
-      return error instanceof CliError ? error.exitCode : EXIT_FAILURE;
+      return exitCodeOf(error);
     }
     if (error.exitCode === 0) return EXIT_OK; // after --help or --version
     report(new CliError(await usageMessage(error, argv, io)));

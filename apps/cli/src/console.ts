@@ -4,7 +4,7 @@ import { parseCertificate, pemDecode } from "@sealane/crypto";
 import { URL_DEFAULT } from "./commands/service-options.js";
 import { canSign, clientCertificateOf, explainNoProof, headersOf, type ServiceOptions } from "./connection.js";
 import { signedPass } from "./governance/pass.js";
-import { nativeSuite, readCertificate } from "./inputs.js";
+import { nativeSuite, readServicePem } from "./inputs.js";
 import type { Io } from "./io.js";
 import { sentenceOf } from "./sentence.js";
 
@@ -22,7 +22,7 @@ export async function openConsole(
     timeoutMs: flags.timeout,
     clientCertificate: await clientCertificateOf(flags),
     credentials: async () => ({
-      serviceCertificate: (await readCertificate(nativeSuite, flags.serviceCert, "the service certificate")).pem,
+      serviceCertificate: await readServicePem(flags.serviceCert),
       headers: await headersOf(flags),
     }),
     signPass: canSign(flags) ? signPass : undefined,

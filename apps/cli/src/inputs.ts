@@ -81,6 +81,11 @@ export function readCertificate(suite: CryptoSuite, path: string, what: string):
   });
 }
 
+/** @returns the service certificate in strict PEM. */
+export async function readServicePem(path: string): Promise<string> {
+  return (await readCertificate(nativeSuite, path, "the service certificate")).pem;
+}
+
 /** Reads a member's certificate or public key. Returns it in strict PEM, and the key in it. */
 export function readMember(
   suite: CryptoSuite,

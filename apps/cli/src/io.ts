@@ -2,6 +2,7 @@
  * Streams, terminals, environment and signals of the process. Commands get them as an argument, so
  * that tests can run a command without a process.
  */
+import { once } from "node:events";
 import type { QuoteVerifier, TsmFiles } from "@sealane/attestation";
 import { safeLines } from "@sealane/wire";
 
@@ -76,6 +77,13 @@ export function processIo(): Io {
     },
     exit: (code) => process.exit(code),
   };
+}
+
+/** While the work runs, SIGINT and SIGTERM only tell it to stop. */
+export async function untilStopped<T>(io: Io, work: (stopped: Promise<unknown>, signal: AbortSignal) => Promise<T>) {
+  const stopping = new AbortController();
+  const restoreSignals = io.onStopSignal(() => stopping.abort());
+  return work(once(stopping.signal, "abort"), stopping.signal).finally(restoreSignals);
 }
 
 /** If a signal ends a process, shells report 128 plus the number of the signal. */

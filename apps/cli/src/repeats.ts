@@ -1,41 +1,45 @@
 /** Runs work again and again, and keeps it from filling the log with one failure. */
 import { setTimeout as delay } from "node:timers/promises";
-import type { Io } from "../io.js";
-import { sentenceOf } from "../sentence.js";
+import { Option } from "commander";
+import { duration } from "./durations.js";
+import { type Io, untilStopped } from "./io.js";
+import { sentenceOf } from "./sentence.js";
 
+const EVERY_S_MAX = 86_400;
 /** A failure that stays the same is reported again after this time. */
 const REMIND_MS = 3_600_000;
 
+export function everyOption(): Option {
+  const help = "run again and again at this interval, such as 30s or 5m, until you stop it";
+  return new Option("--every <duration>", help).argParser(duration(1, EVERY_S_MAX, "s"));
+}
+
 /** Pauses before each run, until a signal comes. Only reports failures, because they may pass. */
-export async function repeatEvery(io: Io, seconds: number, work: () => Promise<unknown>): Promise<void> {
-  const stopping = new AbortController();
-  const ignoreSignals = io.onStopSignal(() => stopping.abort());
-  const repeats = new Repeats();
-  try {
-    for (;;) {
-      await delay(seconds * 1_000, undefined, { signal: stopping.signal }).catch(() => undefined);
-      if (stopping.signal.aborted) return;
-      try {
-        await work();
-        repeats.handleSuccess();
-      } catch (error) {
-        const sentence = sentenceOf(error);
-        if (repeats.isNews(sentence, performance.now())) io.warnLine(`sealane: ${sentence}`);
-      }
+export function repeatEvery(io: Io, seconds: number, work: () => Promise<unknown>): Promise<void> {
+  const repeats = new Repeats(io);
+  return untilStopped(io, async (_, signal) => {
+    while (await delay(seconds * 1_000, true, { signal }).catch(() => false)) {
+      await work().then(
+        () => repeats.handleSuccess(),
+        (error: unknown) => repeats.warn(sentenceOf(error)),
+      );
     }
-  } finally {
-    ignoreSignals();
-  }
+  });
 }
 
 export class Repeats {
+  readonly #io: Pick<Io, "warnLine">;
   #said: { readonly sentence: string; readonly atMs: number } | undefined;
 
-  /** @returns whether the failure should be reported. */
-  isNews(sentence: string, atMs: number): boolean {
-    if (this.#said?.sentence === sentence && atMs - this.#said.atMs < REMIND_MS) return false;
+  constructor(io: Pick<Io, "warnLine">) {
+    this.#io = io;
+  }
+
+  /** Reports a failure, unless it is the same as the last one. */
+  warn(sentence: string, atMs = performance.now()): void {
+    if (this.#said?.sentence === sentence && atMs - this.#said.atMs < REMIND_MS) return;
     this.#said = { sentence, atMs };
-    return true;
+    this.#io.warnLine(`sealane: ${sentence}`);
   }
 
   handleSuccess(): void {

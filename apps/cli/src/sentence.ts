@@ -26,13 +26,18 @@ interface Facts {
   /** The HTTP status of an answer. */
   readonly status: number | undefined;
   readonly txId: string | undefined;
+  /** The option of a function that caused the error. */
+  readonly option: string | undefined;
 }
 
 function describe(error: unknown): string {
   const chain = chainOf(error);
   const [first] = chain;
   if (first === undefined) return `unexpected failure: ${String(error)}`;
-  if (first.name === "CliError" || first.name === "ConsoleError") return first.message;
+  if (first.name === "CliError") return first.message;
+  if (first.name === "ConsoleError")
+    return `${first.message}${first.code === "cannot-listen" ? ", or leave out --port" : ""}`;
+  if (first.name === "OperateError") return describeOperate(first);
   if (first.name === "ClientError") return describeClient(first, chain);
   if (first.name === "NodeError") return withReason(first.message, NODE_HINTS[first.code ?? ""]);
   const system = chain.map(describeSystem).find((text) => text !== undefined);
@@ -58,6 +63,17 @@ const NODE_HINTS: Readonly<Record<string, string>> = {
   "bad-address": "Choose another one with --node, --api or --web",
   "bad-certificate": "Check --web-cert and --web-key",
 };
+
+/** The flags behind the options of `@sealane/operate`, if they have another name. */
+const OPERATE_FLAGS: Readonly<Record<string, string>> = {
+  stateDir: "state-dir",
+  logs: "log",
+  serviceCertificate: "service-cert",
+};
+
+function describeOperate({ message, option }: Facts): string {
+  return option === undefined ? message : `--${OPERATE_FLAGS[option] ?? option}: ${message}`;
+}
 
 /** Messages for the errors of a service. With each of these errors, nothing was written. */
 const SERVICE_REASONS: Readonly<Record<string, string>> = {
@@ -166,6 +182,7 @@ function factsOf(error: Error): Facts {
     port: numberField(error, "port"),
     status: numberField(error, "status"),
     txId: textField(error, "txId"),
+    option: textField(error, "option"),
   };
 }
 

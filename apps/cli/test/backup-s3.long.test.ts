@@ -4,46 +4,26 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  CreateBucketCommand,
-  GetObjectRetentionCommand,
-  PutObjectCommand,
-  PutObjectLockConfigurationCommand,
-  S3Client,
-} from "@aws-sdk/client-s3";
+import { CreateBucketCommand, GetObjectRetentionCommand, PutObjectLockConfigurationCommand } from "@aws-sdk/client-s3";
 import { startNode } from "@sealane/node";
+import { openStore } from "@sealane/operate/store";
+import { breakDownloads, forward, hasWeed, serve, startProxy, startWeed, type Weed } from "@sealane/tidy/s3";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
-import { s3Place } from "../src/backup/s3-place.js";
 import { run } from "../src/cli.js";
-import { s3LogPlace } from "../src/witness/s3-log-place.js";
 import { sealane } from "./command.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
-import { credentials, forward, hasWeed, serve, startProxy, startWeed } from "./s3-servers.js";
 
 const LONG = new Uint8Array(9 * 1024 * 1024).map((_, index) => index % 251); // two parts
 const read = async (offset: number, length: number): Promise<Uint8Array> => LONG.subarray(offset, offset + length);
-const IMPATIENT = { stalledMsMax: 500, pausesMs: [1, 1, 1] };
+const upload = async (place: string, name: string, size: number) =>
+  (await openStore(place)).write(name, { name, size, read });
 const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
 
 describe.skipIf(!hasWeed)("with SeaweedFS", () => {
-  let weed: Awaited<ReturnType<typeof startWeed>>;
-  let admin: S3Client;
-  let [dir, data] = ["", ""];
+  let weed: Weed;
+  let dir = "";
+  let data = "";
 
-  /** Names no region, and lets the client find nothing but this server. */
-  const settings = () => ({
-    AWS_EC2_METADATA_DISABLED: "true",
-    AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true",
-    AWS_ENDPOINT_URL: weed.endpoint,
-    AWS_ACCESS_KEY_ID: credentials.accessKeyId,
-    AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey,
-    AWS_CONFIG_FILE: join(dir, "absent"),
-    AWS_SHARED_CREDENTIALS_FILE: join(dir, "absent"),
-  });
-  const useSettings = (): void => {
-    for (const name of Object.keys(process.env)) if (/^aws_|_proxy$/i.test(name)) vi.stubEnv(name, undefined);
-    for (const [name, value] of Object.entries(settings())) vi.stubEnv(name, value);
-  };
   const backUp = (place: string) => command(["backup", place, "--data-dir", data]);
   const verify = (place: string) => command(["ledger", "verify", place, "--service-cert", join(data, "service.pem")]);
 
@@ -59,14 +39,9 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
     dir = await mkdtemp(join(tmpdir(), "sealane-s3-"));
     data = join(dir, "node0");
     weed = await startWeed();
-    useSettings();
     await write("first");
-    admin = new S3Client({ endpoint: weed.endpoint, region: "us-east-1", credentials, forcePathStyle: true });
-    const patiently = { timeout: 300_000, interval: 250 };
-    await vi.waitFor(() => admin.send(new CreateBucketCommand({ Bucket: "backups" })), patiently);
-    await vi.waitFor(() => admin.send(new PutObjectCommand({ Bucket: "backups", Key: "z", Body: LONG })), patiently);
-  }, 200_000);
-  beforeEach(useSettings);
+  }, 400_000);
+  beforeEach(() => weed.useSettings());
   afterEach(() => void vi.unstubAllEnvs());
   afterAll(async () => {
     await weed?.stop();
@@ -78,32 +53,12 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
     expect(await verify("s3://backups/services/first")).toEqual(await command(["ledger", "verify", data]));
   });
 
-  test("a bucket holds long files, and says which files are gone", async () => {
-    const place = s3Place("s3://backups/a/");
-    await place.write({ name: "snapshots/long", size: LONG.length, read });
-    await place.write({ name: "short", size: 5, read });
-    expect((await s3Place("s3://backups").files()).map(({ name }) => name)).toContain("a/snapshots/long");
-    const files = await place.files();
-    expect(files).toMatchObject([
-      { name: "short", size: 5 },
-      { name: "snapshots/long", size: LONG.length },
-    ]);
-    const at = 8 * 1024 * 1024 - 2;
-    expect(await files[1]?.read(at, 4)).toEqual(LONG.slice(at, at + 4));
-    expect(await files[1]?.read(LONG.length - 1, 10)).toEqual(LONG.slice(-1));
-    await place.remove("short");
-    await place.remove("short");
-    await expect(files[0]?.read(0, 5)).rejects.toMatchObject({ code: "ENOENT" });
-    const gone = Object.assign(new Error("gone"), { code: "ENOENT" });
-    await expect(place.write({ name: "gone", size: 5, read: () => Promise.reject(gone) })).rejects.toBe(gone);
-  });
-
   test("backs up again and again to a bucket with Object Lock", async () => {
     const Bucket = "locked";
-    await admin.send(new CreateBucketCommand({ Bucket, ObjectLockEnabledForBucket: true }));
+    await weed.admin.send(new CreateBucketCommand({ Bucket, ObjectLockEnabledForBucket: true }));
     const Rule = { DefaultRetention: { Mode: "COMPLIANCE", Days: 1 } } as const;
     const ObjectLockConfiguration = { ObjectLockEnabled: "Enabled", Rule } as const;
-    await admin.send(new PutObjectLockConfigurationCommand({ Bucket, ObjectLockConfiguration }));
+    await weed.admin.send(new PutObjectLockConfigurationCommand({ Bucket, ObjectLockConfiguration }));
     // Amazon demands a checksum for such a bucket. SeaweedFS only verifies one that it gets.
     const sums = new Set<string>();
     const { host } = await serve((from, to) => {
@@ -118,13 +73,13 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
       expect(await backUp("s3://locked/b")).toMatchObject({ code: 0, err: "" });
     }
     expect(await verify("s3://locked/b")).toEqual(await command(["ledger", "verify", data]));
-    await s3Place("s3://locked").write({ name: "long", size: LONG.length, read });
-    const { Retention } = await admin.send(new GetObjectRetentionCommand({ Bucket, Key: "b/checkpoint_0.json" }));
+    await upload("s3://locked", "long", LONG.length);
+    const { Retention } = await weed.admin.send(new GetObjectRetentionCommand({ Bucket, Key: "b/checkpoint_0.json" }));
     expect(Retention?.Mode).toBe("COMPLIANCE");
     expect([...sums]).toEqual(["content-md5"]);
 
     vi.stubEnv("AWS_REQUEST_CHECKSUM_CALCULATION", "WHEN_SUPPORTED");
-    await s3Place("s3://locked").write({ name: "short", size: 5, read });
+    await upload("s3://locked", "short", 5);
     expect([...sums]).toEqual(["content-md5", "x-amz-checksum-crc32"]);
   });
 
@@ -132,7 +87,7 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
     const { host, seen } = await startProxy(weed.endpoint);
     vi.stubEnv("HTTP_PROXY", `http://ada:p%40ss@${host}`);
     expect(await backUp("s3://backups/proxy")).toMatchObject({ code: 0, err: "" });
-    await s3Place("s3://backups/proxy-long").write({ name: "long", size: LONG.length, read });
+    await upload("s3://backups/proxy-long", "long", LONG.length);
     expect(new Set(seen.splice(0))).toEqual(new Set(["GET", "PUT", "POST"]));
 
     vi.stubEnv("HTTP_PROXY", `http://ada:wrong@${host}`);
@@ -156,7 +111,7 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
     const store = await serve((from, to) => forward(weed.endpoint, from, to), tls);
     const { host, seen } = await startProxy(weed.endpoint);
     const env = {
-      ...settings(),
+      ...weed.settings,
       AWS_ENDPOINT_URL: `https://${store.host}`,
       HTTPS_PROXY: `ada:p%40ss@${host}`,
       NODE_EXTRA_CA_CERTS: join(dir, "cert.pem"),
@@ -166,35 +121,11 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
     expect(new Set(seen)).toEqual(new Set(["CONNECT"]));
   });
 
-  /** From now on, each download gets only the bytes that `part` returns, and then ends badly. */
-  async function breakDownloads(how: "cut" | "stall", part: (body: Buffer) => Buffer): Promise<string> {
-    const { host } = await serve((from, to) => {
-      forward(weed.endpoint, from, to, (body) => {
-        const sent = from.headers.range === undefined ? body : part(body);
-        if (sent.length === body.length) to.end(body);
-        else to.write(sent, () => how === "cut" && to.socket?.end());
-      });
-    });
-    vi.stubEnv("AWS_ENDPOINT_URL", `http://${host}`);
-    return host;
-  }
-
-  test.each(["cut", "stall"] as const)("a download continues where it was: %s", async (how) => {
-    await s3Place(`s3://backups/${how}`).write({ name: "file", size: 10_000, read });
-    let bytesMax = 1_000;
-    const host = await breakDownloads(how, (body) => body.subarray(0, bytesMax));
-    const [file] = await s3Place(`s3://backups/${how}`, IMPATIENT).files();
-    expect(await file?.read(7, 4_500)).toEqual(LONG.slice(7, 4_507));
-    bytesMax = 0;
-    const why = how === "cut" ? "it breaks the connection" : "TimeoutError: its answer has stalled";
-    await expect(file?.read(7, 10)).rejects.toThrow(`the object store at ${host} cannot be used: ${why}`);
-  });
-
   test("a restore survives when every second download is cut", async () => {
     const [place, secrets, restored] = ["s3://backups/restore", join(dir, "secrets.json"), join(dir, "restored")];
     await backUp(place);
     let count = 0;
-    await breakDownloads("cut", (body) => (count++ % 2 === 0 ? body.subarray(0, body.length / 2) : body));
+    await breakDownloads(weed, "cut", (body) => (count++ % 2 === 0 ? body.subarray(0, body.length / 2) : body));
     const key = ["--encryption-key", join(data, "member0.encryption.private.pem")];
     expect(await command(["ledger", "recover-secrets", place, ...key, "--out", secrets])).toMatchObject({ code: 0 });
     const io = new FakeIo();
@@ -259,12 +190,8 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
     const proof = await command(["checkpoint", "prove", "s3://backups/log", join(dir, "receipt.json"), ...cert]);
     expect(proof).toMatchObject({ code: 0, out: expect.arrayContaining(["index 1"]) });
 
-    const place = s3LogPlace("s3://backups/log");
-    await place.removeFolder("tile/0/000.p");
-    expect((await s3Place("s3://backups/log").files()).map(({ name }) => name.replace(/\d+$/, ""))).toEqual([
-      "checkpoint",
-      "tile/entries/000.p/",
-    ]);
+    const inside = await command(["checkpoint", "publish", "s3://backups/", ...flags]);
+    expect(inside).toMatchObject({ code: 1, err: expect.stringMatching(/--ledger: .* is meant to be public/) });
   });
 
   test("says what is wrong with the store", async () => {

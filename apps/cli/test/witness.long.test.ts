@@ -9,11 +9,11 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { connect } from "@sealane/client";
+import { freePorts, serve } from "@sealane/tidy/s3";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { finished, launch, MAIN, sealane, started } from "./command.js";
 import { command } from "./fake-io.js";
 import { ELECTING, HOST, LISTEN } from "./listen.js";
-import { freePorts, serve } from "./s3-servers.js";
 import { fails, type RunningNode, run, threeNodes } from "./service.js";
 
 const GOPATH = "/usr/share/gocode";

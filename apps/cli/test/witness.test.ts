@@ -1,19 +1,14 @@
 /** A witness in this process: its directory, and its side of HTTP. */
 import { createHash } from "node:crypto";
-import { once } from "node:events";
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createSigner, formatKey, formatSigner, signCheckpoint, TileReader } from "@sealane/ledger/witness";
+import { createSigner, formatKey, formatSigner, signCheckpoint } from "@sealane/ledger/witness";
 import { expect, onTestFinished, test } from "vitest";
 import { run } from "../src/cli.js";
-import { askWitness } from "../src/witness/ask-witness.js";
-import { witnessServer } from "../src/witness/witness-server.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
-import { serve } from "./s3-servers.js";
 
 const log = createSigner("log", "example.com/log", new Uint8Array(32));
-const signer = createSigner("witness", "w", new Uint8Array(32).fill(1));
 const treeOf = (history: number) => ({ size: 1, root: new Uint8Array(32).fill(history) });
 const requestFor = (history: number, old = 0) => `old ${old}\n\n${signCheckpoint(log, treeOf(history))}`;
 const post = (url: string, body: string | Uint8Array) => fetch(`${url}/add-checkpoint`, { method: "POST", body });
@@ -102,35 +97,4 @@ test("wrong flags and a foreign directory change nothing", async () => {
   await writeFile(join(dir, "state.json"), "");
   expect((await command([...argsFor(dir), "--name", "w"])).err).toContain("Choose an empty directory");
   expect(await readdir(dir)).toEqual(["state.json"]);
-});
-
-test("gives no cosignature that it could not store", async () => {
-  const errors: unknown[] = [];
-  const directory = { signer, state: undefined, save: () => Promise.reject(new Error("the disk is full")) };
-  const { server, stop } = witnessServer({
-    directory,
-    logs: [log.key],
-    onDecision() {},
-    onError: (e) => errors.push(e),
-  });
-  onTestFinished(stop);
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const answer = await post(`http://127.0.0.1:${Object(server.address()).port}`, requestFor(1));
-  expect([answer.status, await answer.text(), errors.length]).toEqual([500, expect.not.stringContaining("—"), 1]);
-});
-
-test.each([
-  [200, "— w AAAAAAAA\n", "refused"],
-  [200, "<html>", "refused"],
-  [200, "a".repeat(140_000), "unreachable"],
-  [409, "0\n", "refused"],
-  [409, "18446744073709551615\n", "refused"],
-  [409, "-1\n", "unreachable"],
-  [307, "", "unreachable"],
-  [404, "", "refused"],
-])("a publisher takes nothing from a witness that answers %i (%#)", async (status, body, type) => {
-  const { host } = await serve((_, response) => void response.writeHead(status, { location: "/" }).end(body));
-  const tiles = new TileReader({ read: async () => undefined }, treeOf(1));
-  const offer = { note: signCheckpoint(log, treeOf(1)), size: 1, tiles };
-  expect(await askWitness(`http://${host}`, signer.key, offer, 0)).toMatchObject({ type });
 });

@@ -16,5 +16,5 @@ export {
   type SnpClaims,
   type VirtualClaims,
 } from "./policy/quote.js";
-export { type Allowance, allowancesOf, POLICY_TABLES, readPolicy, tableRow } from "./policy/tables.js";
+export { type Allowance, allowancesOf, MODE_TABLE, POLICY_TABLES, readPolicy, tableRow } from "./policy/tables.js";
 export { VIRTUAL_MEASUREMENT, verifyVirtualQuote, virtualQuote } from "./policy/virtual.js";

@@ -4,6 +4,7 @@
 export { type BackedUp, type BackupOptions, type BackupSource, backUp } from "./backup/back-up.js";
 export { lastWritten } from "./backup/committed-part.js";
 export { type BackupExtent, backupExtent } from "./backup/extent.js";
+export { backupPlace, type FileHeaders, type FileStore } from "./backup/file-store.js";
 export { type BackupContents, type BackupPlace, backupContents } from "./backup/place.js";
 export { planRestore, type RestoreOptions, type RestorePlan, restoreLedger } from "./backup/restore.js";
 export { restoreSource } from "./backup/restore-source.js";

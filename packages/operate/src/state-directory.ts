@@ -16,10 +16,11 @@ import {
   WitnessError,
 } from "@sealane/ledger/witness";
 import { type HeldDirectory, holdDirectory } from "@sealane/node/lock";
-import { CliError, EXIT_USAGE, errorCode } from "../cli-error.js";
+import { errorCode, fieldsOf } from "@sealane/wire";
+import { OperateError } from "./errors.js";
 
 const VERSION = 1;
-const NAME_FLAGS = { log: "--origin", witness: "--name" } as const;
+const NAME_OPTIONS = { log: "origin", witness: "name" } as const;
 /** What the lock, a crash or a new volume leaves in a directory that still counts as empty. */
 const LEFT_OVER = /^(occupant$|lock\.|part-|lost\+found$)/;
 
@@ -38,39 +39,48 @@ export class StateDirectory<State> {
 
   /**
    * @param name - Needed only the first time.
-   * @throws {CliError} if the directory is in use, damaged, or somebody else's.
+   * @throws {OperateError} if the directory is in use, damaged, or somebody else's.
    */
   static async open<State>(path: string, role: KeyRole, name: string | undefined): Promise<StateDirectory<State>> {
-    const [keyName, stateName] = [`${role}.private.key`, `${role}.json`];
-    const [keyFile, stateFile] = [join(path, keyName), join(path, stateName)];
+    const keyName = `${role}.private.key`;
+    const stateName = `${role}.json`;
+    const keyFile = join(path, keyName);
+    const stateFile = join(path, stateName);
     const names = (await readdir(path).catch(unlessMissing)) ?? [];
     if (!names.includes(keyName)) {
       const other = names.find((each) => each !== stateName && !LEFT_OVER.test(each));
       if (other !== undefined)
-        throw new CliError(
-          `"${path}" has "${other}", but no key of a ${role}. Choose an empty directory for --state-dir`,
+        throw new OperateError(
+          "bad-state",
+          `"${path}" has "${other}", but no key of a ${role}. Choose an empty directory`,
+          { option: "stateDir" },
         );
-      if (!names.includes(stateName)) newSigner(role, name); // A wrong flag leaves nothing behind.
+      if (!names.includes(stateName)) newSigner(role, name); // A wrong name leaves nothing behind.
     }
     await nodeDisk.makeDirectory(path, 0o700);
     const held = await holdDirectory(path).catch((cause: unknown) => {
       if (errorCode(cause) !== "data-dir-in-use") throw cause;
-      throw new CliError(`another process already runs in "${path}". Stop it first`, { cause });
+      throw new OperateError("in-use", `another process already runs in "${path}". Stop it first`, { cause });
     });
     try {
       const [key, stored] = await Promise.all(
         [keyFile, stateFile].map((file) => readFile(file, "utf8").catch(unlessMissing)),
       );
       const state = stored === undefined ? undefined : decode<State>(stored, stateFile);
-      const again = `or begin again with an empty directory and a new ${NAME_FLAGS[role]}`;
+      const again = `or begin again with an empty directory and a new ${NAME_OPTIONS[role]}`;
       if (key !== undefined && stored === undefined)
-        throw new CliError(`"${stateFile}" is missing, so the key could sign a second history. Put it back, ${again}`);
+        throw new OperateError(
+          "bad-state",
+          `"${stateFile}" is missing, so the key could sign a second history. Put it back, ${again}`,
+        );
       if (key === undefined && state !== undefined)
-        throw new CliError(`"${keyFile}" is missing. Put it back, ${again}`);
+        throw new OperateError("bad-state", `"${keyFile}" is missing. Put it back, ${again}`);
       const signer = key === undefined ? newSigner(role, name) : storedSigner(role, key, keyFile);
       if (name !== undefined && name !== signer.key.name)
-        throw new CliError(
-          `"${path}" belongs to ${signer.key.name}. Another ${NAME_FLAGS[role]} needs an empty directory`,
+        throw new OperateError(
+          "bad-state",
+          `"${path}" belongs to ${signer.key.name}. Another name needs an empty directory`,
+          { option: NAME_OPTIONS[role] },
         );
       if (key === undefined) {
         await writeAtomically(stateFile, encode(null));
@@ -101,13 +111,13 @@ export class StateDirectory<State> {
 }
 
 function newSigner(role: KeyRole, name: string | undefined): NoteSigner {
-  const flag = NAME_FLAGS[role];
-  if (name === undefined) throw new CliError(`${flag} is missing. A new ${role} needs one`, { exitCode: EXIT_USAGE });
+  const option = NAME_OPTIONS[role];
+  if (name === undefined) throw new OperateError("bad-option", `a new ${role} needs a name`, { option });
   try {
     return createSigner(role, name, new Uint8Array(randomBytes(32)));
   } catch (cause) {
     if (!(cause instanceof WitnessError)) throw cause;
-    throw new CliError(`${flag}: ${cause.message}`, { exitCode: EXIT_USAGE, cause });
+    throw new OperateError("bad-option", cause.message, { option, cause });
   }
 }
 
@@ -115,7 +125,7 @@ function storedSigner(role: KeyRole, text: string, file: string): NoteSigner {
   try {
     return parseSigner(role, text.trim());
   } catch (cause) {
-    throw new CliError(`"${file}" is damaged. Put a copy of it back`, { cause });
+    throw new OperateError("bad-state", `"${file}" is damaged. Put a copy of it back`, { cause });
   }
 }
 
@@ -125,17 +135,20 @@ function encode(state: unknown): string {
 
 function decode<State>(text: string, file: string): State | undefined {
   const damaged = (cause?: unknown) =>
-    new CliError(`"${file}" is damaged. Begin again with an empty directory and a new name`, { cause });
-  let read: { version?: unknown; state?: State | null; sha256?: unknown };
+    new OperateError("bad-state", `"${file}" is damaged. Begin again with an empty directory and a new name`, {
+      cause,
+    });
+  let read: Readonly<Record<string, unknown>>;
   try {
-    read = Object(JSON.parse(text));
+    read = fieldsOf(JSON.parse(text));
   } catch (cause) {
     throw damaged(cause);
   }
-  if (Number(read.version) > VERSION) throw new CliError(`"${file}" is from a later release of Sealane. Use that one`);
+  if (Number(read.version) > VERSION)
+    throw new OperateError("bad-state", `"${file}" is from a later release of Sealane. Use that one`);
   // The digest shows that `encode` has written this, so the state has its type.
   if (read.version !== VERSION || read.state === undefined || read.sha256 !== digestOf(read.state)) throw damaged();
-  return read.state ?? undefined;
+  return (read.state as State | null) ?? undefined;
 }
 
 function digestOf(state: unknown): string {

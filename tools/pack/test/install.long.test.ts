@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { hasWeed, startWeed } from "@sealane/tidy/s3";
 import { chromium } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readManifest } from "../src/layout.js";
@@ -147,6 +148,34 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       await sh(`${install} -g`, user);
       expect(await sh(backup, user)).toContain("is not s3://BUCKET/PREFIX");
     });
+
+    test.skipIf(!hasWeed)(
+      "the program of sealane/operate backs up to S3, publishes a log and runs a witness",
+      async () => {
+        const readme = await readFile(join(ROOT, "packages/operate/README.md"), "utf8");
+        const [, program = ""] = /```js\n(.*?)\n```/s.exec(readme) ?? [];
+        expect(program.split("\n").length).toBeLessThanOrEqual(20);
+        // The test before this one has put the S3 client beside the package for all projects.
+        const cwd = join((await sh("npm root -g", user)).trim(), "..", "operator");
+        await mkdir(cwd);
+        await writeFile(join(cwd, "operate.mjs"), program);
+        const weed = await startWeed();
+        onTestFinished(weed.stop);
+        const others = Object.keys(process.env).filter((name) => /^aws_|_proxy$/i.test(name));
+        const env = { ...user.env, ...Object.fromEntries(others.map((name) => [name, undefined])), ...weed.settings };
+        const [, url] = await start(`sealane start --data-dir node0 ${ANY_PORT}`, { cwd, env })(/clients: +(\S+)/);
+        const operator = { cwd, env: { ...env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "node0/service.pem" } };
+        const [txId] = (await sh("sealane put deed-1 100", operator)).split(" ");
+        await sh(`sealane receipt get ${url} ${txId} > receipt.json`, operator);
+
+        expect(await sh("node operate.mjs 2>&1", operator)).toMatch(/^backed up to entry \d+, cosigned: true\n$/);
+        expect(await sh("sealane ledger verify s3://backups/deeds --contains receipt.json", operator)).toContain(
+          `contains the history up to ${txId}`,
+        );
+        await sh("sealane checkpoint prove public/log receipt.json > proof", operator);
+        expect(await sh("sealane checkpoint verify proof --policy policy.txt", operator)).toContain("witness auditor:");
+      },
+    );
 
     test("single packages install, and an application uses them or `sealane` beside them", async () => {
       await sh(`npx -y pnpm@12 pack:all && mv packs ${dir}`, { cwd: join(dir, "image/build/source"), env: compiled });

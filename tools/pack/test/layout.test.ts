@@ -47,7 +47,7 @@ test("a new project asks for the versions that the tests use", () => {
   expect(others).toEqual(pinned(Object.keys(others), "^"));
 });
 
-test.each(["apps/cli/src/backup/place.ts", "deploy/container/Containerfile", "docs/install.md"])(
+test.each(["packages/operate/src/store/open-store.ts", "deploy/container/Containerfile", "docs/install.md"])(
   "%s names the S3 client that the tests use",
   (file) => {
     for (const name of ["@aws-sdk/client-s3", "@aws-sdk/lib-storage"]) {

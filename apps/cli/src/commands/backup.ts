@@ -1,12 +1,20 @@
 /** `sealane backup`: copies what is new in a node's ledger to a backup. */
+
+import type { NodeBackedUp } from "@sealane/operate";
+import { formatTxId } from "@sealane/wire";
 import type { Command } from "commander";
-import type { BackupFlags } from "../backup/back-up.js";
-import { duration } from "../durations.js";
 import type { Io } from "../io.js";
+import { everyOption, repeatEvery } from "../repeats.js";
 import { wholeNumber } from "../values.js";
 import { serviceCertOption } from "./service-options.js";
 
-const EVERY_S_MAX = 86_400;
+interface BackupFlags {
+  readonly dataDir: string;
+  readonly serviceCert?: string;
+  readonly every?: number;
+  readonly keepSnapshots?: number;
+  readonly json?: boolean;
+}
 
 export function addBackup(program: Command, io: Io): void {
   program
@@ -19,11 +27,7 @@ export function addBackup(program: Command, io: Io): void {
     .argument("<place>", "a directory, which is made if it does not exist, or s3://BUCKET/PREFIX")
     .requiredOption("--data-dir <dir>", "the directory of the node")
     .addOption(serviceCertOption("the certificate of the service in PEM (default: service.pem of the node)"))
-    .option(
-      "--every <duration>",
-      "run again and again at this interval, such as 30s or 5m, until you stop it",
-      duration(1, EVERY_S_MAX, "s"),
-    )
+    .addOption(everyOption())
     .option(
       "--keep-snapshots <n>",
       "remove older snapshots (default: keep all); no entry is ever removed",
@@ -32,7 +36,33 @@ export function addBackup(program: Command, io: Io): void {
     .option("--json", "print the result as one JSON line")
     .addHelpText("after", "\nExample:\n  $ sealane backup /mnt/backup --data-dir ./node0")
     .action(async (place: string, flags: BackupFlags) => {
-      const { backup } = await import("../backup/back-up.js");
-      await backup(io, place, flags);
+      const { dataDir, serviceCert, keepSnapshots: snapshotsKept, every, json } = flags;
+      const { backUpNode } = await import("@sealane/operate");
+      const { openStore } = await import("@sealane/operate/store");
+      const { readServicePem } = await import("../inputs.js");
+      const serviceCertificate = serviceCert === undefined ? undefined : () => readServicePem(serviceCert);
+      const options = { dataDir, to: await openStore(place), serviceCertificate, snapshotsKept };
+      const runOnce = async () => report(io, await backUpNode(options), json === true);
+      // Only the first run ends the command if it fails.
+      await runOnce();
+      if (every !== undefined) await repeatEvery(io, every, runOnce);
     });
+}
+
+async function report(io: Io, done: NodeBackedUp, isJson: boolean): Promise<void> {
+  const { written, writtenBytes, last, leftOut } = done;
+  const json = { written, writtenBytes, last: last === undefined ? null : formatTxId(last) };
+  await io.printLine(isJson ? JSON.stringify(json) : lineOf(done));
+  if (leftOut === undefined) return;
+  const what =
+    leftOut.first === leftOut.last ? `entry ${leftOut.first}` : `the entries ${leftOut.first} to ${leftOut.last}`;
+  const advice = "Back up again when the node is running and has a quorum.";
+  io.warnLine(`sealane: this run left out ${what}, whose commit the node has not noted. ${advice}`);
+}
+
+function lineOf({ written, writtenBytes, last }: NodeBackedUp): string {
+  if (last === undefined) return "nothing to back up: this node has no committed entries yet";
+  const files = written.length === 1 ? "1 new file" : `${written.length} new files`;
+  const what = written.length === 0 ? "nothing new" : `${files}, ${(writtenBytes / 1024 ** 2).toFixed(1)} MiB`;
+  return `backed up to ${formatTxId(last)}: ${what}`;
 }

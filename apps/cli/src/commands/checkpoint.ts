@@ -2,12 +2,12 @@
 import type { Command } from "commander";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
+import { everyOption } from "../repeats.js";
 import { listenAddress } from "../values.js";
 import type { ProveFlags, VerifyFlags } from "../witness/proofs.js";
 import type { PublishFlags } from "../witness/publish.js";
 import { serviceCertOption } from "./service-options.js";
 
-const EVERY_S_MAX = 86_400;
 export const AGE_S_MAX = 3_650 * 86_400;
 const PUBLISH_EXAMPLE =
   "\nExample:\n  $ sealane checkpoint publish ./log --ledger ./node0 --state-dir ./publisher --origin example.com/deeds";
@@ -35,11 +35,7 @@ export function addCheckpoint(program: Command, io: Io): void {
     .option("--origin <name>", "the first time: the log's name for ever, such as example.com/deeds")
     .option("--policy <file>", "the witnesses to ask, with their addresses (default: none)")
     .addOption(serviceCertOption("the certificate of the service in PEM (default: service.pem of the node)"))
-    .option(
-      "--every <duration>",
-      "run again and again at this interval, such as 30s or 5m, until you stop it",
-      duration(1, EVERY_S_MAX, "s"),
-    )
+    .addOption(everyOption())
     .option("--monitor <host:port>", "with --every: where to answer /live and /metrics, over plain HTTP", listenAddress)
     .option("--json", "print each result as one JSON line")
     .addHelpText("after", PUBLISH_EXAMPLE)

@@ -1,10 +1,9 @@
 /** `sealane console`: serves a page on this machine that shows a service. */
 
-import { errorCode, errorMessage } from "@sealane/wire";
 import type { Command } from "commander";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import type { ServiceOptions } from "../connection.js";
-import type { Io } from "../io.js";
+import { type Io, untilStopped } from "../io.js";
 import { wholeNumber } from "../values.js";
 import { addServiceOptions } from "./service-options.js";
 
@@ -38,29 +37,16 @@ export function addConsole(program: Command, io: Io): void {
       if (options.backup?.trim() === "")
         throw new CliError("--backup is empty. Give a place", { exitCode: EXIT_USAGE });
       const { openConsole } = await import("../console.js");
-      const { openPlace } = await import("../backup/place.js");
-      const { openLogSource } = await import("../witness/log-place.js");
-      const { parsePolicy } = await import("@sealane/ledger/witness");
       const { readText } = await import("../inputs.js");
-      const { port = 0, backup, checkpoints, policy } = options;
-      const running = await openConsole(io, options, {
-        port,
-        backup: backup === undefined ? undefined : { place: await openPlace(backup), location: backup },
-        checkpoints:
-          checkpoints === undefined || policy === undefined
-            ? undefined
-            : { log: await openLogSource(checkpoints), policy: parsePolicy(await readText(policy, "the policy")) },
-      }).catch((cause: unknown) => {
-        if (errorCode(cause) !== "cannot-listen") throw cause;
-        throw new CliError(`${errorMessage(cause)}, or leave out --port`, { cause });
+      const { port = 0, backup, checkpoints: log, policy: path } = options;
+      const checkpoints =
+        log !== undefined && path !== undefined ? { log, policy: await readText(path, "the policy") } : undefined;
+      const running = await openConsole(io, options, { port, backup, checkpoints });
+      await untilStopped(io, async (stopped) => {
+        await io.printLine(`console: ${running.url}`);
+        await io.printLine("Keep this address to yourself. The console runs until you press Ctrl-C.");
+        await stopped;
       });
-      const stop = new AbortController();
-      const restoreSignals = io.onStopSignal(() => stop.abort());
-      const stopped = new Promise((resolve) => stop.signal.addEventListener("abort", resolve));
-      await io.printLine(`console: ${running.url}`);
-      await io.printLine("Keep this address to yourself. The console runs until you press Ctrl-C.");
-      await stopped;
-      restoreSignals();
       await running.stop();
     });
 }

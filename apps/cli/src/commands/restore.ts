@@ -1,10 +1,20 @@
 /** `sealane restore`: recovers a service from a backup. */
+
+import type { RestorePlan } from "@sealane/ledger/backup";
+import { formatTxId, type TxId } from "@sealane/wire";
 import type { Command } from "commander";
-import type { RestoreFlags } from "../backup/restore.js";
+import { usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { txId } from "../values.js";
-import { addNodeOptions } from "./run-node.js";
+import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 import { serviceCertOption } from "./service-options.js";
+
+interface RestoreFlags extends NodeFlags {
+  readonly serviceCert: string;
+  readonly secrets?: string;
+  readonly to?: TxId;
+  readonly preview?: boolean;
+}
 
 export function addRestore(program: Command, io: Io): void {
   const command = program
@@ -36,7 +46,34 @@ export function addRestore(program: Command, io: Io): void {
       "\nExample:\n  $ sealane restore /mnt/backup --data-dir ./restored --secrets secrets.json --service-cert service.pem",
     )
     .action(async (place: string, flags: RestoreFlags) => {
-      const { restore } = await import("../backup/restore.js");
-      await restore(io, place, flags);
+      const { serviceCert, secrets, to, preview, json } = flags;
+      if (secrets === undefined && flags.attestation === undefined)
+        throw usageError('--secrets <file> is missing. Run "sealane restore --help" for an example');
+      const { prepareRestore } = await import("@sealane/operate");
+      const { readServicePem } = await import("../inputs.js");
+      const { readLedgerSecrets } = await import("../ledger/secrets.js");
+      const serviceCertificate = await readServicePem(serviceCert);
+      const ledgerSecrets = (await readLedgerSecrets(secrets))?.list() ?? [];
+      const service = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
+      for (const line of lines(service.plan, to)) {
+        // With --json, stdout has only the line that describes the node.
+        if (json === true) io.warnLine(`sealane: ${line}`);
+        else await io.printLine(line);
+      }
+      if (preview !== true) await runNode(io, flags, async () => service);
     });
+}
+
+function lines({ last, backedUp, keeps }: RestorePlan, to: TxId | undefined): string[] {
+  const count = backedUp.seqno - last.seqno;
+  const what = count === 1 ? "1 entry" : `${count} entries`;
+  return [
+    `the service will have everything up to ${formatTxId(last)}`,
+    ...(count === 0 ? [] : [`lost: ${what} of the backup, up to ${formatTxId(backedUp)}`]),
+    ...(keeps === undefined || to === undefined
+      ? []
+      : [`lost too: ${formatTxId(to)}, because a ledger ends with a signature. "--to ${formatTxId(keeps)}" keeps it`]),
+    "lost: everything that was written after the last backup",
+    `back again: every user and member that was removed after ${formatTxId(last)}. Remove them once more`,
+  ];
 }

@@ -1,8 +1,17 @@
 /** `sealane witness`: cosigns the checkpoints of logs, but never two histories of one. */
 import { type Command, Option } from "commander";
-import type { Io } from "../io.js";
-import { collect, listenAddress } from "../values.js";
-import type { WitnessFlags } from "../witness/run-witness.js";
+import { type Io, untilStopped } from "../io.js";
+import { Repeats } from "../repeats.js";
+import { sentenceOf } from "../sentence.js";
+import { collect, type ListenAddress, listenAddress } from "../values.js";
+
+interface WitnessFlags {
+  readonly stateDir: string;
+  readonly name?: string;
+  readonly log: readonly string[];
+  readonly listen: ListenAddress;
+  readonly json?: boolean;
+}
 
 export function addWitness(program: Command, io: Io): void {
   program
@@ -30,7 +39,19 @@ export function addWitness(program: Command, io: Io): void {
       "\nExample:\n  $ sealane witness --state-dir ./witness --name auditor.example.org --log LOG_KEY",
     )
     .action(async (flags: WitnessFlags) => {
-      const { runWitness } = await import("../witness/run-witness.js");
-      await runWitness(io, flags);
+      const { startWitness } = await import("@sealane/operate");
+      const repeats = new Repeats(io);
+      await untilStopped(io, async (stopped) => {
+        const { key, url, policyLine, stop } = await startWitness({
+          ...flags,
+          logs: flags.log,
+          onAlarm: (text) => repeats.warn(text),
+          onError: (error) => repeats.warn(sentenceOf(error)),
+        });
+        const text = `The witness runs. Its line in a policy:\n${policyLine}`;
+        await io.printLine(flags.json === true ? JSON.stringify({ key, url }) : text);
+        await stopped;
+        await stop();
+      });
     });
 }

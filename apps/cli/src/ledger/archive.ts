@@ -1,11 +1,11 @@
 /** Moves old chunks to another directory. */
 import { LedgerError } from "@sealane/ledger";
 import { type Archived, archiveBelow } from "@sealane/ledger/files";
+import { openLedgerFiles } from "@sealane/operate/store";
 import { seqno } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { nativeSuite, readCertificate } from "../inputs.js";
+import { nativeSuite, readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
-import { chunkDirectory, snapshotsOf } from "./directory.js";
 import { readLedgerSecrets } from "./secrets.js";
 
 export interface ArchiveFlags {
@@ -21,19 +21,16 @@ export async function archive(
   target: string,
   { below, secrets, serviceCert }: ArchiveFlags,
 ): Promise<void> {
-  const chunks = await chunkDirectory(directory);
-  const snapshots = await snapshotsOf(directory);
-  if (snapshots === undefined)
+  const { ledger: chunks, snapshots } = (await openLedgerFiles(directory)).directories;
+  if (chunks === undefined || snapshots === undefined)
     throw new CliError(`"${directory}" has no snapshots, so the node still needs all of its ledger files`);
-  const keys = secrets === undefined ? undefined : await readLedgerSecrets(secrets);
-  const service =
-    serviceCert === undefined ? undefined : await readCertificate(nativeSuite, serviceCert, "the service certificate");
+  const keys = await readLedgerSecrets(secrets);
   const done = await archiveBelow(chunks, target, {
     suite: nativeSuite,
     snapshots,
     ...(below !== undefined && { below: seqno(below) }),
     ...(keys && { secrets: keys }),
-    ...(service && { serviceCertificate: service.pem }),
+    ...(serviceCert !== undefined && { serviceCertificate: await readServicePem(serviceCert) }),
   }).catch((cause: unknown) => {
     if (!(cause instanceof LedgerError)) throw cause;
     throw new CliError(`nothing was archived: ${cause.message}`, { cause });

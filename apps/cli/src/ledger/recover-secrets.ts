@@ -2,12 +2,12 @@
 import { nativeKeyWrapping } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
 import { type RecoveredSecrets, readRecovery, recoverSecrets } from "@sealane/ledger/recovery";
+import { openLedgerFiles } from "@sealane/operate/store";
 import { hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { nativeSuite, readPrivateEncryptionKey } from "../inputs.js";
 import type { Io } from "../io.js";
 import { writeNewFile } from "../proof/new-file.js";
-import { openDirectory, openSnapshots } from "./directory.js";
 
 export interface RecoverFlags {
   readonly encryptionKey: readonly string[];
@@ -16,7 +16,8 @@ export interface RecoverFlags {
 
 /** @throws {CliError} when the secrets cannot be recovered, or when the file `out` exists. */
 export async function recover(io: Io, directory: string, { encryptionKey, out }: RecoverFlags): Promise<void> {
-  const records = await readRecovery(await openDirectory(directory), nativeSuite, await openSnapshots(directory));
+  const { ledger, snapshots } = await openLedgerFiles(directory);
+  const records = await readRecovery(ledger, nativeSuite, snapshots);
   const encrypted = [...records.shares.encryptedShares.values()];
   const shares: Uint8Array[] = [];
   for (const path of new Set(encryptionKey)) shares.push(await shareOf(path, encrypted));

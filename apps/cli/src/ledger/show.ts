@@ -7,10 +7,10 @@ import {
   type LedgerSecrets,
   type PlacedEntry,
 } from "@sealane/ledger";
+import { openLedgerFiles } from "@sealane/operate/store";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
 import { nativeSuite } from "../inputs.js";
 import type { Io } from "../io.js";
-import { firstSeqno, openDirectory } from "./directory.js";
 import { entryJson, entryLines } from "./render.js";
 import { readLedgerSecrets } from "./secrets.js";
 
@@ -28,9 +28,9 @@ export async function show(
   { from, to = Number.MAX_SAFE_INTEGER, secrets, json }: ShowOptions,
 ): Promise<void> {
   if (from > to) throw new CliError(`--from ${from} is greater than --to ${to}`, { exitCode: EXIT_USAGE });
-  const source = await openDirectory(directory);
-  const keys = secrets === undefined ? undefined : await readLedgerSecrets(secrets);
-  const first = await firstSeqno(source);
+  const { ledger: source } = await openLedgerFiles(directory);
+  const keys = await readLedgerSecrets(secrets);
+  const first = Math.min(...(await source.files()).flatMap(({ name }) => firstSeqnoOf(name)));
   if (from < first) io.warnLine(`this ledger starts with entry ${first}. Earlier entries were archived`);
   // The last entry may be incomplete, after a crash or while a node writes it. `entriesFrom` stops
   // before it.
@@ -40,6 +40,11 @@ export async function show(
     const lines = json === true ? [JSON.stringify(entryJson(stored, entry))] : entryLines(stored, entry);
     for (const line of lines) if (!(await io.printLine(line))) return;
   }
+}
+
+function firstSeqnoOf(chunkName: string): number[] {
+  const [, first] = /^ledger_([1-9]\d{0,15})(-\d+(\.committed)?)?$/.exec(chunkName) ?? [];
+  return first === undefined ? [] : [Number(first)];
 }
 
 function decoded({ file, offset, seqno, bytes }: PlacedEntry, secrets: LedgerSecrets | undefined): DecodedEntry {

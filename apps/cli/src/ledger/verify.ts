@@ -1,13 +1,12 @@
 /** Checks a whole ledger and prints what it found. */
 import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
-import { type LedgerRefused, type LedgerVerified, verifyLedger, verifyLedgerContains } from "@sealane/ledger";
+import type { LedgerRefused, LedgerVerified } from "@sealane/ledger";
+import { checkLedger, type QuoteFindings } from "@sealane/operate";
 import { formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { nativeSuite, readCertificate } from "../inputs.js";
+import { nativeSuite, readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
 import { findingText, readKeptFile } from "./contains.js";
-import { openDirectory, openSnapshots } from "./directory.js";
-import { QuoteAudit, quoteLines } from "./quotes.js";
 import { readLedgerSecrets } from "./secrets.js";
 
 export interface VerifyOptions {
@@ -22,29 +21,18 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   const { secrets, serviceCert, contains = [], json } = flags;
   const receipts: Uint8Array[] = [];
   for (const path of contains) receipts.push(await readKeptFile(path));
-  const source = await openDirectory(directory);
-  const keys = secrets === undefined ? undefined : await readLedgerSecrets(secrets);
-  const service =
-    serviceCert === undefined ? undefined : await readCertificate(nativeSuite, serviceCert, "the service certificate");
-  const snapshots = await openSnapshots(directory);
-  const watcher = new QuoteAudit(io.attestation?.verifyQuote);
-  const options = {
-    suite: nativeSuite,
-    watcher,
-    ...(keys && { secrets: keys }),
-    ...(service && { serviceCertificate: service.pem }),
-    ...(snapshots !== undefined && { snapshots }),
-  };
-  const checked =
-    receipts.length === 0
-      ? { findings: [], ...(await verifyLedger(source, options)) }
-      : { findings: [], ...(await verifyLedgerContains(source, options, receipts)) };
-  const { findings: found, ...result } = checked;
-  if (!result.ok) {
-    if (json === true) await io.printLine(JSON.stringify(result));
-    throw new CliError(refusal(result));
+  const checked = await checkLedger({
+    ledger: directory,
+    receipts,
+    secrets: await readLedgerSecrets(secrets),
+    serviceCertificate: serviceCert === undefined ? undefined : await readServicePem(serviceCert),
+    verifyQuote: io.attestation?.verifyQuote,
+  });
+  if (!checked.ok) {
+    if (json === true) await io.printLine(JSON.stringify(checked));
+    throw new CliError(refusal(checked));
   }
-  const quotes = watcher.findings;
+  const { findings: found, quotes, ...result } = checked;
   const findings = found.map((finding, index) => {
     const file = contains[index] ?? "";
     const message = findingText(file, finding, result, serviceIdOf(result));
@@ -96,6 +84,21 @@ function startLines({ firstSeqno, base }: LedgerVerified): string[] {
   return [
     `starts with entry ${firstSeqno}: earlier entries were archived and not checked`,
     `their result is in ${base.file}, which the service signed`,
+  ];
+}
+
+function quoteLines({ format, checked, undated, archived, weaknesses }: QuoteFindings): string[] {
+  const kind =
+    format === "Insecure_Virtual"
+      ? "virtual, which prove nothing: anyone can write one"
+      : "of AMD SEV-SNP, each for its node's key and allowed when it joined";
+  return [
+    `quotes checked: ${checked} ${kind}`,
+    ...(undated > 0
+      ? ["the dates of AMD's certificates were not checked: only --secrets shows when a node joined"]
+      : []),
+    ...(archived > 0 ? [`quotes not checked: ${archived} of nodes that joined in archived entries`] : []),
+    ...weaknesses.map((weakness) => `warning: ${weakness}`),
   ];
 }
 

@@ -12,12 +12,12 @@ import {
   verifyConsistencyReceipt,
   verifyIdentities,
 } from "@sealane/ledger/receipt";
+import { openLedgerFiles } from "@sealane/operate/store";
 import { equalBytes } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { type ServiceOptions, withService } from "../commands/service-options.js";
 import { nativeSuite, readInput } from "../inputs.js";
 import { findingText } from "../ledger/contains.js";
-import { openDirectory, openSnapshots } from "../ledger/directory.js";
 import { refusal, serviceIdOf } from "../ledger/verify.js";
 
 const FILE = "a consistency receipt or a chain of identities";
@@ -73,8 +73,7 @@ export async function requireContained(
   receipt: Uint8Array,
   serviceCertificate: string,
 ): Promise<{ readonly certificates: readonly string[]; readonly signerId: string | undefined }> {
-  const source = await openDirectory(directory);
-  const snapshots = await openSnapshots(directory);
+  const { ledger: source, snapshots } = await openLedgerFiles(directory);
   const checks = { suite: nativeSuite, serviceCertificate, ...(snapshots && { snapshots }) };
   const ledger = await verifyLedgerContains(source, checks, [receipt]);
   if (!ledger.ok) throw new CliError(`--with: ${refusal(ledger)}`);

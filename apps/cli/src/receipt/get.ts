@@ -2,12 +2,12 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type BuiltReceipt, buildReceipt, LedgerError } from "@sealane/ledger";
+import { openLedgerFiles } from "@sealane/operate/store";
 import { base64, formatTxId, type Seqno, seqno, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import type { ServiceOptions } from "../connection.js";
 import { nativeSuite, readClaims } from "../inputs.js";
 import type { Io } from "../io.js";
-import { openDirectory } from "../ledger/directory.js";
 import { readLedgerSecrets } from "../ledger/secrets.js";
 
 export interface GetReceiptFlags {
@@ -24,7 +24,7 @@ export interface GetReceiptFlags {
 
 /** @throws {CliError} when something is missing. */
 export async function getReceipt(io: Io, directory: string, txId: TxId, flags: GetReceiptFlags): Promise<void> {
-  const source = await openDirectory(directory);
+  const { ledger: source } = await openLedgerFiles(directory);
   const secrets = flags.secrets === undefined ? undefined : await readLedgerSecrets(flags.secrets);
   const claims = await readClaims(flags.claims);
   const committed = flags.committed === true ? txId.seqno : await committedByNode(directory);

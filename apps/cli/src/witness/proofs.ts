@@ -12,13 +12,13 @@ import {
   WitnessError,
   type WitnessedCheckpoint,
 } from "@sealane/ledger/witness";
+import { openLogSource } from "@sealane/operate/store";
 import { base64, formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { durationText } from "../durations.js";
 import { nativeSuite, readCertificate, readClaims, readInput, readText } from "../inputs.js";
 import type { Io } from "../io.js";
 import { readReceiptFile } from "../ledger/contains.js";
-import { openLogSource } from "./log-place.js";
 
 /** An age is shown in the largest of these units that it reaches twice. */
 const AGE_UNITS_S = [86_400, 3_600, 60];

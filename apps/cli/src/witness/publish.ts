@@ -1,22 +1,14 @@
 /** Publishes checkpoints, once or again and again, and reports what the witnesses say. */
-import { join } from "node:path";
-import type { BackupSource } from "@sealane/ledger/backup";
-import { nodeDisk } from "@sealane/ledger/files";
-import { formatKey, type LogProgress, parsePolicy, type WitnessPolicy } from "@sealane/ledger/witness";
+import { parsePolicy, type WitnessPolicy } from "@sealane/ledger/witness";
 import type { PublisherMonitor } from "@sealane/monitor";
-import { backupSource, holdsNode } from "@sealane/node";
-import { base64, seqno } from "@sealane/wire";
-import { withCertificate } from "../backup/back-up.js";
-import { openBackup } from "../backup/place.js";
-import { Repeats, repeatEvery } from "../backup/repeats.js";
-import { CliError, EXIT_USAGE, errorCode } from "../cli-error.js";
-import { nativeSuite, readCertificate, readText } from "../inputs.js";
+import { openPublisher, type Round } from "@sealane/operate";
+import { base64, errorCode } from "@sealane/wire";
+import { CliError, usageError } from "../cli-error.js";
+import { readServicePem, readText } from "../inputs.js";
 import type { Io } from "../io.js";
+import { Repeats, repeatEvery } from "../repeats.js";
 import { sentenceOf } from "../sentence.js";
 import type { ListenAddress } from "../values.js";
-import { openLogPlace } from "./log-place.js";
-import { Publisher, type Round } from "./publisher.js";
-import { StateDirectory } from "./state-directory.js";
 
 const NEW_ORIGIN =
   "If a restore has lost published entries, tell your verifiers, and begin a new log with another --origin, --state-dir and place";
@@ -42,21 +34,17 @@ export interface PublishFlags {
  * the quorum is missed.
  */
 export async function publish(io: Io, target: string, flags: PublishFlags): Promise<void> {
-  if (flags.monitor !== undefined && flags.every === undefined)
-    throw new CliError("--monitor needs --every", { exitCode: EXIT_USAGE });
+  if (flags.monitor !== undefined && flags.every === undefined) throw usageError("--monitor needs --every");
   const policy = await readPolicy(flags.policy);
-  const { source, certificate } = await openLedger(flags);
-  await readCertificate(nativeSuite, certificate, "the service certificate"); // before a key is made
-  const place = await openLogPlace(target);
-  await checkIsPublic(target, flags);
-  const directory = await StateDirectory.open<LogProgress>(flags.stateDir, "log", flags.origin);
+  const { serviceCert } = flags;
+  const serviceCertificate = serviceCert === undefined ? undefined : () => readServicePem(serviceCert);
+  const publisher = await openPublisher({ ...flags, to: target, serviceCertificate });
   let monitor: PublisherMonitor | undefined;
   try {
     monitor = await openMonitor(io, flags, policy);
-    const publisher = new Publisher({ source, place, directory, policy });
-    const report = reporter(io, formatKey(directory.signer.key), flags, monitor);
+    const report = reporter(io, publisher.key, flags, monitor);
     const runOnce = async (): Promise<Round | undefined> => {
-      const round = await withCertificate(certificate, (pem) => publisher.run(pem)).catch((cause: unknown) => {
+      const round = await publisher.publish({ policy }).catch((cause: unknown) => {
         const code = errorCode(cause) ?? "";
         monitor?.handleRun(code === "fork" || code === "cut-off" ? "contradicted" : "failed");
         throw ADVICE[code] === undefined ? cause : new CliError(`${sentenceOf(cause)} ${ADVICE[code]}`, { cause });
@@ -72,7 +60,7 @@ export async function publish(io: Io, target: string, flags: PublishFlags): Prom
     else if (round?.hasQuorum === false) throw new CliError("too few witnesses have cosigned the checkpoint");
   } finally {
     monitor?.stop();
-    await directory.close();
+    await publisher.close();
   }
 }
 
@@ -82,30 +70,6 @@ async function readPolicy(path: string | undefined): Promise<WitnessPolicy> {
   if (bad !== undefined)
     throw new CliError(`the policy has no valid address for the witness ${bad.name}. Add it after the key`);
   return policy;
-}
-
-/** Only a node and a backup know which entries are committed. */
-async function openLedger({ ledger, serviceCert }: PublishFlags) {
-  if (!ledger.startsWith("s3:") && (await holdsNode(ledger)))
-    return { source: backupSource(ledger), certificate: serviceCert ?? join(ledger, "service.pem") };
-  const backup = await openBackup(ledger);
-  if (backup === undefined) throw new CliError(`--ledger: "${ledger}" is neither the directory of a node nor a backup`);
-  if (serviceCert === undefined) throw new CliError("a backup needs --service-cert", { exitCode: EXIT_USAGE });
-  // A backup has only committed entries.
-  const source: BackupSource = { ...backup, committedSeqno: async () => seqno(Number.MAX_SAFE_INTEGER) };
-  return { source, certificate: serviceCert };
-}
-
-/** People serve the place to the world, so no private key and no ledger may be in it. */
-async function checkIsPublic(target: string, { stateDir, ledger }: PublishFlags): Promise<void> {
-  const locate = async (path: string) => (path.startsWith("s3:") ? [] : ((await nodeDisk.locate?.(path)) ?? []));
-  const [place] = await locate(target);
-  if (place === undefined) return;
-  for (const [flag, path] of Object.entries({ "--state-dir": stateDir, "--ledger": ledger })) {
-    if ((await locate(path)).includes(place))
-      throw new CliError(`${flag} is inside "${target}", which is meant to be public. Choose another place`);
-  }
-  if (await holdsNode(target)) throw new CliError(`"${target}" holds a node. Choose another place for the log`);
 }
 
 async function openMonitor(io: Io, { monitor: listen }: PublishFlags, policy: WitnessPolicy) {
@@ -126,11 +90,10 @@ function reporter(io: Io, key: string, { json }: PublishFlags, monitor: Publishe
     monitor?.handleCheckpoint(size);
     for (const [name, asked] of answers) {
       monitor?.handleWitness(name, { type: asked.type, size });
-      const said = repeats.get(name) ?? new Repeats();
+      const said = repeats.get(name) ?? new Repeats(io);
       repeats.set(name, said);
       if (asked.type === "cosigned") said.handleSuccess();
-      else if (said.isNews(asked.reason, performance.now()))
-        io.warnLine(`sealane: ${sentenceOf(new CliError(`the witness ${name} ${asked.reason}`))}`);
+      else said.warn(sentenceOf(new CliError(`the witness ${name} ${asked.reason}`)));
     }
     const result = { key, ...jsonOf(round), monitorUrl: monitor?.url ?? null };
     await io.printLine(json === true ? JSON.stringify(result) : `${heading}${lineOf(round)}`);

@@ -6,17 +6,19 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type Client, ClientError } from "@sealane/client";
 import { nativeSuite } from "@sealane/crypto/native";
-import { type BackupPlace, backupExtent } from "@sealane/ledger/backup";
+import { backupExtent, backupPlace } from "@sealane/ledger/backup";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import {
   buildWitnessProof,
   type LogSource,
   openCheckpoint,
+  parsePolicy,
   quorumTime,
   verifyCosignatures,
   verifyWitnessProof,
   type WitnessPolicy,
 } from "@sealane/ledger/witness";
+import { type FileStore, openLogSource, openStore } from "@sealane/operate/store";
 import { fromUtf8, parseTxId } from "@sealane/wire";
 import type * as views from "../views.js";
 import { serviceIdOf } from "../wording.js";
@@ -31,26 +33,30 @@ const NO_LOG =
   "Nodes do not know their witnesses. Start the console with `--checkpoints PLACE --policy FILE` to see yours.";
 
 export interface SafeguardOptions {
-  /** The backup to show. */
-  readonly backup?: { readonly place: BackupPlace; readonly location: string } | undefined;
-  /** The published log to show, with the log and the witnesses that you trust. */
-  readonly checkpoints?: { readonly log: LogSource; readonly policy: WitnessPolicy } | undefined;
+  /** The backup to show: a directory or `s3://BUCKET/PREFIX`. */
+  readonly backup?: string | undefined;
+  /** The published log to show, and the text of the policy that you trust. */
+  readonly checkpoints?: { readonly log: string; readonly policy: string } | undefined;
 }
 
-export function safeguardsOf(link: Link, { backup, checkpoints }: SafeguardOptions) {
-  const failed = (error: unknown) => said("bad", "The check fails", problemOf(error, link.explain));
+export type Safeguards = Record<"backup" | "witnesses", (link: Link) => Promise<views.Safeguard>>;
+
+/** @throws {OperateError} for an invalid location, and `WitnessError` for an invalid policy. */
+export async function openSafeguards({ backup, checkpoints }: SafeguardOptions): Promise<Safeguards> {
+  const store = backup === undefined ? undefined : await openStore(backup);
+  const log = checkpoints && (await openLogSource(checkpoints.log));
+  const policy = checkpoints && parsePolicy(checkpoints.policy);
+  const failed = (link: Link) => (error: unknown) => said("bad", "The check fails", problemOf(error, link.explain));
   return {
-    backup: async () =>
-      backup ? backupOf(link, backup.place, backup.location).catch(failed) : said("unknown", "Unknown", NO_BACKUP),
-    witnesses: async () =>
-      checkpoints
-        ? witnessesOf(link, checkpoints.log, checkpoints.policy).catch(failed)
-        : said("unknown", "Unknown", NO_LOG),
+    backup: async (link) => (store ? backupOf(link, store).catch(failed(link)) : said("unknown", "Unknown", NO_BACKUP)),
+    witnesses: async (link) =>
+      log && policy ? witnessesOf(link, log, policy).catch(failed(link)) : said("unknown", "Unknown", NO_LOG),
   };
 }
 
-async function backupOf(link: Link, place: BackupPlace, target: string): Promise<views.Safeguard> {
-  const extent = await backupExtent(place);
+async function backupOf(link: Link, store: FileStore): Promise<views.Safeguard> {
+  const { location } = store;
+  const extent = await backupExtent(backupPlace(store));
   if (extent === undefined)
     return said("bad", "No backup", "The place of `--backup` has no entries. Run `sealane backup`.");
   if (!extent.services.some((pem) => serviceIdOf(pem) === serviceIdOf(link.pem))) {
@@ -59,7 +65,7 @@ async function backupOf(link: Link, place: BackupPlace, target: string): Promise
     return said("unknown", "Unknown", `${why} Check it with \`sealane ledger verify\`.`);
   }
   // The list of a bucket's files has no times here.
-  const time = target.startsWith("s3:") ? undefined : (await stat(join(target, extent.file))).mtimeMs;
+  const time = location.startsWith("s3:") ? undefined : (await stat(join(location, extent.file))).mtimeMs;
   const { state, text, detail } = await reach(link.client, extent.last, time);
   const facts = time === undefined ? [] : [{ label: "Newest file", time }];
   return { state, text, detail: `${detail} Check its content with \`sealane ledger verify\`.`, facts };

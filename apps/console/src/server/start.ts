@@ -6,7 +6,7 @@ import { HealthCheck } from "./health-check.js";
 import { Link, type LinkOptions } from "./link.js";
 import { listChanges, listHistory, listKeys, listMaps } from "./maps.js";
 import { problemOf } from "./problems.js";
-import { type SafeguardOptions, safeguardsOf } from "./safeguards.js";
+import { openSafeguards, type SafeguardOptions } from "./safeguards.js";
 import { type Address, type Handlers, type RunningConsole, serve } from "./server.js";
 
 export interface ConsoleOptions extends LinkOptions, SafeguardOptions, Address {}
@@ -19,11 +19,13 @@ export interface ConsoleOptions extends LinkOptions, SafeguardOptions, Address {
  * const { url, stop } = await startConsole({ urls, credentials: () => ({ serviceCertificate }) });
  */
 export async function startConsole(options: ConsoleOptions): Promise<RunningConsole> {
+  const safeguards = await openSafeguards(options);
   const link = await Link.open(options);
   const health = new HealthCheck(link);
   const handlers: Handlers = {
     health: () => health.look(),
-    ...safeguardsOf(link, options),
+    backup: () => safeguards.backup(link),
+    witnesses: () => safeguards.witnesses(link),
     maps: ({ signal }) => listMaps(link.client, signal),
     keys: (question) => listKeys(link.client, question),
     history: (question) => listHistory(link.client, question),

@@ -19,6 +19,9 @@ const TABLES = {
 } as const;
 const TCB_TABLE = "public:ccf.gov.nodes.snp.tcb_versions";
 
+/** The table in which a service says whether it is attested, and with which format of quotes. */
+export const MODE_TABLE = "public:sealane.attestation";
+
 /** The names of all tables that `readPolicy` may read. */
 export const POLICY_TABLES: readonly string[] = [
   ...Object.values(TABLES).flatMap(({ measurements, hostData }) => [measurements, hostData]),

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { startNode } from "../../test/backup-node.js";
 import { createNode, createService, servicePem, suite } from "../../test/fixture.js";
 import { proveSnapshot } from "../../test/state.js";
-import { backupDirectory } from "../files/backup-directory.js";
+import { backupDirectory } from "../files/directory-store.js";
 import { MemoryDisk } from "../testing/memory-disk.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { backUp } from "./back-up.js";

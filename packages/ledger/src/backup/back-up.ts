@@ -3,7 +3,7 @@
  * meanwhile, and so may other backups to the same place.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import type { Seqno, TxId } from "@sealane/wire";
+import { errorCode, type Seqno, type TxId } from "@sealane/wire";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import { assert, LedgerError } from "../errors.js";
 import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
@@ -64,8 +64,7 @@ export async function backUp(source: BackupSource, place: BackupPlace, options: 
     try {
       return await runOnce(source, place, options);
     } catch (error) {
-      const isGone = error instanceof Error && "code" in error && error.code === "ENOENT";
-      if (!isGone || attempt === ATTEMPTS) throw error;
+      if (errorCode(error) !== "ENOENT" || attempt === ATTEMPTS) throw error;
     }
   }
 }

@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from "vitest";
 import { startNode } from "../../test/backup-node.js";
 import { decode, secrets, servicePem, suite, V2 } from "../../test/fixture.js";
 import { entriesFrom } from "../chunks/chunk-walk.js";
-import { backupDirectory } from "../files/backup-directory.js";
+import { backupDirectory } from "../files/directory-store.js";
 import { ledgerDirectory } from "../files/ledger-directory.js";
 import { MemoryDisk } from "../testing/memory-disk.js";
 import { memoryLedger } from "../testing/memory-ledger.js";

@@ -1,52 +1,59 @@
-/** A directory as a place for backups. */
-import { type BackupPlace, LEDGER_FOLDER, SNAPSHOTS_FOLDER } from "../backup/place.js";
+/** A directory as a store of files. It is made by the first write. */
+import { rm } from "node:fs/promises";
+import { dirname } from "node:path";
+import { backupPlace, type FileStore } from "../backup/file-store.js";
+import type { BackupPlace } from "../backup/place.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
-import { LedgerError } from "../errors.js";
-import { type Disk, unless } from "./disk.js";
+import { type Disk, locate, unless, unlessMissing } from "./disk.js";
 import { ledgerFile } from "./ledger-directory.js";
 import { nodeDisk } from "./node-disk.js";
 import { piecesOf, writeAtomically } from "./whole-file.js";
 
-/**
- * The beginnings of the names that count, by folder. Chunks and snapshots at the top show that the
- * directory serves as something else.
- */
-const WANTED = {
-  "": ["checkpoint_", "ledger_", "snapshot_"],
-  [LEDGER_FOLDER]: ["ledger_", "tail_"],
-  [SNAPSHOTS_FOLDER]: ["snapshot_"],
-};
+export function directoryStore(directory: string): FileStore {
+  return {
+    ...filesOn(nodeDisk, directory),
+    location: directory,
+    async read(name, bytesMax) {
+      const file = await ledgerFile(nodeDisk, `${directory}/${name}`, name).catch(unlessMissing);
+      return file?.read(0, bytesMax).catch(unlessMissing);
+    },
+    removeFolder: (name) => rm(`${directory}/${name}`, { recursive: true, force: true }),
+    locate: () => locate(nodeDisk, directory),
+  };
+}
 
-/** The form of all names in a backup. Another one could lead out of the directory. */
-const NAME = /^(ledger\/|snapshots\/)?[a-z]+_[0-9a-z._-]+$/;
-
 /**
- * @param directory - Made by the first write. The directory of a node has the same folders.
+ * A directory as a place for backups.
  * @example
  * await backUp(source, backupDirectory("/mnt/backup"), { suite, serviceCertificate });
  */
 export function backupDirectory(directory: string, disk: Disk = nodeDisk): BackupPlace {
+  return backupPlace(filesOn(disk, directory));
+}
+
+function filesOn(disk: Disk, directory: string): Pick<FileStore, "list" | "write" | "remove"> {
   return {
-    async files() {
+    async list(prefixes) {
       const files: LedgerFile[] = [];
-      for (const [folder, beginnings] of Object.entries(WANTED)) {
-        const names = await disk.list(`${directory}/${folder}`.replace(/\/$/, "")).catch(unless("ENOENT", []));
-        for (const name of names) {
-          if (!beginnings.some((beginning) => name.startsWith(beginning))) continue;
-          files.push(await ledgerFile(disk, `${directory}/${folder}${name}`, `${folder}${name}`));
+      for (const folder of new Set(prefixes.map((prefix) => prefix.replace(/[^/]*$/, "")))) {
+        const names = await disk.list(`${directory}/${folder}`.replace(/\/$/, ""), true).catch(unless("ENOENT", []));
+        for (const name of names.flatMap((each) => (each.includes("/") ? [] : `${folder}${each}`))) {
+          if (isListed(name, prefixes)) files.push(await ledgerFile(disk, `${directory}/${name}`, name));
         }
       }
       return files;
     },
-    async write({ name, size, read }) {
-      if (!NAME.test(name)) throw new LedgerError("bad-file-name", `a backup has no file with the name ${name}`);
-      const slash = name.lastIndexOf("/");
-      const folder = slash < 0 ? directory : `${directory}/${name.slice(0, slash)}`;
-      await disk.makeDirectory(folder);
-      await writeAtomically(`${directory}/${name}`, piecesOf({ name, size, read }), { disk, isShared: true });
+    async write(name, content) {
+      const path = `${directory}/${name}`;
+      await disk.makeDirectory(dirname(path));
+      const isShared = !(content instanceof Uint8Array);
+      await writeAtomically(path, isShared ? piecesOf(content) : content, { disk, isShared });
     },
-    async remove(name) {
-      await disk.remove(`${directory}/${name}`).catch(unless("ENOENT", undefined));
-    },
+    remove: (name) => disk.remove(`${directory}/${name}`).catch(unlessMissing),
   };
+}
+
+/** Whether `FileStore.list` returns the file with this name. */
+export function isListed(name: string, prefixes: readonly string[]): boolean {
+  return prefixes.some((prefix) => name.startsWith(prefix) && !name.includes("/", prefix.length));
 }

@@ -10,8 +10,8 @@ export interface Disk {
    * @param permissions - Those of the last one, such as `0o700`.
    */
   makeDirectory(directory: string, permissions?: number): Promise<void>;
-  /** Returns the names of the files in the directory. */
-  list(directory: string): Promise<string[]>;
+  /** Returns the names of the files in the directory, and of its folders unless `filesOnly`. */
+  list(directory: string, filesOnly?: boolean): Promise<string[]>;
   /**
    * `create` fails if the file exists.
    * @param syncsWrites - Asks for a file with `DiskFile.syncsWrites`. Not every disk has that.

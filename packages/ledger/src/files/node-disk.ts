@@ -36,7 +36,10 @@ export const nodeDisk: Disk = {
     });
     await nodeDisk.syncDirectory(dirname(directory));
   },
-  list: (directory) => readdir(directory),
+  async list(directory, filesOnly = false) {
+    const found = await readdir(directory, { withFileTypes: true });
+    return found.filter((each) => !(filesOnly && each.isDirectory())).map(({ name }) => name);
+  },
   async open(path, mode, syncsWrites = false, permissions = 0o666) {
     const flag = syncsWrites ? SYNCS_WRITES : 0;
     return diskFile(await open(path, FLAGS[mode] | flag, permissions), flag !== 0);

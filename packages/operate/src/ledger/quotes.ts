@@ -6,6 +6,7 @@ import {
   AttestationError,
   checkClaims,
   knownWeakness,
+  MODE_TABLE,
   POLICY_TABLES,
   parseQuote,
   type Quote,
@@ -13,13 +14,12 @@ import {
   type QuoteVerifier,
   readPolicy,
 } from "@sealane/attestation/policy";
+import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError, type TableWatcher } from "@sealane/ledger";
 import { NODES_INFO_TABLE } from "@sealane/ledger/append";
-import { fromUtf8, hex, type MapWrites, type WriteSet } from "@sealane/wire";
-import { nativeSuite } from "../inputs.js";
+import { fieldsOf, fromUtf8, hex, type MapWrites, utf8, type WriteSet } from "@sealane/wire";
 
-const MODE_TABLE = "public:sealane.attestation";
-const MODE_KEY = hex(new TextEncoder().encode("mode"));
+const MODE_KEY = hex(utf8("mode"));
 
 export interface QuoteFindings {
   readonly format: QuoteFormat;
@@ -120,28 +120,13 @@ export class QuoteAudit implements TableWatcher {
   }
 }
 
-export function quoteLines({ format, checked, undated, archived, weaknesses }: QuoteFindings): string[] {
-  const kind =
-    format === "Insecure_Virtual"
-      ? "virtual, which prove nothing: anyone can write one"
-      : "of AMD SEV-SNP, each for its node's key and allowed when it joined";
-  return [
-    `quotes checked: ${checked} ${kind}`,
-    ...(undated > 0
-      ? ["the dates of AMD's certificates were not checked: only --secrets shows when a node joined"]
-      : []),
-    ...(archived > 0 ? [`quotes not checked: ${archived} of nodes that joined in archived entries`] : []),
-    ...weaknesses.map((weakness) => `warning: ${weakness}`),
-  ];
-}
-
 function changesOf(changes: WriteSet, table: string): MapWrites {
   return changes.find(({ name }) => name === table) ?? { name: table, writes: [], removes: [] };
 }
 
 function objectIn(value: Uint8Array): Readonly<Record<string, unknown>> {
   try {
-    return Object(JSON.parse(fromUtf8(value)));
+    return fieldsOf(JSON.parse(fromUtf8(value)));
   } catch {
     throw bad("a record is not JSON");
   }
@@ -152,7 +137,7 @@ function quoteOf(id: string, json: unknown): Quote {
 }
 
 function digestOf({ format, quote, endorsements, endorsed_tcb }: Quote): string {
-  return hex(nativeSuite.sha256(new TextEncoder().encode(JSON.stringify([format, quote, endorsements, endorsed_tcb]))));
+  return hex(nativeSuite.sha256(utf8(JSON.stringify([format, quote, endorsements, endorsed_tcb]))));
 }
 
 /** Turns a refusal into an error of the ledger that names the node. */

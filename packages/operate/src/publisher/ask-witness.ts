@@ -2,18 +2,19 @@
 import {
   type Cosignature,
   formatCosignRequest,
+  NOTE_BYTES_MAX,
   type NoteKey,
   type TileReader,
   verifyCosignatures,
   WitnessError,
 } from "@sealane/ledger/witness";
-import { CliError } from "../cli-error.js";
-import { request } from "./bodies.js";
+import { request } from "../bodies.js";
+import { OperateError } from "../errors.js";
 
 /** The first request only learns the size that the witness has, if we do not know it. */
 const ATTEMPTS = 3;
 
-export type Asked =
+export type WitnessAnswer =
   | { readonly type: "cosigned"; readonly cosignature: Cosignature }
   /** `reason` continues a sentence that begins with the witness. */
   | { readonly type: "refused" | "unreachable"; readonly reason: string };
@@ -28,14 +29,16 @@ export interface Offer {
  * @param knownSize - What the witness has cosigned last, or 0.
  * @throws the errors of `tiles`.
  */
-export async function askWitness(url: string, key: NoteKey, offer: Offer, knownSize: number): Promise<Asked> {
+export async function askWitness(url: string, key: NoteKey, offer: Offer, knownSize: number): Promise<WitnessAnswer> {
   const { note, size, tiles } = offer;
   for (let attempt = 0, oldSize = knownSize; attempt < ATTEMPTS; attempt++) {
     const body = formatCosignRequest(oldSize, await tiles.consistencyProof(oldSize), note);
-    const answer = await request(`${url}/add-checkpoint`, { method: "POST", body, redirect: "manual" }).catch(
-      (error: unknown) => (error instanceof CliError ? error : Promise.reject(error)),
+    const init = { method: "POST", body, redirect: "manual" } as const;
+    const answer = await request(`${url}/add-checkpoint`, NOTE_BYTES_MAX + 1, init).catch((error: unknown) =>
+      error instanceof OperateError ? error : Promise.reject(error),
     );
-    if (answer instanceof CliError) return { type: "unreachable", reason: `does not answer: ${answer.message}` };
+    if (answer instanceof OperateError) return { type: "unreachable", reason: `does not answer: ${answer.message}` };
+    if (answer.body.length > NOTE_BYTES_MAX) return { type: "unreachable", reason: "sends an answer that is too long" };
     const { status } = answer;
     const text = new TextDecoder().decode(answer.body);
     if (status === 200) return cosignatureIn(`${note}${text}`, key);
@@ -52,7 +55,7 @@ export async function askWitness(url: string, key: NoteKey, offer: Offer, knownS
   return refused("names another size each time. Does a second process publish this log?");
 }
 
-function cosignatureIn(note: string, key: NoteKey): Asked {
+function cosignatureIn(note: string, key: NoteKey): WitnessAnswer {
   try {
     const [cosignature] = verifyCosignatures(note, [key]);
     if (cosignature !== undefined) return { type: "cosigned", cosignature };
@@ -62,6 +65,6 @@ function cosignatureIn(note: string, key: NoteKey): Asked {
   return refused("does not sign with the key that the policy has for it");
 }
 
-function refused(reason: string): Asked {
+function refused(reason: string): WitnessAnswer {
   return { type: "refused", reason };
 }

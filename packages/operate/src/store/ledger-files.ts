@@ -1,68 +1,53 @@
-/** Finds the parts of a ledger directory or backup that the user named (docs/spec/ledger.md §1). */
-import { stat } from "node:fs/promises";
+/** Finds the ledger and the snapshots in a location (docs/spec/ledger.md §1). */
 import { join } from "node:path";
 import type { LedgerSource } from "@sealane/ledger";
-import { ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
-import { openBackup } from "../backup/place.js";
-import { CliError } from "../cli-error.js";
+import { type BackupContents, backupContents, backupPlace, type FileStore } from "@sealane/ledger/backup";
+import { isDirectory, ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
+import { OperateError } from "../errors.js";
+import { openOwnStore } from "./open-store.js";
 
 /** The names of chunks (docs/spec/ledger.md §1.1). */
-const CHUNK_NAME = /^ledger_([1-9][0-9]{0,15})(-[0-9]+(\.committed)?)?$/;
+const CHUNK_NAME = /^ledger_[1-9][0-9]{0,15}(-[0-9]+(\.committed)?)?$/;
 
-/**
- * Opens the ledger in `path`, or in `ledger/` below it.
- * @throws {CliError} when the directory has no ledger.
- */
-export async function openDirectory(path: string): Promise<LedgerSource> {
-  const backup = await openBackup(path);
-  if (backup !== undefined) return backup.ledger;
-  if (!(await isDirectory(path))) throw new CliError(`"${path}" is not a directory`);
-  for (const directory of [path, join(path, "ledger")]) {
-    if (!(await isDirectory(directory))) continue;
-    const source = ledgerDirectory(directory);
-    const files = await source.files();
-    if (files.some(({ name }) => CHUNK_NAME.test(name))) return source;
-  }
-  throw new CliError(`"${path}" does not hold a ledger: it has no file ledger_…`);
+export interface LedgerFiles {
+  readonly ledger: LedgerSource;
+  readonly snapshots?: LedgerSource;
+  /** Where the files lie, unless they are in a bucket. */
+  readonly directories: { readonly ledger?: string; readonly snapshots?: string | undefined };
 }
 
 /**
- * The directory with the chunks: `path` itself, or `ledger/` below it.
- * @throws {CliError} when there is no ledger.
+ * Opens a backup, the directory of a node, or a directory of chunks, to read it.
+ * @throws {OperateError} `no-ledger`, and the errors of `openStore`.
  */
-export async function chunkDirectory(path: string): Promise<string> {
-  await openDirectory(path);
-  const inside = join(path, "ledger");
-  const names = (await ledgerDirectory(path).files()).map(({ name }) => name);
-  return names.some((name) => CHUNK_NAME.test(name)) ? path : inside;
+export async function openLedgerFiles(location: string): Promise<LedgerFiles> {
+  const isBucket = location.startsWith("s3:");
+  const backup = isBucket || (await isDirectory(location)) ? await backupIn(await openOwnStore(location)) : undefined;
+  if (isBucket && backup !== undefined) return { ...backup, directories: {} };
+  if (!(await isDirectory(location))) throw new OperateError("no-ledger", `"${location}" is not a directory`);
+  const ledger = (await hasChunks(location)) ? location : join(location, "ledger");
+  const snapshots = await firstDirectory(join(location, "snapshots"), join(ledger, "..", "snapshots"));
+  const directories = { ledger, snapshots };
+  if (backup !== undefined) return { ...backup, directories };
+  if (!(await hasChunks(ledger)))
+    throw new OperateError("no-ledger", `"${location}" does not hold a ledger: it has no file ledger_…`);
+  return {
+    ledger: ledgerDirectory(ledger),
+    ...(snapshots && { snapshots: snapshotDirectory(snapshots) }),
+    directories,
+  };
 }
 
-/** Opens the snapshots that belong to the ledger, if there are any. */
-export async function openSnapshots(path: string): Promise<LedgerSource | undefined> {
-  const backup = await openBackup(path);
-  if (backup !== undefined) return backup.snapshots;
-  const directory = await snapshotsOf(path);
-  return directory === undefined ? undefined : snapshotDirectory(directory);
+/** @returns undefined if the store holds no backup. */
+export async function backupIn(store: FileStore): Promise<BackupContents | undefined> {
+  return (await store.list(["checkpoint_"])).length > 0 ? backupContents(backupPlace(store)) : undefined;
 }
 
-/** The directory `snapshots/` in `path` or beside the chunks, if there is one. */
-export async function snapshotsOf(path: string): Promise<string | undefined> {
-  for (const directory of [join(path, "snapshots"), join(await chunkDirectory(path), "..", "snapshots")]) {
-    if (await isDirectory(directory)) return directory;
-  }
+async function hasChunks(path: string): Promise<boolean> {
+  return (await isDirectory(path)) && (await ledgerDirectory(path).files()).some(({ name }) => CHUNK_NAME.test(name));
+}
+
+async function firstDirectory(...paths: string[]): Promise<string | undefined> {
+  for (const path of paths) if (await isDirectory(path)) return path;
   return undefined;
-}
-
-/** The seqno of the first entry. */
-export async function firstSeqno(source: LedgerSource): Promise<number> {
-  const firsts = (await source.files()).map(({ name }) => Number(CHUNK_NAME.exec(name)?.[1] ?? Number.NaN));
-  return Math.min(...firsts.filter((first) => Number.isSafeInteger(first)));
-}
-
-export async function isDirectory(path: string): Promise<boolean> {
-  try {
-    return (await stat(path)).isDirectory();
-  } catch {
-    return false;
-  }
 }

@@ -1,15 +1,24 @@
-/** What a directory and a bucket have in common as the place of a log's files. */
-import type { LogPlace } from "@sealane/ledger/witness";
-import { CliError } from "../cli-error.js";
-import { readBody } from "./bodies.js";
+/** The published log in a store. */
+import type { FileStore } from "@sealane/ledger/backup";
+import { type LogPlace, type LogSource, NOTE_BYTES_MAX } from "@sealane/ledger/witness";
+import { OperateError } from "../errors.js";
+import { openStore, type StoreLocation } from "./open-store.js";
 
-export interface PublishedPlace extends LogPlace {
-  /** Succeeds if the folder is gone already. */
-  removeFolder(path: string): Promise<void>;
+const CHECKPOINT = { contentType: "text/plain; charset=utf-8", cacheControl: "no-cache" };
+const TILE = { contentType: "application/octet-stream" };
+
+/** Opens a published log for readers such as `buildWitnessProof`. */
+export async function openLogSource(location: StoreLocation): Promise<LogSource> {
+  return logPlace(await openStore(location));
 }
 
-export async function readLogFile(name: string, content: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
-  const bytes = await readBody(content);
-  if (bytes === undefined) throw new CliError(`"${name}" is too long to be a file of a log`);
-  return bytes;
+export function logPlace(store: FileStore): LogPlace {
+  return {
+    async read(name) {
+      const bytes = await store.read(name, NOTE_BYTES_MAX + 1);
+      if (bytes === undefined || bytes.length <= NOTE_BYTES_MAX) return bytes;
+      throw new OperateError("bad-log", `"${name}" in "${store.location}" is too long to be a file of a log`);
+    },
+    write: (name, bytes) => store.write(name, bytes, name === "checkpoint" ? CHECKPOINT : TILE),
+  };
 }

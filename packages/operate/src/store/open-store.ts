@@ -1,7 +1,9 @@
-/** Opens the place of a backup that the user named: a directory, or `s3://BUCKET/PREFIX`. */
-import { type BackupContents, type BackupPlace, backupContents } from "@sealane/ledger/backup";
-import { backupDirectory } from "@sealane/ledger/files";
-import { CliError, errorCode } from "../cli-error.js";
+/** Chooses the store for a location, and loads the S3 client only for a bucket. */
+import type { FileStore } from "@sealane/ledger/backup";
+import { directoryStore } from "@sealane/ledger/files";
+import { errorCode } from "@sealane/wire";
+import { OperateError } from "../errors.js";
+import { httpStore, NOT_OWN } from "./http-store.js";
 
 /**
  * The versions that the tests use. The date also holds back the packages that they depend on, whose
@@ -9,27 +11,32 @@ import { CliError, errorCode } from "../cli-error.js";
  */
 const S3_PACKAGES = "--before=2026-12-18 @aws-sdk/client-s3@3.1193.0 @aws-sdk/lib-storage@3.1193.0";
 
-/** @throws {CliError} for an invalid address, or when the S3 client is needed but not installed. */
-export async function openPlace(target: string): Promise<BackupPlace> {
-  if (!target.startsWith("s3:")) return backupDirectory(target);
-  const { s3Place } = await import("./s3-place.js").catch(needsS3(target));
-  return s3Place(target);
+/** A directory, `s3://BUCKET/PREFIX`, an HTTP address, or a store that is open already. */
+export type StoreLocation = string | FileStore;
+
+/**
+ * Opens a store without reading from it. A web server can only `read`.
+ * @throws {OperateError} `bad-option`, `s3-not-installed`.
+ * @example
+ * const store = await openStore("s3://backups/deeds");
+ */
+export async function openStore(location: StoreLocation): Promise<FileStore> {
+  return typeof location === "string" && /^https?:/.test(location) ? httpStore(location) : openOwnStore(location);
 }
 
-/** For `catch` after the import of a module that uses the S3 client. */
-export function needsS3(target: string): (cause: unknown) => never {
-  return (cause) => {
+/** Opens a store that can also list and write. */
+export async function openOwnStore(location: StoreLocation): Promise<FileStore> {
+  if (typeof location !== "string") return location;
+  if (!location.startsWith("s3:")) {
+    if (location.trim() === "" || /^[a-z]+:\/\//i.test(location)) throw new OperateError("bad-option", NOT_OWN);
+    return directoryStore(location);
+  }
+  const { s3Store } = await import("./s3-store.js").catch((cause: unknown) => {
     if (errorCode(cause) !== "ERR_MODULE_NOT_FOUND") throw cause;
-    throw new CliError(
-      `${target} needs the S3 client, which is optional. Run "npm install ${S3_PACKAGES}" where you installed Sealane, with -g if you did so then`,
-      { cause },
-    );
-  };
-}
-
-/** Opens a backup to read it. @returns undefined if there is none. */
-export async function openBackup(target: string): Promise<BackupContents | undefined> {
-  const place = await openPlace(target);
-  const files = await place.files();
-  return files.some(({ name }) => name.startsWith("checkpoint_")) ? backupContents(place) : undefined;
+    const advice = `Run "npm install ${S3_PACKAGES}" where you installed Sealane, with -g if you did so then`;
+    throw new OperateError("s3-not-installed", `${location} needs the S3 client, which is optional. ${advice}`, {
+      cause,
+    });
+  });
+  return s3Store(location);
 }

@@ -10,7 +10,7 @@ import { S3Client } from "@aws-sdk/client-s3";
 import { HttpProxyAgent } from "http-proxy-agent";
 import { HttpsProxyAgent } from "https-proxy-agent";
 import { getProxyForUrl } from "proxy-from-env";
-import { CliError } from "../cli-error.js";
+import { OperateError } from "../errors.js";
 
 const CONNECT_MS_MAX = 10_000;
 /** A request ends when its connection is silent for so long. The client then repeats it. */
@@ -100,7 +100,10 @@ function proxyFor(url: string): URL | undefined {
   const text = Object.values(process.env).includes(found) ? found : found.replace(/^https:/, "http:");
   if (/^https?:\/\//i.test(text) && URL.canParse(text)) return new URL(text);
   // The text may have a password.
-  throw new CliError("the proxy in HTTPS_PROXY, HTTP_PROXY or ALL_PROXY must be http://HOST:PORT or https://HOST:PORT");
+  throw new OperateError(
+    "store-failed",
+    "the proxy in HTTPS_PROXY, HTTP_PROXY or ALL_PROXY must be http://HOST:PORT or https://HOST:PORT",
+  );
 }
 
 /** The package does not export the class of its handlers, but each client makes one. */

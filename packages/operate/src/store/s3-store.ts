@@ -1,11 +1,14 @@
-/** A prefix in an S3 bucket as a place for backups. */
+/** A prefix in an S3 bucket as a store of files. */
 import { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { DeleteObjectCommand, GetObjectCommand, paginateListObjectsV2, type S3Client } from "@aws-sdk/client-s3";
 import { Upload } from "@aws-sdk/lib-storage";
 import type { LedgerFile } from "@sealane/ledger";
-import type { BackupPlace } from "@sealane/ledger/backup";
-import { CliError, EXIT_USAGE, errorCode } from "../cli-error.js";
+import type { FileStore } from "@sealane/ledger/backup";
+import { isListed, piecesOf, unlessMissing } from "@sealane/ledger/files";
+import { errorCode, fieldsOf } from "@sealane/wire";
+import { readBody } from "../bodies.js";
+import { OperateError } from "../errors.js";
 import { connectS3 } from "./s3-client.js";
 
 const PATIENCE = {
@@ -14,60 +17,70 @@ const PATIENCE = {
   /** The pauses between the attempts of one download. An attempt that brings bytes resets them. */
   pausesMs: [100, 500, 2_000, 5_000, 10_000, 15_000],
 };
-const PIECE_BYTES = 1024 * 1024;
 /** Longer objects are sent in parts. A part stays in memory until it has arrived. */
 const PART_BYTES_MIN = 8 * 1024 * 1024;
 /** S3 takes no more parts for one object. */
 const PARTS_MAX = 10_000;
 
-/** @throws {CliError} unless `url` is `s3://BUCKET` or `s3://BUCKET/PREFIX`. */
-export function openBucket(url: string, stalledMsMax = PATIENCE.stalledMsMax) {
-  const [, Bucket, path = ""] = /^s3:\/\/([^/]+)(?:\/(.*?))?\/*$/.exec(url) ?? [];
-  if (Bucket === undefined) throw new CliError(`"${url}" is not s3://BUCKET/PREFIX`, { exitCode: EXIT_USAGE });
-  const prefix = path === "" ? "" : `${path}/`;
+/** @throws {OperateError} unless `location` is `s3://BUCKET` or `s3://BUCKET/PREFIX`. */
+export function s3Store(location: string, { stalledMsMax, pausesMs } = PATIENCE): FileStore {
+  const [, Bucket, path = ""] = /^s3:\/\/([^/]+)(?:\/(.*?))?\/*$/.exec(location) ?? [];
+  if (Bucket === undefined) throw new OperateError("bad-option", `"${location}" is not s3://BUCKET/PREFIX`);
+  const root = path === "" ? "" : `${path}/`;
   const { client, where } = connectS3(stalledMsMax);
+  const objectOf = (name: string) => ({ Bucket, Key: `${root}${name}` });
 
-  /** Gives an error the form that `BackupPlace` promises, or one that a user can read. */
+  /** Gives an error the form that `FileStore` promises, or one that a user can read. */
   function report(cause: unknown): never {
-    if (!(cause instanceof Error) || cause instanceof CliError) throw cause;
+    if (cause instanceof SourceError) throw cause.cause;
+    if (!(cause instanceof Error) || cause instanceof OperateError) throw cause;
     if (cause.name === "NoSuchKey") throw Object.assign(new Error(cause.message, { cause }), { code: "ENOENT" });
-    throw new CliError(`the object store${where()} cannot be used: ${reasonOf(cause)}`, { cause });
+    throw new OperateError("store-failed", `the object store${where()} cannot be used: ${reasonOf(cause)}`, { cause });
   }
 
-  return { client, Bucket, prefix, report };
-}
-
-/** @throws the errors of `openBucket`. */
-export function s3Place(url: string, { stalledMsMax, pausesMs } = PATIENCE): BackupPlace {
-  const { client, Bucket, prefix, report } = openBucket(url, stalledMsMax);
-
-  async function list(): Promise<LedgerFile[]> {
+  /** Lists all files whose names begin with `prefix`, also those in folders. */
+  async function below(prefix: string): Promise<LedgerFile[]> {
     const files: LedgerFile[] = [];
-    for await (const { Contents = [] } of paginateListObjectsV2({ client }, { Bucket, Prefix: prefix })) {
+    for await (const { Contents = [] } of paginateListObjectsV2({ client }, { Bucket, Prefix: `${root}${prefix}` })) {
       for (const { Key = "", Size: size = 0 } of Contents) {
         const read = (offset: number, length: number): Promise<Uint8Array> => {
           const count = Math.max(0, Math.min(length, size - offset));
           return download(client, { Bucket, Key }, offset, count, pausesMs).catch(report);
         };
-        files.push({ name: Key.slice(prefix.length), size, read });
+        files.push({ name: Key.slice(root.length), size, read });
       }
     }
     return files;
   }
 
+  async function remove(name: string): Promise<void> {
+    await client.send(new DeleteObjectCommand(objectOf(name))).catch(report);
+  }
+
   return {
-    files: () => list().catch(report),
-    async write(file) {
-      const partSize = Math.max(PART_BYTES_MIN, Math.ceil(file.size / PARTS_MAX));
-      const Body = Readable.from(pieces(file), { objectMode: false });
-      const upload = new Upload({ client, partSize, params: { Bucket, Key: `${prefix}${file.name}`, Body } });
-      await upload.done().catch((cause: unknown) => {
-        if (cause instanceof SourceError) throw cause.cause;
-        report(cause);
-      });
+    location,
+    // Each request has a price, so one list serves all prefixes.
+    list: async (prefixes) => (await below("").catch(report)).filter(({ name }) => isListed(name, prefixes)),
+    read: (name, bytesMax) =>
+      client
+        .send(new GetObjectCommand(objectOf(name)))
+        .then(({ Body }) => readBody(Body as Readable, bytesMax)) // On Node.js it is such a stream.
+        .catch(report)
+        .catch(unlessMissing),
+    async write(name, content, { contentType: ContentType, cacheControl: CacheControl } = {}) {
+      const isCopy = !(content instanceof Uint8Array);
+      const partSize = Math.max(PART_BYTES_MIN, Math.ceil((isCopy ? content.size : content.length) / PARTS_MAX));
+      const Body = isCopy ? Readable.from(sourcePieces(content), { objectMode: false }) : content;
+      const params = { ...objectOf(name), Body, ContentType, CacheControl };
+      await new Upload({ client, partSize, params }).done().catch(report);
     },
-    async remove(name) {
-      await client.send(new DeleteObjectCommand({ Bucket, Key: `${prefix}${name}` })).catch(report);
+    remove,
+    async removeFolder(folder) {
+      for (const { name } of await below(`${folder}/`).catch(report)) await remove(name);
+    },
+    async locate() {
+      const parts = [`s3://${Bucket}`, ...path.split("/").filter((part) => part !== "")];
+      return parts.map((_, index) => parts.slice(0, parts.length - index).join("/"));
     },
   };
 }
@@ -113,23 +126,30 @@ async function download(
 
 /** Whether the store has answered that the request is wrong. Then it is useless to repeat it. */
 function isRefusal(error: unknown): boolean {
-  const status = Object(error).$metadata?.httpStatusCode;
+  const status = statusOf(error);
   return status >= 400 && status < 500 && status !== 408 && status !== 429;
 }
 
-async function* pieces({ size, read }: LedgerFile): AsyncGenerator<Uint8Array, void, undefined> {
-  for (let offset = 0; offset < size; offset += PIECE_BYTES) {
-    yield await read(offset, Math.min(PIECE_BYTES, size - offset)).catch((cause: unknown) => {
-      throw new SourceError("the file cannot be read", { cause });
-    });
-  }
+/** @returns 0 if the store has not answered. */
+function statusOf(error: unknown): number {
+  const { $metadata, $response } = fieldsOf(error);
+  return Number(fieldsOf($metadata).httpStatusCode ?? fieldsOf($response).statusCode ?? 0);
+}
+
+function sourcePieces(file: LedgerFile): AsyncGenerator<Uint8Array, void, undefined> {
+  const failed = (cause: unknown) => Promise.reject(new SourceError("the file cannot be read", { cause }));
+  return piecesOf({
+    name: file.name,
+    size: file.size,
+    read: (offset, length) => file.read(offset, length).catch(failed),
+  });
 }
 
 function reasonOf(error: Error): string {
   const code = errorCode(error);
   if (code === "ECONNRESET" || code === "EPIPE") return "it breaks the connection again and again. Try again later";
   if (code === "ECONNREFUSED") return "connection refused. Check AWS_ENDPOINT_URL and the proxy";
-  const status = Object(error).$metadata?.httpStatusCode ?? Object(error).$response?.statusCode;
+  const status = statusOf(error);
   if (status === 407) return "the proxy wants a login. Write it as http://USER:PASSWORD@HOST:PORT";
   const name = error.name === "Error" ? "" : `${error.name}: `;
   return `${name}${error.message || code}${status >= 300 ? ` (HTTP ${status})` : ""}`;

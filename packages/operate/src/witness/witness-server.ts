@@ -1,9 +1,15 @@
 /** The HTTP side of a witness (docs/spec/witnesses.md §6). It decides on one request at a time. */
 import { createHash } from "node:crypto";
 import { createServer, type IncomingMessage, type Server } from "node:http";
-import { decideCosigning, type NoteKey, type NoteSigner, type WitnessDecision } from "@sealane/ledger/witness";
+import {
+  decideCosigning,
+  NOTE_BYTES_MAX,
+  type NoteKey,
+  type NoteSigner,
+  type WitnessDecision,
+} from "@sealane/ledger/witness";
 import { fromUtf8 } from "@sealane/wire";
-import { REQUEST_MS_MAX, readBody } from "./bodies.js";
+import { REQUEST_MS_MAX, readBody } from "../bodies.js";
 
 const CONNECTIONS_MAX = 256;
 /** How many requests may wait for their turn. One connection can send many. */
@@ -51,8 +57,8 @@ export function witnessServer({ directory, logs, onDecision, onError }: WitnessS
   async function add(request: IncomingMessage): Promise<Answer> {
     let text: string;
     try {
-      const body = await readBody(request.iterator({ destroyOnReturn: false }));
-      if (body === undefined) return { status: 413, body: "the request is too long\n" };
+      const body = await readBody(request.iterator({ destroyOnReturn: false }), NOTE_BYTES_MAX + 1);
+      if (body.length > NOTE_BYTES_MAX) return { status: 413, body: "the request is too long\n" };
       text = fromUtf8(body);
     } catch {
       return { status: 400, body: "the request is not whole text in UTF-8\n" };

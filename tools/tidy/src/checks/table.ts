@@ -135,6 +135,14 @@ const demo: Part = {
   node: "all",
   pure: false,
 };
+/** It loads no node, so that a command that only reads files starts soon. */
+const store: Part = {
+  entry: "src/store.ts",
+  workspace: ["@sealane/ledger", "@sealane/ledger/backup", "@sealane/ledger/files", "@sealane/ledger/witness", ...WIRE],
+  npm: ["@aws-sdk/client-s3", "@aws-sdk/lib-storage", "http-proxy-agent", "https-proxy-agent", "proxy-from-env"],
+  node: "all",
+  pure: false,
+};
 const testing = { npm: ["vitest", "fast-check"], node: "all" } as const;
 
 export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
@@ -241,6 +249,24 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       pure: false,
     },
   ],
+  "packages/operate": [
+    {
+      ...store,
+      entry: "src/index.ts",
+      workspace: [
+        ...store.workspace,
+        "@sealane/attestation",
+        "@sealane/attestation/policy",
+        "@sealane/crypto/files",
+        "@sealane/crypto/input",
+        "@sealane/crypto/native",
+        "@sealane/ledger/append",
+        "@sealane/node",
+        "@sealane/node/lock",
+      ],
+    },
+    store,
+  ],
   "packages/client": [
     beside(client, "src/index.ts", {
       workspace: [...client.workspace, "@sealane/crypto/files"],
@@ -291,25 +317,14 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/ledger/witness",
         "@sealane/monitor",
         "@sealane/node/defaults",
-        "@sealane/node/lock",
         "@sealane/node/testing",
+        "@sealane/operate",
+        "@sealane/operate/store",
         "@sealane/receipt/audit",
         "@sealane/sim",
         "@sealane/sim/files",
       ],
-      npm: [
-        "@aws-sdk/client-s3",
-        "@aws-sdk/lib-storage",
-        "cli-progress",
-        "commander",
-        "create-sealane",
-        "csv-parse",
-        "http-proxy-agent",
-        "https-proxy-agent",
-        "pino",
-        "proxy-from-env",
-        "yaml",
-      ],
+      npm: ["cli-progress", "commander", "create-sealane", "csv-parse", "pino", "yaml"],
       node: "all",
       pure: false,
     },
@@ -324,7 +339,13 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
   "apps/console": [
     {
       entry: "src/index.ts",
-      workspace: [...APP_WORKSPACE, "@sealane/client/proofs", "@sealane/ledger/witness", "@sealane/receipt/audit"],
+      workspace: [
+        ...APP_WORKSPACE,
+        "@sealane/client/proofs",
+        "@sealane/ledger/witness",
+        "@sealane/operate/store",
+        "@sealane/receipt/audit",
+      ],
       npm: [],
       node: "all",
       pure: false,

@@ -6,13 +6,24 @@ import { createServer, type IncomingMessage, type RequestListener, request, type
 import { type AddressInfo, connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { onTestFinished } from "vitest";
+import { CreateBucketCommand, DeleteObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
+import { onTestFinished, vi } from "vitest";
 
 export const hasWeed = spawnSync("weed", ["version"]).status === 0;
-export const credentials = { accessKeyId: "backup", secretAccessKey: "the secret of the test" };
+const credentials = { accessKeyId: "backup", secretAccessKey: "the secret of the test" };
 
-/** Starts SeaweedFS. It needs some seconds until it takes requests. */
-export async function startWeed(): Promise<{ endpoint: string; stop(): Promise<void> }> {
+export interface Weed {
+  readonly endpoint: string;
+  /** These variables name no region, and let a client of AWS find nothing but this server. */
+  readonly settings: Readonly<Record<string, string>>;
+  /** Puts the settings into this process, in place of all others of AWS and of proxies. */
+  useSettings(): void;
+  readonly admin: S3Client;
+  stop(): Promise<void>;
+}
+
+/** Starts SeaweedFS with the empty bucket `backups`. That takes some seconds. */
+export async function startWeed(): Promise<Weed> {
   const dir = await mkdtemp(join(tmpdir(), "sealane-weed-"));
   const keys = { accessKey: credentials.accessKeyId, secretKey: credentials.secretAccessKey };
   const identity = { name: "test", credentials: [keys], actions: ["Admin", "Read", "List", "Tagging", "Write"] };
@@ -29,8 +40,27 @@ export async function startWeed(): Promise<{ endpoint: string; stop(): Promise<v
   const options = { cwd: dir, env: { PATH: process.env.PATH, HOME: dir }, stdio: "ignore" } as const;
   const weed = spawn("weed", ["server", ...flags.map((flag) => `-${flag}`)], options);
   const ended = once(weed, "exit");
-  return {
-    endpoint: `http://127.0.0.1:${ports[0]}`,
+  const endpoint = `http://127.0.0.1:${ports[0]}`;
+  const settings = {
+    AWS_EC2_METADATA_DISABLED: "true",
+    AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true",
+    AWS_ENDPOINT_URL: endpoint,
+    AWS_ACCESS_KEY_ID: credentials.accessKeyId,
+    AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey,
+    AWS_CONFIG_FILE: join(dir, "absent"),
+    AWS_SHARED_CREDENTIALS_FILE: join(dir, "absent"),
+  };
+  function useSettings(): void {
+    for (const name of Object.keys(process.env)) if (/^aws_|_proxy$/i.test(name)) vi.stubEnv(name, undefined);
+    for (const [name, value] of Object.entries(settings)) vi.stubEnv(name, value);
+  }
+  useSettings();
+  const admin = new S3Client({ endpoint, region: "us-east-1", credentials, forcePathStyle: true });
+  const running: Weed = {
+    endpoint,
+    settings,
+    useSettings,
+    admin,
     async stop() {
       weed.kill("SIGKILL");
       await ended;
@@ -41,6 +71,20 @@ export async function startWeed(): Promise<{ endpoint: string; stop(): Promise<v
       }
     },
   };
+  try {
+    const object = { Bucket: "backups", Key: "first" };
+    const patiently = { timeout: 180_000, interval: 250 };
+    await vi.waitFor(() => admin.send(new CreateBucketCommand({ Bucket: object.Bucket })), patiently);
+    // A short object would be stored without the volume server, which starts last.
+    await vi.waitFor(() => admin.send(new PutObjectCommand({ ...object, Body: new Uint8Array(2 ** 20) })), patiently);
+    await admin.send(new DeleteObjectCommand(object));
+  } catch (error) {
+    await running.stop();
+    throw error;
+  } finally {
+    vi.unstubAllEnvs();
+  }
+  return running;
 }
 
 export async function freePorts(count: number): Promise<number[]> {
@@ -79,6 +123,23 @@ export function forward(
     );
   });
   from.pipe(passed).on("error", () => to.destroy());
+}
+
+/** From now on, each download gets only the bytes that `part` returns, and then ends badly. */
+export async function breakDownloads(
+  weed: Weed,
+  how: "cut" | "stall",
+  part: (body: Buffer) => Buffer,
+): Promise<string> {
+  const { host } = await serve((from, to) => {
+    forward(weed.endpoint, from, to, (body) => {
+      const sent = from.headers.range === undefined ? body : part(body);
+      if (sent.length === body.length) to.end(body);
+      else to.write(sent, () => how === "cut" && to.socket?.end());
+    });
+  });
+  vi.stubEnv("AWS_ENDPOINT_URL", `http://${host}`);
+  return host;
 }
 
 /** A proxy that wants the login `ada:p@ss`. It reaches only this machine. */

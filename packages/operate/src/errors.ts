@@ -1,0 +1,31 @@
+/** The package's own error. A `LedgerError` or a `WitnessError` passes through it unchanged. */
+
+export type OperateErrorCode =
+  /** An option is missing, or has the wrong form. Nothing was changed. */
+  | "bad-option"
+  /** The location holds a node, or a public log would hold something private. */
+  | "unsafe-location"
+  | "s3-not-installed"
+  /** A bucket or a web server does not answer, or refuses. A later attempt may succeed. */
+  | "store-failed"
+  | "no-ledger"
+  | "bad-certificate"
+  /** The location of the log has a file that is damaged, or belongs to another log. */
+  | "bad-log"
+  /** The state directory is damaged, or belongs to something else. */
+  | "bad-state"
+  /** Another process has the state directory, or another call has the publisher. */
+  | "in-use"
+  | "cannot-listen";
+
+export class OperateError extends Error {
+  override readonly name = "OperateError";
+  readonly code: OperateErrorCode;
+  /** The option to look at, such as `stateDir`, if the message does not make that plain. */
+  readonly option: string | undefined;
+  constructor(code: OperateErrorCode, message: string, options: ErrorOptions & { readonly option?: string } = {}) {
+    super(message, options);
+    this.code = code;
+    this.option = options.option;
+  }
+}

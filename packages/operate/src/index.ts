@@ -1,0 +1,11 @@
+/** What the operators of a service run beside its nodes. It needs Node.js, and prints nothing. */
+export { type BackUpNodeOptions, backUpNode, type NodeBackedUp } from "./backup/back-up-node.js";
+export { prepareRestore, type RestoreRequest } from "./backup/prepare-restore.js";
+export type { CertificateSource } from "./certificate.js";
+export { OperateError, type OperateErrorCode } from "./errors.js";
+export { type CheckedLedger, type CheckLedgerOptions, checkLedger } from "./ledger/check-ledger.js";
+export type { QuoteFindings } from "./ledger/quotes.js";
+export type { WitnessAnswer } from "./publisher/ask-witness.js";
+export { openPublisher, type Publisher, type PublisherOptions } from "./publisher/open-publisher.js";
+export type { Round } from "./publisher/round.js";
+export { type RunningWitness, startWitness, type WitnessOptions } from "./witness/start-witness.js";

@@ -1,0 +1,49 @@
+/** Checks a whole ledger where it lies, with the quotes of its nodes. */
+import type { QuoteVerifier } from "@sealane/attestation/policy";
+import { nativeSuite } from "@sealane/crypto/native";
+import { type ContainsResult, type LedgerSecrets, verifyLedger, verifyLedgerContains } from "@sealane/ledger";
+import { stoppable } from "../stoppable.js";
+import { openLedgerFiles } from "../store/ledger-files.js";
+import { QuoteAudit, type QuoteFindings } from "./quotes.js";
+
+export interface CheckLedgerOptions {
+  /** A backup, the directory of a node, or a directory of chunks. */
+  readonly ledger: string;
+  /** The service (PEM) that must have signed last. Without it, any service passes. */
+  readonly serviceCertificate?: string | undefined;
+  /** With them, the check also covers what is encrypted, and the dates of AMD's certificates. */
+  readonly secrets?: LedgerSecrets | undefined;
+  /** The result has a finding for each receipt: whether the ledger contains its history. */
+  readonly receipts?: readonly (Uint8Array | string)[];
+  /** For tests. By default, only AMD's roots are trusted. */
+  readonly verifyQuote?: QuoteVerifier | undefined;
+  readonly signal?: AbortSignal;
+}
+
+/** A valid ledger has `quotes` if its service is attested. */
+export type CheckedLedger = ContainsResult & { readonly quotes?: QuoteFindings };
+
+/**
+ * Does what `verifyLedger` does, and checks the quote of each node against the rules of its time.
+ * An invalid ledger is a result, with `ok: false`.
+ * @throws {OperateError}, or the reason of the signal.
+ * @example
+ * const { ok } = await checkLedger({ ledger: "s3://backups/deeds", serviceCertificate });
+ */
+export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedLedger> {
+  const { serviceCertificate, secrets, receipts = [], signal } = options;
+  const { ledger, snapshots } = await openLedgerFiles(options.ledger);
+  const source = stoppable(ledger, signal);
+  const checks = {
+    suite: nativeSuite,
+    watcher: new QuoteAudit(options.verifyQuote),
+    ...(secrets && { secrets }),
+    ...(serviceCertificate !== undefined && { serviceCertificate }),
+    ...(snapshots && { snapshots: stoppable(snapshots, signal) }),
+  };
+  const result = await (receipts.length === 0
+    ? verifyLedger(source, checks)
+    : verifyLedgerContains(source, checks, receipts));
+  const quotes = checks.watcher.findings;
+  return result.ok ? { findings: [], ...result, ...(quotes && { quotes }) } : result;
+}
