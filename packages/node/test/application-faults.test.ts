@@ -41,7 +41,7 @@ function ask(node: LoneCore, method: string, path: string) {
 }
 
 test.each([
-  ["throws", () => Object(undefined).missing.field, /^TypeError: Cannot read/],
+  ["throws", () => JSON.parse("{}").missing.field, /^TypeError: Cannot read/],
   ["returns what JSON cannot represent", () => ({ count: new Set([1]) }), /^TypeError: .*Set in the field "count"/],
   ["is async", async () => ({ count: 1 }), /^TypeError: this function returned a promise/],
   ["is async and throws", async () => Promise.reject(new Error("too late")), /^TypeError: this function returned a/],

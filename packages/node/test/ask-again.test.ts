@@ -17,7 +17,8 @@ async function ask(signal: AbortSignal) {
   const keys = newNodeKeys(suite, wrapping, "P-384");
   const [first] = service().node.state().nodes;
   if (first === undefined) throw new Error("the service has a node");
-  const [address, dataDir] = [{ host: "127.0.0.1", port: 9 }, new DataDir(await temporaryDir())];
+  const address = { host: "127.0.0.1", port: 9 };
+  const dataDir = new DataDir(await temporaryDir());
   const unreachable = { nodeAddress: "127.0.0.1:9", apiAddress: "127.0.0.1:9" };
   const record = new NodeRecord(dataDir, { nodeId: keys.id, node: address, api: address, ...unreachable });
   const done = askAgain(

@@ -89,7 +89,8 @@ test("roots and receipts outlast elections, snapshots, new secrets, new keys and
 
 test("a node that is behind contradicts nobody", async () => {
   const first = await found();
-  const [second, third] = [await joined(first), await joined(first)];
+  const second = await joined(first);
+  const third = await joined(first);
   await put(first, "early");
   await third.node.stop();
   await put(first, "late");

@@ -186,7 +186,8 @@ it("an API key is not a certificate", () => {
 });
 
 describe("a caller with a token", async () => {
-  const [own, other] = [await newIssuerKey("ES256"), await newIssuerKey("ES256")];
+  const own = await newIssuerKey("ES256");
+  const other = await newIssuerKey("ES256");
   const service = new Service("notes");
   service.setIssuerKeys(own.jwk);
   const claims = { sub: "ada", roles: ["editor"] };
@@ -330,7 +331,8 @@ describe("a service with callers shows nothing of itself unless its application 
 
     it("still counts while forged ones have used up the checks of this second", () => {
       const service = new Service("notes", {}, [member]);
-      const [pass, forged] = [passOf(service.id, NOW_MS + 1), passOf(service.id, NOW_MS + 1, stranger)];
+      const pass = passOf(service.id, NOW_MS + 1);
+      const forged = passOf(service.id, NOW_MS + 1, stranger);
       const statuses = [pass, ...Array(20).fill(forged), pass].map(
         (each) => service.ask("GET", "/node/state", each).status,
       );

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { connect as connectTcp, createServer, type Socket } from "node:net";
 import { type Client, type ConnectOptions, connect } from "@sealane/client";
-import { parseAddress } from "@sealane/wire";
+import { fieldsOf, parseAddress } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { found, joined, leaderOf, pair, resume, sharedByTests, type WatchedNode } from "./support.js";
 
@@ -26,7 +26,7 @@ class Relay {
       server.close();
       relay.cut();
     });
-    relay.url = node.apiUrl.replace(`:${port}`, `:${Object(server.address()).port}`);
+    relay.url = node.apiUrl.replace(`:${port}`, `:${fieldsOf(server.address()).port}`);
     return relay;
   }
 
@@ -87,7 +87,7 @@ test("connections that break in the middle of a batch lose no write and repeat n
     return writers;
   };
   const all = [...keys, ...keys.map((key) => `many-${key}`)];
-  expect(await Promise.all(all.map(writersOf))).toEqual(answers.map((answer) => [Object(answer).txId]));
+  expect(await Promise.all(all.map(writersOf))).toEqual(answers.map((answer) => [fieldsOf(answer).txId]));
 });
 
 test("a watch brings each change once, also when its connection breaks", async () => {
@@ -100,7 +100,7 @@ test("a watch brings each change once, also when its connection breaks", async (
   for (let value = 0; value < 30; value += 1) {
     await writer.put("watched", value);
     if (value % 3 !== 2) continue;
-    for (let count = 0; count < 3; count += 1) seen.push(Object((await changes.next()).value).value);
+    for (let count = 0; count < 3; count += 1) seen.push(fieldsOf((await changes.next()).value).value);
     if (value === 14) relay.cut();
   }
   expect(seen).toEqual(Array.from({ length: 30 }, (_, value) => value));

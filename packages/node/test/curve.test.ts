@@ -38,7 +38,8 @@ it("a service on P-384 refuses a node with a key on P-256", () => {
   const core = new LoneCore();
   core.settle();
   const keyPair = suite.generateKeyPair("P-256");
-  const [notBefore, notAfter] = [new Date(0), new Date(1e12)];
+  const notBefore = new Date(0);
+  const notAfter = new Date(1e12);
   const certificate = createSelfSigned(suite, keyPair, { name: "joiner", hosts: [], notBefore, notAfter });
   const request = {
     publicKey: base64(keyPair.publicKey.spki),

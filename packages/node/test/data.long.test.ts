@@ -19,7 +19,8 @@ function clientAtBackup() {
 
 it("a session keeps keys and digits in reads, lists, histories and watches", async () => {
   const client = clientAtBackup();
-  const [key, prefix] = ["+49 30/Zoë's?#%", "+49 30/"];
+  const key = "+49 30/Zoë's?#%";
+  const prefix = "+49 30/";
   const watch = client.changes({ prefix, watch: true });
   await client.put(key, VALUE);
   expect((await watch.next()).value?.writes).toStrictEqual([[key, VALUE]]);

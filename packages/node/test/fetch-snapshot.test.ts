@@ -47,7 +47,8 @@ async function makeSnapshot(dataDir: string): Promise<Given> {
 
 beforeAll(async () => {
   const parent = await mkdtemp(join(tmpdir(), "sealane-given-"));
-  [given, other] = [await makeSnapshot(join(parent, "given")), await makeSnapshot(join(parent, "other"))];
+  given = await makeSnapshot(join(parent, "given"));
+  other = await makeSnapshot(join(parent, "other"));
   await rm(parent, { recursive: true });
 });
 

@@ -67,7 +67,8 @@ test("a message that fails comes again with its id, before any later one, after 
   const txIds: string[] = [];
   for (const value of [1, 2, 3]) txIds.push((await client.put("c/", value)).txId);
   const pauses: number[] = [];
-  let [nowMs, isPausing] = [0, false];
+  let nowMs = 0;
+  let isPausing = false;
   const clock = {
     nowMs: () => nowMs,
     after(ms: number, ring: () => void) {
@@ -102,11 +103,9 @@ test("a message comes again if the follower dies before its cursor is saved", as
 });
 
 test("errors say what is wrong, and show neither the secret nor the address", async () => {
-  const [silent, gone, closed] = [
-    await receiver(() => {}),
-    await receiver((response) => response.writeHead(410).end()),
-    await receiver((response) => response.destroy()),
-  ];
+  const silent = await receiver(() => {});
+  const gone = await receiver((response) => response.writeHead(410).end());
+  const closed = await receiver((response) => response.destroy());
   const { client, follow, cursor } = await following("e/", gone.url);
   await client.put("e/", 1);
   const kept = { load: async () => undefined, save: async () => {} };
@@ -140,7 +139,8 @@ test("errors say what is wrong, and show neither the secret nor the address", as
 
 test("a page is not delivered if the service is replaced right after it was read", async () => {
   const { url, messages } = await receiver();
-  const [before, after] = [clientOf(shared()), clientOf(await found())];
+  const before = clientOf(shared());
+  const after = clientOf(await found());
   await before.client.put("g/", 1);
   let current = before;
   const client = {
@@ -154,6 +154,6 @@ test("a page is not delivered if the service is replaced right after it was read
   const { serviceCertificate } = before;
   const cursor = join(await temporaryDir(), "cursor");
   const options = { serviceCertificate, prefix: "g/", url, secret: SECRET, cursor, watch: false };
-  await expect(followToWebhook(Object(client), options)).rejects.toThrow("service.pem");
+  await expect(followToWebhook(client as never, options)).rejects.toThrow("service.pem");
   expect(messages).toEqual([]);
 });

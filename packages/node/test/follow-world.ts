@@ -4,6 +4,7 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { connect } from "@sealane/client";
+import { fieldsOf } from "@sealane/wire";
 import { Webhook } from "standardwebhooks";
 import { onTestFinished } from "vitest";
 import type { WatchedNode } from "./support.js";
@@ -30,8 +31,8 @@ export async function receiver(answer = (response: ServerResponse, _: Message): 
   const server = createServer((request, response) => {
     const take = (body: string): void => {
       const headers = request.headers as Record<string, string>; // none of ours is a list
-      const { data } = Object(new Webhook(SECRET).verify(body, headers));
-      const message = { id: headers["webhook-id"] ?? "", txId: data.txId, body, headers };
+      const { data } = fieldsOf(new Webhook(SECRET).verify(body, headers));
+      const message = { id: headers["webhook-id"] ?? "", txId: String(fieldsOf(data).txId), body, headers };
       messages.push(message);
       answer(response, message);
     };

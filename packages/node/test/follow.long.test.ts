@@ -114,7 +114,8 @@ test("a webhook gets each change in order, while its follower is killed again an
   const start = () => follower({ url, secret: SECRET, cursor });
   const txIds = await writeDuring(client, async () => {
     for (let round = 0; round < 4; round++) {
-      const [child, before] = [start(), messages.length];
+      const child = start();
+      const before = messages.length;
       if (round === 2) await stopPrimary();
       await expect.poll(() => messages.length, PATIENT).toBeGreaterThan(before + 10);
       await end(child, "SIGKILL");

@@ -7,7 +7,7 @@ import { connect, type TLSSocket } from "node:tls";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { verifyProof } from "@sealane/ledger/proof";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
-import { utf8 } from "@sealane/wire";
+import { fieldsOf, utf8 } from "@sealane/wire";
 import { parseEntriesPage, parseKeyHistoryPage } from "@sealane/wire/api";
 import { expect, it, onTestFinished } from "vitest";
 import type { RunningNode } from "../src/index.js";
@@ -56,7 +56,7 @@ it("a node reads old entries from its files, and says so when the files are gone
   for (const path of [...history, "/changes?proof=true&since=1970-01-01T00:00:00Z&until=9999-01-01T00:00:00Z"]) {
     const refusal = await call(primary.node, "GET", path);
     expect(refusal).toMatchObject(notHeld);
-    expect(Object(refusal.body).error.message).toContain(`It holds entries from ${start} on.`);
+    expect(fieldsOf(fieldsOf(refusal.body).error).message).toContain(`It holds entries from ${start} on.`);
   }
   expect(await call(primary.node, "GET", `/tx/${txId}/entry`)).toMatchObject(notHeld);
   const rest = parseEntriesPage(await ask(primary, `/tx?from=${start}&limit=1`));

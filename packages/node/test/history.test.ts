@@ -1,5 +1,6 @@
 /** The past of a service, as clients read it. `history.long.test.ts` has more. */
 import { map, utf8Text } from "@sealane/kv";
+import { fieldsOf } from "@sealane/wire";
 import { parseEntriesPage, parseHistoricalEntry, parseKeyHistoryPage } from "@sealane/wire/api";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
@@ -8,7 +9,7 @@ import { call, found, pair, put, rotate } from "./support.js";
 
 async function ask(node: RunningNode, path: string): Promise<unknown> {
   const { status, body } = await call(node, "GET", path);
-  expect({ path, status, error: Object(body).error }).toEqual({ path, status: 200, error: undefined });
+  expect({ path, status, error: fieldsOf(body).error }).toEqual({ path, status: 200, error: undefined });
   return body;
 }
 
@@ -36,7 +37,7 @@ describe("the past of a service", () => {
       // Records are private: whoever does not know a key sees nothing of its value.
       const entry = parseHistoricalEntry(await ask(node, `/tx/${txIds[1]}/entry`));
       expect(entry).toMatchObject({ publicMaps: [], privateMaps: [], privateBytes: expect.any(Number) });
-      const receipt = Object(await ask(node, `/tx/${txIds[1]}/receipt`));
+      const receipt = fieldsOf(await ask(node, `/tx/${txIds[1]}/receipt`));
       expect(receipt.leaf_components.write_set_digest).toBe(entry.writeSetDigest);
 
       const { entries } = parseEntriesPage(await ask(node, `/tx?limit=1000&to=${last}`));
@@ -72,7 +73,7 @@ describe("the past of a service", () => {
       });
     for (const shown of [[], [notes]]) {
       const { node } = await found({ app: app(shown) });
-      const { txId } = Object((await call(node, "PUT", "/notes/a", { text: "low tide" })).body);
+      const { txId } = fieldsOf((await call(node, "PUT", "/notes/a", { text: "low tide" })).body);
       await call(node, "DELETE", "/notes/a");
       const entry = parseHistoricalEntry(await ask(node, `/tx/${txId}/entry`));
       expect(entry.privateMaps.map(({ name }) => name)).toEqual(shown.map(({ name }) => name));

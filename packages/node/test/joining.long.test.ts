@@ -168,8 +168,10 @@ async function admitAndStop(first: WatchedNode): Promise<string> {
   const { apiUrl, serviceCertificate = "" } = first.node;
   const dir = await temporaryDir();
   const keys = newNodeKeys(suite, wrapping, "P-384");
-  const [node, api] = [await freeAddress(), await freeAddress()];
-  const [nodeAddress, apiAddress] = [formatAddress(node), formatAddress(api)];
+  const node = await freeAddress();
+  const api = await freeAddress();
+  const nodeAddress = formatAddress(node);
+  const apiAddress = formatAddress(api);
   const publicKey = base64(keys.keyPair.publicKey.spki);
   const request = { publicKey, encryptionKey: keys.encryption.publicKey, nodeAddress, apiAddress };
   const identity = joinerIdentity(suite, keys, LISTEN.host);

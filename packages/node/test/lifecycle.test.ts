@@ -2,6 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { connect } from "node:tls";
+import { fieldsOf } from "@sealane/wire";
 import { standingOf } from "@sealane/wire/api";
 import { describe, expect, it } from "vitest";
 import { type NodeError, type RunningNode, startNode } from "../src/index.js";
@@ -42,8 +43,8 @@ describe("a service of two nodes", () => {
     const answer = await call(primary.node, "PUT", "/records/a", { value: 1 });
     expect(answer).toMatchObject(undecided);
     await resume(backup.dir);
-    const { txId } = Object(answer.body).error;
-    const statusOf = async () => Object((await call(primary.node, "GET", `/tx/${txId}`)).body).status;
+    const { txId } = fieldsOf(answer.body).error;
+    const statusOf = async () => fieldsOf((await call(primary.node, "GET", `/tx/${txId}`)).body).status;
     await expect.poll(statusOf).toBe("committed");
   });
 

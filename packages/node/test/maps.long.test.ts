@@ -1,4 +1,5 @@
 import { connect } from "@sealane/client";
+import { fieldsOf } from "@sealane/wire";
 import { expect, it, onTestFinished } from "vitest";
 import { everyone } from "../src/app/index.js";
 import { KEYS_SEEN_MAX } from "../src/core/features/maps/map-keys.js";
@@ -40,7 +41,7 @@ it.each([
     const page = client.call("GET /node/maps/salaries", { query: { prefix: url } });
     expect(
       await page.then(
-        (answer) => Object(answer).entries[0].value,
+        (answer) => fieldsOf(fieldsOf(fieldsOf(answer).entries)[0]).value,
         ({ code }) => code,
       ),
     ).toBe(expected);

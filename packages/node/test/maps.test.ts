@@ -140,7 +140,8 @@ describe("pages", () => {
 
   it("cut a long value between two characters, and its history has all of it", () => {
     const service = new Service(open);
-    const [fits, long] = ["x".repeat(VALUE_SHOWN_BYTES_MAX), `x${"😀".repeat(2_000)}`];
+    const fits = "x".repeat(VALUE_SHOWN_BYTES_MAX);
+    const long = `x${"😀".repeat(2_000)}`;
     const { txId } = service.write("notes", { fits, long });
     expect(service.get("/notes").body.entries).toEqual([
       { key: "fits", value: fits, txId, bytes: VALUE_SHOWN_BYTES_MAX },

@@ -18,10 +18,8 @@ it("a node that has moved, and one that joins, say once why another node cannot 
   await primary.node.stop();
   await backup.node.stop();
   const moved = await resume(backup.dir, { node: { ...LISTEN, published: `${LISTEN.host}:1` } });
-  const [joiner, replaying] = [
-    await WatchedNode.start(service),
-    await WatchedNode.start(joining(primary, "beginning")),
-  ];
+  const joiner = await WatchedNode.start(service);
+  const replaying = await WatchedNode.start(joining(primary, "beginning"));
   const refused = expect.stringContaining("ECONNREFUSED");
   const expected = [
     [moved, /^tell https:.* its new addresses$/, refused],

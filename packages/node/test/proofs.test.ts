@@ -68,7 +68,8 @@ class Service {
   }
 
   send(user: string | undefined, method: string, path: string, body?: object): number {
-    const [id, headers] = [this.#id++, user === undefined ? {} : { user }];
+    const id = this.#id++;
+    const headers = user === undefined ? {} : { user };
     const request = { id, method, path, headers, body: utf8(body === undefined ? "" : JSON.stringify(body)) };
     this.node.core.handle({ type: "request", request }, 0);
     return id;

@@ -2,7 +2,7 @@ import { createHash, X509Certificate } from "node:crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { map, utf8Text } from "@sealane/kv";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
-import { fromUtf8, utf8 } from "@sealane/wire";
+import { fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { defineApp, detailed, everyone, type RunningNode, write } from "../src/index.js";
@@ -40,7 +40,7 @@ describe("GET /tx/:txId/receipt", () => {
   it("waits for the commit of a write that was answered early", async () => {
     const { primary, backup } = nodes();
     const { body } = await call(primary.node, "PUT", "/records/a?commit=async", { value: 1 });
-    const path = `/tx/${Object(body).txId}/receipt`;
+    const path = `/tx/${fieldsOf(body).txId}/receipt`;
     expect(await facts(primary.node, path)).toHaveProperty("transactionId");
     expect(await facts(backup.node, path)).toHaveProperty("transactionId");
   });

@@ -1,5 +1,5 @@
 /** The work for proofs has bounds, and does not trust the host's files. */
-import { seqno } from "@sealane/wire";
+import { fieldsOf, seqno } from "@sealane/wire";
 import { parseErrorAnswer, parseJson } from "@sealane/wire/api";
 import { expect, test } from "vitest";
 import { OutputQueue } from "../src/base/outputs.js";
@@ -74,7 +74,7 @@ test("at most two searches of a sender read from files at a time", () => {
   const { searches, answers, ask, turn } = world(false);
   for (const at of [1, 3, 6, 7, 4]) ask(at);
   while (searches.waitUntilMs === 0) expect(turn((from) => entries.slice(from - 1, from))).toBeLessThanOrEqual(2);
-  expect(answers.map((answer) => Object(answer).at).sort()).toEqual([2, 6, 6, 6, 8]);
+  expect(answers.map((answer) => fieldsOf(answer).at).sort()).toEqual([2, 6, 6, 6, 8]);
 });
 
 test.each([

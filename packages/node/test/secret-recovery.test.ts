@@ -44,7 +44,9 @@ it("it takes as many members to recover the ledger secrets as the service was fo
 });
 
 it("a removed member's share opens nothing that was written after the removal, not even with an old ledger", async () => {
-  const [a, b, leaver] = [newMember("a"), newMember("b"), newMember("c")];
+  const a = newMember("a");
+  const b = newMember("b");
+  const leaver = newMember("c");
   const members = [a, b, leaver].map(({ certificate, encryption }) => ({
     certificate,
     encryptionKey: encryption.publicKey,
@@ -62,7 +64,8 @@ it("a removed member's share opens nothing that was written after the removal, n
   await first.node.stop();
 
   const keys = [a, b, leaver].map(({ encryption }) => encryption.privateKey);
-  const [staying, withLeaver] = [keys.slice(0, 2), keys.slice(1)];
+  const staying = keys.slice(0, 2);
+  const withLeaver = keys.slice(1);
   const all = await secretsIn(first.dir);
   expect((await recoverFrom(first.dir, staying)).secrets).toEqual(all);
   await expect(recoverFrom(first.dir, withLeaver)).rejects.toMatchObject({ code: "bad-share" });

@@ -89,12 +89,14 @@ describe("a service of one node", () => {
 
 describe("joining", () => {
   it("counts only ballots that a member signed for this service and this node", async () => {
-    const [primary, other] = [await found(), lone()];
+    const primary = await found();
+    const other = lone();
     const joiner = await joinPending(primary);
     const id = joiner.node.nodeId;
     const forbidden = { status: 403, body: { error: { code: "forbidden" } } };
     const cast = async (body: object) => call(primary.node, "POST", "/governance/ballots", body);
-    const [member, action] = [await memberKey(primary), trustAction(primary, id)];
+    const member = await memberKey(primary);
+    const action = trustAction(primary, id);
     expect(await cast(signedBy(await memberKey(other), action, other))).toMatchObject(forbidden);
     expect(await cast(signedBy(member, action, other))).toMatchObject(forbidden);
     const forged = { ...signedBy(member, action, primary), action: trustAction(primary, other.node.nodeId) };

@@ -10,7 +10,7 @@ import { createSelfSigned, type KeyPair, parseCertificate, pemDecode, pemEncode,
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { LedgerSecrets, verifyLedger } from "@sealane/ledger";
 import { ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
-import { base64, fromBase64, type NodeId, parseAddress, seqno } from "@sealane/wire";
+import { base64, fieldsOf, fromBase64, type NodeId, parseAddress, seqno } from "@sealane/wire";
 import { ballotBytes, type GovernanceAction } from "@sealane/wire/api";
 import { Agent, fetch } from "undici";
 import { beforeAll, expect, onTestFinished } from "vitest";
@@ -261,14 +261,14 @@ export async function put({ node }: WatchedNode, key: string, value: unknown = k
  */
 export async function get({ node }: WatchedNode, key: string, query = ""): Promise<unknown> {
   for (;;) {
-    const { value, error } = Object((await call(node, "GET", `/records/${key}${query}`)).body);
-    if (!error?.retryable) return value;
+    const { value, error } = fieldsOf((await call(node, "GET", `/records/${key}${query}`)).body);
+    if (!fieldsOf(error).retryable) return value;
   }
 }
 
 /** The seqno of the current ledger secret. A ballot to replace it names this seqno. */
 export async function ledgerSecretSeqno({ node }: WatchedNode): Promise<number> {
-  return Object((await call(node, "GET", "/node/network")).body).ledgerSecretSeqno;
+  return Number(fieldsOf((await call(node, "GET", "/node/network")).body).ledgerSecretSeqno);
 }
 
 /** The key pair of a node, as its directory holds it. */

@@ -35,7 +35,8 @@ async function connectIn(page: Page, origin: string, urls: readonly string[]): P
 test.skipIf(launch === undefined)(
   "a page of a listed site uses the service, also when a node fails, and other pages cannot",
   async () => {
-    const [own, foreign] = [await site(), await site()];
+    const own = await site();
+    const foreign = await site();
     const { web, certificate } = await webPort(own);
     const cluster = await startCluster({ nodes: 3, web });
     onTestFinished(() => cluster.stop());

@@ -1,4 +1,5 @@
 /** What the two commands share: exit codes and options. It also runs in a browser. */
+import { errorMessage } from "@sealane/wire";
 
 /** The files and the terminal that a command works with. Tests pass their own. */
 export interface CommandHost {
@@ -81,10 +82,6 @@ export function attempt<T>(what: string, action: () => T): T {
   try {
     return action();
   } catch (error) {
-    throw new UsageError(`${what}: ${reasonOf(error)}`);
+    throw new UsageError(`${what}: ${errorMessage(error)}`);
   }
-}
-
-export function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

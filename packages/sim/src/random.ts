@@ -52,7 +52,8 @@ export class SeededRandom {
   shuffle<T>(items: T[]): void {
     for (let i = items.length - 1; i > 0; i--) {
       const j = this.upTo(i);
-      const [a, b] = [items[i], items[j]];
+      const a = items[i];
+      const b = items[j];
       if (a === undefined || b === undefined) continue;
       items[i] = b;
       items[j] = a;

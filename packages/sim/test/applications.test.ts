@@ -13,7 +13,7 @@ import {
   role,
   write,
 } from "@sealane/node/core";
-import { hex, utf8 } from "@sealane/wire";
+import { fieldsOf, hex, utf8 } from "@sealane/wire";
 import { expect, it } from "vitest";
 import type { Cluster, SimulatedNode } from "../src/cluster.js";
 import { ask, startCluster } from "./support.js";
@@ -58,7 +58,7 @@ const app = defineApp({
 const headers = { "x-api-key": API_KEY };
 
 function get(cluster: Cluster, node: SimulatedNode, path: string): readonly unknown[] {
-  return Array.from(Object(ask(cluster, node, "GET", path, undefined, headers).body));
+  return Object.values(fieldsOf(ask(cluster, node, "GET", path, undefined, headers).body));
 }
 
 it("a scheduled transaction runs once in each period, whichever node leads", () => {

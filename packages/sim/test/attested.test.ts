@@ -87,7 +87,8 @@ describe("a joiner", () => {
 
   it("has a budget, which neither repetitions nor a flood from elsewhere use up", () => {
     const { cluster } = start(1);
-    const [waiting, expected] = [joiner(cluster), joiner(cluster)];
+    const waiting = joiner(cluster);
+    const expected = joiner(cluster);
     expect(waiting.asks("198.51.100.1")).toBe("pending");
     expect(vote(cluster, expected.trust)).toMatch(/^not-found/);
     cluster.run(1_000);
@@ -208,7 +209,8 @@ describe("a node that returns", () => {
   it("can stop again before it has caught up", () => {
     const { cluster, nodes } = start();
     nodes[2].kill();
-    const [first, second] = [joiner(cluster, {}, nodes[2].config), joiner(cluster, {}, nodes[2].config)];
+    const first = joiner(cluster, {}, nodes[2].config);
+    const second = joiner(cluster, {}, nodes[2].config);
     expect(first.keepsAsking()).toBe("trusted");
     expect(second.keepsAsking()).toBe("trusted");
     expect(statusOf(cluster, first)).toBe("retired");

@@ -1,4 +1,4 @@
-import { parseTxId } from "@sealane/wire";
+import { fieldsOf, parseTxId } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { ask, put, readFrom, startCluster } from "./support.js";
 
@@ -15,8 +15,8 @@ test("a late first attempt does not run at a node that has started from a snapsh
   cluster.run(3_000);
   expect(node.startsFromSnapshot).toBe(1);
 
-  const { code, txId } = Object(write({ "write-id": "one", "write-since": before }).body?.error);
+  const { code, txId } = fieldsOf(write({ "write-id": "one", "write-since": before }).body?.error);
   expect(code).toBe("not-held");
   expect(readFrom(cluster, node, "a")).toBe(20);
-  expect(write({ "write-id": "two", "write-since": `${parseTxId(txId).seqno}` }).status).toBe(200);
+  expect(write({ "write-id": "two", "write-since": `${parseTxId(String(txId)).seqno}` }).status).toBe(200);
 });

@@ -194,7 +194,8 @@ describe("replacing all nodes", () => {
     const { cluster, nodes } = startCluster(14);
     const [first, second, third] = nodes;
     third.kill();
-    const [fourth, fifth] = [cluster.join(first), cluster.join(first)];
+    const fourth = cluster.join(first);
+    const fifth = cluster.join(first);
     cluster.run(500);
     cluster.remove(second, fourth);
     second.kill();

@@ -1,4 +1,5 @@
 /** The functions of an application cannot wait, because their transaction ends when they return. */
+import { fieldsOf } from "@sealane/wire";
 
 /**
  * Returns what a function of the application has returned.
@@ -6,8 +7,7 @@
  *   that returns a promise would allow everyone.
  */
 export function atOnce<T>(returned: T): T {
-  const isPromise =
-    typeof returned === "object" && returned !== null && "then" in returned && typeof returned.then === "function";
+  const isPromise = typeof returned === "object" && typeof fieldsOf(returned).then === "function";
   if (!isPromise) return returned;
   Promise.resolve(returned).catch(() => {}); // its error would end the process, and the one below replaces it
   throw new TypeError(

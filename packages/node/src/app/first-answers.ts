@@ -10,7 +10,7 @@ import { exactNumber, parseJsonNumbers } from "@sealane/wire/api";
 import { z } from "zod";
 import { malformed } from "../base/errors.js";
 import { answerText } from "../base/request.js";
-import { jsonTable } from "../base/tables.js";
+import { jsonTable, SINGLE } from "../base/tables.js";
 import type { Circumstances, RoutedRequest } from "./accept.js";
 
 /** The name of the header in which a client sends its key. */
@@ -33,7 +33,6 @@ const answers = jsonTable("sealane.answers", utf8Text, Answer);
 /** The ids of the answers, numbered in the order in which they came. */
 const queued = jsonTable("sealane.answers.places", u64, QueuedAnswer);
 const queue = jsonTable("sealane.answers.queue", u64, Queue);
-const SINGLE = 0;
 
 export interface KeyedRequest {
   /** The hash of caller and key. So callers never get each other's answers. */

@@ -6,6 +6,7 @@
  * cannot reach the issuer accepts them too.
  */
 import { json, map, type Reader, utf8Text } from "@sealane/kv";
+import { fieldsOf } from "@sealane/wire";
 import { type IssuerKeys, parseIssuerKeys } from "@sealane/wire/api";
 import { RequestError } from "../base/errors.js";
 import { type AuthenticationContext, type Authenticator, NotMine } from "./callers.js";
@@ -142,7 +143,7 @@ function requireSignature(
 /** A name with dots may be one claim, as `https://example.com/roles` is. That comes first. */
 function textsIn(claims: Claims, name: string): readonly string[] {
   let value: unknown = claims;
-  for (const part of Object.hasOwn(claims, name) ? [name] : name.split(".")) value = Object(value)[part];
+  for (const part of Object.hasOwn(claims, name) ? [name] : name.split(".")) value = fieldsOf(value)[part];
   return [value].flat().filter((text) => typeof text === "string");
 }
 

@@ -2,14 +2,14 @@
  * Migrations change the data of an application when its code needs another form of it, as in SQL
  * databases. Each runs once, in the order of the list. The ledger records which have run.
  *
- * This file defines them and says whether an application fits the data. `log/migrator.ts` runs
- * them.
+ * This file defines them and says whether an application fits the data. The feature `upgrades`
+ * runs them.
  */
 
 import { type MapHandle, type Reader, type Transaction, u64 } from "@sealane/kv";
 import { base64, fromBase64 } from "@sealane/wire";
 import { z } from "zod";
-import { jsonTable } from "../base/tables.js";
+import { jsonTable, SINGLE } from "../base/tables.js";
 import { atOnce } from "./at-once.js";
 import type { Random } from "./random.js";
 
@@ -113,7 +113,6 @@ const Progress = z.strictObject({
   current: z.strictObject({ name: z.string(), after: z.base64() }).optional(),
 });
 type Progress = z.infer<typeof Progress>;
-const SINGLE = 0;
 /** What the data has been through. It has one value, and is private. */
 const progress = jsonTable("sealane.migrations", u64, Progress);
 

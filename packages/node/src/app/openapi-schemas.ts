@@ -3,6 +3,7 @@
  * own, with references that count from its root. Inside another document they would lead elsewhere.
  * So their targets move to `components.schemas`.
  */
+import { fieldsOf } from "@sealane/wire";
 import type { Schema } from "@sealane/wire/api";
 
 export type Json = Readonly<Record<string, unknown>>;
@@ -30,7 +31,7 @@ export class Components {
   /** Returns what stands for a schema in the document. Without a description, any value fits. */
   describe(schema: Schema | undefined, side: "input" | "output"): Json {
     const { $schema, $id, $defs, ...root } = describedBy(schema, side);
-    const definitions = new Map<string, Json>(Object.entries(Object($defs)));
+    const definitions = new Map(Object.entries(fieldsOf($defs) as Record<string, Json>)); // JSON Schema says so
     mapReferences([root, ...definitions.values()], (reference) => {
       if (placeOf(reference)?.name === ROOT) definitions.set(ROOT, root);
       return reference;
@@ -96,7 +97,7 @@ function mapReferences(schema: unknown, change: (reference: string) => string): 
   if (typeof schema !== "object" || schema === null) return schema;
   return mapValues(schema, (value, keyword) => {
     if (keyword === "$ref" && typeof value === "string") return change(value);
-    if (BY_NAME.has(keyword)) return mapValues(Object(value), (inner) => mapReferences(inner, change));
+    if (BY_NAME.has(keyword)) return mapValues(fieldsOf(value), (inner) => mapReferences(inner, change));
     return VALUES.has(keyword) ? value : mapReferences(value, change);
   });
 }

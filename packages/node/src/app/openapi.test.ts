@@ -147,7 +147,8 @@ it.each(CASES.map((each, index) => [...each, index] as const))(
     const ajv = new Ajv2020({ strict: false }).addSchema(document, "api");
     const at = (place: string) =>
       ajv.compile({ $ref: `api#/paths/~1${index}/post/${place}/content/application~1json/schema` });
-    const [isBody, isAnswer] = [at("requestBody"), at("responses/2XX")];
+    const isBody = at("requestBody");
+    const isAnswer = at("responses/2XX");
     const fits = (value: object) => [isBody(value), isAnswer({ status: "committed", ...value, txId: "2.5" })];
     for (const value of right) expect(fits(value)).toEqual([true, true]);
     for (const value of wrong) expect(fits(value)).toEqual([false, false]);

@@ -3,6 +3,7 @@
  * that also check the requests. If a schema cannot describe itself (Standard JSON Schema), the
  * document allows any value there.
  */
+import { fieldsOf } from "@sealane/wire";
 import { ERROR_CODES } from "@sealane/wire/api";
 import type { App, HistoryRoute, Route } from "./app.js";
 import type { Authenticator } from "./callers.js";
@@ -84,8 +85,8 @@ export function openApiOf({ name, routes, authenticate }: App): Json {
 /** @param named - The route whose names the parameters of the path have. */
 function operationOf(route: Route, named: Route, authenticate: readonly Authenticator[], components: Components): Json {
   const { isOpen, params, query, body } = route.description;
-  const inPath = fieldsOf(components.describe(params, "input"), components);
-  const inQuery = fieldsOf(components.describe(query, "input"), components);
+  const inPath = propertiesOf(components.describe(params, "input"), components);
+  const inQuery = propertiesOf(components.describe(query, "input"), components);
   const proofs = authenticate.map((_, index) => ({ [schemeName(index)]: [] }));
   return {
     parameters: [
@@ -122,14 +123,15 @@ function replyOf(route: Route, components: Components): Json {
 /** Adds the node's fields to the reply of a write. In a union, each alternative gets them. */
 function asWritten(schema: Json, components: Components, depth: number): Json {
   const { anyOf, oneOf, allOf, ...own } = depth > 0 ? components.resolve(schema) : {};
-  const each = (parts: unknown): Json[] => [parts].flat().map((part) => asWritten(Object(part), components, depth - 1));
+  const each = (parts: unknown): Json[] =>
+    [parts].flat().map((part) => asWritten(fieldsOf(part), components, depth - 1));
   // The node's fields can make two alternatives alike, so `oneOf` would be wrong.
   if ((anyOf ?? oneOf) !== undefined) return { anyOf: each(anyOf ?? oneOf) };
   if (allOf !== undefined) return { allOf: each(allOf) };
   if (own.$ref !== undefined) return asWritten(own, components, depth - 1);
   // Any other reply, such as null, adds no named field to the answer.
   const { propertyNames, maxProperties, ...object } = own.type === "object" ? own : {};
-  const { properties, required } = fieldsOf(object, components);
+  const { properties, required } = propertiesOf(object, components);
   const mayLackStatus = properties.status !== undefined && !required.includes("status");
   const status = mayLackStatus ? { anyOf: [properties.status, WRITTEN.status] } : (properties.status ?? WRITTEN.status);
   return {
@@ -148,7 +150,7 @@ function jsonOf(schema: Json): Json {
   return { "application/json": { schema } };
 }
 
-function fieldsOf(
+function propertiesOf(
   schema: Json,
   components: Components,
 ): { readonly properties: Json; readonly required: readonly string[] } {

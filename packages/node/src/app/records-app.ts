@@ -1,4 +1,5 @@
 /** The default application of a node. It stores JSON values by key, in a private map. */
+
 import { json, map, type Reader, type Transaction, utf8Text } from "@sealane/kv";
 import { formatTxId, parseTxId, type TxId, utf8 } from "@sealane/wire";
 import {
@@ -11,6 +12,7 @@ import {
 } from "@sealane/wire/api";
 import { z } from "zod";
 import { conflict, malformed, RequestError } from "../base/errors.js";
+import { isDescending, numberIn } from "../base/query.js";
 import { nameOf } from "../base/routing.js";
 import { assertTakesAnyData } from "../base/tables.js";
 import { defineApp } from "./app.js";
@@ -53,7 +55,7 @@ const app = defineApp({
       handler(state, { query }) {
         const { prefix = "", after, limit, order } = query;
         const reverse = isDescending(order);
-        const most = pageSize(limit);
+        const most = numberIn({ limit }, "limit", PAGE_RECORDS_MAX) ?? 100;
         const from = after === undefined ? {} : { [reverse ? "lt" : "gt"]: utf8(after) };
         const page: RecordAnswer[] = [];
         let bytes = 0;
@@ -218,17 +220,6 @@ function notFound(state: Reader, key: string): RequestError {
   const hint =
     form === undefined ? "" : ` One has the same text in the Unicode form ${form}. Send the key in that form.`;
   return new RequestError("not-found", `No record has the key ${key}.${hint}`);
-}
-
-function pageSize(text = "100"): number {
-  const size = Number(text);
-  if (/^[1-9][0-9]{0,3}$/.test(text) && size <= PAGE_RECORDS_MAX) return size;
-  throw malformed(`The parameter "limit" must be a whole number from 1 to ${PAGE_RECORDS_MAX}.`);
-}
-
-function isDescending(order = "ascending"): boolean {
-  if (order === "ascending" || order === "descending") return order === "descending";
-  throw malformed('The parameter "order" must be "ascending" or "descending".');
 }
 
 function pairOf(item: unknown, index: number): readonly [key: string, value: unknown] {

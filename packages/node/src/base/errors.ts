@@ -1,7 +1,7 @@
 /** The errors of a node's core: refusals for clients, and faults that stop the node. */
 import { CertificateError, CryptoError } from "@sealane/crypto";
 import { KvError } from "@sealane/kv";
-import { formatTxId, safeText, type TxId, WireError } from "@sealane/wire";
+import { fieldsOf, formatTxId, safeText, type TxId, WireError } from "@sealane/wire";
 import type { ErrorAnswer, ErrorCode } from "@sealane/wire/api";
 
 /**
@@ -118,9 +118,20 @@ export function toRequestError(error: unknown): RequestError {
   );
 }
 
+export function stopping(): RequestError {
+  return new RequestError("stopping", "This node is stopping. Send this request to another node.");
+}
+
 /** How much of the reason a log or the ledger keeps. */
 const FAILURE_CHARS_MAX = 1_000;
 const CAUSES_MAX = 4;
+
+/** The error, its cause, the cause of that, and so on. The limit also ends a circle of causes. */
+export function causesOf(error: unknown): unknown[] {
+  const causes: unknown[] = [];
+  for (let at = error; at !== undefined && causes.length < CAUSES_MAX; at = fieldsOf(at).cause) causes.push(at);
+  return causes;
+}
 
 /**
  * Says to the developer of an application why one of its functions failed. The text may contain
@@ -128,9 +139,8 @@ const CAUSES_MAX = 4;
  * stack have line breaks, so nobody can forge a line of the log.
  */
 export function failureText(error: unknown): string {
-  const reasons: string[] = [];
-  for (let at = error; at !== undefined && reasons.length < CAUSES_MAX; at = Object(at).cause) reasons.push(textOf(at));
-  const reason = reasons
+  const reason = causesOf(error)
+    .map(textOf)
     .join(", because of ")
     .slice(0, FAILURE_CHARS_MAX)
     .replace(/[\t\r\n]+/g, " ");

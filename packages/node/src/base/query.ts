@@ -75,3 +75,22 @@ export function isSerializable({ consistency = "linearizable" }: Texts): boolean
   if (consistency === "serializable" || consistency === "linearizable") return consistency === "serializable";
   throw malformed('The parameter "consistency" must be "linearizable" or "serializable".');
 }
+
+/** @throws RequestError `malformed`. */
+export function numberIn(
+  query: Readonly<Record<string, string | undefined>>,
+  name: string,
+  max: number,
+): number | undefined {
+  const text = query[name];
+  if (text === undefined) return undefined;
+  const value = Number(text);
+  if (/^[1-9][0-9]{0,15}$/.test(text) && value <= max) return value;
+  throw malformed(`The parameter "${name}" must be a whole number from 1 to ${max}.`);
+}
+
+/** @throws RequestError `malformed`. */
+export function isDescending(order = "ascending"): boolean {
+  if (order === "ascending" || order === "descending") return order === "descending";
+  throw malformed('The parameter "order" must be "ascending" or "descending".');
+}

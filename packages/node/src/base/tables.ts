@@ -3,6 +3,9 @@ import { type Codec, json, type MapHandle, map, type Reader, u64, utf8Text } fro
 import { z } from "zod";
 import { malformed } from "./errors.js";
 
+/** The key in tables with only one value: eight zero bytes. */
+export const SINGLE = 0;
+
 /** What a service uses that has never recorded any formats. */
 const FORMATS_FIRST = 1;
 /** The first formats with Unicode in names, and with long numbers. */
@@ -26,7 +29,7 @@ export const serviceFormats = jsonTable("public:sealane.service.formats", u64, F
 
 /** The formats that the service uses. */
 export function formatsIn(reader: Reader): number {
-  return reader.map(serviceFormats).get(0)?.formats ?? FORMATS_FIRST;
+  return reader.map(serviceFormats).get(SINGLE)?.formats ?? FORMATS_FIRST;
 }
 
 /** Whether all nodes can read Unicode in names, and long numbers. */

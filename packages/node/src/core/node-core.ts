@@ -13,6 +13,7 @@ import type { NodeState, UpgradeState } from "@sealane/wire/api";
 import type { FrameType } from "@sealane/wire/messages";
 import type { Role } from "../base/events.js";
 import { OutputQueue } from "../base/outputs.js";
+import { SINGLE } from "../base/tables.js";
 import type { Vitals } from "../base/vitals.js";
 import type { CoreConfig } from "./config.js";
 import type { Feature } from "./feature.js";
@@ -44,7 +45,7 @@ import { Forwarder } from "./requests/forwarder.js";
 import type { NodeParts } from "./requests/node-parts.js";
 import { reads } from "./requests/reads.js";
 import { Machine } from "./state/machine.js";
-import { nodeInfos, SINGLE, serviceInfo } from "./state/tables.js";
+import { nodeInfos, serviceInfo } from "./state/tables.js";
 
 /** The read-only part of a replica (docs/spec/consensus.md §3). */
 export type Replication = Omit<Replica, "handle" | "pollOutput">;

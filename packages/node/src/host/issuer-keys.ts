@@ -3,6 +3,7 @@
  * Discovery 1.0, section 4).
  */
 import { setTimeout as delay } from "node:timers/promises";
+import { errorCode, errorMessage, fieldsOf } from "@sealane/wire";
 import { type IssuerKeys, parseIssuerKeys } from "@sealane/wire/api";
 import { Agent, type Dispatcher, EnvHttpProxyAgent, fetch } from "undici";
 import type { NodeEvent } from "../base/events.js";
@@ -10,7 +11,6 @@ import type { Input } from "../core/input.js";
 import type { NodeCore } from "../core/node-core.js";
 import { nowMs } from "./shared/clock.js";
 import { deadline } from "./shared/deadline.js";
-import { codeOf, messageOf } from "./shared/errors.js";
 
 /** A key that an issuer has withdrawn counts for at most this long, while the issuer answers. */
 const REFRESH_MS = 5 * 60_000;
@@ -55,7 +55,8 @@ export class IssuerFollower {
 
   /** Resolves when `signal` is aborted. */
   async follow(signal: AbortSignal): Promise<void> {
-    const [issuer, host] = [this.#issuer, this.#host];
+    const issuer = this.#issuer;
+    const host = this.#host;
     // The core gets the keys again and again, because a busy primary refuses to record them, and an
     // election can undo what it has recorded.
     const take = (keys: IssuerKeys): void => host.handle({ type: "issuer-keys", issuer, keys });
@@ -66,9 +67,10 @@ export class IssuerFollower {
       this.#wanted = new AbortController();
       if (host.core.role !== "primary") {
         if (dueMs > 0) this.#observer?.({ type: "issuer", issuer, state: "idle", atMs: nowMs() });
-        [dueMs, keys] = [0, undefined];
+        dueMs = 0;
+        keys = undefined;
       } else if (isDue) {
-        const fetched = await fetchIssuerKeys(issuer, signal).catch(messageOf);
+        const fetched = await fetchIssuerKeys(issuer, signal).catch(errorMessage);
         if (signal.aborted) return;
         const problem = typeof fetched === "string" ? fetched : undefined;
         if (typeof fetched !== "string") keys = fetched;
@@ -104,7 +106,7 @@ export async function fetchIssuerKeys(issuer: string, signal: AbortSignal): Prom
 
 /** Keys for encryption must not count towards the limit. */
 function signingKeys({ keys }: Readonly<Record<string, unknown>>): IssuerKeys {
-  const signing = Array.isArray(keys) ? keys.filter((key) => Object(key).use !== "enc") : keys;
+  const signing = Array.isArray(keys) ? keys.filter((key) => fieldsOf(key).use !== "enc") : keys;
   return parseIssuerKeys({ keys: signing });
 }
 
@@ -122,7 +124,7 @@ async function read<T>(
 ): Promise<T> {
   const signal = deadline(asking.signal, TIMEOUT_MS);
   try {
-    return parse(Object(await getJson(new URL(address), { ...asking, signal })));
+    return parse(fieldsOf(await getJson(new URL(address), { ...asking, signal })));
   } catch (cause) {
     const why = signal.aborted ? `it did not answer within ${TIMEOUT_MS / 1_000} s` : reasonOf(cause);
     throw new TypeError(`${address} cannot be used: ${why}.`, { cause });
@@ -131,7 +133,8 @@ async function read<T>(
 
 /** Anyone on the way could change an answer without TLS. So each step of a redirect needs it. */
 async function getJson(first: URL, { dispatcher, isLocal, signal }: Asking): Promise<unknown> {
-  for (let [url, redirects] = [first, 0]; redirects <= REDIRECTS_MAX; redirects += 1) {
+  let url = first;
+  for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
     if (url.protocol !== "https:" && !(isLocal && THIS_MACHINE.includes(url.hostname))) {
       throw new TypeError(`${url.origin} does not use HTTPS`);
     }
@@ -150,9 +153,9 @@ function reasonOf(error: unknown): string {
   if (error instanceof SyntaxError) return "its answer is not JSON";
   let cause = error;
   for (let depth = 0; depth < CAUSES_MAX && error instanceof TypeError; depth += 1)
-    cause = Object(cause).cause ?? cause;
-  const code = codeOf(cause);
+    cause = fieldsOf(cause).cause ?? cause;
+  const code = errorCode(cause) ?? "";
   if (UNKNOWN_AUTHORITY.test(code))
     return "its certificate is from an unknown authority, which NODE_EXTRA_CA_CERTS can name";
-  return messageOf(cause).replace(/\.$/, "") || code;
+  return errorMessage(cause).replace(/\.$/, "") || code;
 }

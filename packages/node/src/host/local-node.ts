@@ -189,7 +189,8 @@ export class LocalNode implements RunningNode {
     });
     if (url === undefined || this.#site.signal.aborted) return;
     const target = { url, serviceCertificate, since: seqno(host.state.lastSeqno + 1) };
-    [this.#host, this.#asked] = [undefined, host.serviceCertificate];
+    this.#host = undefined;
+    this.#asked = host.serviceCertificate;
     await this.#keepDirectory(this.#enter((site) => host.stop().then(() => becomeTrusted(site, target))));
   }
 

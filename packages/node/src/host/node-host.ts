@@ -3,11 +3,13 @@
  * Inputs go to the core as they arrive. At the end of each turn the core gets a `flush`, and this
  * class carries out all outputs in their order.
  */
+
 import { pemEncode } from "@sealane/crypto";
 import type { Frame, FrameVerdict } from "@sealane/transport";
+import { errorCode } from "@sealane/wire";
 import type { NodeState } from "@sealane/wire/api";
 import { SESSION_END } from "@sealane/wire/session";
-import { RequestError } from "../base/errors.js";
+import { stopping } from "../base/errors.js";
 import { type Answer, type ClientConnection, type ClientRequest, refusal } from "../base/request.js";
 import type { Input } from "../core/input.js";
 import type { NodeCore } from "../core/node-core.js";
@@ -25,7 +27,6 @@ import type { Asker } from "./joining/node-client.js";
 import type { Ports } from "./ports.js";
 import { nowMs } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
-import { codeOf } from "./shared/errors.js";
 import { type Keyring, renewedKeyring, tlsIdentity } from "./shared/keyring.js";
 import type { Beginning, Site } from "./start/beginning.js";
 
@@ -147,7 +148,7 @@ export class NodeHost {
 
   /** @throws RequestError if the snapshot does not exist, or cannot be sent now. */
   handleSnapshotRequest(request: ApiRequest): Promise<Answer | FileAnswer> {
-    return this.#stopped ? Promise.resolve(stoppingAnswer()) : this.#snapshots.handle(request);
+    return this.#stopped ? Promise.resolve(refusal(stopping())) : this.#snapshots.handle(request);
   }
 
   /**
@@ -155,7 +156,7 @@ export class NodeHost {
    * @param gone - Aborted when the client disconnects. Then the promise never settles.
    */
   handleRequest(request: Omit<ClientRequest, "id">, gone?: AbortSignal): Promise<Answer> {
-    if (this.#stopped) return Promise.resolve(stoppingAnswer());
+    if (this.#stopped) return Promise.resolve(refusal(stopping()));
     const id = this.#nextRequestId++;
     return new Promise((resolve) => {
       this.#answers.set(id, resolve);
@@ -208,7 +209,7 @@ export class NodeHost {
       this.#clocks.stop();
       // If the core failed, nobody knows the outcome of a request. Then the client gets no answer,
       // and its connection closes.
-      if (isSound) for (const answer of this.#answers.values()) answer(stoppingAnswer());
+      if (isSound) for (const answer of this.#answers.values()) answer(refusal(stopping()));
       this.#answers.clear();
       for (const link of this.#sessions.values()) link.end(SESSION_END.stopping, "This node is stopping.");
     }
@@ -382,7 +383,7 @@ export class NodeHost {
     const { ledger } = this.#files;
     // If reading fails, the core gets no entries, as if they were lost.
     const reading = ledger.read(from, through, bytesMax).catch((cause: unknown) => {
-      if (codeOf(cause) === "not-found") return []; // They were rolled back or archived.
+      if (errorCode(cause) === "not-found") return []; // They were rolled back or archived.
       throw cause;
     });
     const entries = (await this.#site.problems.watch("read its ledger", reading)) ?? [];
@@ -407,8 +408,4 @@ export class NodeHost {
   readonly #fail = (error: unknown): void => {
     if (!this.#stopped) this.#onFailed(error);
   };
-}
-
-function stoppingAnswer(): Answer {
-  return refusal(new RequestError("stopping", "This node is stopping. Send this request to another node."));
 }

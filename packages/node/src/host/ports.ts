@@ -2,7 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { type Frame, type FrameVerdict, TransportError } from "@sealane/transport";
 import { BUFFER_BYTES_MAX, type TcpTransport, tcp } from "@sealane/transport/tcp";
-import { formatAddress, type NodeId, parseAddress } from "@sealane/wire";
+import { errorMessage, formatAddress, type NodeId, parseAddress } from "@sealane/wire";
 import type { QueueState } from "../base/vitals.js";
 import { type ApiHandlers, ApiServer } from "./api/api-server.js";
 import { connectionsForEach } from "./api/descriptors.js";
@@ -12,7 +12,7 @@ import type { Whereabouts } from "./directory/node-record.js";
 import { linkWatch } from "./link-watch.js";
 import type { CertificateName } from "./running-node.js";
 import { nowMs } from "./shared/clock.js";
-import { messageOf, NodeError } from "./shared/errors.js";
+import { NodeError } from "./shared/errors.js";
 import { joinerIdentity, type Keyring, type TlsIdentity, tlsIdentity } from "./shared/keyring.js";
 import { FREE_PORT } from "./shared/stand-ins.js";
 import type { Site } from "./start/beginning.js";
@@ -113,7 +113,7 @@ export class Ports {
     try {
       this.#setWebCertificate(await readWebCertificate(web));
     } catch (error) {
-      problem = messageOf(error);
+      problem = errorMessage(error);
     }
     this.#setup.settings.observer?.({ type: "web-certificate", problem, atMs: nowMs() });
   }

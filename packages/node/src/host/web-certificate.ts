@@ -5,7 +5,8 @@
 import { unwatchFile, watchFile } from "node:fs";
 import { createSecureContext } from "node:tls";
 import { readInputFile, readTlsIdentity, shownPath } from "@sealane/crypto/files";
-import { messageOf, NodeError } from "./shared/errors.js";
+import { errorMessage } from "@sealane/wire";
+import { NodeError } from "./shared/errors.js";
 import type { TlsIdentity } from "./shared/keyring.js";
 
 /** Works on every file system, and with the symbolic links that tools replace. */
@@ -25,7 +26,7 @@ export async function readWebCertificate({ certificateFile, keyFile }: Certifica
     return identity;
   } catch (cause) {
     const what = `The certificate ${shownPath(certificateFile)} with the key ${shownPath(keyFile)}`;
-    const message = `${what} cannot be used: ${messageOf(cause)}.`;
+    const message = `${what} cannot be used: ${errorMessage(cause)}.`;
     throw new NodeError("bad-certificate", message, { cause });
   }
 }

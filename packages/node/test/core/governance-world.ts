@@ -7,6 +7,7 @@ import { Store, type Transaction } from "@sealane/kv";
 import type { LedgerSecret } from "@sealane/ledger";
 import { base64, fromBase64, type NodeId, seqno, view, type WriteSet } from "@sealane/wire";
 import { type BallotAnswer, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
+import { SINGLE } from "../../src/base/tables.js";
 import { JoinerQuotes } from "../../src/core/features/attestation/joiner-quotes.js";
 import { RULE_ACTIONS } from "../../src/core/features/attestation/rules.js";
 import { governanceActions } from "../../src/core/features/governance/actions.js";
@@ -29,7 +30,6 @@ import {
   endorsedCertificates,
   networkNodes,
   nodeInfos,
-  SINGLE,
   wrappedSecretsIn,
 } from "../../src/core/state/tables.js";
 

@@ -4,7 +4,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { json, map, Store, utf8Text } from "@sealane/kv";
 import { decodeEntry, LedgerSecrets } from "@sealane/ledger";
 import { Ledger, type StampedState } from "@sealane/ledger/append";
-import { type Seqno, seqno, type TxId, utf8, view } from "@sealane/wire";
+import { fieldsOf, type Seqno, seqno, type TxId, utf8, view } from "@sealane/wire";
 import { parseJson, parseKeyHistoryPage } from "@sealane/wire/api";
 import type { KeyHistory } from "../../src/app/endpoint.js";
 import { OutputQueue } from "../../src/base/outputs.js";
@@ -167,7 +167,7 @@ export class HistoryWorld {
     const answer = this.answers.get(id);
     if (answer === undefined) return undefined;
     const body = parseJson(answer.body);
-    return answer.status === 200 ? body : Object(Reflect.get(Object(body), "error")).code;
+    return answer.status === 200 ? body : fieldsOf(fieldsOf(body).error).code;
   }
 
   /** Asks, and runs until the answer is there. */

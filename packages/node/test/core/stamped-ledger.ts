@@ -2,7 +2,7 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { Store } from "@sealane/kv";
 import { addStamp, Ledger } from "@sealane/ledger/append";
-import { seqno, utf8, type WriteSet } from "@sealane/wire";
+import { fieldsOf, seqno, utf8, type WriteSet } from "@sealane/wire";
 import { parseKeyHistoryPage } from "@sealane/wire/api";
 import { changesQuery, momentQuery } from "../../src/core/features/history/history-query.js";
 import type { Moment } from "../../src/core/past/key-history.js";
@@ -87,8 +87,8 @@ export function pagesOf(node: HistoryWorld, key: string, query: Record<string, s
 export function seqnoAt(node: HistoryWorld, key: string, moment: Moment): unknown {
   const answer = node.page((past) => momentQuery(past, keyOf(key), moment));
   if (typeof answer === "string") return answer;
-  const { change } = Object(answer);
-  return change && Number(change.txId.split(".")[1]);
+  const { change } = fieldsOf(answer);
+  return change && Number(String(fieldsOf(change).txId).split(".")[1]);
 }
 
 /** Two keys of the map `records` whose removals write the same bucket. */

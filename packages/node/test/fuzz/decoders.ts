@@ -306,7 +306,8 @@ export function decoders(world: LoneCore): Target[] {
 function witnessDecoders(): Target[] {
   const log = witness.createSigner("log", "example.com/log", some(32));
   const signer = witness.createSigner("witness", "auditor.example", new Uint8Array(32).fill(7));
-  const [logKey, witnessKey] = [witness.formatKey(log.key), witness.formatKey(signer.key)];
+  const logKey = witness.formatKey(log.key);
+  const witnessKey = witness.formatKey(signer.key);
   const policy = `log ${logKey}\nwitness a ${witnessKey} https://auditor.example\ngroup g 1 a # one\nquorum g\n`;
   const asked = witness.formatCosignRequest(0, [], witness.signCheckpoint(log, { size: 3, root: some(32) }));
   const state = { signer, logs: [log.key], notes: new Map() };

@@ -54,7 +54,8 @@ export class ActiveNetworkFaults {
 
   /** Resets the connection of a broken link. @returns false when the fault has ended. */
   reset(fault: BrokenLink): boolean {
-    const [a, b] = [this.#places()[fault.a], this.#places()[fault.b]];
+    const a = this.#places()[fault.a];
+    const b = this.#places()[fault.b];
     if (!this.#active.has(fault) || a === undefined || b === undefined) return false;
     const redial = fault.how === "refusing" ? "refused" : "accepted";
     this.#network.reset(a, b, redial);

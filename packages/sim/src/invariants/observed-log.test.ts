@@ -75,7 +75,8 @@ describe("a log that was appended to and truncated", () => {
   it("holds a prefix exactly when the entries are the same", () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 6 }), fc.array(change, { maxLength: 6 }), (some, others) => {
-        const [a, b] = [grown(some), grown([...some.slice(0, 3), ...others])];
+        const a = grown(some);
+        const b = grown([...some.slice(0, 3), ...others]);
         for (let length = 0; length <= Math.max(a.list.length, b.list.length) + 1; length++) {
           const enough = length <= a.list.length && length <= b.list.length;
           const text = (list: readonly StoredEntry[]) =>

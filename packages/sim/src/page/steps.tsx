@@ -105,7 +105,8 @@ function Lanes({ rows, first }: Rows) {
         <line key={node} class="lane" x1={x(node)} x2={x(node)} y1="0" y2={height} />
       ))}
       {[...shown].map(({ sent, from, to }) => {
-        const [start, end] = [x(sent.node), x(sent.to)];
+        const start = x(sent.node);
+        const end = x(sent.to);
         const tip = to === undefined ? `${(start + end) / 2} ${y(rowOf(from) + 0.5)}` : `${end} ${y(rowOf(to))}`;
         const name = `message ${sent.what}${to === undefined ? " lost" : ""}`;
         return <path key={sent.id} class={name} d={`M${start} ${y(rowOf(from))}L${tip}`} />;

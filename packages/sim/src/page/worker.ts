@@ -1,4 +1,5 @@
 /** Runs simulations beside the page, so that the page never stutters. */
+import { errorMessage } from "@sealane/wire";
 import type { RunSettings } from "../recording/link.js";
 import type { SavedRun } from "../recording/recorded-page.js";
 import { type FailureSearch, recordRun } from "../simulation/find-failure.js";
@@ -18,7 +19,7 @@ addEventListener("message", ({ data }: MessageEvent<Task>) => {
   try {
     result = run(data);
   } catch (error) {
-    result = { error: error instanceof Error ? error.message : String(error) };
+    result = { error: errorMessage(error) };
   }
   postMessage(result);
 });

@@ -1,4 +1,5 @@
 /** Puts a simulation into the fragment of a link, so that the same page shows the same run. */
+import { fieldsOf } from "@sealane/wire";
 import type { SimulationOptions } from "../simulation/simulate.js";
 
 /** The options of a simulation that are plain data. The page adds the application. */
@@ -29,8 +30,7 @@ export function fragmentOf(shown: Shown): string {
 export function shownIn(fragment: string): Shown | undefined {
   try {
     const value: unknown = JSON.parse(decodeURIComponent(fragment.replace(/^#/, "")));
-    const run: unknown = Reflect.get(Object(value), "run");
-    const seed: unknown = Reflect.get(Object(run), "seed");
+    const { seed } = fieldsOf(fieldsOf(value).run);
     // The simulation checks the rest, and the page shows its error.
     return typeof seed === "number" ? (value as Shown) : undefined;
   } catch {

@@ -1,4 +1,5 @@
 /** The scenario command: its options, what it prints, and its exit code. */
+import { errorMessage } from "@sealane/wire";
 import {
   attempt,
   type CommandHost,
@@ -7,7 +8,6 @@ import {
   exitCodeOf,
   type Parsed,
   parseOptions,
-  reasonOf,
   UsageError,
 } from "../command-line.js";
 import { ScenarioError } from "./parse.js";
@@ -86,7 +86,7 @@ function runFile(file: string, { expect, rewrite, trace: traceFile, seed = "1" }
 }
 
 function failureText(file: string, error: unknown): string {
-  if (!(error instanceof ScenarioError) || error.line === 0) return `${file}: ${reasonOf(error)}`;
+  if (!(error instanceof ScenarioError) || error.line === 0) return `${file}: ${errorMessage(error)}`;
   return `${file}:${error.line}: ${error.message.replace(/^line \d+: /, "")}`;
 }
 
@@ -96,7 +96,7 @@ function writeTrace(file: string, trace: Trace, traceFile: string, host: Command
   try {
     ({ text } = trace);
   } catch (error) {
-    return `${file}: ${reasonOf(error)}`;
+    return `${file}: ${errorMessage(error)}`;
   }
   attempt(`Cannot write ${traceFile}`, () => host.writeText(traceFile, text));
   return undefined;
@@ -107,7 +107,8 @@ function differenceOf(file: string, text: string, transcript: string): string | 
   const expected = expectedTranscript(text);
   if (expected === undefined) return `${file}: there is no expected transcript; --rewrite adds one`;
   if (expected === transcript) return undefined;
-  const [were, are] = [expected.split("\n"), transcript.split("\n")];
+  const were = expected.split("\n");
+  const are = transcript.split("\n");
   const index = [...were, undefined].findIndex((line, at) => line !== are[at]);
   const line = text.split("\n").length - were.length + index + 1;
   const [was, is] = [were[index], are[index]].map((each) => (each ? `"${each.trim()}"` : "the end"));

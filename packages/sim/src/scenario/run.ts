@@ -1,4 +1,5 @@
 /** Runs a scenario file against the real consensus core. */
+import { errorMessage } from "@sealane/wire";
 import { SeededRandom } from "../random.js";
 import { COMMANDS, type FieldCount } from "./command-table.js";
 import { type Command, commandText, parseScenario, ScenarioError } from "./parse.js";
@@ -36,7 +37,7 @@ export function runScenario(text: string, options: ScenarioOptions = {}): readon
       execute(scenario, command);
       scenario.check();
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause);
+      const reason = errorMessage(cause);
       throw new ScenarioError(command.line, `${commandText(command)}: ${reason}`, { cause });
     }
   }

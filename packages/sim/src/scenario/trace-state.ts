@@ -50,7 +50,8 @@ export class TraceState {
 
   get json(): Readonly<Record<string, unknown>> {
     const phase = this.#phase;
-    const [first, last] = [this.#committable[0], this.#committable.at(-1)];
+    const first = this.#committable[0];
+    const last = this.#committable.at(-1);
     return {
       commit_idx: this.#commitSeqno,
       committable_indices: first === last ? this.#committable : [first, last],

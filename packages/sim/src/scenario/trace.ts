@@ -44,7 +44,8 @@ export class Trace implements ScenarioObserver {
    * @throws {Error} when the scenario does not begin as traces require (docs/spec/scenarios.md §9).
    */
   get lines(): readonly TraceLine[] {
-    const [lines, rest] = [this.#lines.slice(0, BOOTSTRAP.length), this.#lines.slice(BOOTSTRAP.length)];
+    const lines = this.#lines.slice(0, BOOTSTRAP.length);
+    const rest = this.#lines.slice(BOOTSTRAP.length);
     const bootstrap = lines.at(-1);
     const starts =
       lines.length === BOOTSTRAP.length && lines.every(({ msg }, index) => msg.function === BOOTSTRAP[index]);

@@ -14,7 +14,7 @@ import {
   type Role,
   read,
 } from "@sealane/node/core";
-import { formatTxId, type NodeId, type Seqno, seqno, type TxId } from "@sealane/wire";
+import { errorMessage, formatTxId, type NodeId, type Seqno, seqno, type TxId } from "@sealane/wire";
 import type { NodeObserver, ObservedHost } from "../cluster/node-observer.js";
 import { Invariants } from "../invariants/invariants.js";
 import { copyOf, type Observed, type ObservedReplica } from "../invariants/observed.js";
@@ -174,7 +174,7 @@ export class ClusterChecks implements NodeObserver {
     try {
       this.#invariant?.(committed);
     } catch (cause) {
-      const why = cause instanceof Error ? cause.message : String(cause);
+      const why = errorMessage(cause);
       throw new ViolationError("application", `the state of ${short(id)} at ${replica.commitSeqno}: ${why}`, {
         cause,
       });

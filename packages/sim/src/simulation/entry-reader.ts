@@ -2,10 +2,11 @@
  * Reads the public part of ledger entries for the checks. Each entry is decoded once, although
  * every node holds it.
  */
+
 import { simulatedSuite } from "@sealane/crypto/simulated";
 import { decodeEntry } from "@sealane/ledger";
 import { NODES_INFO_TABLE } from "@sealane/ledger/append";
-import { fromUtf8, NodeId } from "@sealane/wire";
+import { fieldsOf, fromUtf8, NodeId } from "@sealane/wire";
 import { Hash } from "../hash.js";
 import type { StoredEntry } from "../invariants/stored-entry.js";
 
@@ -50,17 +51,14 @@ export class EntryReader {
 }
 
 function nodesIn(value: Uint8Array): readonly NodeId[] {
-  const parsed: unknown = JSON.parse(fromUtf8(value));
-  if (typeof parsed !== "object" || parsed === null || !("nodes" in parsed) || !Array.isArray(parsed.nodes)) {
-    throw new Error("a configuration has no list of nodes");
-  }
-  return parsed.nodes.map((id) => NodeId.parse(id));
+  const { nodes } = fieldsOf(JSON.parse(fromUtf8(value)));
+  if (!Array.isArray(nodes)) throw new Error("a configuration has no list of nodes");
+  return nodes.map((id) => NodeId.parse(id));
 }
 
 /**
  * Whether the record of a node says that its removal is complete (docs/spec/consensus.md §11.3).
  */
 function hasFlag(record: Uint8Array, flag: "retired_committed" | "spare"): boolean {
-  const parsed: unknown = JSON.parse(fromUtf8(record));
-  return typeof parsed === "object" && parsed !== null && (parsed as Readonly<Record<string, unknown>>)[flag] === true;
+  return fieldsOf(JSON.parse(fromUtf8(record)))[flag] === true;
 }

@@ -2,6 +2,7 @@
  * Tests an application with many seeds. For the first that fails, it finds a smaller failing run.
  */
 
+import { errorMessage } from "@sealane/wire";
 import { type Model, requireLinearizable } from "../history/linearizability.js";
 import type { RunSettings } from "../recording/link.js";
 import { record } from "../recording/record.js";
@@ -125,7 +126,7 @@ function subjectOf<Input, Output, State>(options: FailureSearch<Input, Output, S
         judge?.(committed, operations);
       } catch (cause) {
         if (cause instanceof ViolationError) throw cause;
-        throw new ViolationError("application", cause instanceof Error ? cause.message : String(cause), { cause });
+        throw new ViolationError("application", errorMessage(cause), { cause });
       }
     },
   };

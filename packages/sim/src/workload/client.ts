@@ -2,7 +2,7 @@
  * A simulated client. It executes one operation after the other, and tries another node when a node
  * does not answer or asks for a retry. It records each operation in the history.
  */
-import { fromUtf8, type NodeId, parseTxId, utf8 } from "@sealane/wire";
+import { fieldsOf, fromUtf8, type NodeId, parseTxId, utf8 } from "@sealane/wire";
 import { WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
 import type { History, Outcome } from "../history/history.js";
 import { SeededRandom } from "../random.js";
@@ -192,10 +192,10 @@ export class Client<Input, Output> {
   ): void {
     const reply = replyOf(answer);
     this.#onAnswer(target.id, reply);
-    const error = refusalOf(reply);
+    const error = fieldsOf(reply.body.error);
     // The error code says whether the outcome is unknown, or whether a retry is safe.
-    if (error?.code === "undecided") this.#handleDoubt(operation, call, error.txId !== undefined);
-    else if (error?.retryable === true) this.#askElsewhere(operation, call);
+    if (error.code === "undecided") this.#handleDoubt(operation, call, error.txId !== undefined);
+    else if (error.retryable === true) this.#askElsewhere(operation, call);
     else {
       operation.hasWritten ||= call.method !== "GET" && reply.status === OK;
       if (reply.body.status === "committed")
@@ -259,13 +259,4 @@ export function replyOf({ status, body }: { readonly status: number; readonly bo
   const value: unknown = body.length === 0 ? {} : JSON.parse(fromUtf8(body));
   const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
   return { status, body: isObject ? { ...value } : {} };
-}
-
-function refusalOf({ body: { error } }: Reply) {
-  if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
-  return {
-    code: error.code,
-    retryable: "retryable" in error && error.retryable === true,
-    txId: "txId" in error ? error.txId : undefined,
-  };
 }

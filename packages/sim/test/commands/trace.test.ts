@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { SHARED } from "@sealane/tidy/shared";
+import { fieldsOf } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
 import { runScenario } from "../../src/scenario/run.js";
 import { Trace, type TraceLine } from "../../src/scenario/trace.js";
@@ -94,7 +95,7 @@ const configuration = (value: unknown) =>
   hasShape(value, {
     idx: NUMBER,
     rid: NUMBER,
-    nodes: (nodes) => Object.values(Object(nodes)).every((node) => hasShape(node, { address: one(":") })),
+    nodes: (nodes) => Object.values(fieldsOf(nodes)).every((node) => hasShape(node, { address: one(":") })),
   });
 const configurations = (value: unknown) => Array.isArray(value) && value.every(configuration);
 const committed = { configurations, args: (value: unknown) => hasShape(value, { idx: NUMBER }) };
@@ -130,7 +131,7 @@ function checkForm(lines: readonly TraceLine[]): void {
     expect(Number(line.h_ts)).toBeGreaterThan(before);
     before = Number(line.h_ts);
     const dropped = event === "drop_pending_to";
-    const state = (value: unknown) => hasShape(value, STATE) && "committable_indices" in Object(value) !== dropped;
+    const state = (value: unknown) => hasShape(value, STATE) && "committable_indices" in fieldsOf(value) !== dropped;
     expect(hasShape(line.msg, { ...EVENTS[event], function: TEXT, state }), JSON.stringify(line)).toBe(true);
   }
 }
@@ -145,8 +146,8 @@ function checkNetwork(lines: readonly TraceLine[]): void {
     return messages;
   };
   for (const { msg } of lines) {
-    const id = Object(msg.state).node_id;
-    const kind = Object(msg.packet).msg;
+    const id = fieldsOf(msg.state).node_id;
+    const kind = fieldsOf(msg.packet).msg;
     if (kind !== "raft_append_entries" && kind !== "raft_request_vote" && kind !== "raft_append_entries_response")
       continue;
     const text = JSON.stringify(msg.packet);

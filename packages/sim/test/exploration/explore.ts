@@ -6,7 +6,7 @@
  * bounds limit, and the messages in flight. From one node to another, up to `inFlight` messages of
  * each kind are in flight. One more message replaces the oldest, which is lost.
  */
-import type { NodeId } from "@sealane/wire";
+import { errorMessage, type NodeId } from "@sealane/wire";
 import { checkPair, checkTogether } from "../../src/invariants/cluster-invariants.js";
 import type { StoredEntry } from "../../src/invariants/stored-entry.js";
 import { type Event, type Letter, type LocalState, LocalStates, type Step } from "./local-states.js";
@@ -51,7 +51,9 @@ const KINDS = [
 ];
 const HEAD = NODES + 1;
 /** The number of each limited event, one byte for each kind. */
-const [REQUEST, RECONFIGURATION, READ] = [1, 1 << 8, 1 << 16];
+const REQUEST = 1;
+const RECONFIGURATION = 1 << 8;
+const READ = 1 << 16;
 /** Later triples of states may be checked more than once. */
 const TRIPLES_MAX = 4_000_000;
 
@@ -301,7 +303,8 @@ export class Explorer {
     const states = [a, b, c].map((index) => this.#local.at(index));
     try {
       for (const [x, y] of [[0, 1] as const, [0, 2] as const, [1, 2] as const]) {
-        const [left, right] = [states[x], states[y]];
+        const left = states[x];
+        const right = states[y];
         if (left === undefined || right === undefined) continue;
         const pair = left.index * 2 ** 26 + right.index;
         if (this.#pairs.has(pair)) continue;
@@ -310,7 +313,7 @@ export class Explorer {
       }
       checkTogether(states);
     } catch (cause) {
-      throw new Error(`${cause instanceof Error ? cause.message : cause}\n${states.map(historyOf).join("\n")}`, {
+      throw new Error(`${errorMessage(cause)}\n${states.map(historyOf).join("\n")}`, {
         cause,
       });
     }

@@ -43,7 +43,8 @@ export class Visited {
   }
 
   #grow(): void {
-    const [high, low] = [this.#high, this.#low];
+    const high = this.#high;
+    const low = this.#low;
     this.#high = new Uint32Array(high.length * 2);
     this.#low = new Uint32Array(low.length * 2);
     this.size = 0;

@@ -55,10 +55,8 @@ const realHistory = fc
       const found = state.value;
       if (!(unknown && lost)) state = registerModel.step(state, input, undefined) ?? state;
       const output = { found, version: state.version, txId: undefined };
-      const [invokedAt, returnedAt] = [
-        at * 10 - (stretch[2 * at] ?? 0) * 5,
-        at * 10 + (stretch[2 * at + 1] ?? 0) * 5 + 1,
-      ];
+      const invokedAt = at * 10 - (stretch[2 * at] ?? 0) * 5;
+      const returnedAt = at * 10 + (stretch[2 * at + 1] ?? 0) * 5 + 1;
       return operation(at, input, unknown ? { type: "unknown" } : { type: "ok", output }, invokedAt, returnedAt);
     });
     return operations.sort((a, b) => a.invokedAt - b.invokedAt);

@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { anchorOf, ExportCheck, type ProofOptions, type ProvenChange, verifyProof } from "@sealane/ledger/proof";
 import { suiteCrypto } from "@sealane/ledger/receipt";
-import { formatTxId, fromUtf8 } from "@sealane/wire";
+import { errorMessage, formatTxId, fromUtf8 } from "@sealane/wire";
 import { parseNetworkState } from "@sealane/wire/api";
 import { Cluster, type SimulatedNode } from "../../src/cluster.js";
 import type { FaultKind } from "../../src/faults/fault.js";
@@ -52,7 +52,7 @@ export async function simulateProofs(seed: number, roundMs = 4_000): Promise<Pro
     for (const answered of auditor.answers) await judge.check(answered, hasRightClocks);
     return { violation: undefined, seen };
   } catch (error) {
-    return { violation: error instanceof Error ? error.message : String(error), seen };
+    return { violation: errorMessage(error), seen };
   }
 }
 
@@ -104,7 +104,10 @@ class Judge {
   readonly #options: ProofOptions;
 
   constructor(cluster: Cluster, node: SimulatedNode, all: readonly TrueChange[], note: (what: string) => void) {
-    [this.#cluster, this.#node, this.#all, this.#note] = [cluster, node, all, note];
+    this.#cluster = cluster;
+    this.#node = node;
+    this.#all = all;
+    this.#note = note;
     const { serviceCertificate } = JSON.parse(fromUtf8(this.#get("/node/network") ?? new Uint8Array()));
     this.#options = {
       crypto: suiteCrypto(node.config.suite),
@@ -130,7 +133,8 @@ class Judge {
     const requireFresh = (seqno: number): void => {
       if (seqno < after) throw new Error(`stale: ${JSON.stringify(asked)} ends at ${seqno}, before ${after}`);
     };
-    const [first = "", last = ""] = [pages[0], pages.at(-1)];
+    const first = pages[0] ?? "";
+    const last = pages.at(-1) ?? "";
     const ofKey = this.#all.filter(({ key }) => "key" in asked && key === asked.key);
     if (asked.type === "value") {
       const change = ofKey.findLast(({ seqno }) => seqno <= asked.at.seqno);
@@ -148,7 +152,8 @@ class Judge {
       const isLate = ({ seqno, time: own = 0 }: TrueChange) =>
         at !== undefined && ("time" in at ? own > at.time : seqno > at.txId.seqno);
       const known = ofKey.filter(({ seqno }) => seqno <= facts.last.seqno);
-      const [change, next] = [known.findLast((each) => !isLate(each)), known.find(isLate)];
+      const change = known.findLast((each) => !isLate(each));
+      const next = known.find(isLate);
       const isOlder = change !== undefined && change.time === undefined;
       same(
         [facts.at, facts.change && plain(facts.change), facts.older && formatTxId(facts.older), facts.next?.txId.seqno],

@@ -1,7 +1,7 @@
 /** Compares how each call ended with what the committed journal says about it. */
 import { isDeepStrictEqual } from "node:util";
 import type { Reader } from "@sealane/kv";
-import { formatTxId, type TxId } from "@sealane/wire";
+import { fieldsOf, formatTxId, type TxId } from "@sealane/wire";
 import type { Operation } from "../../src/history/history.js";
 import { requireLinearizable } from "../../src/history/linearizability.js";
 import { ViolationError } from "../../src/violation.js";
@@ -49,7 +49,7 @@ function executionOf(committed: Reader, id: number, what: string): Execution | u
   const bodies = committed.map(journal).get(id) ?? [];
   if (bodies.length > 1) throw new ViolationError("applied-twice", `${what} was executed ${bodies.length} times`);
   const txId = committed.map(journal).versionOf(id);
-  return txId && { txId, body: Object(bodies[0]) };
+  return txId && { txId, body: fieldsOf(bodies[0]) };
 }
 
 function checkEnd(input: Input, end: Output, execution: Execution | undefined, what: string): void {
@@ -76,8 +76,8 @@ function stepsOf(input: Input, end: Output, execution: Execution | undefined): r
   if (input.type === "note") return [];
   if (input.type !== "putMany") return [[input, { wrote, told: toldOf(input, end) }]];
   return input.records.map(([key, value], index) => {
-    const isWritten = Object(execution?.body.results)[index]?.result === "written";
-    const { result, txId } = "answer" in end ? Object(end.answer)[index] : { result: undefined, txId: undefined };
+    const isWritten = fieldsOf(fieldsOf(execution?.body.results)[index]).result === "written";
+    const { result, txId } = fieldsOf("answer" in end ? fieldsOf(end.answer)[index] : undefined);
     // No model has this answer, so a result that differs from the ledger fails the check.
     const told = result !== undefined && (result === "written") !== isWritten ? `wrongly ${result}` : (txId ?? result);
     return [
@@ -89,7 +89,7 @@ function stepsOf(input: Input, end: Output, execution: Execution | undefined): r
 
 function toldOf({ type }: Step, end: Output): string | undefined {
   if ("code" in end) return REFUSALS.has(end.code) ? end.code : undefined;
-  const { value, txId, balance, owner } = Object(end.answer);
+  const { value, txId, balance, owner } = fieldsOf(end.answer);
   const told = { get: `${value} from ${txId}`, put: txId, remove: end.answer, balance, pay: balance, give: owner };
   return `${told[type]}`;
 }

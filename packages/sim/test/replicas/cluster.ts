@@ -321,7 +321,8 @@ export class Cluster {
     if (inFlight === undefined || inFlight.to === this.#deaf?.id) return;
     // A message that stays in flight arrives a second time.
     if (reliable || !this.#random.chance(0.1)) this.#inFlight.splice(index, 1);
-    const [from, to] = [this.#nodes.get(inFlight.from), this.#nodes.get(inFlight.to)];
+    const from = this.#nodes.get(inFlight.from);
+    const to = this.#nodes.get(inFlight.to);
     if (from === undefined || to === undefined || this.#side.get(from.id) !== this.#side.get(to.id)) return;
     if (!reliable && this.#random.chance(0.05)) return; // lost
     const { message } = inFlight;

@@ -23,7 +23,8 @@ function report(options: Options, isWrong: boolean): Report {
 
 describe("a failing run", () => {
   const plan: readonly TimedFault[] = planFaults({ random: new SeededRandom(1), nodes: 5, durationMs: 60_000 });
-  const [first, second] = [plan[10], plan[30]];
+  const first = plan[10];
+  const second = plan[30];
   /** Fails only with these two faults, three nodes and 40 operations. */
   const run = (options: Options): Report => {
     const { nodes = 3, operationsMax = 1_000, durationMs = 60_000, plan: left = [] } = options;

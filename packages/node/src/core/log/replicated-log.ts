@@ -12,12 +12,13 @@ import { snapshotEvidence } from "@sealane/ledger/snapshot";
 import { equalBytes, type NodeId, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
 import { overloaded } from "../../base/errors.js";
+import { SINGLE } from "../../base/tables.js";
 import type { QueueState } from "../../base/vitals.js";
 import type { LogConfig } from "../state/config.js";
 import { type CurrentService, KnownServices } from "../state/known-services.js";
 import { type LogEntry, LogState, logEntry } from "../state/log-state.js";
 import type { Machine } from "../state/machine.js";
-import { configurationIn, endorsedCertificates, SINGLE, serviceInfo, successorIn } from "../state/tables.js";
+import { configurationIn, endorsedCertificates, serviceInfo, successorIn } from "../state/tables.js";
 import { HandOver } from "./hand-over.js";
 import { LogChanges } from "./log-changes.js";
 import type { LogListeners } from "./log-output.js";
@@ -25,11 +26,11 @@ import { openReplica } from "./open-replica.js";
 import { PendingAppends } from "./pending-appends.js";
 import { SigningPolicy } from "./signing-policy.js";
 import { Snapshots } from "./snapshots.js";
-import { Standing } from "./standing.js";
+import { OwnStanding } from "./standing.js";
 
 export class ReplicatedLog {
   readonly replica: Replica<LogEntry>;
-  readonly standing: Standing;
+  readonly standing: OwnStanding;
   readonly state: LogState;
   readonly snapshots: Snapshots;
   readonly #config: LogConfig;
@@ -67,7 +68,9 @@ export class ReplicatedLog {
     this.snapshots = new Snapshots(suite, this.state, parts, config.snapshotEvery, begunFrom);
     this.#changes = new LogChanges(this.state, this.snapshots, this.#pending, parts);
     this.replica = openReplica(config, nowMs, (entry, from) => this.#take(entry, from));
-    this.standing = new Standing(id, this.replica, () => this.state.nodes.some((node) => node.spare && node.id === id));
+    this.standing = new OwnStanding(id, this.replica, () =>
+      this.state.nodes.some((node) => node.spare && node.id === id),
+    );
     if ("replay" in start) {
       this.state.compact(this.replica.commitSeqno);
       // The records of a service that is being recovered hold the previous identity's certificate.

@@ -22,8 +22,9 @@ import { FLAG_CHUNK_ENDS_AFTER, type LedgerEntry } from "@sealane/ledger/append"
 import { type SnapshotDigest, type SnapshotInput, snapshotSteps } from "@sealane/ledger/snapshot";
 import { hex, type Seqno, seqno, type TxId } from "@sealane/wire";
 import type { SnapshotProblem } from "../../base/events.js";
+import { SINGLE } from "../../base/tables.js";
 import type { LogState } from "../state/log-state.js";
-import { SINGLE, snapshotEvidences } from "../state/tables.js";
+import { snapshotEvidences } from "../state/tables.js";
 import type { LogListeners } from "./log-output.js";
 
 type Phase =

@@ -6,7 +6,7 @@ import type { Replica, Role as ReplicaRole } from "@sealane/consensus";
 import type { NodeId } from "@sealane/wire";
 import type { Role } from "../../base/events.js";
 
-export class Standing {
+export class OwnStanding {
   readonly #id: NodeId;
   readonly #replica: Pick<Replica, "role" | "activeNodes" | "retirementPhase">;
   readonly #recordedAsSpare: () => boolean;

@@ -5,7 +5,8 @@ import type { EntryRange } from "../log/entry-reads.js";
 /** The size of one read from files. */
 const READ_BYTES_MAX = 256 * 1024;
 /** A search that goes forwards begins with a short read. Each further one is longer. */
-const [AHEAD_MIN, AHEAD_MAX] = [128, 4_096];
+const AHEAD_MIN = 128;
+const AHEAD_MAX = 4_096;
 /**
  * The most entries in one read for a search that goes backwards. It needs the last entry of the
  * read first, and a read of too many entries is full before it gets there.
@@ -33,7 +34,8 @@ export class EntryWindow {
 
   /** @returns false if the host cannot read the entry `at`. */
   handleRead(at: number, { from }: EntryRange, entries: readonly Uint8Array[]): boolean {
-    [this.#first, this.#entries] = [from, entries];
+    this.#first = from;
+    this.#entries = entries;
     const hasIt = this.entryAt(at) !== undefined;
     // If earlier entries are large or archived, a shorter read still gets the wanted one.
     this.#behind = hasIt ? Math.min(BEHIND_MAX, this.#behind + 1) : Math.max(1, entries.length >> 1);

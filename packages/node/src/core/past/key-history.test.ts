@@ -54,7 +54,8 @@ it("trails give the true changes, whatever the node remembers from earlier quest
         if (index !== 1 && index !== runs.length - 1) continue;
         for (const { key, ends, limit, order, byTime } of questions) {
           const places = ends.map((end) => 1 + Math.floor((end * (ledger.files.length - 1)) / 1_000));
-          const [from, to] = [Math.min(...places), Math.max(...places)];
+          const from = Math.min(...places);
+          const to = Math.max(...places);
           const all = ledger.changesOf(key);
           const inside = all.filter(([at]) => at >= from && at <= to);
           const pages = pagesOf(node, key, { from: `${from}`, to: `${to}`, limit: `${limit}`, order });

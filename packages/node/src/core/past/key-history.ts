@@ -109,7 +109,8 @@ function* firstChange(trail: Trail, from: number): Search<Landmark | undefined> 
  * earlier. A signature has no time, so it counts as the next entry that has one.
  */
 export function* firstAfter(time: number, first: number, last: number): Search<number> {
-  let [low, high] = [first, last];
+  let low = first;
+  let high = last;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     let at = middle;

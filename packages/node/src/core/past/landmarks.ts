@@ -49,7 +49,8 @@ export class Landmarks {
   }
 
   #indexOf(isLate: (mark: Landmark) => boolean): number {
-    let [low, high] = [0, this.#marks.length];
+    let low = 0;
+    let high = this.#marks.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       const mark = this.#marks[middle];

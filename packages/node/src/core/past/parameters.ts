@@ -1,7 +1,9 @@
 /** Reads the parameters of questions about the past (docs/api.md#the-past). */
+
 import { fromBase64, parseTxId, utf8, WireError } from "@sealane/wire";
 import { HISTORY_PAGE_ITEMS_MAX } from "@sealane/wire/api";
 import { malformed } from "../../base/errors.js";
+import { isDescending, numberIn } from "../../base/query.js";
 import type { Moment } from "./key-history.js";
 
 /** The number of items on a page, unless the request asks for another. */
@@ -69,7 +71,8 @@ export function openPeriodIn(query: Query): { readonly since: number | undefined
 
 /** Reads text in `name`, or base64 in `name64`. @throws RequestError `malformed`. */
 export function bytesIn(query: Query, name: string): Uint8Array | undefined {
-  const [text, encoded] = [query[name], query[`${name}64`]];
+  const text = query[name];
+  const encoded = query[`${name}64`];
   if (encoded === undefined) return text === undefined ? undefined : utf8(text);
   if (text !== undefined) throw malformed(`The parameters "${name}" and "${name}64" mean the same. Leave one out.`);
   try {
@@ -100,16 +103,3 @@ function msOf(text: string, rounding: "down" | "up"): number | undefined {
 }
 
 /** Reads a whole number from 1 to `max`. */
-function numberIn(query: Query, name: string, max: number): number | undefined {
-  const text = query[name];
-  if (text === undefined) return undefined;
-  const value = Number(text);
-  if (/^[1-9][0-9]{0,15}$/.test(text) && value <= max) return value;
-  throw malformed(`The parameter "${name}" must be a whole number from 1 to ${max}.`);
-}
-
-function isDescending(order = "ascending"): boolean {
-  if (order === "descending") return true;
-  if (order === "ascending") return false;
-  throw malformed('The parameter "order" must be "ascending" or "descending".');
-}

@@ -10,7 +10,8 @@ import { SIGNING_DEFAULTS } from "../state/config.js";
 import { endorseNode, newServiceKeys, nodeIdOf, type ServiceKeys } from "../state/identity.js";
 import { Peers } from "./peers.js";
 
-const [old, service] = [newServiceKeys(suite), newServiceKeys(suite)];
+const old = newServiceKeys(suite);
+const service = newServiceKeys(suite);
 
 function newNode(): { readonly id: NodeId; readonly keyPair: KeyPair; certificateFrom(by: ServiceKeys): Uint8Array } {
   const keyPair = suite.generateKeyPair("P-384");
@@ -66,7 +67,8 @@ function canTalk(peers: Peers, { id, keyPair, certificateFrom }: ReturnType<type
 
 it("after a change of the service key, nodes on record may still show the old one, and strangers may not", () => {
   const peers = peersAfterRotation();
-  const [behind, thief] = [newNode(), newNode()];
+  const behind = newNode();
+  const thief = newNode();
   const addresses = { nodeAddress: "127.0.0.1:3", apiAddress: "127.0.0.1:4" };
   peers.update([{ id: behind.id, status: "trusted", ...addresses }], 0);
   expect(canTalk(peers, behind)).toBe(true);

@@ -1,4 +1,4 @@
-import { parseNodeId, utf8, view } from "@sealane/wire";
+import { fieldsOf, parseNodeId, utf8, view } from "@sealane/wire";
 import { parseJson } from "@sealane/wire/api";
 import { encodeForwardedHeader, FRAME_FORWARDED } from "@sealane/wire/messages";
 import { decodeReplies, encodeCalls } from "@sealane/wire/session";
@@ -43,7 +43,7 @@ class World extends LoneCore {
   /** The answers to the other node, as status or error code, for each record. */
   get records(): unknown[][] {
     return this.#sent.mock.calls.map(([, , , record]) =>
-      decodeReplies(record).map(({ status, body }) => Object(parseJson(body)).error?.code ?? status),
+      decodeReplies(record).map(({ status, body }) => fieldsOf(fieldsOf(parseJson(body)).error).code ?? status),
     );
   }
 }

@@ -130,7 +130,8 @@ export class Execution {
       return run();
     } catch (error) {
       if (toRequestError(error).code !== "internal") throw error;
-      const [what, why] = [nameOf(route), failureText(error)];
+      const what = nameOf(route);
+      const why = failureText(error);
       this.#parts.outputs.observe?.({ type: "application-failed", what, why });
       if (!this.#parts.config.development) throw error;
       throw new RequestError("internal", `${what} failed. ${why}`.slice(0, ERROR_MESSAGE_CHARS_MAX));

@@ -49,7 +49,7 @@ class World {
 
   forwardRequest(request: ClientRequest, nowMs: number): void {
     const answer: Answering = ({ status, body }) => {
-      const { code = status, txId } = Object(body.length === 0 ? {} : JSON.parse(fromUtf8(body))).error ?? {};
+      const { code = status, txId } = body.length === 0 ? {} : (JSON.parse(fromUtf8(body)).error ?? {});
       this.answers.push(txId === undefined ? [request.id, code] : [request.id, code, txId]);
     };
     this.forwarder.forward(request, answer, nowMs);

@@ -273,10 +273,8 @@ describe("a client that does not read", () => {
     const messages = world.messages();
     const replies = messages.flat();
     expect(replies.map(({ id }) => id)).toEqual(Array.from({ length: 20 }, (_, id) => id));
-    const [read, refused] = [
-      replies.filter(({ status }) => status === 200),
-      replies.filter((reply) => reply.status !== 200),
-    ];
+    const read = replies.filter(({ status }) => status === 200);
+    const refused = replies.filter((reply) => reply.status !== 200);
     expect(read.length * MIB.length).toBeLessThanOrEqual(UNREAD_BYTES_MAX);
     expect(new Set(refused.map(codeOf))).toEqual(new Set(["overloaded"]));
     expect(messages.length).toBeGreaterThanOrEqual((read.length * MIB.length) / SESSION_MESSAGE_BYTES_MAX);

@@ -6,6 +6,7 @@
  * The host ends TLS, and passes on whole messages. Anyone can open a session, so each one has its
  * own bounds, and ends when its client exceeds them.
  */
+
 import { type Seqno, WireError } from "@sealane/wire";
 import {
   type Call,
@@ -18,7 +19,7 @@ import {
   SESSION_MESSAGE_BYTES_MAX,
   WATCH_REPLIES_MAX,
 } from "@sealane/wire/session";
-import { overloaded, RequestError } from "../../base/errors.js";
+import { overloaded, RequestError, stopping } from "../../base/errors.js";
 import type { Outputs } from "../../base/outputs.js";
 import {
   type Answer,
@@ -356,4 +357,4 @@ const CALLS_TOO_LARGE = refusal(overloaded("The open calls of this session are t
 const QUEUE_FULL = refusal(overloaded("Too many calls of all sessions wait for their turn."));
 const CANCELLED = refusal(new RequestError("timeout", "The client has cancelled this request."));
 const UNREAD = refusal(overloaded("This session has too many replies that its client has not read."));
-const STOPPING = refusal(new RequestError("stopping", "This node is stopping. Send this request to another node."));
+const STOPPING = refusal(stopping());

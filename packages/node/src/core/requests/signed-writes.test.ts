@@ -9,7 +9,9 @@ let writes: SignedWrites;
 let begun: number[];
 let refused: Answer[];
 beforeEach(() => {
-  [writes, begun, refused] = [new SignedWrites(), [], []];
+  writes = new SignedWrites();
+  begun = [];
+  refused = [];
 });
 
 function add(count: number, bodyBytes = 100, of: View = V2): void {

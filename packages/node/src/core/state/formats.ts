@@ -10,8 +10,6 @@ import type { Reader } from "@sealane/kv";
 import { FaultError } from "../../base/errors.js";
 import { type Formats, formatsIn } from "../../base/tables.js";
 
-export { formatsIn };
-
 /** What this release says about itself. Tests and simulations can run as other releases. */
 export interface Release {
   /** The version of the package `@sealane/node`. */

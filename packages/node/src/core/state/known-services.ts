@@ -8,9 +8,10 @@ import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
 import { formatTxId, fromBase64 } from "@sealane/wire";
 import { BoundedMap } from "../../base/bounded-map.js";
+import { SINGLE } from "../../base/tables.js";
 import type { LogConfig } from "./config.js";
 import type { ServiceKeys } from "./identity.js";
-import { SINGLE, serviceInfo, serviceRotation } from "./tables.js";
+import { serviceInfo, serviceRotation } from "./tables.js";
 
 /** The committed identity, and one or two that may still be rolled back. */
 const KNOWN_MAX = 4;

@@ -3,9 +3,10 @@ import { Store } from "@sealane/kv";
 import { type NodeId, type Seqno, seqno, utf8, view } from "@sealane/wire";
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { SINGLE } from "../../base/tables.js";
 import { nodeIdOf } from "./identity.js";
 import { LogState } from "./log-state.js";
-import { endorsedCertificates, networkNodes, nodeInfos, SINGLE, serviceInfo } from "./tables.js";
+import { endorsedCertificates, networkNodes, nodeInfos, serviceInfo } from "./tables.js";
 
 const id = nodeIdOf(suite, suite.generateKeyPair("P-384").publicKey);
 const ledgerSecrets = [{ from: seqno(1), key: suite.randomBytes(32) }];

@@ -9,7 +9,7 @@ import { type BuiltReceipt, type DecodedEntry, LedgerError, type LedgerSecret, r
 import { Ledger, type LedgerEntry, type ServiceSigner, splitEntries } from "@sealane/ledger/append";
 import type { SnapshotInput } from "@sealane/ledger/snapshot";
 import { formatTxId, type NodeId, type Seqno, seqno, type TxId, type View, type WriteSet } from "@sealane/wire";
-import { serviceFormats } from "../../base/tables.js";
+import { SINGLE, serviceFormats } from "../../base/tables.js";
 import { assertKnown, type Release, THIS_RELEASE } from "./formats.js";
 import { type EncryptionKey, KnownSecrets } from "./known-secrets.js";
 import { SnapshotSpacing } from "./snapshot-spacing.js";
@@ -25,7 +25,6 @@ import {
   provesSnapshot,
   type RecordedNode,
   releasedIn,
-  SINGLE,
   serviceInfo,
 } from "./tables.js";
 import { WriteIds } from "./write-ids.js";

@@ -12,7 +12,11 @@ import { type Seqno, seqno } from "@sealane/wire";
 export const RECENT_WRITES_MAX = 131_072;
 const BUCKETS = RECENT_WRITES_MAX / 2;
 /** The fields of a write. The seqno of a refused write is negative. */
-const [HIGH, LOW, CALLER, SEQNO, PREVIOUS] = [0, 1, 2, 3, 4];
+const HIGH = 0;
+const LOW = 1;
+const CALLER = 2;
+const SEQNO = 3;
+const PREVIOUS = 4;
 const FIELDS = 5;
 
 /** 96 bits of a hash, in two halves. Senders must not be able to predict it. */

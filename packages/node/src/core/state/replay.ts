@@ -2,14 +2,15 @@
 import { LogReplay, type RestoredState } from "@sealane/consensus";
 import type { Reader } from "@sealane/kv";
 import { LedgerError } from "@sealane/ledger";
-import { NodeId, type Seqno, type View } from "@sealane/wire";
+import { errorMessage, NodeId, type Seqno, type View } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
 import type { Formats } from "../../base/tables.js";
+import { SINGLE } from "../../base/tables.js";
 import { assertKnown, THIS_RELEASE } from "./formats.js";
 import { type KeptSecret, KnownSecrets } from "./known-secrets.js";
 import { type LogKeys, LogState, logEntry } from "./log-state.js";
 import { type StartSnapshot, viewStarts } from "./snapshot-state.js";
-import { configuration, endorsedCertificates, nodeInfos, participationOf, SINGLE } from "./tables.js";
+import { configuration, endorsedCertificates, nodeInfos, participationOf } from "./tables.js";
 
 /** What a node must remember besides its ledger. */
 export interface HardState {
@@ -110,7 +111,7 @@ export class Replay {
     } catch (cause) {
       if (cause instanceof FaultError) throw cause;
       const at = this.state.ledger.lastSeqno + 1;
-      const why = cause instanceof Error ? cause.message : String(cause);
+      const why = errorMessage(cause);
       throw new FaultError(
         "ledger-damaged",
         `The ledger of this node does not verify at seqno ${at}: ${why}. Restore its files from a copy, or replace this node.`,

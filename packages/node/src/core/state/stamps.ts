@@ -4,10 +4,9 @@ import type { StateReader } from "@sealane/kv";
 import type { LedgerSecrets } from "@sealane/ledger";
 import { addStamp, STAMP_TABLE } from "@sealane/ledger/append";
 import type { TxId, WriteSet } from "@sealane/wire";
-import { FORMATS_WITH_STAMPS, formatsIn } from "./formats.js";
+import { formatsIn } from "../../base/tables.js";
+import { FORMATS_WITH_STAMPS } from "./formats.js";
 import { formatsWrittenIn } from "./tables.js";
-
-export { firstStamp, lastChangeOf, lastTime, trailHead } from "@sealane/ledger/append";
 
 export interface Stamped {
   readonly writeSet: WriteSet;

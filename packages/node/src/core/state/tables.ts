@@ -13,10 +13,7 @@ import { SNAPSHOT_EVIDENCE_TABLE } from "@sealane/ledger/snapshot";
 import { NodeId, Seqno, View, type WriteSet } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
 import { z } from "zod";
-import { type Formats, jsonTable, serviceFormats } from "../../base/tables.js";
-
-/** The key in tables with only one value: eight zero bytes. */
-export const SINGLE = 0;
+import { type Formats, jsonTable, SINGLE, serviceFormats } from "../../base/tables.js";
 
 const NodeInfo = z.object({
   status: z.enum(["Pending", "Trusted", "Retired"]),

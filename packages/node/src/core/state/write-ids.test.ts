@@ -58,10 +58,8 @@ it("each caller has ids of their own", () => {
 });
 
 it("a repeated write that changes nothing, or is refused, still belongs to its caller", () => {
-  const [same, refused] = [
-    { user: "ada", "write-id": "2" },
-    { user: "ada", "write-id": "3" },
-  ];
+  const same = { user: "ada", "write-id": "2" };
+  const refused = { user: "ada", "write-id": "3" };
   ask("PUT", "/records/quay", {}, 1);
   ask("PUT", "/records/quay", { ...same, "write-after": "2" }, 1);
   ask("PUT", "/records/quay?if=absent", { ...refused, "write-after": "2" }, 2);

@@ -14,7 +14,8 @@ import { type Fingerprint, RecentWrites } from "./recent-writes.js";
 /** The id of the write that caused an entry. The client has chosen it. */
 const idOfEntry = map("sealane.write", { key: u64, value: utf8Text });
 /** The keys of that map. An entry has one of them. */
-const [EXECUTED, REFUSED] = [0, 1];
+const EXECUTED = 0;
+const REFUSED = 1;
 
 const ID_CHARS_MAX = 64;
 const SEQNO = /^\d{1,15}$/;

@@ -8,12 +8,13 @@ import type { Socket } from "node:net";
 import { type Duplex, Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { SecureContextOptions } from "node:tls";
+import { errorCode } from "@sealane/wire";
 import { RequestError } from "../../base/errors.js";
 import { allowsBody } from "../../base/http.js";
 import { type Answer, BODY_BYTES_MAX, BODY_TOO_LARGE, type ClientRequest, refusal } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
 import { deadline } from "../shared/deadline.js";
-import { codeOf, NodeError } from "../shared/errors.js";
+import { NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
 import { ApiGuests, CONNECTIONS_MAX, SHORT_BODY_BYTES } from "./api-guests.js";
@@ -230,7 +231,7 @@ export class ApiServer {
 
   /** Node.js would answer with a status alone. */
   #refuseUnreadable(error: Error, socket: Duplex): void {
-    const refused = unreadable(codeOf(error));
+    const refused = unreadable(errorCode(error));
     // The refusal must not land in the middle of an earlier answer.
     if (refused !== undefined && socket.writable && socket.writableLength === 0) {
       const { status, body } = refusal(refused);
@@ -356,7 +357,7 @@ function secureContext({ certificate, privateKey }: TlsIdentity, tlsMin: Listeni
 function listening(server: Server, { host, port, problems }: Listening): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once("error", (cause) => {
-      const taken = codeOf(cause) === "EADDRINUSE";
+      const taken = errorCode(cause) === "EADDRINUSE";
       const message = taken
         ? `Port ${port} of ${host} is taken.`
         : `This node cannot listen on ${host}:${port}: ${cause.message}.`;

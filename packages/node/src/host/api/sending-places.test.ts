@@ -1,13 +1,19 @@
 import { expect, it } from "vitest";
-import { PLACE_MS_MIN, type Place, SENDING_MAX, SENDING_OF_SENDER_MAX, SendingPlaces } from "./sending-places.js";
+import {
+  PLACE_MS_MIN,
+  SENDING_MAX,
+  SENDING_OF_SENDER_MAX,
+  type SendingPlace,
+  SendingPlaces,
+} from "./sending-places.js";
 
 const known = true;
 const stranger = false;
 
 /** Each place has another sender. The place with index `i` has sent `i` bytes. */
-async function fullPlaces(isKnown = stranger): Promise<{ places: SendingPlaces; taken: Place[] }> {
+async function fullPlaces(isKnown = stranger): Promise<{ places: SendingPlaces; taken: SendingPlace[] }> {
   const places = new SendingPlaces();
-  const taken: Place[] = [];
+  const taken: SendingPlace[] = [];
   for (let index = 0; index < SENDING_MAX; index++) {
     const place = places.take(`sender ${index}`, isKnown, 0);
     if (place === undefined) throw new Error("there must be a free place");
@@ -21,7 +27,8 @@ async function* bytes(count: number): AsyncGenerator<Uint8Array, void, undefined
   yield new Uint8Array(count);
 }
 
-const lost = (taken: readonly Place[]): number[] => taken.flatMap(({ lost }, index) => (lost.aborted ? [index] : []));
+const lost = (taken: readonly SendingPlace[]): number[] =>
+  taken.flatMap(({ lost }, index) => (lost.aborted ? [index] : []));
 
 it("the slowest stranger loses its place, but not before its time is up", async () => {
   const { places, taken } = await fullPlaces();

@@ -17,20 +17,20 @@ export const SENDING_OF_SENDER_MAX = 4;
 export const PLACE_MS_MIN = 2_000;
 
 export class SendingPlaces {
-  readonly #places = new Set<Place>();
+  readonly #places = new Set<SendingPlace>();
 
   /**
    * @param sender - The network that the request came from (`remoteNetwork`).
    * @param isKnown - Whether a member has signed for the node that asks.
    * @returns undefined if there is no place now.
    */
-  take(sender: string, isKnown: boolean, nowMs: number): Place | undefined {
-    const place = new Place(sender, isKnown, nowMs, () => this.#places.delete(place));
+  take(sender: string, isKnown: boolean, nowMs: number): SendingPlace | undefined {
+    const place = new SendingPlace(sender, isKnown, nowMs, () => this.#places.delete(place));
     const all = [...this.#places];
     const own = all.filter((other) => other.sender === sender);
     const isSenderAtLimit = own.length >= SENDING_OF_SENDER_MAX;
     if (all.length >= SENDING_MAX || (isSenderAtLimit && !place.isKnown)) {
-      const mayLose = (other: Place): boolean =>
+      const mayLose = (other: SendingPlace): boolean =>
         other.isKnown === place.isKnown ? nowMs - other.sinceMs >= PLACE_MS_MIN : place.isKnown;
       const givesWay = (isSenderAtLimit ? own : all)
         .filter(mayLose)
@@ -43,7 +43,7 @@ export class SendingPlaces {
   }
 }
 
-export class Place {
+export class SendingPlace {
   readonly sender: string;
   readonly sinceMs: number;
   /** Frees the place. It may be called more than once. */

@@ -9,7 +9,8 @@ import { decodeHistoricalSecret, decodeRecoveryShares } from "../../../../ledger
 import { nodeIdOf } from "../../core/state/identity.js";
 import { ShareDesk } from "./share-desk.js";
 
-const [NODE, OTHER_NODE] = ["01".repeat(32), "02".repeat(32)];
+const NODE = "01".repeat(32);
+const OTHER_NODE = "02".repeat(32);
 const wrapping = simulatedKeyWrapping((length) => suite.randomBytes(length));
 const [alice, bob, stranger] = Array.from({ length: 3 }, () => {
   const keyPair = suite.generateKeyPair("P-256");
@@ -24,7 +25,8 @@ function waitingDesk() {
     shares: decodeRecoveryShares(shares),
     historical: new Map([[1, decodeHistoricalSecret(historical)]]),
   };
-  const [desk, stopping] = [new ShareDesk(), new AbortController()];
+  const desk = new ShareDesk();
+  const stopping = new AbortController();
   const secrets = desk.collect({ id: NODE, quote: virtualQuote(NODE, OTHER_NODE), records }, stopping.signal);
   const shareOf = ({ id, encryption }) => {
     const { encrypted } = desk.state().shares.find(({ memberId }) => memberId === id);

@@ -73,7 +73,8 @@ export class ShareDesk {
   handleShare(body: Uint8Array): ShareAnswer {
     const { id, records, shares, secrets } = this.#waiting();
     const given = parseGivenShare(parseExactJson(body));
-    const [spki, share] = [fromBase64(given.publicKey), fromBase64(given.share)];
+    const spki = fromBase64(given.publicKey);
+    const share = fromBase64(given.share);
     const memberId = spkiHash(suite, spki);
     const isMember =
       records.shares.encryptedShares.has(memberId) &&

@@ -49,7 +49,8 @@ it("sends only a few files at a time to one sender", async () => {
 });
 
 it("gives a slow client more time for a longer range", async () => {
-  const [part, whole] = [await ask(1, `/node/snapshot/${NAME}`, "bytes=0-1"), await ask(1, `/node/snapshot/${NAME}`)];
+  const part = await ask(1, `/node/snapshot/${NAME}`, "bytes=0-1");
+  const whole = await ask(1, `/node/snapshot/${NAME}`);
   if (!("pieces" in part && "pieces" in whole)) throw new Error("both are files");
   expect(Number.isInteger(part.timeoutMs) && part.timeoutMs <= whole.timeoutMs).toBe(true);
 });

@@ -4,8 +4,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { type BackupSource, lastWritten } from "@sealane/ledger/backup";
 import { ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
-import type { Seqno } from "@sealane/wire";
-import { codeOf } from "../shared/errors.js";
+import { errorCode, type Seqno } from "@sealane/wire";
 import { DataDir } from "./data-dir.js";
 
 /**
@@ -64,7 +63,7 @@ const BACKED_UP = "backed-up";
  */
 export async function noteBackup(path: string): Promise<void> {
   await writeFile(join(path, BACKED_UP), "").catch((error: unknown) => {
-    if (!["EACCES", "EPERM", "EROFS"].includes(codeOf(error))) throw error;
+    if (!["EACCES", "EPERM", "EROFS"].includes(errorCode(error) ?? "")) throw error;
   });
 }
 

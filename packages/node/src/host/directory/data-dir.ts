@@ -21,14 +21,14 @@ import { dirname, join, resolve } from "node:path";
 import type { QuoteFormat } from "@sealane/attestation/policy";
 import { nativeSuite } from "@sealane/crypto/native";
 import { nodeDisk, writeAtomically } from "@sealane/ledger/files";
-import type { View } from "@sealane/wire";
+import { errorCode, errorMessage, type View } from "@sealane/wire";
 import type { z } from "zod";
 import type { NodeEvent } from "../../base/events.js";
 import { assertKnown } from "../../core/state/formats.js";
 import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { HardState } from "../../core/state/replay.js";
 import { NOTHING_YET } from "../../core/state/restart.js";
-import { codeOf, messageOf, NodeError } from "../shared/errors.js";
+import { NodeError } from "../shared/errors.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
@@ -282,7 +282,7 @@ async function readText(path: string): Promise<string | undefined> {
   try {
     return await readFile(path, "utf8");
   } catch (cause) {
-    if (codeOf(cause) === "ENOENT") return undefined;
+    if (errorCode(cause) === "ENOENT") return undefined;
     throw cannotUse(path, "read", cause);
   }
 }
@@ -290,8 +290,8 @@ async function readText(path: string): Promise<string | undefined> {
 /** The error for a file or directory that the operating system refuses. */
 export function cannotUse(path: string, action: "read" | "written", cause: unknown): NodeError {
   const what =
-    codeOf(cause) === "ENOTDIR"
+    errorCode(cause) === "ENOTDIR"
       ? `${dirname(path)} is not a directory. Choose another one.`
-      : `${path} cannot be ${action}: ${messageOf(cause)}`;
+      : `${path} cannot be ${action}: ${errorMessage(cause)}`;
   return new NodeError("data-dir-damaged", what, { cause });
 }

@@ -18,8 +18,8 @@ import { mkdtemp, readdir, rename, rm, rmdir, symlink, unlink } from "node:fs/pr
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { errorCode } from "@sealane/wire";
 import { Deferred } from "../shared/deferred.js";
-import { codeOf } from "../shared/errors.js";
 
 const Name = /^lock\.[0-9a-f]{8}\.[0-9a-f]{16}$/;
 const NAME_BYTES_MAX = "/lock.01234567.0123456789abcdef.new".length;
@@ -76,7 +76,7 @@ export class DirectoryLock {
       await rename(join(short, `${name}.new`), join(short, name));
     } catch (cause) {
       // The holder has removed our socket, see `removeOthers`.
-      if (codeOf(cause) === "ENOENT") return false;
+      if (errorCode(cause) === "ENOENT") return false;
       throw cause;
     }
     const machine = name.slice(0, "lock.01234567.".length);
@@ -147,7 +147,7 @@ function ask(path: string, hasPriority: boolean): Promise<"held" | "gone" | "ref
     // The other process closed without an answer, so it has given up or ended.
     socket.on("close", () => resolve("gone"));
     socket.on("error", (cause) => {
-      const code = codeOf(cause);
+      const code = errorCode(cause) ?? "";
       if (code === "ECONNREFUSED") resolve("refused");
       // Its queue of connections is full, so the other process is alive.
       else if (code === "EAGAIN") resolve("held");

@@ -1,6 +1,6 @@
 import { mkdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { codeOf } from "../shared/errors.js";
+import { errorCode } from "@sealane/wire";
 
 /**
  * Makes a directory and its parents, one level at a time. In Node 20 a recursive `mkdir` never
@@ -12,7 +12,7 @@ export async function makeDirectory(path: string): Promise<void> {
     await mkdir(path);
   } catch (error) {
     if (await isDirectory(path)) return;
-    if (codeOf(error) !== "ENOENT") throw error;
+    if (errorCode(error) !== "ENOENT") throw error;
     // If the parent exists now, another call may have just made it. So this tries once more.
     if (!(await isDirectory(dirname(path)))) await makeDirectory(dirname(path));
     await mkdir(path).catch(async (again: unknown) => {

@@ -21,8 +21,9 @@ import { constants, open, readFile, rm, utimes, writeFile } from "node:fs/promis
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { errorCode } from "@sealane/wire";
 import { Deferred } from "../shared/deferred.js";
-import { codeOf, NodeError } from "../shared/errors.js";
+import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
 import { DirectoryLock } from "./directory-lock.js";
 import { PipeLock } from "./pipe-lock.js";
@@ -220,7 +221,7 @@ async function look(path: string): Promise<Seen | undefined> {
       await file.close();
     }
   } catch (cause) {
-    if (codeOf(cause) === "ENOENT") return undefined;
+    if (errorCode(cause) === "ENOENT") return undefined;
     throw cause;
   }
 }
@@ -231,7 +232,7 @@ async function create(path: string, name: string): Promise<boolean> {
     await writeFile(path, name, { flag: "wx" });
     return true;
   } catch (cause) {
-    if (codeOf(cause) === "EEXIST") return false;
+    if (errorCode(cause) === "EEXIST") return false;
     throw cause;
   }
 }

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { realpath } from "node:fs/promises";
 import { createServer, type Server } from "node:net";
-import { codeOf } from "../shared/errors.js";
+import { errorCode } from "@sealane/wire";
 
 export class PipeLock {
   readonly #server: Server;
@@ -22,7 +22,7 @@ export class PipeLock {
     const name = `\\\\.\\pipe\\sealane-${createHash("sha256").update(path).digest("hex")}`;
     const server = createServer((visitor) => visitor.destroy()).unref();
     return new Promise((resolve) => {
-      server.on("error", (cause) => resolve(codeOf(cause) === "EADDRINUSE" ? "held" : "unsupported"));
+      server.on("error", (cause) => resolve(errorCode(cause) === "EADDRINUSE" ? "held" : "unsupported"));
       server.listen({ path: name, exclusive: true }, () => resolve(new PipeLock(server)));
     });
   }

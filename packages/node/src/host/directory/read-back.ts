@@ -13,14 +13,14 @@ import {
   snapshotDirectory,
 } from "@sealane/ledger/files";
 import { type SnapshotName, verifySnapshotFile } from "@sealane/ledger/snapshot";
-import { seqno } from "@sealane/wire";
+import { errorMessage, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { FaultError } from "../../base/errors.js";
 import { Replay } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
 import { nowMs } from "../shared/clock.js";
-import { asNodeError, messageOf, NodeError } from "../shared/errors.js";
+import { asNodeError, NodeError } from "../shared/errors.js";
 import type { NodeKeys, ReadingKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import type { DataDir } from "./data-dir.js";
@@ -89,7 +89,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
   } catch (cause) {
     if (cause instanceof FaultError) throw asNodeError(cause);
     if (!(cause instanceof LedgerError)) throw cause;
-    const message = `The ledger of this node cannot be opened: ${messageOf(cause)}. Check its files.`;
+    const message = `The ledger of this node cannot be opened: ${errorMessage(cause)}. Check its files.`;
     throw new NodeError("fault", message, { cause });
   }
 }

@@ -8,8 +8,8 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { type Disk, type DiskFile, nodeDisk } from "@sealane/ledger/files";
+import { errorCode } from "@sealane/wire";
 import type { DiskState } from "@sealane/wire/api";
-import { codeOf } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
 import { type DiskSpace, diskMeter } from "./disk-space.js";
 
@@ -88,10 +88,10 @@ export class Room {
           return await write();
         } catch (cause) {
           const signal = this.#watching?.end.signal;
-          if (signal === undefined || !passing.has(codeOf(cause))) throw cause;
+          if (signal === undefined || !passing.has(errorCode(cause) ?? "")) throw cause;
           if (!waits) this.#waiting++;
           waits = true;
-          this.#lacksDescriptors = NO_DESCRIPTOR.has(codeOf(cause));
+          this.#lacksDescriptors = NO_DESCRIPTOR.has(errorCode(cause) ?? "");
           this.#tell();
           await delay(LOOK_MS, undefined, { signal }).catch(() => {}); // Then the write fails once more.
         }

@@ -4,10 +4,10 @@
  */
 import { LedgerError } from "@sealane/ledger";
 import type { FileLedger } from "@sealane/ledger/files";
-import { type Seqno, seqno } from "@sealane/wire";
+import { errorMessage, type Seqno, seqno } from "@sealane/wire";
 import type { Output } from "../../core/output.js";
 import type { HardState } from "../../core/state/replay.js";
-import { messageOf, NodeError } from "../shared/errors.js";
+import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 
 export type StorageOutput = Extract<
@@ -190,6 +190,6 @@ export class Storage {
 
 function asStorageError(cause: unknown): NodeError {
   if (cause instanceof NodeError) return cause;
-  const message = `The ledger cannot be written: ${messageOf(cause)}. Check the disk, then resume the node.`;
+  const message = `The ledger cannot be written: ${errorMessage(cause)}. Check the disk, then resume the node.`;
   return new NodeError("storage-failed", message, { cause });
 }

@@ -5,7 +5,8 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
-import { codeOf, NodeError } from "../shared/errors.js";
+import { errorCode } from "@sealane/wire";
+import { NodeError } from "../shared/errors.js";
 import { type Keyring, type NodeKeys, readService } from "../shared/keyring.js";
 import { cannotUse, type DataDir } from "./data-dir.js";
 import type { NodeFile } from "./node-files.js";
@@ -95,7 +96,8 @@ const RESTORE_FROM_HERE =
 
 /** @param data - A file of the ledger or a snapshot, if there is one. */
 async function readHeldNode(dataDir: DataDir, data: string | undefined): Promise<HeldNode> {
-  const [secret, file] = [await dataDir.readPrivate(), await dataDir.readNode()];
+  const secret = await dataDir.readPrivate();
+  const file = await dataDir.readNode();
   const both = `node.json and node.private.json in ${dataDir.path}`;
   let read: ReturnType<typeof readKeys>;
   let serviceIds: readonly string[];
@@ -130,7 +132,8 @@ async function checkFolders({ path }: DataDir, names: readonly string[]): Promis
     const real = await realpath(link).catch((cause: unknown) => {
       throw cannotUse(link, "read", cause);
     });
-    const [own, parent] = [await stat(path, { bigint: true }), await stat(dirname(real), { bigint: true })];
+    const own = await stat(path, { bigint: true });
+    const parent = await stat(dirname(real), { bigint: true });
     if (own.dev === parent.dev && own.ino === parent.ino) continue;
     const beside = await readdir(dirname(real)).catch(() => []);
     if (!beside.some((name) => name === "node.json" || name.startsWith("checkpoint_"))) continue;
@@ -155,8 +158,8 @@ async function namesIn(path: string): Promise<string[]> {
   try {
     return (await readdir(path)).sort();
   } catch (cause) {
-    if (codeOf(cause) === "ENOENT") return [];
-    throw cannotUse(codeOf(cause) === "ENOTDIR" ? join(path, "node.json") : path, "read", cause);
+    if (errorCode(cause) === "ENOENT") return [];
+    throw cannotUse(errorCode(cause) === "ENOTDIR" ? join(path, "node.json") : path, "read", cause);
   }
 }
 

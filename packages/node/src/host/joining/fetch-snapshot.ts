@@ -16,13 +16,13 @@ import {
   takeNothing,
   verifySnapshotFile,
 } from "@sealane/ledger/snapshot";
-import type { Seqno } from "@sealane/wire";
+import { errorMessage, type Seqno } from "@sealane/wire";
 import { type Dispatcher, request } from "undici";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
-import { messageOf, NodeError } from "../shared/errors.js";
-import { type Asker, errorCode, NodeClient, refuseWrongService } from "./node-client.js";
+import { NodeError } from "../shared/errors.js";
+import { type Asker, connectionCode, NodeClient, refuseWrongService } from "./node-client.js";
 
 const LIMITS = {
   /** The size of one range. */
@@ -194,7 +194,7 @@ class Fetching {
         return new NodeError("bad-snapshot", message, { cause });
       }
       this.#handleFailure(url, cause);
-      const message = `The snapshot ${name.name} cannot be fetched from ${url}: ${messageOf(cause)}.`;
+      const message = `The snapshot ${name.name} cannot be fetched from ${url}: ${errorMessage(cause)}.`;
       return new NodeError("snapshot-unavailable", message, { cause });
     }
   }
@@ -276,7 +276,7 @@ class Fetching {
 
 /** Whether the node was busy or the connection was lost. */
 function isTemporary(cause: unknown): boolean {
-  return cause instanceof BusyError || CONNECTION_LOST.test(errorCode(cause));
+  return cause instanceof BusyError || CONNECTION_LOST.test(connectionCode(cause));
 }
 
 /** Takes only the file name, because the file must come from the node that announced it. */

@@ -4,6 +4,7 @@
  * a backup cannot read a later primary, and so it never answers.
  */
 import { setTimeout as delay } from "node:timers/promises";
+import { fieldsOf } from "@sealane/wire";
 import type { NetworkNode, NodeState } from "@sealane/wire/api";
 import type { NodeEvent } from "../../base/events.js";
 import type { NodeCore } from "../../core/node-core.js";
@@ -18,7 +19,7 @@ const LOOK_EVERY_MS = 10_000;
  * @returns undefined if the node does not answer. Other requests to that node report why.
  */
 export function runsFirstRelease(url: string, asker: Asker): Promise<boolean | undefined> {
-  const isFirst = ({ json: state }: NodeAnswer) => "channels" in Object(state) && !("snapshots" in Object(state));
+  const isFirst = ({ json: state }: NodeAnswer) => "channels" in fieldsOf(state) && !("snapshots" in fieldsOf(state));
   return askNode(url, asker, { path: "/node/state" }, isFirst);
 }
 

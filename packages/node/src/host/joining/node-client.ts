@@ -1,9 +1,10 @@
 /** The HTTPS client with which a node asks others. It trusts only servers of its own service. */
 import { checkServerIdentity, type PeerCertificate } from "node:tls";
+import { errorCode, fieldsOf } from "@sealane/wire";
 import { parseErrorAnswer } from "@sealane/wire/api";
 import { Agent, buildConnector, fetch } from "undici";
 import { deadline } from "../shared/deadline.js";
-import { codeOf, NodeError } from "../shared/errors.js";
+import { NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
 import type { StandIns } from "../shared/stand-ins.js";
@@ -113,7 +114,7 @@ export function accepted({ status, json }: NodeAnswer): unknown {
 
 /** @throws NodeError `wrong-service` if a request failed because of the server's certificate. */
 export function refuseWrongService(url: string, cause: unknown): void {
-  const code = errorCode(cause);
+  const code = connectionCode(cause);
   if (!WRONG_CERTIFICATE.test(code)) return;
   const when = WRONG_TIME[code];
   const now = new Date().toISOString();
@@ -125,6 +126,6 @@ export function refuseWrongService(url: string, cause: unknown): void {
 }
 
 /** The code of a connection error. `fetch` wraps such an error in another one. */
-export function errorCode(error: unknown): string {
-  return codeOf(error instanceof Error ? (error.cause ?? error) : error);
+export function connectionCode(error: unknown): string {
+  return errorCode(fieldsOf(error).cause ?? error) ?? "";
 }

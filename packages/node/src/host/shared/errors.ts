@@ -104,12 +104,3 @@ export function asNodeError(error: unknown): NodeError {
   const code = isOwnCode ? error.code : "fault";
   return new NodeError(code, error.message, { cause: error });
 }
-
-/** The code of an error of Node or the operating system, such as `ENOENT`. Empty if it has none. */
-export function codeOf(error: unknown): string {
-  return error instanceof Error && "code" in error ? String(error.code) : "";
-}
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

@@ -1,4 +1,5 @@
 /** The keys and certificates that make a process a node of a service. */
+
 import {
   type CryptoSuite,
   type Curve,
@@ -27,9 +28,8 @@ import {
   serviceKeys,
 } from "../../core/state/identity.js";
 import type { EncryptionKey, KeptSecret } from "../../core/state/known-secrets.js";
+import { LEDGER_SECRET_BYTES } from "../../core/state/known-secrets.js";
 import { NodeError } from "./errors.js";
-
-const LEDGER_SECRET_BYTES = 32;
 
 export interface NodeKeys {
   readonly id: NodeId;

@@ -2,10 +2,11 @@
  * Tells the observer about work in the background that fails, where no caller gets the error. Such
  * work is tried again and again, so the observer hears once that it fails, and once that it works.
  */
+import { errorCode, errorMessage } from "@sealane/wire";
 import { BoundedMap } from "../../base/bounded-map.js";
+import { causesOf } from "../../base/errors.js";
 import type { NodeEvent } from "../../base/events.js";
 import { nowMs } from "./clock.js";
-import { codeOf, messageOf } from "./errors.js";
 
 /** Other nodes restart now and then. Only a failure that lasts for longer is worth telling. */
 const LASTING_MS = 5_000;
@@ -13,7 +14,6 @@ const LASTING_MS = 5_000;
 const PAUSE_MS = 60_000;
 /** Enough for several kinds of work with each node of a large service. */
 const KEPT_MAX = 4_096;
-const CAUSES_MAX = 4;
 /** A reason may quote the answer of another node. */
 const REASON_CHARS_MAX = 500;
 
@@ -76,9 +76,6 @@ export class Problems {
 
 /** `fetch` only says "fetch failed", so the causes belong to the reason. */
 function reasonOf(error: unknown): string {
-  const reasons = new Set<string>();
-  for (let at = error, count = 0; at !== undefined && count < CAUSES_MAX; at = Object(at).cause, count++) {
-    reasons.add((messageOf(at) || codeOf(at)).replace(/\.$/, ""));
-  }
+  const reasons = new Set(causesOf(error).map((at) => (errorMessage(at) || (errorCode(at) ?? "")).replace(/\.$/, "")));
   return [...reasons].join(": ").slice(0, REASON_CHARS_MAX);
 }

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { TsmFiles } from "@sealane/attestation";
 import { AttestationError, type QuoteFormat, type QuoteVerifier } from "@sealane/attestation/policy";
-import type { NodeId } from "@sealane/wire";
+import { errorMessage, type NodeId } from "@sealane/wire";
 import type { Attested } from "../../core/state/config.js";
-import { messageOf, NodeError } from "../shared/errors.js";
+import { NodeError } from "../shared/errors.js";
 
 /** The node runs in a virtual machine that AMD SEV-SNP protects. */
 export interface SnpAttestation {
@@ -44,7 +44,7 @@ export async function attest(options: AttestationOptions, id: NodeId): Promise<A
     const quote = await library.requestQuote(files, id, endorsements === undefined ? {} : { endorsements });
     return { quote, claims: verifyQuote(quote, Date.now()), verifyQuote };
   } catch (cause) {
-    const why = cause instanceof AttestationError ? cause.message : `${messageOf(cause)}.`;
+    const why = cause instanceof AttestationError ? cause.message : `${errorMessage(cause)}.`;
     throw new NodeError("bad-attestation", `This node cannot prove what it runs: ${why}`, { cause });
   }
 }

@@ -120,7 +120,8 @@ export class Issuers implements Duty {
     const { config, outputs, log } = this.#parts;
     const leads = log.standing.role === "primary";
     if (issuer.isAsking || (leads && nowMs < issuer.askedMs + FETCH_EVERY_MS)) return;
-    [issuer.isAsking, issuer.askedMs] = [true, nowMs];
+    issuer.isAsking = true;
+    issuer.askedMs = nowMs;
     if (leads) {
       if (config.tellsHost === true) outputs.push({ type: "fetch-keys", issuer: url });
       else this.wanted.push(url);

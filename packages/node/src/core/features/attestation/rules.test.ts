@@ -4,7 +4,8 @@ import { expect, it } from "vitest";
 import { newNode, World } from "../../../../test/core/governance-world.js";
 import { writeFirstRules } from "./rules.js";
 
-const [OLD, NEW] = ["0a".repeat(32), "0b".repeat(32)];
+const OLD = "0a".repeat(32);
+const NEW = "0b".repeat(32);
 
 it("a rule that is withdrawn between two ballots keeps the node out", () => {
   const world = new World();

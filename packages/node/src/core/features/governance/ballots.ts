@@ -158,7 +158,8 @@ export function forgetAllBallots(tx: Transaction): void {
  * is no member yet does not keep the record, because nothing limits how many such keys there are.
  */
 function forgetBallot(tx: Transaction, member: string, action: string): void {
-  const [records, lists] = [tx.map(ballots), tx.map(ballotsOfMembers)];
+  const records = tx.map(ballots);
+  const lists = tx.map(ballotsOfMembers);
   const record = records.get(action);
   const others = record?.ballots.filter((ballot) => ballot.member !== member) ?? [];
   const isNeeded = others.some((ballot) => lists.get(ballot.member)?.includes(action));

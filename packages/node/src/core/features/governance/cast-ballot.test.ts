@@ -3,7 +3,8 @@ import { actionName, BALLOT_MS, parseActionName } from "@sealane/wire/api";
 import { describe, expect, it, vi } from "vitest";
 import { members, newNode, pairOf, service, suite, World } from "../../../../test/core/governance-world.js";
 import { listUsers } from "../../../app/users.js";
-import { configuration, isTakingPart, nodeInfos, releasedIn, SINGLE } from "../../state/tables.js";
+import { SINGLE } from "../../../base/tables.js";
+import { configuration, isTakingPart, nodeInfos, releasedIn } from "../../state/tables.js";
 import { PENDING_NODES_MAX } from "../membership/node-actions.js";
 import { completeRemovals, renewCertificate } from "../membership/node-records.js";
 import { BALLOTS_OF_MEMBER_MAX, EarlyBallots, SIGNER_AHEAD_MS_MAX } from "./ballots.js";
@@ -58,7 +59,8 @@ describe("ballots", () => {
     const world = new World();
     const { id } = world.first;
     expect(() => world.vote("remove-node", id, 0)).toThrow(conflict);
-    const [a, b] = [world.join("a"), world.join("b")];
+    const a = world.join("a");
+    const b = world.join("b");
     for (const joiner of [a, b]) world.vote("trust-node", joiner, 0, 1);
     expect(() => world.vote("remove-node", id, 0)).toThrow(conflict); // both still learn
     world.takesPart(a);
@@ -165,7 +167,8 @@ describe("ballots", () => {
     const world = pairOf();
     const remove = { type: "remove-node", nodeId: world.first.id } as const;
     const old = { accepted: false, signatures: { [members[0]?.id ?? ""]: "AAAA" } };
-    const [key, value] = [`remove-node:${remove.nodeId}`, new TextEncoder().encode(JSON.stringify(old))];
+    const key = `remove-node:${remove.nodeId}`;
+    const value = new TextEncoder().encode(JSON.stringify(old));
     world.apply([{ name: ballots.name, writes: [[new TextEncoder().encode(key), value]], removes: [] }]);
     expect(world.cast(remove, 1)).toBe("open");
     expect(world.cast(remove, 2)).toBe("accepted");

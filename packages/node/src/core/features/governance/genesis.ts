@@ -3,19 +3,12 @@
 import { pemEncode } from "@sealane/crypto";
 import type { Store, Transaction } from "@sealane/kv";
 import { base64, type WriteSet } from "@sealane/wire";
-import { serviceFormats } from "../../../base/tables.js";
+import { formatsIn, SINGLE, serviceFormats } from "../../../base/tables.js";
 import type { JoinerCheck } from "../../feature.js";
 import type { LogConfig } from "../../state/config.js";
-import { formatsIn, THIS_RELEASE } from "../../state/formats.js";
+import { THIS_RELEASE } from "../../state/formats.js";
 import type { ShareHolding } from "../../state/identity.js";
-import {
-  configuration,
-  endorsedCertificates,
-  memberCertificates,
-  nodeInfos,
-  SINGLE,
-  serviceInfo,
-} from "../../state/tables.js";
+import { configuration, endorsedCertificates, memberCertificates, nodeInfos, serviceInfo } from "../../state/tables.js";
 import { writeFirstShares } from "./member-shares.js";
 
 /**

@@ -9,8 +9,8 @@ import type { Transaction } from "@sealane/kv";
 import type { LedgerSecret } from "@sealane/ledger";
 import { makeRecovery, type NewSecret } from "@sealane/ledger/recovery";
 import { RequestError } from "../../../base/errors.js";
+import { SINGLE } from "../../../base/tables.js";
 import type { ShareHolding } from "../../state/identity.js";
-import { SINGLE } from "../../state/tables.js";
 import { historicalSecrets, memberEncryptionKeys, recoveryShares, serviceConfig } from "./tables.js";
 
 /**

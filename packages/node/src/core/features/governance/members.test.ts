@@ -42,7 +42,9 @@ function at(members: readonly TestMember[], index: number): TestMember {
 
 it("more than half of the members before and after a change must want it", () => {
   const { founders, vote, ids } = consortium(1);
-  const [only, second, third] = [at(founders, 0), newMember(true), newMember(true)];
+  const only = at(founders, 0);
+  const second = newMember(true);
+  const third = newMember(true);
   // A mistake in the new key would leave nobody who can decide. So its owner signs too.
   expect(vote(add(second), only)).toBe("open");
   expect(ids()).toEqual([only.id]);
@@ -72,7 +74,9 @@ it("somebody who is no member can sign only for an offer to join that a member h
 
 it("a removed member's key decides nothing, and can never come back", () => {
   const { world, founders, vote, ids } = consortium(3);
-  const [a, b, thief] = [at(founders, 0), at(founders, 1), at(founders, 2)];
+  const a = at(founders, 0);
+  const b = at(founders, 1);
+  const thief = at(founders, 2);
   const heir = newMember(true);
   const evil = remove(a);
   expect(vote(evil, thief)).toBe("open");
@@ -107,7 +111,10 @@ it("nobody is left without members, without shares, or with too few of them", ()
 it("a threshold of more than half stays more than half", () => {
   const { founders, vote, state } = consortium(2);
   expect(state().recoveryThreshold).toBe(2);
-  const [a, b, c, d] = [at(founders, 0), at(founders, 1), newMember(true), newMember(true)];
+  const a = at(founders, 0);
+  const b = at(founders, 1);
+  const c = newMember(true);
+  const d = newMember(true);
   vote(add(c), a, b);
   expect(state().recoveryThreshold).toBe(2);
   vote(add(d), a, b, c);
@@ -142,7 +149,8 @@ it("keys that were only offered a place leave nothing behind", () => {
 
 it("open actions are shown with those who have signed, the latest first", () => {
   const { world, founders, vote, state } = consortium(3);
-  const [a, b] = [at(founders, 0), at(founders, 1)];
+  const a = at(founders, 0);
+  const b = at(founders, 1);
   const lead = { type: "transfer-primary", nodeId: world.first.id, view: view(2) } as const;
   vote(lead, a); // this node leads already
   vote(remove(b), a);

@@ -12,8 +12,9 @@ import { Store } from "@sealane/kv";
 import { base64, seqno, view, type WriteSet } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { LoneCore } from "../../../../test/lone-core.js";
+import { SINGLE } from "../../../base/tables.js";
 import { ALWAYS, newServiceKeys, nodeIdOf, serviceKeys } from "../../state/identity.js";
-import { configuration, endorsedCertificates, nodeInfos, SINGLE } from "../../state/tables.js";
+import { configuration, endorsedCertificates, nodeInfos } from "../../state/tables.js";
 import { Renewals } from "./renewals.js";
 
 const DAY_MS = 86_400_000;

@@ -10,10 +10,11 @@
 import { type CryptoSuite, endorseService, parseCertificate, pemDecode } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import type { NodeId, WriteSet } from "@sealane/wire";
+import { SINGLE } from "../../../base/tables.js";
 import type { Duty } from "../../feature.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
 import { ALWAYS } from "../../state/identity.js";
-import { endorsedCertificates, formerServices, nodeInfos, SINGLE, serviceInfo, votersIn } from "../../state/tables.js";
+import { endorsedCertificates, formerServices, nodeInfos, serviceInfo, votersIn } from "../../state/tables.js";
 import { renewCertificate } from "../membership/node-records.js";
 import { replaceServiceCertificate } from "./tables.js";
 

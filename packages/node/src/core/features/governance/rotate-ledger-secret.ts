@@ -9,8 +9,9 @@ import type { LedgerSecret } from "@sealane/ledger";
 import { base64 } from "@sealane/wire";
 import { LEDGER_SECRETS_MAX } from "@sealane/wire/api";
 import { conflict, overloaded } from "../../../base/errors.js";
+import { SINGLE } from "../../../base/tables.js";
 import { LEDGER_SECRET_BYTES } from "../../state/known-secrets.js";
-import { encryptedLedgerSecrets, isTakingPart, networkNodes, nodeInfos, SINGLE } from "../../state/tables.js";
+import { encryptedLedgerSecrets, isTakingPart, networkNodes, nodeInfos } from "../../state/tables.js";
 import { writeShares } from "./member-shares.js";
 
 export interface SecretsState {

@@ -8,9 +8,10 @@ import { CryptoError, type CryptoSuite, endorseService, pemEncode } from "@seala
 import type { Transaction } from "@sealane/kv";
 import { base64, NodeId, type Seqno } from "@sealane/wire";
 import { conflict, overloaded } from "../../../base/errors.js";
+import { SINGLE } from "../../../base/tables.js";
 import type { ServiceKeys } from "../../state/identity.js";
 import { ALWAYS, newServiceKeys } from "../../state/identity.js";
-import { endorsedCertificates, formerServices, nodeInfos, SINGLE, serviceRotation } from "../../state/tables.js";
+import { endorsedCertificates, formerServices, nodeInfos, serviceRotation } from "../../state/tables.js";
 import { renewCertificate } from "../membership/node-records.js";
 import { forgetAllBallots } from "./ballots.js";
 import { prepareNewSecret, type SecretsState } from "./rotate-ledger-secret.js";

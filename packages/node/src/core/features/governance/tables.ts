@@ -4,8 +4,8 @@ import { pemEncode } from "@sealane/crypto";
 import { map, rawBytes, type Transaction, u64, utf8Text } from "@sealane/kv";
 import { HISTORICAL_SECRET_TABLE, RECOVERY_SHARES_TABLE } from "@sealane/ledger/recovery";
 import { z } from "zod";
-import { jsonTable } from "../../../base/tables.js";
-import { SINGLE, serviceInfo, snapshotEvidences } from "../../state/tables.js";
+import { jsonTable, SINGLE } from "../../../base/tables.js";
+import { serviceInfo, snapshotEvidences } from "../../state/tables.js";
 
 /** `recovery_threshold` members together can open the ledger with their shares. */
 const ServiceConfig = z.object({ recovery_threshold: z.int().positive() });

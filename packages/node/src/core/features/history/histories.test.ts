@@ -294,7 +294,8 @@ describe("many questions", () => {
 
   it("make room for those of others, and for those on which the node works", () => {
     const world = new HistoryWorld({ ...NOTHING_IN_MEMORY, commitSeqno: 51 });
-    const [flooder, other] = ["192.0.2.1", "198.51.100.1"];
+    const flooder = "192.0.2.1";
+    const other = "198.51.100.1";
     const begun = world.ask(historyOf(1), 1_000, flooder);
     world.histories.handleFlush();
     const watch = historyOf(1, { watch: "true", from: "52" });

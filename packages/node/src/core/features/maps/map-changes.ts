@@ -44,7 +44,8 @@ export function lastEntryOf({ state, replica }: Past, map: string): number {
  * @throws LedgerError `not-found` if the time is among archived entries.
  */
 export function* firstLaterThan({ state, replica }: Past, time: number): Search<number> {
-  const [first, end] = [firstStamp(state), replica.commitSeqno + 1];
+  const first = firstStamp(state);
+  const end = replica.commitSeqno + 1;
   if (first === undefined || time >= (lastTime(state) ?? 0)) return end;
   if (time < first.time) return first.seqno;
   const found = yield* firstAfter(time, first.seqno, end);

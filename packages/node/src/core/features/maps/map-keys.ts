@@ -35,7 +35,8 @@ interface Candidate {
 export function keysQuestion(asking: Asking, map: string, query: Query): Question {
   const { past, parts } = asking;
   const { itemsMax, newestFirst: reverse } = rangeIn(query);
-  const [prefix = new Uint8Array(0), after] = [bytesIn(query, "prefix"), bytesIn(query, "after")];
+  const prefix = bytesIn(query, "prefix") ?? new Uint8Array(0);
+  const after = bytesIn(query, "after");
   const moment = momentIn(query);
   if (moment !== undefined) requirePassed(asking, moment);
   const range = { prefix, reverse, ...(after && { [reverse ? "lt" : "gt"]: after }) };
@@ -118,7 +119,9 @@ class Candidates {
 
   /** @param since - The first seqno after the moment. */
   addPresent(state: Reader, map: string, since: number, itemsMax: number): void {
-    let [items, itemBytes, copiedBytes] = [0, 0, 0];
+    let items = 0;
+    let itemBytes = 0;
+    let copiedBytes = 0;
     for (const [key, value] of state.entries(map, this.#range)) {
       const isFull = items >= itemsMax || itemBytes >= PAGE_BYTES_MAX;
       if (isFull || this.#found.size >= KEYS_SEEN_MAX || copiedBytes >= COPIED_BYTES_MAX) {

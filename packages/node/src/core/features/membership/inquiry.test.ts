@@ -1,4 +1,4 @@
-import { NodeId } from "@sealane/wire";
+import { fieldsOf, NodeId } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
 import { describe, expect, it } from "vitest";
 import { outputsOf } from "../../../../test/outputs-of.js";
@@ -66,7 +66,7 @@ describe("Inquiry", () => {
     const doubt = () => {
       const outputs = new OutputQueue<InquireOutput>(true);
       inquiry.ask([], outputs);
-      return [...outputsOf(outputs)].flatMap((output) => Object(output).event?.by ?? []);
+      return [...outputsOf(outputs)].flatMap((output) => fieldsOf(fieldsOf(output).event).by ?? []);
     };
     expect(doubt()).toEqual([]);
     inquiry.handleNetwork(D, [node(OWN, "retired", true)]);

@@ -13,11 +13,11 @@ import { type JoinRequest, type JoinResponse, parseExactJson, parseJoinRequest }
 import type { RoutedRequest } from "../../../app/accept.js";
 import { conflict, RequestError } from "../../../base/errors.js";
 import { type Answer, guard, jsonAnswer } from "../../../base/request.js";
-import { serviceFormats } from "../../../base/tables.js";
+import { SINGLE, serviceFormats } from "../../../base/tables.js";
 import type { WaitingClient } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { nodeCurves } from "../../state/identity.js";
-import { endorsedCertificates, nodeInfos, SINGLE } from "../../state/tables.js";
+import { endorsedCertificates, nodeInfos } from "../../state/tables.js";
 import { assertMayAsk, shownNodes } from "./node-records.js";
 import type { WaitingJoiners } from "./waiting-joiners.js";
 

@@ -1,8 +1,7 @@
 import type { NodeId } from "@sealane/wire";
 import { expect, it } from "vitest";
 import { pairOf, World } from "../../../../test/core/governance-world.js";
-import { serviceFormats } from "../../../base/tables.js";
-import { SINGLE } from "../../state/tables.js";
+import { SINGLE, serviceFormats } from "../../../base/tables.js";
 import { livenessAfter } from "./living-majority.js";
 
 const refused = (code: string): unknown => expect.objectContaining({ code });

@@ -4,17 +4,10 @@ import type { Transaction } from "@sealane/kv";
 import { type NodeId, parseAddress, type View } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
 import { conflict, overloaded, RequestError } from "../../../base/errors.js";
+import { SINGLE } from "../../../base/tables.js";
 import type { Action, JoinerCheck } from "../../feature.js";
 import { isEndorsedFor } from "../../state/identity.js";
-import {
-  type NodeInfo,
-  networkNodes,
-  nodeInfos,
-  participationOf,
-  SINGLE,
-  succession,
-  votersIn,
-} from "../../state/tables.js";
+import { type NodeInfo, networkNodes, nodeInfos, participationOf, succession, votersIn } from "../../state/tables.js";
 import type { Liveness } from "./living-majority.js";
 import { assertLivingMajority } from "./living-majority.js";
 import type { Endorser } from "./node-records.js";

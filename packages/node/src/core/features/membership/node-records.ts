@@ -5,8 +5,9 @@ import type { Reader, Transaction } from "@sealane/kv";
 import { fromBase64, type NodeId } from "@sealane/wire";
 import type { NetworkNode, NodeAddresses } from "@sealane/wire/api";
 import { conflict, RequestError } from "../../../base/errors.js";
+import { formatsIn, SINGLE } from "../../../base/tables.js";
 import type { JoinerCheck } from "../../feature.js";
-import { FORMATS_WITH_LEARNERS, formatsIn } from "../../state/formats.js";
+import { FORMATS_WITH_LEARNERS } from "../../state/formats.js";
 import { endorseNode, type ServiceKeys } from "../../state/identity.js";
 import type { RecordedNode } from "../../state/tables.js";
 import {
@@ -17,7 +18,6 @@ import {
   networkNodes,
   nodeInfos,
   participationOf,
-  SINGLE,
   votersIn,
 } from "../../state/tables.js";
 import { leaveConfiguration } from "./spares.js";

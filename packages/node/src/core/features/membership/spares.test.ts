@@ -1,8 +1,8 @@
 import type { NodeId } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { pairOf, service, type World, wrapping } from "../../../../test/core/governance-world.js";
-import { serviceFormats } from "../../../base/tables.js";
-import { nodeInfos, releasedIn, SINGLE, serviceRotation } from "../../state/tables.js";
+import { SINGLE, serviceFormats } from "../../../base/tables.js";
+import { nodeInfos, releasedIn, serviceRotation } from "../../state/tables.js";
 import { completeRemovals } from "./node-records.js";
 import { replaceVoter } from "./spares.js";
 

@@ -11,8 +11,9 @@
 import type { Transaction } from "@sealane/kv";
 import type { NodeId } from "@sealane/wire";
 import { conflict, overloaded } from "../../../base/errors.js";
-import { FORMATS_WITH_LEARNERS, formatsIn } from "../../state/formats.js";
-import { configuration, type NodeInfo, nodeInfos, participationOf, SINGLE, votersIn } from "../../state/tables.js";
+import { formatsIn, SINGLE } from "../../../base/tables.js";
+import { FORMATS_WITH_LEARNERS } from "../../state/formats.js";
+import { configuration, type NodeInfo, nodeInfos, participationOf, votersIn } from "../../state/tables.js";
 
 /**
  * Checks whether members can make a node a spare now.

@@ -26,7 +26,8 @@ function flood(joiners: WaitingJoiners, count: number, addressOf: (index: number
 
 it("forgets a node that no longer asks", () => {
   const joiners = new WaitingJoiners();
-  const [stays, goes] = [newId(), newId()];
+  const stays = newId();
+  const goes = newId();
   expect([joiners.add(stays, request, HONEST, 0), joiners.add(goes, request, HONEST, 0)]).toEqual([true, true]);
   expect(joiners.add(stays, { ...request, apiAddress: "b:2" }, HONEST, 1)).toBe(false);
   joiners.handleTick(WAITING_MS);

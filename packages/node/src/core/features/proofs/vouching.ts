@@ -13,11 +13,12 @@ import {
 import { base64, formatTxId, parseTxId, type TxId } from "@sealane/wire";
 import { malformed, RequestError } from "../../../base/errors.js";
 import { jsonAnswer, refusal } from "../../../base/request.js";
+import { SINGLE } from "../../../base/tables.js";
 import type { Feature, Handler } from "../../feature.js";
 import type { Questions } from "../../past/questions.js";
 import { type Asker, type Search, unreadable } from "../../past/searches.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { formerServices, SINGLE, serviceRotation } from "../../state/tables.js";
+import { formerServices, serviceRotation } from "../../state/tables.js";
 import { serviceSigner } from "./proof-question.js";
 
 export function vouchingRoutes(parts: NodeParts, questions: Questions): NonNullable<Feature["routes"]> {

@@ -9,9 +9,10 @@ import { beginWithEnds } from "../../../app/expiry.js";
 import { ApplicationFit, type Fit, type Migration, migrateOn, migrationProgress } from "../../../app/migrations.js";
 import { Random } from "../../../app/random.js";
 import { failureText } from "../../../base/errors.js";
+import { formatsIn } from "../../../base/tables.js";
 import type { Duty } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { FORMATS_WITH_MIGRATIONS, formatsIn } from "../../state/formats.js";
+import { FORMATS_WITH_MIGRATIONS } from "../../state/formats.js";
 
 export class Migrator implements Duty {
   readonly #migrations: readonly Migration[];

@@ -3,8 +3,9 @@ import { describe, expect, it } from "vitest";
 import { members, suite, World } from "../../../../test/core/governance-world.js";
 import { recordsApp } from "../../../app/records-app.js";
 import { OutputQueue } from "../../../base/outputs.js";
+import { formatsIn } from "../../../base/tables.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { FORMATS_NEWEST, formatsIn } from "../../state/formats.js";
+import { FORMATS_NEWEST } from "../../state/formats.js";
 import { Migrator } from "./migrator.js";
 import { type BindOutput, Releases } from "./releases.js";
 

@@ -18,12 +18,12 @@ import { type Binding, type NodeRelease, parseBinding, parseJson, type UpgradeSt
 import { migrationProgress } from "../../../app/migrations.js";
 import { NODE_DEFAULTS } from "../../../base/defaults.js";
 import type { Answer } from "../../../base/request.js";
-import { type Formats, serviceFormats } from "../../../base/tables.js";
+import { type Formats, formatsIn, SINGLE, serviceFormats } from "../../../base/tables.js";
 import type { Duty } from "../../feature.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { formatsIn, type Release, THIS_RELEASE } from "../../state/formats.js";
-import { isTakingPart, type RecordedNode, SINGLE } from "../../state/tables.js";
+import { type Release, THIS_RELEASE } from "../../state/formats.js";
+import { isTakingPart, type RecordedNode } from "../../state/tables.js";
 import type { Migrator } from "./migrator.js";
 
 /** A node reports to the primary once in this many heartbeats. */
