@@ -11,8 +11,8 @@ export interface Outputs<Output = never> {
   /** Runs `work` at the end of the current input. So no part is entered while it is at work. */
   later(work: (nowMs: number) => void): void;
   /**
-   * Adds outputs that are made only when the host has taken all others. The queue calls `make` then,
-   * in each turn, until it returns undefined. So one output can sum up a whole turn.
+   * Adds outputs that are made only when the host has taken all others. The queue calls `make`
+   * then, in each turn, until it returns undefined. So one output can sum up a whole turn.
    */
   atEnd(make: () => Output | undefined): void;
 }

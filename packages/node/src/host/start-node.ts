@@ -134,7 +134,8 @@ function checkAttestation({ path, attestation }: DataDir, before: DataDir["attes
 }
 
 /**
- * Continues where a node ran before. An attested one has lost its keys, so it returns as a new node.
+ * Continues where a node ran before. An attested one has lost its keys, so it returns as a new
+ * node.
  * @throws NodeError `retired`, `recovery-unfinished`, `recovery-needed`, `data-dir-empty`,
  *   `data-dir-damaged`.
  */
