@@ -1,10 +1,12 @@
 /** Reads the application that a module exports, and finds the package that can run it. */
+
 import { stat } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { App } from "@sealane/node";
-import { CliError, errorCode } from "./cli-error.js";
+import { errorCode, errorMessage } from "@sealane/wire";
+import { CliError } from "./cli-error.js";
 
 /** @throws {CliError} unless the module exports an application. */
 export async function readApp(path: string): Promise<App> {
@@ -21,7 +23,7 @@ export async function importDefault<T>(path: string): Promise<Partial<T> | undef
   const file = resolve(path);
   if (!(await isFile(file))) throw new CliError(`there is no file ${path}`);
   const module: { readonly default?: Partial<T> } = await import(pathToFileURL(file).href).catch((cause: unknown) => {
-    throw new CliError(`${path} cannot be loaded: ${faultOf(cause)}`, { cause });
+    throw new CliError(`${path} cannot be loaded: ${faultOf(cause, file)}`, { cause });
   });
   return module.default;
 }
@@ -33,14 +35,14 @@ function isFile(path: string): Promise<boolean> {
   );
 }
 
-function faultOf(cause: unknown): string {
-  const why = cause instanceof Error ? cause.message : String(cause);
+function faultOf(cause: unknown, file: string): string {
+  const why = errorMessage(cause);
   switch (errorCode(cause)) {
     case "ERR_UNKNOWN_FILE_EXTENSION":
       return `${why}. Node.js loads TypeScript from version 22.18 on`;
     case "ERR_MODULE_NOT_FOUND":
-      return /'@?sealane[/']/.test(why)
-        ? `${why}. Put the file into a project that "sealane init" has made, and import from "sealane/…"`
+      return (find("sealane/node", file) ?? find("@sealane/node", file)) === undefined
+        ? `${why}. Install the packages that it imports. In a project that "sealane init" has made, it can import from "sealane/…"`
         : `${why}. Install the packages that it imports`;
     default:
       return why;

@@ -5,6 +5,7 @@
  * (keys, ledgers, HTTP, the node) after it has checked its flags, because that takes much longer.
  */
 import { readFileSync } from "node:fs";
+import { fieldsOf } from "@sealane/wire";
 import { Command, CommanderError } from "commander";
 import { CliError, EXIT_OK, EXIT_USAGE, exitCodeOf } from "./cli-error.js";
 import { addAppend } from "./commands/append.js";
@@ -157,5 +158,5 @@ async function typoIn(program: Command, argv: readonly string[]): Promise<Comman
 
 function version(): string {
   const manifest: unknown = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
-  return String(Reflect.get(Object(manifest), "version"));
+  return String(fieldsOf(manifest).version);
 }

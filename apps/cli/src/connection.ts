@@ -1,7 +1,7 @@
 /** Connects a command to a service, with the proof of who asks that its flags name. */
 import { type Client, ClientError, type ConnectOptions, connect } from "@sealane/client";
 import { shownPath } from "@sealane/crypto/files";
-import { CliError, EXIT_USAGE } from "./cli-error.js";
+import { CliError, usageError } from "./cli-error.js";
 import { durationText } from "./durations.js";
 import { type CertificateFile, nativeSuite, readCertificate, readClientCertificate, readText } from "./inputs.js";
 import { sentenceOf } from "./sentence.js";
@@ -146,7 +146,7 @@ export async function clientCertificateOf({
 }: ServiceOptions): Promise<ConnectOptions["clientCertificate"]> {
   if (clientCert === undefined && clientKey === undefined) return undefined;
   if (clientCert === undefined || clientKey === undefined) {
-    throw new CliError("--client-cert and --client-key belong together: give both", { exitCode: EXIT_USAGE });
+    throw usageError("--client-cert and --client-key belong together: give both");
   }
   return readClientCertificate(clientCert, clientKey);
 }

@@ -33,14 +33,17 @@ export function durationText(ms: number): string {
 
 /** @returns NaN for anything else than numbers with units, the largest unit first. */
 function millisecondsOf(text: string): number {
-  let [sum, rest, lastUnitMs] = [0, text, Infinity];
+  let sum = 0;
+  let rest = text;
+  let lastUnitMs = Infinity;
   do {
     const [part = "", whole = "", fraction = "", name] = PART.exec(rest) ?? [];
     const [unitMs = Infinity] = UNITS.find((unit) => unit.some((each) => each === name)) ?? [];
     // "1.000s" is a thousand seconds in half of the world.
     if (unitMs >= lastUnitMs || (fraction.length === 3 && Number(whole) > 0)) return Number.NaN;
     sum += Number(whole) * unitMs + (Number(fraction) * unitMs) / 10 ** fraction.length;
-    [rest, lastUnitMs] = [rest.slice(part.length), unitMs];
+    rest = rest.slice(part.length);
+    lastUnitMs = unitMs;
   } while (rest !== "");
   return sum;
 }

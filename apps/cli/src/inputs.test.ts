@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServiceIdentity, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
+import { fieldsOf } from "@sealane/wire";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseSecrets, readCertificate, readMember, readPrivateKey, readSecrets, readText } from "./inputs.js";
 
@@ -29,14 +30,14 @@ test("certificates and keys are read from PEM", async () => {
   expect((await readCertificate(suite, pem, "the service certificate")).certificate.publicKey.spki).toEqual(
     keyPair.publicKey.spki,
   );
-  expect((await readPrivateKey(suite, key)).publicKey.spki).toEqual(keyPair.publicKey.spki);
-  expect((await readMember(suite, pem)).pem).toContain("BEGIN CERTIFICATE");
-  expect((await readMember(suite, publicKey)).pem).toContain("BEGIN PUBLIC KEY");
-  await expect(readPrivateKey(suite, pem)).rejects.toThrow("is not a member's private key");
+  expect((await readPrivateKey(key)).publicKey.spki).toEqual(keyPair.publicKey.spki);
+  expect((await readMember(pem)).pem).toContain("BEGIN CERTIFICATE");
+  expect((await readMember(publicKey)).pem).toContain("BEGIN PUBLIC KEY");
+  await expect(readPrivateKey(pem)).rejects.toThrow("is not a member's private key");
   await expect(readCertificate(suite, key, "the service certificate")).rejects.toThrow(
     "is not the service certificate",
   );
-  await expect(readMember(suite, key)).rejects.toThrow("is not a member's certificate");
+  await expect(readMember(key)).rejects.toThrow("is not a member's certificate");
 });
 
 test("an error names the file and the reason", async () => {
@@ -66,6 +67,6 @@ test("no error quotes a ledger secret", async () => {
     expect(parseSecrets(text), text).toBeUndefined();
     const failure = await readSecrets(await file("secrets.json", text)).catch((error: unknown) => error);
     expect(String(failure)).not.toContain(KEY);
-    expect(Reflect.get(Object(failure), "cause")).toBeUndefined();
+    expect(fieldsOf(failure).cause).toBeUndefined();
   }
 });

@@ -24,7 +24,7 @@ import {
 } from "@sealane/crypto/files";
 import { decodeText, InputError } from "@sealane/crypto/input";
 import { nativeSuite } from "@sealane/crypto/native";
-import { fromHex } from "@sealane/wire";
+import { errorMessage, fieldsOf, fromHex } from "@sealane/wire";
 import { CliError } from "./cli-error.js";
 import { withPassphrase } from "./passphrase.js";
 
@@ -87,27 +87,24 @@ export async function readServicePem(path: string): Promise<string> {
 }
 
 /** Reads a member's certificate or public key. Returns it in strict PEM, and the key in it. */
-export function readMember(
-  suite: CryptoSuite,
-  path: string,
-): Promise<{ readonly pem: string; readonly publicKey: PublicKey }> {
+export function readMember(path: string): Promise<{ readonly pem: string; readonly publicKey: PublicKey }> {
   return readInput(path, "a member's certificate or public key", (bytes) => {
     const pem = readMemberKey(bytes);
     const publicKey = pem.includes("BEGIN PUBLIC KEY")
-      ? suite.importPublicKey(pemDecode("PUBLIC KEY", pem))
-      : parseCertificate(suite, pemDecode("CERTIFICATE", pem)).publicKey;
+      ? nativeSuite.importPublicKey(pemDecode("PUBLIC KEY", pem))
+      : parseCertificate(nativeSuite, pemDecode("CERTIFICATE", pem)).publicKey;
     return { pem, publicKey };
   });
 }
 
 /** Reads a key on P-384 or P-256, and asks for its passphrase if it has one. */
-export function readPrivateKey(suite: CryptoSuite, path: string, what = "a member's private key"): Promise<KeyPair> {
+export function readPrivateKey(path: string, what = "a member's private key"): Promise<KeyPair> {
   return readInput(path, what, async (bytes) => {
     const der = await withPassphrase(path, (passphrase) => decodePrivateKey(bytes, "signing", passphrase));
     try {
-      return suite.importPrivateKey(der);
+      return nativeSuite.importPrivateKey(der);
     } finally {
-      suite.wipe(der);
+      nativeSuite.wipe(der);
     }
   });
 }
@@ -148,8 +145,7 @@ export async function checkWebFiles(certificatePath: string, keyPath: string): P
     createSecureContext({ cert: identity.certificate, key: identity.privateKey }); // Throws for a weak key.
   } catch (cause) {
     const advice = cause instanceof InputError && cause.code === "encrypted" ? '. Decrypt it with "openssl pkey"' : "";
-    const reason = cause instanceof Error ? cause.message : "";
-    throw new CliError(`--web-cert and --web-key cannot be used: ${reason}${advice}`, { cause });
+    throw new CliError(`--web-cert and --web-key cannot be used: ${errorMessage(cause)}${advice}`, { cause });
   }
 }
 
@@ -178,8 +174,7 @@ export function parseSecrets(text: string): SecretInput[] | undefined {
     const list: unknown = JSON.parse(text.trim());
     if (!Array.isArray(list) || list.length === 0) return undefined;
     return list.map((item: unknown) => {
-      const from: unknown = Reflect.get(Object(item), "from_seqno");
-      const key: unknown = Reflect.get(Object(item), "key");
+      const { from_seqno: from, key } = fieldsOf(item);
       if (typeof from !== "number" || !Number.isSafeInteger(from) || from < 1) throw new RangeError("from_seqno");
       if (typeof key !== "string" || key.length !== 64) throw new RangeError("key");
       return { from, key: fromHex(key.toLowerCase()) };

@@ -4,7 +4,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { looksLikeKey } from "@sealane/crypto/input";
 import type { Command, Option } from "commander";
-import { CliError, EXIT_USAGE } from "./cli-error.js";
+import { usageError } from "./cli-error.js";
 
 const NOT_A_PATH = "holds the content of a key or certificate, not a path. Save it in a file, and give its path";
 /** No message has so many characters of a key by chance. */
@@ -31,7 +31,7 @@ export function checkPaths(command: Command): void {
  * @throws {CliError} if the text is no path. It does not quote the text then.
  */
 export function pathOf(text: string, where: string): string {
-  const refuse = (why: string) => new CliError(`${where} ${why}`, { exitCode: EXIT_USAGE });
+  const refuse = (why: string) => usageError(`${where} ${why}`);
   if (text.trim() === "") throw refuse("is empty. Give a path");
   if (looksLikeKey(text)) throw refuse(NOT_A_PATH);
   if (!/^~($|[/\\])/.test(text)) {

@@ -9,25 +9,25 @@ const SENTENCE_CHARS_MAX = 600;
 /** How many causes of an error are read. */
 const CAUSES_MAX = 8;
 
+/** The message for an error without its full stop, for the middle of another sentence. */
+export function clauseOf(error: unknown): string {
+  return sentenceOf(error).replace(/\.$/, "");
+}
+
 /** The message for an error, on one line and without a stack trace. */
 export function sentenceOf(error: unknown): string {
   return oneLine(describe(error));
 }
 
-/** The fields of an error that this file uses. */
-interface Facts {
-  readonly name: string;
-  readonly message: string;
-  readonly code: string | undefined;
-  readonly syscall: string | undefined;
-  readonly path: string | undefined;
-  readonly address: string | undefined;
-  readonly port: number | undefined;
+/** An error with the fields that Node.js and our packages put on theirs. */
+interface Facts extends NodeJS.ErrnoException {
+  readonly address?: string;
+  readonly port?: number;
   /** The HTTP status of an answer. */
-  readonly status: number | undefined;
-  readonly txId: string | undefined;
+  readonly status?: number;
+  readonly txId?: string;
   /** The option of a function that caused the error. */
-  readonly option: string | undefined;
+  readonly option?: string;
 }
 
 function describe(error: unknown): string {
@@ -38,7 +38,7 @@ function describe(error: unknown): string {
   if (first.name === "ConsoleError")
     return `${first.message}${first.code === "cannot-listen" ? ", or leave out --port" : ""}`;
   if (first.name === "OperateError") return describeOperate(first);
-  if (first.name === "ClientError") return describeClient(first, chain);
+  if (first.name === "ClientError") return describeClient(first);
   if (first.name === "NodeError") return withReason(first.message, NODE_HINTS[first.code ?? ""]);
   const system = chain.map(describeSystem).find((text) => text !== undefined);
   if (OUR_ERRORS.has(first.name)) return withReason(first.message, system);
@@ -86,16 +86,19 @@ const SERVICE_REASONS: Readonly<Record<string, string>> = {
   "not-trusted": "this node is not trusted yet. Use another one with --url",
 };
 
-function describeClient({ code, message, status, txId }: Facts, chain: readonly Facts[]): string {
+function describeClient(error: Facts): string {
+  const { code, message, status, txId } = error;
   if (code === "undecided")
     return `undecided: ${txId ?? "the write"} may still commit. Check whether it did before you run the command again`;
-  if (code === "unreachable") return withReason(message, reasonOf(chain));
+  if (code === "unreachable") return withReason(message, connectionReason(error));
   if (code === "timeout" && status === undefined && txId === undefined)
     return `${message}. Check --url, or wait longer with --timeout. A node does not answer before it is trusted`;
   return SERVICE_REASONS[code ?? ""] ?? message;
 }
 
-function reasonOf(chain: readonly Facts[]): string | undefined {
+/** Says why a connection has failed, if the causes of the error show it. */
+export function connectionReason(error: unknown): string | undefined {
+  const chain = chainOf(error);
   // The Fetch standard forbids some ports. Undici says so only with these words.
   if (chain.some(({ message }) => message === "bad port"))
     return "HTTP clients may not use this port. Choose another one for the node";
@@ -164,36 +167,11 @@ function chainOf(error: unknown): readonly Facts[] {
   while (queue.length > 0 && chain.length < CAUSES_MAX) {
     const next = queue.shift();
     if (!(next instanceof Error)) continue;
-    chain.push(factsOf(next));
+    chain.push(next);
     if (next instanceof AggregateError) queue.push(...next.errors.slice(0, CAUSES_MAX));
     queue.push(next.cause);
   }
   return chain;
-}
-
-function factsOf(error: Error): Facts {
-  return {
-    name: error.name,
-    message: error.message,
-    code: textField(error, "code"),
-    syscall: textField(error, "syscall"),
-    path: textField(error, "path"),
-    address: textField(error, "address"),
-    port: numberField(error, "port"),
-    status: numberField(error, "status"),
-    txId: textField(error, "txId"),
-    option: textField(error, "option"),
-  };
-}
-
-function textField(error: Error, field: string): string | undefined {
-  const value: unknown = Reflect.get(error, field);
-  return typeof value === "string" ? value : undefined;
-}
-
-function numberField(error: Error, field: string): number | undefined {
-  const value: unknown = Reflect.get(error, field);
-  return typeof value === "number" ? value : undefined;
 }
 
 // This also keeps the control characters of a hostile message away from the terminal.

@@ -2,7 +2,7 @@
 import { readInputFile } from "@sealane/crypto/files";
 import { decodeText, InputError } from "@sealane/crypto/input";
 import { isAlias, isMap, isNode, isScalar, isSeq, parseDocument } from "yaml";
-import { CliError, EXIT_USAGE } from "./cli-error.js";
+import { usageError } from "./cli-error.js";
 
 /** The example with all its comments has 4 kB. This leaves room for 1,024 members, in UTF-16. */
 const FILE_BYTES_MAX = 256 * 1024;
@@ -25,25 +25,25 @@ export async function readSettingsFile(path: string): Promise<Map<string, readon
     return parseSettings(decodeText(await readInputFile(path, FILE_BYTES_MAX)), path);
   } catch (cause) {
     if (!(cause instanceof InputError)) throw cause;
-    throw usage(`the settings in ${path} cannot be read: ${cause.message}`);
+    throw usageError(`the settings in ${path} cannot be read: ${cause.message}`);
   }
 }
 
 /** @throws {CliError} */
 export function parseSettings(text: string, path: string): Map<string, readonly Value[]> {
-  if (text.split(/[[{]|[-?:] +(?=[-?:] )/).length > BRACKETS_MAX) throw usage(`${path} ${FORM}`);
+  if (text.split(/[[{]|[-?:] +(?=[-?:] )/).length > BRACKETS_MAX) throw usageError(`${path} ${FORM}`);
   // The parser's own search for repeated names takes quadratic time.
   const document = parseDocument(text.replace(/\r\n?/g, "\n"), { uniqueKeys: false, prettyErrors: false });
   const [fault] = [...document.errors, ...document.warnings];
   if (fault !== undefined) {
     const line = text.replace(/\r\n?/g, "\n").slice(0, fault.pos[0]).split("\n").length;
     const why = fault.code === "MULTIPLE_DOCS" ? "a second document begins" : fault.message;
-    throw usage(`${path} is not valid YAML in line ${line}: ${why}`);
+    throw usageError(`${path} is not valid YAML in line ${line}: ${why}`);
   }
   const { contents } = document;
   const settings = new Map<string, readonly Value[]>();
   if (contents === null || (isScalar(contents) && contents.value === null)) return settings;
-  if (!isMap(contents)) throw usage(`${path} ${FORM}`);
+  if (!isMap(contents)) throw usageError(`${path} ${FORM}`);
   // The parser would search the whole file for each alias.
   const anchors = new Map<string, unknown>();
   const resolve = (node: unknown): unknown => {
@@ -53,13 +53,13 @@ export function parseSettings(text: string, path: string): Map<string, readonly 
   };
   let count = 0;
   for (const { key, value } of contents.items) {
-    if (!isScalar(key)) throw usage(`${path} ${FORM}`);
+    if (!isScalar(key)) throw usageError(`${path} ${FORM}`);
     const name = String(key.value);
-    if (settings.has(name)) throw usage(`${path}: ${name} is there twice. Keep one, or write a list`);
+    if (settings.has(name)) throw usageError(`${path}: ${name} is there twice. Keep one, or write a list`);
     const node = resolve(value);
     const items = isSeq(node) ? node.items : [node];
     count += items.length;
-    if (count > VALUES_MAX) throw usage(`${path} has more than ${VALUES_MAX} values`);
+    if (count > VALUES_MAX) throw usageError(`${path} has more than ${VALUES_MAX} values`);
     settings.set(
       name,
       items.map((item) => valueIn(resolve(item), `${path}: ${name}`)),
@@ -70,14 +70,10 @@ export function parseSettings(text: string, path: string): Map<string, readonly 
 
 function valueIn(node: unknown, where: string): Value {
   if (isMap(node) || isSeq(node)) {
-    throw usage(`${where} is nested, or a template that was not filled in. Write its value after the colon`);
+    throw usageError(`${where} is nested, or a template that was not filled in. Write its value after the colon`);
   }
-  if (!isScalar(node) || node.value === null) throw usage(`${where} has no value. Give one, or remove the line`);
+  if (!isScalar(node) || node.value === null) throw usageError(`${where} has no value. Give one, or remove the line`);
   // A block, which begins with | or >, ends with a line end.
   const meant = String(node.value).replace(/\n$/, "");
   return { typed: typeof node.value === "string" ? meant : (node.source ?? meant), meant };
-}
-
-function usage(message: string): CliError {
-  return new CliError(message, { exitCode: EXIT_USAGE });
 }

@@ -8,7 +8,7 @@
  */
 import { existsSync } from "node:fs";
 import { type Command, InvalidArgumentError, type Option } from "commander";
-import { CliError, EXIT_USAGE } from "./cli-error.js";
+import { usageError } from "./cli-error.js";
 import { pathOf, takesPath } from "./paths.js";
 import type { Value } from "./settings-file.js";
 
@@ -66,7 +66,7 @@ export async function readSettings(command: Command, path: string): Promise<Map<
     const option = settable(command).find(({ long }) => long === `--${name}`);
     if (option === undefined) {
       const names = settable(command).map(({ long }) => long?.slice(2));
-      throw usage(`${path}: "sealane ${command.name()}" has no setting "${name}". It has ${names.join(", ")}`);
+      throw usageError(`${path}: "sealane ${command.name()}" has no setting "${name}". It has ${names.join(", ")}`);
     }
     return [option, parsed(option, values, `${path}: ${name}`)];
   });
@@ -91,33 +91,33 @@ function variable(env: Environment, option: Option): string | undefined {
 function parsed(option: Option, values: readonly Value[], where: string): unknown {
   // The parser of such an option also takes the values so far.
   const isRepeatable = option.parseArg?.length === 2 && option.argChoices === undefined;
-  if (values.length === 0 && !isRepeatable) throw usage(`${where} has no value. Give one, or remove the line`);
+  if (values.length === 0 && !isRepeatable) throw usageError(`${where} has no value. Give one, or remove the line`);
   let result: unknown;
   for (const value of values) {
     const text = textOf(option, value, where);
     try {
       result = option.isBoolean() ? yesOrNo(text) : (option.parseArg?.(text, result) ?? text);
     } catch (cause) {
-      if (cause instanceof InvalidArgumentError) throw usage(`${where}: ${cause.message}`, cause);
+      if (cause instanceof InvalidArgumentError) throw usageError(`${where}: ${cause.message}`, { cause });
       throw cause;
     }
   }
-  if (values.length > 1 && !Array.isArray(result)) throw usage(`${where} takes one value, not a list`);
+  if (values.length > 1 && !Array.isArray(result)) throw usageError(`${where} takes one value, not a list`);
   return result;
 }
 
 function textOf(option: Option, { typed, meant }: Value, where: string): string {
   if (option.flags.includes("<command>")) return typed; // it is for a shell
   const text = takesPath(option) ? pathOf(typed, where) : meant;
-  if (TEMPLATE.test(text) && !existsSync(text)) throw usage(`${where} has a placeholder that was not filled in`);
+  if (TEMPLATE.test(text) && !existsSync(text)) throw usageError(`${where} has a placeholder that was not filled in`);
   if (!takesPath(option))
     return option.argChoices?.find((choice) => choice.toLowerCase() === text.toLowerCase()) ?? text;
   if (/^\s|\s$|\p{Cc}/u.test(text) && !existsSync(text)) {
-    throw usage(`${where} has a line break, or a space at its start or end. Remove it`);
+    throw usageError(`${where} has a line break, or a space at its start or end. Remove it`);
   }
   // Release 0.2.0 read the path 01 as the number 1. Its node must not be replaced with a new one.
   if (typed !== meant && existsSync(meant) && !existsSync(typed)) {
-    throw usage(`${where} is ambiguous, because "${meant}" exists. Write "${meant}" or "${typed}" in quotes`);
+    throw usageError(`${where} is ambiguous, because "${meant}" exists. Write "${meant}" or "${typed}" in quotes`);
   }
   return text;
 }
@@ -132,8 +132,4 @@ function valueAfter(argv: readonly string[], name: string): string | undefined {
   const joined = argv.find((word) => word.startsWith(`${name}=`));
   if (joined !== undefined) return joined.slice(name.length + 1);
   return argv.includes(name) ? argv[argv.indexOf(name) + 1] : undefined;
-}
-
-function usage(message: string, cause?: unknown): CliError {
-  return new CliError(message, { exitCode: EXIT_USAGE, cause });
 }

@@ -5,7 +5,7 @@
 import { type Client, ClientError } from "@sealane/client";
 import { safeText } from "@sealane/wire";
 import { standingOf } from "@sealane/wire/api";
-import { sentenceOf } from "./sentence.js";
+import { connectionReason, sentenceOf } from "./sentence.js";
 
 const PATIENCE_MS = 1_000;
 /** A command says nothing about a service that works, unless the answer takes this long. */
@@ -67,15 +67,16 @@ export function diagnosisOf(probe: Pick<Client, "state">, urls: readonly string[
     try {
       const state = await probe.state();
       const { canCommit, reason } = standingOf(state);
-      if (reason.startsWith("unknown")) return `a node that takes part. This one is ${state.phase}`;
+      if (!["active", "spare", "retiring"].includes(state.phase))
+        return `a node that takes part. This one is ${state.phase}`;
       if (!canCommit) return `the service: ${reason}`;
       return isSlow ? "an answer. The service can commit" : undefined;
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
       if (error.status === undefined) {
         // With several nodes, the message would name another one each time.
-        const why =
-          error.code === "timeout" || urls.length > 1 ? "" : `: ${sentenceOf(error).replace(/^.* reached: /, "")}`;
+        const isPlain = error.code === "timeout" || urls.length > 1;
+        const why = isPlain ? "" : `: ${connectionReason(error) ?? sentenceOf(error)}`;
         return `a node to answer at ${urls.join(", ")}${why}`;
       }
       if (error.retryable) return `the service: ${sentenceOf(error)}`;

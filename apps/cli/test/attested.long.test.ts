@@ -34,7 +34,8 @@ import { FakeIo } from "./fake-io.js";
 import { HOST, LISTEN } from "./listen.js";
 
 const MAIN = fileURLToPath(new URL("attested-main.js", import.meta.url));
-const [OLD, NEW] = ["aa".repeat(48), "cc".repeat(48)];
+const OLD = "aa".repeat(48);
+const NEW = "cc".repeat(48);
 const SNP = ["--attestation", "snp"];
 const TEST_MS = 600_000;
 const PRIVATE_TEXT = "a text that only the service may read";
@@ -404,7 +405,8 @@ describe("an attested service", { timeout: TEST_MS }, () => {
   });
 
   test("is restored from a backup by the shares, also with a measurement that is new", async () => {
-    const [restored, measurement] = [new Machine("restored", "0d"), "dd".repeat(48)];
+    const restored = new Machine("restored", "0d");
+    const measurement = "dd".repeat(48);
     const from = ["restore", at("hosts", "backup"), "--service-cert", join(c.path, "service.pem")];
     // Its relays find it only when it has written where it listens.
     restored.node = await started(launch([...from, "--data-dir", restored.path, ...SNP, ...LISTEN], { measurement }));

@@ -122,7 +122,9 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
   });
 
   test("a restore survives when every second download is cut", async () => {
-    const [place, secrets, restored] = ["s3://backups/restore", join(dir, "secrets.json"), join(dir, "restored")];
+    const place = "s3://backups/restore";
+    const secrets = join(dir, "secrets.json");
+    const restored = join(dir, "restored");
     await backUp(place);
     let count = 0;
     await breakDownloads(weed, "cut", (body) => (count++ % 2 === 0 ? body.subarray(0, body.length / 2) : body));

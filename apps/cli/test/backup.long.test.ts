@@ -31,7 +31,8 @@ async function newDirectory(): Promise<string> {
 
 test("backs up a running node, and the other commands read the backup", async () => {
   const dir = await newDirectory();
-  const [data, place] = [join(dir, "node0"), join(dir, "backups", "sealane")];
+  const data = join(dir, "node0");
+  const place = join(dir, "backups", "sealane");
   const { service, write } = await startService(data);
   for (const key of ["first", "second"]) {
     await write(key, 20);
@@ -46,10 +47,8 @@ test("backs up a running node, and the other commands read the backup", async ()
     out: [expect.stringMatching(/: nothing new$/)],
   });
   expect((await lastBackup(data))?.getTime()).toBeGreaterThan(Date.now() - 3_600_000);
-  const [own, copy] = [
-    await command(["ledger", "verify", data]),
-    await command(["ledger", "verify", place, ...service]),
-  ];
+  const own = await command(["ledger", "verify", data]);
+  const copy = await command(["ledger", "verify", place, ...service]);
   expect(copy).toEqual(own);
   expect((await command(["ledger", "show", place, "--from", "1", "--to", "1"])).out[0]).toMatch(/ of ledger_1$/);
   expect((await readdir(place)).sort()).toEqual(["checkpoint_0.json", "ledger"]);
@@ -57,7 +56,8 @@ test("backs up a running node, and the other commands read the backup", async ()
 
 test("a backup has the write that was committed just before it", async () => {
   const dir = await newDirectory();
-  const [data, place] = [join(dir, "node0"), join(dir, "backup")];
+  const data = join(dir, "node0");
+  const place = join(dir, "backup");
   const { node, write } = await startService(data);
   for (const key of ["first", "second"]) {
     await write(key, 1);
@@ -69,7 +69,8 @@ test("a backup has the write that was committed just before it", async () => {
 
 test("says which entries it leaves out, because the node has not noted their commit", async () => {
   const dir = await newDirectory();
-  const [data, state] = [join(dir, "node0"), join(dir, "node0", "state.json")];
+  const data = join(dir, "node0");
+  const state = join(dir, "node0", "state.json");
   const { node, write } = await startService(data);
   await write("first", 1);
   const noted = parseTxId(node.state().committed).seqno;
@@ -86,7 +87,8 @@ test("says which entries it leaves out, because the node has not noted their com
 
 test("backs up again and again until it is stopped, and only reports what fails later", async () => {
   const dir = await newDirectory();
-  const [data, place] = [join(dir, "node0"), join(dir, "backup")];
+  const data = join(dir, "node0");
+  const place = join(dir, "backup");
   const { write } = await startService(data);
   await write("first", 1);
   const io = new FakeIo();
@@ -101,7 +103,9 @@ test("backs up again and again until it is stopped, and only reports what fails 
 
 test("restores a service up to a transaction, and says before what is lost", async () => {
   const dir = await newDirectory();
-  const [data, place, restored] = [join(dir, "node0"), join(dir, "backup"), join(dir, "restored")];
+  const data = join(dir, "node0");
+  const place = join(dir, "backup");
+  const restored = join(dir, "restored");
   const { node, service, write } = await startService(data, { snapshotEvery: 4 });
   await write("kept", 3);
   // Without its first entries, the service depends on a snapshot.

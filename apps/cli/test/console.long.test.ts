@@ -1,9 +1,11 @@
 /** The console in a real browser, on three real nodes with users. No mouse is used. */
+
 import { generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
 import { mkdir, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
@@ -81,7 +83,8 @@ async function newService() {
     const put = (id: string, body: unknown) => client.call("PUT /shipments/:id", { params: { id }, body });
     return { key, client, put, flags: ["--user-api-key", at(`${id}.key`)] };
   };
-  const [ada, bob] = [await user("ada", "auditor"), await user("bob", "manager")];
+  const ada = await user("ada", "auditor");
+  const bob = await user("bob", "manager");
   await ada.put("order-1001", VEGA);
   await ada.put("gone", VEGA);
   await bob.put("order-1001", { ...VEGA, containers: 14, status: "loaded", seal: "NL-4711" });
@@ -281,7 +284,7 @@ test.skipIf(browserFlags === undefined)(
     await page.goto(url);
     await page.getByText("Writes commit").first().waitFor();
 
-    await page.goto(`http://127.0.0.1:${Object(site.address()).port}`);
+    await page.goto(`http://127.0.0.1:${(site.address() as AddressInfo).port}`);
     expect(await page.frames()[1]?.locator("#app").count()).toBe(0);
     const body = JSON.stringify({ endpoint: "PUT /records/{key}", "path.key": "k", body: '{"value":1}' });
     const send = (more: object) =>

@@ -25,5 +25,5 @@ export async function askConsole<Name extends keyof views.Answers>(
   const { origin, hash } = new URL(url);
   const headers = { origin, authorization: hash.replace("#secret=", "Bearer ") };
   const response = await fetch(`${origin}/api/${name}`, { method: "POST", headers, body: JSON.stringify(fields) });
-  return Object(await response.json());
+  return JSON.parse(await response.text());
 }

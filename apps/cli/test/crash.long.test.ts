@@ -1,5 +1,7 @@
 /** Real nodes with an election timeout of ten minutes. Only a crash starts an election. */
+
 import { once } from "node:events";
+import type { AddressInfo } from "node:net";
 import { createServer, connect as dial, type Socket } from "node:net";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
@@ -55,7 +57,7 @@ async function proxy() {
   }).listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
   await once(server, "listening");
-  const port: number = Object(server.address()).port;
+  const port = (server.address() as AddressInfo).port;
   return {
     flags: ["--node", `${HIDDEN}:${port}`, "--published-node", `127.0.0.1:${port}`, "--api", "127.0.0.1:0", ...PATIENT],
     carries: (id: string) => [...senders.values()].some((header) => header.includes(id)),
@@ -88,7 +90,9 @@ test("a client keeps writing when the primary is killed", LONG, async () => {
 
 test.runIf(process.platform === "linux")("a link that resets and refuses deposes no primary", LONG, async () => {
   const at = await newDirectory();
-  const [toPrimary, toCutOff, toOther] = [await proxy(), await proxy(), await proxy()];
+  const toPrimary = await proxy();
+  const toCutOff = await proxy();
+  const toOther = await proxy();
   const primary = await run(at("primary"), "start", ...toPrimary.flags);
   const cutOff = await run(at("cut-off"), "join", ...primary.service, ...toCutOff.flags);
   const other = await run(at("other"), "join", ...primary.service, ...toOther.flags);

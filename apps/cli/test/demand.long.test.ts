@@ -17,10 +17,8 @@ async function saved(name: string, text: string | Buffer): Promise<string> {
   return join(dir, name);
 }
 
-const [signing, encryption] = [
-  generateKeyPairSync("ec", { namedCurve: "P-256" }),
-  generateKeyPairSync("rsa", { modulusLength: 2048 }),
-];
+const signing = generateKeyPairSync("ec", { namedCurve: "P-256" });
+const encryption = generateKeyPairSync("rsa", { modulusLength: 2048 });
 const [certificate = "", encryptionKey = ""] = [signing, encryption].map(({ publicKey }) =>
   String(publicKey.export({ type: "spki", format: "pem" })),
 );
@@ -107,7 +105,8 @@ test("quote verify takes the node's answer", async () => {
 test("ledger verify checks the node's quote at the time of its entry", async () => {
   await node.stop();
   const key = await saved("encryption.pem", encryption.privateKey.export({ type: "pkcs8", format: "pem" }));
-  const [data, secrets] = [join(dir, "node"), join(dir, "secrets.json")];
+  const data = join(dir, "node");
+  const secrets = join(dir, "secrets.json");
   await output("ledger", "recover-secrets", data, "--encryption-key", key, "--out", secrets);
   const { quotes } = JSON.parse(await output("ledger", "verify", data, "--secrets", secrets, "--json"));
   expect(quotes).toEqual({ format: "AMD_SEV_SNP_v1", checked: 1, undated: 0, archived: 0, weaknesses: [] });

@@ -35,7 +35,8 @@ async function createNode(name: string): Promise<{ readonly id: string; readonly
 }
 
 test("channel connect sends what channel listen expects", async () => {
-  const [a, b] = [await createNode("a"), await createNode("b")];
+  const a = await createNode("a");
+  const b = await createNode("b");
   const both = ["--version", "1", "--json", "--deadline", "600"];
   const io = new FakeIo();
   const listening = run(

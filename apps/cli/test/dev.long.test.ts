@@ -1,6 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { readFile, rm, writeFile } from "node:fs/promises";
+import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";
 import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
@@ -55,7 +56,7 @@ test("dev shows private maps in its console, also if the port for it is taken", 
   const other = createServer().listen(0, "127.0.0.1");
   await once(other, "listening");
   onTestFinished(() => void other.close());
-  const child = launch(["dev", CONSENTS, "--nodes", "1", "--console-port", `${Object(other.address()).port}`]);
+  const child = launch(["dev", CONSENTS, "--nodes", "1", "--console-port", `${(other.address() as AddressInfo).port}`]);
   const ended = finished(child);
   onTestFinished(() => void child.kill("SIGTERM"));
   const page = await consoleOf(child);

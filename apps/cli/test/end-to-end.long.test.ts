@@ -350,7 +350,8 @@ test("every node of a service is replaced while records are written", async () =
 });
 
 test("recover continues a service with the node that is left", async () => {
-  const [lost, left] = [join(dir, "lost0"), join(dir, "left1")];
+  const lost = join(dir, "lost0");
+  const left = join(dir, "left1");
   const first = await node("start", "--data-dir", lost, ...ANY_PORT);
   const service = ["--service-cert", join(lost, "service.pem")];
   const at = ["--url", first.apiUrl, ...service];
@@ -405,8 +406,10 @@ test("recover continues a service with the node that is left", async () => {
 });
 
 test("a backup that was made under load restores a service whose nodes are all lost", async () => {
-  const [place, secrets] = [join(dir, "backup"), join(dir, "backup-secrets.json")];
-  const [data, other] = [join(dir, "backed0"), join(dir, "backed1")];
+  const place = join(dir, "backup");
+  const secrets = join(dir, "backup-secrets.json");
+  const data = join(dir, "backed0");
+  const other = join(dir, "backed1");
   const first = await node("start", "--data-dir", data, ...ANY_PORT);
   const service = ["--service-cert", join(data, "service.pem")];
   const at = ["--url", first.apiUrl, ...service];

@@ -1,8 +1,10 @@
 /** `sealane found`, and real nodes that start from what it has made. */
+
 import type { ChildProcess } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { cp, mkdir, readdir, readFile, rm, stat } from "node:fs/promises";
+import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -29,7 +31,7 @@ async function holdPorts() {
   };
   const [first = "", ...others] = HOSTS;
   const servers = [await listen(first, 0), await listen(first, 0)];
-  const [node, api] = servers.map((server) => Object(server.address()).port);
+  const [node, api] = servers.map((server) => (server.address() as AddressInfo).port);
   for (const host of others) servers.push(await listen(host, node), await listen(host, api));
   return {
     flags: ["--node-port", `${node}`, "--api-port", `${api}`],

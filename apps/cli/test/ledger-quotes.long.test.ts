@@ -34,7 +34,8 @@ const certificatePem = pemEncode(
 );
 const SECRET = new Uint8Array(32).fill(7);
 const secrets = new LedgerSecrets([{ from: seqno(1), key: SECRET }]);
-const [old, next] = [amd.machine(), amd.machine({ measurement: "cc".repeat(48) })];
+const old = amd.machine();
+const next = amd.machine({ measurement: "cc".repeat(48) });
 
 /** A row without a value is removed. */
 interface Row {

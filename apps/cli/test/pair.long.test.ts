@@ -121,7 +121,8 @@ test("while one of three nodes is dead, only that one can be removed, and --prev
     await eventually(["status", "--url", node.apiUrl, ...service], ({ out }) => out.includes("phase:       active"));
     return node;
   };
-  const [healthy, dead] = [await add("three1"), await add("three2")];
+  const healthy = await add("three1");
+  const dead = await add("three2");
   expect(await command(["put", "ship", '"Vega"', ...at])).toMatchObject({ code: 0 });
   await dead.stop();
   await eventually(["status", ...at], ({ out }) => out.some((line) => line.startsWith(`missing:     ${dead.nodeId}`)));

@@ -1,9 +1,11 @@
 /** The past and its proofs, with nodes as real processes. Short commands run in this one. */
+
 import { spawnSync } from "node:child_process";
 import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
 import { Proofs } from "@sealane/client/proofs";
+import { fieldsOf } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { run as runCommand } from "../src/cli.js";
 import { sealane } from "./command.js";
@@ -112,7 +114,7 @@ test("three nodes with users: only auditors get proofs, from every node, and the
   const ada = connect({ urls: [apiUrl], serviceCertificate, headers: () => ({ "x-api-key": key }) });
   onTestFinished(() => ada.close());
   const consent = async (what: string): Promise<string> =>
-    Object(await ada.call("PUT /consents/:who/:what", { params: { who: "zoë b", what } })).txId;
+    `${fieldsOf(await ada.call("PUT /consents/:who/:what", { params: { who: "zoë b", what } })).txId}`;
   const [yes, no] = [await consent("yes"), await consent("no")];
 
   const endpoint = ["--endpoint", "/consents/zoë b/history"];

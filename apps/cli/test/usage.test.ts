@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,7 +13,7 @@ import { command as commandWith, ONE_LINE } from "./fake-io.js";
 const trap = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
 await once(trap, "listening");
 afterAll(() => void trap.close());
-const TRAP = { SEALANE_URL: `https://127.0.0.1:${Object(trap.address()).port}`, SEALANE_TIMEOUT: "100" };
+const TRAP = { SEALANE_URL: `https://127.0.0.1:${(trap.address() as AddressInfo).port}`, SEALANE_TIMEOUT: "100" };
 const command = (args: readonly string[]) => commandWith(args, "", args[0] === "join" ? {} : TRAP);
 
 let dir = "";

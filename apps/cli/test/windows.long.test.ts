@@ -16,7 +16,9 @@ test.runIf(process.platform === "linux")("a node starts, is killed, continues an
   const dir = await mkdtemp(join(tmpdir(), "sealane-windows-"));
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
   // The path is too long for a Unix socket.
-  const [data, place, secrets] = [join(dir, "Ada Lovelace ".repeat(6), "node"), join(dir, "b"), join(dir, "s.json")];
+  const data = join(dir, "Ada Lovelace ".repeat(6), "node");
+  const place = join(dir, "b");
+  const secrets = join(dir, "s.json");
   const run = async (dataDir: string, ...args: string[]) => {
     const child = launch([...args, "--data-dir", dataDir, ...FLAGS], env);
     onTestFinished(() => void child.kill("SIGKILL"));

@@ -104,22 +104,22 @@ function recoveringShare({ members, recoveryThreshold }: Consortium): string {
   return recoveryThreshold === undefined ? "none" : `${recoveryThreshold} of ${countShares(members)}`;
 }
 
-export function openNow(state: GovernanceState, nowMs: number): OpenAction[] {
-  return state.open.filter((open) => countingVotes(open, nowMs).length > 0);
+export function openNow(state: GovernanceState, timeMs: number): OpenAction[] {
+  return state.open.filter((open) => countingVotes(open, timeMs).length > 0);
 }
 
 /** The votes that count now, and when the first of them is over. */
-export function countingVotes({ votes }: OpenAction, nowMs: number): OpenAction["votes"] {
-  return votes.filter(({ signedAtMs }) => signedAtMs + BALLOT_MS > nowMs);
+export function countingVotes({ votes }: OpenAction, timeMs: number): OpenAction["votes"] {
+  return votes.filter(({ signedAtMs }) => signedAtMs + BALLOT_MS > timeMs);
 }
 
 /**
  * How many more members must sign. If an action changes the members, it needs more than half of
  * those before it and of those after it.
  */
-export function missingVotes(open: OpenAction, state: GovernanceState, nowMs: number): number {
+export function missingVotes(open: OpenAction, state: GovernanceState, timeMs: number): number {
   const now = consortiumOf(state);
-  const votes = countingVotes(open, nowMs);
+  const votes = countingVotes(open, timeMs);
   const missing = [now, consortiumAfter(now, open.action, memberId)].map(
     ({ members }) => moreThanHalf(members.size) - votes.filter((vote) => members.has(vote.memberId)).length,
   );
@@ -145,9 +145,9 @@ const WARN_DAYS = 90;
  * @param pinned - The service certificate that the user gave, PEM.
  * @returns what to do; undefined while there is time.
  */
-export function endingCertificate(pinned: string, nowMs: number): string | undefined {
+export function endingCertificate(pinned: string, timeMs: number): string | undefined {
   const { notAfter } = parseCertificate(suite, pemDecode("CERTIFICATE", pinned));
-  const days = Math.floor((notAfter.getTime() - nowMs) / DAY_MS);
+  const days = Math.floor((notAfter.getTime() - timeMs) / DAY_MS);
   if (days >= WARN_DAYS) return undefined;
   const what = `the certificate in --service-cert ends in ${days} days, and then nobody can connect with it`;
   return `${what}. Give the current service.pem from a node's directory to all clients`;

@@ -7,10 +7,21 @@
  */
 import { CliError } from "../cli-error.js";
 import { type InputRecord, type Note, RECORD_CHARS_MAX, type Reader } from "./reader.js";
-import { recordValue } from "./value.js";
+import { isJson, recordValue } from "./value.js";
 
-const [TAB, LF, CR, SPACE, QUOTE, COMMA, COLON, BACKSLASH, MARK] = [9, 10, 13, 32, 34, 44, 58, 92, 0xfeff];
-const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
+const TAB = 0x09;
+const LF = 0x0a;
+const CR = 0x0d;
+const SPACE = 0x20;
+const QUOTE = 0x22;
+const COMMA = 0x2c;
+const COLON = 0x3a;
+const BACKSLASH = 0x5c;
+const OPEN_ARRAY = 0x5b;
+const CLOSE_ARRAY = 0x5d;
+const OPEN_OBJECT = 0x7b;
+const CLOSE_OBJECT = 0x7d;
+const MARK = 0xfeff;
 const ITEMS_HINT = "To write each item of the array as a record, add --format array";
 
 export class JsonReader implements Reader {
@@ -144,7 +155,7 @@ export class JsonReader implements Reader {
     try {
       value = recordValue(text, name);
     } catch (cause) {
-      if (!(cause instanceof CliError) || cause.message.includes("is not JSON")) throw cause;
+      if (!(cause instanceof CliError) || !isJson(text)) throw cause;
       throw new CliError(cause.message + this.#hint(text), { cause });
     }
     [this.#firstLine, this.#begun, this.#depth] = [0, "", 0];

@@ -1,6 +1,7 @@
 /** Writes one batch of `append`, and says what became of each line. */
+
 import { type Client, ClientError } from "@sealane/client";
-import { errorCode } from "../cli-error.js";
+import { errorCode } from "@sealane/wire";
 import type { Fate, KeyedRecord } from "./pipeline.js";
 
 /**

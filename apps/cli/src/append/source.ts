@@ -1,7 +1,9 @@
 /** Opens the input of `append`: a file or stdin. */
+
 import { createHash, randomBytes } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";
-import { CliError, errorCode } from "../cli-error.js";
+import { errorCode } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import type { InputRecord, ReadOptions } from "./reader.js";
 import { type Reading, readRecords } from "./records.js";

@@ -1,8 +1,10 @@
 /** Turns the bytes of an input into text. It unpacks gzip, and refuses other containers. */
+
 import { pipeline, Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { decodeTextStream, InputError } from "@sealane/crypto/input";
-import { CliError, errorCode } from "../cli-error.js";
+import { errorCode } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
 
 type Chunks = AsyncIterable<Uint8Array>;
 
@@ -49,7 +51,8 @@ export async function* unpacked(chunks: Chunks): AsyncGenerator<Uint8Array, void
 async function* gunzipped(chunks: Chunks): AsyncGenerator<Uint8Array, void, undefined> {
   const gunzip = createGunzip({ chunkSize: 256 * 1024 });
   const packed = Readable.from(chunks, { objectMode: false });
-  let [packedBytes, bytes] = [0, 0];
+  let packedBytes = 0;
+  let bytes = 0;
   pipeline(packed, gunzip, () => {}); // the loop below gets each error
   packed.on("data", (chunk: Uint8Array) => {
     packedBytes += chunk.length;

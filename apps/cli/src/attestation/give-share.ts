@@ -19,9 +19,9 @@ import {
   parseRecoveryState,
   parseShareAnswer,
 } from "@sealane/wire/api";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import { type SignerOptions, withKey } from "../governance/signer.js";
-import { readCertificate, readPrivateEncryptionKey, nativeSuite as suite } from "../inputs.js";
+import { readPrivateEncryptionKey, readServicePem, nativeSuite as suite } from "../inputs.js";
 import type { Io } from "../io.js";
 import { readPolicyFile } from "../quote/policy-file.js";
 import { sentenceOf } from "../sentence.js";
@@ -40,10 +40,10 @@ const ANSWER_BYTES_MAX = 1024 * 1024;
 /** @throws {CliError} or `AttestationError`. Then the share was not sent. */
 export async function giveShare(io: Io, flags: ShareFlags): Promise<void> {
   if (flags.memberKey === undefined && flags.signWith === undefined) {
-    throw new CliError("give --member-key or --sign-with, so that the member can sign", { exitCode: EXIT_USAGE });
+    throw usageError("give --member-key or --sign-with, so that the member can sign");
   }
   const policy = await readPolicyFile(flags.attested);
-  const { pem } = await readCertificate(suite, flags.serviceCert, "the service certificate");
+  const pem = await readServicePem(flags.serviceCert);
   const { nodeId, json } = await ask(flags, "/node/recovery");
   const { quoteInfo, serviceId, shares } = parseRecoveryState(json);
   const claims = (io.attestation?.verifyQuote ?? verifyQuote)(parseQuote(quoteInfo), Date.now());

@@ -1,7 +1,9 @@
 /** Says in words what an attested service allows, and what a ballot would change about it. */
-import { AttestationError, describeTcb, isAtLeast, knownWeakness, productOf } from "@sealane/attestation/policy";
+
+import { describeTcb, isAtLeast, knownWeakness, productOf } from "@sealane/attestation/policy";
 import { type Client, ClientError } from "@sealane/client";
 import { serviceIdOf } from "@sealane/console/wording";
+import { fieldsOf } from "@sealane/wire";
 import { type AttestationState, type GovernanceAction, parseAttestationState } from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
 import type { Service } from "../connection.js";
@@ -28,9 +30,7 @@ export async function attestationOf(client: Client): Promise<AttestationState | 
  * @returns the id of the node that answers if it has made the service key, or else null.
  */
 export async function makerOfKey(client: Client, { pem }: Service): Promise<string | null> {
-  const { node_id, made_service }: Readonly<Record<string, unknown>> = Object(
-    await client.call("GET /node/quotes/self"),
-  );
+  const { node_id, made_service } = fieldsOf(await client.call("GET /node/quotes/self"));
   return made_service === serviceIdOf(pem) ? String(node_id) : null;
 }
 
@@ -107,20 +107,16 @@ export function ruleEffects({ type, rule }: RuleAction, state: AttestationState)
 function firmwareEffects(cpuid: string, level: string | undefined, { firmware, nodes }: AttestationState): string[] {
   const now = firmware.find((each) => each.cpuid === cpuid)?.tcb;
   const text = (tcb: string | undefined): string => (tcb === undefined ? "not allowed" : levelText(cpuid, tcb));
-  try {
-    const weakness = level === undefined ? undefined : knownWeakness(productOf(cpuid));
-    const isLower = now !== undefined && level !== undefined && !isAtLeast(cpuid, level, now);
-    const isBelow = ({ tcb = "" }: Node): boolean => level === undefined || !isAtLeast(cpuid, tcb, level);
-    return [
-      `after:     ${text(level)}`,
-      `now:       ${text(now)}`,
-      ...(isLower ? ["warning:   this lets in older firmware than before"] : []),
-      ...(weakness === undefined ? [] : [`warning:   ${weakness}`]),
-      ...shutOut(nodes.filter((node) => node.cpuid === cpuid && isBelow(node))),
-    ];
-  } catch (cause) {
-    throw cause instanceof AttestationError ? new CliError(cause.message, { cause }) : cause;
-  }
+  const weakness = level === undefined ? undefined : knownWeakness(productOf(cpuid));
+  const isLower = now !== undefined && level !== undefined && !isAtLeast(cpuid, level, now);
+  const isBelow = ({ tcb = "" }: Node): boolean => level === undefined || !isAtLeast(cpuid, tcb, level);
+  return [
+    `after:     ${text(level)}`,
+    `now:       ${text(now)}`,
+    ...(isLower ? ["warning:   this lets in older firmware than before"] : []),
+    ...(weakness === undefined ? [] : [`warning:   ${weakness}`]),
+    ...shutOut(nodes.filter((node) => node.cpuid === cpuid && isBelow(node))),
+  ];
 }
 
 function shutOut(nodes: readonly Node[]): string[] {

@@ -1,10 +1,10 @@
 /** Sends the request of `sealane call`, and gives each kind of failure its exit code. */
 import { type Client, ClientError } from "@sealane/client";
 import { decodeText, InputError } from "@sealane/crypto/input";
-import { safeText } from "@sealane/wire";
+import { errorCode, fieldsOf, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { exactJson } from "../append/value.js";
-import { CliError, EXIT_FAILURE, EXIT_USAGE } from "../cli-error.js";
+import { CliError, EXIT_FAILURE, EXIT_USAGE, usageError } from "../cli-error.js";
 import { type ServiceOptions, withService } from "../commands/service-options.js";
 import { readText } from "../inputs.js";
 import type { Io } from "../io.js";
@@ -30,8 +30,9 @@ interface Call {
 export async function call(io: Io, { method, path, body: given }: Call, flags: CallFlags): Promise<void> {
   const { header = [] } = flags;
   const headers = Object.fromEntries(header);
-  if (Object.keys(headers).length < header.length) throw usage("a header is given twice. Keep one");
-  if (method === "GET" && given !== undefined) throw usage("GET takes no body. Put parameters after a ? in the path");
+  if (Object.keys(headers).length < header.length) throw usageError("a header is given twice. Keep one");
+  if (method === "GET" && given !== undefined)
+    throw usageError("GET takes no body. Put parameters after a ? in the path");
   const body = given === undefined ? undefined : await bodyOf(io, given);
   const answer = await withService(flags, (client) =>
     client.call(`${method} ${path}`, { headers, body }).catch(async (cause: unknown) => {
@@ -68,13 +69,14 @@ async function stdinText(io: Io): Promise<string> {
 
 /**
  * Lists the endpoints if the service has none for this path, and the caller may know them. An
- * application that does not find a thing gives the same code, but its own message.
+ * application that does not find a thing gives the same code. But no endpoint has the method
+ * OPTIONS, so a node answers that with `method-not-allowed` for every path that it serves.
  */
 async function explainPath(io: Io, client: Client, path: string, cause: ClientError): Promise<void> {
-  if (!cause.message.includes("does not serve this path")) return;
-  const { paths = {} } = Object(await client.call("GET /openapi.json").catch(() => undefined));
-  const endpoints = Object.entries(paths).flatMap(([pattern, methods]) =>
-    Object.keys(Object(methods)).map((method) => `  ${method.toUpperCase().padEnd(6)} ${safeText(pattern)}`),
+  if ((await client.call(`OPTIONS ${path}`).catch(errorCode)) !== "not-found") return;
+  const { paths } = fieldsOf(await client.call("GET /openapi.json").catch(() => undefined));
+  const endpoints = Object.entries(fieldsOf(paths)).flatMap(([pattern, methods]) =>
+    Object.keys(fieldsOf(methods)).map((method) => `  ${method.toUpperCase().padEnd(6)} ${safeText(pattern)}`),
   );
   if (endpoints.length > 0) io.warnLine(["The application has these endpoints:", ...endpoints].join("\n"));
   const advice = endpoints.length > 0 ? "" : ". A member who adds --member-key gets a list of all endpoints";
@@ -87,8 +89,4 @@ function withExitCode(error: unknown): unknown {
   // The client's own message knows whether the write is committed.
   if (cause.code === "undecided") return new CliError(cause.message, { cause, exitCode: EXIT_UNDECIDED });
   return new CliError(sentenceOf(error), { cause, exitCode: cause.retryable ? EXIT_UNAVAILABLE : EXIT_FAILURE });
-}
-
-function usage(message: string): CliError {
-  return new CliError(message, { exitCode: EXIT_USAGE });
 }

@@ -45,7 +45,8 @@ async function append(io: FakeIo, path: string, records: Records, prefix?: strin
 test("the same file writes nothing the second time and prints the same", async () => {
   const path = await file("a.ndjson", '{"a":1}\n\n{"a":1}\n3');
   const records = new Records();
-  const [first, second] = [new FakeIo(), new FakeIo()];
+  const first = new FakeIo();
+  const second = new FakeIo();
   const prefix = await append(first, path, records);
   await append(second, path, records);
   expect(prefix).toMatch(/^[0-9a-f]{16}$/);

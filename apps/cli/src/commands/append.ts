@@ -1,6 +1,6 @@
 /** `sealane append`: writes the records of a JSON or CSV file. */
 
-import { safeText, shellWord } from "@sealane/wire";
+import { errorCode, fieldsOf, safeText, shellWord } from "@sealane/wire";
 import { BATCH_RECORDS_MAX, writeJson } from "@sealane/wire/api";
 import type { Command } from "commander";
 import { inBatches } from "../append/batches.js";
@@ -9,9 +9,9 @@ import { progress } from "../append/progress.js";
 import { putBatch } from "../append/put-batch.js";
 import type { ReadOptions } from "../append/reader.js";
 import { openSource, type Source } from "../append/source.js";
-import { CliError, errorCode } from "../cli-error.js";
+import { CliError } from "../cli-error.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
-import { sentenceOf } from "../sentence.js";
+import { clauseOf } from "../sentence.js";
 import { keyPrefix, wholeNumber } from "../values.js";
 import { addReadOptions } from "./append-options.js";
 import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
@@ -150,21 +150,21 @@ function throwFailure({ failed, inputError, committed }: Outcome, { name }: Sour
     throw new CliError(`line ${record.line} of ${name} ${fateOf(record, error, advice)}`, { cause: error });
   }
   if (inputError !== undefined) {
-    const reason = withoutFullStop(sentenceOf(inputError));
+    const reason = clauseOf(inputError);
     const message = `${name}: ${reason}. Committed records before it: ${committed}. The later lines were not sent. Mend that line. ${advice.again}`;
     throw new CliError(message, { cause: inputError });
   }
 }
 
 function fateOf({ key }: KeyedRecord, error: unknown, advice: Advice): string {
-  const txId: unknown = Reflect.get(Object(error), "txId");
+  const { txId } = fieldsOf(error);
   switch (errorCode(error)) {
     case "conflict":
       return `was not written, because the record ${key} already has another value. ${advice.conflict}`;
     case "undecided":
       return `is undecided: ${typeof txId === "string" ? txId : "it"} may still commit. ${advice.again}`;
     default:
-      return `was not written: ${withoutFullStop(sentenceOf(error))}. ${advice.again}`;
+      return `was not written: ${clauseOf(error)}. ${advice.again}`;
   }
 }
 
@@ -180,8 +180,4 @@ function adviceFor({ keyColumn }: AppendOptions, prefix: string): Advice {
     conflict:
       keyColumn === undefined ? "Choose another --prefix" : "Remove that line, or change the record with `sealane put`",
   };
-}
-
-function withoutFullStop(sentence: string): string {
-  return sentence.replace(/\.$/, "");
 }

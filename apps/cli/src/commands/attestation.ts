@@ -1,7 +1,7 @@
 /** `sealane attestation`: what the nodes of an attested service may run, and its recovery. */
 import { Argument, type Command } from "commander";
 import type { ShareFlags } from "../attestation/give-share.js";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import { castVote } from "../governance/cast-vote.js";
 import { addVoteOptions, type VoteOptions } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
@@ -123,6 +123,6 @@ function ruleOf(type: Verb, kind: Kind, value = ""): string {
   };
   const [form, expected] = forms[kind];
   const hex = value.trim().toLowerCase().replace(/^0x/, "");
-  if (!form.test(hex)) throw new CliError(`"${kind}" takes ${expected}`, { exitCode: EXIT_USAGE });
+  if (!form.test(hex)) throw usageError(`"${kind}" takes ${expected}`);
   return hex === "" ? kind : `${kind}=${hex}`;
 }

@@ -1,7 +1,7 @@
 /** `sealane console`: serves a page on this machine that shows a service. */
 
 import type { Command } from "commander";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { usageError } from "../cli-error.js";
 import type { ServiceOptions } from "../connection.js";
 import { type Io, untilStopped } from "../io.js";
 import { wholeNumber } from "../values.js";
@@ -32,10 +32,9 @@ export function addConsole(program: Command, io: Io): void {
     .addHelpText("after", "\nExample:\n  $ sealane console --service-cert service.pem --member-key alice.pem")
     .action(async (options: ConsoleFlags) => {
       if ((options.checkpoints === undefined) !== (options.policy === undefined)) {
-        throw new CliError("--checkpoints and --policy belong together: give both", { exitCode: EXIT_USAGE });
+        throw usageError("--checkpoints and --policy belong together: give both");
       }
-      if (options.backup?.trim() === "")
-        throw new CliError("--backup is empty. Give a place", { exitCode: EXIT_USAGE });
+      if (options.backup?.trim() === "") throw usageError("--backup is empty. Give a place");
       const { openConsole } = await import("../console.js");
       const { readText } = await import("../inputs.js");
       const { port = 0, backup, checkpoints: log, policy: path } = options;

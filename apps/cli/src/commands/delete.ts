@@ -1,5 +1,5 @@
 /** `sealane delete`: removes one record. */
-import { formatTxId, type TxId } from "@sealane/wire";
+import { fieldsOf, formatTxId, type TxId } from "@sealane/wire";
 import type { Command } from "commander";
 import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
@@ -29,7 +29,7 @@ export function addDelete(program: Command, io: Io): void {
       const params = { key: /^\.\.?$/.test(key) ? "%2E".repeat(key.length) : key };
       const query = { if: flags.if && formatTxId(flags.if) };
       // `client.remove` does not say which transaction it was.
-      const answer = Object(
+      const answer = fieldsOf(
         await withService(flags, (client) => client.call("DELETE /records/:key", { params, query })),
       );
       if (answer.removed === false) throw new CliError(`no record has the key ${key}, so nothing was removed`);

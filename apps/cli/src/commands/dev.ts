@@ -16,7 +16,7 @@ import { errorCode, shellWord } from "@sealane/wire";
 import type { Command } from "commander";
 import { importLike, readApp } from "../app.js";
 import type { Io } from "../io.js";
-import { sentenceOf } from "../sentence.js";
+import { clauseOf } from "../sentence.js";
 import { wholeNumber } from "../values.js";
 import { PORT_MAX } from "./console.js";
 import { curveOption, type FoundingFlags } from "./node-checks.js";
@@ -99,6 +99,9 @@ async function runNodes(io: Io, file: string, options: DevOptions): Promise<void
   const stopped = new Promise<void>((stop) => io.onStopSignal(() => stop()));
   const { startCluster } = await importLike(file, "node/testing", () => import("@sealane/node/testing"));
   const app = await readApp(file);
+  // These are loaded before the nodes start, for the reason that `runNode` gives.
+  const { curveOf } = await import("@sealane/console/wording");
+  await import("../console.js");
   const cluster = await startCluster({
     app,
     nodes,
@@ -106,7 +109,6 @@ async function runNodes(io: Io, file: string, options: DevOptions): Promise<void
     ...(dir !== undefined && { dir }),
     ...(curve && { curve }),
   });
-  const { curveOf } = await import("@sealane/console/wording");
   const actual = curveOf(cluster.serviceCertificate);
   if (curve !== undefined && curve !== actual)
     io.warnLine(`sealane: --curve is not used: the service in ${dir} keeps the curve ${actual}.`);
@@ -143,7 +145,7 @@ async function tryConsole(
       return openConsole(io, options, {});
     });
   } catch (error) {
-    warn(`the console cannot start: ${sentenceOf(error).replace(/\.$/, "")}`);
+    warn(`the console cannot start: ${clauseOf(error)}`);
     return undefined;
   }
 }

@@ -3,7 +3,7 @@ import type { Subject } from "@sealane/client/proofs";
 import { safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type { Command } from "commander";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { momentText } from "../times.js";
 import { addUserOptions, withService } from "./service-options.js";
@@ -48,9 +48,7 @@ export function addGet(program: Command, io: Io): void {
 
 function current(subject: Subject, options: GetOptions) {
   if (typeof subject !== "string")
-    throw new CliError("--endpoint needs --at. `sealane proof get` also shows the current value", {
-      exitCode: EXIT_USAGE,
-    });
+    throw usageError("--endpoint needs --at. `sealane proof get` also shows the current value");
   const consistency = options.serializable === true ? "serializable" : "linearizable";
   return withService(options, (client) => client.get(subject, { consistency }));
 }

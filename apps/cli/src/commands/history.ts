@@ -4,7 +4,7 @@ import type { TimedChange } from "@sealane/client/proofs";
 import { formatTxId, safeText, type TxId } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { type Command, Option } from "commander";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { txId, wholeNumber } from "../values.js";
 import { addServiceOptions, addUserOptions, type ServiceOptions, withService } from "./service-options.js";
@@ -45,7 +45,8 @@ export function addHistory(program: Command, io: Io): void {
       "\nExample:\n  $ sealane history key ship-1 --newest-first --limit 3 --service-cert service.pem",
     )
     .action(async (key: string | undefined, flags: RangeFlags & SubjectFlags & { readonly times?: boolean }) => {
-      const [subject, range] = [subjectOf(key, flags), rangeOf(flags)];
+      const subject = subjectOf(key, flags);
+      const range = rangeOf(flags);
       // Scripts rely on the columns that they have always got.
       const hasTimes = flags.times ?? io.stdoutIsTerminal;
       const print = (changes: AsyncIterable<TimedChange>) =>
@@ -115,7 +116,7 @@ function addRangeOptions(command: Command): Command {
 
 function rangeOf({ from, to, newestFirst, serializable, watch, limit = PAGE_ITEMS_MAX }: RangeFlags): RangeOptions {
   if (from !== undefined && to !== undefined && from > to)
-    throw new CliError(`--from ${from} is greater than --to ${to}`, { exitCode: EXIT_USAGE });
+    throw usageError(`--from ${from} is greater than --to ${to}`);
   const consistency = serializable === true ? "serializable" : "linearizable";
   return { from, to, newestFirst, consistency, watch, pageSize: Math.min(limit, PAGE_ITEMS_MAX) };
 }

@@ -30,8 +30,8 @@ export function addJoin(program: Command, io: Io): void {
         "      --node 127.0.0.1:7002 --api 127.0.0.1:8002",
     )
     .action(async (options: JoinOptions) => {
-      const { nativeSuite, readCertificate } = await import("../inputs.js");
-      const { pem } = await readCertificate(nativeSuite, options.serviceCert, "the service certificate");
+      const { readServicePem } = await import("../inputs.js");
+      const pem = await readServicePem(options.serviceCert);
       const from = options.fromBeginning === true ? "beginning" : "snapshot";
       await runNode(io, options, async (isHeld) => {
         if (isHeld) await warnOfOtherService(io, options.dataDir, pem);
@@ -53,9 +53,9 @@ async function urlFor(io: Io, url: string, isHeld: boolean): Promise<string> {
 
 /** The node continues, whatever the flags say. That may surprise its operator. */
 async function warnOfOtherService(io: Io, dataDir: string, given: string): Promise<void> {
-  const { nativeSuite, readCertificate } = await import("../inputs.js");
+  const { readServicePem } = await import("../inputs.js");
   const { serviceIdOf } = await import("@sealane/console/wording");
-  const { pem } = await readCertificate(nativeSuite, join(dataDir, "service.pem"), "the service certificate");
+  const pem = await readServicePem(join(dataDir, "service.pem"));
   if (serviceIdOf(pem) === serviceIdOf(given)) return;
   const what = `${dataDir} already holds a node, whose service has another certificate than --service-cert`;
   io.warnLine(`sealane: ${what}. To join another service, choose another --data-dir.`);

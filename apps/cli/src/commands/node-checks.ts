@@ -2,7 +2,7 @@
 import type { AttestationOptions, NewService, WebOptions } from "@sealane/node";
 import { defaultTimeouts, NODE_DEFAULTS } from "@sealane/node/defaults";
 import { Option } from "commander";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { usageError } from "../cli-error.js";
 import { durationText } from "../durations.js";
 import type { Io } from "../io.js";
 import type { LogLevel } from "../log.js";
@@ -62,7 +62,7 @@ export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
     flags;
   if (heartbeat >= electionTimeout) {
     const what = `--election-timeout (${durationText(electionTimeout)}) must be longer than --heartbeat (${durationText(heartbeat)})`;
-    throw usage(`${what}. A plain number counts milliseconds, so write 5s for five seconds`);
+    throw usageError(`${what}. A plain number counts milliseconds, so write 5s for five seconds`);
   }
   await attestationOptions(flags);
   const web = webOptions(flags);
@@ -77,7 +77,7 @@ export function webOptions(flags: Partial<NodeFlags>): WebOptions | undefined {
   if ([web, webCert, webKey, webOrigin, idleMs, tlsMin].every((flag) => flag === undefined)) return undefined;
   if (web !== undefined && webCert !== undefined && webKey !== undefined && webOrigin !== undefined)
     return { ...web, certificateFile: webCert, keyFile: webKey, origins: webOrigin, idleMs, tlsMin };
-  throw usage("a port for web pages needs all four of --web, --web-cert, --web-key and --web-origin");
+  throw usageError("a port for web pages needs all four of --web, --web-cert, --web-key and --web-origin");
 }
 
 /** @throws {CliError} if `--endorsements` is not wanted, or its files are invalid. */
@@ -85,7 +85,7 @@ export async function attestationOptions(
   { attestation: type, endorsements: paths, app: appFile }: Partial<NodeFlags>,
   standIn?: Io["attestation"],
 ): Promise<AttestationOptions | undefined> {
-  if (type !== "snp" && paths !== undefined) throw usage("--endorsements needs --attestation snp");
+  if (type !== "snp" && paths !== undefined) throw usageError("--endorsements needs --attestation snp");
   if (type !== "snp") return type && { type, appFile };
   if (paths === undefined) return { type, standIn };
   const { readEndorsementFiles } = await import("../quote/endorsement-files.js");
@@ -96,15 +96,15 @@ export async function attestationOptions(
 export async function newServiceOf(flags: FoundingFlags): Promise<NewService> {
   const { memberCert = [], memberEncryptionKey, recoveryThreshold, curve } = flags;
   if (memberCert.length > MEMBERS_MAX) {
-    throw usage(`a service has at most ${MEMBERS_MAX} members, but --member-cert names ${memberCert.length}`);
+    throw usageError(`a service has at most ${MEMBERS_MAX} members, but --member-cert names ${memberCert.length}`);
   }
   if (memberEncryptionKey !== undefined && memberEncryptionKey.length !== memberCert.length) {
-    throw usage("give one --member-encryption-key for each --member-cert, in the same order, or give none");
+    throw usageError("give one --member-encryption-key for each --member-cert, in the same order, or give none");
   }
-  const { nativeSuite, readMember, readPublicEncryptionKey } = await import("../inputs.js");
+  const { readMember, readPublicEncryptionKey } = await import("../inputs.js");
   const members = [];
   for (const [index, path] of memberCert.entries()) {
-    const { pem: certificate } = await readMember(nativeSuite, path);
+    const { pem: certificate } = await readMember(path);
     const key = memberEncryptionKey?.[index];
     members.push(key === undefined ? certificate : { certificate, encryptionKey: await readPublicEncryptionKey(key) });
   }
@@ -123,7 +123,7 @@ function checkAddresses(flags: Partial<NodeFlags>): void {
   ] as const) {
     const host = flags[name]?.host ?? "";
     if (!WILDCARDS.has(host) || published !== undefined) continue;
-    throw usage(
+    throw usageError(
       `--${name} ${host} listens on every address. Use --published-${name} to say which one others should use`,
     );
   }
@@ -131,11 +131,7 @@ function checkAddresses(flags: Partial<NodeFlags>): void {
   for (const name of ["node", "api", "web", "monitor"] as const) {
     const { host, port = 0 } = flags[name] ?? {};
     const other = taken.get(`${host} ${port}`);
-    if (other !== undefined) throw usage(`--${other} and --${name} both use port ${port}. Choose another one`);
+    if (other !== undefined) throw usageError(`--${other} and --${name} both use port ${port}. Choose another one`);
     if (port !== 0) taken.set(`${host} ${port}`, name);
   }
-}
-
-function usage(message: string): CliError {
-  return new CliError(message, { exitCode: EXIT_USAGE });
 }

@@ -2,11 +2,11 @@
 import type { Logger, Monitor } from "@sealane/monitor";
 import type { NodeOptions, RunningNode } from "@sealane/node";
 import { NODE_DEFAULTS } from "@sealane/node/defaults";
-import { parseAddress } from "@sealane/wire";
+import { errorCode, parseAddress } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { announce, shareCommand, trustCommand } from "../announce.js";
 import { importLike, readApp } from "../app.js";
-import { CliError, errorCode } from "../cli-error.js";
+import { CliError } from "../cli-error.js";
 import { duration, durationText } from "../durations.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
 import { LOG_LEVELS, makeLogger } from "../log.js";
@@ -151,6 +151,9 @@ export async function runNode(
     // This takes a while to load, and other commands do not need it.
     const own = () => import("@sealane/node");
     const { holdsNode, startNode } = await (flags.app === undefined ? own() : importLike(flags.app, "node", own));
+    // Node.js can fail to follow the link to a package just after it has removed the socket of a
+    // lock, so this is loaded before the directory is opened.
+    const { curveOf } = await import("@sealane/console/wording");
     const resumed = await holdsNode(flags.dataDir);
     const logger = await makeLogger(io, flags.logLevel ?? "warn", flags.logJson === true);
     const app = flags.app === undefined ? undefined : await readApp(flags.app);
@@ -176,7 +179,7 @@ export async function runNode(
       () => logger.warn({ event: "removed" }, `the service has removed node ${node.nodeId}. You can stop it now.`),
       () => undefined, // it stopped before it was removed
     );
-    for (const unused of resumed ? await unusedOptions(flags, beginning, node) : []) {
+    for (const unused of resumed ? unusedOptions(flags, beginning, node, curveOf) : []) {
       logger.warn({ event: "unused-option" }, `the node in ${flags.dataDir} continues and does not use ${unused}.`);
     }
     const { unendorsedHost } = node;
@@ -222,11 +225,12 @@ async function openMonitor({ dataDir, monitor: listen }: NodeFlags, logger: Logg
 }
 
 /** Says which options a node that continues cannot follow, and why. */
-async function unusedOptions(
+function unusedOptions(
   flags: NodeFlags,
   beginning: NodeOptions["service"],
   node: RunningNode,
-): Promise<string[]> {
+  curveOf: (certificate: string) => string,
+): string[] {
   const unused: string[] = [];
   if (beginning.type === "new") {
     const { members = [], recoveryThreshold, curve } = beginning;
@@ -236,7 +240,6 @@ async function unusedOptions(
       ...(recoveryThreshold === undefined ? [] : ["--recovery-threshold"]),
     ];
     if (founding.length > 0) unused.push(`${founding.join(", ")}: only a vote changes that. See "sealane member"`);
-    const { curveOf } = await import("@sealane/console/wording");
     const actual = node.serviceCertificate === undefined ? curve : curveOf(node.serviceCertificate);
     if (curve !== undefined && curve !== actual) unused.push(`--curve: its service keeps the curve ${actual}`);
   }

@@ -1,7 +1,10 @@
 /** What commands about one key take: a record, or an endpoint of an application. */
+
 import type { Proofs, Subject } from "@sealane/client/proofs";
+import { errorCode } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { CliError, EXIT_USAGE, errorCode } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
+import { sentenceOf } from "../sentence.js";
 import { moment } from "../times.js";
 import { storedKey } from "../values.js";
 import { type ServiceOptions, withService } from "./service-options.js";
@@ -30,7 +33,7 @@ export function subjectOf(key: string | undefined, { endpoint }: SubjectFlags): 
   if (key === undefined && endpoint !== undefined) return { endpoint };
   if (key !== undefined && endpoint === undefined) return key;
   const why = key === undefined ? "the key is missing. Give one, or --endpoint" : "give a key or --endpoint, not both";
-  throw new CliError(why, { exitCode: EXIT_USAGE });
+  throw usageError(why);
 }
 
 export function subjectText(subject: Subject): string {
@@ -45,7 +48,8 @@ export function endpointPath(text: string): string {
 /** For `catch`. The node's own message does not say that a date means the end of its day. */
 export function explainFuture(at: Date | string | undefined): (cause: unknown) => never {
   return (cause) => {
-    if (!(at instanceof Date && at.getTime() > Date.now() && errorCode(cause) === "malformed")) throw cause;
+    const code = errorCode(cause instanceof CliError ? cause.cause : cause);
+    if (!(at instanceof Date && at.getTime() > Date.now() && code === "malformed")) throw cause;
     const advice = "A date means the end of that day in UTC. Leave out --at for the current value";
     throw new CliError(`--at ${at.toISOString()} is in the future. ${advice}`, { cause });
   };
@@ -62,10 +66,10 @@ export function withProofs<T>(
     const { nativeSuite } = await import("../inputs.js");
     const proofs = new Proofs(client, { serviceCertificate: service.pem, crypto: suiteCrypto(nativeSuite) });
     return work(proofs, client, service).catch((cause: unknown) => {
-      // The node names parameters that the user has never typed.
-      const isOtherKind = cause instanceof Error && /no parameter "(at|proof|times|from)"/.test(cause.message);
-      if (options.endpoint === undefined || !isOtherKind) throw cause;
-      throw new CliError("--endpoint must be of the kind `history`, or `changes` for an export", { cause });
+      if (options.endpoint === undefined || errorCode(cause) !== "malformed") throw cause;
+      // An endpoint of another kind refuses parameters that the user has never typed.
+      const advice = "Check also that --endpoint is of the kind `history`, or `changes` for an export";
+      throw new CliError(`${sentenceOf(cause)} ${advice}`, { cause });
     });
   });
 }

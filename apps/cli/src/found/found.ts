@@ -4,10 +4,10 @@ import { lstat, mkdir, mkdtemp, rename, rm, rmdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
-import { formatAddress } from "@sealane/wire";
+import { errorCode, formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
 import { readApp } from "../app.js";
-import { CliError, EXIT_USAGE, errorCode } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import { newServiceOf } from "../commands/node-checks.js";
 import { apiKeyIn } from "../governance/users.js";
 import { type Io, signalExitCode } from "../io.js";
@@ -17,7 +17,7 @@ import {
   type FoundFlags,
   isThisMachine,
   MEMBERS_DEFAULT,
-  type Place,
+  type PlannedNode,
   placesOf,
   SETTINGS_FILE,
   USER_KEY_FILE,
@@ -34,7 +34,7 @@ export async function found(io: Io, given: string, typed: FoundFlags): Promise<v
   if (await lstat(target).catch(unlessMissing)) throw taken(folder);
   if (!(await lstat(dirname(target)).catch(unlessMissing)))
     throw new CliError(`the directory "${dirname(folder)}" does not exist. Make it first`);
-  if (typed.role !== undefined && typed.user === undefined) throw usage("--role needs --user");
+  if (typed.role !== undefined && typed.user === undefined) throw usageError("--role needs --user");
   if (typed.app !== undefined) await readApp(typed.app);
 
   const flags = await completed(io, typed);
@@ -45,7 +45,7 @@ export async function found(io: Io, given: string, typed: FoundFlags): Promise<v
   const majority = Math.floor((names.length + others) / 2) + 1;
   const isTrusted = names.length >= majority;
   if (!isTrusted && flags.user !== undefined)
-    throw usage(
+    throw usageError(
       "--user needs the keys of more than half of the members. Leave it out, and vote with `sealane user add`",
     );
 
@@ -98,7 +98,7 @@ async function fill(dir: string, { flags, places, service, names, votes }: Plan,
     const credentials = [await apiKeyIn(join(dir, USER_KEY_FILE))];
     actions.push({ type: "set-user", userId: flags.user, user: { roles: flags.role ?? [], credentials } });
   }
-  const planned = ({ name, node, api }: Place) => ({ dataDir: join(dir, name), node, api });
+  const planned = ({ name, node, api }: PlannedNode) => ({ dataDir: join(dir, name), node, api });
   const { serviceCertificate, nodeIds } = await foundNodes({
     nodes: [planned(places[0]), planned(places[1]), planned(places[2])],
     service: { ...service, members: [...made.map(({ member }) => member), ...(service.members ?? [])] },
@@ -127,7 +127,7 @@ async function makeMember(dir: string): Promise<{ readonly member: MemberOptions
   };
 }
 
-function settingsOf({ node, api }: Place, app: string | undefined): string {
+function settingsOf({ node, api }: PlannedNode, app: string | undefined): string {
   const line = (name: string, value: string): string => `${name}: ${JSON.stringify(value)}\n`;
   return [
     "# `sealane config example` prints all settings.\n",
@@ -151,8 +151,4 @@ async function publish(part: string, target: string, folder: string): Promise<vo
 
 function taken(folder: string): CliError {
   return new CliError(`"${folder}" already exists. Name a new folder`);
-}
-
-function usage(message: string): CliError {
-  return new CliError(message, { exitCode: EXIT_USAGE });
 }

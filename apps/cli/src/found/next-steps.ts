@@ -1,12 +1,12 @@
 /** What `sealane found` tells its user at the end. */
 import { join } from "node:path";
 import { formatAddress, shellWord } from "@sealane/wire";
-import { type FoundFlags, isThisMachine, type Place, SETTINGS_FILE, USER_KEY_FILE } from "./plan.js";
+import { type FoundFlags, isThisMachine, type PlannedNode, SETTINGS_FILE, USER_KEY_FILE } from "./plan.js";
 
 interface Founded {
   readonly folder: string;
   readonly flags: FoundFlags;
-  readonly places: readonly [Place, ...Place[]];
+  readonly places: readonly [PlannedNode, ...PlannedNode[]];
   /** The members whose keys are in the folder. */
   readonly names: readonly string[];
   /** How many members keep their own keys. */
@@ -42,7 +42,7 @@ function starting({ folder, flags: { app }, places }: Founded): string[] {
   ];
 }
 
-function portsOf(places: readonly Place[], kind: "node" | "api"): string {
+function portsOf(places: readonly PlannedNode[], kind: "node" | "api"): string {
   return [...new Set(places.map((place) => place[kind].port))].join(", ");
 }
 

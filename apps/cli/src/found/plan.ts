@@ -1,7 +1,7 @@
 /** What `sealane found` is asked for, and the addresses and files that follow from it. */
 import { type Address, formatAddress, parseAddress, WireError } from "@sealane/wire";
 import { InvalidArgumentError } from "commander";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { usageError } from "../cli-error.js";
 import type { FoundingFlags } from "../commands/node-checks.js";
 
 export const MEMBERS_DEFAULT = ["member1", "member2", "member3"];
@@ -23,7 +23,7 @@ export interface FoundFlags extends FoundingFlags {
   readonly role?: readonly string[];
 }
 
-export interface Place {
+export interface PlannedNode {
   /** The name of the node's directory. */
   readonly name: string;
   readonly node: Address;
@@ -31,8 +31,8 @@ export interface Place {
 }
 
 /** @throws {CliError} if two ports are the same. */
-export function placesOf({ hosts = LOCAL, nodePort, apiPort }: FoundFlags): Three<Place> {
-  const place = (index: 0 | 1 | 2): Place => {
+export function placesOf({ hosts = LOCAL, nodePort, apiPort }: FoundFlags): Three<PlannedNode> {
+  const place = (index: 0 | 1 | 2): PlannedNode => {
     const host = hosts[index];
     const before = hosts.slice(0, index).filter((other) => other === host).length;
     return { name: `node${index}`, node: { host, port: nodePort + before }, api: { host, port: apiPort + before } };
@@ -40,7 +40,7 @@ export function placesOf({ hosts = LOCAL, nodePort, apiPort }: FoundFlags): Thre
   const places = [place(0), place(1), place(2)] as const;
   const addresses = places.flatMap(({ node, api }) => [formatAddress(node), formatAddress(api)]);
   if (new Set(addresses).size === addresses.length) return places;
-  throw new CliError("--node-port and --api-port overlap. Choose ports further apart", { exitCode: EXIT_USAGE });
+  throw usageError("--node-port and --api-port overlap. Choose ports further apart");
 }
 
 export function isThisMachine(host: string): boolean {

@@ -3,7 +3,7 @@ import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import { InvalidArgumentError } from "commander";
 import { CliError } from "../cli-error.js";
-import { nativeSuite, readMember, readPublicEncryptionKey } from "../inputs.js";
+import { readMember, readPublicEncryptionKey } from "../inputs.js";
 import type { Io } from "../io.js";
 import { pathOf } from "../paths.js";
 import { type FoundFlags, hostList, MEMBERS_DEFAULT, nameList } from "./plan.js";
@@ -51,7 +51,7 @@ async function askMembers(ask: Ask): Promise<Partial<FoundFlags>> {
   };
   for (const name of names) {
     const signing = await ask(`Which file has the public key of ${name}? (Enter: make the keys here)`, (text) =>
-      text === "" ? undefined : file(text, (path) => readMember(nativeSuite, path)),
+      text === "" ? undefined : file(text, (path) => readMember(path)),
     );
     if (signing === undefined) {
       members.push(name);

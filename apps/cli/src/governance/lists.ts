@@ -14,7 +14,7 @@ import { pemDecode } from "@sealane/crypto";
 import { base64 } from "@sealane/wire";
 import { consortiumOf, type GovernanceAction, type GovernanceState, type OpenAction } from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
-import { nativeSuite, readMember, readPublicEncryptionKey } from "../inputs.js";
+import { readMember, readPublicEncryptionKey } from "../inputs.js";
 
 export function memberLines(state: GovernanceState): string[] {
   const [members, recovery] = consortiumLines(consortiumOf(state));
@@ -26,9 +26,9 @@ export function memberLines(state: GovernanceState): string[] {
 }
 
 /** One line for each ballot that is open now. */
-export function ballotLines(state: GovernanceState, nowMs: number): string[] {
-  const lines = openNow(state, nowMs).map((open) => {
-    const missing = moreMembers(missingVotes(open, state, nowMs));
+export function ballotLines(state: GovernanceState, timeMs: number): string[] {
+  const lines = openNow(state, timeMs).map((open) => {
+    const missing = moreMembers(missingVotes(open, state, timeMs));
     return `${ballotId(open.action)}  ${missing} must sign to ${changeText(open.action, state)}`;
   });
   return lines.length > 0 ? lines : ["no ballot is open"];
@@ -38,23 +38,23 @@ export function ballotLines(state: GovernanceState, nowMs: number): string[] {
 export function ballotText(
   open: OpenAction,
   state: GovernanceState,
-  nowMs: number,
+  timeMs: number,
   effects: readonly string[] = [],
 ): string[] {
   return [
     `this ballot is to ${changeText(open.action, state)}`,
     ...[...effectLines(open.action, state), ...effects].map((line) => `  ${line}`),
     `signed by:`,
-    ...countingVotes(open, nowMs).map(
+    ...countingVotes(open, timeMs).map(
       ({ memberId, signedAtMs }) => `  ${memberId}  ${new Date(signedAtMs).toISOString()}`,
     ),
-    `${moreMembers(missingVotes(open, state, nowMs))} must sign`,
+    `${moreMembers(missingVotes(open, state, timeMs))} must sign`,
   ];
 }
 
 /** @param id - The beginning of a ballot's id is enough. */
-export function findBallot(state: GovernanceState, id: string, nowMs: number): OpenAction {
-  const found = openNow(state, nowMs).filter(({ action }) => ballotId(action).startsWith(id));
+export function findBallot(state: GovernanceState, id: string, timeMs: number): OpenAction {
+  const found = openNow(state, timeMs).filter(({ action }) => ballotId(action).startsWith(id));
   const [ballot] = found;
   if (ballot !== undefined && found.length === 1) return ballot;
   const what =
@@ -72,7 +72,7 @@ export async function requireMember(client: Client, id: string): Promise<void> {
 }
 
 export async function additionOf(file: string, encryptionKey?: string, replaces?: string): Promise<GovernanceAction> {
-  const { spki } = (await readMember(nativeSuite, file)).publicKey;
+  const { spki } = (await readMember(file)).publicKey;
   return {
     type: "add-member",
     publicKey: base64(spki),

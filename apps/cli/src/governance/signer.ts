@@ -7,7 +7,7 @@ import { shownPath } from "@sealane/crypto/files";
 import { decodeText, readBase64 } from "@sealane/crypto/input";
 import { base64, fromHex } from "@sealane/wire";
 import { type Ballot, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import { readInput, readMember, readPrivateKey, nativeSuite as suite } from "../inputs.js";
 import { answerOf, SIGNATURE_BYTES_MAX } from "./signing-command.js";
 
@@ -57,7 +57,7 @@ export function withSigner<T>(
 export async function withKey<T>(options: SignerOptions, work: (key: MemberKey) => Promise<T>): Promise<T> {
   const { memberKey, signWith, signature: path = "" } = options;
   if (memberKey !== undefined) {
-    const { privateKey, publicKey } = await readPrivateKey(suite, memberKey);
+    const { privateKey, publicKey } = await readPrivateKey(memberKey);
     try {
       return await work({ publicKey, sign: async (bytes) => suite.sign(privateKey, bytes) });
     } finally {
@@ -71,8 +71,7 @@ export async function withKey<T>(options: SignerOptions, work: (key: MemberKey) 
     return work({ publicKey, sign });
   }
   if (options.signedAt === undefined) {
-    const message = "--signed-at is missing. Give the time that was printed with the digest";
-    throw new CliError(message, { exitCode: EXIT_USAGE });
+    throw usageError("--signed-at is missing. Give the time that was printed with the digest");
   }
   const given = await readInput(path, "a signature", (bytes) => bytes, SIGNATURE_BYTES_MAX);
   return work({ publicKey, sign: async (bytes) => checked(publicKey, bytes, given, shownPath(path)) });
@@ -96,9 +95,8 @@ function isHandedIn({ memberKey, signWith }: SignerOptions): boolean {
 }
 
 async function memberIn({ member }: SignerOptions): Promise<PublicKey> {
-  if (member !== undefined) return (await readMember(suite, member)).publicKey;
-  const message = "--member is missing. Give the certificate or public key of the member who signs";
-  throw new CliError(message, { exitCode: EXIT_USAGE });
+  if (member !== undefined) return (await readMember(member)).publicKey;
+  throw usageError("--member is missing. Give the certificate or public key of the member who signs");
 }
 
 function signerOf({ publicKey: { spki }, sign }: MemberKey, service: Certificate, signedAtMs?: number): Signer {

@@ -20,10 +20,12 @@ export const SIGNATURE_BYTES_MAX = 1_024;
  */
 export async function answerOf(command: string, digest: Uint8Array): Promise<Uint8Array> {
   const dir = await mkdtemp(join(tmpdir(), "sealane-sign-"));
-  const [input, output] = [join(dir, "digest"), join(dir, "signature")];
+  const input = join(dir, "digest");
+  const output = join(dir, "signature");
   try {
     await writeFile(input, digest);
-    const [stdin, stdout] = [await open(input), await open(output, "w")];
+    const stdin = await open(input);
+    const stdout = await open(output, "w");
     // Our stdin may carry records, which the command must not take.
     const hasTerminal = command.includes("SEALANE_DIGEST_FILE") && process.stdin.isTTY;
     const stdio: StdioOptions = [

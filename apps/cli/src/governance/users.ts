@@ -5,9 +5,9 @@ import { writeFile } from "node:fs/promises";
 import type { Client } from "@sealane/client";
 import { shownPath } from "@sealane/crypto/files";
 import { InputError, readChain } from "@sealane/crypto/input";
-import { hex, safeText, utf8 } from "@sealane/wire";
+import { errorCode, hex, safeText, utf8 } from "@sealane/wire";
 import { type Credential, parseUsersPage, type UsersPage } from "@sealane/wire/api";
-import { CliError, errorCode } from "../cli-error.js";
+import { CliError } from "../cli-error.js";
 import { readInput, readText, nativeSuite as suite } from "../inputs.js";
 
 type Entry = UsersPage["users"][number];
@@ -58,7 +58,8 @@ export async function certificateIn(path: string, warn: (line: string) => void):
       throw new InputError("damaged", "its certificate is damaged. Copy it again", { cause });
     }
   });
-  const [from, until] = [Date.parse(validFrom), Date.parse(validTo)];
+  const from = Date.parse(validFrom);
+  const until = Date.parse(validTo);
   const which = `sealane: the certificate ${shownPath(path)}`;
   if (until < Date.now()) warn(`${which} expired on ${dayOf(until)}, so the user cannot log in with it.`);
   if (from > Date.now()) warn(`${which} is not valid before ${dayOf(from)}.`);

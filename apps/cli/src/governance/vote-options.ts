@@ -2,7 +2,7 @@
 import type { Client } from "@sealane/client";
 import type { GovernanceAction } from "@sealane/wire/api";
 import { type Command, InvalidArgumentError } from "commander";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { usageError } from "../cli-error.js";
 import { addServiceOptions, type ServiceOptions } from "../commands/service-options.js";
 import type { Service } from "../connection.js";
 import type { SignerOptions } from "./signer.js";
@@ -48,10 +48,10 @@ function checkSigner(command: Command): void {
   const given = ["memberKey", "signWith", "signature"].filter((name) => command.getOptionValue(name) !== undefined);
   const typed = given.filter((name) => command.getOptionValueSource(name) === "cli");
   if ((typed.length > 0 ? typed : given).length !== 1) {
-    throw usage("give one of --member-key, --sign-with and --signature, so that the member can sign");
+    throw usageError("give one of --member-key, --sign-with and --signature, so that the member can sign");
   }
   if (signature !== undefined && signedAt === undefined) {
-    throw usage("--signed-at is missing. Give the time that was printed with the digest");
+    throw usageError("--signed-at is missing. Give the time that was printed with the digest");
   }
 }
 
@@ -59,10 +59,6 @@ function checkSigner(command: Command): void {
 export function signerIn<Options extends SignerOptions>(options: Options): Omit<Options, "memberKey" | "signWith"> {
   const { memberKey, signWith, ...others } = options;
   return options.signature === undefined ? options : others;
-}
-
-function usage(message: string): CliError {
-  return new CliError(message, { exitCode: EXIT_USAGE });
 }
 
 /** A time as `Date.toISOString` writes it. @returns ms since 1970. */

@@ -8,7 +8,7 @@ import {
   type PlacedEntry,
 } from "@sealane/ledger";
 import { openLedgerFiles } from "@sealane/operate/store";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import { nativeSuite } from "../inputs.js";
 import type { Io } from "../io.js";
 import { entryJson, entryLines } from "./render.js";
@@ -27,7 +27,7 @@ export async function show(
   directory: string,
   { from, to = Number.MAX_SAFE_INTEGER, secrets, json }: ShowOptions,
 ): Promise<void> {
-  if (from > to) throw new CliError(`--from ${from} is greater than --to ${to}`, { exitCode: EXIT_USAGE });
+  if (from > to) throw usageError(`--from ${from} is greater than --to ${to}`);
   const { ledger: source } = await openLedgerFiles(directory);
   const keys = await readLedgerSecrets(secrets);
   const first = Math.min(...(await source.files()).flatMap(({ name }) => firstSeqnoOf(name)));

@@ -1,10 +1,10 @@
 /** Checks a whole ledger and prints what it found. */
-import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
+import { serviceIdOf as idOfService } from "@sealane/console/wording";
 import type { LedgerRefused, LedgerVerified } from "@sealane/ledger";
 import { checkLedger, type QuoteFindings } from "@sealane/operate";
 import { formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { nativeSuite, readServicePem } from "../inputs.js";
+import { readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
 import { findingText, readKeptFile } from "./contains.js";
 import { readLedgerSecrets } from "./secrets.js";
@@ -111,9 +111,7 @@ export function refusal({ at, code, message }: LedgerRefused): string {
 
 /** The id of the service that signed last. Users compare it with the id that they expect. */
 export function serviceIdOf({ serviceCertificate }: LedgerVerified): string | undefined {
-  if (serviceCertificate === undefined) return undefined;
-  const { publicKey } = parseCertificate(nativeSuite, pemDecode("CERTIFICATE", serviceCertificate));
-  return spkiHash(nativeSuite, publicKey.spki);
+  return serviceCertificate === undefined ? undefined : idOfService(serviceCertificate);
 }
 
 function counted(count: number, one: string, many: string): string {

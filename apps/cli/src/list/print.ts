@@ -71,6 +71,7 @@ async function* tableLines(rows: AsyncIterable<Row>, isJson: boolean, note: (tex
 
 function layoutOf(rows: readonly Cells[]): (cells: Cells) => string {
   const width = (column: 0 | 1) => Math.min(COLUMN_CHARS_MAX, Math.max(...rows.map((row) => row[column].length)));
-  const [keyChars, txIdChars] = [width(0), width(1)];
+  const keyChars = width(0);
+  const txIdChars = width(1);
   return ([key, txId, value]) => `${key.padEnd(keyChars)}  ${txId.padEnd(txIdChars)}  ${value}`;
 }

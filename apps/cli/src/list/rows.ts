@@ -1,6 +1,8 @@
 /** Reads what `sealane list` prints. It holds one page in memory. */
+
 import type { Client } from "@sealane/client";
-import { CliError, errorCode } from "../cli-error.js";
+import { errorCode } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
 
 const PAGE_ENTRIES = "1000";
 

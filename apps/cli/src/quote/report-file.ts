@@ -2,8 +2,8 @@
 import { parseQuote, type Quote, quoteOfAnswer } from "@sealane/attestation";
 import { shownPath } from "@sealane/crypto/files";
 import { decodeAscii, InputError, readBase64 } from "@sealane/crypto/input";
-import { base64, fromHex, utf8 } from "@sealane/wire";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { base64, fieldsOf, fromHex, utf8 } from "@sealane/wire";
+import { CliError, usageError } from "../cli-error.js";
 import { readInput } from "../inputs.js";
 import { readEndorsementFiles } from "./endorsement-files.js";
 
@@ -30,8 +30,7 @@ export async function readQuoteFile(path: string, endorsements: readonly string[
   }
   if (endorsements.length === 0) {
     if (quote.endorsements !== "") return file;
-    const message = `${shownPath(path)} has no certificates. Give AMD's VCEK, ASK and ARK with --endorsements`;
-    throw new CliError(message, { exitCode: EXIT_USAGE });
+    throw usageError(`${shownPath(path)} has no certificates. Give AMD's VCEK, ASK and ARK with --endorsements`);
   }
   return { ...file, quote: { ...quote, endorsements: base64(utf8(await readEndorsementFiles(endorsements))) } };
 }
@@ -57,14 +56,14 @@ function quoteInJson(text: string): QuoteFile {
   } catch {
     throw new InputError("damaged", "its JSON is cut or changed");
   }
-  const list: unknown = Object(json).quotes ?? json;
+  const list = fieldsOf(json).quotes ?? json;
   if (Array.isArray(list) && list.length !== 1) {
     throw new InputError(
       "ambiguous",
       `it holds ${list.length} quotes. Keep one, or save the answer of /node/quotes/self`,
     );
   }
-  const fields: Readonly<Record<string, unknown>> = Object(Array.isArray(list) ? list[0] : list);
+  const fields = fieldsOf(Array.isArray(list) ? list[0] : list);
   if ("error" in fields)
     throw new InputError("wrong-kind", "it holds an error of a node. Check that the service is attested");
   if (!("raw" in fields)) return { quote: parseQuote(fields.quote_info ?? fields) };

@@ -11,7 +11,7 @@ import {
   verifyQuote,
 } from "@sealane/attestation";
 import { shownPath } from "@sealane/crypto/files";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { readQuoteFile } from "./report-file.js";
 
@@ -62,7 +62,7 @@ export async function verifyQuoteFile(io: Io, path: string, flags: VerifyQuoteFl
 }
 
 function checkLowestTcbs({ minTcb = [] }: VerifyQuoteFlags): void {
-  const usage = (why: string) => new CliError(`--min-tcb is invalid. ${why}`, { exitCode: EXIT_USAGE });
+  const usage = (why: string) => usageError(`--min-tcb is invalid. ${why}`);
   if (new Map(minTcb).size < minTcb.length) throw usage("It names a CPUID twice");
   try {
     for (const [cpuid, tcb] of minTcb) describeTcb(cpuid, tcb);

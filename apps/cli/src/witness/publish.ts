@@ -1,6 +1,6 @@
 /** Publishes checkpoints, once or again and again, and reports what the witnesses say. */
 import { parsePolicy, type WitnessPolicy } from "@sealane/ledger/witness";
-import type { PublisherMonitor } from "@sealane/monitor";
+import { type PublisherMonitor, startPublisherMonitor } from "@sealane/monitor";
 import { openPublisher, type Round } from "@sealane/operate";
 import { base64, errorCode } from "@sealane/wire";
 import { CliError, usageError } from "../cli-error.js";
@@ -74,7 +74,6 @@ async function readPolicy(path: string | undefined): Promise<WitnessPolicy> {
 
 async function openMonitor(io: Io, { monitor: listen }: PublishFlags, policy: WitnessPolicy) {
   if (listen === undefined) return undefined;
-  const { startPublisherMonitor } = await import("@sealane/monitor");
   const witnesses = policy.witnesses.map(({ name }) => name);
   const onError = (error: unknown): void => io.warnLine(`sealane: ${sentenceOf(error)}`);
   return startPublisherMonitor({ listen, witnesses, onError }).catch((cause: unknown) => {

@@ -14,7 +14,8 @@ export interface Run {
 }
 
 export function differences(before: string, after: string): readonly Run[] {
-  const [old, current] = [indented(before).split("\n"), indented(after).split("\n")];
+  const old = indented(before).split("\n");
+  const current = indented(after).split("\n");
   // A new last member gives the line before it a comma.
   const isJson = old.join("\n") !== before && current.join("\n") !== after;
   const bare = (line: string) => (isJson ? line.replace(/,$/, "") : line);

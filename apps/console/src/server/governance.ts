@@ -18,13 +18,13 @@ import { shownName } from "./shown.js";
 
 export async function showGovernance(client: Client, signal: AbortSignal): Promise<views.Governance> {
   const state = await client.governance({ signal });
-  const nowMs = Date.now();
-  const ballots = openNow(state, nowMs).map((open) => ({
+  const timeMs = Date.now();
+  const ballots = openNow(state, timeMs).map((open) => ({
     id: ballotId(open.action),
     change: safeText(changeText(open.action, state)),
     effects: effectLines(open.action, state),
-    votes: countingVotes(open, nowMs),
-    missing: `${moreMembers(missingVotes(open, state, nowMs))} must sign`,
+    votes: countingVotes(open, timeMs),
+    missing: `${moreMembers(missingVotes(open, state, timeMs))} must sign`,
   }));
   return { ballots, members: state.members, rules: consortiumLines(consortiumOf(state)) };
 }

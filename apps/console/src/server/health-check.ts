@@ -42,8 +42,8 @@ export class HealthCheck {
     const states = [first, ...others] as const;
     const best = bestOf(states);
     const client = answers.find(({ state }) => state === best)?.client ?? link.client;
-    const [isConfirmed, upgrade, network] = await Promise.all([
-      hasMajority(client),
+    const [committed, upgrade, network] = await Promise.all([
+      lastCommitted(client, SOON),
       client
         .call("GET /node/upgrade", SOON)
         .then(parseUpgradeState)
@@ -51,7 +51,12 @@ export class HealthCheck {
       client.network(SOON).catch(() => undefined),
     ]);
     link.learn(best.nodes);
-    const health = healthOf({ states, isConfirmed, upgrade, stalledMs: this.#stalledMs(best) });
+    const health = healthOf({
+      states,
+      isConfirmed: committed !== undefined,
+      upgrade,
+      stalledMs: this.#stalledMs(best),
+    });
     this.#nodes = health.nodes;
     const isCurrent = network === undefined || isCurrentService(link.pem, network);
     const warning = isCurrent ? endingCertificate(link.pem, Date.now()) : NEW_SERVICE_KEY;
@@ -76,10 +81,10 @@ export class HealthCheck {
   }
 }
 
-/** A read of the newest commit succeeds only if a majority follows the primary. */
-function hasMajority(client: Client): Promise<boolean> {
-  return client.call("GET /tx?order=descending&limit=1", SOON).then(
-    () => true,
-    () => false,
-  );
+/** @returns undefined unless a majority follows the primary, because the read needs that. */
+export function lastCommitted(client: Client, options: typeof SOON): Promise<number | undefined> {
+  return client
+    .call("GET /tx?order=descending&limit=1", options)
+    .then((page) => parseTxId(`${fieldsOf(fieldsOf(fieldsOf(page).entries)[0]).txId}`).seqno)
+    .catch(() => undefined);
 }

@@ -6,16 +6,19 @@ const IDS = ["a", "b", "c"];
 
 /** @param silent - The nodes that this one does not hear. */
 function state(nodeId: string, more: object = {}, silent = ""): NodeState {
-  return Object({
+  const fields = {
     ...{ nodeId, phase: "active", role: nodeId === "a" ? "primary" : "backup", primary: "a", view: 2 },
     ...{ lastSeqno: 9, committed: "2.9", uptimeMs: 1, snapshots: { last: 0, problem: null } },
     nodes: IDS.map((id) => ({ id, status: "trusted", apiAddress: id, nodeAddress: id })),
     channels: IDS.map((peer) => ({ peer, silentMs: silent.includes(peer) ? 9_000 : 10 })),
     ...more,
-  });
+  };
+  return fields as unknown as NodeState; // it has all that `healthOf` reads
 }
 
-const [a, b, c] = [state("a"), state("b"), state("c")];
+const a = state("a");
+const b = state("b");
+const c = state("c");
 const full = (id: string) => state(id, { disk: "full" });
 const alone = state("c", { role: "candidate", primary: null }, "ab");
 

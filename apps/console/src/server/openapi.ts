@@ -1,6 +1,6 @@
 /** Reads the OpenAPI description of an application, as far as a form needs it. */
 
-import { safeText } from "@sealane/wire";
+import { fieldsOf, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type * as views from "../views.js";
 
@@ -13,29 +13,36 @@ type Json = Readonly<Record<string, unknown>>;
 type Resolve = (schema: unknown) => Json;
 
 export function endpointsOf(document: unknown): views.Endpoints {
-  const { info, paths, components } = Object(document);
+  const { info, paths, components } = fieldsOf(document);
+  const schemas = fieldsOf(fieldsOf(components).schemas);
   const resolve: Resolve = (schema) => {
-    const { $ref } = Object(schema);
-    return Object(typeof $ref === "string" ? components?.schemas?.[$ref.slice(SCHEMAS.length)] : schema);
+    const { $ref } = fieldsOf(schema);
+    return fieldsOf(typeof $ref === "string" ? schemas[$ref.slice(SCHEMAS.length)] : schema);
   };
-  const endpoints = Object.entries(Object(paths)).flatMap(([path, methods]) =>
-    Object.entries(Object(methods)).map(([method, operation]) => ({
+  const endpoints = Object.entries(fieldsOf(paths)).flatMap(([path, methods]) =>
+    Object.entries(fieldsOf(methods)).map(([method, operation]) => ({
       method: method.toUpperCase(),
       path,
       ...operationOf(operation, resolve),
     })),
   );
-  return { application: safeText(`${info?.title}`), endpoints };
+  return { application: safeText(`${fieldsOf(info).title}`), endpoints };
 }
 
 function operationOf(operation: unknown, resolve: Resolve): Omit<views.Endpoint, "method" | "path"> {
-  const { parameters, requestBody, security } = Object(operation);
-  const schema = resolve(requestBody?.content?.["application/json"]?.schema);
+  const { parameters, requestBody, security } = fieldsOf(operation);
+  const { content } = fieldsOf(requestBody);
+  const schema = resolve(fieldsOf(fieldsOf(content)["application/json"]).schema);
   return {
-    needsCaller: listOf(security).length > 0 && listOf(security).every((way) => Object.keys(Object(way)).length > 0),
+    needsCaller: listOf(security).length > 0 && listOf(security).every((way) => Object.keys(fieldsOf(way)).length > 0),
     parameters: listOf(parameters).map((parameter) => {
-      const { in: place, name, required, schema } = Object(parameter);
-      return { place, name, isRequired: required === true, hint: hintOf(resolve(schema)) };
+      const { in: place, name, required, schema } = fieldsOf(parameter);
+      return {
+        place: place === "path" ? "path" : "query",
+        name: `${name}`,
+        isRequired: required === true,
+        hint: hintOf(resolve(schema)),
+      };
     }),
     body:
       requestBody === undefined
@@ -60,7 +67,7 @@ function exampleOf(given: unknown, resolve: Resolve, depth: number): unknown {
   if (schema.allOf !== undefined) return Object.assign({}, ...listOf(schema.allOf).map(inner));
   switch (listOf(schema.type)[0]) {
     case "object": {
-      const required = Object.entries(Object(schema.properties)).filter(([name]) =>
+      const required = Object.entries(fieldsOf(schema.properties)).filter(([name]) =>
         listOf(schema.required).includes(name),
       );
       return Object.fromEntries(required.map(([name, part]) => [name, inner(part)]));

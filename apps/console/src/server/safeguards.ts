@@ -19,9 +19,10 @@ import {
   type WitnessPolicy,
 } from "@sealane/ledger/witness";
 import { type FileStore, openLogSource, openStore } from "@sealane/operate/store";
-import { fromUtf8, parseTxId } from "@sealane/wire";
+import { fromUtf8 } from "@sealane/wire";
 import type * as views from "../views.js";
 import { serviceIdOf } from "../wording.js";
+import { lastCommitted } from "./health-check.js";
 import type { Link } from "./link.js";
 import { problemOf } from "./problems.js";
 
@@ -125,10 +126,7 @@ async function requireSameHistory(
 /** Compares a copy that ends with the entry `last` with the service. */
 async function reach(client: Client, last: number, timeMs: number | undefined): Promise<views.Safeguard> {
   const text = `Up to entry ${last.toLocaleString("en")}`;
-  const committed = await client.call("GET /tx?order=descending&limit=1", SOON).then(
-    (page) => parseTxId(Object(page).entries[0].txId).seqno,
-    () => undefined,
-  );
+  const committed = await lastCommitted(client, SOON);
   if (committed === undefined) return said("unknown", text, "The service does not say how far it has come.");
   const missing = committed - last;
   if (missing < 0)

@@ -7,7 +7,7 @@
  * that the ledger is still the same.
  */
 import { ContradictionError, isConsistencyReceipt } from "@sealane/ledger/receipt";
-import { backoffMs, parseTxId } from "@sealane/wire";
+import { backoffMs, fieldsOf, parseTxId } from "@sealane/wire";
 import { Auditor } from "../auditor.js";
 import { type Clock, systemClock, systemRandom } from "../clock.js";
 import { ClientError, malformed } from "../errors.js";
@@ -140,9 +140,10 @@ export class Follower {
 
   #read(saved: string): { readonly next: number; readonly root: string } {
     const bad = (why: string) => new DeliveryError("bad-cursor", `the saved cursor ${why}`, { retryable: false });
-    const { format, source, next, root } = Object(jsonOrNothing(saved));
+    const { format, source, next, root } = fieldsOf(jsonOrNothing(saved));
+    const hasNext = typeof next === "number" && Number.isSafeInteger(next) && next >= 1;
     const hasRoot = typeof root === "string" && isConsistencyReceipt(root);
-    if (format !== CURSOR_FORMAT || !Number.isSafeInteger(next) || next < 1 || !hasRoot)
+    if (format !== CURSOR_FORMAT || !hasNext || !hasRoot)
       throw bad('is damaged, or from a later release. Restore it, or remove it and give "from"');
     if (source !== this.#source.path) throw bad("is for another endpoint or prefix. Give each its own table or cursor");
     return { next, root };

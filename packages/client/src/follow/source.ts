@@ -1,5 +1,5 @@
 /** Reads pages of a `changes` endpoint. */
-import { parseTxId, WireError } from "@sealane/wire";
+import { fieldsOf, parseTxId, WireError } from "@sealane/wire";
 import type { CallOptions } from "../call-options.js";
 import { endpointPath } from "../endpoint-path.js";
 import { ClientError, malformed } from "../errors.js";
@@ -49,16 +49,12 @@ export class Source {
 
   /** @param to - A committed seqno. */
   async page(from: number, to: number): Promise<SourcePage> {
-    const page = Object(await this.#get({ from: `${from}`, to: `${to}`, times: "true", limit: "1000" }));
-    const { transactions, next } = page;
-    if (
-      !Array.isArray(transactions) ||
-      !transactions.every(isTransaction) ||
-      !(next === null || Number.isInteger(next))
-    ) {
+    const page = await this.#get({ from: `${from}`, to: `${to}`, times: "true", limit: "1000" });
+    if (!isPage(page)) {
       const message = "the answer is not a page of changes. Follow an endpoint of the kind `changes`";
       throw new ClientError("bad-answer", message, { retryable: false });
     }
+    const { transactions, next } = page;
     requireInOrder(page, transactions, { from, to, newestFirst: false });
     return { transactions, next: next ?? to + 1 };
   }
@@ -73,11 +69,17 @@ export class Source {
   }
 }
 
+/** `requireInOrder` checks the range that the page names. */
+function isPage(page: unknown): page is Parameters<typeof requireInOrder>[0] & Pick<SourcePage, "transactions"> {
+  const { transactions, next } = fieldsOf(page);
+  return Array.isArray(transactions) && transactions.every(isTransaction) && (next === null || Number.isInteger(next));
+}
+
 function isTransaction(item: unknown): item is FollowedTransaction {
-  const { txId, time = "", caller = "", writes, removes } = Object(item);
+  const { txId, time = "", caller = "", writes, removes } = fieldsOf(item);
   if (![txId, time, caller].every((text) => typeof text === "string") || !Array.isArray(removes)) return false;
   try {
-    parseTxId(txId);
+    parseTxId(`${txId}`);
   } catch (error) {
     if (error instanceof WireError) return false;
     throw error;

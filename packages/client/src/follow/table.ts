@@ -5,7 +5,7 @@
  * that has worked. So it needs no connection of its own, and a statement that arrives late or twice
  * does nothing.
  */
-import { parseTxId } from "@sealane/wire";
+import { fieldsOf, parseTxId } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { malformed } from "../errors.js";
 import { type AnyClient, Follower, type FollowOptions } from "./follower.js";
@@ -71,7 +71,8 @@ class Table implements Target {
   }
 
   async open(): Promise<string | undefined> {
-    const [table, cursors] = [this.#table, this.#cursors];
+    const table = this.#table;
+    const cursors = this.#cursors;
     // The lock keeps two followers from creating the same table. A `regclass` follows its table
     // through a rename and a dump, and does not fit a new table of the same name.
     await this.#query(`DO $$ BEGIN
@@ -88,7 +89,8 @@ class Table implements Target {
       INSERT INTO ${cursors} VALUES (to_regclass('${table}'), NULL) ON CONFLICT DO NOTHING;
     END $$`);
     const [row] = await this.#query(`SELECT cursor FROM ${cursors} WHERE target = '${table}'::regclass`);
-    this.#cursor = Object(row).cursor ?? null;
+    const { cursor } = fieldsOf(row);
+    this.#cursor = typeof cursor === "string" ? cursor : null;
     return this.#cursor ?? undefined;
   }
 
@@ -115,7 +117,7 @@ class Table implements Target {
       try {
         return (await this.#database.query(text, values)).rows;
       } catch (error) {
-        const { code, message } = Object(error);
+        const { code, message } = fieldsOf(error);
         if (typeof code !== "string" || !SQLSTATE.test(code))
           throw new DeliveryError("unreachable", `there is no connection to the database${reasonOf(error)}`, {
             retryable: true,

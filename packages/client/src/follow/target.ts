@@ -1,4 +1,5 @@
 /** What a follower needs from the place to which it delivers. */
+import { errorCode, fieldsOf } from "@sealane/wire";
 import type { FollowedTransaction } from "./source.js";
 
 export interface Target {
@@ -44,6 +45,6 @@ export type Within = <T>(what: string, step: (signal: AbortSignal) => Promise<T>
 
 /** Names a failed connection. The message of its error could contain an address with a secret. */
 export function reasonOf(error: unknown): string {
-  const code: unknown = Object(error).code ?? Object(Object(error).cause).code;
-  return typeof code === "string" && /^[A-Z_]{2,64}$/.test(code) ? ` (${code})` : "";
+  const code = errorCode(error) ?? errorCode(fieldsOf(error).cause);
+  return code !== undefined && /^[A-Z_]{2,64}$/.test(code) ? ` (${code})` : "";
 }

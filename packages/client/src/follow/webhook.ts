@@ -11,7 +11,8 @@ import { type AnyClient, Follower, type FollowOptions } from "./follower.js";
 import type { FollowedTransaction } from "./source.js";
 import { DeliveryError, reasonOf, type Target, type Within } from "./target.js";
 
-const [KEY_BYTES_MIN, KEY_BYTES_MAX] = [24, 64];
+const KEY_BYTES_MIN = 24;
+const KEY_BYTES_MAX = 64;
 const GONE = 410;
 
 export interface WebhookOptions extends FollowOptions {
@@ -50,8 +51,8 @@ class Webhook implements Target {
     const parsed = URL.canParse(url) ? new URL(url) : undefined;
     if (parsed === undefined || !/^https?:$/.test(parsed.protocol) || parsed.username + parsed.password !== "")
       throw malformed('"url" begins with https:// or http://, and has no user or password');
-    const store = typeof cursor === "string" && cursor !== "" ? cursorFile(cursor) : Object(cursor);
-    if (typeof store.load !== "function" || typeof store.save !== "function")
+    const store = typeof cursor === "string" && cursor !== "" ? cursorFile(cursor) : cursor;
+    if (typeof store === "string" || typeof store?.load !== "function" || typeof store.save !== "function")
       throw malformed('"cursor" is the path of a file, or has the methods `load` and `save`');
     const [first, ...others] = [secret].flat();
     this.#url = parsed;

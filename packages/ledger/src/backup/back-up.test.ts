@@ -92,7 +92,8 @@ test("copies only what is new, and replaces a tail by its chunk", async () => {
 test("refuses a node of another service, also while the backup has no whole chunk", async () => {
   const service = createService("other");
   const servicePem = pemEncode("CERTIFICATE", service.certificate);
-  const [source, other] = [await startNode(), await startNode(createNode(service), servicePem)];
+  const source = await startNode();
+  const other = await startNode(createNode(service), servicePem);
   const place = backupDirectory("place", new MemoryDisk());
   for (const count of [1, 20]) {
     await source.write(count);

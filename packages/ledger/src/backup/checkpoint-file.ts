@@ -1,6 +1,6 @@
 /** The files in a backup that say whose it is, and up to where it was verified. */
 import type { CryptoSuite } from "@sealane/crypto";
-import { fromUtf8, utf8 } from "@sealane/wire";
+import { fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { SignatureChecker } from "../entry/check-signature.js";
 import { LedgerError } from "../errors.js";
@@ -73,10 +73,10 @@ function parse(bytes: Uint8Array): Checkpoint | undefined {
 }
 
 function isCheckpoint(value: unknown): value is Checkpoint {
-  const { seqno, view, tree, trust } = Object(value);
-  const { nodes, certificates, services, former } = Object(trust);
-  const isNumbered = Number.isSafeInteger(seqno) && seqno >= 0 && Number.isSafeInteger(view) && view >= 0;
+  const { seqno, view, tree, trust } = fieldsOf(value);
+  const { nodes, certificates, services, former } = fieldsOf(trust);
+  const isNumbered = [seqno, view].every((number) => Number.isSafeInteger(number) && Number(number) >= 0);
   const areTexts = (list: unknown) => Array.isArray(list) && list.every((item) => typeof item === "string");
-  const hasNodes = typeof nodes === "object" && nodes !== null && areTexts(Object.values(Object(certificates)));
+  const hasNodes = typeof nodes === "object" && nodes !== null && areTexts(Object.values(fieldsOf(certificates)));
   return isNumbered && typeof tree === "string" && hasNodes && areTexts(services) && areTexts(former);
 }

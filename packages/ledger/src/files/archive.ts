@@ -8,6 +8,7 @@
  *
  * A node may run at the same time. It answers `not-found` for entries that have moved.
  */
+
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Seqno } from "@sealane/wire";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
@@ -18,6 +19,7 @@ import { LedgerError } from "../errors.js";
 import { SnapshotAudit } from "../verify/snapshot-audit.js";
 import { checkTarget } from "./archive-target.js";
 import type { Disk } from "./disk.js";
+import { storageError, unless } from "./disk.js";
 import { ledgerDirectory, ledgerFile, snapshotDirectory } from "./ledger-directory.js";
 import { nodeDisk } from "./node-disk.js";
 import { piecesOf, writeAtomically } from "./whole-file.js";
@@ -81,9 +83,7 @@ export async function archiveBelow(directory: string, target: string, options: A
     for (const { name } of old) await move(disk, directory, target, name);
     return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot };
   } catch (cause) {
-    if (cause instanceof LedgerError) throw cause;
-    const reason = cause instanceof Error ? cause.message : "unknown";
-    throw new LedgerError("storage-failed", `cannot archive: ${reason}`, { cause });
+    throw storageError("cannot archive", cause);
   }
 }
 
@@ -121,15 +121,10 @@ function orderNames(names: readonly string[]): ChunkName[] {
 }
 
 async function move(disk: Disk, from: string, to: string, name: string): Promise<void> {
-  const [source, target] = [`${from}/${name}`, `${to}/${name}`];
+  const source = `${from}/${name}`;
+  const target = `${to}/${name}`;
   if (!(await disk.list(to)).includes(name)) {
-    const moved = await disk.rename(source, target).then(
-      () => true,
-      (error: unknown) => {
-        if (error instanceof Error && "code" in error && error.code === "EXDEV") return false;
-        throw error;
-      },
-    );
+    const moved = await disk.rename(source, target).then(() => true, unless("EXDEV", false));
     if (moved) {
       await disk.syncDirectory(to);
       await disk.syncDirectory(from);

@@ -2,7 +2,8 @@
  * The file operations that the storage needs. Tests replace them with a disk that is full, fails,
  * or loses unsynced data.
  */
-import { errorCode } from "@sealane/wire";
+import { errorCode, errorMessage } from "@sealane/wire";
+import { LedgerError, type LedgerErrorCode } from "../errors.js";
 
 export interface Disk {
   /**
@@ -65,3 +66,8 @@ export function unless<T>(code: string, value: T): (error: unknown) => T {
 
 /** For `catch`: returns undefined if a file is missing, and throws every other error again. */
 export const unlessMissing: (error: unknown) => undefined = unless("ENOENT", undefined);
+
+/** Turns an error of the operating system into a `LedgerError`. */
+export function storageError(what: string, cause: unknown, code: LedgerErrorCode = "storage-failed"): LedgerError {
+  return cause instanceof LedgerError ? cause : new LedgerError(code, `${what}: ${errorMessage(cause)}`, { cause });
+}

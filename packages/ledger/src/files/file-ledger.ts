@@ -10,12 +10,14 @@
  * fdatasync nobody knows which pages reached the disk, and a second fdatasync may succeed although
  * pages were lost. So trying again would not be safe.
  */
-import { type Seqno, seqno } from "@sealane/wire";
+
+import { errorCode, type Seqno, seqno } from "@sealane/wire";
 import type { LedgerStorage, StorageStats, StoredEntry } from "../chunks/ledger-storage.js";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
 import { FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE, IV_OFFSET } from "../limits.js";
 import { Chunk, type ChunkContext } from "./chunk.js";
+import { storageError } from "./disk.js";
 import { TailCache } from "./tail-cache.js";
 
 /**
@@ -193,7 +195,7 @@ export class FileLedger implements LedgerStorage {
         if (changes !== this.#changes) continue;
         if (cause instanceof LedgerError) throw cause;
         if (this.#wasArchived(from, cause)) continue;
-        this.#fault ??= asFault(cause);
+        this.#fault ??= storageError("the storage failed", cause);
         throw this.#fault;
       }
     }
@@ -240,7 +242,7 @@ export class FileLedger implements LedgerStorage {
         this.#stats.groups++;
         for (const operation of group) if (operation.type === "wait") operation.resolve();
       } catch (cause) {
-        const fault = asFault(cause);
+        const fault = storageError("the storage failed", cause);
         this.#fault = fault;
         const waiting = [...group, ...this.#queue];
         this.#queue = [];
@@ -350,7 +352,7 @@ export class FileLedger implements LedgerStorage {
    * of their entries fail with `not-found`.
    */
   #wasArchived(from: number, cause: unknown): boolean {
-    if (!(cause instanceof Error && "code" in cause && cause.code === "ENOENT")) return false;
+    if (errorCode(cause) !== "ENOENT") return false;
     const moved = this.#chunks.findIndex((chunk) => chunk.committed && chunk.last >= from);
     const next = this.#chunks[moved + 1];
     if (moved < 0 || next === undefined) return false; // the last chunk is never archived
@@ -382,10 +384,4 @@ function checkEntry(entry: Uint8Array, seqno: number, file: string): void {
     if (!(cause instanceof LedgerError)) throw cause;
   }
   throw new LedgerError("corrupt", `${file} does not have entry ${seqno} where its positions table says`);
-}
-
-function asFault(cause: unknown): LedgerError {
-  if (cause instanceof LedgerError) return cause;
-  const reason = cause instanceof Error ? cause.message : "unknown";
-  return new LedgerError("storage-failed", `the storage failed: ${reason}`, { cause });
 }

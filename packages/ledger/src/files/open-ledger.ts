@@ -10,6 +10,7 @@ import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
 import { Chunk, type ChunkContext } from "./chunk.js";
 import type { Disk, DiskFile } from "./disk.js";
+import { storageError } from "./disk.js";
 import { FileLedger, QUEUE_BYTES_MAX_DEFAULT } from "./file-ledger.js";
 import { scanOpenChunk } from "./repair.js";
 
@@ -143,9 +144,7 @@ async function guarded<T>(run: () => Promise<T>): Promise<T> {
   try {
     return await run();
   } catch (cause) {
-    if (cause instanceof LedgerError) throw cause;
-    const reason = cause instanceof Error ? cause.message : "unknown";
-    throw new LedgerError("storage-failed", `cannot open the ledger: ${reason}`, { cause });
+    throw storageError("cannot open the ledger", cause);
   }
 }
 

@@ -6,13 +6,13 @@
  * reports them.
  */
 
-import { type Seqno, seqno } from "@sealane/wire";
+import { errorCode, type Seqno, seqno } from "@sealane/wire";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { commitProvisional, readWhole, storeWhole, writeProvisional } from "../deprecated/whole-files.js";
 import { LedgerError } from "../errors.js";
 import { committedSnapshotName, parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
 import type { Disk, DiskFile } from "./disk.js";
-import { unless } from "./disk.js";
+import { storageError, unless } from "./disk.js";
 import { nodeDisk } from "./node-disk.js";
 
 const TEMPORARY_SUFFIX = ".part";
@@ -336,9 +336,6 @@ async function guarded<T>(what: string, run: () => Promise<T>, isNamed = false):
   try {
     return await run();
   } catch (cause) {
-    if (cause instanceof LedgerError) throw cause;
-    const missing = isNamed && cause instanceof Error && "code" in cause && cause.code === "ENOENT";
-    const reason = cause instanceof Error ? cause.message : "unknown";
-    throw new LedgerError(missing ? "not-found" : "storage-failed", `cannot ${what}: ${reason}`, { cause });
+    throw storageError(`cannot ${what}`, cause, isNamed && errorCode(cause) === "ENOENT" ? "not-found" : undefined);
   }
 }

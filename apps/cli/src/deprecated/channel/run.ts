@@ -1,14 +1,14 @@
 /** `sealane channel`: reads the files, makes or awaits the connection, and prints the result. */
 import { createConnection, createServer, type Server, type Socket } from "node:net";
 import { CertificateError, type CryptoSuite, spkiHash, verifyEndorsement } from "@sealane/crypto";
-import { NodeId } from "@sealane/wire";
-import { CliError, errorCode } from "../../cli-error.js";
+import { errorCode, NodeId } from "@sealane/wire";
+import { CliError } from "../../cli-error.js";
 import { nativeSuite, readCertificate, readPrivateKey } from "../../inputs.js";
 import { type Io, type StopSignal, signalExitCode } from "../../io.js";
 import type { ChannelFlags } from "./flags.js";
 import { type Plan, Session, type SessionEnd, type SessionOptions } from "./session.js";
 
-export interface Place {
+export interface ChannelEnd {
   readonly type: "listen" | "connect";
   readonly host: string;
   readonly port: number;
@@ -19,7 +19,7 @@ const SHORT_LIMIT = 100_000;
 const ATTEMPTS_OF_SHORT_LIMIT = 10_000;
 
 /** @throws {CliError} unless everything was sent, and everything expected was accepted. */
-export async function runChannel(io: Io, place: Place, flags: ChannelFlags): Promise<void> {
+export async function runChannel(io: Io, place: ChannelEnd, flags: ChannelFlags): Promise<void> {
   const options = await readOptions(flags);
   const plan: Plan = {
     send: { consensus: flags.sendConsensus, forwarded: flags.sendForwarded },
@@ -33,7 +33,7 @@ export async function runChannel(io: Io, place: Place, flags: ChannelFlags): Pro
 
 class Run {
   readonly #io: Io;
-  readonly #place: Place;
+  readonly #place: ChannelEnd;
   readonly #flags: ChannelFlags;
   readonly #options: SessionOptions;
   readonly #plan: Plan;
@@ -41,7 +41,7 @@ class Run {
   #server: Server | undefined;
   #socket: Socket | undefined;
 
-  constructor(io: Io, place: Place, flags: ChannelFlags, options: SessionOptions, plan: Plan) {
+  constructor(io: Io, place: ChannelEnd, flags: ChannelFlags, options: SessionOptions, plan: Plan) {
     this.#io = io;
     this.#place = place;
     this.#flags = flags;
@@ -203,7 +203,7 @@ async function readOptions(flags: ChannelFlags): Promise<SessionOptions> {
   const suite = nativeSuite;
   const { certificate: service } = await readCertificate(suite, flags.serviceCert, "the service certificate");
   const { certificate } = await readCertificate(suite, flags.cert, "this node's certificate");
-  const keyPair = await readPrivateKey(suite, flags.key, "this node's private key");
+  const keyPair = await readPrivateKey(flags.key, "this node's private key");
   const id = NodeId.parse(spkiHash(suite, keyPair.publicKey.spki));
   if (spkiHash(suite, certificate.publicKey.spki) !== id) {
     throw new CliError(`"${flags.cert}" is not the certificate of the key in "${flags.key}"`);

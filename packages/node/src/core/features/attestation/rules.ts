@@ -10,6 +10,7 @@ import {
   type Claims,
   checkClaims,
   describeTcb,
+  MODE_TABLE,
   type Policy,
   policyOf,
   type QuoteFormat,
@@ -33,7 +34,7 @@ const AttestationMode = z.object({
 });
 type AttestationMode = z.infer<typeof AttestationMode>;
 /** Has the key `mode` if the service is attested (docs/spec/attestation.md). */
-const attestationModes = jsonTable("public:sealane.attestation", utf8Text, AttestationMode);
+const attestationModes = jsonTable(MODE_TABLE, utf8Text, AttestationMode);
 
 const MODE = "mode";
 const RETURNS = "returns";
