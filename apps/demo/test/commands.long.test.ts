@@ -7,10 +7,10 @@ import { parseTxId } from "@sealane/wire";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import {
   auditorCommands,
+  type CommandTarget,
   decryptCommands,
   effectCommands,
   ledgerCommands,
-  type Place,
   proofCommands,
   wireCommands,
   writeCommands,
@@ -23,7 +23,7 @@ const hasCurl = spawnSync("curl", ["--version"]).status === 0;
 const VALUE = { cargo: "coffee" };
 
 let demo: Running;
-let place: Place;
+let target: CommandTarget;
 let txId = "";
 
 beforeAll(async () => {
@@ -33,8 +33,8 @@ beforeAll(async () => {
   // The server answers with the view of feed.ts.
   const { nodes, certificateFile } = (await (await fetch(`${page}/api/cluster`)).json()) as ClusterView;
   if (nodes[0] === undefined) throw new Error("the demo has a node");
-  place = { certificateFile, node: nodes[0] };
-  txId = (await shell(writeCommands(place, "vega-1", VALUE).sealane)).split(" ")[0] ?? "";
+  target = { certificateFile, node: nodes[0] };
+  txId = (await shell(writeCommands(target, "vega-1", VALUE).sealane)).split(" ")[0] ?? "";
 });
 afterAll(async () => {
   demo?.child.kill("SIGTERM");
@@ -43,19 +43,19 @@ afterAll(async () => {
 
 test("the commands for sealane", async () => {
   expect(txId).toMatch(/^\d+\.\d+$/);
-  expect(await shell(proofCommands(place, txId).sealane)).toContain(txId);
-  expect(await shell(auditorCommands(place, "vega-1", txId).sealane)).toContain(VALUE.cargo);
-  expect(await shell(ledgerCommands(place, txId).sealane)).toContain("ledger ok");
-  expect(await shell(wireCommands(place, txId).sealane)).toContain("private maps are encrypted");
+  expect(await shell(proofCommands(target, txId).sealane)).toContain(txId);
+  expect(await shell(auditorCommands(target, "vega-1", txId).sealane)).toContain(VALUE.cargo);
+  expect(await shell(ledgerCommands(target, txId).sealane)).toContain("ledger ok");
+  expect(await shell(wireCommands(target, txId).sealane)).toContain("private maps are encrypted");
   // A member's key opens what the files alone do not show.
-  expect(await shell(decryptCommands(place, txId).sealane)).toContain(VALUE.cargo);
+  expect(await shell(decryptCommands(target, txId).sealane)).toContain(VALUE.cargo);
 });
 
 test.skipIf(!hasCurl)("the commands for curl, if it is installed", async () => {
-  expect(JSON.parse(await shell(writeCommands(place, "lyra-1", VALUE).curl))).toMatchObject({ status: "committed" });
-  expect(JSON.parse(await shell(proofCommands(place, txId).curl))).toHaveProperty("signature");
-  expect(await shell(auditorCommands(place, "vega-1", txId).curl)).toContain(VALUE.cargo);
-  const entry: unknown = JSON.parse(await shell(decryptCommands(place, txId).curl));
+  expect(JSON.parse(await shell(writeCommands(target, "lyra-1", VALUE).curl))).toMatchObject({ status: "committed" });
+  expect(JSON.parse(await shell(proofCommands(target, txId).curl))).toHaveProperty("signature");
+  expect(await shell(auditorCommands(target, "vega-1", txId).curl)).toContain(VALUE.cargo);
+  const entry: unknown = JSON.parse(await shell(decryptCommands(target, txId).curl));
   expect(entry).toMatchObject({ txId, privateMaps: [] });
 });
 
@@ -64,11 +64,11 @@ test("the programs", async () => {
   const folder = new URL("../.sealane/commands/", import.meta.url);
   await mkdir(folder, { recursive: true });
   const programs = {
-    write: writeCommands(place, "mira-1", VALUE),
-    prove: proofCommands(place, txId),
-    decrypt: decryptCommands(place, txId),
-    auditor: auditorCommands(place, "vega-1", txId),
-    effect: effectCommands(place),
+    write: writeCommands(target, "mira-1", VALUE),
+    prove: proofCommands(target, txId),
+    decrypt: decryptCommands(target, txId),
+    auditor: auditorCommands(target, "vega-1", txId),
+    effect: effectCommands(target),
   };
   for (const [name, { typescript }] of Object.entries(programs)) {
     const file = new URL(`${name}.ts`, folder);
@@ -80,7 +80,7 @@ test("the programs", async () => {
     [expect.objectContaining({ transactionId: parseTxId(txId) })],
     [[], expect.any(Number)],
     [expect.objectContaining({ txId: parseTxId(txId) })],
-    [expect.objectContaining({ nodeId: place.node.id })],
+    [expect.objectContaining({ nodeId: target.node.id })],
   ]);
   print.mockRestore();
 });

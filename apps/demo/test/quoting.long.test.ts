@@ -1,14 +1,14 @@
 /** The commands that the page shows keep hostile paths and values as they are. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { joinCommands, type Place, writeCommands } from "../src/page/commands.js";
+import { type CommandTarget, joinCommands, writeCommands } from "../src/page/commands.js";
 
 const SHELLS = ["dash", "bash"].filter((shell) => spawnSync(shell, ["-c", "true"]).status === 0);
 const certificateFile = `/Ada's "files"/$(echo x) \\n\n/service.pem`;
 const value = { note: "one\ntwo \\c 'three' $HOME \u009b\u202e" };
 const node = { apiUrl: "https://127.0.0.1:1", dataDir: "", pid: 0, id: "a" };
-const place = { certificateFile, node } as Place;
-const { curl, sealane, typescript } = writeCommands(place, "Zoë's $(key)-1", value);
+const target = { certificateFile, node } as CommandTarget;
+const { curl, sealane, typescript } = writeCommands(target, "Zoë's $(key)-1", value);
 
 test.each(SHELLS)("in %s", (shell) => {
   const programs = `curl() { printf '%s\\0' "$@"; }; npx() { cat; printf '\\0%s' "$@"; };`;
@@ -32,5 +32,5 @@ test("in a program", async () => {
     [certificateFile, "utf8"],
     ["Zoë's $(key)-1", value],
   ]);
-  expect(joinCommands(place).typescript).toContain(`readFile(${JSON.stringify(certificateFile)},`);
+  expect(joinCommands(target).typescript).toContain(`readFile(${JSON.stringify(certificateFile)},`);
 });

@@ -24,39 +24,39 @@ test("each command that the page shows works in a terminal", { timeout: 1_200_00
   const { nodes, certificateFile } = (await (await fetch(`${url}/api/cluster`)).json()) as ClusterView;
   const [first, second] = nodes;
   if (first === undefined || second === undefined) throw new Error("two nodes expected");
-  const place: commands.Place = { certificateFile, node: first };
+  const target: commands.CommandTarget = { certificateFile, node: first };
   const shell = async (command: string) => (await run("sh", ["-c", SHORT_CUT + command], { cwd: ROOT })).stdout;
   const act = (path: string) =>
     fetch(url + path, { method: "POST", headers: { "content-type": "application/json" }, body: "{}" });
   const value = { ship: "Vega", note: "the captain's" };
 
-  const write = commands.writeCommands(place, "vega-1", value);
+  const write = commands.writeCommands(target, "vega-1", value);
   const { txId } = JSON.parse(await shell(write.curl)) as WriteView;
   if (txId === null) throw new Error("a transaction id expected");
   // The record is there already, so the command names the transaction that wrote it.
   expect(await shell(write.sealane)).toBe(`${txId} vega-1\n`);
 
-  const proof = commands.proofCommands(place, txId);
+  const proof = commands.proofCommands(target, txId);
   expect(JSON.parse(await shell(proof.curl))).toHaveProperty("signature");
   expect(await shell(proof.sealane)).toContain(txId);
 
-  const wire = commands.wireCommands(place, txId);
+  const wire = commands.wireCommands(target, txId);
   expect(JSON.parse(await shell(wire.curl))).toMatchObject({ txId, privateMaps: [] });
   expect(await shell(wire.sealane)).toContain(txId);
-  const { stdout } = await run("sh", ["-c", commands.ledgerCommands(place, txId).sealane], { cwd: ROOT });
+  const { stdout } = await run("sh", ["-c", commands.ledgerCommands(target, txId).sealane], { cwd: ROOT });
   expect(stdout).toContain("ledger ok");
 
-  const attack = commands.attackCommands({ ...place, node: second }, "replay");
+  const attack = commands.attackCommands({ ...target, node: second }, "replay");
   expect(await (await act("/api/attacks/replay")).json()).toMatchObject({ code: "replayed-counter" });
   expect(await shell(attack.curl)).toContain("replayed-counter");
   expect(await shell(attack.sealane)).toContain("last refused: replayed-counter");
 
-  const join = commands.joinCommands({ ...place, node: second });
+  const join = commands.joinCommands({ ...target, node: second });
   expect(JSON.parse(await shell(join.curl)).nodes).toContainEqual(expect.objectContaining({ id: second.id }));
   expect(await shell(join.sealane)).toContain("the node is trusted");
 
-  const kill = commands.killCommands(place, second.pid);
+  const kill = commands.killCommands(target, second.pid);
   expect(JSON.parse(await shell(kill.curl))).toMatchObject({ nodeId: first.id });
-  await expect.poll(() => shell(commands.effectCommands(place).sealane)).toContain(`missing:     ${second.id}`);
-  expect(commands.killCommands(place, first.pid).sealane).toBe(`kill -9 ${first.pid}`);
+  await expect.poll(() => shell(commands.effectCommands(target).sealane)).toContain(`missing:     ${second.id}`);
+  expect(commands.killCommands(target, first.pid).sealane).toBe(`kill -9 ${first.pid}`);
 });

@@ -14,7 +14,8 @@ function flipped(bytes: Uint8Array, bit: number): Uint8Array {
 
 describe.runIf(FOLDER)("real reports", () => {
   test.each(NAMES)("every flipped bit in the report of %s is refused", (name) => {
-    const [report, chain] = [file(`${name}/report.bin`), chainOf(name)];
+    const report = file(`${name}/report.bin`);
+    const chain = chainOf(name);
     // Checking the same chain for each bit would take most of the time.
     const vcekOf = (product: Product) => verifyEndorsements(chain, product, AMD_ROOTS, AT_MS);
     const { product } = verifyReport(report, chain, AT_MS);
@@ -28,7 +29,8 @@ describe.runIf(FOLDER)("real reports", () => {
 
   test("a flipped bit in any byte of a VCEK is refused", () => {
     const [vcek = "", ...others] = chainOf("genoa").split(/(?=-----BEGIN)/);
-    const [der, report] = [Uint8Array.from(new X509Certificate(vcek).raw), file("genoa/report.bin")];
+    const der = Uint8Array.from(new X509Certificate(vcek).raw);
+    const report = file("genoa/report.bin");
     const accepted = [...der.keys()].filter((index) => {
       const chain = pemEncode("CERTIFICATE", flipped(der, 8 * index + (index % 8))) + others.join("");
       return outcome(() => verifyReport(report, chain, AT_MS)) === "accepted";

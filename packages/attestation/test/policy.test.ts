@@ -18,7 +18,8 @@ import { madeUpAmd } from "../src/testing.js";
 import { outcome } from "./outcome.js";
 
 const NODE = "12".repeat(32);
-const [GENOA, TURIN] = ["00a10f11", "00b00f21"];
+const GENOA = "00a10f11";
+const TURIN = "00b00f21";
 const claims = madeUpAmd().verifyQuote(madeUpAmd().machine().quote(NODE), 0);
 const own = policyOf(claims);
 const virtual = verifyVirtualQuote(virtualQuote(NODE, claims.hostData), 0);

@@ -98,7 +98,8 @@ describe.runIf(FOLDER)("real reports", () => {
       quote: base64(file("genoa/report.bin")),
       endorsements: base64(utf8(chainOf("genoa"))),
     } as const;
-    const [fromMs, toMs] = [Date.parse("2026-02-05T02:05:07Z"), Date.parse("2033-02-05T02:05:07Z")];
+    const fromMs = Date.parse("2026-02-05T02:05:07Z");
+    const toMs = Date.parse("2033-02-05T02:05:07Z");
     expect(validFromMs(quote)).toBe(fromMs);
     const outcomes = [fromMs - 1, fromMs, toMs, toMs + 1000, Number.NaN].map((atMs) =>
       outcome(() => verifyQuote(quote, atMs)),

@@ -2,7 +2,7 @@
 import { type Client, type ConnectOptions, connect } from "@sealane/client";
 import { Proofs } from "@sealane/client/proofs";
 import { auditFileEnd, auditFilePage, auditFileStart, EVENTS_FORMAT } from "@sealane/receipt/audit";
-import { safeText } from "@sealane/wire";
+import { errorMessage, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { check, type Report } from "./check.js";
 import { compare, erasures } from "./compare.js";
@@ -65,7 +65,9 @@ export async function attach(options: AuditOptions): Promise<Audit> {
   const { databaseTimeoutMs = TIMEOUT_MS_DEFAULT, ...client } = rest;
   for (const [table, watched] of Object.entries(tables)) {
     const isKnown =
-      Object(watched) === watched && Object.keys(watched).every((key) => key === "person" || key === "omit");
+      typeof watched === "object" &&
+      watched !== null &&
+      Object.keys(watched).every((key) => key === "person" || key === "omit");
     if (!isKnown) throw new TypeError(`the table "${safeText(table)}" takes { person?: column, omit?: [columns] }`);
   }
   const query = queryWithin(database, databaseTimeoutMs);
@@ -184,6 +186,6 @@ export class Audit {
 }
 
 function warn(error: unknown): void {
-  const why = safeText(error instanceof Error ? error.message : String(error));
+  const why = safeText(errorMessage(error));
   process.emitWarning(`the audit log cannot reach its ledger, and tries again: ${why}`, "SealaneAudit");
 }

@@ -2,8 +2,10 @@
  * Brings the digests of events into the ledger. It keeps no state: it asks the ledger how far the
  * log goes, and the database for what follows. It may be killed at any time, and several may run.
  */
+
 import { setTimeout as delay } from "node:timers/promises";
 import { type Client, ClientError } from "@sealane/client";
+import { fieldsOf } from "@sealane/wire";
 import type { Query } from "./database.js";
 import { BATCH_ERASED_MAX, BATCH_EVENTS_MAX } from "./limits.js";
 
@@ -60,7 +62,7 @@ export async function keepRelaying(log: Log, signal: AbortSignal, onError: (erro
 
 /** How many events the ledger has. */
 export async function countOf({ name: log, ledger }: Omit<Log, "query">, signal: AbortSignal): Promise<number> {
-  const { count } = Object(await ledger.call("GET /audit/logs/:log", { params: { log }, signal }));
-  if (Number.isSafeInteger(count) && count >= 0) return count;
+  const { count } = fieldsOf(await ledger.call("GET /audit/logs/:log", { params: { log }, signal }));
+  if (typeof count === "number" && Number.isSafeInteger(count) && count >= 0) return count;
   throw new TypeError("the service does not run the application of audit logs");
 }

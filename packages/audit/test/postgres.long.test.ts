@@ -1,10 +1,12 @@
 /** Debian's PostgreSQL, three nodes and a relay, all as processes that can be killed. */
+
 import { execFile } from "node:child_process";
 import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { fieldsOf } from "@sealane/wire";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type Audit, type AuditOptions, attach } from "../src/index.js";
@@ -132,7 +134,8 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
     const add = (number: string, count: number) =>
       database.query(`insert into sealane_audit.events (number, digest)
         select ${number}, sha256(n::text::bytea) from generate_series(1, ${count}) n`);
-    const [sent, waiting] = [10 * BATCH_EVENTS_MAX, 30 * BATCH_EVENTS_MAX];
+    const sent = 10 * BATCH_EVENTS_MAX;
+    const waiting = 30 * BATCH_EVENTS_MAX;
     if (moment === 1) await database.query("analyze");
     await add("n", sent);
     if (moment === 2) await database.query("analyze");
@@ -158,7 +161,8 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
 
   test("each event is in the ledger once, although relays and the primary are killed under load", async () => {
     const relays = [await startRelay(), await startRelay()];
-    let [next, isOver] = [100, false];
+    let next = 100;
+    let isOver = false;
     const writer = async () => {
       while (!isOver) {
         const from = next;
@@ -222,7 +226,7 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
     await sealane("ledger", "recover-secrets", live, ...share, "--out", at("secrets.json"));
     const texts = [await sealane("ledger", "show", live, "--secrets", at("secrets.json"))];
     expect(texts[0]).toContain("audit.erased");
-    const dump = ["-h", Object(connection).host, "-U", "owner", "postgres"];
+    const dump = ["-h", String(fieldsOf(connection).host), "-U", "owner", "postgres"];
     texts.push((await promisify(execFile)(join(POSTGRES ?? "", "pg_dump"), dump, { maxBuffer: 1e9 })).stdout);
     const names = (await readdir(dir, { recursive: true })).filter((name) => !name.startsWith("postgres"));
     expect(names.filter((name) => /^(backup|node\d).*snapshot_/.test(name))).not.toEqual([]);

@@ -49,7 +49,8 @@ export function makeIdentity(suite: CryptoSuite, service: World["service"], curv
  */
 export function makeWorld(suite: CryptoSuite = nativeSuite, curve: Curve = "P-384"): World {
   const service = createServiceIdentity(suite, { name: "s", curve, ...TIMES });
-  const [first, second] = [makeIdentity(suite, service, curve), makeIdentity(suite, service, curve)];
+  const first = makeIdentity(suite, service, curve);
+  const second = makeIdentity(suite, service, curve);
   return first.id < second.id ? { service, low: first, high: second } : { service, low: second, high: first };
 }
 

@@ -1,5 +1,5 @@
 /** Evidence of a crash, and stalls of the node itself (docs/spec/consensus.md §9.2 and §9.10). */
-import type { NodeId } from "@sealane/wire";
+import { fieldsOf, type NodeId } from "@sealane/wire";
 import { ELECTION_PRE_VOTE, ELECTION_REGULAR, type ElectionType } from "@sealane/wire/messages";
 import { describe, expect, it } from "vitest";
 import type { ReplicaOptions } from "../src/index.js";
@@ -37,7 +37,7 @@ function requestTimes(bench: Bench, untilMs: number): number[] {
 
 function grants(bench: Bench, to: NodeId, election: ElectionType = ELECTION_PRE_VOTE): boolean {
   const view = election === ELECTION_PRE_VOTE ? 2 : 3;
-  return Object(bench.receive(to, requestVote(view, 2, 2, election))[0]?.message).granted;
+  return fieldsOf(bench.receive(to, requestVote(view, 2, 2, election))[0]?.message).granted === true;
 }
 
 describe("a backup with evidence of a crash", () => {
@@ -80,7 +80,8 @@ describe("a backup with evidence of a crash", () => {
   });
 
   it("gives way to a lower id when two requests cross", () => {
-    const [first, second] = [bereaved(b), bereaved(c)];
+    const first = bereaved(b);
+    const second = bereaved(c);
     for (const [bench, other] of [[first, c] as const, [second, b] as const]) {
       bench.tick(20);
       expect(grants(bench, other)).toBe(true);

@@ -1,9 +1,11 @@
-import { type MapWrites, seqno, utf8, view, type WriteSet } from "@sealane/wire";
+import { errorCode, type MapWrites, seqno, utf8, view, type WriteSet } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { KEY_BYTES_MAX, MAP_NAME_CHARS_MAX, VALUE_BYTES_MAX } from "./limits.js";
 import { Store } from "./store.js";
 
-const [A, B, V] = [utf8("a"), utf8("b"), utf8("v")];
+const A = utf8("a");
+const B = utf8("b");
+const V = utf8("v");
 
 function write(name: string, key: Uint8Array = A, value: Uint8Array = V): MapWrites {
   return { name, writes: [[key, value]], removes: [] };
@@ -16,7 +18,7 @@ function applied(writeSet: WriteSet): string {
   } catch (error) {
     // A refused write set changes nothing, not even its valid maps.
     expect([store.lastSeqno, store.read("latest").maps()]).toEqual([0, []]);
-    return String(Reflect.get(Object(error), "code"));
+    return String(errorCode(error));
   }
   return "applied";
 }

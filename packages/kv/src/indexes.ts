@@ -66,7 +66,8 @@ export class Indexes {
       const before = indexes.placesOf(key, valueBefore(key), leaveOut);
       const after = indexes.placesOf(key, value, refuse);
       for (const [index, change] of changes.entries()) {
-        const [from, to] = [before[index], after[index]];
+        const from = before[index];
+        const to = after[index];
         if (from !== undefined && to !== undefined && equalBytes(from, to)) continue;
         if (from !== undefined) change.removes.push(from);
         if (to !== undefined) change.writes.push([to, NOTHING]);

@@ -8,7 +8,7 @@ import type { MapHandle } from "./map-handle.js";
 import { tuple } from "./ordered-codecs.js";
 import { EMPTY } from "./pages.js";
 import { type Bound, boundsOf, type KeyPrefix, lastWith, next, type Range } from "./range.js";
-import type { Place, Tree } from "./tree.js";
+import type { EntryAddress, Tree } from "./tree.js";
 
 /** "latest" has everything that was applied, "committed" only what is committed. */
 export type StateName = "latest" | "committed";
@@ -235,7 +235,7 @@ export class StoreReader extends Reader implements StateReader {
     }
   }
 
-  #find(map: string, key: Uint8Array): Place | undefined {
+  #find(map: string, key: Uint8Array): EntryAddress | undefined {
     return this.#tree.find(this.#rootOf(map), key);
   }
 

@@ -80,7 +80,8 @@ test("a store with a snapshot continues like the original one", () => {
       const compare = () => {
         expect(committed(other)).toEqual(committed(store));
         for (const state of ["latest", "committed"] as const) {
-          const [ours, theirs] = [store.read(state), other.read(state)];
+          const ours = store.read(state);
+          const theirs = other.read(state);
           expect(theirs.maps()).toEqual(ours.maps());
           for (const map of ours.maps()) {
             expect(theirs.size(map)).toBe(ours.size(map));
@@ -126,7 +127,8 @@ test("the kept state stays as it was while the store changes", () => {
         }
         release();
         for (const name of ["latest", "committed"] as const) {
-          const [ours, theirs] = [store.read(name), untouched.read(name)];
+          const ours = store.read(name);
+          const theirs = untouched.read(name);
           expect(ours.maps()).toEqual(theirs.maps());
           for (const map of ours.maps()) expect([...ours.entries(map)]).toEqual([...theirs.entries(map)]);
         }

@@ -15,7 +15,7 @@ import type { IndexedMap } from "./map-handle.js";
 import { EMPTY, type PageChanges, Pages } from "./pages.js";
 import { type MapVersion, type StateName, type StateReader, StoreReader } from "./reader.js";
 import { Transaction } from "./transaction.js";
-import { type Place, Tree } from "./tree.js";
+import { type EntryAddress, Tree } from "./tree.js";
 
 /** What a snapshot adds to a key and its value: two lengths, a seqno, and padding. */
 const KEY_OVERHEAD_BYTES = 32;
@@ -303,7 +303,7 @@ export class Store {
     return { root: this.#tree.remove(map.root, key), size: map.size - 1, bytes, changedAt: map.changedAt };
   }
 
-  #entryAt(place: Place): CommittedEntry {
+  #entryAt(place: EntryAddress): CommittedEntry {
     return {
       key: this.#tree.keyAt(place),
       value: this.#tree.valueAt(place),

@@ -12,8 +12,11 @@ import {
 import { Store } from "./store.js";
 import { isPublicMap, Transaction } from "./transaction.js";
 
-const [A, B, C] = [utf8("a"), utf8("b"), utf8("c")];
-const [V, W] = [utf8("v"), utf8("w")];
+const A = utf8("a");
+const B = utf8("b");
+const C = utf8("c");
+const V = utf8("v");
+const W = utf8("w");
 
 function commit(store: Store, change: (tx: Transaction) => void): void {
   const tx = store.begin();

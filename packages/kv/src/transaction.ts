@@ -183,7 +183,8 @@ export class Transaction extends Reader {
   ): Generator<[key: Uint8Array, value: Uint8Array], void, undefined> {
     const { reverse = false, limit = Number.POSITIVE_INFINITY } = range;
     const bounds = boundsOf(range);
-    let [from, before] = [idOfKey(bounds.from), bounds.before && idOfKey(bounds.before)];
+    let from = idOfKey(bounds.from);
+    let before = bounds.before && idOfKey(bounds.before);
     const stored = this.#base.entries(map, { ...range, limit: Number.POSITIVE_INFINITY });
     let next = stored.next();
     for (let left = limit; left > 0; ) {

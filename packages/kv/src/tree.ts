@@ -38,11 +38,11 @@ const NO_KEY = new Uint8Array(0);
  * Where an entry is: its page and its index there, in one number. It stays valid as long as its
  * version.
  */
-export type Place = number;
+export type EntryAddress = number;
 
 /** Some neighbouring entries: those of one leaf that are on the wanted side of a key. */
 export interface Run {
-  readonly first: Place;
+  readonly first: EntryAddress;
   readonly count: number;
   /** The key from which on, or before which, the next run continues. Undefined after the last. */
   readonly next: Uint8Array | undefined;
@@ -76,7 +76,7 @@ export class Tree {
   }
 
   /** Finds a key, or undefined. */
-  find(root: number, key: Uint8Array): Place | undefined {
+  find(root: number, key: Uint8Array): EntryAddress | undefined {
     for (let number = root; ; ) {
       const page = this.#pages.at(number);
       const found = search(page, key);
@@ -115,7 +115,7 @@ export class Tree {
   }
 
   /** All places of a version, in the order of their keys. The version must stay while this runs. */
-  *places(root: number): Generator<Place, void, undefined> {
+  *places(root: number): Generator<EntryAddress, void, undefined> {
     const page = this.#pages.at(root);
     const isLeaf = levelOf(page) === 0;
     for (let index = 0; index < countOf(page); index++) {
@@ -125,16 +125,16 @@ export class Tree {
   }
 
   /** The key at a place. Borrowed, like the value: copy it before the next change. */
-  keyAt(place: Place): Uint8Array {
+  keyAt(place: EntryAddress): Uint8Array {
     return keyAt(this.#pageOf(place), place % PAGE_ENTRIES_MAX);
   }
 
-  valueAt(place: Place): Uint8Array {
+  valueAt(place: EntryAddress): Uint8Array {
     return this.#valueIn(this.#pageOf(place), place % PAGE_ENTRIES_MAX);
   }
 
   /** The transaction that wrote the value. */
-  txIdAt(place: Place): TxId {
+  txIdAt(place: EntryAddress): TxId {
     return txIdAt(this.#pageOf(place), place % PAGE_ENTRIES_MAX);
   }
 
@@ -272,7 +272,7 @@ export class Tree {
     return split;
   }
 
-  #pageOf(place: Place): Uint8Array {
+  #pageOf(place: EntryAddress): Uint8Array {
     return this.#pages.at(Math.floor(place / PAGE_ENTRIES_MAX));
   }
 }

@@ -8,7 +8,8 @@ test("the memory of a freed value takes one later value of about its length", ()
   const first = memory.copyOf(value(10_000, 1));
   memory.free(first);
   expect(memory.copyOf(value(5_000, 2)).buffer).not.toBe(first.buffer);
-  const [second, third] = [memory.copyOf(value(9_900, 3)), memory.copyOf(value(9_900, 4))];
+  const second = memory.copyOf(value(9_900, 3));
+  const third = memory.copyOf(value(9_900, 4));
   expect(second.buffer).toBe(first.buffer);
   expect([second, third].map((copy) => [copy.length, new Set(copy)])).toEqual([
     [9_900, new Set([3])],

@@ -35,7 +35,8 @@ test("a range of a large map reads hardly more pages than one of a small map", (
     looks.mockRestore();
     return { byKey, byText };
   };
-  const [small, large] = [looksIn(filled(2_000)), looksIn(filled(100_000))];
+  const small = looksIn(filled(2_000));
+  const large = looksIn(filled(100_000));
   expect(large.byKey).toBeLessThan(1.1 * small.byKey);
   // An index finds each entry in the map, and a larger map has another level.
   expect(large.byText).toBeLessThan(1.5 * small.byText);

@@ -9,7 +9,9 @@ import { expect, test } from "vitest";
 import { type TestNode, testId } from "../src/testing/conformance.js";
 import { frameBytes, type RawPeer, TcpWorld, until } from "./support/tcp-world.js";
 
-const [ALICE, BOB, CAROL] = [testId("a"), testId("b"), testId("c")];
+const ALICE = testId("a");
+const BOB = testId("b");
+const CAROL = testId("c");
 const world = new TcpWorld();
 
 /** A valid frame with some changed bytes. */
@@ -140,7 +142,8 @@ test.each([
 });
 
 test("a flood of silent connections, or of ones that claim a peer's id, does not keep the peer out", async () => {
-  const [alice, bob] = [await world.node(ALICE, { keepaliveMs: 60_000 }), await world.node(BOB)];
+  const alice = await world.node(ALICE, { keepaliveMs: 60_000 });
+  const bob = await world.node(BOB);
   alice.transport.setPeer(BOB, bob.address);
   await until(() => alice.happened("connected").length === 1);
   const flood = async (claims: boolean): Promise<void> => {
@@ -164,7 +167,8 @@ test("a flood of silent connections, or of ones that claim a peer's id, does not
 test("a forged frame closes its connection, unless it is authentic", async () => {
   const alice = await world.node(ALICE);
   alice.verdict = ({ payload }) => (payload[0] === 1 ? "authentic" : "forged");
-  const [stranger, peer] = [await world.dial(alice), await world.dial(alice)];
+  const stranger = await world.dial(alice);
+  const peer = await world.dial(alice);
   peer.frame(FRAME_CHANNEL, BOB, Uint8Array.of(1));
   peer.frame(FRAME_CHANNEL, BOB, Uint8Array.of(2));
   stranger.frame(FRAME_CHANNEL, BOB, Uint8Array.of(2));
@@ -176,7 +180,8 @@ test("a forged frame closes its connection, unless it is authentic", async () =>
 
 test("a connection with many key-exchange messages but no proof is closed", async () => {
   const alice = await world.node(ALICE, { keepaliveMs: 60_000 });
-  const [stranger, peer] = [await world.dial(alice), await world.dial(alice)];
+  const stranger = await world.dial(alice);
+  const peer = await world.dial(alice);
   for (let index = 0; index < 100; index++) stranger.frame(FRAME_CHANNEL, BOB, Uint8Array.of(index));
   await until(() => stranger.closed);
   expect(alice.received).toHaveLength(16);
@@ -187,8 +192,10 @@ test("a connection with many key-exchange messages but no proof is closed", asyn
 });
 
 test("the frame handler learns the address of a sender who may be anyone", async () => {
-  const [alice, bob] = [await world.node(ALICE), await world.node(BOB)];
-  const [before, elsewhere] = [await world.dial(alice), await world.dial(alice, "127.0.0.2")];
+  const alice = await world.node(ALICE);
+  const bob = await world.node(BOB);
+  const before = await world.dial(alice);
+  const elsewhere = await world.dial(alice, "127.0.0.2");
   const strangerOf = async (raw: RawPeer): Promise<string | undefined> => {
     const count = alice.received.length;
     raw.frame(FRAME_CHANNEL, BOB, Uint8Array.of(1));

@@ -6,7 +6,8 @@ import { tcp } from "../src/tcp.js";
 import { testId } from "../src/testing/conformance.js";
 import { frameBytes, TcpWorld, until } from "./support/tcp-world.js";
 
-const [ALICE, BOB] = [testId("a"), testId("b")];
+const ALICE = testId("a");
+const BOB = testId("b");
 const HELLO = Uint8Array.of(1, 2, 3);
 const world = new TcpWorld();
 

@@ -1,13 +1,14 @@
 /** When a transport reports that a peer is down. */
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
-import type { NodeId } from "@sealane/wire";
+import { errorCode, fieldsOf, type NodeId } from "@sealane/wire";
 import { FRAME_CONSENSUS } from "@sealane/wire/messages";
 import { expect, onTestFinished, test } from "vitest";
 import { testId } from "../src/testing/conformance.js";
 import { TcpWorld, until } from "./support/tcp-world.js";
 
-const [ALICE, BOB] = [testId("a"), testId("b")];
+const ALICE = testId("a");
+const BOB = testId("b");
 /** With these pauses, only the attempts right after a connection happen. */
 const NO_RETRIES = { dialBackoff: { minMs: 600_000, maxMs: 600_000 } };
 const world = new TcpWorld();
@@ -16,7 +17,7 @@ async function watching(options = {}) {
   const down: NodeId[] = [];
   const alice = await world.node(ALICE, { onPeerDown: (peer) => down.push(peer), ...options });
   const refusals = () =>
-    alice.happened("closed").filter((event) => Object(event).cause?.code === "ECONNREFUSED").length;
+    alice.happened("closed").filter((event) => errorCode(fieldsOf(event).cause) === "ECONNREFUSED").length;
   return { alice, down, refusals };
 }
 
@@ -24,7 +25,7 @@ async function listening(onSocket: (socket: Socket) => void) {
   const server = createServer((socket) => onSocket(socket.on("error", () => {}))).listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
   await once(server, "listening");
-  return { server, address: `127.0.0.1:${Object(server.address()).port}` };
+  return { server, address: `127.0.0.1:${fieldsOf(server.address()).port}` };
 }
 
 test("a peer whose connection ends and whose address refuses is reported without a pause", async () => {

@@ -6,7 +6,9 @@ import { encodeLinkFrame } from "../src/tcp/link-frame.js";
 import { type TestNode, testId } from "../src/testing/conformance.js";
 import { type RawPeer, TcpWorld, until } from "./support/tcp-world.js";
 
-const [ALICE, BOB, CAROL] = [testId("a"), testId("b"), testId("c")];
+const ALICE = testId("a");
+const BOB = testId("b");
+const CAROL = testId("c");
 const HELLO = Uint8Array.of(1, 2, 3);
 const world = new TcpWorld();
 
@@ -34,7 +36,8 @@ async function knowEachOther(alice: TestNode, bob: TestNode): Promise<void> {
 }
 
 test("two nodes that connect to each other each send on the connection that the receiver made", async () => {
-  const [alice, bob] = [await world.node(ALICE), await world.node(BOB)];
+  const alice = await world.node(ALICE);
+  const bob = await world.node(BOB);
   trustMarked(alice);
   trustMarked(bob);
   await knowEachOther(alice, bob);
@@ -51,7 +54,8 @@ test("two nodes that connect to each other each send on the connection that the 
 });
 
 test("a stranger who claims a peer's id neither replaces the peer nor gets its frames", async () => {
-  const [alice, bob] = [await world.node(ALICE), await world.node(BOB)];
+  const alice = await world.node(ALICE);
+  const bob = await world.node(BOB);
   trustMarked(alice);
   trustMarked(bob);
   await knowEachOther(alice, bob);
@@ -66,7 +70,8 @@ test("a stranger who claims a peer's id neither replaces the peer nor gets its f
 });
 
 test("a stranger gets nothing while this side's own connection exists, even if that is not proven either", async () => {
-  const [alice, bob] = [await world.node(ALICE), await world.node(BOB)];
+  const alice = await world.node(ALICE);
+  const bob = await world.node(BOB);
   alice.transport.setPeer(BOB, bob.address);
   await until(() => alice.happened("connected").length === 1);
   const impostor = await world.dial(alice);
@@ -139,7 +144,8 @@ test("a frame with the receiver's own id closes the connection", async () => {
 });
 
 test("a connection to the wrong node is closed, and tried again later", async () => {
-  const [alice, carol] = [await world.node(ALICE), await world.node(CAROL)];
+  const alice = await world.node(ALICE);
+  const carol = await world.node(CAROL);
   alice.transport.setPeer(BOB, carol.address);
   alice.transport.send(BOB, FRAME_FORWARDED, [HELLO]);
   carol.verdict = ({ from }) => {
@@ -152,7 +158,8 @@ test("a connection to the wrong node is closed, and tried again later", async ()
 });
 
 test("a wrong address does not swallow frames while the peer has its own connection", async () => {
-  const [alice, bob] = [await world.node(ALICE, { keepaliveMs: 20 }), await world.node(BOB)];
+  const alice = await world.node(ALICE, { keepaliveMs: 20 });
+  const bob = await world.node(BOB);
   trustMarked(alice);
   trustMarked(bob);
   const blackHole = await world.listener();
@@ -203,7 +210,8 @@ test("the number of connections without proof is limited, and authentic ones do 
 });
 
 test("a link frame names its sender, and is not delivered to the frame handler", async () => {
-  const [alice, bob] = [await world.node(ALICE), await world.node(BOB)];
+  const alice = await world.node(ALICE);
+  const bob = await world.node(BOB);
   alice.transport.setPeer(BOB, bob.address);
   await until(() => bob.happened("claimed").length === 1);
   expect(bob.received).toHaveLength(0);
@@ -227,7 +235,8 @@ test("a dialled connection on which nothing ever arrives is given up, and dialle
 
 test("idle connections of two nodes stay open", async () => {
   const options = { keepaliveMs: 5 };
-  const [alice, bob] = [await world.node(ALICE, options), await world.node(BOB, options)];
+  const alice = await world.node(ALICE, options);
+  const bob = await world.node(BOB, options);
   alice.transport.setPeer(BOB, bob.address);
   await until(() => bob.happened("claimed").length === 1);
   // A connection without any frame is closed after ten periods. The idle one has survived them too.

@@ -67,7 +67,8 @@ export function parseTxId(text: string): TxId {
   if (match === null) {
     throw new WireError("malformed", 'a transaction id has the form "view.seqno", for example 2.17');
   }
-  const [viewNumber, seqnoNumber] = [Number(match[1]), Number(match[2])];
+  const viewNumber = Number(match[1]);
+  const seqnoNumber = Number(match[2]);
   if (viewNumber > VIEW_MAX) throw new WireError("out-of-range", "the view of the transaction id is above 2^31 - 1");
   if (seqnoNumber > Number.MAX_SAFE_INTEGER) {
     throw new WireError("out-of-range", "the seqno of the transaction id is above 2^53 - 1");

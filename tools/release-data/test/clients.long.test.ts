@@ -70,7 +70,9 @@ test.each(RELEASES)("the client and the command of %s work at a backup", async (
   const programs = await programsOf(release);
   const { command, library } = programs;
   const dir = await temporaryDir();
-  const [firstDir, lines, receipt] = [join(dir, "first"), join(dir, "lines"), join(dir, "receipt")];
+  const firstDir = join(dir, "first");
+  const lines = join(dir, "lines");
+  const receipt = join(dir, "receipt");
   const first = await start(firstDir);
   const node = await start(join(dir, "second"), joining(first));
   // The ballots of 0.1.0 never ended, so no later node takes them.

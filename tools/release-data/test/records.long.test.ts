@@ -18,7 +18,8 @@ test.each(RELEASES)(
       const here = args.map((arg) => (arg.startsWith("records/") ? join(dir, arg) : arg));
       expect(await TODAY.json(...here), args.join(" ")).toEqual(lines);
     }
-    const [first, out] = [join(dir, "records/node0"), join(dir, "today.json")];
+    const first = join(dir, "records/node0");
+    const out = join(dir, "today.json");
     const share = ["--encryption-key", join(first, "member0.encryption.private.pem")];
     await TODAY.run("ledger", "recover-secrets", first, ...share, "--out", out);
     const read = async (file: string): Promise<unknown> => JSON.parse(await readFile(file, "utf8"));

@@ -43,7 +43,8 @@ export function compareExports(
         breaks.push({ place, what: "is gone" });
         continue;
       }
-      const [old, now] = [resolved(checker, oldExport), resolved(checker, nowExport)];
+      const old = resolved(checker, oldExport);
+      const now = resolved(checker, nowExport);
       const compare = (typeOf: (symbol: ts.Symbol) => ts.Type, role: Role): void => {
         for (const { owner, path, what } of comparison.compare(typeOf(old), typeOf(now), role)) {
           const home = owner === undefined ? place : (homes.get(owner) ?? `unexported ${plainName(owner)}`);

@@ -66,7 +66,8 @@ export class TypeComparison {
       return this.compare(this.#boundOf(old), this.#boundOf(now), "argument");
     }
     if (old.isUnion() || now.isUnion()) return this.#compareUnions(old, now, role);
-    const [oldParts, nowParts] = [this.#partsOf(old), this.#partsOf(now)];
+    const oldParts = this.#partsOf(old);
+    const nowParts = this.#partsOf(now);
     if (oldParts !== undefined && nowParts !== undefined && oldParts.form === nowParts.form) {
       return oldParts.types.flatMap((part, index) => {
         const other = nowParts.types[index];
@@ -133,7 +134,8 @@ export class TypeComparison {
   }
 
   #compareUnions(old: ts.Type, now: ts.Type, role: Role): Differences {
-    const [oldCases, nowCases] = [casesOf(old), casesOf(now)];
+    const oldCases = casesOf(old);
+    const nowCases = casesOf(now);
     const hasManyObjects = oldCases.filter(isOurObject).length > 1;
     const matched = new Set<ts.Type>();
     const found = oldCases.flatMap((oldCase): Differences => {
@@ -179,7 +181,8 @@ export class TypeComparison {
 
   #compareObjects(old: ts.Type, now: ts.Type, role: Role): Differences {
     const checker = this.#checker;
-    const [oldMembers, nowMembers] = [membersOf(old), membersOf(now)];
+    const oldMembers = membersOf(old);
+    const nowMembers = membersOf(now);
     const isUnrelated = oldMembers.size > 1 && ![...oldMembers.keys()].some((name) => nowMembers.has(name));
     if (isUnrelated) return [changed(old, now)];
     const found: Difference[] = [];
@@ -208,7 +211,8 @@ export class TypeComparison {
     if (role === "result" && isOptional(now) && !isOptional(old)) return [{ path: "", what: "may be missing" }];
     if (role === "argument" && isOptional(old) && !isOptional(now)) return [{ path: "", what: "is required" }];
     if (isInherited(old) && isInherited(now)) return [];
-    const [was, is] = [this.#checker.getTypeOfSymbol(old), this.#checker.getTypeOfSymbol(now)];
+    const was = this.#checker.getTypeOfSymbol(old);
+    const is = this.#checker.getTypeOfSymbol(now);
     return this.compare(isOptional(old) && !isOptional(now) ? was.getNonNullableType() : was, is, role);
   }
 
@@ -223,7 +227,8 @@ export class TypeComparison {
       else if (role === "result" && this.#mayOmit(parameter) && !this.#mayOmit(other)) {
         found.push({ path, what: "is required" });
       } else {
-        const [was, is] = [this.#parameterType(parameter), this.#parameterType(other)];
+        const was = this.#parameterType(parameter);
+        const is = this.#parameterType(other);
         found.push(...below(path, this.compare(was, is, OPPOSITE[role])));
       }
     }

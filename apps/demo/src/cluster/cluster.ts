@@ -52,7 +52,7 @@ export interface ClusterListener {
   voted?(ballot: Ballot, at: number): void;
 }
 
-interface Place {
+interface NodeSlot {
   /** With `removed`, the number of the node is not used again. */
   ports: NodePorts;
   readonly proxy: LinkProxy;
@@ -62,7 +62,7 @@ interface Place {
 export class Cluster {
   readonly #options: ClusterOptions;
   /** By the number of the node. */
-  readonly #places: Place[] = [];
+  readonly #slots: NodeSlot[] = [];
   readonly #listeners = new Set<ClusterListener>();
   readonly #links = new Links();
   readonly #abort = new AbortController();
@@ -92,7 +92,7 @@ export class Cluster {
       for (const ports of chosen) await cluster.#prepare(ports);
       await cluster.#remember();
     } catch (error) {
-      await Promise.all(cluster.#places.map(({ proxy }) => proxy.close()));
+      await Promise.all(cluster.#slots.map(({ proxy }) => proxy.close()));
       throw error;
     }
     return cluster;
@@ -100,7 +100,7 @@ export class Cluster {
 
   /** The numbers of the nodes that were not removed. */
   get indices(): readonly number[] {
-    return this.#places.flatMap(({ ports }, index) => (ports.removed ? [] : [index]));
+    return this.#slots.flatMap(({ ports }, index) => (ports.removed ? [] : [index]));
   }
 
   /** How many nodes there are, without those that were removed. */
@@ -164,7 +164,7 @@ export class Cluster {
     return this.change(async () => {
       if (this.size >= NODES_MAX) throw new DemoError(`The demo runs at most ${NODES_MAX} nodes. Remove one first`);
       this.live(); // the new node needs one to ask
-      const index = this.#places.length;
+      const index = this.#slots.length;
       if (index >= NODES_EVER_MAX) throw new DemoError("The demo has run too many nodes. Start it again");
       const [ports] = await chooseAddresses(index, 1, this.#options.basePort);
       if (ports === undefined) throw new DemoError("There is no free port");
@@ -229,7 +229,8 @@ export class Cluster {
   /** Cuts or heals the link between two nodes, in both directions. */
   setLink(a: number, b: number, cut: boolean): void {
     if (a === b) throw new DemoError(`there is no link between ${a} and ${b}`);
-    const [one, other] = [this.#place(a), this.#place(b)];
+    const one = this.#slot(a);
+    const other = this.#slot(b);
     this.#links.setCut(a, b, cut);
     if (cut) {
       one.proxy.drop(other.node.nodeId);
@@ -263,12 +264,12 @@ export class Cluster {
   }
 
   node(index: number): ManagedNode {
-    return this.#place(index).node;
+    return this.#slot(index).node;
   }
 
   /** The index of the node with this id, if a node has reported it. */
   indexOf(nodeId: string): number | undefined {
-    const index = this.#places.findIndex(({ node }) => node.nodeId === nodeId);
+    const index = this.#slots.findIndex(({ node }) => node.nodeId === nodeId);
     return index < 0 ? undefined : index;
   }
 
@@ -283,8 +284,8 @@ export class Cluster {
   /** Stops all nodes, closes the proxies, and removes a temporary data directory. */
   async close(): Promise<void> {
     this.#abort.abort(new DemoError("the demo is ending"));
-    await Promise.all(this.#places.map(({ node }) => node.stop()));
-    await Promise.all(this.#places.map(({ proxy }) => proxy.close()));
+    await Promise.all(this.#slots.map(({ node }) => node.stop()));
+    await Promise.all(this.#slots.map(({ proxy }) => proxy.close()));
     for (const client of this.#clients.values()) client.close();
     if (this.#options.temporary) await rm(this.#options.dataDir, { recursive: true, force: true });
   }
@@ -294,12 +295,12 @@ export class Cluster {
    * `close`.
    */
   killAllNow(): void {
-    for (const { node } of this.#places) node.killNow();
+    for (const { node } of this.#slots) node.killNow();
   }
 
   /** Opens the proxy of the next node, and makes the node's directory. */
   async #prepare(ports: NodePorts): Promise<void> {
-    const index = this.#places.length;
+    const index = this.#slots.length;
     const { tap, electionTimeoutMs, heartbeatMs, commitTimeoutMs } = this.#options;
     const proxy = await LinkProxy.open({
       listener: index,
@@ -324,22 +325,22 @@ export class Cluster {
         for (const listener of this.#listeners) listener.observed(index, events, dropped);
       },
     });
-    this.#places.push({ ports, proxy, node });
+    this.#slots.push({ ports, proxy, node });
     await mkdir(settings.dataDir, { recursive: true });
   }
 
   async #dispose(index: number): Promise<void> {
-    const place = this.#place(index);
-    place.ports = { ...place.ports, removed: true };
-    await place.node.stop();
-    await place.proxy.close();
+    const slot = this.#slot(index);
+    slot.ports = { ...slot.ports, removed: true };
+    await slot.node.stop();
+    await slot.proxy.close();
     this.#changed();
   }
 
   #remember(): Promise<void> {
     return writeAddresses(
       this.#options.dataDir,
-      this.#places.map(({ ports }) => ports),
+      this.#slots.map(({ ports }) => ports),
     );
   }
 
@@ -347,10 +348,10 @@ export class Cluster {
     for (const listener of this.#listeners) listener.changed();
   }
 
-  #place(index: number): Place {
-    const place = this.#places[index];
-    if (place === undefined) throw new DemoError(`there is no node ${index}`);
-    return place;
+  #slot(index: number): NodeSlot {
+    const slot = this.#slots[index];
+    if (slot === undefined) throw new DemoError(`there is no node ${index}`);
+    return slot;
   }
 
   /** @throws {DemoError} before the first node has started. */
@@ -410,7 +411,7 @@ export class Cluster {
 
   /** Whether a node counts for the majority, as far as the node with the longest ledger knows. */
   #isVoter(nodeId: string | undefined): boolean {
-    const known = this.#places.flatMap(({ node }) => (node.reported === undefined ? [] : [node.reported]));
+    const known = this.#slots.flatMap(({ node }) => (node.reported === undefined ? [] : [node.reported]));
     const [newest] = known.sort((a, b) => parseTxId(b.committed).seqno - parseTxId(a.committed).seqno);
     return newest?.nodes.some(({ id, status }) => id === nodeId && status === "trusted") ?? false;
   }

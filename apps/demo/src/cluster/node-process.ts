@@ -77,7 +77,7 @@ async function run(settings: NodeSettings): Promise<void> {
  */
 function handOver(): void {
   if (sending || running === undefined || !process.connected) return;
-  const nowMs = Date.now();
+  const nowMs = performance.now();
   const { events, dropped } = batch.take();
   const state = running.state();
   const seen = whatMatters(state);

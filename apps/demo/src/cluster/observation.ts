@@ -18,8 +18,8 @@ export class Observation {
   readonly #joining = new Set<number>();
 
   /** @returns undefined for an event that the page does not list, such as a commit. */
-  describe(event: NodeEvent, nowMs: number): ObservedEvent | undefined {
-    const local = { atMs: nowMs, peer: null, direction: "local", bytes: null, detail: "" } as const;
+  describe(event: NodeEvent, atMs: number): ObservedEvent | undefined {
+    const local = { atMs, peer: null, direction: "local", bytes: null, detail: "" } as const;
     switch (event.type) {
       case "exchange":
         return {

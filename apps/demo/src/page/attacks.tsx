@@ -30,7 +30,7 @@ export async function attack(name: AttackName): Promise<AttackView | undefined> 
   last.value = { name };
   if (name === "ledger") await anyRecord();
   const result = await post<AttackView>(`/api/attacks/${name}`);
-  showCommands((place) => attackCommands(place, name), result && nodeAt(result.node));
+  showCommands((target) => attackCommands(target, name), result && nodeAt(result.node));
   if (result === undefined) last.value = { name, problem: trouble.value ?? "The attack could not be made. Try again." };
   else {
     last.value = { name, result };

@@ -16,7 +16,7 @@ const shown = signal<ProofView | null>(null);
 export async function showProof(write?: WriteView): Promise<boolean> {
   const { key, txId } = write ?? lastCommitted.value ?? (await writeRecord()) ?? {};
   if (key === undefined || typeof txId !== "string") return false;
-  showCommands((place) => auditorCommands(place, key, txId));
+  showCommands((target) => auditorCommands(target, key, txId));
   const [view] = await Promise.all([
     ask<ProofView>(`/api/proofs/${txId}?key=${encodeURIComponent(key)}`),
     import("@sealane/receipt"),

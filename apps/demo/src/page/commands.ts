@@ -17,7 +17,7 @@ export interface Commands {
 }
 
 /** Where the service can be reached. */
-export interface Place {
+export interface CommandTarget {
   readonly certificateFile: string;
   readonly node: Pick<NodeView, "apiUrl" | "dataDir" | "pid" | "id">;
 }
@@ -27,8 +27,8 @@ const SEALANE = "npx -y pnpm@12 sealane";
 const MEMBER_KEY = "member0.private.pem";
 const MEMBER_ENCRYPTION_KEY = "member0.encryption.private.pem";
 
-export function writeCommands(place: Place, key: string, value: unknown): Commands {
-  const { certificateFile, node } = place;
+export function writeCommands(target: CommandTarget, key: string, value: unknown): Commands {
+  const { certificateFile, node } = target;
   const json = safeText(writeJson(value));
   const prefix = key.replace(/-1$/, ""); // the command adds the number of the line
   return {
@@ -41,21 +41,21 @@ export function writeCommands(place: Place, key: string, value: unknown): Comman
     sealane: lines(
       `printf '%s\\n' ${shellWord(json)} |`,
       `${SEALANE} append - --prefix=${shellWord(prefix)}`,
-      serviceFlags(place),
+      serviceFlags(target),
     ),
     typescript: inClient(
-      place,
+      target,
       `const { txId } = await client.put(${literal(key)}, ${safeText(typescriptOf(value))});\nconsole.log(txId);`,
     ),
   };
 }
 
-export function joinCommands(place: Place): Commands {
-  const { certificateFile, node } = place;
-  const memberKey = besideCertificate(place, MEMBER_KEY);
+export function joinCommands(target: CommandTarget): Commands {
+  const { certificateFile, node } = target;
+  const memberKey = besideCertificate(target, MEMBER_KEY);
   return {
-    curl: curlOf(place, "/node/network"),
-    sealane: lines(`${SEALANE} trust ${node.id}`, `--member-key ${shellWord(memberKey)}`, serviceFlags(place)),
+    curl: curlOf(target, "/node/network"),
+    sealane: lines(`${SEALANE} trust ${node.id}`, `--member-key ${shellWord(memberKey)}`, serviceFlags(target)),
     typescript: `import { readFile } from "node:fs/promises";
 import { startNode } from "@sealane/node";
 
@@ -67,43 +67,43 @@ await node.ready;`,
   };
 }
 
-/** @param place - Another node, which notices the loss. The same one if no other runs. */
-export function killCommands(place: Place, pid: Place["node"]["pid"]): Commands {
-  const then = (command: string) => (place.node.pid === pid ? `kill -9 ${pid}` : `kill -9 ${pid}\n${command}`);
-  const { curl, sealane } = effectCommands(place);
+/** @param target - Another node, which notices the loss. The same one if no other runs. */
+export function killCommands(target: CommandTarget, pid: CommandTarget["node"]["pid"]): Commands {
+  const then = (command: string) => (target.node.pid === pid ? `kill -9 ${pid}` : `kill -9 ${pid}\n${command}`);
+  const { curl, sealane } = effectCommands(target);
   return { curl: then(curl), sealane: then(sealane), typescript: `process.kill(${pid}, "SIGKILL");` };
 }
 
-export function proofCommands(place: Place, txId: string): Commands {
-  const { certificateFile, node } = place;
+export function proofCommands(target: CommandTarget, txId: string): Commands {
+  const { certificateFile, node } = target;
   const certificate = shellWord(certificateFile);
   return {
-    curl: curlOf(place, `/tx/${txId}/receipt`),
+    curl: curlOf(target, `/tx/${txId}/receipt`),
     sealane: lines(
       `${SEALANE} receipt get ${node.apiUrl} ${txId}`,
       `--service-cert ${certificate} > /tmp/receipt.json &&`,
       `${SEALANE} receipt verify /tmp/receipt.json --service-cert ${certificate}`,
     ),
     typescript: inClient(
-      place,
+      target,
       `const { facts } = await client.receipt("${txId}"); // fails unless the receipt proves it\nconsole.log(facts);`,
     ),
   };
 }
 
-export function auditorCommands(place: Place, key: string, txId: string): Commands {
-  const certificate = shellWord(place.certificateFile);
+export function auditorCommands(target: CommandTarget, key: string, txId: string): Commands {
+  const certificate = shellWord(target.certificateFile);
   const path = `/records/${encodeURIComponent(key)}/history?proof=true&at=${txId}`;
   return {
-    curl: curlOf(place, path),
+    curl: curlOf(target, path),
     sealane: lines(
       `${SEALANE} proof get --at ${txId}`,
-      serviceFlags(place),
+      serviceFlags(target),
       `-- ${shellWord(key)} > /tmp/proof.json &&`,
       `${SEALANE} proof verify /tmp/proof.json --service-cert ${certificate}`,
     ),
     typescript: `import { Proofs } from "@sealane/client/proofs";\n${inClient(
-      place,
+      target,
       `const { facts } = await new Proofs(client, { serviceCertificate }).proof(${literal(key)}, { at: "${txId}" });\nconsole.log(facts.change);`,
     )}`,
   };
@@ -113,12 +113,12 @@ export function auditorCommands(place: Place, key: string, txId: string): Comman
  * Nodes decrypt an entry with the secret of the ledger, and members can recover this secret. A
  * client has no key, so it gets the public part and the size of the rest.
  */
-export function decryptCommands(place: Place, txId: string): Commands {
-  const ledger = shellWord(place.node.dataDir);
-  const memberKey = shellWord(besideCertificate(place, MEMBER_ENCRYPTION_KEY));
+export function decryptCommands(target: CommandTarget, txId: string): Commands {
+  const ledger = shellWord(target.node.dataDir);
+  const memberKey = shellWord(besideCertificate(target, MEMBER_ENCRYPTION_KEY));
   const seqno = seqnoOf(txId);
   return {
-    curl: curlOf(place, `/tx/${txId}/entry`),
+    curl: curlOf(target, `/tx/${txId}/entry`),
     sealane: [
       lines(
         `${SEALANE} ledger recover-secrets ${ledger}`,
@@ -129,53 +129,53 @@ export function decryptCommands(place: Place, txId: string): Commands {
       "rm /tmp/ledger-secrets.json",
     ].join("\n"),
     typescript: inClient(
-      place,
+      target,
       `const { publicMaps, privateBytes } = await client.entry("${txId}");\nconsole.log(publicMaps, privateBytes);`,
     ),
   };
 }
 
 /** Asks a node for the effect of what the demo has done to it or to the network. */
-export function effectCommands(place: Place): Commands {
+export function effectCommands(target: CommandTarget): Commands {
   return {
-    curl: curlOf(place, "/node/state"),
-    sealane: lines(`${SEALANE} status`, serviceFlags(place)),
-    typescript: inClient(place, "console.log(await client.state());"),
+    curl: curlOf(target, "/node/state"),
+    sealane: lines(`${SEALANE} status`, serviceFlags(target)),
+    typescript: inClient(target, "console.log(await client.state());"),
     showsEffect: true,
   };
 }
 
-export function attackCommands(place: Place, attack: AttackName): Commands {
-  const commands = effectCommands(place);
-  return attack === "ledger" || attack === "disk" ? { ...commands, sealane: verifyLedger(place) } : commands;
+export function attackCommands(target: CommandTarget, attack: AttackName): Commands {
+  const commands = effectCommands(target);
+  return attack === "ledger" || attack === "disk" ? { ...commands, sealane: verifyLedger(target) } : commands;
 }
 
 /** An entry is as unreadable for a client, and in the files, as on the wire. */
-export function wireCommands(place: Place, txId: string): Commands {
-  return { ...decryptCommands(place, txId), sealane: lines(`${SEALANE} ledger show`, shellWord(place.node.dataDir)) };
+export function wireCommands(target: CommandTarget, txId: string): Commands {
+  return { ...decryptCommands(target, txId), sealane: lines(`${SEALANE} ledger show`, shellWord(target.node.dataDir)) };
 }
 
-export function ledgerCommands(place: Place, txId: string): Commands {
-  return { ...proofCommands(place, txId), sealane: verifyLedger(place) };
+export function ledgerCommands(target: CommandTarget, txId: string): Commands {
+  return { ...proofCommands(target, txId), sealane: verifyLedger(target) };
 }
 
-function verifyLedger({ node, certificateFile }: Place): string {
+function verifyLedger({ node, certificateFile }: CommandTarget): string {
   return lines(`${SEALANE} ledger verify`, shellWord(node.dataDir), `--service-cert ${shellWord(certificateFile)}`);
 }
 
-function besideCertificate({ certificateFile }: Place, name: string): string {
+function besideCertificate({ certificateFile }: CommandTarget, name: string): string {
   return certificateFile.replace(/service\.pem$/, name);
 }
 
-function serviceFlags({ certificateFile, node }: Place): string {
+function serviceFlags({ certificateFile, node }: CommandTarget): string {
   return lines(`--url ${node.apiUrl}`, `--service-cert ${shellWord(certificateFile)}`);
 }
 
-function curlOf({ certificateFile, node }: Place, path: string): string {
+function curlOf({ certificateFile, node }: CommandTarget, path: string): string {
   return lines(`curl --cacert ${shellWord(certificateFile)}`, shellWord(node.apiUrl + path));
 }
 
-function inClient({ certificateFile, node }: Place, work: string): string {
+function inClient({ certificateFile, node }: CommandTarget, work: string): string {
   return `import { readFile } from "node:fs/promises";
 import { connect } from "@sealane/client";
 

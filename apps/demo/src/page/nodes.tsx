@@ -51,7 +51,7 @@ export async function addNode(): Promise<number | undefined> {
 
 export async function killNode(node: NodeView): Promise<void> {
   const other = nodes.value.find((each) => each.index !== node.index && isUp(each));
-  showCommands((place) => killCommands(place, node.pid), other ?? node);
+  showCommands((target) => killCommands(target, node.pid), other ?? node);
   await post(`/api/nodes/${node.index}/kill`);
 }
 

@@ -23,7 +23,7 @@ export async function writeRecord(): Promise<WriteView | undefined> {
 }
 
 export async function write(key: string, value: unknown, via?: number): Promise<WriteView | undefined> {
-  showCommands((place) => writeCommands(place, key, value));
+  showCommands((target) => writeCommands(target, key, value));
   const started = await post<WriteView>("/api/writes", { via, key, value });
   if (started === undefined) return undefined;
   const current = () => writes.value.find(({ number }) => number === started.number);

@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import { CopyButton, Segments } from "@sealane/console/ui";
 import type { NodeView } from "../server/feed.js";
-import type { Commands, Place } from "./commands.js";
+import type { Commands, CommandTarget } from "./commands.js";
 import { cluster, liveNode } from "./store.js";
 
 type Language = Exclude<keyof Commands, "showsEffect">;
@@ -18,7 +18,10 @@ const commands = signal<Commands | null>(null);
 const tab = signal<Language>("curl");
 
 /** @param node - The node that the commands talk to. By default any that runs. */
-export function showCommands(make: (place: Place) => Commands, node: NodeView | undefined = liveNode.value): void {
+export function showCommands(
+  make: (target: CommandTarget) => Commands,
+  node: NodeView | undefined = liveNode.value,
+): void {
   const view = cluster.value;
   if (view === null || node === undefined) return;
   commands.value = make({ certificateFile: view.certificateFile, node });

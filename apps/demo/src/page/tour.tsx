@@ -164,14 +164,14 @@ async function examine(): Promise<{ readonly txId: string; readonly holds: boole
 async function prove(): Promise<string | undefined> {
   const proof = await examine();
   if (proof?.holds !== true) return undefined;
-  showCommands((place) => proofCommands(place, proof.txId));
+  showCommands((target) => proofCommands(target, proof.txId));
   return "This browser has checked it without trusting any node. The service has signed these very bytes.";
 }
 
 async function flip(): Promise<string | undefined> {
   const proof = await examine();
   if (proof?.holds !== true) return undefined;
-  showCommands((place) => ledgerCommands(place, proof.txId));
+  showCommands((target) => ledgerCommands(target, proof.txId));
   const { flipOneBit } = await import("./ledger/store.js");
   const examined = await flipOneBit();
   return examined?.holds === false

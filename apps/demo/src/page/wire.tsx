@@ -16,7 +16,7 @@ const seen = signal<WireView | null>(null);
 export async function readWire(): Promise<WireView | undefined> {
   const record = await anyRecord();
   if (record === undefined) return undefined;
-  showCommands((place) => wireCommands(place, record.txId));
+  showCommands((target) => wireCommands(target, record.txId));
   const view = await ask<WireView>(`/api/wire/${record.seqno}?text=${CARGO}`);
   if (view !== undefined) seen.value = view;
   return view;

@@ -10,9 +10,9 @@ interface Seen {
 export class Health {
   #last: HealthView | undefined;
 
-  look(seen: Seen, nowMs: number): HealthView {
+  look(seen: Seen, timeOfDayMs: number): HealthView {
     const found = healthOf(seen);
-    const sinceMs = this.#last?.state === found.state ? this.#last.sinceMs : nowMs;
+    const sinceMs = this.#last?.state === found.state ? this.#last.sinceMs : timeOfDayMs;
     this.#last = { ...found, sinceMs };
     return this.#last;
   }

@@ -266,7 +266,8 @@ function addProofRoutes(app: Hono, control: DemoControl): void {
   });
 
   app.get("/api/proofs/:txId", async (c) => {
-    const [txId, key = ""] = [c.req.param("txId"), c.req.query("key")];
+    const txId = c.req.param("txId");
+    const key = c.req.query("key") ?? "";
     if (!TX_ID.test(txId)) return refuse(c, 400, "A transaction has an id such as 2.17.");
     if (!isRecordKey(key)) return refuse(c, 400, `A key has ${KEY_RULE}.`);
     return c.json(await control.proof(key, txId));

@@ -22,7 +22,8 @@ import { until } from "../cluster/until.js";
 import { DemoError } from "../errors.js";
 import type { AttackView } from "./feed.js";
 
-const [HONEST, FORGED] = [100, 999];
+const HONEST = 100;
+const FORGED = 999;
 /** Long enough for a busy machine. Each step normally takes a few seconds. */
 const STEP_TIMEOUT_MS = 120_000;
 

@@ -1,5 +1,5 @@
 /** A quote is a report with the certificates that vouch for it. Its claims are what it proves. */
-import { fromBase64 } from "@sealane/wire";
+import { fieldsOf, fromBase64 } from "@sealane/wire";
 import { z } from "zod";
 import { AttestationError } from "../errors.js";
 import type { Product } from "./products.js";
@@ -37,11 +37,12 @@ export const Quote: z.ZodType<Quote> = z.strictObject(
       .regex(/^[0-9a-f]{16}$/)
       .exactOptional(),
   },
-  {
-    error: (issue) =>
-      issue.code === "unrecognized_keys" && issue.keys.includes("uvm_endorsements") ? NO_UVM : undefined,
-  },
+  { error: (issue) => (namesUvm(issue) ? NO_UVM : undefined) },
 );
+
+function namesUvm(issue: z.core.$ZodIssue | z.core.$ZodRawIssue): boolean {
+  return issue.code === "unrecognized_keys" && issue.keys.includes("uvm_endorsements");
+}
 
 /** What a processor has signed. All bytes are in hex. */
 export interface SnpClaims {
@@ -97,7 +98,7 @@ export type QuoteVerifier = (quote: Quote, atMs: number) => Claims;
 export function parseQuote(json: unknown): Quote {
   const { data, error } = Quote.safeParse(json);
   if (error === undefined) return data;
-  if (error.issues.some(({ message }) => message === NO_UVM)) throw new AttestationError("uvm-endorsements", NO_UVM);
+  if (error.issues.some(namesUvm)) throw new AttestationError("uvm-endorsements", NO_UVM);
   const field = error.issues[0]?.path[0];
   const fault = field === undefined ? "is not an object with only the known fields" : `has no valid "${String(field)}"`;
   throw new AttestationError("malformed", `The quote ${fault}.`, { cause: error });
@@ -108,7 +109,7 @@ export function parseQuote(json: unknown): Quote {
  * @throws {AttestationError} `malformed`, `uvm-endorsements`.
  */
 export function quoteOfAnswer(json: unknown): Quote {
-  const { format, raw, endorsements, uvm_endorsements }: Readonly<Record<string, unknown>> = Object(json);
+  const { format, raw, endorsements, uvm_endorsements } = fieldsOf(json);
   return parseQuote({ format, quote: raw, endorsements, ...(Boolean(uvm_endorsements) && { uvm_endorsements }) });
 }
 

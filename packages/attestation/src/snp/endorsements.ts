@@ -120,7 +120,8 @@ function roleOf({ certificate, key }: Opened): (typeof ROLES)[number] {
 }
 
 function checkValidity(role: string, { validFrom, validTo }: X509Certificate, atMs: number): void {
-  const [fromMs, toMs] = [Date.parse(validFrom), Date.parse(validTo)];
+  const fromMs = Date.parse(validFrom);
+  const toMs = Date.parse(validTo);
   const iso = (ms: number) => new Date(ms).toISOString().replace(".000", "");
   // Both comparisons are written so that a time that is not a number fails.
   if (!(atMs >= fromMs)) throw new AttestationError("not-yet-valid", `The ${role} is not valid before ${iso(fromMs)}.`);

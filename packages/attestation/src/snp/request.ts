@@ -4,7 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { decodeAscii } from "@sealane/crypto/input";
-import { base64, fromHex, hex, parseNodeId, safeText, utf8 } from "@sealane/wire";
+import { base64, errorCode, fromHex, hex, parseNodeId, safeText, utf8 } from "@sealane/wire";
 import { AttestationError } from "../errors.js";
 import { levelsOf, type TcbPart } from "../policy/products.js";
 import type { Quote, SnpClaims } from "../policy/quote.js";
@@ -75,7 +75,7 @@ async function inNewEntry<Result>(
 ): Promise<Result> {
   const entry = `${directory}/sealane-${randomUUID()}`;
   await files.mkdir(entry).catch((cause: unknown) => {
-    const code = codeOf(cause);
+    const code = errorCode(cause) ?? "unknown error";
     const advice =
       code === "EACCES" || code === "EPERM"
         ? "Only root may ask for a report."
@@ -94,7 +94,8 @@ async function inNewEntry<Result>(
     return result;
   } catch (cause) {
     if (cause instanceof AttestationError) throw cause;
-    const message = `The request for a report at ${directory} failed (${codeOf(cause)}). The kernel's log may say why.`;
+    const code = errorCode(cause) ?? "unknown error";
+    const message = `The request for a report at ${directory} failed (${code}). The kernel's log may say why.`;
     throw new AttestationError("device-failed", message, { cause });
   }
 }
@@ -107,7 +108,7 @@ async function exchange(
   const read = (name: string) => files.readFile(`${entry}/${name}`);
   // The kernel hides the files that a provider does not support.
   const readIfThere = (name: string) =>
-    read(name).catch((error: unknown) => (codeOf(error) === "ENOENT" ? new Uint8Array() : Promise.reject(error)));
+    read(name).catch((error: unknown) => (errorCode(error) === "ENOENT" ? new Uint8Array() : Promise.reject(error)));
 
   const provider = decodeAscii(await readIfThere("provider"));
   if (provider !== "sev_guest") {
@@ -161,8 +162,4 @@ function whereToGet({ product, chipId, tcb }: SnpClaims): string {
   const base = `https://kdsintf.amd.com/vcek/v1/${product}`;
   const query = [...levelsOf(product, tcb)].map(([part, level]) => `${LEVEL_PARAMETERS[part]}=${level}`).join("&");
   return `Download ${base}/${chipId}?${query} and ${base}/cert_chain once, and give both as the endorsements.`;
-}
-
-function codeOf(error: unknown): string {
-  return error instanceof Error && "code" in error ? String(error.code) : "unknown error";
 }

@@ -24,7 +24,8 @@ export interface Signer {
 export function authorityKey(role: "ARK" | "ASK"): Signer {
   const prime = (name: "p" | "q") =>
     (bytesToNumberBE(derive(`${role} ${name}`, RSA_BYTES / 2)) | (3n << 1022n) | 1n) + PRIME_DISTANCES[role][name];
-  const [p, q] = [prime("p"), prime("q")];
+  const p = prime("p");
+  const q = prime("q");
   const d = invert(RSA_EXPONENT, (p - 1n) * (q - 1n));
   const numbers = { n: p * q, e: RSA_EXPONENT, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: invert(q, p) };
   const fields = Object.entries(numbers).map(([name, value]) => [name, base64Url(numberToVarBytesBE(value))]);
@@ -39,7 +40,8 @@ export function authorityKey(role: "ARK" | "ASK"): Signer {
 export function chipKey(name: string): Signer {
   const secret = derive(name, SHA384_BYTES);
   const point = p384.getPublicKey(secret, false);
-  const [x, y] = [base64Url(point.subarray(1, 49)), base64Url(point.subarray(49))];
+  const x = base64Url(point.subarray(1, 49));
+  const y = base64Url(point.subarray(49));
   return {
     publicKey: createPublicKey({ format: "jwk", key: { kty: "EC", crv: "P-384", x, y } }),
     sign: (message) => p384.sign(message, secret),

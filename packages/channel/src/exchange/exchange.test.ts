@@ -13,7 +13,8 @@ import { Exchange } from "./exchange.js";
 const world = makeWorld(nativeSuite, "P-256");
 const TIMEOUT_MS = 2_000;
 /** The first and the second pause if the random part is 0. */
-const [FIRST_MS, SECOND_MS] = [100, 200];
+const FIRST_MS = 100;
+const SECOND_MS = 200;
 /** The pauses are drawn from 4 random bytes. Everything else stays random. */
 const suite = {
   ...nativeSuite,
@@ -105,7 +106,8 @@ describe("an attempt", () => {
   });
 
   it("is not made while new keys wait for their first record, and is made if none comes", () => {
-    const [end, peer] = [low().request(), high()];
+    const end = low().request();
+    const peer = high();
     peer.take(end);
     expect(end.take(peer)).toBe(true);
     expect(end.request().news).toEqual(["response-received", "final-sent"]);
@@ -116,7 +118,9 @@ describe("an attempt", () => {
   });
 
   it("does not wait for a record under keys that another exchange has replaced", () => {
-    const [end, peer, restarted] = [low().request(), high(), high().request()];
+    const end = low().request();
+    const peer = high();
+    const restarted = high().request();
     peer.take(end);
     end.take(peer);
     end.take(restarted);
@@ -126,7 +130,8 @@ describe("an attempt", () => {
   });
 
   it("starts with the first pause again after an exchange that worked, and after a reset", () => {
-    const [end, peer] = [low().request(), high()];
+    const end = low().request();
+    const peer = high();
     end.at(TIMEOUT_MS).at(TIMEOUT_MS + FIRST_MS);
     peer.take(end);
     end.take(peer);
@@ -147,7 +152,8 @@ describe("version 1", () => {
 
   /** The lower end with keys, and nothing under way. */
   function established(): End<ExchangeV1> {
-    const [end, peer] = [lowV1().request(), highV1()];
+    const end = lowV1().request();
+    const peer = highV1();
     peer.take(end);
     end.take(peer);
     end.news;
@@ -183,7 +189,8 @@ describe("version 1", () => {
   });
 
   it("finds the handshake that a final was signed for", () => {
-    const [end, first] = [lowV1(), highV1().request()];
+    const end = lowV1();
+    const first = highV1().request();
     end.take(first);
     first.take(end);
     end.take(highV1().request());

@@ -44,7 +44,8 @@ describe("PendingHandshakes", () => {
 
   it("drops each one after the time-out", () => {
     const held = new PendingHandshakes(4, 2_000);
-    const [first, second] = [pending("a"), pending("b")];
+    const first = pending("a");
+    const second = pending("b");
     held.add(first, 0);
     held.add(second, 500);
     expect(held.nextExpiryMs).toBe(2_000);
@@ -56,7 +57,8 @@ describe("PendingHandshakes", () => {
 
   it("does not wipe the keys of a removed one, but all others when cleared", () => {
     const held = new PendingHandshakes(4, 2_000);
-    const [first, second] = [pending("a"), pending("b")];
+    const first = pending("a");
+    const second = pending("b");
     held.add(first, 0);
     held.add(second, 0);
     held.remove(first);

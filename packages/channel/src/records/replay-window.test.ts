@@ -27,7 +27,8 @@ it("accepts the same counters as a set without a limit, with duplicates, gaps an
   fc.assert(
     fc.property(fc.constantFrom(1, 32, 64, 512), fc.array(step, { maxLength: 200 }), (records, steps) => {
       const window = new ReplayWindow(records);
-      const [fast, slow] = [accept(window), reference(records)];
+      const fast = accept(window);
+      const slow = reference(records);
       for (const change of steps) {
         const counter = Math.max(0, window.newest + change);
         expect([counter, fast(counter)]).toEqual([counter, slow(counter)]);

@@ -24,7 +24,8 @@ describe("SendQueue", () => {
 
   it("holds copies, so the caller may reuse its buffers", () => {
     const queue = new SendQueue(10);
-    const [header, plaintext] = [bytes(1), bytes(2)];
+    const header = bytes(1);
+    const plaintext = bytes(2);
     queue.putConsensus(header);
     queue.putForwarded(header, plaintext);
     header[0] = 9;

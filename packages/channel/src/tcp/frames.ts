@@ -109,7 +109,8 @@ export function decodeFrame(plaintext: Uint8Array, hasBulk: boolean): Frame {
 function readFields(kind: Frame["kind"], reader: Reader, hasBulk: boolean): Frame {
   if (kind === "ask" || kind === "close" || kind === "abort") return { kind };
   if (kind === "piece") {
-    const [dataBytes, bulkBytes] = [reader.u32(), reader.u32()];
+    const dataBytes = reader.u32();
+    const bulkBytes = reader.u32();
     if (dataBytes + bulkBytes > MESSAGE_BYTES_MAX) throw new WireError("too-large", "a message is too large");
     return { kind, dataBytes, bulkBytes, proof: reader.bytes(hasBulk ? BULK_PROOF_BYTES : 0), data: reader.rest() };
   }

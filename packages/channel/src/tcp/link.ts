@@ -6,7 +6,7 @@
 import type { Socket } from "node:net";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { type ConnectionOwner, Connection as FrameSocket } from "@sealane/transport/sockets";
-import { type Address, type NodeId, utf8, WireError } from "@sealane/wire";
+import { type Address, errorCode, type NodeId, utf8, WireError } from "@sealane/wire";
 import { Reader, Writer } from "@sealane/wire/codec";
 import { FRAME_CHANNEL, FRAME_FORWARDED, type FrameHead } from "@sealane/wire/messages";
 import { Channel } from "../channel.js";
@@ -347,5 +347,5 @@ function otherProtocol(): ConnectionError {
 
 /** A name with several addresses has an error for each. */
 export function codeOf(cause: unknown): string {
-  return String(Reflect.get(Object(cause instanceof AggregateError ? cause.errors[0] : cause), "code"));
+  return String(errorCode(cause instanceof AggregateError ? cause.errors[0] : cause));
 }

@@ -158,7 +158,8 @@ function carryOut(
     }
   }
   const sent = records.map((payload) => makeFrame(side, FRAME_CONSENSUS, payload));
-  let [isRefused, isSilent] = [false, true];
+  let isRefused = false;
+  let isSilent = true;
   for (;;) {
     const output = channel.pollOutput();
     if (output.type === "wait" || output.type === "idle") {

@@ -73,7 +73,8 @@ const RECOVERY_MS_MAX = 3 * HANDSHAKE_TIMEOUT_MS;
 export function explore(budget: Budget): Explored {
   const first: State = { run: Run.start(budget), before: undefined, by: undefined, good: undefined };
   const states = new Map([[first.run.key, first]]);
-  let [actions, ends] = [0, 0];
+  let actions = 0;
+  let ends = 0;
   // A map is walked in the order of insertion, also for what is added meanwhile. So this is breadth
   // first.
   for (const state of states.values()) {
@@ -89,7 +90,8 @@ export function explore(budget: Budget): Explored {
       if (!states.has(key)) states.set(key, { run: next, before: state, by, good: undefined });
     }
   }
-  let [recoveryMsMax, differentMsMax] = [0, 0];
+  let recoveryMsMax = 0;
+  let differentMsMax = 0;
   for (const { ms, differentMs } of recoveriesOf(states).values()) {
     recoveryMsMax = Math.max(recoveryMsMax, ms);
     differentMsMax = Math.max(differentMsMax, differentMs);

@@ -73,7 +73,8 @@ function recording(): Recorded & { readonly suite: CryptoSuite } {
 
 /** An exchange of the model. The attacker passes everything on. */
 function exchangeOfTerms(): { readonly init: Message; readonly response: Message; readonly progress: Progress } {
-  const [a, b] = [makeNode("A"), makeNode("B")];
+  const a = makeNode("A");
+  const b = makeNode("B");
   const initiator = makeSession(VERSION_2, { self: a, peer: b, role: "initiator", nth: "1" });
   const responder = makeSession(VERSION_2, { self: b, peer: a, role: "responder", nth: "1" });
   const offers = [initiator.own, responder.own];

@@ -156,7 +156,8 @@ function makeWorld(protocol: Protocol, { exchanges, leaks }: Scenario): World {
   const node = (label: string): Node => honest.find((one) => one.label === label) ?? CORRUPTED;
   const between = exchanges.flatMap(([initiator, responder], index) => {
     const nth = String(1 + exchanges.slice(0, index).filter(([i, r]) => i === initiator && r === responder).length);
-    const [self, peer] = [node(initiator), node(responder)];
+    const self = node(initiator);
+    const peer = node(responder);
     return [
       makeSession(protocol, { self, peer, role: "initiator", nth }),
       makeSession(protocol, { self: peer, peer: self, role: "responder", nth }),
@@ -261,7 +262,8 @@ function saturate(world: World, from: State): State {
   for (let isChanging = true; isChanging; ) {
     isChanging = false;
     for (const [index, session] of world.sessions.entries()) {
-      const [progress, choices] = [state.progress[index], world.offered.get(session)];
+      const progress = state.progress[index];
+      const choices = world.offered.get(session);
       if (progress === undefined || choices === undefined) continue;
       if (session.peer !== CORRUPTED && !state.leaked.has(session.peer)) continue;
       const [step] = nextOf(world, session, progress, choices, state.knowledge);

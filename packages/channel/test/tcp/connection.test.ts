@@ -21,7 +21,9 @@ test("the path sees a bulk, but neither its header nor a message", async () => {
     seen.push(frame);
     pass();
   };
-  const [message, header, bulk] = [pattern(1, 40), pattern(2, 40).reverse(), Buffer.alloc(40, "bulk")];
+  const message = pattern(1, 40);
+  const header = pattern(2, 40).reverse();
+  const bulk = Buffer.alloc(40, "bulk");
   await Promise.all([client.send(message), client.sendBulk(header, bulk), client.flush()]);
   expect([message, header, bulk].map((bytes) => Buffer.concat(seen).includes(Buffer.from(bytes)))).toEqual([
     false,

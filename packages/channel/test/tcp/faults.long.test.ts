@@ -33,7 +33,8 @@ async function exchange(connection: Connection, from: number, until: number): Pr
   };
   const receiving = async (): Promise<void> => {
     for (let number = from; number < until; number++) {
-      const [message, { data, bulk }] = [await connection.receive(), messageOf(number)];
+      const message = await connection.receive();
+      const { data, bulk } = messageOf(number);
       expect(same(message?.data, data) && same(message?.bulk, bulk), `message ${number}`).toBe(true);
       message?.release();
     }
@@ -72,7 +73,8 @@ test.each([1, 2, 3])("each message arrives once and in order, whatever the path 
 
 test("two bulks cannot change places", async () => {
   const { client, server, relay, events } = await startPair();
-  const [first, second] = [pattern(1, 5000), pattern(2, 5000)];
+  const first = pattern(1, 5000);
+  const second = pattern(2, 5000);
   relay.onFrame = ({ frame, pass }) => {
     if (frame.length > 5000 && !events.all.some(is("interrupted"))) {
       frame.set(same(frame.subarray(-5000), first) ? second : first, frame.length - 5000);
@@ -127,7 +129,8 @@ test.each([
 test("an idle connection stays, and so does one on which a frame arrives slowly", async () => {
   const tick = holdTicks();
   const { client, server, relay, events, serverEvents } = await startPair({ timeoutMs: 60_000 });
-  const [down, held] = [new Log<number>(), new Log<Passage>()];
+  const down = new Log<number>();
+  const held = new Log<Passage>();
   let isSlow = false;
   relay.onFrame = (passage) => {
     if (passage.to === "listener" && isSlow) held.add(passage);
@@ -240,11 +243,13 @@ test("a bulk stays as it is until it is released, and then its memory is used ag
     await client.sendBulk("", pattern(seed, 100_000));
     return (await server.receive()) ?? expect.fail();
   };
-  const [kept, released] = [await carry(1), await carry(2)];
+  const kept = await carry(1);
+  const released = await carry(2);
   const memory = released.bulk.buffer;
   released.release();
   released.release();
-  const [third, fourth] = [await carry(3), await carry(4)];
+  const third = await carry(3);
+  const fourth = await carry(4);
   expect(third.bulk.buffer === memory).toBe(true);
   expect([same(kept.bulk, pattern(1, 1e5)), same(third.bulk, pattern(3, 1e5))]).toEqual([true, true]);
   expect(same(fourth.bulk, pattern(4, 1e5))).toBe(true);

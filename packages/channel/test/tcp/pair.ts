@@ -43,7 +43,8 @@ export const is =
     event.type === type;
 
 export async function startListener(options: Partial<ListenOptions> = {}, handler = (_: Connection): unknown => 0) {
-  const [events, accepted] = [new Log<ConnectionEvent>(), new Log<Connection>()];
+  const events = new Log<ConnectionEvent>();
+  const accepted = new Log<Connection>();
   const all = { ...PATIENT, port: 0, credentials: PEMS.server, onEvent: events.add, ...options };
   const listener = await listen(all, (connection) => {
     accepted.add(connection);

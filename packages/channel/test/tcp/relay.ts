@@ -1,6 +1,8 @@
 /** A relay on loopback between two programs. A test decides what becomes of each frame. */
+
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
+import { fieldsOf } from "@sealane/wire";
 import { onTestFinished } from "vitest";
 
 export interface Passage {
@@ -31,7 +33,8 @@ export async function startRelay(target: number): Promise<Relay> {
     carry(listener, dialler, "dialler");
   });
   const carry = (source: Socket, sink: Socket, to: Passage["to"]): void => {
-    let [rest, index] = [Buffer.alloc(0), 0];
+    let rest = Buffer.alloc(0);
+    let index = 0;
     sockets.add(source);
     source.on("error", () => undefined);
     source.on("close", () => {
@@ -61,5 +64,5 @@ export async function startRelay(target: number): Promise<Relay> {
 }
 
 export function portOf(server: { address(): unknown }): number {
-  return Number(Reflect.get(Object(server.address()), "port"));
+  return Number(fieldsOf(server.address()).port);
 }

@@ -9,7 +9,8 @@ test("between sums the sizes in (after, to]", () => {
   fc.assert(
     fc.property(sizes, fc.nat(5), fc.nat(25), fc.nat(25), (list, base, a, b) => {
       const known = new EntrySizes(seqno(base + list.length), list);
-      const [after, to] = [base + Math.min(a, b), base + Math.max(a, b)];
+      const after = base + Math.min(a, b);
+      const to = base + Math.max(a, b);
       const expected = list.filter((_, index) => base + 1 + index > after && base + 1 + index <= to);
       expect(known.between(seqno(after), seqno(to))).toBe(expected.reduce((sum, bytes) => sum + bytes, 0));
       expect(known.all).toEqual(list);

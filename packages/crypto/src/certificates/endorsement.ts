@@ -47,7 +47,7 @@ export function verifyEndorsement(
   serviceDer: Uint8Array,
   options: EndorsementOptions = {},
 ): Certificate {
-  const { cache, nowMs } = options;
+  const { cache, nowMs: timeOfDayMs } = options;
   let pair = cache?.get(suite, leafDer, serviceDer);
   if (pair === undefined) {
     const service = cache?.anchor(suite, serviceDer) ?? parseCertificate(suite, serviceDer);
@@ -60,9 +60,9 @@ export function verifyEndorsement(
   const { leaf, service } = pair;
   const { curves = ["P-384", service.publicKey.curve] } = options;
   if (!curves.includes(leaf.publicKey.curve)) throw new CertificateError("unsupported-curve");
-  if (nowMs !== undefined) {
-    checkTime(leaf, nowMs);
-    checkTime(service, nowMs);
+  if (timeOfDayMs !== undefined) {
+    checkTime(leaf, timeOfDayMs);
+    checkTime(service, timeOfDayMs);
   }
   return leaf;
 }
@@ -107,7 +107,7 @@ function isSignedBy(suite: CryptoSuite, leaf: Certificate, service: Certificate)
 }
 
 /** The last second belongs to the period of validity (RFC 5280 §4.1.2.5). */
-function checkTime({ notBefore, notAfter }: Certificate, nowMs: number): void {
-  if (nowMs < notBefore.getTime()) throw new CertificateError("not-yet-valid");
-  if (nowMs >= notAfter.getTime() + 1_000) throw new CertificateError("expired");
+function checkTime({ notBefore, notAfter }: Certificate, timeOfDayMs: number): void {
+  if (timeOfDayMs < notBefore.getTime()) throw new CertificateError("not-yet-valid");
+  if (timeOfDayMs >= notAfter.getTime() + 1_000) throw new CertificateError("expired");
 }

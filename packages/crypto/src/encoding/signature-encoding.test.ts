@@ -34,7 +34,8 @@ describe.each([
     const raw = nativeSuite.sign(privateKey, new Uint8Array());
     const der = signatureToDer(raw);
     for (let at = 0; at <= der.length; at++) {
-      const [before, after] = [der.subarray(0, at), der.subarray(at + 1)];
+      const before = der.subarray(0, at);
+      const after = der.subarray(at + 1);
       const changed =
         at < der.length
           ? [Uint8Array.of(...before, (der[at] ?? 0) ^ 1, ...after), Uint8Array.of(...before, ...after)]

@@ -2,6 +2,7 @@
  * Turns keys and certificates as people supply them into the strict form of each purpose. OpenSSL
  * decodes and decrypts the keys. No error has a cause from it, so none can quote a key.
  */
+
 import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
 import { readCertificate } from "../certificates/read-certificate.js";
 import { spkiPoint } from "../encoding/curves.js";
@@ -11,6 +12,7 @@ import { readBlocks, wrongKind } from "../input/blocks.js";
 import { readCertificates, readChain, readPublicKey } from "../input/certificates.js";
 import { InputError } from "../input/errors.js";
 import { MODULUS_BITS } from "../suites/key-wrapping.js";
+import { systemCode } from "./read-file.js";
 
 type Input = Uint8Array | string;
 
@@ -103,7 +105,7 @@ function privateKeyIn(input: Input, passphrase: string | undefined): KeyObject {
     return createPrivateKey({ key: pem, passphrase: passphrase ?? "" });
   } catch (error) {
     if (!isEncrypted) throw new InputError("damaged", "its private key is damaged. Copy it again");
-    if (Reflect.get(Object(error), "code") !== "ERR_OSSL_EVP_UNSUPPORTED") {
+    if (systemCode(error) !== "ERR_OSSL_EVP_UNSUPPORTED") {
       throw new InputError("wrong-passphrase", "the passphrase is wrong");
     }
     throw new InputError("wrong-kind", 'its cipher is too old. Encrypt it again with "openssl pkey -aes256"');

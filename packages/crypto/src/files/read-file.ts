@@ -25,9 +25,14 @@ export async function readInputFile(path: string, bytesMax = BLOCKS_BYTES_MAX): 
   } catch (error) {
     if (error instanceof InputError) throw error;
     if (looksLikeKey(path)) throw new InputError("unreadable", "give the path of a file, not its content");
-    const code = String(Reflect.get(Object(error), "code"));
+    const code = String(systemCode(error));
     throw new InputError("unreadable", FAULTS[code] ?? `the system reports ${code}`);
   }
+}
+
+/** The `code` of an error of Node.js. This package depends on no other, so it reads that itself. */
+export function systemCode(error: unknown): unknown {
+  return typeof error === "object" && error !== null && "code" in error ? error.code : undefined;
 }
 
 /** A path in quotes for a message, unless a key or a token may stand in its place. */

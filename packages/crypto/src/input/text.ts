@@ -90,7 +90,8 @@ function* decodePiece(bytes: Uint8Array, encoding: Encoding, firstLine: number):
   };
   const text = attempt(bytes.length, false);
   if (text !== undefined) return yield text;
-  let [valid, invalid] = [0, bytes.length];
+  let valid = 0;
+  let invalid = bytes.length;
   while (invalid - valid > 1) {
     const middle = (valid + invalid) >>> 1;
     if (attempt(middle, true) === undefined) invalid = middle;

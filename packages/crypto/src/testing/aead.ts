@@ -67,7 +67,8 @@ export function aead(suite: CryptoSuite, reference: CryptoSuite): void {
   test.runIf("sealingStream" in suite)("pieces of any length give the same result as the whole message", () => {
     const key = suite.randomBytes(32);
     const nonce = suite.randomBytes(12);
-    const [aad, plaintext] = [suite.randomBytes(100), suite.randomBytes(1_000)];
+    const aad = suite.randomBytes(100);
+    const plaintext = suite.randomBytes(1_000);
     const whole = reference.aead(key).seal(nonce, aad, plaintext);
     for (const pieceBytes of [1, 7, 16, 33, 1_000]) {
       const sealing = suite.sealingStream(key, nonce);
@@ -131,7 +132,8 @@ export function aead(suite: CryptoSuite, reference: CryptoSuite): void {
   test("copies the key", () => {
     const raw = suite.randomBytes(32);
     const nonce = suite.randomBytes(12);
-    const [key, same] = [suite.aead(raw), suite.aead(raw.slice())];
+    const key = suite.aead(raw);
+    const same = suite.aead(raw.slice());
     suite.wipe(raw);
     expect(key.seal(nonce, ascii(""), ascii("text"))).toEqual(same.seal(nonce, ascii(""), ascii("text")));
   });

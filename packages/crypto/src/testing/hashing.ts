@@ -55,7 +55,8 @@ export function hashing(suite: CryptoSuite, reference: CryptoSuite): void {
   });
 
   test("RFC 4231 §4.7: HMAC with a key that is longer than a block", () => {
-    const [key, text] = [bytes("aa".repeat(131)), ascii("Test Using Larger Than Block-Size Key - Hash Key First")];
+    const key = bytes("aa".repeat(131));
+    const text = ascii("Test Using Larger Than Block-Size Key - Hash Key First");
     expect(hex(suite.hmacSha256(key, text))).toBe("60e431591ee0b67f0d8a26aacbf5b77f8e0bc6213728c5140546040f0ee37f54");
     // HKDF-Extract is HMAC with the salt as its key. RFC 5869 has no case with SHA-384.
     expect(hex(suite.hkdfExtract("SHA-384", key, text))).toBe(

@@ -7,7 +7,8 @@ import { testId } from "../testing/conformance.js";
 import type { LinkEvent, Transport } from "../transport.js";
 import { type InMemoryNetwork, inMemoryNetwork } from "./network.js";
 
-const [A, B] = [testId("a"), testId("b")];
+const A = testId("a");
+const B = testId("b");
 
 interface Side {
   readonly transport: Transport;

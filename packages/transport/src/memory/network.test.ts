@@ -6,7 +6,9 @@ import { testId } from "../testing/conformance.js";
 import type { LinkEvent, Transport } from "../transport.js";
 import { DELIVERIES_PER_ADVANCE_MAX, type InMemoryNetwork, inMemoryNetwork } from "./network.js";
 
-const [A, B, C] = [testId("a"), testId("b"), testId("c")];
+const A = testId("a");
+const B = testId("b");
+const C = testId("c");
 
 /** A small seeded generator (mulberry32): uniform in [0, 1). */
 function seeded(seed: number): () => number {

@@ -247,7 +247,8 @@ class MemoryNetwork implements ResettableNetwork, EndpointNetwork {
   }
 
   hasPath(from: NodeId, to: NodeId): boolean {
-    const [a, b] = [this.#endpoints.get(from), this.#endpoints.get(to)];
+    const a = this.#endpoints.get(from);
+    const b = this.#endpoints.get(to);
     if (a === undefined || b === undefined || from === to) return false;
     return a.knows(to, this.#addresses === "assumed") || b.knows(from, this.#addresses === "assumed");
   }
@@ -309,7 +310,8 @@ class MemoryNetwork implements ResettableNetwork, EndpointNetwork {
    * `by` are lost too, unless it has closed the connection itself.
    */
   endPair(by: NodeId, other: NodeId, reason: CloseReason): void {
-    const [outgoing, incoming] = [this.link(by, other), this.link(other, by)];
+    const outgoing = this.link(by, other);
+    const incoming = this.link(other, by);
     incoming.end(true);
     outgoing.end(reason !== "closing" && reason !== "removed");
     this.#endpoints.get(by)?.notifyClosed(other, reason);
@@ -400,7 +402,8 @@ class MemoryNetwork implements ResettableNetwork, EndpointNetwork {
   }
 
   #crossesGroups(a: NodeId, b: NodeId): boolean {
-    const [groupA, groupB] = [this.#groups.get(a), this.#groups.get(b)];
+    const groupA = this.#groups.get(a);
+    const groupB = this.#groups.get(b);
     return groupA !== undefined && groupB !== undefined && groupA !== groupB;
   }
 }

@@ -6,7 +6,7 @@
  * does not offer that for accepted sockets, so they use 'data' events unless they are adopted.
  */
 import { type OnReadOpts, Socket, type SocketConstructorOpts } from "node:net";
-import { type Address, type NodeId, remoteNetwork, WireError } from "@sealane/wire";
+import { type Address, fieldsOf, type NodeId, remoteNetwork, WireError } from "@sealane/wire";
 import { FRAME_CHANNEL, type FrameHead, type FrameType } from "@sealane/wire/messages";
 import type { CloseReason, FrameRefusal } from "../transport.js";
 import { allocate, plainView } from "./buffers.js";
@@ -101,7 +101,7 @@ export class Connection implements FrameSink {
   static adopt(number: number, socket: Socket, owner: ConnectionOwner): Connection {
     const handle: unknown = Reflect.get(socket, "_handle");
     const isNode = process.versions.bun === undefined && process.versions.deno === undefined;
-    if (!isNode || typeof Reflect.get(Object(handle), "useUserBuffer") !== "function") {
+    if (!isNode || typeof fieldsOf(handle).useUserBuffer !== "function") {
       return Connection.accept(number, socket.resume(), owner);
     }
     Reflect.set(socket, "_handle", null);

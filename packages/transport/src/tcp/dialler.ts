@@ -1,5 +1,5 @@
 /** Keeps a connection to one peer: dials its address, and dials again when the connection ends. */
-import { type Address, backoffMs, formatAddress, type NodeId } from "@sealane/wire";
+import { type Address, backoffMs, errorCode, formatAddress, type NodeId } from "@sealane/wire";
 import type { CloseReason, DialState, LinkObserver } from "../transport.js";
 import { Connection, type ConnectionOwner } from "./connection.js";
 import type { TcpSettings } from "./settings.js";
@@ -150,5 +150,5 @@ export class Dialler {
 
 /** Whether nothing listens at the address. A name with several addresses has an error for each. */
 function isRefusal(cause: unknown): boolean {
-  return cause instanceof AggregateError ? cause.errors.some(isRefusal) : Object(cause).code === "ECONNREFUSED";
+  return cause instanceof AggregateError ? cause.errors.some(isRefusal) : errorCode(cause) === "ECONNREFUSED";
 }

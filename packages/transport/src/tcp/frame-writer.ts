@@ -86,7 +86,8 @@ export class FrameWriter {
   flushAll(): void {
     this.#endPiece();
     if (this.#chunks.length === 0 || !this.#socket.writable) return;
-    const [chunks, slabs] = [this.#chunks, this.#chunkSlabs];
+    const chunks = this.#chunks;
+    const slabs = this.#chunkSlabs;
     this.#chunks = [];
     this.#chunkSlabs = [];
     this.#queuedBytes = 0;

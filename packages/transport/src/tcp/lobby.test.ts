@@ -10,7 +10,8 @@ const nobody = (): boolean => false;
 
 test("the oldest connection from the address with the most connections is closed first", () => {
   const lobby = new Lobby<Visitor>({ total: 3, perNetwork: 4, perPeer: 4 }, nobody);
-  const [lone, crowd] = [visitor("1"), visitor("2")];
+  const lone = visitor("1");
+  const crowd = visitor("2");
   expect(lobby.admit(lone)).toBeUndefined();
   expect(lobby.admit(crowd)).toBeUndefined();
   expect(lobby.admit(visitor("2"))).toBeUndefined();
@@ -28,7 +29,8 @@ test("connections from one address are limited", () => {
 
 test("strangers from many addresses do not drive out a connection from a peer's address", () => {
   const lobby = new Lobby<Visitor>({ total: 3, perNetwork: 2, perPeer: 2 }, (network) => network === "1");
-  const [known, first] = [visitor("1", "a"), visitor("2", "a")];
+  const known = visitor("1", "a");
+  const first = visitor("2", "a");
   lobby.admit(known);
   lobby.admit(first);
   lobby.admit(visitor("3", "a"));
@@ -48,7 +50,10 @@ test("a connection that has left takes no place", () => {
 
 test("connections that claim one id are limited", () => {
   const lobby = new Lobby<Visitor>({ total: 10, perNetwork: 10, perPeer: 2 }, nobody);
-  const [first, second, other, third] = [visitor("1", "a"), visitor("2", "a"), visitor("3", "b"), visitor("4", "a")];
+  const first = visitor("1", "a");
+  const second = visitor("2", "a");
+  const other = visitor("3", "b");
+  const third = visitor("4", "a");
   for (const each of [first, second, other, third]) lobby.admit(each);
   expect(lobby.claimed(other)).toBeUndefined();
   expect(lobby.claimed(third)).toBe(first);

@@ -5,7 +5,8 @@ const path = (name: string, confirmed = false): Path & { name: string } => ({ na
 const none = { accepted: undefined, dialled: undefined, claimed: undefined, probationOver: false };
 
 test("the peer's connection is used once ours is confirmed or gone, or after the probation", () => {
-  const [accepted, dialled] = [path("accepted"), path("dialled")];
+  const accepted = path("accepted");
+  const dialled = path("dialled");
   expect(chooseConnection({ ...none, accepted }, false)).toBe(accepted);
   expect(chooseConnection({ ...none, accepted, dialled }, false)).toBe(dialled);
   expect(chooseConnection({ ...none, accepted, dialled, probationOver: true }, false)).toBe(accepted);
@@ -13,7 +14,8 @@ test("the peer's connection is used once ours is confirmed or gone, or after the
 });
 
 test("a connection without proof is used only if there is no other", () => {
-  const [claimed, dialled] = [path("claimed", true), path("dialled")];
+  const claimed = path("claimed", true);
+  const dialled = path("dialled");
   expect(chooseConnection({ ...none, claimed }, false)).toBe(claimed);
   expect(chooseConnection({ ...none, claimed, dialled }, false)).toBe(dialled);
   expect(chooseConnection({ ...none, claimed, dialled, probationOver: true }, false)).toBe(dialled);
@@ -21,7 +23,9 @@ test("a connection without proof is used only if there is no other", () => {
 });
 
 test("a large frame takes only a confirmed connection, and no claimed one if there is another", () => {
-  const [accepted, dialled, claimed] = [path("accepted", true), path("dialled", true), path("claimed", true)];
+  const accepted = path("accepted", true);
+  const dialled = path("dialled", true);
+  const claimed = path("claimed", true);
   expect(chooseConnection({ ...none, accepted, dialled, claimed }, true)).toBe(accepted);
   expect(chooseConnection({ ...none, accepted: path("accepted"), dialled }, true)).toBe(dialled);
   expect(chooseConnection({ ...none, dialled: path("dialled"), claimed }, true)).toBeUndefined();

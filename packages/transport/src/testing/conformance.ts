@@ -15,7 +15,9 @@ export {
   testId,
 } from "./test-node.js";
 
-const [ALICE, BOB, CAROL] = [testId("a"), testId("b"), testId("c")];
+const ALICE = testId("a");
+const BOB = testId("b");
+const CAROL = testId("c");
 /** The two ends of a TCP connection read in different ways, so some tests run for both. */
 const DIALLERS = ["sender", "receiver"];
 const KIB = 1024;

@@ -54,7 +54,10 @@ export function parseExactJson(json: string | Uint8Array, readNumber: NumberRead
  * @returns the number of members in all objects together, and whether there may be a number.
  */
 function survey(text: string): { readonly names: number; readonly hasScalars: boolean } {
-  let [values, names, depth, hasScalars] = [0, 0, 0, false];
+  let values = 0;
+  let names = 0;
+  let depth = 0;
+  let hasScalars = false;
   for (let index = 0; index < text.length; index++) {
     switch (text.charCodeAt(index)) {
       case 0x09: // white space and commas

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { fieldsOf } from "../unknown.js";
 import { parseExactJson } from "./exact-json.js";
 import { Decimal, exactNumber, parseJsonNumbers, plainNumber } from "./json-numbers.js";
 import { writeJson } from "./write-json.js";
@@ -34,7 +35,7 @@ test("every number keeps its value, wherever it stands and whatever stands besid
     fc.property(numberText, numberText, fc.string(), space, (a, b, other, gap) => {
       const decoys = `"0",${JSON.stringify(`${other}:${a},"`)}`;
       const text = `{"z":${gap}${a}${gap},"1":[${decoys},${gap}${b}],"${b}":0}`;
-      const value = Object(parseExactJson(text, exactNumber));
+      const value = fieldsOf(parseExactJson(text, exactNumber));
       expect([scaled(writeJson(value.z)), scaled(writeJson(value[1][2]))]).toEqual([scaled(a), scaled(b)]);
       expect(value[1].slice(0, 2)).toEqual(["0", `${other}:${a},"`]);
     }),

@@ -79,7 +79,8 @@ export function parseJsonNumbers(text: string, read: NumberReader): unknown {
   if (!LONG.test(text)) return value;
   // A second text has a string in the place of each number that must not be rounded.
   const kept: unknown[] = [];
-  let [marked, copied] = ["", 0];
+  let marked = "";
+  let copied = 0;
   const tokens = new RegExp(QUOTE_OR_LONG);
   for (let found = tokens.exec(text); found !== null; found = tokens.exec(text)) {
     if (found[0] === '"') {
@@ -105,7 +106,8 @@ function restore(value: unknown, marked: unknown, kept: readonly unknown[]): unk
     // Both come from `JSON.parse` and have the same members, so they can be read by name.
     const [members, marks] = pair as [Record<string, unknown>, Record<string, unknown>];
     for (const name of Array.isArray(members) ? members.keys() : Object.keys(members)) {
-      const [member, mark] = [members[name], marks[name]];
+      const member = members[name];
+      const mark = marks[name];
       if (typeof member === "number" && typeof mark === "string") members[name] = kept[Number(mark)];
       else if (typeof member === "object" && member !== null) open.push([member, mark]);
     }

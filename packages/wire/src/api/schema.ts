@@ -4,7 +4,9 @@
  * arktype from 2.0 on, Yup, and others. This is only the interface, so it needs none of
  * them.
  */
+
 import { WireError } from "../errors.js";
+import { fieldsOf } from "../unknown.js";
 
 /** The part of a library's message that an error keeps. The message may quote the whole value. */
 const MESSAGE_CHARS_MAX = 300;
@@ -72,9 +74,9 @@ export function schemaResult<Output>(
   try {
     return { value: schema.validateSync(value, { disableStackTrace: true }) };
   } catch (error) {
-    const { name, message, path } = Object(error);
+    const { name, message, path } = fieldsOf(error);
     if (name !== "ValidationError") throw error;
-    return { issues: [{ message, path: path ? [path] : [] }] };
+    return { issues: [{ message: String(message), path: path ? [String(path)] : [] }] };
   }
 }
 

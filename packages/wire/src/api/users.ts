@@ -2,6 +2,7 @@
  * The users of a service, as the ledger and ballots describe them, and the keys of issuers of
  * tokens.
  */
+import { fieldsOf } from "../unknown.js";
 import { documentParser, Sha256Text } from "./document.js";
 import { isName, nameRule, ROLE_CHARS_MAX, USER_ID_CHARS_MAX } from "./names.js";
 import {
@@ -91,7 +92,7 @@ function usableKey(value: unknown): IssuerKey | undefined {
   if (isForEncryption(value)) return undefined;
   try {
     // Fields that do not matter here, such as certificates, are left out.
-    const known = Object.entries(Object(value)).filter(([name]) => Object.hasOwn(keyFields, name));
+    const known = Object.entries(fieldsOf(value)).filter(([name]) => Object.hasOwn(keyFields, name));
     return IssuerKey(Object.fromEntries(known));
   } catch (error) {
     if (error instanceof Misfit) return undefined;

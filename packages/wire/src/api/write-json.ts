@@ -2,7 +2,9 @@
  * Writes JSON that means what the value meant. `JSON.stringify` writes a `Set` as `{}` and `NaN` as
  * `null`, leaves functions out, and cannot write long numbers.
  */
+
 import { WireError } from "../errors.js";
+import { fieldsOf } from "../unknown.js";
 import { Decimal } from "./json-numbers.js";
 import { fieldName } from "./schema.js";
 
@@ -35,7 +37,8 @@ export function writeJson(value: unknown, missingItem?: "null"): string {
   function write(given: unknown): string | undefined {
     if (given instanceof Decimal) return given.text;
     if (given instanceof Date && Number.isNaN(given.getTime())) refuse("an invalid Date");
-    const { toJSON } = Object(given);
+    // As in `JSON.stringify`, a bigint can inherit the method too. Any field may be read.
+    const toJSON = (given as { readonly toJSON?: unknown } | null | undefined)?.toJSON;
     const part: unknown = typeof toJSON === "function" ? toJSON.call(given, `${path.at(-1) ?? ""}`) : given;
     if (part === undefined || (typeof part === "function" && missingItem !== undefined)) return undefined;
     if (Array.isArray(part)) return `[${Array.from(part, (item, index) => within(index, item)).join()}]`;
@@ -47,7 +50,7 @@ export function writeJson(value: unknown, missingItem?: "null"): string {
       return Object.is(part, -0) ? "-0" : `${part}`;
     }
     if (kind !== "Object" && kind !== "Module") refuse(`a value of the type ${kind}`);
-    const members = Object.entries(Object(part)).flatMap(([name, member]) => {
+    const members = Object.entries(fieldsOf(part)).flatMap(([name, member]) => {
       const text = within(name, member);
       return text === undefined ? [] : `${JSON.stringify(name)}:${text}`;
     });

@@ -207,9 +207,12 @@ function readMessage(reader: Reader, layout: Layout): ConsensusMessage {
   if (HEADER_BYTES[layout][kind] === undefined) throw unknownKind(kind);
   switch (kind) {
     case KINDS["append-entries"]: {
-      const [seqno, prevSeqno] = [reader.seqno("seqno"), reader.seqno("prevSeqno")];
-      const [view, prevView] = [reader.view("view"), reader.view("prevView")];
-      const [commitSeqno, viewOfSeqno] = [reader.seqno("commitSeqno"), reader.view("viewOfSeqno")];
+      const seqno = reader.seqno("seqno");
+      const prevSeqno = reader.seqno("prevSeqno");
+      const view = reader.view("view");
+      const prevView = reader.view("prevView");
+      const commitSeqno = reader.seqno("commitSeqno");
+      const viewOfSeqno = reader.view("viewOfSeqno");
       if (seqno < prevSeqno) throw new WireError("out-of-range", "append-entries ends before it starts");
       if (reader.u8() !== 0) throw new WireError("out-of-range", "the unused byte of append-entries is not 0");
       return {
@@ -224,20 +227,23 @@ function readMessage(reader: Reader, layout: Layout): ConsensusMessage {
       };
     }
     case KINDS["append-entries-response"]: {
-      const [view, lastSeqno] = [reader.view("view"), reader.seqno("lastSeqno")];
+      const view = reader.view("view");
+      const lastSeqno = reader.seqno("lastSeqno");
       const success = !reader.flag("success");
       return { type: "append-entries-response", view, lastSeqno, success, ...readRound(reader, layout) };
     }
     case PRE_VOTE_KINDS["request-vote"]:
     case KINDS["request-vote"]: {
-      const [view, lastCommittableSeqno] = [reader.view("view"), reader.seqno("lastCommittableSeqno")];
+      const view = reader.view("view");
+      const lastCommittableSeqno = reader.seqno("lastCommittableSeqno");
       const viewOfLastCommittableSeqno = reader.view("viewOfLastCommittableSeqno");
       const election = readElection(reader, kind, layout);
       return { type: "request-vote", view, lastCommittableSeqno, viewOfLastCommittableSeqno, election };
     }
     case PRE_VOTE_KINDS["request-vote-response"]:
     case KINDS["request-vote-response"]: {
-      const [view, granted] = [reader.view("view"), reader.flag("granted")];
+      const view = reader.view("view");
+      const granted = reader.flag("granted");
       return { type: "request-vote-response", view, granted, election: readElection(reader, kind, layout) };
     }
     case KINDS["propose-request-vote"]:

@@ -24,7 +24,8 @@ export function exchangeSamples(): readonly Sample[] {
     samples.push({ format, name: kind, value: { kind }, encoded, decode: decodeHandshake, kindAt: 0 });
   }
 
-  const [header, plaintext] = [utf8("header"), utf8("plaintext")];
+  const header = utf8("header");
+  const plaintext = utf8("plaintext");
   const trailer = atAlice.seal(header, 0);
   const encrypted = atBob.sealEncrypted(header, plaintext, 0);
   if (trailer === undefined || typeof encrypted === "string") throw failure("has made no keys");

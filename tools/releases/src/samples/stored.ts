@@ -12,7 +12,8 @@ export function storedSamples(): readonly Sample[] {
   const suite = repeatingSuite(0xc1);
   const secrets = new LedgerSecrets([{ from: seqno(1), key: filled(32, 0x51) }]);
   const ledger = new Ledger({ suite, secrets });
-  const [key, value] = [utf8("key"), utf8("value")];
+  const key = utf8("key");
+  const value = utf8("value");
   const names = ["notes", "public:notes"];
 
   const writeSet = names.map((name) => ({ name, writes: [[key, value] as const], removes: [utf8("old")] }));

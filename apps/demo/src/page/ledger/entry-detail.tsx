@@ -45,7 +45,7 @@ export function EntryDetail({ listed }: { readonly listed: ListedEntry }) {
 }
 
 async function decrypt(entry: DecodedEntry): Promise<void> {
-  showCommands((place) => decryptCommands(place, txIdOf(entry)));
+  showCommands((target) => decryptCommands(target, txIdOf(entry)));
   await openPrivate();
 }
 

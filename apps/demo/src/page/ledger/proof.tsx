@@ -10,7 +10,7 @@ const STATE_WORDS = { holds: "holds", changed: "differs", broken: "fails" } as c
 
 async function build(): Promise<void> {
   const entry = selected.value?.entry;
-  if (entry !== undefined) showCommands((place) => proofCommands(place, txIdOf(entry)));
+  if (entry !== undefined) showCommands((target) => proofCommands(target, txIdOf(entry)));
   await buildReceipt();
 }
 
