@@ -12,6 +12,7 @@
 export type Curve = "P-384" | "P-256";
 
 export type HashName = "SHA-256" | "SHA-384";
+export const HASH_BYTES: Readonly<Record<HashName, number>> = { "SHA-256": 32, "SHA-384": 48 };
 
 /**
  * A point on its curve, checked when it was imported. It is plain data, and works in every suite.

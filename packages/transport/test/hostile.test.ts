@@ -6,7 +6,7 @@ import { concatBytes, utf8 } from "@sealane/wire";
 import { encodeFrameHeader, FRAME_CHANNEL } from "@sealane/wire/messages";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type TestNode, testId } from "../src/testing/conformance.js";
+import { type TestNode, testId } from "../src/testing/test-node.js";
 import { frameBytes, type RawPeer, TcpWorld, until } from "./support/tcp-world.js";
 
 const ALICE = testId("a");

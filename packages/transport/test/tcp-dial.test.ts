@@ -3,7 +3,7 @@ import { FRAME_CHANNEL, FRAME_CONSENSUS } from "@sealane/wire/messages";
 import { expect, test } from "vitest";
 import { TransportError } from "../src/index.js";
 import { tcp } from "../src/tcp.js";
-import { testId } from "../src/testing/conformance.js";
+import { testId } from "../src/testing/test-node.js";
 import { frameBytes, TcpWorld, until } from "./support/tcp-world.js";
 
 const ALICE = testId("a");

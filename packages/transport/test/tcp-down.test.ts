@@ -4,7 +4,7 @@ import { createServer, type Socket } from "node:net";
 import { errorCode, fieldsOf, type NodeId } from "@sealane/wire";
 import { FRAME_CONSENSUS } from "@sealane/wire/messages";
 import { expect, onTestFinished, test } from "vitest";
-import { testId } from "../src/testing/conformance.js";
+import { testId } from "../src/testing/test-node.js";
 import { TcpWorld, until } from "./support/tcp-world.js";
 
 const ALICE = testId("a");

@@ -3,7 +3,7 @@ import type { NodeId } from "@sealane/wire";
 import { FRAME_CHANNEL, FRAME_CONSENSUS, FRAME_FORWARDED } from "@sealane/wire/messages";
 import { expect, test } from "vitest";
 import { encodeLinkFrame } from "../src/tcp/link-frame.js";
-import { type TestNode, testId } from "../src/testing/conformance.js";
+import { type TestNode, testId } from "../src/testing/test-node.js";
 import { type RawPeer, TcpWorld, until } from "./support/tcp-world.js";
 
 const ALICE = testId("a");

@@ -45,6 +45,8 @@ export const SHARE_CURVE = "P-384";
 /** The message kinds of this version, init to confirm, as u64 little-endian. */
 const KIND_MIN = 16;
 const KIND_MAX = 19;
+/** How this version turns a shared secret into keys. */
+const KEYING = { derive: deriveKeys, format: RECORD_FORMAT };
 
 type Role = "init" | "response" | "final";
 
@@ -91,7 +93,7 @@ export function startInit(party: Party): Attempt {
  * nodes. Both fail here, before they cost us anything.
  */
 export function readMessage({ self, peer, trust }: Party, payload: Uint8Array): HandshakeMessage {
-  const message = decode(payload);
+  const message = decode(payload, decodeHandshake, isKnownKind);
   if (message.kind === "init") {
     if (message.responder !== self.id) throw new HandshakeError("wrong-receiver");
     if (message.initiator === self.id) throw new HandshakeError("own-id");
@@ -133,7 +135,7 @@ export function answerInit(
   // H2 = SHA-384(init ‖ response without its signature)
   const response = withSignature(party, "response", unsigned, suite.sha384(init, unsigned));
   const transcript = concatBytes(init, response);
-  const keys = sessionKeys(party, ephemeral, share, transcript, handshakeId);
+  const keys = sessionKeys(party, KEYING, ephemeral, share, transcript, handshakeId);
   return { response, pending: { handshakeId, transcript, nodeKey, keys } };
 }
 
@@ -149,7 +151,7 @@ export function completeResponse(
   const unsigned = encodeFinalUnsigned(response.handshakeId);
   // H3 = SHA-384(init ‖ response ‖ final without its signature)
   const final = withSignature(party, "final", unsigned, suite.sha384(init, payload, unsigned));
-  return { final, keys: sessionKeys(party, ephemeral, share, concatBytes(init, payload), handshakeId) };
+  return { final, keys: sessionKeys(party, KEYING, ephemeral, share, concatBytes(init, payload), handshakeId) };
 }
 
 /**
@@ -166,22 +168,22 @@ export function makeConfirm({ handshakeId, keys }: PendingHandshake): Uint8Array
   return concatBytes(header, keys.send.seal(FRAME_CHANNEL, header));
 }
 
-function decode(payload: Uint8Array): HandshakeMessage {
-  try {
-    return decodeHandshake(payload);
-  } catch (error) {
-    if (!(error instanceof WireError)) throw error;
-    throw new HandshakeError(layoutError(error, isKnownKind(payload)), { cause: error });
-  }
-}
-
 /**
- * The code for a wrong layout. The decoder also answers `unknown-kind` for an unknown version. If
- * the kind itself is known, the version is wrong.
+ * Decodes a message of either version. A decoder also answers `unknown-kind` for an unknown
+ * version. If the kind itself is known, the version is wrong.
  */
-export function layoutError({ code }: WireError, isKnown: boolean): HandshakeError["code"] {
-  if (code === "unknown-kind") return isKnown ? "wrong-version" : "unknown-kind";
-  return code === "utf8" ? "malformed" : code;
+export function decode<Message>(
+  payload: Uint8Array,
+  decoder: (payload: Uint8Array) => Message,
+  isKnown: (payload: Uint8Array) => boolean,
+): Message {
+  try {
+    return decoder(payload);
+  } catch (cause) {
+    if (!(cause instanceof WireError)) throw cause;
+    if (cause.code === "unknown-kind" && isKnown(payload)) throw new HandshakeError("wrong-version", { cause });
+    throw new HandshakeError(cause.code === "utf8" ? "malformed" : cause.code, { cause });
+  }
 }
 
 function isKnownKind(payload: Uint8Array): boolean {
@@ -266,22 +268,22 @@ export function importShare({ suite }: Party, point: Uint8Array): PublicKey {
   }
 }
 
-/** Derives the keys of both directions, then wipes the ephemeral key. */
-function sessionKeys(
-  party: Party,
+/**
+ * Derives the keys of both directions, then wipes the ephemeral key.
+ * @param salt - What the version's key schedule takes besides the shared secret.
+ */
+export function sessionKeys(
+  { suite, self, peer }: Party,
+  { derive, format }: typeof KEYING,
   { privateKey }: KeyPair,
   share: PublicKey,
-  transcript: Uint8Array,
+  salt: Uint8Array,
   handshakeId: string,
 ): SessionKeys {
-  const { suite, self, peer } = party;
   const sharedSecret = suite.agree(privateKey, share);
   suite.wipe(privateKey);
-  const { send, receive } = deriveKeys(suite, sharedSecret, transcript, { self: self.id, peer });
-  return {
-    send: new SendKey(suite, RECORD_FORMAT, send),
-    receive: new ReceiveKey(suite, RECORD_FORMAT, receive, handshakeId),
-  };
+  const { send, receive } = derive(suite, sharedSecret, salt, { self: self.id, peer });
+  return { send: new SendKey(suite, format, send), receive: new ReceiveKey(suite, format, receive, handshakeId) };
 }
 
 /**

@@ -13,7 +13,7 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { concatBytes, type NodeId, nodeIdBytes, utf8 } from "@sealane/wire";
-import type { DirectionSecrets } from "../records/send-key.js";
+import type { DirectionSecrets } from "../records/record-cipher.js";
 
 const KEY_LABEL = utf8("sealane/channel/2/key");
 const IV_LABEL = utf8("sealane/channel/2/iv");

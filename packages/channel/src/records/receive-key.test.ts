@@ -2,8 +2,8 @@ import { nativeSuite } from "@sealane/crypto/native";
 import { concatBytes } from "@sealane/wire";
 import { expect, it } from "vitest";
 import { RECORDS_MAX } from "../limits.js";
-import { AadBuffer } from "./aad-buffer.js";
 import { ReceiveKey } from "./receive-key.js";
+import { RecordCipher } from "./record-cipher.js";
 import { RECORD_FORMAT, WINDOW_RECORDS } from "./record-format.js";
 
 const secrets = () => ({ key: new Uint8Array(32).fill(1), iv: new Uint8Array(12).fill(2), keyId: new Uint8Array(4) });
@@ -11,13 +11,9 @@ const header = Uint8Array.of(7);
 
 /** A record of any counter, as no `SendKey` would seal it at once. */
 function record(counter: number): Uint8Array {
-  const { key, iv, keyId } = secrets();
-  const nonce = new Uint8Array(12);
-  RECORD_FORMAT.writeNonce(nonce, iv, counter);
-  const aad = new AadBuffer(RECORD_FORMAT).build(1, header);
-  const { tag } = nativeSuite.aead(key).seal(nonce, aad, new Uint8Array(0));
+  const { tag } = new RecordCipher(nativeSuite, RECORD_FORMAT, secrets()).seal(counter, 1, header, new Uint8Array(0));
   const trailer = new Uint8Array(RECORD_FORMAT.trailerBytes);
-  RECORD_FORMAT.writeTrailer(trailer, keyId, counter, tag);
+  RECORD_FORMAT.writeTrailer(trailer, secrets().keyId, counter, tag);
   return concatBytes(header, trailer);
 }
 

@@ -1,12 +1,11 @@
 /** One receive key. It opens each record once, and counts the records that fail. */
-import { AEAD_TAG_BYTES, type AeadKey, type CryptoSuite } from "@sealane/crypto";
+import { AEAD_TAG_BYTES, type CryptoSuite } from "@sealane/crypto";
 import { FRAME_FORWARDED, type FrameType } from "@sealane/wire/messages";
 import type { RecordErrorCode } from "../errors.js";
 import { RECORDS_MAX } from "../limits.js";
-import { AadBuffer } from "./aad-buffer.js";
+import { type DirectionSecrets, RecordCipher } from "./record-cipher.js";
 import type { RecordFormat } from "./record-format.js";
 import { ReplayWindow } from "./replay-window.js";
-import type { DirectionSecrets } from "./send-key.js";
 
 const EMPTY = new Uint8Array(0);
 
@@ -20,12 +19,8 @@ export class ReceiveKey {
   readonly handshakeId: string;
   /** Every record names its key by this id. It is not secret. */
   readonly keyId: number;
-  readonly #suite: CryptoSuite;
   readonly #format: RecordFormat;
-  readonly #aead: AeadKey;
-  readonly #iv: Uint8Array;
-  readonly #aad: AadBuffer;
-  readonly #nonce: Uint8Array;
+  readonly #cipher: RecordCipher;
   readonly #tag = new Uint8Array(AEAD_TAG_BYTES);
   // Invariant: it holds only counters whose tag has verified.
   readonly #accepted: ReplayWindow;
@@ -36,13 +31,8 @@ export class ReceiveKey {
   constructor(suite: CryptoSuite, format: RecordFormat, secrets: DirectionSecrets, handshakeId: string) {
     this.handshakeId = handshakeId;
     this.keyId = format.readKeyId(secrets.keyId, 0);
-    this.#suite = suite;
     this.#format = format;
-    this.#aead = suite.aead(secrets.key);
-    suite.wipe(secrets.key);
-    this.#iv = secrets.iv;
-    this.#aad = new AadBuffer(format);
-    this.#nonce = new Uint8Array(format.nonceBytes);
+    this.#cipher = new RecordCipher(suite, format, secrets);
     this.#accepted = new ReplayWindow(format.windowRecords);
   }
 
@@ -73,12 +63,11 @@ export class ReceiveKey {
     if (this.#accepted.refuses(counter)) return "replayed-counter";
     // An honest sender stops earlier. Above 2^32 two counters would share one nonce.
     if (counter > RECORDS_MAX) return "counter-too-high";
-    this.#format.writeNonce(this.#nonce, this.#iv, counter);
     this.#format.readTag(this.#tag, payload, header.length);
     // Ledger entries follow a consensus record in clear. A digest in the header protects them.
     const isEncrypted = frameType === FRAME_FORWARDED;
     const ciphertext = isEncrypted ? payload.subarray(header.length + this.#format.trailerBytes) : EMPTY;
-    const plaintext = this.#aead.open(this.#nonce, this.#aad.build(frameType, header), ciphertext, this.#tag);
+    const plaintext = this.#cipher.open(counter, frameType, header, ciphertext, this.#tag);
     if (plaintext === undefined) {
       this.#failedOpens += 1;
       return "bad-tag";
@@ -91,7 +80,6 @@ export class ReceiveKey {
 
   /** Wipes the key. Any later use throws. */
   wipe(): void {
-    this.#suite.wipe(this.#aead);
-    this.#suite.wipe(this.#iv);
+    this.#cipher.wipe();
   }
 }

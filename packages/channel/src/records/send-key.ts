@@ -1,22 +1,9 @@
 /** One send key. It counts what it seals, so it never uses a nonce twice. */
-import type { AeadKey, CryptoSuite } from "@sealane/crypto";
+import type { CryptoSuite } from "@sealane/crypto";
 import type { FrameType } from "@sealane/wire/messages";
 import { RECORDS_MAX } from "../limits.js";
-import { AadBuffer } from "./aad-buffer.js";
+import { type DirectionSecrets, RecordCipher } from "./record-cipher.js";
 import type { RecordFormat } from "./record-format.js";
-
-/**
- * What the key schedule derives for one direction. The `SendKey` or `ReceiveKey` that gets it wipes
- * `key`.
- */
-export interface DirectionSecrets {
-  /** 32 bytes, AES-256. */
-  readonly key: Uint8Array;
-  /** As long as the format's nonce. */
-  readonly iv: Uint8Array;
-  /** 4 bytes, public. */
-  readonly keyId: Uint8Array;
-}
 
 const EMPTY: Uint8Array = new Uint8Array(0);
 
@@ -28,26 +15,17 @@ const EMPTY: Uint8Array = new Uint8Array(0);
  * counter only grows. Replays, losses and restarts do not change that.
  */
 export class SendKey {
-  readonly #suite: CryptoSuite;
   readonly #format: RecordFormat;
-  readonly #aead: AeadKey;
-  readonly #iv: Uint8Array;
+  readonly #cipher: RecordCipher;
   readonly #keyId: Uint8Array;
-  readonly #aad: AadBuffer;
-  readonly #nonce: Uint8Array;
   // Invariant: the counter of the last nonce that was used; 0 before the first. It only grows.
   #sent = 0;
 
   /** @param secrets - Owned by this key from now on. */
   constructor(suite: CryptoSuite, format: RecordFormat, secrets: DirectionSecrets) {
-    this.#suite = suite;
     this.#format = format;
-    this.#aead = suite.aead(secrets.key);
-    suite.wipe(secrets.key);
-    this.#iv = secrets.iv;
+    this.#cipher = new RecordCipher(suite, format, secrets);
     this.#keyId = secrets.keyId;
-    this.#aad = new AadBuffer(format);
-    this.#nonce = new Uint8Array(format.nonceBytes);
   }
 
   /** How many records this key has sealed. The last one carried this counter. */
@@ -60,8 +38,12 @@ export class SendKey {
    * @returns Trailer ‖ ciphertext, fresh.
    */
   seal(frameType: FrameType, header: Uint8Array, plaintext = EMPTY): Uint8Array {
-    const nonce = this.#nextNonce();
-    const { ciphertext, tag } = this.#aead.seal(nonce, this.#aad.build(frameType, header), plaintext);
+    // The record layer stops earlier. This check protects against its bugs, and lets the format
+    // write counters as 32 bits.
+    if (this.#sent >= RECORDS_MAX) throw new RangeError("the send key is used up");
+    // This counts before the nonce is used. If the AEAD throws, that nonce is not used again.
+    this.#sent += 1;
+    const { ciphertext, tag } = this.#cipher.seal(this.#sent, frameType, header, plaintext);
     const sealed = new Uint8Array(this.#format.trailerBytes + ciphertext.length);
     this.#format.writeTrailer(sealed, this.#keyId, this.#sent, tag);
     if (ciphertext.length > 0) sealed.set(ciphertext, this.#format.trailerBytes);
@@ -70,17 +52,6 @@ export class SendKey {
 
   /** Wipes the key. Any later use throws. */
   wipe(): void {
-    this.#suite.wipe(this.#aead);
-    this.#suite.wipe(this.#iv);
-  }
-
-  /** Counts before the nonce is used. If the AEAD throws, that nonce is not used again. */
-  #nextNonce(): Uint8Array {
-    // The record layer stops earlier. This check protects against its bugs, and lets the format
-    // write counters as 32 bits.
-    if (this.#sent >= RECORDS_MAX) throw new RangeError("the send key is used up");
-    this.#sent += 1;
-    this.#format.writeNonce(this.#nonce, this.#iv, this.#sent);
-    return this.#nonce;
+    this.#cipher.wipe();
   }
 }

@@ -11,7 +11,7 @@ describe("SendQueue", () => {
     queue.putConsensus(bytes(4));
     expect(queue.take()).toEqual({ frameType: 1, header: bytes(4), plaintext: bytes() });
     expect(queue.take()).toEqual({ frameType: 2, header: bytes(1), plaintext: bytes(2) });
-    expect([queue.take(), queue.isEmpty]).toEqual([undefined, true]);
+    expect(queue.take()).toBeUndefined();
   });
 
   it("keeps ten forwarded records in order, and refuses the eleventh", () => {
@@ -38,6 +38,6 @@ describe("SendQueue", () => {
     queue.putConsensus(bytes(1));
     queue.putForwarded(bytes(1), bytes(2));
     queue.clear();
-    expect([queue.isEmpty, queue.take()]).toEqual([true, undefined]);
+    expect(queue.take()).toBeUndefined();
   });
 });

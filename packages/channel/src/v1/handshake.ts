@@ -9,7 +9,6 @@
 import {
   CryptoError,
   type Curve,
-  type KeyPair,
   type PublicKey,
   pemDecode,
   pemEncode,
@@ -30,17 +29,16 @@ import {
 import { HandshakeError } from "../errors.js";
 import {
   type Attempt,
+  decode,
   endorsedKey,
   importShare,
-  layoutError,
   type PeerKeys,
   SHARE_CURVE,
+  sessionKeys,
 } from "../exchange/handshake.js";
 import type { PendingHandshake } from "../exchange/pending-handshakes.js";
 import type { Party } from "../party.js";
-import { ReceiveKey } from "../records/receive-key.js";
 import type { SessionKeys } from "../records/record-layer.js";
-import { SendKey } from "../records/send-key.js";
 import { deriveKeysV1 } from "./key-schedule.js";
 import { RECORD_FORMAT_V1 } from "./record-format.js";
 
@@ -52,6 +50,7 @@ const SALT_BYTES = 32;
 const CERTIFICATE = "CERTIFICATE";
 /** A final is kind (8) ‖ length of the signature (8) ‖ signature. */
 const FINAL_OVERHEAD_BYTES = 16;
+const KEYING = { derive: deriveKeysV1, format: RECORD_FORMAT_V1 };
 
 /** Makes a signed init. Each one has a new ephemeral key and a new salt. */
 export function startInitV1(party: Party): Attempt {
@@ -73,7 +72,7 @@ export function startInitV1(party: Party): Attempt {
  * owner of the channel must pass only messages that claim to come from the peer.
  */
 export function readMessageV1({ peer, trust }: Party, payload: Uint8Array): HandshakeMessageV1 {
-  const message = decode(payload);
+  const message = decode(payload, decodeHandshakeV1, hasVersion);
   if (!trust.trusted(peer)) throw new HandshakeError("untrusted");
   if (message.kind === "init" && message.salt.length !== SALT_BYTES) throw new HandshakeError("malformed");
   // Existing nodes accept bytes after a final, but never send any.
@@ -113,7 +112,7 @@ export function answerInitV1(
     certificate: ownCertificate(party),
   });
   const handshakeId = handshakeIdV1(party, init.share);
-  const keys = sessionKeys(party, ephemeral, peerShare, init.salt, handshakeId);
+  const keys = sessionKeys(party, KEYING, ephemeral, peerShare, init.salt, handshakeId);
   // The final signs the responder's share alone. This share belongs to one answer, so the signature
   // tells which answer is meant.
   return { response, pending: { handshakeId, transcript: share, nodeKey, keys } };
@@ -129,21 +128,12 @@ export function completeResponseV1(
   const { share } = verifyPeer(party, response, concatBytes(response.share, ownShare));
   const final = encodeHandshakeV1({ kind: "final", signature: sign(party, response.share) });
   const salt = init.subarray(init.length - SALT_BYTES); // the last field of our init
-  return { final, keys: sessionKeys(party, ephemeral, share, salt, handshakeId) };
+  return { final, keys: sessionKeys(party, KEYING, ephemeral, share, salt, handshakeId) };
 }
 
 /** Says whether a final belongs to this handshake. */
 export function verifyFinalV1(party: Party, { nodeKey, transcript }: PendingHandshake, final: ChannelFinalV1): boolean {
   return isSigned(party, nodeKey, transcript, final.signature);
-}
-
-function decode(payload: Uint8Array): HandshakeMessageV1 {
-  try {
-    return decodeHandshakeV1(payload);
-  } catch (error) {
-    if (!(error instanceof WireError)) throw error;
-    throw new HandshakeError(layoutError(error, hasVersion(payload)), { cause: error });
-  }
 }
 
 /** Only init and response, kinds 0 and 1, have a version number. */
@@ -156,24 +146,6 @@ function verifyPeer(party: Party, message: ChannelInitV1 | ChannelResponseV1, si
   const share = decodeShare(party, message.share);
   if (!isSigned(party, nodeKey, signed, message.signature)) throw new HandshakeError("bad-signature");
   return { nodeKey, share };
-}
-
-/** Derives the keys of both directions, then wipes the ephemeral key. */
-function sessionKeys(
-  party: Party,
-  { privateKey }: KeyPair,
-  share: PublicKey,
-  salt: Uint8Array,
-  handshakeId: string,
-): SessionKeys {
-  const { suite, self, peer } = party;
-  const sharedSecret = suite.agree(privateKey, share);
-  suite.wipe(privateKey);
-  const { send, receive } = deriveKeysV1(suite, sharedSecret, salt, { self: self.id, peer });
-  return {
-    send: new SendKey(suite, RECORD_FORMAT_V1, send),
-    receive: new ReceiveKey(suite, RECORD_FORMAT_V1, receive, handshakeId),
-  };
 }
 
 function encodeShare({ point }: PublicKey): Uint8Array {

@@ -9,7 +9,7 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { type NodeId, utf8 } from "@sealane/wire";
-import type { DirectionSecrets } from "../records/send-key.js";
+import type { DirectionSecrets } from "../records/record-cipher.js";
 
 const KEY_BYTES = 32;
 /** The nonce is the counter alone, so the iv is 0. */

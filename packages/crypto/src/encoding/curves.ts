@@ -3,7 +3,7 @@
 import { p256, p384 } from "@noble/curves/nist.js";
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { concat, samePublicBytes } from "../bytes.js";
-import type { Curve, HashName } from "../suite.js";
+import type { Curve, HashName, PublicKey } from "../suite.js";
 
 export interface CurveFacts {
   readonly curve: Curve;
@@ -72,4 +72,9 @@ export function spkiPoint(spki: Uint8Array): { readonly curve: Curve; readonly p
       samePublicBytes(spki.subarray(0, spkiPrefix.length), spkiPrefix),
   );
   return facts && { curve: facts.curve, point: spki.slice(facts.spkiPrefix.length) };
+}
+
+/** @param point - Uncompressed and on the curve. The key owns it from now on. */
+export function publicKey(curve: Curve, point: Uint8Array): PublicKey {
+  return { type: "public", curve, spki: encodeSpki(curve, point), point };
 }

@@ -34,7 +34,5 @@ export function encodeDer(value: unknown): Uint8Array {
 
 /** Copies a view. The library takes only a whole ArrayBuffer, which may hold more than the view. */
 export function toArrayBuffer(bytes: Uint8Array): ArrayBuffer {
-  const copy = new ArrayBuffer(bytes.length);
-  new Uint8Array(copy).set(bytes);
-  return copy;
+  return new Uint8Array(bytes).buffer;
 }

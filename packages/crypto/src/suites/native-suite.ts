@@ -34,6 +34,7 @@ import {
   checkNonce,
   checkRandomLength,
   checkStream,
+  HASH_BYTES,
   type HashName,
   type KeyPair,
   type OpeningStream,
@@ -51,8 +52,6 @@ import {
 } from "./suite-secrets.js";
 
 const OPENSSL_HASH: Readonly<Record<HashName, string>> = { "SHA-256": "sha256", "SHA-384": "sha384" };
-const HASH_BYTES: Readonly<Record<HashName, number>> = { "SHA-256": 32, "SHA-384": 48 };
-const OPENSSL_CURVE: Readonly<Record<Curve, string>> = { "P-384": "P-384", "P-256": "P-256" };
 
 const privateKeys = new PrivateKeys<KeyObject>("native");
 
@@ -74,7 +73,7 @@ export const nativeSuite: CryptoSuite = {
   hkdfExpand,
   generateKeyPair: (curve) => {
     curveFacts(curve);
-    return keyPairFrom(curve, generateKeyPairSync("ec", { namedCurve: OPENSSL_CURVE[curve] }).privateKey);
+    return keyPairFrom(curve, generateKeyPairSync("ec", { namedCurve: curve }).privateKey);
   },
   importPrivateKey: (pkcs8) => {
     const { curve, scalar, point } = decodePkcs8(pkcs8);
@@ -189,13 +188,22 @@ function keyPairFrom(curve: Curve, key: KeyObject): KeyPair {
   };
 }
 
-function importPoint(curve: Curve, point: Uint8Array): PublicKey {
-  return NativePublicKey.fromPoint(curve, point);
+function importPoint(curve: Curve, point: Uint8Array): NativePublicKey {
+  if (!hasPointShape(curveFacts(curve), point)) throw new CryptoError("bad-point", "public key");
+  const spki = encodeSpki(curve, point);
+  let object: KeyObject;
+  try {
+    // OpenSSL checks the curve equation while it decodes.
+    object = createPublicKey({ key: asBuffer(spki), format: "der", type: "spki" });
+  } catch {
+    throw new CryptoError("bad-point", "public key");
+  }
+  return new NativePublicKey(curve, spki, point.slice(), object);
 }
 
 /** A public key of another suite is imported first, which checks it. */
 function publicObjectOf(key: PublicKey): KeyObject {
-  return (key instanceof NativePublicKey ? key : NativePublicKey.fromPoint(key.curve, key.point)).object;
+  return (key instanceof NativePublicKey ? key : importPoint(key.curve, key.point)).object;
 }
 
 /** Returns a Buffer on the same memory, which `node:crypto` needs to read DER. */
@@ -222,19 +230,6 @@ class NativePublicKey implements PublicKey {
     this.spki = spki;
     this.point = point;
     this.#object = object;
-  }
-
-  static fromPoint(curve: Curve, point: Uint8Array): NativePublicKey {
-    if (!hasPointShape(curveFacts(curve), point)) throw new CryptoError("bad-point", "public key");
-    const spki = encodeSpki(curve, point);
-    let object: KeyObject;
-    try {
-      // OpenSSL checks the curve equation while it decodes.
-      object = createPublicKey({ key: asBuffer(spki), format: "der", type: "spki" });
-    } catch {
-      throw new CryptoError("bad-point", "public key");
-    }
-    return new NativePublicKey(curve, spki, point.slice(), object);
   }
 
   get object(): KeyObject {

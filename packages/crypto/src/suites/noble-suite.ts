@@ -11,7 +11,7 @@ import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { randomBytes } from "@noble/hashes/utils.js";
 import { concat, equalConstantTime } from "../bytes.js";
-import { curveFacts } from "../encoding/curves.js";
+import { curveFacts, publicKey } from "../encoding/curves.js";
 import { decodePkcs8, decodeSpki, encodePkcs8 } from "../encoding/key-encoding.js";
 import {
   AEAD_TAG_BYTES,
@@ -25,7 +25,7 @@ import {
   type SealedBytes,
 } from "../suite.js";
 import { NobleGcmStream } from "./noble-gcm-stream.js";
-import { importPoint, NOBLE_HASHES, nobleHash, nobleVerifier, publicKey } from "./noble-verifier.js";
+import { importPoint, NOBLE_HASHES, nobleHash, nobleVerifier } from "./noble-verifier.js";
 import {
   checkAeadKey,
   checkOwnPoint,

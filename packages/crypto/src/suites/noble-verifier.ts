@@ -3,7 +3,7 @@
  * so a web page can load it to check receipts with `@sealane/ledger/receipt`.
  */
 import { sha256, sha384 } from "@noble/hashes/sha2.js";
-import { curveFacts, encodeSpki, hasPointShape, spkiPoint } from "../encoding/curves.js";
+import { curveFacts, hasPointShape, publicKey, spkiPoint } from "../encoding/curves.js";
 import { CryptoError } from "../errors.js";
 import type { CryptoSuite, Curve, HashName, PublicKey } from "../suite.js";
 
@@ -43,9 +43,4 @@ export function importPoint(curve: Curve, point: Uint8Array): PublicKey {
     throw new CryptoError("bad-point", "public key");
   }
   return publicKey(curve, point.slice());
-}
-
-/** @param point - Uncompressed and on the curve. The key owns it from now on. */
-export function publicKey(curve: Curve, point: Uint8Array): PublicKey {
-  return { type: "public", curve, spki: encodeSpki(curve, point), point };
 }

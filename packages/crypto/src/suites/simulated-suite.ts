@@ -5,12 +5,11 @@
  * everything, so never use it outside a simulation.
  */
 import { concat, samePublicBytes as equal } from "../bytes.js";
-import { curveFacts, encodeSpki, hasPointShape, UNCOMPRESSED } from "../encoding/curves.js";
+import { curveFacts, hasPointShape, publicKey, UNCOMPRESSED } from "../encoding/curves.js";
 import { decodePkcs8, decodeSpki, encodePkcs8 } from "../encoding/key-encoding.js";
 import { pemDecode, pemEncode } from "../encoding/pem.js";
 import { CryptoError } from "../errors.js";
 import {
-  AEAD_KEY_BYTES,
   AEAD_TAG_BYTES,
   type AeadKey,
   type CryptoSuite,
@@ -18,19 +17,19 @@ import {
   checkNonce,
   checkRandomLength,
   checkStream,
-  type HashName,
+  HASH_BYTES,
   type KeyPair,
   type PrivateKey,
-  type PublicKey,
+  type SealingStream,
 } from "../suite.js";
 import { checkSecretLength, type KeyWrapping } from "./key-wrapping.js";
+import { checkAeadKey, checkSameCurve } from "./suite-secrets.js";
 
 interface SimulatedPrivateKey extends PrivateKey {
   readonly scalar: Uint8Array;
   readonly point: Uint8Array;
 }
 
-const HASH_BYTES: Readonly<Record<HashName, number>> = { "SHA-256": 32, "SHA-384": 48 };
 const SIGNING = label("sign");
 const AGREEING = label("agree");
 const SEALING = label("seal");
@@ -71,29 +70,18 @@ export function simulatedSuite(randomBytes: (length: number) => Uint8Array): Cry
     sign: (key, message) => signatureOf(key.curve, own(key).point, message),
     verify: (key, message, signature) => equal(signatureOf(key.curve, key.point, message), signature),
     agree: (key, peer) => {
-      if (key.curve !== peer.curve) throw new TypeError("both keys of an agreement must be on the same curve");
+      checkSameCurve(key, peer);
       const points = [own(key).point, peer.point];
       return digest(curveFacts(key.curve).fieldBytes, [AGREEING, ...points.sort(compare)]);
     },
     aead: (key) => {
-      if (key.length !== AEAD_KEY_BYTES) throw new RangeError(`a key has ${AEAD_KEY_BYTES} bytes, not ${key.length}`);
+      checkAeadKey(key);
       return aeadKey(key.slice());
     },
-    sealingStream: (key, nonce) => {
-      const stream = new AeadStream(key, nonce);
-      return {
-        authenticate: (aad) => stream.authenticate(aad),
-        update: (plaintext) => stream.update(plaintext),
-        finish: () => stream.tag(),
-      };
-    },
+    sealingStream: aeadStream,
     openingStream: (key, nonce, tag) => {
-      const stream = new AeadStream(key, nonce);
-      return {
-        authenticate: (aad) => stream.authenticate(aad),
-        update: (ciphertext) => stream.update(ciphertext),
-        finish: () => equal(stream.tag(), tag),
-      };
+      const stream = aeadStream(key, nonce);
+      return { ...stream, finish: () => equal(stream.finish(), tag) };
     },
     wipe: (secret) => {
       if (secret instanceof Uint8Array) secret.fill(0);
@@ -114,30 +102,20 @@ function aeadKey(key: Uint8Array): AeadKey {
 }
 
 /** Keeps every piece until the end, because simulated messages are small. */
-class AeadStream {
-  readonly #key: Uint8Array;
-  readonly #nonce: Uint8Array;
-  readonly #aad: Uint8Array[] = [];
-  readonly #text: Uint8Array[] = [];
-
-  constructor(key: Uint8Array, nonce: Uint8Array) {
-    checkStream(key, nonce);
-    this.#key = key.slice();
-    this.#nonce = nonce.slice();
-  }
-
-  authenticate(aad: Uint8Array): void {
-    this.#aad.push(aad.slice());
-  }
-
-  update(text: Uint8Array): Uint8Array {
-    this.#text.push(text.slice());
-    return text.slice();
-  }
-
-  tag(): Uint8Array {
-    return aeadKey(this.#key).seal(this.#nonce, concat(this.#aad), concat(this.#text)).tag;
-  }
+function aeadStream(key: Uint8Array, nonce: Uint8Array): SealingStream {
+  checkStream(key, nonce);
+  const aead = aeadKey(key.slice());
+  const ownNonce = nonce.slice();
+  const aad: Uint8Array[] = [];
+  const text: Uint8Array[] = [];
+  return {
+    authenticate: (piece) => void aad.push(piece.slice()),
+    update: (piece) => {
+      text.push(piece.slice());
+      return piece.slice();
+    },
+    finish: () => aead.seal(ownNonce, concat(aad), concat(text)).tag,
+  };
 }
 
 function keyPair(curve: Curve, scalar: Uint8Array): KeyPair {
@@ -170,10 +148,6 @@ export function simulatedKeyWrapping(randomBytes: (length: number) => Uint8Array
       return equal(digest(8, [key, secret]), wrapped.subarray(0, 8)) ? secret : undefined;
     },
   };
-}
-
-function publicKey(curve: Curve, point: Uint8Array): PublicKey {
-  return { type: "public", curve, point, spki: encodeSpki(curve, point) };
 }
 
 function own(key: PrivateKey): SimulatedPrivateKey {

@@ -11,7 +11,7 @@ test("items leave in order of time, and in order of arrival at the same time", (
       for (let due = queue.popDue(20); due !== undefined; due = queue.popDue(20)) out.push(due.item);
       // Array.prototype.toSorted is stable: equal times stay in order of insertion.
       expect(out).toEqual([...times.keys()].toSorted((a, b) => (times[a] ?? 0) - (times[b] ?? 0)));
-      expect(queue.size).toBe(0);
+      expect(queue.nextDueMs).toBeUndefined();
     }),
   );
 });

@@ -14,10 +14,6 @@ export class DueQueue<T> {
   readonly #heap: Due<T>[] = [];
   #nextOrder = 0;
 
-  get size(): number {
-    return this.#heap.length;
-  }
-
   /** When the first item is due. */
   get nextDueMs(): number | undefined {
     return this.#heap[0]?.dueMs;

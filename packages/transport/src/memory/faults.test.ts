@@ -3,7 +3,7 @@
  */
 import { FRAME_CONSENSUS, FRAME_FORWARDED } from "@sealane/wire/messages";
 import { expect, test } from "vitest";
-import { testId } from "../testing/conformance.js";
+import { testId } from "../testing/test-node.js";
 import type { LinkEvent, Transport } from "../transport.js";
 import { type InMemoryNetwork, inMemoryNetwork } from "./network.js";
 

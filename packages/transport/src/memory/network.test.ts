@@ -2,7 +2,7 @@ import type { NodeId } from "@sealane/wire";
 import { FRAME_CONSENSUS } from "@sealane/wire/messages";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { testId } from "../testing/conformance.js";
+import { testId } from "../testing/test-node.js";
 import type { LinkEvent, Transport } from "../transport.js";
 import { DELIVERIES_PER_ADVANCE_MAX, type InMemoryNetwork, inMemoryNetwork } from "./network.js";
 

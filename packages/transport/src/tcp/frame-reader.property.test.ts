@@ -2,7 +2,7 @@ import { concatBytes, hex, WireError } from "@sealane/wire";
 import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameType } from "@sealane/wire/messages";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { testId } from "../testing/conformance.js";
+import { testId } from "../testing/test-node.js";
 import { ChunkReader, FIRST_SEGMENT_BYTES, type FrameSink, SEGMENT_BYTES, SegmentReader } from "./frame-reader.js";
 
 const SENDER = testId("a");

@@ -3,7 +3,7 @@ import { concatBytes, equalBytes } from "@sealane/wire";
 import { encodeFrameHeader, FRAME_CONSENSUS, type FrameType } from "@sealane/wire/messages";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { testId } from "../testing/conformance.js";
+import { testId } from "../testing/test-node.js";
 import { FrameWriter } from "./frame-writer.js";
 
 const SELF = testId("a");

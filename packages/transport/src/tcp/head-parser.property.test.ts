@@ -2,7 +2,7 @@ import { concatBytes } from "@sealane/wire";
 import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameType, parseFrameHead } from "@sealane/wire/messages";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { testId } from "../testing/conformance.js";
+import { testId } from "../testing/test-node.js";
 import { HeadParser } from "./head-parser.js";
 
 const outcome = (parse: () => unknown): unknown => {

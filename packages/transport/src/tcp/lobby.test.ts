@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { testId } from "../testing/conformance.js";
+import { testId } from "../testing/test-node.js";
 import { Lobby, type Visitor } from "./lobby.js";
 
 const visitor = (remoteNetwork: string, digit?: string): Visitor => ({

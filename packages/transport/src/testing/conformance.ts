@@ -6,15 +6,6 @@ import { FRAME_CHANNEL, FRAME_CONSENSUS, FRAME_FORWARDED, FRAME_HEADER_BYTES } f
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type OpenOptions, TestNode, type TransportFactory, type TransportFixture, testId } from "./test-node.js";
 
-export {
-  type OpenOptions,
-  TestNode,
-  type TransportFactory,
-  type TransportFixture,
-  type TransportUnderTest,
-  testId,
-} from "./test-node.js";
-
 const ALICE = testId("a");
 const BOB = testId("b");
 const CAROL = testId("c");

@@ -7,7 +7,7 @@ import { encodeFrameHeader, type FrameType } from "@sealane/wire/messages";
 import { afterEach } from "vitest";
 import type { TcpOptions } from "../../src/tcp.js";
 import { tcp } from "../../src/tcp.js";
-import { TestNode, type TransportFixture } from "../../src/testing/conformance.js";
+import { TestNode, type TransportFixture } from "../../src/testing/test-node.js";
 
 export const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 

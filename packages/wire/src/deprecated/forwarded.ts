@@ -14,6 +14,7 @@ import { Reader, Writer } from "../codec.js";
 import { WireError } from "../errors.js";
 import type { View } from "../ids.js";
 import type { LayoutOptions } from "../messages/frame.js";
+import { isStatus, METHOD_BYTES_MAX, wrongTarget } from "../session/calls.js";
 
 const COMMAND = 4;
 const RESPONSE = 5;
@@ -25,9 +26,6 @@ const RESPONSE_HEADER_BYTES = 18;
 
 /** @deprecated Use its value, 8 KiB. */
 export const FORWARDED_PATH_BYTES_MAX = 8 * 1024;
-const METHOD_BYTES_MAX = 16;
-const METHOD = /^[A-Z]{1,16}$/;
-const PATH = /^\/[!-~]*$/;
 
 /** @deprecated Use the header of `@sealane/wire/messages`, which has other fields. */
 export type ForwardedHeader =
@@ -95,7 +93,7 @@ export function decodeForwardedHeader(bytes: Uint8Array, { version = 2 }: Layout
 /** @deprecated Use the calls and replies of `@sealane/wire/session`. */
 export function encodeForwardedRequest(request: ForwardedRequest): Uint8Array {
   const { sessionId, callerCertificate, method, path, body } = request;
-  const wrong = wrongMethod(method) ?? wrongPath(path);
+  const wrong = wrongTarget(method, path);
   if (wrong !== undefined) throw new RangeError(wrong);
   const certificateBytes = callerCertificate?.length ?? 1;
   if (certificateBytes === 0 || certificateBytes > CERTIFICATE_BYTES_MAX) {
@@ -111,16 +109,14 @@ export function encodeForwardedRequest(request: ForwardedRequest): Uint8Array {
 export function decodeForwardedRequest(bytes: Uint8Array): ForwardedRequest {
   const reader = new Reader(bytes);
   const sessionId = reader.u64("sessionId");
-  const hasCertificate = reader.u8("hasCertificate");
-  if (hasCertificate > 1) throw new WireError("out-of-range", "hasCertificate is neither 0 nor 1");
-  const callerCertificate =
-    hasCertificate === 1 ? reader.blob64(CERTIFICATE_BYTES_MAX, "caller certificate") : undefined;
+  const hasCertificate = reader.flag("hasCertificate");
+  const callerCertificate = hasCertificate ? reader.blob64(CERTIFICATE_BYTES_MAX, "caller certificate") : undefined;
   if (callerCertificate?.length === 0) throw new WireError("malformed", "the caller certificate is empty");
   const method = fromUtf8(reader.blob32(METHOD_BYTES_MAX, "method"));
   const path = fromUtf8(reader.blob32(FORWARDED_PATH_BYTES_MAX, "path"));
   const body = reader.blob32(undefined, "body");
   reader.done();
-  const wrong = wrongMethod(method) ?? wrongPath(path);
+  const wrong = wrongTarget(method, path);
   if (wrong !== undefined) throw new WireError("malformed", wrong);
   const request = { sessionId, method, path, body };
   return callerCertificate === undefined ? request : { ...request, callerCertificate };
@@ -141,20 +137,6 @@ export function decodeForwardedResponse(bytes: Uint8Array): ForwardedResponse {
   reader.done();
   if (!isStatus(status)) throw new WireError("out-of-range", "the status is not an HTTP status from 200 to 599");
   return { sessionId, status, body };
-}
-
-function wrongMethod(method: string): string | undefined {
-  return METHOD.test(method) ? undefined : "the method is not 1 to 16 upper-case letters";
-}
-
-function wrongPath(path: string): string | undefined {
-  return path.length <= FORWARDED_PATH_BYTES_MAX && PATH.test(path)
-    ? undefined
-    : `the path is not "/" and printable ASCII, at most ${FORWARDED_PATH_BYTES_MAX} characters`;
-}
-
-function isStatus(status: number): boolean {
-  return Number.isInteger(status) && status >= 200 && status <= 599;
 }
 
 function formatOf(version: 1 | 2): number {

@@ -20,7 +20,7 @@ export const CALL_HEADERS_BYTES_MAX = 16 * 1024;
 const CALL_HEAD_BYTES = 24;
 /** The length fields of one header. */
 const HEADER_HEAD_BYTES = 8;
-const METHOD_BYTES_MAX = 16;
+export const METHOD_BYTES_MAX = 16;
 const METHOD = /^[A-Z]{1,16}$/;
 const PATH = /^\/[!-~]*$/;
 const HEADER_NAME = /^[a-z][0-9a-z_-]*$/;
@@ -237,13 +237,13 @@ function isHeader(name: string, value: string): boolean {
   return HEADER_NAME.test(name) && HEADER_VALUE.test(value);
 }
 
-function wrongTarget(method: string, path: string): string | undefined {
+export function wrongTarget(method: string, path: string): string | undefined {
   if (!METHOD.test(method)) return "a method has 1 to 16 upper-case letters";
   if (path.length <= CALL_PATH_BYTES_MAX && PATH.test(path)) return undefined;
   return `a path has at most ${CALL_PATH_BYTES_MAX} characters: "/", then printable ASCII without spaces`;
 }
 
-function isStatus(status: number): boolean {
+export function isStatus(status: number): boolean {
   return Number.isInteger(status) && status >= 200 && status <= 599;
 }
 
