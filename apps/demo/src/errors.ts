@@ -1,4 +1,5 @@
-/** The demo's error class, and helpers for errors of any class. */
+/** The demo's error class, and the text of any error. */
+import { errorMessage } from "@sealane/wire";
 
 /** An error that the user can fix. The message is one sentence without a full stop. */
 export class DemoError extends Error {
@@ -7,12 +8,6 @@ export class DemoError extends Error {
 
 /** The message of any thrown value, on one line. */
 export function sentence(thrown: unknown): string {
-  const text = thrown instanceof Error ? thrown.message : String(thrown);
-  return text.replace(/\s*\n\s*/g, " ").trim() || "an error without a message";
-}
-
-/** The system's code of an error, such as `EADDRINUSE`. */
-export function systemCode(thrown: unknown): string | undefined {
-  if (!(thrown instanceof Error) || !("code" in thrown)) return undefined;
-  return typeof thrown.code === "string" ? thrown.code : undefined;
+  const oneLine = errorMessage(thrown).replace(/\s*\n\s*/g, " ");
+  return oneLine.trim() || "an error without a message";
 }

@@ -28,7 +28,7 @@ export function fakeControl(count: number): FakeControl {
     write: (via = 0, key, value) => {
       calls.push(`write ${via} ${key} ${JSON.stringify(value)}`);
       const write = fakeWrite({ number: calls.length, via, key, value: JSON.stringify(value) }, count);
-      hub.setWrite(write);
+      hub.send({ event: "write", data: write });
       return write;
     },
     act: (node: number, action: NodeAction) => {
@@ -109,8 +109,6 @@ function fakeNode(index: number, count: number): NodeView {
       .filter((to) => to !== index)
       .map((to) => ({ to, state: "ESTABLISHED" as const, open: true })),
     apiUrl: `https://127.0.0.1:${4601 + index}`,
-    nodeAddress: `127.0.0.1:${4621 + index}`,
-    publishedAddress: `127.0.0.1:${4611 + index}`,
     dataDir: `/tmp/sealane-demo/node${index}`,
     fault: null,
   };

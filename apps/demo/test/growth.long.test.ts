@@ -69,7 +69,7 @@ test("a node joins and leaves by ballot, and the page knows how it joined", { ti
   expect(board.wire(seqno, cluster.node(0).nodeId ?? "").found).toBeGreaterThan(0);
 
   // Anybody may connect to the port for other nodes, and send anything.
-  const published = board.view().nodes[0]?.publishedAddress;
+  const published = cluster.node(0).settings.published;
   await expect(fetch(`http://${published}/${"x".repeat(100)}`)).rejects.toThrow();
 
   // The page knows what the nodes have last reported, which may be older than their answers.

@@ -2,20 +2,26 @@
  * Where each node of the cluster listens. Nodes know each other by address, so a cluster needs the
  * same ports when it starts again. `cluster.json` in the data directory remembers them.
  */
+
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { DemoError, systemCode } from "../errors.js";
+import { errorCode } from "@sealane/wire";
+import { z } from "zod";
+import { DemoError } from "../errors.js";
 import { freePorts } from "./ports.js";
 
-export interface NodePorts {
-  readonly api: number;
+const Port = z.int().min(1).max(65_535);
+const NodePorts = z.object({
+  api: Port,
   /** Where the node listens for other nodes. */
-  readonly node: number;
+  node: Port,
   /** The proxy in front of the node. Other nodes know only this port. */
-  readonly published: number;
+  published: Port,
   /** Members have removed the node. */
-  readonly removed?: true;
-}
+  removed: z.literal(true).optional(),
+});
+export type NodePorts = Readonly<z.infer<typeof NodePorts>>;
+const Remembered = z.object({ nodes: z.array(NodePorts).min(1) });
 
 const FILE = "cluster.json";
 /** Offsets from the page's port. With at most 7 nodes the ranges do not overlap. */
@@ -25,17 +31,14 @@ const NODE_OFFSET = 21;
 
 /** The ports of an earlier run in this data directory, or undefined if there was none. */
 export async function readAddresses(dataDir: string): Promise<readonly NodePorts[] | undefined> {
-  let text: string;
+  const file = join(dataDir, FILE);
   try {
-    text = await readFile(join(dataDir, FILE), "utf8");
-  } catch (error) {
-    if (systemCode(error) === "ENOENT") return undefined;
-    throw new DemoError(`${join(dataDir, FILE)} cannot be read`, { cause: error });
+    return Remembered.parse(JSON.parse(await readFile(file, "utf8"))).nodes;
+  } catch (cause) {
+    if (errorCode(cause) === "ENOENT") return undefined;
+    if (errorCode(cause) !== undefined) throw new DemoError(`${file} cannot be read`, { cause });
+    throw new DemoError(`${file} is damaged. Choose another --data-dir, or remove this one`, { cause });
   }
-  const nodes = parseNodes(text);
-  if (nodes === undefined)
-    throw new DemoError(`${join(dataDir, FILE)} is damaged. Choose another --data-dir, or remove this one`);
-  return nodes;
 }
 
 /**
@@ -62,29 +65,4 @@ export async function chooseAddresses(
 
 export async function writeAddresses(dataDir: string, nodes: readonly NodePorts[]): Promise<void> {
   await writeFile(join(dataDir, FILE), `${JSON.stringify({ nodes }, undefined, 2)}\n`);
-}
-
-function parseNodes(text: string): readonly NodePorts[] | undefined {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-  if (typeof value !== "object" || value === null || !("nodes" in value) || !Array.isArray(value.nodes))
-    return undefined;
-  const nodes: NodePorts[] = [];
-  for (const item of value.nodes as unknown[]) {
-    if (typeof item !== "object" || item === null) return undefined;
-    if (!("api" in item && isPort(item.api))) return undefined;
-    if (!("node" in item && isPort(item.node))) return undefined;
-    if (!("published" in item && isPort(item.published))) return undefined;
-    const removed = "removed" in item && item.removed === true ? { removed: true as const } : {};
-    nodes.push({ api: item.api, node: item.node, published: item.published, ...removed });
-  }
-  return nodes.length === 0 ? undefined : nodes;
-}
-
-function isPort(value: unknown): value is number {
-  return Number.isInteger(value) && Number(value) > 0 && Number(value) <= 65_535;
 }

@@ -11,13 +11,12 @@ import { holdsNode } from "@sealane/node";
 import { NodeId, parseAddress, parseTxId } from "@sealane/wire";
 import type { Ballot, GovernanceAction } from "@sealane/wire/api";
 import { DemoError } from "../errors.js";
-import type { LinkView, NodeView } from "../server/feed.js";
+import { type LinkView, type NodeView, pairName } from "../server/feed.js";
 import { chooseAddresses, type NodePorts, readAddresses, writeAddresses } from "./addresses.js";
 import { memberKey, signBallot } from "./ballots.js";
 import { LinkProxy, type LinkProxyOptions } from "./link-proxy.js";
-import { Links } from "./links.js";
 import { ManagedNode } from "./managed-node.js";
-import type { NodeSettings, ObservedEvent } from "./node-messages.js";
+import type { NodeSettings, ObservedEvent, Timeouts } from "./node-messages.js";
 import { until } from "./until.js";
 
 /** A node normally joins in 2 s, but may need a minute on a very busy machine. */
@@ -29,15 +28,12 @@ export const NODES_MAX = 7;
  */
 const NODES_EVER_MAX = 32;
 
-export interface ClusterOptions {
+export interface ClusterOptions extends Timeouts {
   readonly nodes: number;
   readonly dataDir: string;
   /** Whether `close` removes `dataDir`. */
   readonly temporary: boolean;
   readonly basePort?: number | undefined;
-  readonly electionTimeoutMs: number;
-  readonly heartbeatMs: number;
-  readonly commitTimeoutMs: number;
   /** It sees the bytes between the nodes and may change them. */
   readonly tap?: LinkProxyOptions["tap"];
 }
@@ -64,7 +60,8 @@ export class Cluster {
   /** By the number of the node. */
   readonly #slots: NodeSlot[] = [];
   readonly #listeners = new Set<ClusterListener>();
-  readonly #links = new Links();
+  /** The links that are cut, by `pairName`. */
+  readonly #cut = new Set<string>();
   readonly #abort = new AbortController();
   #serviceCertificate: string | undefined;
   readonly #clients = new Map<number, Client>();
@@ -101,6 +98,11 @@ export class Cluster {
   /** The numbers of the nodes that were not removed. */
   get indices(): readonly number[] {
     return this.#slots.flatMap(({ ports }, index) => (ports.removed ? [] : [index]));
+  }
+
+  /** The numbers of the nodes that take part now. */
+  get active(): readonly number[] {
+    return this.indices.filter((index) => this.node(index).state?.phase === "active");
   }
 
   /** How many nodes there are, without those that were removed. */
@@ -218,7 +220,7 @@ export class Cluster {
   async channelsEstablished(): Promise<void> {
     const isOpen = (from: number, to: number) => this.node(from).isConnectedTo(this.node(to).nodeId);
     const isDone = ({ a, b, cut }: LinkView) => cut || (isOpen(a, b) && isOpen(b, a));
-    await this.#until("all channels are established", () => this.#links.among(this.indices).every(isDone));
+    await this.#until("all channels are established", () => this.#links().every(isDone));
   }
 
   /** Starts a stopped node again, as the same node, from its data directory. */
@@ -231,12 +233,18 @@ export class Cluster {
     if (a === b) throw new DemoError(`there is no link between ${a} and ${b}`);
     const one = this.#slot(a);
     const other = this.#slot(b);
-    this.#links.setCut(a, b, cut);
-    if (cut) {
+    if (!cut) this.#cut.delete(pairName({ a, b }));
+    else {
+      this.#cut.add(pairName({ a, b }));
       one.proxy.drop(other.node.nodeId);
       other.proxy.drop(one.node.nodeId);
     }
     this.#changed();
+  }
+
+  /** @param a - Undefined for an unknown node, whose links are whole. */
+  isCut(a: number | undefined, b: number): boolean {
+    return a !== undefined && this.#cut.has(pairName({ a, b }));
   }
 
   /**
@@ -244,7 +252,7 @@ export class Cluster {
    * @param except - A node that is not asked for.
    */
   live(except?: number): number {
-    const up = this.indices.filter((index) => index !== except && this.node(index).state?.phase === "active");
+    const up = this.active.filter((index) => index !== except);
     const index = up.find((one) => this.node(one).state?.role === "primary") ?? up[0];
     if (index === undefined) throw new DemoError("No node runs. Start one first");
     return index;
@@ -278,7 +286,7 @@ export class Cluster {
       const node = this.node(index);
       return { ...node.view((id) => this.indexOf(id)), isVoter: this.#isVoter(node.nodeId) };
     });
-    return { nodes, links: this.#links.among(this.indices) };
+    return { nodes, links: this.#links() };
   }
 
   /** Stops all nodes, closes the proxies, and removes a temporary data directory. */
@@ -295,7 +303,7 @@ export class Cluster {
    * `close`.
    */
   killAllNow(): void {
-    for (const { node } of this.#slots) node.killNow();
+    for (const { node } of this.#slots) void node.kill();
   }
 
   /** Opens the proxy of the next node, and makes the node's directory. */
@@ -307,7 +315,7 @@ export class Cluster {
       port: ports.removed === true ? 0 : ports.published,
       targetPort: ports.node,
       // A new node dials others before it has reported its id here.
-      admits: (dialler) => !this.#links.isCut(this.indexOf(dialler), index),
+      admits: (dialler) => !this.isCut(this.indexOf(dialler), index),
       ...(tap === undefined ? {} : { tap }),
     });
     const settings = {
@@ -315,9 +323,7 @@ export class Cluster {
       nodePort: ports.node,
       published: proxy.address,
       apiPort: ports.api,
-      electionTimeoutMs,
-      heartbeatMs,
-      commitTimeoutMs,
+      timeouts: { electionTimeoutMs, heartbeatMs, commitTimeoutMs },
     };
     const node = new ManagedNode(index, settings, {
       changed: () => this.#changed(),
@@ -342,6 +348,11 @@ export class Cluster {
       this.#options.dataDir,
       this.#slots.map(({ ports }) => ports),
     );
+  }
+
+  #links(): readonly LinkView[] {
+    const { indices } = this;
+    return indices.flatMap((a) => indices.filter((b) => a < b).map((b) => ({ a, b, cut: this.isCut(a, b) })));
   }
 
   #changed(): void {

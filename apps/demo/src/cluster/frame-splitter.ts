@@ -1,3 +1,5 @@
+import { concatBytes } from "@sealane/wire";
+
 const FRAME_SIZE_BYTES = 4;
 
 /**
@@ -17,12 +19,7 @@ export class FrameSplitter {
   /** @returns complete frames with their size field. Copy them before you write into them. */
   push(chunk: Uint8Array): Uint8Array[] {
     if (this.#lost) return [chunk];
-    let bytes = chunk;
-    if (this.#held.length > 0) {
-      bytes = new Uint8Array(this.#held.length + chunk.length);
-      bytes.set(this.#held);
-      bytes.set(chunk, this.#held.length);
-    }
+    const bytes = this.#held.length === 0 ? chunk : concatBytes(this.#held, chunk);
     const frames: Uint8Array[] = [];
     let offset = 0;
     while (bytes.length - offset >= FRAME_SIZE_BYTES) {

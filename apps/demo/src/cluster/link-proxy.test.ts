@@ -136,6 +136,6 @@ test("the proxy closes a connection when the node behind it is down", async () =
 test("a port in use is an error with one sentence", async () => {
   const node = await echoNode();
   await expect(LinkProxy.open({ listener: 0, port: node.port, targetPort: 1 })).rejects.toThrow(
-    `port ${node.port} on 127.0.0.1 is already in use`,
+    `port ${node.port} is already in use`,
   );
 });

@@ -6,12 +6,12 @@
  * The proxy reads only what any eavesdropper can read: the first 84 bytes of a connection name the
  * node that dialled (docs/spec/channel-v1.md §2). It checks nothing and does not protect the nodes.
  */
-import { createServer, type Server, Socket } from "node:net";
-import { DemoError, systemCode } from "../errors.js";
-import { LOOPBACK } from "./ports.js";
+
+import { createServer, Socket } from "node:net";
+import { FRAME_HEADER_BYTES } from "@sealane/wire/messages";
+import { LOOPBACK, listen } from "./ports.js";
 
 /** The head of a frame: u32 size | u64 type | u64 length of the id | 64 characters of the id. */
-const FRAME_HEAD_BYTES = 84;
 const SENDER_OFFSET = 20;
 /** The proxy closes a connection that has not named its dialler within this time. */
 const HELLO_TIMEOUT_MS = 10_000;
@@ -49,35 +49,26 @@ interface Connection {
 
 export class LinkProxy {
   readonly #options: LinkProxyOptions;
-  readonly #server: Server;
+  readonly #server = createServer({ noDelay: true }, (socket) => this.#greet(socket));
   readonly #unnamed = new Set<Socket>();
   readonly #connections = new Set<Connection>();
+  #port = 0;
 
-  private constructor(options: LinkProxyOptions, server: Server) {
+  private constructor(options: LinkProxyOptions) {
     this.#options = options;
-    this.#server = server;
-    server.on("connection", (socket) => this.#greet(socket));
+    this.#server.maxConnections = CONNECTIONS_MAX;
   }
 
   /** @throws {DemoError} when the port is taken. */
-  static open(options: LinkProxyOptions): Promise<LinkProxy> {
-    return new Promise((resolve, reject) => {
-      const server = createServer({ noDelay: true });
-      server.maxConnections = CONNECTIONS_MAX;
-      const proxy = new LinkProxy(options, server);
-      server.once("error", (error) => {
-        const why = systemCode(error) === "EADDRINUSE" ? "is already in use" : `cannot be opened (${error.message})`;
-        reject(new DemoError(`port ${options.port} on ${LOOPBACK} ${why}`, { cause: error }));
-      });
-      server.listen({ host: LOOPBACK, port: options.port }, () => resolve(proxy));
-    });
+  static async open(options: LinkProxyOptions): Promise<LinkProxy> {
+    const proxy = new LinkProxy(options);
+    proxy.#port = await listen(proxy.#server, options.port);
+    return proxy;
   }
 
   /** `host:port` to publish. */
   get address(): string {
-    const address = this.#server.address();
-    const port = address === null || typeof address === "string" ? this.#options.port : address.port;
-    return `${LOOPBACK}:${port}`;
+    return `${LOOPBACK}:${this.#port}`;
   }
 
   /** The number of connections whose dialler is known. */
@@ -114,10 +105,10 @@ export class LinkProxy {
     const onTimeout = () => dialling.destroy();
     const onData = (chunk: Buffer) => {
       head = head.length === 0 ? chunk : Buffer.concat([head, chunk]);
-      if (head.length < FRAME_HEAD_BYTES) return;
+      if (head.length < FRAME_HEADER_BYTES) return;
       leave();
       dialling.pause();
-      const dialler = head.toString("latin1", SENDER_OFFSET, FRAME_HEAD_BYTES);
+      const dialler = head.toString("latin1", SENDER_OFFSET, FRAME_HEADER_BYTES);
       if (this.#options.admits !== undefined && !this.#options.admits(dialler)) {
         dialling.destroy();
         return;

@@ -1,11 +1,13 @@
 /** One node of the cluster: where it listens, its process, and what that last reported. */
+
 import { type ChildProcess, fork } from "node:child_process";
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { parseTxId, type Seqno } from "@sealane/wire";
 import type { NodeState } from "@sealane/wire/api";
 import { DemoError } from "../errors.js";
 import type { NodeView, ProcessState } from "../server/feed.js";
-import type { FromNode, NodeSettings, ObservedEvent, ToNode } from "./node-messages.js";
+import type { FromNode, NodeSettings, ObservedEvent } from "./node-messages.js";
 import { LOOPBACK } from "./ports.js";
 
 /** The built script, even when a test runs this file from its source. */
@@ -60,6 +62,10 @@ export class ManagedNode {
   get fault(): string | undefined {
     return this.#fault;
   }
+  /** The last seqno that the node has reported as committed. */
+  get committed(): Seqno {
+    return parseTxId(this.#reported?.committed ?? "0.0").seqno;
+  }
   get apiUrl(): string {
     return `https://${LOOPBACK}:${this.settings.apiPort}`;
   }
@@ -88,8 +94,6 @@ export class ManagedNode {
         return to === undefined ? [] : [{ to, state, open }];
       }),
       apiUrl: this.apiUrl,
-      nodeAddress: `${LOOPBACK}:${this.settings.nodePort}`,
-      publishedAddress: this.settings.published,
       dataDir: this.settings.dataDir,
       fault: this.#fault ?? null,
     };
@@ -114,18 +118,15 @@ export class ManagedNode {
       let failure: string | undefined;
       child.on("message", (message: FromNode) => {
         // Only node-process.ts sends on this channel, and it is compiled with the same types.
-        if (message.type === "ready") {
-          child.send({ type: "start", settings: { ...this.settings, service } } satisfies ToNode);
-        } else if (message.type === "failed") failure = message.message;
+        if (message.type === "ready") child.send({ ...this.settings, service } satisfies NodeSettings);
+        else if (message.type === "failed") failure = message.message;
         else if (message.type === "started") {
           this.#nodeId = message.nodeId;
           this.#process = "up";
           resolve();
         } else {
-          if (message.state !== null) {
-            this.#state = message.state;
-            this.#reported = message.state;
-          }
+          this.#state = message.state;
+          this.#reported = message.state;
           this.#listener.observed(message.events, message.dropped);
         }
         this.#listener.changed();
@@ -136,7 +137,6 @@ export class ManagedNode {
           const asked = this.#process === "stopping";
           const why = failure ?? lastLine(errorText) ?? (signal === null ? `exit code ${code}` : `killed by ${signal}`);
           this.#child = undefined;
-
           this.#state = undefined;
           this.#process = "down";
           if (!asked && signal === null) this.#fault = why;
@@ -166,11 +166,6 @@ export class ManagedNode {
   async kill(): Promise<void> {
     this.#child?.kill("SIGKILL");
     await this.#exited;
-  }
-
-  /** Like `kill`, but does not wait. */
-  killNow(): void {
-    this.#child?.kill("SIGKILL");
   }
 }
 

@@ -1,6 +1,6 @@
 /** The messages between the cluster and a node's process, over the IPC channel between them. */
 import type { NodeState } from "@sealane/wire/api";
-import type { ExchangeGroup } from "../server/feed.js";
+import type { ExchangeRow } from "../server/feed.js";
 
 /** How the process starts its node. Addresses are `host:port`. */
 export interface NodeSettings {
@@ -11,30 +11,27 @@ export interface NodeSettings {
   readonly nodePort: number;
   readonly published: string;
   readonly apiPort: number;
+  readonly timeouts: Timeouts;
+}
+
+export interface Timeouts {
   readonly electionTimeoutMs: number;
   readonly heartbeatMs: number;
   readonly commitTimeoutMs: number;
 }
 
-export type ToNode = { readonly type: "start"; readonly settings: NodeSettings } | { readonly type: "stop" };
-
 /** One event as the process saw it. The dashboard turns the ids of nodes into their indices. */
-export interface ObservedEvent {
-  readonly atMs: number;
+export interface ObservedEvent extends Omit<ExchangeRow, "number" | "node" | "peer"> {
   readonly peer: string | null;
-  readonly direction: "sent" | "received" | "local";
-  readonly group: ExchangeGroup;
-  readonly what: string;
-  readonly detail: string;
-  readonly bytes: number | null;
 }
 
 export type FromNode =
+  /** The cluster answers with the `NodeSettings`. */
   | { readonly type: "ready" }
   | { readonly type: "started"; readonly nodeId: string }
   | {
       readonly type: "batch";
-      readonly state: NodeState | null;
+      readonly state: NodeState;
       readonly events: readonly ObservedEvent[];
       readonly dropped: number;
     }

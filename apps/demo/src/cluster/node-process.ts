@@ -1,12 +1,12 @@
 /**
  * The process of one node. It runs `startNode` and reports what happens in bounded batches. It ends
- * on SIGTERM, when it gets a `stop` message, and when the process that started it is gone.
+ * on SIGTERM, and when the process that started it is gone.
  */
 import { type RunningNode, startNode } from "@sealane/node";
 import type { NodeState } from "@sealane/wire/api";
 import { sentence } from "../errors.js";
 import { EventBatch } from "./event-batch.js";
-import type { FromNode, NodeSettings, ToNode } from "./node-messages.js";
+import type { FromNode, NodeSettings } from "./node-messages.js";
 import { Observation } from "./observation.js";
 import { LOOPBACK } from "./ports.js";
 
@@ -28,11 +28,8 @@ let lastSentMs = 0;
 let lastSeen = "";
 let stopping = false;
 
-process.on("message", (message: ToNode) => {
-  // Only managed-node.ts sends on this channel, and it is compiled with the same types.
-  if (message.type === "start") void run(message.settings);
-  else stop();
-});
+// Only managed-node.ts sends on this channel, and it is compiled with the same types.
+process.once("message", (settings: NodeSettings) => void run(settings));
 process.on("disconnect", stop);
 process.on("SIGTERM", stop);
 // Ctrl-C reaches the whole process group. The demo's main process then stops its nodes in order.
@@ -50,9 +47,7 @@ async function run(settings: NodeSettings): Promise<void> {
       service: settings.service,
       node: { host: LOOPBACK, port: settings.nodePort, published: settings.published },
       api: { host: LOOPBACK, port: settings.apiPort },
-      electionTimeoutMs: settings.electionTimeoutMs,
-      heartbeatMs: settings.heartbeatMs,
-      commitTimeoutMs: settings.commitTimeoutMs,
+      ...settings.timeouts,
       signal: abort.signal,
       observer: (event) => {
         const observed = observation.describe(event, Date.now());

@@ -1,8 +1,24 @@
-/** Ports for nodes and proxies on the loopback address. */
-import { createServer } from "node:net";
+/** Ports for nodes, proxies and the page, on the loopback address. */
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Server } from "node:net";
+import { errorCode, errorMessage } from "@sealane/wire";
 import { DemoError } from "../errors.js";
 
 export const LOOPBACK = "127.0.0.1";
+
+/**
+ * @param port - 0 takes any free port.
+ * @param advice - What to do if the port is taken.
+ * @returns the port on which the server listens. @throws {DemoError}
+ */
+export async function listen(server: Server, port: number, advice = "Stop the program that has it"): Promise<number> {
+  await once(server.listen({ host: LOOPBACK, port }), "listening").catch((cause: unknown) => {
+    const isTaken = errorCode(cause) === "EADDRINUSE";
+    const why = isTaken ? `is already in use. ${advice}` : `cannot be opened (${errorMessage(cause)})`;
+    throw new DemoError(`port ${port} ${why}`, { cause });
+  });
+  return (server.address() as AddressInfo).port; // it listens on TCP
+}
 
 /**
  * Finds free ports. Another program can still take one before the caller listens on it.
@@ -11,27 +27,16 @@ export const LOOPBACK = "127.0.0.1";
 export async function freePorts(preferred: readonly (number | undefined)[]): Promise<number[]> {
   // All servers stay open until the last port is found. Otherwise the system may return the same
   // port twice.
-  const held: ReturnType<typeof createServer>[] = [];
+  const held: Server[] = [];
   try {
     const ports: number[] = [];
     for (const port of preferred) {
-      const server = (port === undefined ? undefined : await tryListen(port)) ?? (await tryListen(0));
-      if (server === undefined) throw new DemoError("no free port on 127.0.0.1");
+      const server = createServer();
       held.push(server);
-      const address = server.address();
-      if (address === null || typeof address === "string") throw new DemoError("no free port on 127.0.0.1");
-      ports.push(address.port);
+      ports.push(await listen(server, port ?? 0).catch(() => listen(server, 0)));
     }
     return ports;
   } finally {
     await Promise.all(held.map((server) => new Promise((resolve) => server.close(resolve))));
   }
-}
-
-function tryListen(port: number): Promise<ReturnType<typeof createServer> | undefined> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once("error", () => resolve(undefined));
-    server.listen({ host: LOOPBACK, port }, () => resolve(server));
-  });
 }

@@ -27,6 +27,11 @@ export interface SeenFrame {
   readonly payload: Uint8Array;
 }
 
+/** The number of the node that gets a frame, if `indexOf` knows it. */
+export function receiverOf({ stream }: SeenFrame, indexOf: (id: string) => number | undefined): number | undefined {
+  return stream.direction === "to-listener" ? stream.listener : indexOf(stream.dialler);
+}
+
 /** Says whether to flip a bit of this frame. */
 export type Choice = (frame: SeenFrame) => boolean;
 

@@ -1,8 +1,7 @@
 /** Attacks on the running service. Each ends with a refusal and its reason. */
 import { signal } from "@preact/signals";
-import type { AttackName, AttackView } from "../server/feed.js";
+import { type AttackName, type AttackView, nodeName } from "../server/feed.js";
 import { attackCommands } from "./commands.js";
-import { nodeName } from "./format.js";
 import { anyRecord } from "./record.js";
 import { nodeAt, post, trouble } from "./store.js";
 import { showCommands } from "./terminal.js";

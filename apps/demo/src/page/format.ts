@@ -1,8 +1,6 @@
 /** Formats what only the demo has. */
 import { clock } from "@sealane/console/ui";
-import type { ExchangeRow, NodeView } from "../server/feed.js";
-
-export const nodeName = (index: number): string => `Node ${index}`;
+import type { NodeView } from "../server/feed.js";
 
 /** The local time with milliseconds. */
 export function preciseClock(atMs: number): string {
@@ -16,18 +14,4 @@ export function seqnoOf(txId: string): number {
 
 export function committedSeqno(node: NodeView): number {
   return seqnoOf(node.committed);
-}
-
-const GROUP_NAMES: Readonly<Record<ExchangeRow["group"], string>> = {
-  joining: "Joining",
-  exchange: "Key exchange",
-  header: "Header",
-  forwarded: "Forwarded",
-  rejected: "Refused",
-  channel: "Channel",
-  role: "Role",
-};
-
-export function groupName(group: ExchangeRow["group"]): string {
-  return GROUP_NAMES[group];
 }

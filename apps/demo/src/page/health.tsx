@@ -1,8 +1,7 @@
 /** The first thing on the page: whether the service can commit writes, and what to do if not. */
 import { clock, HealthBar } from "@sealane/console/ui";
-import type { Remedy } from "../server/feed.js";
+import { nodeName, type Remedy } from "../server/feed.js";
 import { effectCommands } from "./commands.js";
-import { nodeName } from "./format.js";
 import { cluster, connection, post } from "./store.js";
 import { showCommands } from "./terminal.js";
 

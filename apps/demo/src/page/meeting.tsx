@@ -2,9 +2,9 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import { Segments } from "@sealane/console/ui";
-import type { MeetingView, StepKind, StepView } from "../server/feed.js";
+import { type MeetingView, nodeName, pairName, STEP_KINDS, type StepKind, type StepView } from "../server/feed.js";
 import { effectCommands } from "./commands.js";
-import { nodeName, preciseClock } from "./format.js";
+import { preciseClock } from "./format.js";
 import { Legend, Parts } from "./parts.js";
 import { meetings, nodeAt, post, primary } from "./store.js";
 import { showCommands } from "./terminal.js";
@@ -12,20 +12,7 @@ import { stepWords } from "./words.js";
 
 /** `keys` is no message: both nodes compute their keys by themselves. */
 type RowKind = StepKind | "keys";
-const ROWS: readonly RowKind[] = [
-  "join-request",
-  "ballot",
-  "join-answer",
-  "init",
-  "response",
-  "final",
-  "keys",
-  "confirm",
-  "entries",
-  "acknowledgement",
-  "calls",
-  "replies",
-];
+const ROWS = STEP_KINDS.flatMap((kind): RowKind[] => (kind === "final" ? [kind, "keys"] : [kind]));
 
 const SPEEDS = [
   { label: "Slow", value: 3_000 },
@@ -41,23 +28,22 @@ const revealed = signal(ROWS.length);
 const opened = signal<RowKind | null>(null);
 const repeating = signal(false);
 
-const nameOf = ({ a, b }: { readonly a: number; readonly b: number }) => `${a}-${b}`;
 const present = computed(() =>
   meetings.value.filter(({ a, b }) => nodeAt(a) !== undefined && nodeAt(b) !== undefined).sort(byName),
 );
-const shown = computed(() => present.value.find((meeting) => nameOf(meeting) === chosen.value) ?? present.value[0]);
+const shown = computed(() => present.value.find((meeting) => pairName(meeting) === chosen.value) ?? present.value[0]);
 
 /** Plays each new exchange with the primary. Those from before the page opened are simply there. */
 export function followMeetings(): void {
   let known: ReadonlyMap<string, number> | undefined;
   effect(() => {
-    const numbers = new Map(meetings.value.map((meeting) => [nameOf(meeting), meeting.number]));
+    const numbers = new Map(meetings.value.map((meeting) => [pairName(meeting), meeting.number]));
     const fresh = meetings.value.find(
-      (meeting) => known !== undefined && known.get(nameOf(meeting)) !== meeting.number && hasPrimary(meeting),
+      (meeting) => known !== undefined && known.get(pairName(meeting)) !== meeting.number && hasPrimary(meeting),
     );
     if (meetings.value.length > 0) known = numbers;
     if (fresh !== undefined) {
-      chosen.value = nameOf(fresh);
+      chosen.value = pairName(fresh);
       play();
     }
   });
@@ -99,9 +85,9 @@ export function Meeting() {
       <div class="bar">
         <label>
           Between{" "}
-          <select value={meeting && nameOf(meeting)} onChange={(event) => (chosen.value = event.currentTarget.value)}>
+          <select value={meeting && pairName(meeting)} onChange={(event) => (chosen.value = event.currentTarget.value)}>
             {present.value.map((one) => (
-              <option key={nameOf(one)} value={nameOf(one)}>
+              <option key={pairName(one)} value={pairName(one)}>
                 {nodeName(one.a)} and {nodeName(one.b)}
               </option>
             ))}
@@ -125,7 +111,7 @@ export function Meeting() {
 function Diagram({ meeting }: { readonly meeting: MeetingView }) {
   const { a, b, number, steps } = meeting;
   return (
-    <div class="diagram" data-meeting={`${nameOf(meeting)}.${number}`}>
+    <div class="diagram" data-meeting={`${pairName(meeting)}.${number}`}>
       <div class="ends">
         <End index={a} />
         <End index={b} />

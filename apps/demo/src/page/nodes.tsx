@@ -2,10 +2,10 @@
 
 import { useSignal } from "@preact/signals";
 import { shortId, whole } from "@sealane/console/ui";
-import type { LinkView, NodeAction, NodeView } from "../server/feed.js";
+import { isUp, type LinkView, type NodeAction, type NodeView, nodeName, pairName } from "../server/feed.js";
 import { effectCommands, joinCommands, killCommands } from "./commands.js";
-import { committedSeqno, nodeName } from "./format.js";
-import { isUp, links, nodeAt, nodes, post, trouble, voters } from "./store.js";
+import { committedSeqno } from "./format.js";
+import { links, nodeAt, nodes, post, trouble, voters } from "./store.js";
 import { showCommands } from "./terminal.js";
 
 export function Nodes() {
@@ -34,7 +34,7 @@ export function Nodes() {
       <h3>Links</h3>
       <ul class="links">
         {links.value.map((link) => (
-          <Link key={`${link.a}-${link.b}`} link={link} />
+          <Link key={pairName(link)} link={link} />
         ))}
       </ul>
     </section>

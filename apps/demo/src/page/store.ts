@@ -2,15 +2,16 @@
 
 import { computed, signal } from "@preact/signals";
 import { writeJson } from "@sealane/wire/api";
-import type {
-  ActionError,
-  ClusterView,
-  ExchangeRow,
-  FeedMessages,
-  MeetingView,
-  NodeView,
-  WriteView,
+import {
+  type ClusterView,
+  type ExchangeRow,
+  type FeedMessages,
+  isUp,
+  type MeetingView,
+  type NodeView,
+  type WriteView,
 } from "../server/feed.js";
+import { request } from "./request.js";
 
 /** The page keeps at most this many rows. */
 export const ROWS_MAX = 500;
@@ -39,11 +40,6 @@ export const voters = computed(() => nodes.value.filter(({ isVoter }) => isVoter
 export const primary = computed(() => nodes.value.find((node) => isUp(node) && node.role === "primary"));
 /** A node that can take requests: the primary, if there is one. */
 export const liveNode = computed(() => primary.value ?? nodes.value.find(isUp));
-
-/** Whether a node runs and takes part in the service. */
-export function isUp({ process, phase }: NodeView): boolean {
-  return process === "up" && phase === "active";
-}
 
 export function nodeAt(index: number): NodeView | undefined {
   return nodes.value.find((node) => node.index === index);
@@ -89,18 +85,12 @@ export async function post<T>(path: string, body: unknown = {}): Promise<T | und
   });
 }
 
-/** The type of the answer is that of the route in `http.ts`. */
-export async function ask<T>(path: string, request: RequestInit = {}): Promise<T | undefined> {
+/** @returns the answer, or undefined if `trouble` says why not. */
+export async function ask<T>(path: string, init?: RequestInit): Promise<T | undefined> {
   trouble.value = null;
-  try {
-    const response = await fetch(path, request);
-    if (response.ok) return (await response.json()) as T;
-    // The server answers every failed request like this.
-    const { error } = (await response.json()) as ActionError;
-    trouble.value = error.slice(0, 1).toUpperCase() + error.slice(1) + (/[.!?]$/.test(error) ? "" : ".");
-  } catch {
-    trouble.value = "The demo does not answer. Check that pnpm dev still runs.";
-  }
+  const asked = await request<T>(path, init);
+  if ("view" in asked) return asked.view;
+  trouble.value = asked.trouble;
   return undefined;
 }
 

@@ -1,13 +1,14 @@
 /** The tour: steps that do something real, and lead to the place where one can see it. */
+
 import { signal } from "@preact/signals";
+import { isUp, nodeName } from "../server/feed.js";
 import { attack } from "./attacks.js";
 import { showProof } from "./auditor.js";
 import { effectCommands, ledgerCommands, proofCommands } from "./commands.js";
-import { nodeName } from "./format.js";
 import { carryOut } from "./health.js";
 import { addNode, killNode, setLink } from "./nodes.js";
 import { anyRecord, CARGO, writeRecord } from "./record.js";
-import { cluster, isUp, links, liveNode, nodes, primary, trouble, voters, when } from "./store.js";
+import { cluster, links, liveNode, nodes, primary, trouble, voters, when } from "./store.js";
 import { showCommands, Terminal } from "./terminal.js";
 import { readWire } from "./wire.js";
 

@@ -2,12 +2,21 @@
 
 import { useSignal } from "@preact/signals";
 import { bytes, whole } from "@sealane/console/ui";
-import type { ExchangeRow } from "../server/feed.js";
-import { groupName, nodeName, preciseClock } from "./format.js";
+import { type ExchangeRow, nodeName } from "../server/feed.js";
+import { preciseClock } from "./format.js";
 import { leftOut, rows } from "./store.js";
 
 /** More rows would slow the page down on a busy cluster. */
 const SHOWN_MAX = 100;
+const GROUP_NAMES: Readonly<Record<ExchangeRow["group"], string>> = {
+  joining: "Joining",
+  exchange: "Key exchange",
+  header: "Header",
+  forwarded: "Forwarded",
+  rejected: "Refused",
+  channel: "Channel",
+  role: "Role",
+};
 
 export function Traffic() {
   const isOpen = useSignal(false);
@@ -37,7 +46,7 @@ function Rows() {
               <tr key={row.number} class={row.group}>
                 <td class="mono">{preciseClock(row.atMs)}</td>
                 <td>{about(row)}</td>
-                <td>{groupName(row.group)}</td>
+                <td>{GROUP_NAMES[row.group]}</td>
                 <td>
                   {row.what} <span class="hint">{row.detail}</span>
                 </td>

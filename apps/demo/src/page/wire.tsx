@@ -2,9 +2,8 @@
 
 import { signal } from "@preact/signals";
 import { bytes } from "@sealane/console/ui";
-import type { WireView } from "../server/feed.js";
+import { nodeName, type WireView } from "../server/feed.js";
 import { wireCommands } from "./commands.js";
-import { nodeName } from "./format.js";
 import { Legend, Parts } from "./parts.js";
 import { anyRecord, CARGO } from "./record.js";
 import { ask } from "./store.js";

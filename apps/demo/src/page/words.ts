@@ -1,6 +1,5 @@
 /** Explains each message of the sequence diagram to somebody who knows HTTP. */
-import type { StepKind, StepView } from "../server/feed.js";
-import { nodeName } from "./format.js";
+import { nodeName, type StepKind, type StepView } from "../server/feed.js";
 
 export interface Words {
   readonly title: string;

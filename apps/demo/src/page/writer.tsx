@@ -3,9 +3,8 @@
 import { useSignal } from "@preact/signals";
 import { elapsed } from "@sealane/console/ui";
 import { WireError } from "@sealane/wire";
-import type { NodeTxStatus, WriteView } from "../server/feed.js";
+import { type NodeTxStatus, nodeName, type WriteView } from "../server/feed.js";
 import { showProof } from "./auditor.js";
-import { nodeName } from "./format.js";
 import { write } from "./record.js";
 import { cluster, trouble, writes } from "./store.js";
 import { typedValue } from "./typed-value.js";

@@ -13,7 +13,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { decodeEntry, entriesFrom, type PlacedEntry, verifyLedger } from "@sealane/ledger";
 import { ledgerDirectory } from "@sealane/ledger/files";
 import { startNode } from "@sealane/node";
-import { concatBytes, NodeId, parseTxId } from "@sealane/wire";
+import { concatBytes, NodeId } from "@sealane/wire";
 import {
   decodeRecordTrailer,
   encodeInitUnsigned,
@@ -33,7 +33,7 @@ import type { Cluster } from "../cluster/cluster.js";
 import type { ObservedEvent } from "../cluster/node-messages.js";
 import { LOOPBACK } from "../cluster/ports.js";
 import { until } from "../cluster/until.js";
-import type { SeenFrame, Wiretap } from "../cluster/wiretap.js";
+import { receiverOf, type SeenFrame, type Wiretap } from "../cluster/wiretap.js";
 import { DemoError } from "../errors.js";
 import type { AttackName, AttackView } from "./feed.js";
 import { readFrame } from "./frame-parts.js";
@@ -145,7 +145,7 @@ export class Attacks {
 
   async #flipBit(): Promise<Outcome> {
     this.#pair(); // there are two nodes that talk
-    const up = this.#up();
+    const up = this.#cluster.active;
     let sender: number | undefined;
     this.#wiretap.flipNext((frame) => {
       if (frame.type !== FRAME_CONSENSUS || !up.includes(this.#receiverOf(frame) ?? -1)) return false;
@@ -163,7 +163,7 @@ export class Attacks {
   }
 
   async #replayInit(): Promise<Outcome> {
-    const up = this.#up();
+    const up = this.#cluster.active;
     const old = this.#wiretap.handshakes.findLast((frame) => {
       const read = readFrame(frame);
       if (read?.type !== "handshake" || read.message.kind !== "init") return false;
@@ -244,7 +244,7 @@ export class Attacks {
 
   /** The last entry with a record that a signature covers. */
   async #signedWrite(node: number, directory: string): Promise<PlacedEntry> {
-    const { seqno: committed } = parseTxId(this.#cluster.node(node).reported?.committed ?? "0.0");
+    const { committed } = this.#cluster.node(node);
     let found: PlacedEntry | undefined;
     for await (const entry of entriesFrom(ledgerDirectory(directory), 1)) {
       if (entry.seqno > committed) break;
@@ -255,17 +255,9 @@ export class Attacks {
     return found;
   }
 
-  /** The nodes that take part now. */
-  #up(): readonly number[] {
-    return this.#cluster.indices.filter((index) => this.#cluster.node(index).state?.phase === "active");
-  }
-
   #backup(): number | undefined {
     const primary = this.#cluster.live();
-    const { links } = this.#cluster.view();
-    const isCut = (index: number) =>
-      links.some(({ a, b, cut }) => cut && a === Math.min(index, primary) && b === Math.max(index, primary));
-    return this.#up().find((index) => index !== primary && !isCut(index));
+    return this.#cluster.active.find((index) => index !== primary && !this.#cluster.isCut(index, primary));
   }
 
   /** The primary, and a backup that hears it. */
@@ -277,20 +269,16 @@ export class Attacks {
     return { sender, senderId: idOf(sender), victim, victimId: idOf(victim) };
   }
 
-  #lastRecord(pair: Pair): SeenFrame {
+  #lastRecord({ senderId, victim }: Pair): SeenFrame {
     const found = this.#wiretap.records.findLast(
-      (frame) => frame.type === FRAME_CONSENSUS && this.#isBetween(frame, pair),
+      (frame) => frame.type === FRAME_CONSENSUS && frame.from === senderId && this.#receiverOf(frame) === victim,
     );
     if (found === undefined) throw new DemoError("The nodes have not talked yet. Try again in a moment.");
     return found;
   }
 
-  #isBetween(frame: SeenFrame, { senderId, victim }: Pair): boolean {
-    return frame.from === senderId && this.#receiverOf(frame) === victim;
-  }
-
-  #receiverOf({ stream }: SeenFrame): number | undefined {
-    return stream.direction === "to-listener" ? stream.listener : this.#cluster.indexOf(stream.dialler);
+  #receiverOf(frame: SeenFrame): number | undefined {
+    return receiverOf(frame, (id) => this.#cluster.indexOf(id));
   }
 
   /** Sends frames to a node on a connection of our own, and waits for the refusal. */

@@ -1,7 +1,6 @@
 /** Connects one cluster with the pages that watch it. */
 import { join } from "node:path";
 import { linkTo } from "@sealane/receipt/link";
-import { parseTxId, type Seqno, seqno } from "@sealane/wire";
 import type { Cluster } from "../cluster/cluster.js";
 import type { Wiretap } from "../cluster/wiretap.js";
 import { DemoError } from "../errors.js";
@@ -28,19 +27,10 @@ export function dashboard(cluster: Cluster, wiretap: Wiretap): Dashboard {
     return { ...seen, health: health.look(seen, Date.now()), certificateFile };
   };
   const hub = new Hub(view);
-  const writes = new Writes(
-    {
-      get indices() {
-        return cluster.indices;
-      },
-      client: (index) => cluster.client(index),
-      isUp: (index) => cluster.node(index).process === "up",
-    },
-    (write) => hub.setWrite(write),
-  );
+  const writes = new Writes(cluster, (data) => hub.send({ event: "write", data }));
   const meetings = new Meetings(
     (id) => cluster.indexOf(id),
-    (meeting) => hub.setMeeting(meeting),
+    (data) => hub.send({ event: "meeting", data }),
   );
   const attacks = new Attacks(cluster, wiretap);
   wiretap.watch((frame) => meetings.seen(frame));
@@ -61,7 +51,7 @@ export function dashboard(cluster: Cluster, wiretap: Wiretap): Dashboard {
   /** A record that a node forwards to the primary is part of every meeting. */
   const greet = (node: number): void => {
     const value = `Node ${node} says hello at ${new Date().toISOString()}`;
-    writes.start(node, `hello-${node}`, value, cluster.signal);
+    writes.start(node, `hello-${node}`, value);
   };
   const act = async (node: number, action: NodeAction): Promise<void> => {
     attacks.requireOwnDisks();
@@ -92,7 +82,7 @@ export function dashboard(cluster: Cluster, wiretap: Wiretap): Dashboard {
     closeFeed: (backlog) => hub.close(backlog),
     write: (via, key, value) => {
       attacks.requireOwnDisks();
-      return writes.start(via ?? cluster.live(), key, value, cluster.signal);
+      return writes.start(via ?? cluster.live(), key, value);
     },
     act,
     add: async () => {
@@ -108,7 +98,7 @@ export function dashboard(cluster: Cluster, wiretap: Wiretap): Dashboard {
     wire: (at, text) => wireOf(cluster, wiretap, at, text),
     ledgerPage: (node, from, count) => ledgerPage(cluster.dataDir(node), from, count),
     openedEntry: (node, at) => openedEntry(cluster.dataDir(node), at),
-    receipt: (node, at) => receiptFor(cluster.dataDir(node), at, committedBy(cluster, node)),
+    receipt: (node, at) => receiptFor(cluster.dataDir(node), at, cluster.node(node).committed),
     receiptLink: async (txId) => {
       const { receipt, facts } = await cluster.client(cluster.live()).receipt(txId, { form: "cose" });
       return linkTo({ receipt, service: facts.serviceKey });
@@ -124,10 +114,4 @@ export function dashboard(cluster: Cluster, wiretap: Wiretap): Dashboard {
       hub.end();
     },
   };
-}
-
-/** The last committed seqno that a node reported. */
-function committedBy(cluster: Cluster, node: number): Seqno {
-  const committed = cluster.node(node).reported?.committed;
-  return committed === undefined ? seqno(0) : parseTxId(committed).seqno;
 }

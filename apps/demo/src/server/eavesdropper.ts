@@ -1,7 +1,7 @@
 /** Answers what somebody on the network has seen of an entry. */
 import type { Seqno } from "@sealane/wire";
 import type { Cluster } from "../cluster/cluster.js";
-import type { SeenFrame, Wiretap } from "../cluster/wiretap.js";
+import { receiverOf, type SeenFrame, type Wiretap } from "../cluster/wiretap.js";
 import { DemoError } from "../errors.js";
 import type { WireView } from "./feed.js";
 import { partsOf, type ReadFrame, readFrame } from "./frame-parts.js";
@@ -19,10 +19,9 @@ export function wireOf(cluster: Cluster, wiretap: Wiretap, at: Seqno, text: stri
   if (frame === undefined || parts === undefined) {
     throw new DemoError(`Entry ${at} is not among the recorded messages. Write a new record.`);
   }
-  const { stream } = frame;
   return {
     from: cluster.indexOf(frame.from) ?? 0,
-    to: stream.direction === "to-listener" ? stream.listener : (cluster.indexOf(stream.dialler) ?? 0),
+    to: receiverOf(frame, (id) => cluster.indexOf(id)) ?? 0,
     parts,
     totalBytes: wiretap.totalBytes,
     found: text === "" ? 0 : wiretap.records.filter((one) => contains(one, text)).length,

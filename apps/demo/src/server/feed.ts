@@ -1,4 +1,5 @@
-/** The messages between the server and the page. Both import these types. */
+/** The messages between the server and the page. Both import this file. */
+import type { PlacedEntry, ShownMap } from "@sealane/ledger";
 
 export type ProcessState = "starting" | "up" | "stopping" | "down";
 export type Phase = "pending" | "joining" | "active" | "spare" | "retiring" | "retired" | "stopping" | "unknown";
@@ -29,19 +30,29 @@ export interface NodeView {
   readonly committed: string;
   readonly channels: readonly ChannelView[];
   readonly apiUrl: string;
-  /** Where the node listens for other nodes. */
-  readonly nodeAddress: string;
-  /** Where other nodes connect: the proxy in front of `nodeAddress`. */
-  readonly publishedAddress: string;
   readonly dataDir: string;
   /** Why the process ended by itself, in one sentence. */
   readonly fault: string | null;
+}
+
+/** Whether a node runs and takes part in the service. */
+export function isUp({ process, phase }: NodeView): boolean {
+  return process === "up" && phase === "active";
+}
+
+export function nodeName(index: number): string {
+  return `Node ${index}`;
 }
 
 export interface LinkView {
   readonly a: number;
   readonly b: number;
   readonly cut: boolean;
+}
+
+/** Names two nodes, in whichever order they come. */
+export function pairName({ a, b }: Omit<LinkView, "cut">): string {
+  return `${Math.min(a, b)}-${Math.max(a, b)}`;
 }
 
 /** Whether the service can commit writes. */
@@ -90,18 +101,21 @@ export interface PartView {
   readonly hex: string;
 }
 
-export type StepKind =
-  | "join-request"
-  | "ballot"
-  | "join-answer"
-  | "init"
-  | "response"
-  | "final"
-  | "confirm"
-  | "entries"
-  | "acknowledgement"
-  | "calls"
-  | "replies";
+/** The messages with which two nodes meet, in the order of the protocol. */
+export const STEP_KINDS = [
+  "join-request",
+  "ballot",
+  "join-answer",
+  "init",
+  "response",
+  "final",
+  "confirm",
+  "entries",
+  "acknowledgement",
+  "calls",
+  "replies",
+] as const;
+export type StepKind = (typeof STEP_KINDS)[number];
 
 /** A message that two nodes have exchanged. */
 export interface StepView {
@@ -174,9 +188,11 @@ export interface FeedMessages {
 }
 
 /** `rekey` restarts a node, so that it loses its keys, and then writes a record through it. */
-export type NodeAction = "stop" | "kill" | "restart" | "remove" | "rekey";
+export const ACTIONS = ["stop", "kill", "restart", "remove", "rekey"] as const;
+export type NodeAction = (typeof ACTIONS)[number];
 
-export type AttackName = "replay" | "sender" | "certificate" | "flip" | "init" | "ledger" | "stranger" | "disk";
+export const ATTACKS = ["replay", "sender", "certificate", "flip", "init", "ledger", "stranger", "disk"] as const;
+export type AttackName = (typeof ATTACKS)[number];
 
 /** How the service refused an attack. */
 export interface AttackView {
@@ -209,6 +225,26 @@ export interface WireView {
   readonly totalBytes: number;
   /** How often the searched text is in the newest messages. */
   readonly found: number;
+}
+
+/** Entries in one answer. */
+export const PAGE_ENTRIES_MAX = 100;
+
+/** Entries from a node's files, in order. There may be fewer than the page asked for. */
+export interface LedgerPageView {
+  /** `bytes` is the whole entry in base64. */
+  readonly entries: readonly (Pick<PlacedEntry, "file" | "offset"> & Readonly<{ seqno: number; bytes: string }>)[];
+}
+
+/** The decrypted private part of one entry. */
+export interface OpenedEntryView {
+  readonly maps: readonly ShownMap[];
+}
+
+/** A receipt as JSON text, and the certificate that verifies it in PEM. */
+export interface ReceiptView {
+  readonly receipt: string;
+  readonly serviceCertificate: string;
 }
 
 /** The answer to a button that did not work: one sentence. */

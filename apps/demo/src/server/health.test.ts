@@ -9,7 +9,7 @@ function cluster(kinds: readonly Kind[], cut: readonly (readonly [number, number
     const isUp = kind === "primary" || kind === "backup";
     return {
       ...{ index, pid: null, id: null, isVoter: true, view: 2, lastSeqno: 0, committed: "0.0", channels: [] },
-      ...{ apiUrl: "", nodeAddress: "", publishedAddress: "", dataDir: "", fault: null },
+      ...{ apiUrl: "", dataDir: "", fault: null },
       process: isUp ? "up" : kind,
       phase: isUp ? "active" : "unknown",
       role: isUp ? kind : "none",

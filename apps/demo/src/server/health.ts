@@ -1,5 +1,5 @@
 /** Says whether the service can commit writes, and what to do if not. */
-import type { HealthView, LinkView, NodeView, Remedy } from "./feed.js";
+import { type HealthView, isUp, type LinkView, type NodeView, pairName, type Remedy } from "./feed.js";
 
 interface Seen {
   readonly nodes: readonly NodeView[];
@@ -49,18 +49,13 @@ export function healthOf({ nodes, links }: Seen): Omit<HealthView, "sinceMs"> {
   };
 }
 
-function isUp({ process, phase }: NodeView): boolean {
-  return process === "up" && phase === "active";
-}
-
 function busy(text: string, detail: string): Omit<HealthView, "sinceMs"> {
   return { state: "busy", text, detail, remedy: null };
 }
 
 /** How many nodes the best connected one can reach, with itself. */
 function largestGroup(up: readonly NodeView[], links: readonly LinkView[]): number {
-  const isCut = (a: number, b: number) =>
-    links.some((link) => link.cut && link.a === Math.min(a, b) && link.b === Math.max(a, b));
+  const isCut = (a: number, b: number) => links.some((link) => link.cut && pairName(link) === pairName({ a, b }));
   return Math.max(0, ...up.map(({ index }) => up.filter((other) => !isCut(index, other.index)).length));
 }
 

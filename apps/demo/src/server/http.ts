@@ -9,28 +9,32 @@ import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type ServerType, serve } from "@hono/node-server";
-import { type Seqno, seqno } from "@sealane/wire";
+import { createAdaptorServer, type ServerType } from "@hono/node-server";
+import { fieldsOf, type Seqno, seqno } from "@sealane/wire";
 import { exactNumber, isRecordKey, KEY_RULE, parseExactJson } from "@sealane/wire/api";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { compress } from "hono/compress";
 import { stream, streamSSE } from "hono/streaming";
-import { LOOPBACK } from "../cluster/ports.js";
-import { DemoError, sentence, systemCode } from "../errors.js";
-import type {
-  ActionError,
-  AttackName,
-  AttackView,
-  ClusterView,
-  NodeAction,
-  ProofView,
-  WireView,
-  WriteView,
+import { LOOPBACK, listen } from "../cluster/ports.js";
+import { DemoError, sentence } from "../errors.js";
+import {
+  ACTIONS,
+  type ActionError,
+  ATTACKS,
+  type AttackName,
+  type AttackView,
+  type ClusterView,
+  type LedgerPageView,
+  type NodeAction,
+  type OpenedEntryView,
+  PAGE_ENTRIES_MAX,
+  type ProofView,
+  type ReceiptView,
+  type WireView,
+  type WriteView,
 } from "./feed.js";
 import type { Backlog } from "./hub.js";
-import type { LedgerPageView, OpenedEntryView, ReceiptView } from "./ledger-feed.js";
-import { PAGE_ENTRIES_MAX } from "./ledger-feed.js";
 
 /** Vite builds the page here. This relative path works from `src` and from `dist`. */
 const PAGE_DIR = fileURLToPath(new URL("../../dist/page", import.meta.url));
@@ -53,17 +57,6 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   svg: "image/svg+xml",
   map: "application/json",
 };
-const ACTIONS: readonly NodeAction[] = ["stop", "kill", "restart", "remove", "rekey"];
-const ATTACKS: readonly AttackName[] = [
-  "replay",
-  "sender",
-  "certificate",
-  "flip",
-  "init",
-  "ledger",
-  "stranger",
-  "disk",
-];
 /** The text to search in the recorded messages. */
 const SEARCHED_CHARS_MAX = 256;
 const HEADERS: Readonly<Record<string, string>> = {
@@ -114,23 +107,12 @@ export async function servePage(control: DemoControl, port: number, pageDir = PA
   await readFile(join(pageDir, "index.html")).catch(() => {
     throw new DemoError("the page is not built yet. Run pnpm build first");
   });
-  return new Promise((resolve, reject) => {
-    let app = new Hono();
-    const server: ServerType = serve(
-      { fetch: (request, env) => app.fetch(request, env), hostname: LOOPBACK, port, autoCleanupIncoming: true },
-      (info) => {
-        app = pageApp(control, info.port, pageDir);
-        resolve({ url: `http://${LOOPBACK}:${info.port}/`, close: () => closeServer(server) });
-      },
-    );
-    server.once("error", (error) => {
-      const why =
-        systemCode(error) === "EADDRINUSE"
-          ? "is already in use. Choose another one with --port"
-          : `cannot be opened (${error.message})`;
-      reject(new DemoError(`port ${port} ${why}`, { cause: error }));
-    });
-  });
+  // The routes need the port, so they come once the server listens.
+  let app = new Hono();
+  const server = createAdaptorServer({ fetch: (request, env) => app.fetch(request, env), hostname: LOOPBACK });
+  const bound = await listen(server, port, "Choose another one with --port");
+  app = pageApp(control, bound, pageDir);
+  return { url: `http://${LOOPBACK}:${bound}/`, close: () => closeServer(server) };
 }
 
 /** The routes. Tests call them without opening a port. */
@@ -326,10 +308,7 @@ async function servePageFile(c: Context, pageDir: string): Promise<Response> {
 async function jsonObject(c: Context): Promise<Readonly<Record<string, unknown>> | undefined> {
   try {
     const body = parseExactJson(await c.req.text(), exactNumber);
-    // The caller checks each field.
-    return typeof body === "object" && body !== null && !Array.isArray(body)
-      ? (body as Record<string, unknown>)
-      : undefined;
+    return typeof body === "object" && body !== null && !Array.isArray(body) ? fieldsOf(body) : undefined;
   } catch {
     return undefined;
   }

@@ -2,7 +2,14 @@
  * Sends news of the cluster to every open page: a new `ClusterView` at most every 150 ms, and rows
  * in batches. A slow page loses rows and is told how many, so the memory stays bounded.
  */
-import type { ClusterView, ExchangeRow, FeedMessages, MeetingView, WriteView } from "./feed.js";
+import {
+  type ClusterView,
+  type ExchangeRow,
+  type FeedMessages,
+  type MeetingView,
+  pairName,
+  type WriteView,
+} from "./feed.js";
 
 /** The page shows no more rows than this. */
 export const BACKLOG_ROWS_MAX = 1_000;
@@ -25,31 +32,28 @@ export class Backlog {
   readonly #meetings = new Map<string, MeetingView>();
   #wake: (() => void) | undefined;
 
-  setView(view: ClusterView): void {
-    this.#view = view;
-    this.#wake?.();
+  /** A newer state of the cluster, of a write or of a meeting replaces the older one. */
+  add({ event, data }: FeedMessage): void {
+    if (event === "cluster") this.#view = data;
+    else if (event === "meeting") this.#meetings.set(pairName(data), data);
+    else if (event === "write") {
+      const [oldest] = this.#writes.set(data.number, data).keys();
+      if (this.#writes.size > RECENT_WRITES_MAX && oldest !== undefined) this.#writes.delete(oldest);
+    } else {
+      this.#rows.push(...data.rows);
+      const lost = this.#rows.splice(0, Math.max(0, this.#rows.length - BACKLOG_ROWS_MAX));
+      this.#dropped += data.dropped + lost.length;
+    }
+    this.wake();
   }
 
-  addRows(rows: readonly ExchangeRow[], dropped: number): void {
-    this.#rows.push(...rows);
-    const over = this.#rows.length - BACKLOG_ROWS_MAX;
-    if (over > 0) this.#rows.splice(0, over);
-    this.#dropped += dropped + Math.max(0, over);
-    this.#wake?.();
-  }
-
-  /** A newer state of the same write replaces the older one. */
-  setWrite(write: WriteView): void {
-    this.#writes.set(write.number, write);
-    const oldest = this.#writes.keys().next().value;
-    if (this.#writes.size > RECENT_WRITES_MAX && oldest !== undefined) this.#writes.delete(oldest);
-    this.#wake?.();
-  }
-
-  /** There is one meeting for each two nodes. */
-  setMeeting(meeting: MeetingView): void {
-    this.#meetings.set(`${meeting.a}-${meeting.b}`, meeting);
-    this.#wake?.();
+  /** A backlog for a page that opens now. It has missed no rows, so it counts none as lost. */
+  forNewPage(): Backlog {
+    const page = new Backlog();
+    for (const data of this.#meetings.values()) page.add({ event: "meeting", data });
+    for (const data of this.#writes.values()) page.add({ event: "write", data });
+    page.#rows = this.#rows.slice(-RECENT_ROWS_MAX);
+    return page;
   }
 
   /** Returns all waiting messages in the order to send them, and forgets them. */
@@ -91,9 +95,8 @@ export class Backlog {
 export class Hub {
   readonly #view: () => ClusterView;
   readonly #pages = new Set<Backlog>();
-  readonly #rows: ExchangeRow[] = [];
-  readonly #writes = new Map<number, WriteView>();
-  readonly #meetings = new Map<string, MeetingView>();
+  /** It gets what the pages get, and nobody takes from it. */
+  readonly #recent = new Backlog();
   /** What the pages saw last. An idle cluster stays the same, and costs the pages nothing. */
   #shown = "";
   #timer: NodeJS.Timeout | undefined;
@@ -106,11 +109,8 @@ export class Hub {
   /** @returns a backlog with the current state, or undefined when too many pages are open. */
   open(): Backlog | undefined {
     if (this.#pages.size >= PAGES_MAX) return undefined;
-    const page = new Backlog();
-    page.setView(this.#view());
-    for (const meeting of this.#meetings.values()) page.setMeeting(meeting);
-    for (const write of this.#writes.values()) page.setWrite(write);
-    page.addRows(this.#rows, 0);
+    const page = this.#recent.forNewPage();
+    page.add({ event: "cluster", data: this.#view() });
     this.#pages.add(page);
     return page;
   }
@@ -128,28 +128,18 @@ export class Hub {
       const shown = JSON.stringify(view);
       if (shown === this.#shown) return;
       this.#shown = shown;
-      for (const page of this.#pages) page.setView(view);
+      this.send({ event: "cluster", data: view });
     }, VIEW_EVERY_MS);
   }
 
   addRows(rows: readonly Omit<ExchangeRow, "number">[], dropped: number): void {
     if (rows.length === 0 && dropped === 0) return;
     const numbered = rows.map((row) => ({ number: this.#nextRow++, ...row }));
-    this.#rows.push(...numbered);
-    this.#rows.splice(0, Math.max(0, this.#rows.length - RECENT_ROWS_MAX));
-    for (const page of this.#pages) page.addRows(numbered, dropped);
+    this.send({ event: "rows", data: { rows: numbered, dropped } });
   }
 
-  setWrite(write: WriteView): void {
-    this.#writes.set(write.number, write);
-    const oldest = this.#writes.keys().next().value;
-    if (this.#writes.size > RECENT_WRITES_MAX && oldest !== undefined) this.#writes.delete(oldest);
-    for (const page of this.#pages) page.setWrite(write);
-  }
-
-  setMeeting(meeting: MeetingView): void {
-    this.#meetings.set(`${meeting.a}-${meeting.b}`, meeting);
-    for (const page of this.#pages) page.setMeeting(meeting);
+  send(message: FeedMessage): void {
+    for (const backlog of [this.#recent, ...this.#pages]) backlog.add(message);
   }
 
   end(): void {

@@ -15,10 +15,10 @@ import {
   shownMaps,
 } from "@sealane/ledger";
 import { ledgerDirectory } from "@sealane/ledger/files";
-import { base64, type Seqno } from "@sealane/wire";
+import { base64, errorCode, type Seqno } from "@sealane/wire";
 import { readSecrets } from "../cluster/secrets.js";
-import { DemoError, systemCode } from "../errors.js";
-import type { LedgerPageView, OpenedEntryView, ReceiptView } from "./ledger-feed.js";
+import { DemoError } from "../errors.js";
+import type { LedgerPageView, OpenedEntryView, ReceiptView } from "./feed.js";
 
 /** An answer larger than this gets no more entries. */
 const PAGE_BYTES_MAX = 1024 * 1024;
@@ -85,7 +85,7 @@ async function withRetries<T>(read: () => Promise<T>): Promise<T> {
     try {
       return await explained(read);
     } catch (error) {
-      if (systemCode(error) !== "ENOENT" || attempt === READ_ATTEMPTS) throw error;
+      if (errorCode(error) !== "ENOENT" || attempt === READ_ATTEMPTS) throw error;
     }
   }
 }
@@ -95,10 +95,6 @@ async function explained<T>(work: () => Promise<T>): Promise<T> {
     return await work();
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;
-    throw new DemoError(`${capital(cause.message)}.`, { cause });
+    throw new DemoError(cause.message, { cause });
   }
-}
-
-function capital(text: string): string {
-  return text.slice(0, 1).toUpperCase() + text.slice(1);
 }

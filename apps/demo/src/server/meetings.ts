@@ -9,23 +9,18 @@ import { actionName, type Ballot } from "@sealane/wire/api";
 import { HANDSHAKE_ID_BYTES, type HandshakeMessage } from "@sealane/wire/channel";
 import { FRAME_CHANNEL } from "@sealane/wire/messages";
 import type { ObservedEvent } from "../cluster/node-messages.js";
-import type { SeenFrame } from "../cluster/wiretap.js";
-import type { MeetingView, PartView, StepKind, StepView } from "./feed.js";
+import { receiverOf, type SeenFrame } from "../cluster/wiretap.js";
+import {
+  type MeetingView,
+  nodeName,
+  type PartView,
+  pairName,
+  STEP_KINDS,
+  type StepKind,
+  type StepView,
+} from "./feed.js";
 import { partsOf, type ReadFrame, readFrame } from "./frame-parts.js";
 
-const ORDER: readonly StepKind[] = [
-  "join-request",
-  "ballot",
-  "join-answer",
-  "init",
-  "response",
-  "final",
-  "confirm",
-  "entries",
-  "acknowledgement",
-  "calls",
-  "replies",
-];
 /** Exchanges that have begun and not ended. Most of them never will. */
 const STARTED_MAX = 32;
 
@@ -60,11 +55,10 @@ export class Meetings {
 
   /** A frame has passed the wiretap. */
   seen(frame: SeenFrame): void {
-    const { atMs, stream } = frame;
     const from = this.#indexOf(frame.from);
-    const to = stream.direction === "to-listener" ? stream.listener : this.#indexOf(stream.dialler);
+    const to = receiverOf(frame, this.#indexOf);
     if (from === undefined || to === undefined) return;
-    const steps = this.#meetings.get(pairName(from, to))?.steps;
+    const steps = this.#meetings.get(pairName({ a: from, b: to }))?.steps;
     const isHandshake = frame.type === FRAME_CHANNEL;
     if (!isHandshake && (steps === undefined || (steps.has("acknowledgement") && steps.has("replies")))) return;
     const read = readFrame(frame);
@@ -73,7 +67,7 @@ export class Meetings {
     if (read.type !== "handshake" && (steps === undefined || !isNext(steps, kind))) return;
     const parts = partsOf(frame, read, (id) => this.#nameOf(id));
     if (parts === undefined) return;
-    const step: StepView = { kind, from, to, atMs, parts };
+    const step: StepView = { kind, from, to, atMs: frame.atMs, parts };
     if (read.type === "handshake") this.#exchange(read.message, frame.payload, step);
     else {
       steps?.set(kind, step);
@@ -126,7 +120,7 @@ export class Meetings {
 
   /** Two nodes have new keys. */
   #meet(one: number, other: number, steps: Steps, atMs: number): void {
-    const name = pairName(one, other);
+    const name = pairName({ a: one, b: other });
     const number = (this.#meetings.get(name)?.number ?? 0) + 1;
     this.#meetings.set(name, { a: Math.min(one, other), b: Math.max(one, other), number, steps });
     for (const index of [one, other]) {
@@ -144,12 +138,12 @@ export class Meetings {
   }
 
   #publish(one: number, other: number): void {
-    const meeting = this.#meetings.get(pairName(one, other));
+    const meeting = this.#meetings.get(pairName({ a: one, b: other }));
     if (meeting === undefined) return;
     const { a, b, number } = meeting;
     const steps = new Map([...(this.#joining.get(b)?.steps ?? []), ...meeting.steps]);
     // The node may have joined through another one than `a`.
-    const shown = ORDER.flatMap((kind) => steps.get(kind) ?? []).filter(({ from, to }) =>
+    const shown = STEP_KINDS.flatMap((kind) => steps.get(kind) ?? []).filter(({ from, to }) =>
       [from ?? a, to].every((node) => node === a || node === b),
     );
     this.#report({ a, b, number, steps: shown });
@@ -159,14 +153,6 @@ export class Meetings {
     const index = this.#indexOf(id);
     return index === undefined ? `${id.slice(0, 8)}…` : nodeName(index);
   }
-}
-
-function pairName(one: number, other: number): string {
-  return `${Math.min(one, other)}-${Math.max(one, other)}`;
-}
-
-function nodeName(index: number): string {
-  return `Node ${index}`;
 }
 
 /** @returns undefined for messages that are not part of the story. */

@@ -1,8 +1,9 @@
 /** Sends a write of the page through one node, then asks every node until all have committed it. */
 
 import { setTimeout as delay } from "node:timers/promises";
-import { type Client, ClientError } from "@sealane/client";
+import { ClientError } from "@sealane/client";
 import { writeJson } from "@sealane/wire/api";
+import type { Cluster } from "../cluster/cluster.js";
 import { sentence } from "../errors.js";
 import type { NodeTxStatus, WriteView } from "./feed.js";
 
@@ -13,21 +14,14 @@ const STATUS_TIMEOUT_MS = 1_000;
 /** How many writes are followed at the same time. */
 export const FOLLOWED_MAX = 32;
 
-export interface WriteTargets {
-  /** The numbers of the nodes. */
-  readonly indices: readonly number[];
-  client(index: number): Client;
-  isUp(index: number): boolean;
-}
-
 export class Writes {
-  readonly #targets: WriteTargets;
+  readonly #cluster: Cluster;
   readonly #report: (write: WriteView) => void;
   #next = 1;
   #followed = 0;
 
-  constructor(targets: WriteTargets, report: (write: WriteView) => void) {
-    this.#targets = targets;
+  constructor(cluster: Cluster, report: (write: WriteView) => void) {
+    this.#cluster = cluster;
     this.#report = report;
   }
 
@@ -35,7 +29,7 @@ export class Writes {
    * Starts a write. Each change of its state goes to `report`, including failures.
    * @returns undefined when too many writes are under way.
    */
-  start(via: number, key: string, value: unknown, signal: AbortSignal): WriteView | undefined {
+  start(via: number, key: string, value: unknown): WriteView | undefined {
     if (this.#followed >= FOLLOWED_MAX) return undefined;
     const write: WriteView = {
       number: this.#next++,
@@ -45,13 +39,13 @@ export class Writes {
       startedAtMs: Date.now(),
       txId: null,
       state: "sending",
-      statuses: this.#targets.indices.map((node) => ({ node, status: "unknown" })),
+      statuses: this.#cluster.indices.map((node) => ({ node, status: "unknown" })),
       elapsedMs: null,
       error: null,
     };
     this.#followed += 1;
     this.#report(write);
-    void this.#follow(write, value, signal).finally(() => {
+    void this.#follow(write, value, this.#cluster.signal).finally(() => {
       this.#followed -= 1;
     });
     return write;
@@ -66,7 +60,7 @@ export class Writes {
     const elapsedMs = () => Date.now() - first.startedAtMs;
     try {
       const options = { commit: "async", signal, timeoutMs: FOLLOW_TIMEOUT_MS } as const;
-      const answer = await this.#targets.client(first.via).put(first.key, value, options);
+      const answer = await this.#cluster.client(first.via).put(first.key, value, options);
       update({ txId: answer.txId, state: "pending" });
       while (elapsedMs() < FOLLOW_TIMEOUT_MS) {
         const statuses = await this.#statuses(answer.txId, signal);
@@ -79,7 +73,7 @@ export class Writes {
         if (isSafe && write.state === "pending") update({ statuses, state: "committed", elapsedMs: elapsedMs() });
         else if (JSON.stringify(statuses) !== JSON.stringify(write.statuses)) update({ statuses });
         // The write is safe already. The page still shows when the other nodes hear of it.
-        const up = statuses.filter(({ node }) => this.#targets.isUp(node));
+        const up = statuses.filter(({ node }) => this.#cluster.node(node).process === "up");
         if (isSafe && up.every(({ status }) => status === "committed")) return;
         await delay(ASK_EVERY_MS, undefined, { signal });
       }
@@ -98,13 +92,13 @@ export class Writes {
 
   #statuses(txId: string, signal: AbortSignal): Promise<WriteView["statuses"]> {
     const statusAt = async (node: number): Promise<NodeTxStatus> => {
-      if (!this.#targets.isUp(node)) return "unreachable";
+      if (this.#cluster.node(node).process !== "up") return "unreachable";
       try {
-        return await this.#targets.client(node).status(txId, { signal, timeoutMs: STATUS_TIMEOUT_MS });
+        return await this.#cluster.client(node).status(txId, { signal, timeoutMs: STATUS_TIMEOUT_MS });
       } catch {
         return "unreachable";
       }
     };
-    return Promise.all(this.#targets.indices.map(async (node) => ({ node, status: await statusAt(node) })));
+    return Promise.all(this.#cluster.indices.map(async (node) => ({ node, status: await statusAt(node) })));
   }
 }

@@ -3,13 +3,13 @@
 import { bytes as bytesText, Segments, shortId } from "@sealane/console/ui";
 import { type DecodedEntry, type Shown, type ShownMap, shownMaps } from "@sealane/ledger";
 import { exactNumber, parseJsonNumbers, writeJson } from "@sealane/wire/api";
+import { nodeName } from "../../server/feed.js";
 import { decryptCommands } from "../commands.js";
-import { nodeName } from "../format.js";
 import { nodes } from "../store.js";
 import { showCommands } from "../terminal.js";
-import type { ListedEntry } from "./ask.js";
 import { txIdOf } from "./describe.js";
 import { Proof } from "./proof.js";
+import type { ListedEntry } from "./read-entries.js";
 import { opened, openPrivate, tab } from "./store.js";
 import { StoredBytes } from "./stored-bytes.js";
 

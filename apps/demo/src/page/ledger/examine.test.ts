@@ -6,7 +6,7 @@ import { Ledger } from "@sealane/ledger/append";
 import { webCrypto } from "@sealane/ledger/receipt";
 import { NodeId, seqno, utf8, view } from "@sealane/wire";
 import { beforeAll, describe, expect, test } from "vitest";
-import type { ReceiptView } from "../../server/ledger-feed.js";
+import type { ReceiptView } from "../../server/feed.js";
 import { examine } from "./examine.js";
 
 const crypto = webCrypto(globalThis.crypto.subtle);

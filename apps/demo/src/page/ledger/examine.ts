@@ -14,7 +14,7 @@ import {
   verifyReceipt,
 } from "@sealane/ledger/receipt";
 import { base64, equalBytes, hex } from "@sealane/wire";
-import type { ReceiptView } from "../../server/ledger-feed.js";
+import type { ReceiptView } from "../../server/feed.js";
 
 export interface Check {
   /**

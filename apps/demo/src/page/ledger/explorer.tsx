@@ -3,11 +3,11 @@
 import { useSignal } from "@preact/signals";
 import { Segments, whole } from "@sealane/console/ui";
 import { useEffect, useRef } from "preact/hooks";
-import { nodeName } from "../format.js";
+import { nodeName } from "../../server/feed.js";
 import { nodes } from "../store.js";
-import type { ListedEntry } from "./ask.js";
 import { aboutEntry, kindOf, txIdOf } from "./describe.js";
 import { EntryDetail } from "./entry-detail.js";
+import type { ListedEntry } from "./read-entries.js";
 import {
   chooseNode,
   committedSeqno,

@@ -1,12 +1,13 @@
 /** The state of the ledger explorer: a page of one node's entries, and the selected entry. */
+
 import { batch, computed, effect, signal } from "@preact/signals";
 import { webCrypto } from "@sealane/ledger/receipt";
-import type { z } from "zod";
-import { LedgerPageView, OpenedEntryView, ReceiptView } from "../../server/ledger-feed.js";
+import type { LedgerPageView, OpenedEntryView, ReceiptView } from "../../server/feed.js";
 import { committedSeqno as committedOf } from "../format.js";
+import { request } from "../request.js";
 import { nodeAt } from "../store.js";
-import { ask, type ListedEntry, readEntries } from "./ask.js";
 import { type Examined, examine } from "./examine.js";
+import { type ListedEntry, readEntries } from "./read-entries.js";
 
 export const PAGE_ENTRIES = 15;
 /** The list follows new entries at most this often. */
@@ -113,12 +114,12 @@ export function select(one: ListedEntry | null): void {
 }
 
 export async function openPrivate(): Promise<void> {
-  const view = await askAboutSelected("private", OpenedEntryView);
+  const view = await askAboutSelected<OpenedEntryView>("private");
   if (view !== undefined) opened.value = view;
 }
 
 export async function buildReceipt(): Promise<void> {
-  const view = await askAboutSelected("receipt", ReceiptView);
+  const view = await askAboutSelected<ReceiptView>("receipt");
   if (view !== undefined) receipt.value = view;
 }
 
@@ -170,7 +171,7 @@ export function setByte(offset: number, value: number): void {
 async function load(from: number): Promise<void> {
   const index = node.value;
   const first = Math.max(1, Math.min(from, Math.max(1, lastSeqno.value)));
-  const asked = await ask(index, `?from=${first}&count=${PAGE_ENTRIES}`, LedgerPageView);
+  const asked = await request<LedgerPageView>(`/api/nodes/${index}/ledger?from=${first}&count=${PAGE_ENTRIES}`);
   if (node.value !== index) return;
   if ("trouble" in asked) {
     trouble.value = asked.trouble;
@@ -184,10 +185,10 @@ async function load(from: number): Promise<void> {
 }
 
 /** Returns undefined after an error, or if the user has selected another entry meanwhile. */
-async function askAboutSelected<S extends z.ZodType>(what: string, schema: S): Promise<z.output<S> | undefined> {
+async function askAboutSelected<View>(what: string): Promise<View | undefined> {
   const about = selected.value;
   if (about === null) return undefined;
-  const asked = await ask(node.value, `/${about.entry.seqno}/${what}`, schema);
+  const asked = await request<View>(`/api/nodes/${node.value}/ledger/${about.entry.seqno}/${what}`);
   if (selected.value !== about) return undefined;
   trouble.value = "trouble" in asked ? asked.trouble : null;
   return "trouble" in asked ? undefined : asked.view;
