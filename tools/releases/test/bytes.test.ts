@@ -1,5 +1,5 @@
 /** Today's code writes and reads every message and file as the releases did. */
-import { fieldsOf, fromHex, utf8, WireError } from "@sealane/wire";
+import { fromHex, utf8, WireError } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { allSamples, recordedBytes, recordOf } from "../src/bytes.js";
 import { REPOSITORY } from "../src/release.js";
@@ -17,7 +17,7 @@ test.each([...recorded])("%s keeps its bytes", (key, record) => {
     "Today's code must still write and read the old version";
   expect(recordOf(sample), advice).toBe(record);
   const bytes = typeof sample.encoded === "string" ? utf8(record) : fromHex(record);
-  expect(attempt(sample, bytes), advice).toMatchObject(fieldsOf(sample.value));
+  expect({ value: attempt(sample, bytes) }, advice).toMatchObject({ value: sample.value });
 });
 
 test("every sample has a record", () => {

@@ -35,9 +35,10 @@ test("every number keeps its value, wherever it stands and whatever stands besid
     fc.property(numberText, numberText, fc.string(), space, (a, b, other, gap) => {
       const decoys = `"0",${JSON.stringify(`${other}:${a},"`)}`;
       const text = `{"z":${gap}${a}${gap},"1":[${decoys},${gap}${b}],"${b}":0}`;
-      const value = fieldsOf(parseExactJson(text, exactNumber));
-      expect([scaled(writeJson(value.z)), scaled(writeJson(value[1][2]))]).toEqual([scaled(a), scaled(b)]);
-      expect(value[1].slice(0, 2)).toEqual(["0", `${other}:${a},"`]);
+      const { z, 1: list } = fieldsOf(parseExactJson(text, exactNumber));
+      const [first, second, number] = Object.values(fieldsOf(list));
+      expect([scaled(writeJson(z)), scaled(writeJson(number))]).toEqual([scaled(a), scaled(b)]);
+      expect([first, second]).toEqual(["0", `${other}:${a},"`]);
     }),
     { numRuns: 500 },
   );
