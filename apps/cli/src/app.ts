@@ -1,5 +1,4 @@
 /** Reads the application that a module exports, and finds the package that can run it. */
-
 import { stat } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";

@@ -21,6 +21,8 @@ export interface ServiceOptions {
   readonly member?: string;
   readonly signWith?: string;
   readonly memberPass?: string;
+  /** Most commands can print JSON. */
+  readonly json?: boolean;
   /** The command waits for news until it is stopped. */
   readonly watch?: boolean;
 }

@@ -5,7 +5,8 @@ import { createServiceIdentity, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { fieldsOf } from "@sealane/wire";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { parseSecrets, readCertificate, readMember, readPrivateKey, readSecrets, readText } from "./inputs.js";
+import { readCertificate, readMember, readPrivateKey, readText } from "./inputs.js";
+import { parseSecrets, readLedgerSecrets } from "./ledger/secrets.js";
 
 const KEY = "ab".repeat(32);
 let dir = "";
@@ -65,7 +66,7 @@ test("no error quotes a ledger secret", async () => {
   ];
   for (const text of wrong) {
     expect(parseSecrets(text), text).toBeUndefined();
-    const failure = await readSecrets(await file("secrets.json", text)).catch((error: unknown) => error);
+    const failure = await readLedgerSecrets(await file("secrets.json", text)).catch((error: unknown) => error);
     expect(String(failure)).not.toContain(KEY);
     expect(fieldsOf(failure).cause).toBeUndefined();
   }

@@ -24,7 +24,7 @@ import {
 } from "@sealane/crypto/files";
 import { decodeText, InputError } from "@sealane/crypto/input";
 import { nativeSuite } from "@sealane/crypto/native";
-import { errorMessage, fieldsOf, fromHex } from "@sealane/wire";
+import { errorMessage } from "@sealane/wire";
 import { CliError } from "./cli-error.js";
 import { withPassphrase } from "./passphrase.js";
 
@@ -146,40 +146,5 @@ export async function checkWebFiles(certificatePath: string, keyPath: string): P
   } catch (cause) {
     const advice = cause instanceof InputError && cause.code === "encrypted" ? '. Decrypt it with "openssl pkey"' : "";
     throw new CliError(`--web-cert and --web-key cannot be used: ${errorMessage(cause)}${advice}`, { cause });
-  }
-}
-
-export interface SecretInput {
-  /** The first seqno that this secret encrypts. */
-  readonly from: number;
-  /** 32 bytes. */
-  readonly key: Uint8Array;
-}
-
-/** Reads ledger secrets: `[{"from_seqno": 1, "key": "<64 hex digits>"}]`. */
-export async function readSecrets(path: string): Promise<SecretInput[]> {
-  const text = await readText(path, "the ledger secrets");
-  const secrets = parseSecrets(text);
-  if (secrets === undefined) {
-    throw new CliError(
-      `${shownPath(path)} does not hold ledger secrets. Expected [{"from_seqno": 1, "key": "<64 hex digits>"}]`,
-    );
-  }
-  return secrets;
-}
-
-/** Returns undefined for an invalid text, because an error could quote a key. */
-export function parseSecrets(text: string): SecretInput[] | undefined {
-  try {
-    const list: unknown = JSON.parse(text.trim());
-    if (!Array.isArray(list) || list.length === 0) return undefined;
-    return list.map((item: unknown) => {
-      const { from_seqno: from, key } = fieldsOf(item);
-      if (typeof from !== "number" || !Number.isSafeInteger(from) || from < 1) throw new RangeError("from_seqno");
-      if (typeof key !== "string" || key.length !== 64) throw new RangeError("key");
-      return { from, key: fromHex(key.toLowerCase()) };
-    });
-  } catch {
-    return undefined;
   }
 }

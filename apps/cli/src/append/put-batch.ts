@@ -1,5 +1,4 @@
 /** Writes one batch of `append`, and says what became of each line. */
-
 import { type Client, ClientError } from "@sealane/client";
 import { errorCode } from "@sealane/wire";
 import type { Fate, KeyedRecord } from "./pipeline.js";

@@ -1,5 +1,4 @@
 /** Opens the input of `append`: a file or stdin. */
-
 import { createHash, randomBytes } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";
 import { errorCode } from "@sealane/wire";

@@ -1,5 +1,4 @@
 /** Turns the bytes of an input into text. It unpacks gzip, and refuses other containers. */
-
 import { pipeline, Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { decodeTextStream, InputError } from "@sealane/crypto/input";

@@ -1,5 +1,4 @@
 /** Says in words what an attested service allows, and what a ballot would change about it. */
-
 import { describeTcb, isAtLeast, knownWeakness, productOf } from "@sealane/attestation/policy";
 import { type Client, ClientError } from "@sealane/client";
 import { serviceIdOf } from "@sealane/console/wording";

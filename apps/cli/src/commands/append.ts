@@ -1,5 +1,4 @@
 /** `sealane append`: writes the records of a JSON or CSV file. */
-
 import { errorCode, fieldsOf, safeText, shellWord } from "@sealane/wire";
 import { BATCH_RECORDS_MAX, writeJson } from "@sealane/wire/api";
 import type { Command } from "commander";

@@ -2,8 +2,8 @@
 import { Argument, type Command } from "commander";
 import type { ShareFlags } from "../attestation/give-share.js";
 import { CliError, usageError } from "../cli-error.js";
-import { castVote } from "../governance/cast-vote.js";
-import { addVoteOptions, type VoteOptions } from "../governance/vote-options.js";
+import { addVote } from "../governance/cast-vote.js";
+import { EXAMPLE_FLAGS } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
 import { nodeUrl } from "../values.js";
 import {
@@ -19,7 +19,6 @@ type Verb = "allow" | "disallow";
 type Kind = (typeof KINDS)[number];
 
 const KINDS = ["measurement", "host-data", "firmware", "returns"] as const;
-const EXAMPLE_FLAGS = "--service-cert service.pem --member-key alice.pem";
 
 export function addAttestation(program: Command, io: Io): void {
   const group = program
@@ -39,7 +38,7 @@ export function addAttestation(program: Command, io: Io): void {
     .option("--json", "print both as one JSON line");
   addServiceOptions(show)
     .addHelpText("after", "\nExample:\n  $ sealane attestation show --service-cert service.pem")
-    .action(async (options: ServiceOptions & { readonly json?: boolean }) => {
+    .action(async (options: ServiceOptions) => {
       const { attestationOf, makerOfKey, NOT_ATTESTED, stateLines } = await import("../attestation/rules.js");
       const [state, keyMadeIn] = await withService(
         options,
@@ -99,15 +98,13 @@ export function addAttestation(program: Command, io: Io): void {
 
 function addRule(io: Io, command: Command, type: Verb, valueText: string): void {
   command.addArgument(new Argument("<what>", "the kind of rule").choices(KINDS)).argument("[value]", valueText);
-  addVoteOptions(command)
-    .addHelpText("after", `\nExample:\n  $ sealane attestation ${type} measurement 5f…a0 ${EXAMPLE_FLAGS}`)
-    .action((kind: Kind, value: string | undefined, options: VoteOptions) => {
-      const rule = ruleOf(type, kind, value);
-      return castVote(io, options, {
-        action: async () => ({ type, rule }),
-        outcome: () => "the rules have changed. `sealane attestation show` lists them",
-      });
-    });
+  addVote(io, command, `attestation ${type} measurement 5f…a0 ${EXAMPLE_FLAGS}`, (kind: Kind, value?: string) => {
+    const rule = ruleOf(type, kind, value);
+    return {
+      action: async () => ({ type, rule }),
+      outcome: () => "the rules have changed. `sealane attestation show` lists them",
+    };
+  });
 }
 
 /** @throws {CliError} unless the value fits the kind. */

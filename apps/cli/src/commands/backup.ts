@@ -1,5 +1,4 @@
 /** `sealane backup`: copies what is new in a node's ledger to a backup. */
-
 import type { NodeBackedUp } from "@sealane/operate";
 import { formatTxId } from "@sealane/wire";
 import type { Command } from "commander";

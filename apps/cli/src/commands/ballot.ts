@@ -1,17 +1,12 @@
 /** `sealane ballot`: what members have not decided yet, and votes on it. */
 import type { Command } from "commander";
 import { castVote } from "../governance/cast-vote.js";
-import { addSignerOptions, type VoteOptions } from "../governance/vote-options.js";
+import { addSignerOptions, EXAMPLE_FLAGS, type VoteOptions } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
 import { ballotName } from "../values.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
-interface ShowOptions extends ServiceOptions {
-  readonly json?: boolean;
-}
-
 const SHOWN_ID = "the ballot's id from `sealane ballot list`, or the beginning of it";
-const EXAMPLE_FLAGS = "--service-cert service.pem --member-key alice.pem";
 
 export function addBallot(program: Command, io: Io): void {
   const ballot = program
@@ -27,7 +22,7 @@ export function addBallot(program: Command, io: Io): void {
     .option("--json", "print the ballots as one JSON line");
   addServiceOptions(list)
     .addHelpText("after", "\nExample:\n  $ sealane ballot list --service-cert service.pem")
-    .action(async (options: ShowOptions) => {
+    .action(async (options: ServiceOptions) => {
       const state = await withService(options, (client) => client.governance());
       const { ballotLines } = await import("../governance/lists.js");
       const { openNow } = await import("@sealane/console/wording");

@@ -1,5 +1,4 @@
 /** `sealane console`: serves a page on this machine that shows a service. */
-
 import type { Command } from "commander";
 import { usageError } from "../cli-error.js";
 import type { ServiceOptions } from "../connection.js";

@@ -8,7 +8,6 @@ import { addUserOptions, type ServiceOptions, withService } from "./service-opti
 
 interface DeleteFlags extends ServiceOptions {
   readonly if?: TxId;
-  readonly json?: boolean;
 }
 
 export function addDelete(program: Command, io: Io): void {

@@ -20,7 +20,6 @@ import {
 interface GetOptions extends SubjectFlags {
   readonly at?: Date | string;
   readonly serializable?: boolean;
-  readonly json?: boolean;
 }
 
 export function addGet(program: Command, io: Io): void {

@@ -17,7 +17,6 @@ interface RangeFlags extends ServiceOptions {
   readonly serializable?: boolean;
   readonly watch?: boolean;
   readonly limit?: number;
-  readonly json?: boolean;
 }
 
 /** The most items that a service returns at once. */
@@ -68,7 +67,7 @@ export function addHistory(program: Command, io: Io): void {
     .option("--json", "print it as one JSON line");
   addServiceOptions(entry)
     .addHelpText("after", "\nExample:\n  $ sealane history entry 2.17 --service-cert service.pem")
-    .action(async (transaction: TxId, flags: ServiceOptions & { readonly json?: boolean }) => {
+    .action(async (transaction: TxId, flags: ServiceOptions) => {
       const { printEntry } = await import("../history/print-entry.js");
       const { requireKnown } = await import("../history/require-known.js");
       const id = formatTxId(transaction);

@@ -1,24 +1,19 @@
 /** `sealane member`: the members of the consortium, and votes that change them. */
 import type { Command } from "commander";
-import { castVote } from "../governance/cast-vote.js";
-import { addVoteOptions, type VoteOptions } from "../governance/vote-options.js";
+import { addVote } from "../governance/cast-vote.js";
+import { EXAMPLE_FLAGS, type Vote } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
 import { memberId, wholeNumber } from "../values.js";
 import { addPass } from "./member-pass.js";
+import { MEMBERS_MAX } from "./node-checks.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
-interface AddOptions extends VoteOptions {
+interface AddOptions {
   readonly encryptionKey?: string;
-}
-
-interface ListOptions extends ServiceOptions {
-  readonly json?: boolean;
 }
 
 const KEY_FILE = "the new member's certificate or public key in PEM";
 const SHOWN_ID = "the member's id from `sealane member list`";
-const EXAMPLE_FLAGS = "--service-cert service.pem --member-key alice.pem";
-const MEMBERS_MAX = 1_024;
 
 export function addMember(program: Command, io: Io): void {
   const member = program
@@ -37,7 +32,7 @@ export function addMember(program: Command, io: Io): void {
     .option("--json", "print the members as one JSON line");
   addServiceOptions(list)
     .addHelpText("after", "\nExample:\n  $ sealane member list --service-cert service.pem")
-    .action(async (options: ListOptions) => {
+    .action(async (options: ServiceOptions) => {
       const state = await withService(options, (client) => client.governance());
       const { members, recoveryThreshold } = state;
       const { memberLines } = await import("../governance/lists.js");
@@ -53,12 +48,8 @@ export function addMember(program: Command, io: Io): void {
         "this changes the encryption key.",
     )
     .argument("<key-file>", KEY_FILE);
-  addEncryptionKey(add)
-    .addHelpText(
-      "after",
-      `\nExample:\n  $ sealane member add dora.pub.pem --encryption-key dora.enc.pem ${EXAMPLE_FLAGS}`,
-    )
-    .action((file: string, options: AddOptions) => castAddition(io, options, file));
+  const example = `member add dora.pub.pem --encryption-key dora.enc.pem ${EXAMPLE_FLAGS}`;
+  addVote(io, addEncryptionKey(add), example, (file: string, options: AddOptions) => addition(options, file));
 
   const replace = member
     .command("replace")
@@ -69,9 +60,8 @@ export function addMember(program: Command, io: Io): void {
     )
     .argument("<member-id>", SHOWN_ID, memberId)
     .argument("<key-file>", KEY_FILE);
-  addEncryptionKey(replace)
-    .addHelpText("after", `\nExample:\n  $ sealane member replace 3f…e1 dora.pub.pem ${EXAMPLE_FLAGS}`)
-    .action((id: string, file: string, options: AddOptions) => castAddition(io, options, file, id));
+  const replacement = (id: string, file: string, options: AddOptions) => addition(options, file, id);
+  addVote(io, addEncryptionKey(replace), `member replace 3f…e1 dora.pub.pem ${EXAMPLE_FLAGS}`, replacement);
 
   const remove = member
     .command("remove")
@@ -80,52 +70,43 @@ export function addMember(program: Command, io: Io): void {
       "Vote to remove a member. Its key can never be used again, and its share opens nothing that is written later.",
     )
     .argument("<member-id>", SHOWN_ID, memberId);
-  addVoteOptions(remove)
-    .addHelpText("after", `\nExample:\n  $ sealane member remove 3f…e1 ${EXAMPLE_FLAGS}`)
-    .action((id: string, options: VoteOptions) =>
-      castVote(io, options, {
-        action: async (client) => {
-          const { requireMember } = await import("../governance/lists.js");
-          await requireMember(client, id);
-          return { type: "remove-member", memberId: id };
-        },
-        outcome: () => "the member is removed",
-      }),
-    );
+  addVote(io, remove, `member remove 3f…e1 ${EXAMPLE_FLAGS}`, (id: string) => ({
+    action: async (client) => {
+      const { requireMember } = await import("../governance/lists.js");
+      await requireMember(client, id);
+      return { type: "remove-member", memberId: id };
+    },
+    outcome: () => "the member is removed",
+  }));
 
   const threshold = member
     .command("threshold")
     .summary("vote for how many members can recover the ledger secrets")
     .description("Vote for how many members together can recover the ledger secrets from the files of a node.")
     .argument("<n>", "the number of members", wholeNumber(1, MEMBERS_MAX));
-  addVoteOptions(threshold)
-    .addHelpText("after", `\nExample:\n  $ sealane member threshold 2 ${EXAMPLE_FLAGS}`)
-    .action((count: number, options: VoteOptions) =>
-      castVote(io, options, {
-        action: async () => ({ type: "set-recovery-threshold", threshold: count }),
-        outcome: () => `any ${count} members with a share can recover the ledger secrets`,
-      }),
-    );
+  addVote(io, threshold, `member threshold 2 ${EXAMPLE_FLAGS}`, (count: number) => ({
+    action: async () => ({ type: "set-recovery-threshold", threshold: count }),
+    outcome: () => `any ${count} members with a share can recover the ledger secrets`,
+  }));
 
   addPass(member, io);
 }
 
 function addEncryptionKey(command: Command): Command {
-  command.option(
+  return command.option(
     "--encryption-key <file>",
     "the new member's public encryption key in PEM (RSA, 2048 bits), for its share of the ledger secrets",
   );
-  return addVoteOptions(command);
 }
 
 /** @param replaces - The id of a member who leaves at the same time. */
-function castAddition(io: Io, options: AddOptions, file: string, replaces?: string): Promise<void> {
-  return castVote(io, options, {
+function addition(options: AddOptions, file: string, replaces?: string): Vote {
+  return {
     action: async (client) => {
       const { additionOf, requireMember } = await import("../governance/lists.js");
       if (replaces !== undefined) await requireMember(client, replaces);
       return additionOf(file, options.encryptionKey, replaces);
     },
     outcome: () => (replaces === undefined ? "the member is added" : "the member is replaced"),
-  });
+  };
 }

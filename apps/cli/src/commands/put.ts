@@ -9,7 +9,6 @@ import { addUserOptions, type ServiceOptions, withService } from "./service-opti
 
 interface PutFlags extends ServiceOptions {
   readonly if?: string;
-  readonly json?: boolean;
 }
 
 /** Shells remove the outer quotes, so people often lose those of JSON. */

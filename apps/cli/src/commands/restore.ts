@@ -1,5 +1,4 @@
 /** `sealane restore`: recovers a service from a backup. */
-
 import type { RestorePlan } from "@sealane/ledger/backup";
 import { formatTxId, type TxId } from "@sealane/wire";
 import type { Command } from "commander";

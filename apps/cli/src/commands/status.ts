@@ -16,10 +16,6 @@ import { addServiceOptions, type ServiceOptions, withService } from "./service-o
 /** The primary answers this question from its memory. */
 const UPGRADE_TIMEOUT_MS = 3_000;
 
-interface StatusOptions extends ServiceOptions {
-  readonly json?: boolean;
-}
-
 export function addStatus(program: Command, io: Io): void {
   const command = program
     .command("status")
@@ -31,7 +27,7 @@ export function addStatus(program: Command, io: Io): void {
     .option("--json", 'print {"node": …, "network": …, "upgrade": …} as one JSON line');
   addServiceOptions(command)
     .addHelpText("after", "\nExample:\n  $ sealane status --url https://127.0.0.1:8002 --service-cert service.pem")
-    .action(async (options: StatusOptions) => {
+    .action(async (options: ServiceOptions) => {
       const { networkWithJoiners } = await import("../joining-nodes.js");
       const { node, network, upgrade, pem } = await withService(options, async (client, service) => {
         const { pem } = service;

@@ -1,5 +1,4 @@
 /** What commands about one key take: a record, or an endpoint of an application. */
-
 import type { Proofs, Subject } from "@sealane/client/proofs";
 import { errorCode } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";

@@ -1,22 +1,16 @@
 /** `sealane user`: the users of an application, and votes that change them. */
 import type { Command } from "commander";
-import { castVote } from "../governance/cast-vote.js";
-import { addVoteOptions, type VoteOptions } from "../governance/vote-options.js";
+import { addVote } from "../governance/cast-vote.js";
+import { EXAMPLE_FLAGS } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
 import { paths, userId } from "../values.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
-interface AddOptions extends VoteOptions {
+interface AddOptions {
   readonly role?: readonly string[];
   readonly certificate?: readonly string[];
   readonly apiKey?: readonly string[];
 }
-
-interface ListOptions extends ServiceOptions {
-  readonly json?: boolean;
-}
-
-const EXAMPLE_FLAGS = "--service-cert service.pem --member-key alice.pem";
 
 export function addUser(program: Command, io: Io): void {
   const user = program
@@ -34,7 +28,7 @@ export function addUser(program: Command, io: Io): void {
     .option("--json", "print each user as one JSON line");
   addServiceOptions(list)
     .addHelpText("after", "\nExample:\n  $ sealane user list --service-cert service.pem")
-    .action(async (options: ListOptions) => {
+    .action(async (options: ServiceOptions) => {
       const { usersOf, userLine } = await import("../governance/users.js");
       await withService(options, async (client) => {
         for await (const entry of usersOf(client)) {
@@ -51,36 +45,31 @@ export function addUser(program: Command, io: Io): void {
     .option("--role <name>", "a role of the application; repeat it for several", paths)
     .option("--certificate <file>", "the certificate that the user shows in TLS, in PEM; repeat it for several", paths)
     .option("--api-key <file>", "a file with the user's API key. The command makes the file if there is none", paths);
-  addVoteOptions(add)
-    .addHelpText("after", `\nExample:\n  $ sealane user add ada --role teller --api-key ada.key ${EXAMPLE_FLAGS}`)
-    .action(async (id: string, options: AddOptions) => {
-      const { role: roles = [], certificate = [], apiKey = [] } = options;
-      const { certificateIn, apiKeyIn } = await import("../governance/users.js");
-      const credentials = await Promise.all([
-        ...certificate.map((path) => certificateIn(path, (line) => io.warnLine(line))),
-        ...apiKey.map(apiKeyIn),
-      ]);
-      await castVote(io, options, {
-        action: async () => ({ type: "set-user", userId: id, user: { roles, credentials } }),
-        outcome: () => "the service knows the user",
-      });
-    });
+  const example = `user add ada --role teller --api-key ada.key ${EXAMPLE_FLAGS}`;
+  addVote(io, add, example, async (id: string, options: AddOptions) => {
+    const { role: roles = [], certificate = [], apiKey = [] } = options;
+    const { certificateIn, apiKeyIn } = await import("../governance/users.js");
+    const credentials = await Promise.all([
+      ...certificate.map((path) => certificateIn(path, (line) => io.warnLine(line))),
+      ...apiKey.map(apiKeyIn),
+    ]);
+    return {
+      action: async () => ({ type: "set-user", userId: id, user: { roles, credentials } }),
+      outcome: () => "the service knows the user",
+    };
+  });
 
   const remove = user
     .command("remove")
     .summary("vote to remove a user")
     .description("Vote to remove a user. The certificates and API keys of the user then prove nothing.")
     .argument("<user-id>", "the user's id from `sealane user list`", userId);
-  addVoteOptions(remove)
-    .addHelpText("after", `\nExample:\n  $ sealane user remove ada ${EXAMPLE_FLAGS}`)
-    .action((id: string, options: VoteOptions) =>
-      castVote(io, options, {
-        action: async (client) => {
-          const { requireUser } = await import("../governance/users.js");
-          await requireUser(client, id);
-          return { type: "remove-user", userId: id };
-        },
-        outcome: () => "the user is removed",
-      }),
-    );
+  addVote(io, remove, `user remove ada ${EXAMPLE_FLAGS}`, (id: string) => ({
+    action: async (client) => {
+      const { requireUser } = await import("../governance/users.js");
+      await requireUser(client, id);
+      return { type: "remove-user", userId: id };
+    },
+    outcome: () => "the user is removed",
+  }));
 }

@@ -4,8 +4,7 @@
  */
 import type { NodeId } from "@sealane/wire";
 import type { Command } from "commander";
-import { castVote } from "../governance/cast-vote.js";
-import { addVoteOptions, type VoteOptions } from "../governance/vote-options.js";
+import { addVote } from "../governance/cast-vote.js";
 import type { Io } from "../io.js";
 import { nodeId } from "../values.js";
 
@@ -23,23 +22,19 @@ export function addTrust(program: Command, io: Io): void {
     )
     .argument("<node-id>", "the node's id, as `sealane join` printed it", nodeId)
     .option("--spare", "keep the node as a spare; without this, a spare counts again");
-  addVoteOptions(command)
-    .addHelpText("after", `\nExample:\n  $ sealane trust 3f…e1 ${EXAMPLE_FLAGS}`)
-    .action((node: NodeId, options: VoteOptions & { readonly spare?: true }) =>
-      castVote(io, options, {
-        action: async (client, service) => {
-          const { findNode } = await import("../joining-nodes.js");
-          const { parseAddress } = await import("@sealane/wire");
-          const { apiAddress } = await findNode(client, service, node);
-          const type = options.spare ? "trust-spare" : "trust-node";
-          return { type, nodeId: node, host: parseAddress(apiAddress).host };
-        },
-        outcome: (action) => {
-          const host = "host" in action ? action.host : "";
-          return options.spare ? `the node at the host ${host} is a spare` : `the node is trusted at the host ${host}`;
-        },
-      }),
-    );
+  addVote(io, command, `trust 3f…e1 ${EXAMPLE_FLAGS}`, (node: NodeId, options: { readonly spare?: true }) => ({
+    action: async (client, service) => {
+      const { findNode } = await import("../joining-nodes.js");
+      const { parseAddress } = await import("@sealane/wire");
+      const { apiAddress } = await findNode(client, service, node);
+      const type = options.spare ? "trust-spare" : "trust-node";
+      return { type, nodeId: node, host: parseAddress(apiAddress).host };
+    },
+    outcome: (action) => {
+      const host = "host" in action ? action.host : "";
+      return options.spare ? `the node at the host ${host} is a spare` : `the node is trusted at the host ${host}`;
+    },
+  }));
 }
 
 export function addRemove(program: Command, io: Io): void {
@@ -51,14 +46,10 @@ export function addRemove(program: Command, io: Io): void {
         "service may need it until then.",
     )
     .argument("<node-id>", SHOWN_ID, nodeId);
-  addVoteOptions(command)
-    .addHelpText("after", `\nExample:\n  $ sealane remove 3f…e1 ${EXAMPLE_FLAGS}`)
-    .action((node: NodeId, options: VoteOptions) =>
-      castVote(io, options, {
-        action: async () => ({ type: "remove-node", nodeId: node }),
-        outcome: () => "the node is removed. Stop it when `sealane status` shows it as retired",
-      }),
-    );
+  addVote(io, command, `remove 3f…e1 ${EXAMPLE_FLAGS}`, (node: NodeId) => ({
+    action: async () => ({ type: "remove-node", nodeId: node }),
+    outcome: () => "the node is removed. Stop it when `sealane status` shows it as retired",
+  }));
 }
 
 export function addTransfer(program: Command, io: Io): void {
@@ -70,18 +61,14 @@ export function addTransfer(program: Command, io: Io): void {
         "the node is not ready within an election timeout, the primary stays.",
     )
     .argument("<node-id>", SHOWN_ID, nodeId);
-  addVoteOptions(command)
-    .addHelpText("after", `\nExample:\n  $ sealane transfer 3f…e1 ${EXAMPLE_FLAGS}`)
-    .action((node: NodeId, options: VoteOptions) =>
-      castVote(io, options, {
-        action: async (client) => ({
-          type: "transfer-primary",
-          nodeId: node,
-          view: (await client.network()).view,
-        }),
-        outcome: () => "the primary is handing over. `sealane status` shows when the new one is ready",
-      }),
-    );
+  addVote(io, command, `transfer 3f…e1 ${EXAMPLE_FLAGS}`, (node: NodeId) => ({
+    action: async (client) => ({
+      type: "transfer-primary",
+      nodeId: node,
+      view: (await client.network()).view,
+    }),
+    outcome: () => "the primary is handing over. `sealane status` shows when the new one is ready",
+  }));
 }
 
 export function addRotateSecret(program: Command, io: Io): void {
@@ -91,17 +78,13 @@ export function addRotateSecret(program: Command, io: Io): void {
     .description(
       "Vote for a new secret to encrypt the ledger with. Earlier entries stay encrypted with the old secret.",
     );
-  addVoteOptions(command)
-    .addHelpText("after", `\nExample:\n  $ sealane rotate-secret ${EXAMPLE_FLAGS}`)
-    .action((options: VoteOptions) =>
-      castVote(io, options, {
-        action: async (client) => ({
-          type: "rotate-ledger-secret",
-          current: (await client.network()).ledgerSecretSeqno,
-        }),
-        outcome: () => "the new secret encrypts all later entries",
-      }),
-    );
+  addVote(io, command, `rotate-secret ${EXAMPLE_FLAGS}`, () => ({
+    action: async (client) => ({
+      type: "rotate-ledger-secret",
+      current: (await client.network()).ledgerSecretSeqno,
+    }),
+    outcome: () => "the new secret encrypts all later entries",
+  }));
 }
 
 export function addRotateServiceKey(program: Command, io: Io): void {
@@ -112,15 +95,11 @@ export function addRotateServiceKey(program: Command, io: Io): void {
       "Vote for a new service key and a new ledger secret. Do this after you removed a node whose machine is in other hands, because the old " +
         "keys are still there. Then give the new service.pem to all clients and members.",
     );
-  addVoteOptions(command)
-    .addHelpText("after", `\nExample:\n  $ sealane rotate-service-key ${EXAMPLE_FLAGS}`)
-    .action((options: VoteOptions) =>
-      castVote(io, options, {
-        action: async (_client, { pem }) => {
-          const { serviceIdOf } = await import("@sealane/console/wording");
-          return { type: "rotate-service-key", current: serviceIdOf(pem) };
-        },
-        outcome: () => "the service has a new key. Give the new service.pem from a node's directory to all clients",
-      }),
-    );
+  addVote(io, command, `rotate-service-key ${EXAMPLE_FLAGS}`, () => ({
+    action: async (_client, { pem }) => {
+      const { serviceIdOf } = await import("@sealane/console/wording");
+      return { type: "rotate-service-key", current: serviceIdOf(pem) };
+    },
+    outcome: () => "the service has a new key. Give the new service.pem from a node's directory to all clients",
+  }));
 }

@@ -1,7 +1,24 @@
 /** Connects to the service and casts a vote. The commands load everything else only for this. */
+import type { Command } from "commander";
 import { withService } from "../commands/service-options.js";
 import type { Io } from "../io.js";
-import type { Vote, VoteOptions } from "./vote-options.js";
+import { addVoteOptions, type Vote, type VoteOptions } from "./vote-options.js";
+
+/**
+ * Gives a command the flags of a vote, and lets it cast one.
+ * @param example - What follows `sealane` in the example of its help.
+ * @param voteOf - Gets the arguments of the command, and then its options.
+ */
+export function addVote<Args extends unknown[]>(
+  io: Io,
+  command: Command,
+  example: string,
+  voteOf: (...args: Args) => Vote | Promise<Vote>,
+): void {
+  addVoteOptions(command)
+    .addHelpText("after", `\nExample:\n  $ sealane ${example}`)
+    .action(async (...args) => castVote(io, command.opts(), await voteOf(...(args as Args)))); // as its parsers say
+}
 
 export async function castVote(io: Io, options: VoteOptions, work: Vote): Promise<void> {
   const { vote } = await import("./vote.js");

@@ -7,11 +7,13 @@ import { addServiceOptions, type ServiceOptions } from "../commands/service-opti
 import type { Service } from "../connection.js";
 import type { SignerOptions } from "./signer.js";
 
+/** The flags of a member in the examples of the help. */
+export const EXAMPLE_FLAGS = "--service-cert service.pem --member-key alice.pem";
+
 export interface VoteOptions extends ServiceOptions, SignerOptions {
   readonly digest?: boolean;
   readonly preview?: boolean;
   readonly withdraw?: boolean;
-  readonly json?: boolean;
 }
 
 export interface Vote {

@@ -1,5 +1,4 @@
 /** Reads what `sealane list` prints. It holds one page in memory. */
-
 import type { Client } from "@sealane/client";
 import { errorCode } from "@sealane/wire";
 import { CliError } from "../cli-error.js";

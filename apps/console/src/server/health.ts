@@ -1,5 +1,4 @@
 /** Decides from what the nodes say whether writes commit. It does no I/O. */
-
 import { parseTxId } from "@sealane/wire";
 import {
   countsForMajorities,

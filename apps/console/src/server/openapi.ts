@@ -1,5 +1,4 @@
 /** Reads the OpenAPI description of an application, as far as a form needs it. */
-
 import { fieldsOf, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type * as views from "../views.js";

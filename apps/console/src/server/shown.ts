@@ -1,5 +1,4 @@
 /** Makes the bytes and text of users fit for a page. Two different keys never look the same. */
-
 import { base64, fromBase64, fromUtf8, hex, safeLines, safeText, utf8 } from "@sealane/wire";
 import type * as views from "../views.js";
 

@@ -8,7 +8,6 @@
  *
  * A node may run at the same time. It answers `not-found` for entries that have moved.
  */
-
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Seqno } from "@sealane/wire";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";

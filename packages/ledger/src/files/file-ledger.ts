@@ -10,7 +10,6 @@
  * fdatasync nobody knows which pages reached the disk, and a second fdatasync may succeed although
  * pages were lost. So trying again would not be safe.
  */
-
 import { errorCode, type Seqno, seqno } from "@sealane/wire";
 import type { LedgerStorage, StorageStats, StoredEntry } from "../chunks/ledger-storage.js";
 import { parseEntryHeader } from "../entry/entry-header.js";

@@ -2,7 +2,6 @@
  * Opens a ledger directory for writing. Checks the chunk files and repairs what a crash left at the
  * end of the last one (docs/spec/ledger.md §1.2). Every entry is durable afterwards.
  */
-
 import { type Seqno, seqno } from "@sealane/wire";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";

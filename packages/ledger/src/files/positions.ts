@@ -2,7 +2,6 @@
  * The offset of each entry in one chunk. The chunk file ends with this table: one little-endian u32
  * per entry (docs/spec/ledger.md §1.2).
  */
-
 import { assert } from "../errors.js";
 import { POSITION_BYTES } from "../limits.js";
 

@@ -14,7 +14,6 @@
  * A crash cannot cause any other damage, and it cannot damage an entry up to `durable`. If there is
  * such damage, `scanOpenChunk` throws and the file stays as it is.
  */
-
 import { type LedgerFile, WindowReader } from "../chunks/ledger-source.js";
 import { type EntryHeader, parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";

@@ -5,7 +5,6 @@
  * files, which `open` removes. A disk can still damage a file later. `newest` skips such files and
  * reports them.
  */
-
 import { errorCode, type Seqno, seqno } from "@sealane/wire";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { commitProvisional, readWhole, storeWhole, writeProvisional } from "../deprecated/whole-files.js";

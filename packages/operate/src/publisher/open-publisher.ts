@@ -1,5 +1,4 @@
 /** Opens the publisher of a transparency log: its ledger, its key, and where the log goes. */
-
 import type { FileStore } from "@sealane/ledger/backup";
 import { directoryStore } from "@sealane/ledger/files";
 import { formatKey, type LogProgress, parsePolicy, type WitnessPolicy } from "@sealane/ledger/witness";
