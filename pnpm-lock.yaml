@@ -1213,9 +1213,6 @@ importers:
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../crypto
-      '@sealane/ledger':
-        specifier: workspace:*
-        version: link:../ledger
       '@sealane/verify':
         specifier: workspace:*
         version: link:../verify
@@ -1226,6 +1223,9 @@ importers:
         specifier: 'catalog:'
         version: 2.0.4
     devDependencies:
+      '@sealane/ledger':
+        specifier: workspace:*
+        version: link:../ledger
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../../tools/tidy

@@ -17,7 +17,9 @@ function inline(name: string): Plugin {
       if (page?.type !== "asset" || sheet?.type !== "asset" || script === undefined)
         throw new Error("expected a page, its style and its script");
       const style = String(sheet.source).trim();
-      const code = asciiOf(script.code.trim().replace(/<(?=\/script|!--)/gi, "\\x3c"));
+      // Minified code has line ends only in its template literals. None may leave a blank line.
+      const dense = script.code.trim().replace(/\n(?=\s*\n)/g, "\\n");
+      const code = asciiOf(dense.replace(/<(?=\/script|!--)/gi, "\\x3c"));
       const html = String(page.source)
         .replace(/<script.*<\/script>/, "")
         .replace(/<link rel="stylesheet".*>/, "")

@@ -20,7 +20,7 @@ export function sayWaiting(what: string): void {
 }
 
 /** Returns a client that does the same, and says each new reason for a long wait once. */
-export function explainingWaits(client: Client, diagnose: Diagnosis, say = sayWaiting): Client {
+export function explainingWaits<C extends Client>(client: C, diagnose: Diagnosis, say = sayWaiting): C {
   let said: string | undefined;
   let isAsking = false;
   const watch = <T>(answer: Promise<T>): Promise<T> => {

@@ -1,6 +1,6 @@
 /**
- * Entry point `@sealane/client/auditor`: holds a service to the history that it has shown before
- * (docs/auditor.md). It works in Node and in browsers, with any client.
+ * Holds a service to the history that it has shown before (docs/auditor.md).
+ * It works in Node and in browsers, with any client.
  */
 import {
   type ConfirmedReceipt,
@@ -8,18 +8,19 @@ import {
   ContradictionError,
   confirmReceipt,
   isConsistencyReceipt,
-  type ReceiptCrypto,
   ReceiptError,
   requireBeforeEnd,
   statementOf,
   verifyConsistencyReceipt,
   verifyIdentities,
-  webCrypto,
-} from "@sealane/ledger/receipt";
-import { formatTxId, type TxId } from "@sealane/wire";
+} from "@sealane/verify/parts";
+import { fieldsOf, formatTxId, type TxId } from "@sealane/wire";
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
+import { refusal } from "./evidence.js";
+import type { TrustOptions } from "./evidence-types.js";
 import type { CallRequest, Client } from "./interface.js";
+import { badAnswer, type Trust, trustOf } from "./past.js";
 import { txIdText } from "./requests.js";
 
 export {
@@ -27,15 +28,11 @@ export {
   type ConsistencyFacts,
   type ContradictionCode,
   ContradictionError,
-} from "@sealane/ledger/receipt";
+} from "@sealane/verify/parts";
 
-export interface AuditorOptions {
-  /** The current certificate of the service, in PEM. */
-  readonly serviceCertificate: string;
+export interface AuditorOptions extends TrustOptions {
   /** What `save` has returned, also under a former certificate. */
   readonly saved?: string | undefined;
-  /** Default: Web Crypto. */
-  readonly crypto?: ReceiptCrypto | undefined;
 }
 
 export interface ConfirmOptions extends CallOptions {
@@ -55,24 +52,23 @@ export interface VerifiedConsistency {
  * time limit counts for each request. Only a `ContradictionError` says something against the
  * service. A node that is behind causes none: it catches up first, or the client asks another.
  * @example
- * const auditor = new Auditor(client, { serviceCertificate, saved });
+ * const auditor = new Auditor(client, { saved });
  * await auditor.check();
  * await writeFile("root.txt", auditor.save() ?? "");
  */
 export class Auditor {
   readonly #client: Pick<Client, "call" | "status">;
-  readonly #trust: { readonly crypto: ReceiptCrypto; readonly serviceCertificate: string };
+  readonly #trust: Trust;
   #kept: string | undefined;
   /** Checks run one after the other, so that each root continues the one before. */
   #lastCheck: Promise<unknown> = Promise.resolve();
 
   /** @throws {ClientError} `malformed` if `saved` is not what `save` returns. */
-  constructor(client: Omit<Client, "call">, options: AuditorOptions) {
-    const { serviceCertificate, saved, crypto = webCrypto(globalThis.crypto.subtle) } = options;
+  constructor(client: Omit<Client, "call">, { saved, ...options }: AuditorOptions = {}) {
     // An empty file must not start anew in silence.
     if (saved !== undefined && !isConsistencyReceipt(saved)) throw malformed("`saved` is not what `save` has returned");
     this.#client = client as Client; // a typed client has `call` too, with narrower types
-    this.#trust = { crypto, serviceCertificate };
+    this.#trust = trustOf(client, options);
     this.#kept = saved;
   }
 
@@ -200,16 +196,12 @@ export class Auditor {
 
   async #ask(endpoint: string, request: CallRequest, olderRoot: Uint8Array | undefined): Promise<VerifiedConsistency> {
     const answer = await this.#client.call(endpoint, { ...request, query: { ...request.query, form: "json" } });
-    const { receipt } = Object(answer);
-    if (typeof receipt !== "string")
-      throw new ClientError("bad-answer", "a node sent no receipt", { retryable: false });
+    const { receipt } = fieldsOf(answer);
+    if (typeof receipt !== "string") throw badAnswer("a node sent no receipt");
     const facts = await verifyConsistencyReceipt(receipt, { ...this.#trust, olderRoot }).catch((cause: unknown) => {
       if (!(cause instanceof ReceiptError) || cause.code === "bad-service-certificate") throw cause;
       const hint = cause.code === "other-service" ? ". Get the current service.pem" : "";
-      throw new ClientError("bad-answer", `a node's answer is invalid: ${cause.message}${hint}`, {
-        retryable: false,
-        cause,
-      });
+      throw badAnswer(`a node's answer is invalid: ${cause.message}${hint}`, cause);
     });
     return { receipt, facts };
   }
@@ -217,8 +209,6 @@ export class Auditor {
 
 function asClientError<T>(work: Promise<T>): Promise<T> {
   return work.catch((cause: unknown) => {
-    if (!(cause instanceof ReceiptError)) throw cause;
-    if (cause.code === "bad-service-certificate") throw malformed(cause.message, cause);
-    throw new ClientError("bad-receipt", `the receipt is invalid: ${cause.message}`, { retryable: false, cause });
+    throw cause instanceof ReceiptError ? refusal("the receipt", cause) : cause;
   });
 }

@@ -1,13 +1,15 @@
 /** Entry point `@sealane/client` in browsers. It has the same names and types as `index.ts`. */
 import { browserPlatform } from "./browser/platform.js";
 import { ServiceClient } from "./client.js";
-import type { Client, ConnectOptions } from "./interface.js";
+import type { ConnectOptions, ProvingClient } from "./interface.js";
 
-export function connect(options: ConnectOptions): Client {
+export function connect(options: ConnectOptions): ProvingClient {
   return new ServiceClient(options, browserPlatform);
 }
 
 export { Decimal, isRecordKey } from "@sealane/wire/api";
+export { Auditor, ContradictionError } from "./auditor.js";
 export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT, URLS_MAX } from "./client.js";
 export { BACKOFF_MS_MAX, BACKOFF_MS_MIN, createClient } from "./deprecated.js";
 export { ClientError } from "./errors.js";
+export { Proofs } from "./proofs.js";

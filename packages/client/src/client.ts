@@ -42,6 +42,7 @@ import type { Platform } from "./carriers/platform.js";
 import { Sessions } from "./carriers/sessions.js";
 import { type Clock, systemClock, systemRandom } from "./clock.js";
 import { ClientError, malformed } from "./errors.js";
+import type { ProofRequest, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
 import { Exchange } from "./exchange.js";
 import {
   type Book,
@@ -53,10 +54,10 @@ import {
 } from "./history.js";
 import type {
   CallRequest,
-  Client,
   ConnectOptions,
   GetOptions,
   ListOptions,
+  ProvingClient,
   PutAnswer,
   PutManyOptions,
   PutManyResult,
@@ -64,7 +65,6 @@ import type {
   ReceiptOptions,
   RemoveOptions,
 } from "./interface.js";
-import { checkReceipt, type VerifiedReceipt } from "./receipt.js";
 import {
   conditionOf,
   get,
@@ -86,13 +86,13 @@ export const ATTEMPT_TIMEOUT_MS_DEFAULT = 15_000;
 /** The most URLs that a client accepts. */
 export const URLS_MAX = 64;
 
-export class ServiceClient implements Client {
+export class ServiceClient implements ProvingClient {
   readonly #exchange: Exchange;
   readonly #writer: Writer;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #readNumber: NumberReader;
-  readonly #serviceCertificate: string | undefined;
+  readonly serviceCertificate: string | undefined;
 
   /** @throws {ClientError} `malformed` when a URL or a timeout is invalid. */
   constructor(options: ConnectOptions, platform: Platform) {
@@ -101,7 +101,7 @@ export class ServiceClient implements Client {
     const random = options.random ?? systemRandom;
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
     this.#readNumber = options.numbers === "exact" ? exactNumber : plainNumber;
-    this.#serviceCertificate = options.serviceCertificate;
+    this.serviceCertificate = options.serviceCertificate;
     const origins = originsOf(options.urls, platform.pageOrigin);
     const attemptTimeoutMs = duration(options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS_DEFAULT);
     this.#exchange = new Exchange({
@@ -162,9 +162,10 @@ export class ServiceClient implements Client {
     const body = `{"records":[${pairs.join()}]}`;
     const path = options.if === "absent" ? "/records?if=absent" : "/records";
     const question = write("POST", path, body, (reply) => readBatch(records.length, reply));
-    const { txId, results } = await this.#writer.write(question, deadline, (txId) =>
-      batchAnswerOf(this, txId, Object(parseJsonNumbers(body, this.#readNumber)).records, this.#restOf(deadline)),
-    );
+    const { txId, results } = await this.#writer.write(question, deadline, (txId) => {
+      const sent = parseJsonNumbers(body, this.#readNumber) as { records: [string, unknown][] }; // it is our own text
+      return batchAnswerOf(this, txId, sent.records, this.#restOf(deadline));
+    });
     return results.map((each) => (each.result === "written" ? { result: "written", txId } : each));
   }
 
@@ -204,11 +205,15 @@ export class ServiceClient implements Client {
   }
 
   async receipt(txId: string, options: ReceiptOptions = {}): Promise<VerifiedReceipt> {
-    const { form = "json", serviceCertificate = this.#serviceCertificate } = options;
+    const { form = "json", serviceCertificate = this.serviceCertificate } = options;
     if (serviceCertificate === undefined) throw malformed("a receipt needs the option `serviceCertificate`");
     const path = withQuery(`/tx/${txIdText(txId)}/receipt`, { form });
     const receipt = await this.#get(path, ({ body }) => body.slice(), options);
-    return checkReceipt(txId, receipt, { ...options, serviceCertificate });
+    return (await loadEvidence()).checkReceipt(txId, receipt, { ...options, serviceCertificate });
+  }
+
+  async proof(subject: Subject, options: ProofRequest = {}): Promise<VerifiedProof> {
+    return (await loadEvidence()).getProof(this, subject, options);
   }
 
   history(key: string, options: RangeOptions = {}): AsyncGenerator<RecordChange, void, undefined> {
@@ -282,6 +287,13 @@ export class ServiceClient implements Client {
   #deadline({ signal, timeoutMs }: CallOptions): Deadline {
     return { atMs: this.#clock.nowMs() + duration(timeoutMs ?? this.#timeoutMs), signal };
   }
+}
+
+/** The verifier is larger than the client, and most pages never need it. */
+function loadEvidence(): Promise<typeof import("./evidence.js")> {
+  return import("./evidence.js").catch((cause: unknown) => {
+    throw new ClientError("unreachable", "the page could not load the verifier", { retryable: true, cause });
+  });
 }
 
 function json<T>(parse: (value: unknown) => T): (reply: Reply) => T {

@@ -1,5 +1,5 @@
 /** The names of release 0.1.0, on top of today's client. Nothing else in the package uses them. */
-import { utf8 } from "@sealane/wire";
+import { fieldsOf, utf8 } from "@sealane/wire";
 import { browserPlatform } from "./browser/platform.js";
 import type { Fetch, FetchAnswer, FetchInit } from "./carriers/platform.js";
 import { ServiceClient } from "./client.js";
@@ -38,7 +38,7 @@ export function createClient({ fetch, isFatal, follow = false, ...options }: Cli
 
 /** Adds what a `fetch` for 0.1.0 could leave out. */
 function wholeAnswer(answer: FetchAnswer | TextAnswer): FetchAnswer {
-  const hasHeaders = "headers" in answer && Symbol.iterator in Object(answer.headers);
+  const hasHeaders = "headers" in answer && Symbol.iterator in fieldsOf(answer.headers);
   // An answer without `arrayBuffer` is a `TextAnswer`, and `slice` allocates no shared memory.
   const fromText = async () => utf8(await (answer as TextAnswer).text()).slice().buffer as ArrayBuffer;
   return {

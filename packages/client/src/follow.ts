@@ -2,7 +2,7 @@
  * Entry point `@sealane/client/follow`: delivers the changes of a service to a table of PostgreSQL,
  * or to a webhook (docs/spec/following.md). It works in Node, with any client.
  */
-export { ContradictionError } from "@sealane/ledger/receipt";
+export { ContradictionError } from "@sealane/verify/parts";
 export type { CursorStore } from "./follow/cursor-file.js";
 export type { FollowOptions } from "./follow/follower.js";
 export type { FollowedTransaction } from "./follow/source.js";

@@ -68,7 +68,8 @@ export async function* pages<P extends Page, T extends { readonly txId: string }
   itemsOf: (page: P) => readonly T[],
 ): AsyncGenerator<T, void, undefined> {
   const { newestFirst = false, pageSize, watch = false, consistency, signal } = options;
-  let [from, to]: [number, number | undefined] = [whole(options.from, "from") ?? 1, whole(options.to, "to")];
+  let from = whole(options.from, "from") ?? 1;
+  let to = whole(options.to, "to");
   if (to !== undefined && from > to) throw malformed(`"from" (${from}) is higher than "to" (${to})`);
   const limit = whole(pageSize, "pageSize");
   if (watch && (newestFirst || to !== undefined))

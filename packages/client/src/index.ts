@@ -1,6 +1,6 @@
 /** Entry point `@sealane/client` in Node. `browser.ts` replaces it in browsers. */
 import { ServiceClient } from "./client.js";
-import type { ApplicationClient, Client, ConnectOptions } from "./interface.js";
+import type { ApplicationClient, ConnectOptions, ProvingClient } from "./interface.js";
 import { nodePlatform } from "./node/platform.js";
 
 /**
@@ -10,7 +10,7 @@ import { nodePlatform } from "./node/platform.js";
  * const client = connect({ urls: ["https://127.0.0.1:8001"], serviceCertificate });
  * const { txId } = await client.put("ship-1", { name: "Vega" });
  */
-export function connect(options: ConnectOptions): Client;
+export function connect(options: ConnectOptions): ProvingClient;
 /**
  * Connects to a service whose application has the type `App`. Import only its type, so that no code
  * of the application gets into your program.
@@ -20,17 +20,28 @@ export function connect(options: ConnectOptions): Client;
  * const { balance, txId } = await api.call("POST /transfers", { body: { from, to, amount } });
  */
 export function connect<App>(options: ConnectOptions): ApplicationClient<App>;
-export function connect(options: ConnectOptions): Client {
+export function connect(options: ConnectOptions): ProvingClient {
   return new ServiceClient(options, nodePlatform(options));
 }
 
 export { Decimal, isRecordKey } from "@sealane/wire/api";
+export { Auditor, type AuditorOptions, ContradictionError } from "./auditor.js";
 export type { CallOptions } from "./call-options.js";
 export type { Fetch, FetchAnswer, FetchInit } from "./carriers/platform.js";
 export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT, URLS_MAX } from "./client.js";
 export type { Clock } from "./clock.js";
 export { BACKOFF_MS_MAX, BACKOFF_MS_MIN, type ClientOptions, createClient } from "./deprecated.js";
 export { ClientError, type ClientErrorCode, type ClientErrorDetails } from "./errors.js";
+export type {
+  At,
+  ProofRequest,
+  ReceiptChecks,
+  ReceiptForm,
+  Subject,
+  TrustOptions,
+  VerifiedProof,
+  VerifiedReceipt,
+} from "./evidence-types.js";
 export type { ChangesOptions, RangeOptions, RecordChange, RecordsChange } from "./history.js";
 export type {
   ApplicationClient,
@@ -40,6 +51,7 @@ export type {
   ConnectOptions,
   GetOptions,
   ListOptions,
+  ProvingClient,
   PutAnswer,
   PutManyOptions,
   PutManyResult,
@@ -48,4 +60,4 @@ export type {
   RemoveOptions,
   RequestTo,
 } from "./interface.js";
-export type { ReceiptChecks, ReceiptForm, VerifiedReceipt } from "./receipt.js";
+export { type ExportOptions, type ExportPage, Proofs } from "./proofs.js";

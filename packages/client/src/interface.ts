@@ -15,8 +15,15 @@ import type { Headers } from "@sealane/wire/session";
 import type { CallOptions } from "./call-options.js";
 import type { Fetch } from "./carriers/platform.js";
 import type { Clock } from "./clock.js";
+import type {
+  ProofRequest,
+  ReceiptChecks,
+  ReceiptForm,
+  Subject,
+  VerifiedProof,
+  VerifiedReceipt,
+} from "./evidence-types.js";
 import type { ChangesOptions, RangeOptions, RecordChange, RecordsChange } from "./history.js";
-import type { ReceiptChecks, ReceiptForm, VerifiedReceipt } from "./receipt.js";
 
 export interface ConnectOptions {
   /** The nodes' URLs, such as "https://127.0.0.1:8001". The client tries the first one first. */
@@ -24,7 +31,7 @@ export interface ConnectOptions {
   /**
    * The certificate of the service, in PEM. In Node, the client then talks only to servers that
    * this service has endorsed. Without it, the certificate authorities of Node decide. Browsers
-   * always decide by themselves. `receipt` needs it everywhere.
+   * always decide by themselves. `receipt` and `proof` need it everywhere.
    */
   readonly serviceCertificate?: string | undefined;
   /**
@@ -162,7 +169,7 @@ export type PutManyResult =
 /**
  * A client that knows the endpoints of an application. `App` is the type of what `defineApp` made.
  */
-export interface ApplicationClient<App> extends Omit<Client, "call"> {
+export interface ApplicationClient<App> extends Omit<ProvingClient, "call"> {
   /**
    * Sends a request to an endpoint of the application, like `call` of every client. The compiler
    * knows the names of the endpoints, what they take and what they return.
@@ -206,8 +213,23 @@ type Part<Name extends string, T> = [keyof T] extends [never]
 
 type ArgumentsOf<Request> = Partial<Request> extends Request ? [request?: Request] : [request: Request];
 
+/** What `connect` returns. It stands apart from `Client`, which programs implement for tests. */
+export interface ProvingClient extends Client {
+  /**
+   * Gets and verifies the proof of what a key said, who wrote it and when. Only the application
+   * knows which map and key an endpoint stands for, so compare those in `facts` yourself.
+   * @throws {ClientError} `bad-receipt` when the proof is false, or answers another question.
+   * @example
+   * const { proof, facts } = await client.proof("invoice-1", { at: new Date("2025-12-31T23:59:59Z") });
+   * await client.proof({ endpoint: "/consents/ada/history" });
+   */
+  proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof>;
+}
+
 /** All methods throw only `ClientError`, unless the caller's own functions throw another error. */
 export interface Client {
+  /** The certificate that `connect` got. */
+  readonly serviceCertificate?: string | undefined;
   /**
    * Sends a request to an endpoint of the application, and returns the JSON of the answer. The
    * client repeats it after a failure. The service still executes a write only once. To repeat a

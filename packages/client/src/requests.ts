@@ -2,7 +2,7 @@
  * Makes requests from what a caller passes. All that cannot be sent as it was meant is refused with
  * `malformed`.
  */
-import { formatTxId, parseTxId, utf8, WireError } from "@sealane/wire";
+import { fieldsOf, formatTxId, parseTxId, utf8, WireError } from "@sealane/wire";
 import { isRecordKey, KEY_RULE, writeJson } from "@sealane/wire/api";
 import type { Headers, Reply } from "@sealane/wire/session";
 import type { Request } from "./carriers/carrier.js";
@@ -114,16 +114,17 @@ export function txIdText(txId: string): string {
 
 /** A promise, a `Map` or `Headers` would look empty. */
 function entriesOf(given: unknown, what: string): [string, unknown][] {
-  const all = Object(given);
-  if (all instanceof Promise || all[Symbol.iterator]) throw malformed(`\`${what}\` must be a plain object`);
+  const all = fieldsOf(given);
+  if (typeof given === "string" || given instanceof Promise || Symbol.iterator in all)
+    throw malformed(`\`${what}\` must be a plain object`);
   return Object.entries(all);
 }
 
 /** Programs without types also pass numbers, or an object that knows its text, such as an id. */
 function textOf(value: unknown, name: string): string {
-  const text = Object(value).toString?.();
-  if (typeof value !== "string" && (text === undefined || text.startsWith("[object ")))
-    throw malformed(`"${name}" must be a text`);
+  if (typeof value === "string") return value;
+  const text = value?.toString?.();
+  if (text === undefined || text.startsWith("[object ")) throw malformed(`"${name}" must be a text`);
   return text;
 }
 

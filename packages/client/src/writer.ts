@@ -1,5 +1,5 @@
 /** Sends writes, and finds out what became of them. */
-import { backoffMs } from "@sealane/wire";
+import { backoffMs, fieldsOf } from "@sealane/wire";
 import { parseJson, parseTxStatusResponse, type TxStatus } from "@sealane/wire/api";
 import type { Clock } from "./clock.js";
 import { ClientError, namesTransaction } from "./errors.js";
@@ -41,7 +41,7 @@ export class Writer {
       for (;;) {
         try {
           const answer = await this.#exchange.ask(named, deadline);
-          const told: Partial<PutAnswer> = Object(answer);
+          const told: Partial<PutAnswer> = fieldsOf(answer);
           if (isAsync) return answer;
           if (rebuild === undefined || told.status === "committed") {
             this.#writeIds.handleCommitted(told.txId);

@@ -94,7 +94,7 @@ async function startNode(
   });
   const connections = () => [...seen.values()].filter((requests) => requests.length > 0);
   return {
-    url: `https://127.0.0.1:${Object(server.address()).port}`,
+    url: `https://127.0.0.1:${server.address().port}`,
     server,
     seen,
     asked,
@@ -243,5 +243,5 @@ test("a client that cannot keep the demand refuses it", async () => {
   expect(() => connectInBrowser(options)).toThrow(malformed);
   expect(() => connect({ ...options, fetch })).toThrow(malformed);
   expect(() => createClient({ ...options, fetch })).toThrow(malformed);
-  expect(() => connect({ ...options, attested: Object(POLICY) })).toThrow(malformed);
+  expect(() => connect({ ...options, attested: POLICY })).toThrow(malformed);
 });

@@ -8,7 +8,7 @@ test("a signal ends the wait for the end of a period", async () => {
   // The signal aborts after the service has answered, and before the second is over.
   const check = vi.spyOn(Auditor.prototype, "check").mockImplementation(async () => {
     setTimeout(() => stop.abort());
-    return Object({ issuedAt: 1 });
+    return { issuedAt: 1 };
   });
   onTestFinished(() => check.mockRestore());
   const proofs = new Proofs(connect({ urls: ["https://a.example"] }), { serviceCertificate: "" });

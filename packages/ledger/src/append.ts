@@ -3,8 +3,7 @@
  * exports the layout of an entry, for programs that read its fields themselves.
  */
 
-export type { FormerIdentity } from "@sealane/verify/parts";
-export { contentOf, type Moment } from "@sealane/verify/parts";
+export { contentOf, type FormerIdentity, type Moment } from "@sealane/verify/parts";
 export type { LedgerStorage, StorageStats, StoredEntry } from "./chunks/ledger-storage.js";
 export type { ServiceSigner } from "./cose/sign-cose.js";
 export { addStamp, firstStamp, lastChangeOf, lastTime, type StampedState, trailHead } from "./entry/add-stamp.js";

@@ -1,17 +1,20 @@
 /**
- * Entry point `@sealane/ledger/proof`: verifies what was written, by whom and when. It needs no
- * node, and runs in a browser.
+ * Entry point `@sealane/ledger/proof`: the steps that check a proof. They live in
+ * `@sealane/verify`, whose function `verify` checks any file.
  */
 
-export type { Anchor, Basis, ProofOptions, ProvenChange } from "@sealane/verify/parts";
 export {
+  type Anchor,
   anchorOf,
+  type Basis,
   ExportCheck,
   type ExportFacts,
   isProof,
   type Moment,
   PROOF_BYTES_MAX,
   type ProofFacts,
+  type ProofOptions,
+  type ProvenChange,
   type Shown,
   shownBytes,
   verifyProof,

@@ -1,23 +1,7 @@
 /**
- * Entry point `@sealane/ledger/receipt`: the receipt verifier alone, small enough for a web page.
+ * Entry point `@sealane/ledger/receipt`: the steps that check a receipt. They live in
+ * `@sealane/verify`, whose function `verify` checks any file.
  */
-
-export type { ReceiptFacts, ReceiptStep } from "@sealane/verify/parts";
-export {
-  type JsonReceipt,
-  RECEIPT_BYTES_MAX,
-  type ReceiptCrypto,
-  ReceiptError,
-  type ReceiptErrorCode,
-  type SubtleLike,
-  suiteCrypto,
-  type VerifyingKey,
-  type VerifyReceiptOptions,
-  verifyReceipt,
-  webCrypto,
-} from "@sealane/verify/parts";
-
-// These compare a receipt with later roots and keys. A bundle that does not use them omits them.
 
 export {
   type ConfirmedReceipt,
@@ -28,10 +12,23 @@ export {
   confirmReceipt,
   type FormerIdentity,
   isConsistencyReceipt,
+  type JsonReceipt,
+  RECEIPT_BYTES_MAX,
+  type ReceiptCrypto,
+  ReceiptError,
+  type ReceiptErrorCode,
+  type ReceiptFacts,
   type ReceiptStatement,
+  type ReceiptStep,
   requireBeforeEnd,
+  type SubtleLike,
   statementOf,
+  suiteCrypto,
   type VerifyConsistencyOptions,
+  type VerifyingKey,
+  type VerifyReceiptOptions,
   verifyConsistencyReceipt,
   verifyIdentities,
+  verifyReceipt,
+  webCrypto,
 } from "@sealane/verify/parts";

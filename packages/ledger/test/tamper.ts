@@ -106,7 +106,7 @@ export function tamperWorld(): TamperWorld {
  * The place of a byte in a file. `seqno` is the entry that the verifier must report if the byte
  * changes.
  */
-export interface Place {
+export interface ByteInFile {
   readonly type: "header" | "table" | "entry";
   readonly file: string;
   readonly seqno: number;
@@ -114,7 +114,7 @@ export interface Place {
   readonly byte: number;
 }
 
-export function placeOf({ files }: TamperWorld, name: string, byte: number): Place {
+export function placeOf({ files }: TamperWorld, name: string, byte: number): ByteInFile {
   const file = files.get(name) ?? new Uint8Array();
   const data = new DataView(file.buffer, file.byteOffset, file.byteLength);
   const table = Number(data.getBigUint64(0, true)) || file.length;
@@ -141,7 +141,7 @@ const FLAGS_BYTE = 1;
  */
 export function whyUndetectable(
   world: TamperWorld,
-  place: Place,
+  place: ByteInFile,
   bit: number,
   withSecrets: boolean,
 ): string | undefined {
@@ -159,7 +159,7 @@ export function whyUndetectable(
  */
 export function isWhere(
   world: TamperWorld,
-  place: Place,
+  place: ByteInFile,
   found: { seqno: number; file: string },
   withSecrets: boolean,
 ): boolean {

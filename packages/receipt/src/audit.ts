@@ -12,7 +12,8 @@ export {
   describeExport,
   describeProof,
   EVENTS_FORMAT,
+  isAuditFile,
   readBatch,
   readErased,
 } from "@sealane/verify/parts";
-export { type AuditFileStart, auditFileStart, isAuditFile, readAuditFile } from "./audit/file.js";
+export { type AuditFileStart, auditFileStart, isOwnViewer, readAuditFile } from "./audit-file.js";

@@ -1,5 +1,5 @@
 /** The element `<sealane-receipt>`. Importing this file registers it. */
-import { ReceiptError } from "@sealane/ledger/receipt";
+import { ReceiptError } from "@sealane/verify";
 import { create } from "./create.js";
 import { judge } from "./judge.js";
 import { openLink, type Proof } from "./link.js";

@@ -1,8 +1,6 @@
-/** Says in words what a receipt or a proof shows, or which part of it is false. */
-import { ReceiptError, verifyReceipt, webCrypto } from "@sealane/ledger/receipt";
-import { iso } from "@sealane/verify/parts";
+/** Asks the verifier about a receipt or a proof, and gives its verdict in the element's form. */
+import { type Invalid, ReceiptError, type Valid, verify } from "@sealane/verify";
 import { equalBytes } from "@sealane/wire";
-import { judgeProof, looksLikeProof } from "./judge-proof.js";
 import type { Proof } from "./link.js";
 import type { Verdict } from "./verdict.js";
 
@@ -12,52 +10,54 @@ import type { Verdict } from "./verdict.js";
  * that came with the receipt.
  */
 export async function judge(find: () => Proof | Promise<Proof>, trusted?: string): Promise<Verdict> {
-  const parts: Verdict["parts"][number][] = [];
-  const say = (text: string, holds = true) => parts.push({ holds, text });
-  /** Whether the key of the service is a part of what the reader checks. */
-  let isInLink = false;
-  let kind = "receipt";
+  let found: Proof;
   try {
-    const { subtle } = globalThis.crypto;
-    if (subtle === undefined) throw new ReceiptError("malformed", "open this page over HTTPS to check it");
-    const { receipt, service, record } = await find();
-    if (looksLikeProof(receipt)) kind = "proof";
-    const serviceCertificate = trusted ?? service;
-    isInLink = serviceCertificate instanceof Uint8Array;
-    if (serviceCertificate === undefined) {
-      throw new ReceiptError("bad-service-certificate", "add the certificate of the service to check it");
-    }
-    const options = { crypto: webCrypto(subtle), serviceCertificate };
-    if (kind === "proof") return await judgeProof(receipt, record, options);
-    let isClaimed = record !== undefined;
-    const facts = await verifyReceipt(receipt, { ...options, ...(record && { claims: record }) }).catch((error) => {
-      if (error.code !== "claims-mismatch") throw error;
-      isClaimed = false; // the record may be the ledger entry
-      return verifyReceipt(receipt, options);
-    });
-    const { transactionId: id, nodeId, signature, writeSetDigest, leaf } = facts;
-    say("Its digests lead to a signed root of the ledger.");
-    say(
-      signature === undefined
-        ? `Node ${nodeId?.slice(0, 8)} signed this root, and the service endorsed the node.`
-        : `The service itself signed this root. It issued this receipt at ${iso(signature.issuedAt * 1_000)}, which is not the time of the write.`,
-    );
-    if (facts.steps.filter(({ type }) => type === "endorsement").length > 1)
-      say("A former key of the service endorsed the node. Anyone who has that key can make such a receipt today.");
-    const found = { holds: true, title: id ? `Transaction ${id.view}.${id.seqno} is committed` : "The ledger has it" };
-    if (record === undefined) {
-      parts.push({ holds: true, isLimit: true, text: "A receipt shows no key, value, caller or time. A proof does." });
-      return { ...found, parts, facts };
-    }
-    const holds = isClaimed || equalBytes(await options.crypto.sha256(record), writeSetDigest ?? leaf);
-    say(holds ? "The record is exactly what was committed." : "The record is not what was committed.", holds);
-    if (!holds) return { holds, title: "The record is false", parts, facts };
-    return { ...found, parts, facts, ...(isClaimed && { claims: new TextDecoder().decode(record) }) };
+    found = await find();
   } catch (error) {
     if (!(error instanceof ReceiptError)) throw error;
-    if (error.steps.length > 0) say("The receipt is complete.");
-    say(`${error.message.replace(/^./, (first) => first.toUpperCase())}.`, false);
-    const isUnchecked = error.code === "bad-service-certificate" && !isInLink;
-    return { holds: false, title: isUnchecked ? `The ${kind} was not checked` : "This proves nothing", parts };
+    return refused("This proves nothing", error.message);
   }
+  const { receipt, service, record } = found;
+  const serviceCertificate = trusted ?? service;
+  const verdict = await verify(receipt, {
+    serviceCertificate: serviceCertificate ?? "",
+    record,
+    kinds: ["receipt", "proof"],
+  });
+  if (verdict.error === undefined) return { ...accepted(verdict), ...(record && (await claimsIn(record, verdict))) };
+  if (verdict.error.code !== "bad-service-certificate") return refusal(verdict);
+  // The key in a link is a part of what the reader checks.
+  if (serviceCertificate instanceof Uint8Array) return refused("This proves nothing", verdict.reason);
+  const why = serviceCertificate === undefined ? "add the certificate of the service to check it" : verdict.reason;
+  return refused(`The ${verdict.kind} was not checked`, why);
+}
+
+function accepted(verdict: Valid): Verdict {
+  const { result, title, fields } = verdict;
+  const parts = verdict.parts.map((part) => ({ holds: true, ...part }));
+  const shown = { holds: true, isWhole: result === "proven", title, parts };
+  if (verdict.kind === "proof") return { ...shown, fields, proof: verdict.facts };
+  return verdict.kind === "receipt" && verdict.signed !== undefined ? { ...shown, facts: verdict.signed } : shown;
+}
+
+function refusal({ title, error, fileAlone }: Invalid): Verdict {
+  const verdict = refused(title, error.message);
+  if (fileAlone === undefined) return verdict;
+  const alone = accepted(fileAlone);
+  return { ...alone, ...verdict, parts: [...alone.parts, ...verdict.parts] };
+}
+
+function refused(title: string, why: string): Verdict {
+  return {
+    holds: false,
+    title,
+    parts: [{ holds: false, text: `${why.replace(/^./, (first) => first.toUpperCase())}.` }],
+  };
+}
+
+/** The record of a receipt is either the claims, which the element shows, or the ledger entry. */
+async function claimsIn(record: Uint8Array, { kind, facts }: Valid): Promise<Pick<Verdict, "claims">> {
+  if (kind !== "receipt" || facts.claimsDigest === undefined) return {};
+  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", record.slice()));
+  return equalBytes(digest, facts.claimsDigest) ? { claims: new TextDecoder().decode(record) } : {};
 }

@@ -9,7 +9,7 @@
  *
  * The integers are big-endian. The service key is SubjectPublicKeyInfo in DER.
  */
-import { ReceiptError } from "@sealane/ledger/receipt";
+import { ReceiptError } from "@sealane/verify";
 import { base64, concatBytes, fromBase64, fromHex, hex, utf8 } from "@sealane/wire";
 
 const VERSION = 1;

@@ -1,7 +1,6 @@
 /** The result of checking a proof or a receipt. */
-import type { ProofFacts } from "@sealane/ledger/proof";
-import type { ReceiptFacts } from "@sealane/ledger/receipt";
-import type { Description } from "@sealane/verify/parts";
+import type { ProofFacts } from "@sealane/verify";
+import type { Description, ReceiptFacts } from "@sealane/verify/parts";
 
 export interface Verdict {
   /** Whether everything holds. */

@@ -50,7 +50,7 @@ test("says which part is false", async () => {
 test("recognises the ledger entry of the transaction", async () => {
   const [entry] = ledger.range(seqno(3), seqno(3)) ?? [];
   const { parts } = await judge(() => ({ receipt: cose, record: entry }), servicePem);
-  expect(parts.at(-1)).toEqual({ holds: true, text: "The record is exactly what was committed." });
+  expect(parts.at(-1)).toMatchObject({ holds: true, text: "The record is exactly what was committed." });
 });
 
 test.each(LINKS)(

@@ -1,10 +1,13 @@
-/** Puts the facts of a proof or an export into words, for the command and for the pages alike. */
+/** Puts the facts of a file into words, for the command and for the pages alike. */
 
 import { formatTxId, safeText } from "@sealane/wire";
 import type { AuditFacts } from "./audit-file/events.js";
+import type { Finding } from "./kinds.js";
 import { shownBytes } from "./proof/bytes.js";
 import type { Anchor, Basis } from "./proof/page-check.js";
 import type { ProofFacts } from "./proof/verify-proof.js";
+import type { CheckedReceipt } from "./receipt/confirm-receipt.js";
+import type { WitnessedCheckpoint } from "./witness/proof.js";
 
 /** All text is one line, and cannot steer a terminal or change the direction of other text. */
 export interface Description {
@@ -30,6 +33,56 @@ const ONE_HISTORY = limit(
   "Operators can sign a second history. Only a witness, or a proof that you kept from earlier, rules that out.",
 );
 const FORMER_KEY = limit("A former key of the service signed this. Anyone who has that key can make it today.");
+
+/** `isWhole` decides whether a verdict is `proven` or `limited`. */
+export function describeFinding(finding: Finding, witnessed: WitnessedCheckpoint | undefined): Description {
+  const description = describeAlone(finding);
+  if (witnessed === undefined) return description;
+  const parts = [...description.parts, holds(`The log ${safeText(witnessed.checkpoint.origin)} has this history.`)];
+  if (witnessed.quorumTime === undefined) parts.push(limit("Your policy demands no witness of that log."));
+  return { ...description, parts };
+}
+
+function describeAlone(finding: Finding): Description {
+  const plain = (title: string, ...parts: Part[]): Description => ({ title, isWhole: true, fields: [], parts });
+  switch (finding.kind) {
+    case "receipt":
+      return describeReceipt(finding);
+    case "proof":
+      return describeProof(finding.facts);
+    case "audit-file":
+      return describeExport(finding.facts);
+    case "consistency-receipt":
+      return plain(
+        `The service signed its ledger up to ${formatTxId(finding.facts.txId)}`,
+        limit("No older root was compared with it."),
+      );
+    case "witness-proof":
+      // The log has the receipt's leaf, so it does not count which key signed the receipt.
+      return plain(`Transaction ${formatTxId(finding.facts.transactionId)} is in the published log`);
+    case "checkpoint":
+      return plain(
+        `The published log ends with entry ${finding.facts.checkpoint.size - 1}`,
+        limit("A checkpoint names no service. Only your policy says whose log this is."),
+      );
+  }
+}
+
+function describeReceipt({ facts: { transactionId, standing }, signed }: CheckedReceipt): Description {
+  const parts = [holds("Its digests lead to a signed root of the ledger.")];
+  if (standing === "former") parts.push(FORMER_KEY);
+  else if (standing === "confirmed") parts.push(holds("The current key has signed a ledger that contains this root."));
+  else if (signed?.signature === undefined)
+    parts.push(holds(`Node ${signed?.nodeId?.slice(0, 8)} signed this root, and the service endorsed the node.`));
+  else {
+    const issued = `It issued this receipt at ${iso(signed.signature.issuedAt * 1_000)}`;
+    parts.push(holds(`The service itself signed this root. ${issued}, which is not the time of the write.`));
+  }
+  const what =
+    transactionId === undefined ? "The ledger has it" : `Transaction ${formatTxId(transactionId)} is committed`;
+  const isWhole = standing !== "former";
+  return { title: isWhole ? what : `${what}, but only by a former key's word`, isWhole, fields: [], parts };
+}
 
 /** Says what was written, by whom and when, and who vouches that no other change came between. */
 export function describeProof(facts: ProofFacts): Description {
@@ -99,8 +152,10 @@ function counted(count: number, noun: string): string {
   return `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
 }
 
+/** Shows a date, or the number itself if it is too large for one. */
 export function iso(timeMs: number): string {
-  return new Date(timeMs).toISOString();
+  const time = new Date(timeMs);
+  return Number.isNaN(time.getTime()) ? `${timeMs / 1_000} s after 1970` : time.toISOString();
 }
 
 /** Adds what proofs and exports share. */
@@ -146,10 +201,10 @@ function field(label: string, text: string): Field {
   return { label: text === "" ? `${label} (empty)` : label, text };
 }
 
-function holds(text: string): Part {
+export function holds(text: string): Part {
   return { isLimit: false, text };
 }
 
-function limit(text: string): Part {
+export function limit(text: string): Part {
   return { isLimit: true, text };
 }

@@ -1,2 +1,14 @@
-/** Entry point `@sealane/verify`. */
-export { verifyReceipt } from "./receipt/verify-receipt.js";
+/** Entry point `@sealane/verify`: says what a file proves. It runs in Node.js and in browsers. */
+export type { AuditFacts, AuditRow } from "./audit-file/events.js";
+export type { FileContent, Kind } from "./kinds.js";
+export type { ProvenChange } from "./proof/page-check.js";
+export type { ProofFacts } from "./proof/verify-proof.js";
+export { ContradictionError } from "./receipt/contradiction.js";
+export { ReceiptError } from "./receipt/errors.js";
+export { type ReceiptCrypto, suiteCrypto } from "./receipt/receipt-crypto.js";
+export type { KeyHistory, Standing } from "./standing.js";
+export type { Invalid, Valid, Verdict, VerifyOptions } from "./verdict.js";
+export { verify } from "./verify.js";
+export { WitnessError } from "./witness/errors.js";
+export { parsePolicy } from "./witness/policy.js";
+export type { LogSource } from "./witness/tiles.js";

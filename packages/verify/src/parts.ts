@@ -15,9 +15,11 @@ export {
   auditFilePage,
   DATA_START,
   firstLine,
+  HEAD_BYTES,
+  isAuditFile,
   linesOf,
+  readAuditLines,
   readCertificate,
-  readPages,
 } from "./audit-file/lines.js";
 export {
   ALGORITHM_LABEL,
@@ -44,6 +46,7 @@ export {
   VDS_LABEL,
 } from "./cose/cose-sign1.js";
 export { type Description, describeExport, describeProof, iso } from "./describe.js";
+export { identify, KIND_NAMES } from "./kinds.js";
 export { emptyLogRoot, ledgerJoin, logJoin, logLeaf } from "./merkle/hash-rules.js";
 export {
   type ConsistencyProof,
@@ -66,6 +69,7 @@ export {
   type HiddenContent,
   type KeyProof,
   type Moment,
+  membersIn,
   type OpenedStamp,
   type OpenedTransaction,
   type Page,
@@ -85,7 +89,7 @@ export {
   verifyConsistencyReceipt,
 } from "./receipt/consistency-receipt.js";
 export { type ContradictionCode, ContradictionError } from "./receipt/contradiction.js";
-export { ReceiptError, type ReceiptErrorCode } from "./receipt/errors.js";
+export { isOtherSigner, ReceiptError, type ReceiptErrorCode } from "./receipt/errors.js";
 export type { ReceiptFacts, ReceiptStep } from "./receipt/facts.js";
 export {
   type FormerIdentity,

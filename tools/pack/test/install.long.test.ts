@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
 import { makeRepository, ownNpm, ROOT, reachesRegistry, type Shell, sh, start } from "./machine.js";
+import { runVerifier } from "./verifier-alone.js";
 
 /** Downloads can take long, and so does everything on a busy machine. */
 const TIMEOUT_MS = 1_200_000;
@@ -111,16 +112,16 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       await page.getByRole("button", { name: "invoice-1" }).waitFor(WAIT);
     });
 
-    test("the client has at most 25 kB in a web page", async () => {
-      await writeFile(join(project.cwd, "client.js"), 'import * as all from "sealane/client"; globalThis.all = all;');
+    test("a page that only connects loads the verifier later", async () => {
+      const page =
+        'import { connect } from "sealane/client"; globalThis.client = connect({ urls: [location.origin] });';
+      await writeFile(join(project.cwd, "client.js"), page);
       await writeFile(
         join(project.cwd, "client.config.js"),
         'export default { build: { rolldownOptions: { input: "client.js" } } };',
       );
       await sh("npx vite build --config client.config.js --outDir client", project);
-      const kilobytes = Number(await sh("cat client/assets/*.js | gzip | wc -c", project)) / 1_000;
-      expect(kilobytes).toBeGreaterThan(10);
-      expect(kilobytes).toBeLessThanOrEqual(25);
+      expect(await sh("cd client/assets && grep -l false-proof *.js", project)).toMatch(/^evidence-\S+\n$/);
     });
 
     test("the command for all projects runs the application of one", async () => {
@@ -196,6 +197,17 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
 
       await sh("npx create-sealane ../other", project);
       expect(await readdir(join(user.cwd, "other/vendor"))).toEqual([`sealane-${version}.tgz`]);
+    });
+
+    test("the verifier installs with no package above it, and works in Node.js and in a page", async () => {
+      const auditor = await newUser("auditor");
+      const packs = ["crypto", "verify", "wire"];
+      await sh(
+        `npm init -y && npm install ${packs.map((name) => `../packs/sealane-${name}-*.tgz`).join(" ")}`,
+        auditor,
+      );
+      expect(await readdir(join(auditor.cwd, "node_modules/@sealane"))).toEqual(packs);
+      await runVerifier(auditor, user, join(project.cwd, "node_modules/.bin/vite"));
     });
   });
 

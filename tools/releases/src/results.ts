@@ -11,6 +11,8 @@ export const RESULTS: ReadonlySet<string> = new Set([
   ...["App", "AuthenticationContext", "Index", "IndexedMap", "MapHandle", "MigrationContext", "RunningNode"],
   // What was read from a ledger or a certificate.
   ...["Certificate", "DecodedEntry", "DecodedSnapshot", "RestorePlan", "SignatureRecord"],
+  // What a client has verified.
+  ...["VerifiedReceipt"],
   // What a simulation has found.
   ...["FoundFailure", "Recording", "Report", "Violation"],
 ]);

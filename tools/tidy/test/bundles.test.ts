@@ -1,18 +1,57 @@
-/** Web pages load these packages, so they must stay small. */
+/**
+ * What real pages load, in kB after gzip. Each bound is a fifth above the measured size, so that it
+ * catches an accident, such as a new library, and never decides an API. If a feature needs more,
+ * measure again and set a new bound.
+ */
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { bundleForWeb } from "../src/support/bundle.js";
+import { bundlePage } from "../src/support/bundle.js";
 
-test.each([
-  ["client", 25],
-  ["consensus", 20],
-])("@sealane/%s has at most %d kB after gzip", async (name, kilobytesMax) => {
-  const folder = fileURLToPath(new URL(`../../../packages/${name}`, import.meta.url));
-  const bundle = await bundleForWeb(`export * from "@sealane/${name}"`, folder);
-  expect(bundle).not.toMatch(/["']node:/);
-  expect(bundle).not.toMatch(/AttestationError|AMD_SEV_SNP|\/node\/quotes/); // attestation is for Node.js
-  const kilobytes = gzipSync(bundle).length / 1_000;
-  expect(kilobytes).toBeLessThanOrEqual(kilobytesMax);
-  expect(kilobytes).toBeGreaterThan(kilobytesMax / 4); // the package is in it
+const CONNECT = `const client = connect({ urls: [location.origin], serviceCertificate: document.title });`;
+
+const PAGES = [
+  {
+    page: "reads and writes",
+    folder: "client",
+    code: `import { connect } from "@sealane/client"; ${CONNECT}
+      await client.put("ship-1", { name: "Vega" });
+      for await (const { writes } of client.changes({ watch: true })) document.body.append(writes.length);`,
+    kilobytesMax: 22.5,
+    isVerifierLater: true,
+  },
+  {
+    page: "shows a proof",
+    folder: "client",
+    code: `import { connect } from "@sealane/client"; ${CONNECT}
+      document.body.append((await client.proof("ship-1")).verdict.title);`,
+    kilobytesMax: 75,
+  },
+  {
+    page: "checks a file without a node",
+    folder: "receipt",
+    code: `import "@sealane/receipt";`,
+    kilobytesMax: 54.5,
+  },
+];
+
+test.each(PAGES)("a page that $page loads at most $kilobytesMax kB", async ({ folder, code, ...expected }) => {
+  const { first, later } = await bundlePage(
+    code,
+    fileURLToPath(new URL(`../../../packages/${folder}`, import.meta.url)),
+  );
+  const loaded = expected.isVerifierLater ? first : [...first, ...later];
+  expect(loaded.join().includes("false-proof")).toBe(!expected.isVerifierLater);
+  // Attestation is for Node.js.
+  expect([...first, ...later].join()).not.toMatch(/["'`]node:|AttestationError|AMD_SEV_SNP|\/node\/quotes/);
+  const kilobytes = loaded.reduce((sum, file) => sum + gzipSync(file).length, 0) / 1_000;
+  expect(kilobytes).toBeLessThanOrEqual(expected.kilobytesMax);
+  expect(kilobytes).toBeGreaterThan(expected.kilobytesMax / 2); // A bound with so much room catches nothing.
+});
+
+test("consensus runs in a page, and has at most 20 kB", async () => {
+  const folder = fileURLToPath(new URL("../../../packages/consensus", import.meta.url));
+  const { first } = await bundlePage(`export * from "@sealane/consensus"`, folder);
+  expect(first.join()).not.toMatch(/["'`]node:/);
+  expect(gzipSync(first.join()).length / 1_000).toBeLessThanOrEqual(20);
 });

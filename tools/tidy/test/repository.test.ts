@@ -29,3 +29,9 @@ test.each([
 ])("%s", (_, check) => {
   expect(check(repository)).toEqual([]);
 });
+
+test("one source decides whether a key is current, confirmed or former", () => {
+  const decides = /\bstanding(: | = )[^;=\n]*"(current|confirmed|former)"/;
+  const files = [...repository].filter(([file, text]) => isSource(file) && decides.test(text));
+  expect(files.map(([file]) => file)).toEqual(["packages/verify/src/standing.ts"]);
+});

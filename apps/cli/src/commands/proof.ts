@@ -115,9 +115,8 @@ export function addProof(program: Command, io: Io): void {
       if ((flags.policy === undefined) !== (flags.checkpoints === undefined))
         throw usage("--policy and --checkpoints need each other");
       if (flags.maxAge !== undefined && flags.policy === undefined) throw usage("--max-age needs --policy");
-      const url = flags.with === undefined ? undefined : addressIn(flags.with);
       const { verifyProofFile } = await import("../proof/verify.js");
-      await verifyProofFile(io, path, flags, url);
+      await verifyProofFile(io, path, flags.with === undefined ? flags : { ...flags, url: addressIn(flags.with) });
     });
 }
 

@@ -77,7 +77,7 @@ export function addReceipt(program: Command, io: Io): void {
     .addHelpText("after", "\nExample:\n  $ sealane receipt verify receipt.json --service-cert service.pem")
     .action(async (file: string, flags: VerifyReceiptFlags) => {
       const { verifyReceiptFile } = await import("../receipt/verify.js");
-      await verifyReceiptFile(io, file, flags, flags.with === undefined ? undefined : addressIn(flags.with));
+      await verifyReceiptFile(io, file, flags.with === undefined ? flags : { ...flags, url: addressIn(flags.with) });
     });
 }
 

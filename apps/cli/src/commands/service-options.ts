@@ -1,5 +1,5 @@
 /** The flags of every command that talks to a service. `connection.ts` makes the connection. */
-import type { Client } from "@sealane/client";
+import type { ProvingClient } from "@sealane/client";
 import { type Command, Option } from "commander";
 import type { Service, ServiceOptions } from "../connection.js";
 import { duration } from "../durations.js";
@@ -78,7 +78,7 @@ export function timeoutOption(description: string): Option {
 /** Connects as the flags say, runs `work`, and closes the connection. */
 export async function withService<T>(
   options: ServiceOptions,
-  work: (client: Client, service: Service) => Promise<T>,
+  work: (client: ProvingClient, service: Service) => Promise<T>,
 ): Promise<T> {
   const { withConnection } = await import("../connection.js");
   return withConnection(options.url ?? [URL_DEFAULT], options, work);

@@ -1,33 +1,18 @@
 /** Says in words whether a ledger contains the history of a receipt. */
 import type { LedgerVerified, ReceiptFinding } from "@sealane/ledger";
-import { ReceiptError } from "@sealane/ledger/receipt";
-import { formatTxId, utf8 } from "@sealane/wire";
+import { ReceiptError } from "@sealane/verify";
+import { formatTxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { anchorReceipt, openProofFile } from "../proof/proof-file.js";
+import { openEvidence, receiptIn } from "../evidence/evidence-file.js";
 
 const BEHIND = "If this is a backup or a node that is behind, check a newer copy";
 
-/**
- * @param instead - What to do if the file is a proof of a value.
- * @throws {CliError} if the file cannot be read, is empty, or is such a proof.
- */
-export async function readReceiptFile(path: string, instead = "Use `sealane proof verify`"): Promise<Uint8Array> {
-  const file = await openProofFile(path, "a receipt");
-  if (file instanceof Uint8Array) return file;
-  throw new CliError(
-    `"${path}" is ${file.type === "proof" ? "a proof" : "an auditor's file"}, not a receipt. ${instead}`,
-  );
-}
-
 /** Reads a receipt, or takes the one on which a proof or an auditor's file rests. */
 export async function readKeptFile(path: string): Promise<Uint8Array> {
-  const file = await openProofFile(path, "a receipt or a proof");
-  if (file instanceof Uint8Array) return file;
-  const receipt = await anchorReceipt(file).catch((cause: unknown) => {
+  return receiptIn(await openEvidence(path, "a receipt or a proof")).catch((cause: unknown) => {
     if (!(cause instanceof ReceiptError)) throw cause;
     throw new CliError(`"${path}" is not a valid proof: ${cause.message} (${cause.code})`, { cause });
   });
-  return utf8(receipt);
 }
 
 /** @param currentId - The id of the service that signed the ledger last. */

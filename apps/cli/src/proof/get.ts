@@ -1,6 +1,5 @@
 /** Gets the proof of a value from a node. */
-import type { Subject } from "@sealane/client/proofs";
-import { describeProof } from "@sealane/receipt/audit";
+import type { Subject } from "@sealane/client";
 import { safeText } from "@sealane/wire";
 import { explainFuture, type SubjectFlags, withProofs } from "../commands/subject.js";
 import type { Io } from "../io.js";
@@ -17,13 +16,14 @@ export async function getProof(io: Io, subject: Subject, flags: GetProofFlags): 
   const target = flags.out === undefined ? undefined : { out: flags.out, force: flags.force ?? false };
   if (target !== undefined) await requireFree(target);
   const { at } = flags;
-  const { proof, facts } = await withProofs(flags, (proofs) => proofs.proof(subject, { at })).catch(explainFuture(at));
-  const description = describeProof(facts);
+  const { proof, verdict } = await withProofs(flags, (_, client) => client.proof(subject, { at })).catch(
+    explainFuture(at),
+  );
   if (target === undefined) {
     await io.printLine(safeText(proof));
-    if (!description.isWhole) io.warnLine("sealane: this proof has limits. `sealane proof verify` names them.");
+    if (verdict.result === "limited") io.warnLine("sealane: this proof has limits. `sealane proof verify` names them.");
     return;
   }
   await writeNewFile(target, [`${safeText(proof)}\n`]);
-  await io.printLine([...descriptionLines(description), `written to ${safeText(target.out)}`].join("\n"));
+  await io.printLine([...descriptionLines(verdict), `written to ${safeText(target.out)}`].join("\n"));
 }

@@ -1,6 +1,5 @@
 /** Gets a receipt from a node, verifies it and prints it. */
-import { ClientError } from "@sealane/client";
-import { Auditor, ContradictionError } from "@sealane/client/auditor";
+import { Auditor, ClientError, ContradictionError } from "@sealane/client";
 import { base64, formatTxId, fromUtf8, type TxId } from "@sealane/wire";
 import { CliError, errorCode } from "../cli-error.js";
 import { withService } from "../commands/service-options.js";

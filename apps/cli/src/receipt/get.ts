@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type BuiltReceipt, buildReceipt, LedgerError } from "@sealane/ledger";
 import { openLedgerFiles } from "@sealane/operate/store";
-import { base64, formatTxId, type Seqno, seqno, type TxId } from "@sealane/wire";
+import { base64, fieldsOf, formatTxId, type Seqno, seqno, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import type { ServiceOptions } from "../connection.js";
 import { nativeSuite, readClaims } from "../inputs.js";
@@ -64,7 +64,7 @@ const HINTS: Readonly<Record<string, string>> = {
 async function committedByNode(directory: string): Promise<Seqno | undefined> {
   try {
     const state: unknown = JSON.parse(await readFile(join(directory, "state.json"), "utf8"));
-    const stored: unknown = Reflect.get(Object(state), "commitSeqno");
+    const stored = fieldsOf(state).commitSeqno;
     return typeof stored === "number" && Number.isSafeInteger(stored) && stored > 0 ? seqno(stored) : undefined;
   } catch {
     return undefined; // not a node's data directory

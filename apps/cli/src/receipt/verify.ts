@@ -1,82 +1,35 @@
 /** Verifies a receipt and prints what it proves. */
-import {
-  type ConfirmedReceipt,
-  ContradictionError,
-  confirmReceipt,
-  isConsistencyReceipt,
-  ReceiptError,
-  type ReceiptFacts,
-  suiteCrypto,
-  verifyConsistencyReceipt,
-  verifyReceipt,
-} from "@sealane/ledger/receipt";
+import type { Valid } from "@sealane/verify";
+import { type ConfirmedReceipt, iso, type ReceiptFacts } from "@sealane/verify/parts";
 import { formatTxId, hex } from "@sealane/wire";
 import { CliError, EXIT_USAGE } from "../cli-error.js";
-import type { ServiceOptions } from "../connection.js";
-import { nativeSuite, readCertificate, readClaims } from "../inputs.js";
+import { type CheckFlags, checkFile, howToConfirm } from "../evidence/check.js";
+import { openReceipt } from "../evidence/evidence-file.js";
+import { readClaims } from "../inputs.js";
 import type { Io } from "../io.js";
-import { readReceiptFile } from "../ledger/contains.js";
-import type { Verification } from "./confirm.js";
 
-export interface VerifyReceiptFlags {
-  readonly serviceCert: string;
-  readonly claims?: string;
-  readonly with?: string;
-  readonly timeout: number;
-  readonly demand?: ServiceOptions["demand"];
-  readonly json?: boolean;
-}
+export type VerifyReceiptFlags = CheckFlags & { readonly claims?: string; readonly json?: boolean };
 
-const CONFIRM = "add --with and a node's address, a ledger directory or a consistency receipt";
-
-/**
- * @param url - The address in `--with`, if that names a node.
- * @throws {CliError} when the receipt is invalid.
- */
-export async function verifyReceiptFile(io: Io, path: string, flags: VerifyReceiptFlags, url?: string): Promise<void> {
-  const { pem } = await readCertificate(nativeSuite, flags.serviceCert, "the service certificate");
+/** @throws {CliError} when the receipt is invalid. A former key's word alone is no error here. */
+export async function verifyReceiptFile(io: Io, path: string, flags: VerifyReceiptFlags): Promise<void> {
   const claims = await readClaims(flags.claims);
-  const receipt = await readReceiptFile(path);
-  const options = { crypto: suiteCrypto(nativeSuite), serviceCertificate: pem, ...(claims && { claims }) };
-  try {
-    const [facts, lines] = await verify({ path, receipt, options, flags, url });
-    if (flags.json === true) await io.printLine(JSON.stringify(facts, bytesAsHex));
-    else for (const line of lines) await io.printLine(line);
-  } catch (cause) {
-    if (cause instanceof ContradictionError) throw new CliError(`${cause.message} (${cause.code})`, { cause });
-    if (!(cause instanceof ReceiptError)) throw cause;
-    if (cause.code === "bad-service-certificate") throw new CliError(`--service-cert: ${cause.message}`, { cause });
-    const mayBeOld = (cause.code === "not-endorsed" || cause.code === "other-service") && flags.with === undefined;
-    const hint = mayBeOld && !isConsistencyReceipt(receipt) ? `. If the service had another key then, ${CONFIRM}` : "";
-    throw new CliError(`the receipt is not valid: ${cause.message} (${cause.code})${hint}`, { cause });
+  const file = await openReceipt(path);
+  if (file.kind === "consistency-receipt" && (flags.with ?? flags.claims) !== undefined) {
+    const order = "Name the receipt of the transaction first, and the consistency receipt after --with";
+    throw new CliError(`this is a consistency receipt. ${order}`, { exitCode: EXIT_USAGE });
   }
+  const { verdict } = await checkFile(file, flags, { kinds: ["receipt", "consistency-receipt"], claims });
+  // With --with, the signer of the receipt does not count.
+  const signed = verdict.kind === "receipt" && flags.with === undefined ? verdict.signed : undefined;
+  if (flags.json === true) await io.printLine(JSON.stringify({ ...signed, ...verdict.facts }, bytesAsHex));
+  else for (const line of [...linesOf(verdict), ...(signed ? signerLines(signed) : [])]) await io.printLine(line);
 }
 
-async function verify(
-  verification: Verification & { readonly flags: VerifyReceiptFlags },
-): Promise<[facts: object, lines: string[]]> {
-  const { receipt, options, flags } = verification;
-  if (isConsistencyReceipt(receipt)) {
-    if (flags.with !== undefined || flags.claims !== undefined) {
-      const order = "Name the receipt of the transaction first, and the consistency receipt after --with";
-      throw new CliError(`this is a consistency receipt. ${order}`, { exitCode: EXIT_USAGE });
-    }
-    const facts = await verifyConsistencyReceipt(receipt, options);
-    const title = `consistency receipt ok: the service signed its ledger up to ${formatTxId(facts.txId)}`;
-    const rest = "no older receipt was compared: verify that one, and name this file after --with";
-    return [
-      facts,
-      [title, `root: ${hex(facts.root)}`, issuedText(facts.issuedAt), `service: ${facts.serviceId}`, rest],
-    ];
-  }
-  if (flags.with !== undefined) {
-    const { confirmWith } = await import("./confirm.js");
-    const confirmed = await confirmWith(flags.with, verification);
-    return [confirmed, statementLines(confirmed)];
-  }
-  const facts = await verifyReceipt(receipt, options);
-  const { standing } = await confirmReceipt(receipt, options);
-  return [{ ...facts, standing }, [...statementLines({ ...facts, standing }), ...signerLines(facts)]];
+function linesOf({ kind, facts }: Valid<"receipt" | "consistency-receipt">): string[] {
+  if (kind === "receipt") return statementLines(facts);
+  const title = `consistency receipt ok: the service signed its ledger up to ${formatTxId(facts.txId)}`;
+  const rest = "no older receipt was compared: verify that one, and name this file after --with";
+  return [title, `root: ${hex(facts.root)}`, issuedText(facts.issuedAt), `service: ${facts.serviceId}`, rest];
 }
 
 function statementLines(receipt: ConfirmedReceipt): string[] {
@@ -93,7 +46,7 @@ function statementLines(receipt: ConfirmedReceipt): string[] {
       former === undefined
         ? "nothing shows that this was before the end of that identity"
         : `that identity, ${former.id}, ended later, with ${formatTxId(former.last)}`,
-      `anyone who has that key can make such a receipt today. To rule that out, ${CONFIRM}`,
+      `anyone who has that key can make such a receipt today. To rule that out, ${howToConfirm()}`,
     ],
   };
   return [
@@ -115,11 +68,8 @@ function signerLines({ nodeId, signature, serviceId }: ReceiptFacts): string[] {
   ];
 }
 
-/** Shows a date, or the number itself if it is too large for one. */
 function issuedText(seconds: number): string {
-  const time = new Date(seconds * 1000);
-  const text = Number.isNaN(time.getTime()) ? `${seconds} s after 1970` : time.toISOString();
-  return `receipt issued at ${text} (not the time of the write)`;
+  return `receipt issued at ${iso(seconds * 1_000)} (not the time of the write)`;
 }
 
 function bytesAsHex(_name: string, value: unknown): unknown {

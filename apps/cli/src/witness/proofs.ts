@@ -1,24 +1,15 @@
 /** Makes and checks the proof that witnesses have seen a transaction or a root. */
-import { decodeText } from "@sealane/crypto/input";
-import { ReceiptError, suiteCrypto } from "@sealane/ledger/receipt";
-import {
-  buildWitnessProof,
-  type LedgerRoot,
-  parsePolicy,
-  type QuorumOptions,
-  verifyWitnessedRoot,
-  verifyWitnessProof,
-  WITNESS_PROOF_BYTES_MAX,
-  WitnessError,
-  type WitnessedCheckpoint,
-} from "@sealane/ledger/witness";
+
 import { openLogSource } from "@sealane/operate/store";
+import { parsePolicy, ReceiptError, suiteCrypto, type VerifyOptions } from "@sealane/verify";
+import { buildWitnessProof, type WitnessedCheckpoint } from "@sealane/verify/parts";
 import { base64, formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { durationText } from "../durations.js";
-import { nativeSuite, readCertificate, readClaims, readInput, readText } from "../inputs.js";
+import { checkFile } from "../evidence/check.js";
+import { openEvidence, openReceipt, receiptIn } from "../evidence/evidence-file.js";
+import { nativeSuite, readCertificate, readClaims, readText } from "../inputs.js";
 import type { Io } from "../io.js";
-import { readReceiptFile } from "../ledger/contains.js";
 
 /** An age is shown in the largest of these units that it reaches twice. */
 const AGE_UNITS_S = [86_400, 3_600, 60];
@@ -40,8 +31,9 @@ export interface VerifyFlags extends ProveFlags, QuorumFlags {
 }
 
 export async function prove(io: Io, target: string, path: string, flags: ProveFlags): Promise<void> {
-  const options = await receiptOptions(flags);
-  const receipt = await readReceiptFile(path, FOR_PROOFS);
+  const { pem } = await readCertificate(nativeSuite, flags.serviceCert, "the service certificate");
+  const options = { crypto: suiteCrypto(nativeSuite), serviceCertificate: pem };
+  const receipt = await receiptIn(await openReceipt(path, FOR_PROOFS));
   const proof = await buildWitnessProof(receipt, await openLogSource(target), options).catch((cause: unknown) => {
     if (!(cause instanceof ReceiptError)) throw cause;
     throw new CliError(`the receipt is not valid: ${cause.message} (${cause.code})`, { cause });
@@ -51,58 +43,36 @@ export async function prove(io: Io, target: string, path: string, flags: ProveFl
 
 /** @throws {CliError} when the proof is invalid, or does not meet the policy. */
 export async function verify(io: Io, path: string, flags: VerifyFlags): Promise<void> {
-  const now = nowSeconds();
-  const quorum = await quorumOptions(flags, now);
+  const witnesses = await witnessesOf(flags);
   const claims = await readClaims(flags.claims);
-  const text = await readInput(path, "a proof", decodeText, WITNESS_PROOF_BYTES_MAX);
-  if (/^\s*[{<]/.test(text))
+  const file = await openEvidence(path, "a proof");
+  if (file.kind !== "witness-proof")
     throw new CliError(`"${path}" is not what \`sealane checkpoint prove\` prints. ${FOR_PROOFS}`);
-  const facts = await verifyWitnessProof(`${text.replaceAll("\r\n", "\n").trim()}\n`, {
-    ...(await receiptOptions(flags)),
-    ...quorum,
-    ...(claims && { claims }),
-  }).catch(refusal("Make the proof again from a newer checkpoint"));
+  const { facts } = (await checkFile(file, flags, { kinds: [file.kind], witnesses, claims })).verdict;
   const { transactionId, checkpoint, receipt } = facts;
   const id = formatTxId(transactionId);
-  const json = { transactionId: id, leaf: hex(receipt.leaf), serviceId: receipt.serviceId, ...jsonOf(facts, now) };
+  const witnessed = renderWitnessed(facts);
+  const json = { transactionId: id, leaf: hex(receipt.leaf), serviceId: receipt.serviceId, ...witnessed.json };
   const title = `proof ok: transaction ${id} is in the log ${checkpoint.origin}`;
-  const lines = [title, ...linesOf(facts, now), `service: ${receipt.serviceId}`];
+  const lines = [title, ...witnessed.lines, `service: ${receipt.serviceId}`];
   await io.printLine(flags.json === true ? JSON.stringify(json) : lines.join("\n"));
 }
 
-/** @throws {CliError} unless a quorum has seen all entries under the root. */
-export async function witnessedRoot(
-  root: LedgerRoot,
-  place: string,
-  flags: QuorumFlags,
-): Promise<{ readonly json: object; readonly lines: readonly string[] }> {
-  const now = nowSeconds();
-  const options = { suite: nativeSuite, ...(await quorumOptions(flags, now)) };
-  const facts = await verifyWitnessedRoot(root, await openLogSource(place), options).catch(
-    refusal("Ask the operators for a newer checkpoint"),
-  );
-  const title = `The log ${facts.checkpoint.origin} has this history.`;
-  return { json: jsonOf(facts, now), lines: [title, ...linesOf(facts, now)] };
-}
-
-async function receiptOptions({ serviceCert }: ProveFlags) {
-  const { pem } = await readCertificate(nativeSuite, serviceCert, "the service certificate");
-  return { crypto: suiteCrypto(nativeSuite), serviceCertificate: pem };
-}
-
-async function quorumOptions({ policy, maxAge }: QuorumFlags, now: number): Promise<QuorumOptions> {
+/** @param checkpoints - Where the log is published. */
+export async function witnessesOf(
+  { policy, maxAge }: QuorumFlags,
+  checkpoints?: string,
+): Promise<VerifyOptions["witnesses"]> {
   return {
     policy: parsePolicy(await readText(policy, "the policy")),
-    ...(maxAge !== undefined && { recent: { now, ageMax: maxAge } }),
+    ...(maxAge !== undefined && { recent: { now: nowSeconds(), ageMax: maxAge } }),
+    log: checkpoints === undefined ? undefined : await openLogSource(checkpoints),
   };
 }
 
-function refusal(ifStale: string): (cause: unknown) => never {
-  return (cause) => {
-    if (!(cause instanceof ReceiptError || cause instanceof WitnessError)) throw cause;
-    const advice = cause.code === "stale" ? `. ${ifStale}` : "";
-    throw new CliError(`the proof is not accepted: ${cause.message} (${cause.code})${advice}`, { cause });
-  };
+export function renderWitnessed(facts: WitnessedCheckpoint): { readonly json: object; readonly lines: string[] } {
+  const now = nowSeconds();
+  return { json: jsonOf(facts, now), lines: linesOf(facts, now) };
 }
 
 function linesOf({ checkpoint, cosignatures, quorumTime }: WitnessedCheckpoint, now: number): string[] {

@@ -2,7 +2,7 @@
 import { Proofs } from "@sealane/client/proofs";
 import { nativeSuite } from "@sealane/crypto/native";
 import { suiteCrypto } from "@sealane/ledger/receipt";
-import { auditFileEnd, auditFilePage, auditFileStart, describeExport, describeProof } from "@sealane/receipt/audit";
+import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
 import { base64, equalBytes, safeText, shellWord, utf8 } from "@sealane/wire";
 import type * as views from "../views.js";
 import type { Link } from "./link.js";
@@ -19,12 +19,15 @@ export async function proofFile(link: Link, question: Question): Promise<views.E
   const { fields, signal } = question;
   const { map, key = "", at } = fields;
   const endpoint = `${mapPath(question)}/history?key64=${encodeURIComponent(key)}`;
-  const { proof, facts } = await proofsOf(link).proof({ endpoint }, { at, signal }).catch(explainRefusal);
+  const { proof, facts, verdict } = await link.client
+    .proof({ endpoint }, { at, signal, serviceCertificate: link.pem })
+    .catch(explainRefusal);
   if (facts.map !== map || base64(facts.key) !== key) throw new ConsoleError("wrong-answer", OTHER_QUESTION);
-  const description = describeProof(facts);
   return {
-    ...description,
-    fields: description.fields.map(({ label, text }) => ({
+    title: verdict.title,
+    isWhole: verdict.result === "proven",
+    parts: verdict.parts,
+    fields: verdict.fields.map(({ label, text }) => ({
       label,
       text: text.length > FIELD_CHARS_MAX ? `${text.slice(0, FIELD_CHARS_MAX)}…` : text,
     })),

@@ -2,7 +2,7 @@
  * The console's connections to a service. A console runs for days. So it follows the nodes, renews
  * a member's pass, and reads tokens and certificates again.
  */
-import { type Client, type ConnectOptions, connect } from "@sealane/client";
+import { type ConnectOptions, connect, type ProvingClient } from "@sealane/client";
 import { errorCode, errorMessage } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
 import { ConsoleError, type Explain, isRefusal, NO_RIGHT } from "./problems.js";
@@ -38,7 +38,7 @@ export class Link {
   /** The trusted nodes, as a node has last listed them. */
   #learned: readonly string[] = [];
   /** By URL. The one for all nodes has the empty string. */
-  readonly #clients = new Map<string, Client>();
+  readonly #clients = new Map<string, ProvingClient>();
   #pem = "";
   #headers: Readonly<Record<string, string>> = {};
   #pass: { readonly text: string; readonly renewAtMs: number } | undefined;
@@ -90,12 +90,12 @@ export class Link {
   }
 
   /** It asks any node that answers. */
-  get client(): Client {
+  get client(): ProvingClient {
     return this.#connect("", { urls: this.urls, follow: true });
   }
 
   /** Returns a client that asks only this node. */
-  nodeAt(url: string): Client {
+  nodeAt(url: string): ProvingClient {
     return this.#connect(url, { urls: [url] });
   }
 
@@ -143,7 +143,7 @@ export class Link {
     return { ...this.#headers, ...(this.#pass && { "member-pass": this.#pass.text }) };
   }
 
-  #connect(name: string, options: Pick<ConnectOptions, "urls" | "follow">): Client {
+  #connect(name: string, options: Pick<ConnectOptions, "urls" | "follow">): ProvingClient {
     if (this.#isClosed) throw new ConsoleError("stopped", "the console has stopped");
     const client =
       this.#clients.get(name) ??

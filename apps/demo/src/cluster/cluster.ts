@@ -6,7 +6,7 @@
  */
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { type Client, connect } from "@sealane/client";
+import { connect, type ProvingClient } from "@sealane/client";
 import { holdsNode } from "@sealane/node";
 import { NodeId, parseAddress, parseTxId } from "@sealane/wire";
 import type { Ballot, GovernanceAction } from "@sealane/wire/api";
@@ -64,7 +64,7 @@ export class Cluster {
   readonly #cut = new Set<string>();
   readonly #abort = new AbortController();
   #serviceCertificate: string | undefined;
-  readonly #clients = new Map<number, Client>();
+  readonly #clients = new Map<number, ProvingClient>();
   /** Whether `change` is under way. */
   #changing = false;
 
@@ -259,7 +259,7 @@ export class Cluster {
   }
 
   /** The client that talks only to this node. */
-  client(index: number): Client {
+  client(index: number): ProvingClient {
     const known = this.#clients.get(index);
     if (known !== undefined) return known;
     const client = connect({ urls: [this.node(index).apiUrl], ...this.#service() });

@@ -102,10 +102,10 @@ export function auditorCommands(target: CommandTarget, key: string, txId: string
       `-- ${shellWord(key)} > /tmp/proof.json &&`,
       `${SEALANE} proof verify /tmp/proof.json --service-cert ${certificate}`,
     ),
-    typescript: `import { Proofs } from "@sealane/client/proofs";\n${inClient(
+    typescript: inClient(
       target,
-      `const { facts } = await new Proofs(client, { serviceCertificate }).proof(${literal(key)}, { at: "${txId}" });\nconsole.log(facts.change);`,
-    )}`,
+      `const { facts } = await client.proof(${literal(key)}, { at: "${txId}" });\nconsole.log(facts.change);`,
+    ),
   };
 }
 

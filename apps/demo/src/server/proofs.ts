@@ -1,6 +1,6 @@
 /** Gets proofs and exports from the nodes, through the API that any client uses. */
 import { X509Certificate } from "node:crypto";
-import { Proofs } from "@sealane/client/proofs";
+import { Proofs } from "@sealane/client";
 import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
 import { linkTo } from "@sealane/receipt/link";
 import { fromBase64 } from "@sealane/wire";
@@ -8,15 +8,16 @@ import type { Cluster } from "../cluster/cluster.js";
 import type { ProofView } from "./feed.js";
 
 export async function proofOf(cluster: Cluster, key: string, txId: string): Promise<ProofView> {
-  const { proofs, serviceCertificate } = proofsOf(cluster);
-  const { proof } = await proofs.proof(key, { at: txId });
+  const serviceCertificate = cluster.serviceCertificate ?? "";
+  const { proof } = await cluster.client(cluster.live()).proof(key, { at: txId, serviceCertificate });
   // The proof is verified, so it names the key of the service.
   return { link: linkTo({ receipt: proof, service: fromBase64(JSON.parse(proof).service) }), serviceCertificate };
 }
 
 /** The auditor's file with all changes until now, in parts. */
 export async function* auditFileOf(cluster: Cluster): AsyncGenerator<string, void> {
-  const { proofs, serviceCertificate } = proofsOf(cluster);
+  const serviceCertificate = cluster.serviceCertificate ?? "";
+  const proofs = new Proofs(cluster.client(cluster.live()), { serviceCertificate });
   const since = new Date(new X509Certificate(serviceCertificate).validFrom);
   // It waits for the first page, so that an error can still become the answer.
   let start = auditFileStart(serviceCertificate);
@@ -25,10 +26,4 @@ export async function* auditFileOf(cluster: Cluster): AsyncGenerator<string, voi
     start = "";
   }
   yield auditFileEnd();
-}
-
-function proofsOf(cluster: Cluster): { readonly proofs: Proofs; readonly serviceCertificate: string } {
-  const client = cluster.client(cluster.live());
-  const serviceCertificate = cluster.serviceCertificate ?? "";
-  return { proofs: new Proofs(client, { serviceCertificate }), serviceCertificate };
 }

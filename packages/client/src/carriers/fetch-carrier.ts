@@ -1,5 +1,5 @@
 /** Carries each request with `fetch`. */
-import { fromUtf8 } from "@sealane/wire";
+import { errorCode, fieldsOf, fromUtf8 } from "@sealane/wire";
 import type { Headers } from "@sealane/wire/session";
 import type { Distrust } from "../errors.js";
 import type { Attempt, Carrier } from "./carrier.js";
@@ -43,7 +43,7 @@ export class FetchCarrier implements Carrier {
     } catch (cause) {
       const distrust = this.#distrust(cause);
       // Only Node.js says at which step `fetch` has failed.
-      attempt.wasSent = distrust === undefined && !NOT_CONNECTED.test(Object(Object(cause).cause).code);
+      attempt.wasSent = distrust === undefined && !NOT_CONNECTED.test(errorCode(fieldsOf(cause).cause) ?? "");
       refuse(attempt, distrust, cause);
     }
   }

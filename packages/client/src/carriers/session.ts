@@ -205,7 +205,8 @@ export class Session implements Holder {
   #end(end: SocketEnd): void {
     if (this.#state === "ended") return;
     this.close();
-    const [sent, unsent] = [[...this.#sent.values()], [...this.#waiting]];
+    const sent = [...this.#sent.values()];
+    const unsent = [...this.#waiting];
     this.#sent.clear();
     this.#waiting.clear();
     this.#config.onEnd({ ...end, hasReplied: this.#hasReplied, unsent });

@@ -6,7 +6,7 @@
  * The follower reads a page only up to that root, and delivers it only when a later root has proven
  * that the ledger is still the same.
  */
-import { ContradictionError, isConsistencyReceipt } from "@sealane/ledger/receipt";
+import { ContradictionError, isConsistencyReceipt } from "@sealane/verify/parts";
 import { backoffMs, fieldsOf, parseTxId } from "@sealane/wire";
 import { Auditor } from "../auditor.js";
 import { type Clock, systemClock, systemRandom } from "../clock.js";

@@ -8,7 +8,7 @@ import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { isIP } from "node:net";
 import { type ConnectionOptions, connect, type TLSSocket } from "node:tls";
-import { safeText } from "@sealane/wire";
+import { fieldsOf, safeText } from "@sealane/wire";
 import type { Distrust } from "../errors.js";
 import type { ConnectOptions } from "../interface.js";
 
@@ -36,7 +36,7 @@ export async function connectAttested(config: AttestedConfig, url: URL, signal: 
 
 /** Says why the client must not use a node, if the error or its cause is a refused quote. */
 export function unattested(error: unknown): Distrust | undefined {
-  const refusal = [error, Object(error).cause].find((each) => each instanceof Refusal);
+  const refusal = [error, fieldsOf(error).cause].find((each) => each instanceof Refusal);
   return refusal && { mayEnd: false, reason: `has no valid attestation. ${refusal.message}` };
 }
 

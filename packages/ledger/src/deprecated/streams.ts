@@ -26,7 +26,8 @@ export function streamsOf(suite: CryptoSuite): Streams {
     nonce: Uint8Array,
     end: (aead: AeadKey, aad: Uint8Array, text: Uint8Array) => T,
   ) => {
-    const [aad, text]: [Uint8Array[], Uint8Array[]] = [[], []];
+    const aad: Uint8Array[] = [];
+    const text: Uint8Array[] = [];
     let keyStream: Uint8Array = EMPTY;
     let length = 0;
     return {

@@ -78,7 +78,8 @@ export function lastTime(state: Pick<StampedState, "get">): number | undefined {
 export function firstStamp(
   state: Pick<StampedState, "get" | "versionOf">,
 ): { readonly seqno: number; readonly time: number } | undefined {
-  const [value, version] = [state.get(STAMP_TABLE, FIRST_STAMP_KEY), state.versionOf(STAMP_TABLE, FIRST_STAMP_KEY)];
+  const value = state.get(STAMP_TABLE, FIRST_STAMP_KEY);
+  const version = state.versionOf(STAMP_TABLE, FIRST_STAMP_KEY);
   return value && version && { seqno: version.seqno, time: timeIn(value) };
 }
 

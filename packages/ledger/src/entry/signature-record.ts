@@ -42,7 +42,9 @@ const NO_NONCE = "0".repeat(2 * DIGEST_BYTES);
 const SAYS_FLAGS = 0x80;
 const NONCE_START = "0".repeat(2 * DIGEST_BYTES - 2);
 
-const [NUMBER, DIGEST, TEXT] = ["(0|[1-9][0-9]*)", '"([0-9a-f]{64})"', '"([^"]*)"'];
+const NUMBER = "(0|[1-9][0-9]*)";
+const DIGEST = '"([0-9a-f]{64})"';
+const TEXT = '"([^"]*)"';
 /**
  * The JSON has one spelling only. This refuses unknown, missing, repeated and unsorted members, and
  * white space. The readers of the two texts refuse escapes.

@@ -16,8 +16,9 @@ export const STAMP_TABLE = "sealane.stamp";
 export const REMOVED_TABLE = "sealane.removed";
 /** Holds the id of the caller, if the application knew one. */
 export const CALLER_TABLE = "sealane.caller";
-/** The key of the stamp. Only the first stamp of a ledger writes the second key, with its time. */
-export const [STAMP_KEY, FIRST_STAMP_KEY] = [Uint8Array.of(0), Uint8Array.of(1)];
+export const STAMP_KEY = Uint8Array.of(0);
+/** Only the first stamp of a ledger writes this key, with its time. */
+export const FIRST_STAMP_KEY = Uint8Array.of(1);
 
 /**
  * An entry with more changes keeps its commitment in its stamp. Anyone may ask for a receipt, and

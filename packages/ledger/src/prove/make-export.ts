@@ -14,7 +14,8 @@ const PAGE_BYTES = 1_048_576;
 const SCANNED_ENTRIES_MAX = 4_096;
 const SCANNED_BYTES_MAX = 4 * 1_048_576;
 /** About how much JSON a transaction takes without its changes, and a change without its data. */
-const [TRANSACTION_BYTES, CHANGE_BYTES] = [500, 90];
+const TRANSACTION_BYTES = 500;
+const CHANGE_BYTES = 90;
 const CURSOR = /^(\d{1,15})-(\d{1,15})-(\d{1,9})$/;
 
 export interface ExportQuestion {
@@ -31,7 +32,7 @@ export interface ExportQuestion {
 }
 
 /** The next entry to look at, and the first of its changes that no earlier page has. */
-interface Place {
+interface ExportPosition {
   readonly at: number;
   readonly index: number;
 }
@@ -68,7 +69,8 @@ export function* makeExportPage(prover: Prover, question: ExportQuestion): Makin
 /** Finds the first entry from `since` on by bisection. The oldest entries may be archived. */
 function* startOf({ since, lastChange, firstStamp }: ExportQuestion): Making<number> {
   if (firstStamp === undefined) return lastChange + 1;
-  let [low, high] = [firstStamp.seqno, lastChange + 1];
+  let low = firstStamp.seqno;
+  let high = lastChange + 1;
   let isBeforeKnown = true;
   while (low < high && since > firstStamp.time) {
     const middle = Math.floor((low + high) / 2);
@@ -82,10 +84,11 @@ function* startOf({ since, lastChange, firstStamp }: ExportQuestion): Making<num
 }
 
 /** @returns Where the next page begins; undefined after the last one. */
-function* fill(page: PageMaker, question: ExportQuestion, start: Place): Making<Place | undefined> {
+function* fill(page: PageMaker, question: ExportQuestion, start: ExportPosition): Making<ExportPosition | undefined> {
   const { map, prefix, until, lastChange } = question;
   const isWhole = prefix.length === 0;
-  let [room, scannedBytes] = [PAGE_BYTES, 0];
+  let room = PAGE_BYTES;
+  let scannedBytes = 0;
   for (let at = start.at; at <= lastChange; at++) {
     const isFull = room <= 0 || at - start.at >= SCANNED_ENTRIES_MAX || scannedBytes >= SCANNED_BYTES_MAX;
     if (isFull) return { at, index: 0 };

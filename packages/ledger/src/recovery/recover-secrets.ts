@@ -108,7 +108,8 @@ async function recordsBefore(
     if (name !== RECOVERY_SHARES_TABLE && name !== HISTORICAL_SECRET_TABLE) return undefined;
     return ({ writtenAt: at, value }) => void values.set(name, { at, value: value.slice() });
   });
-  const [shares, link] = [values.get(RECOVERY_SHARES_TABLE), values.get(HISTORICAL_SECRET_TABLE)];
+  const shares = values.get(RECOVERY_SHARES_TABLE);
+  const link = values.get(HISTORICAL_SECRET_TABLE);
   if (shares === undefined || link === undefined) return undefined;
   return {
     shares: decodeRecoveryShares(shares.value),

@@ -88,7 +88,8 @@ function mod(value: bigint): bigint {
 
 /** Computes 1 / value as value^(p−2), by Fermat. @param value - Not 0. */
 function inverse(value: bigint): bigint {
-  let [result, base] = [1n, value];
+  let result = 1n;
+  let base = value;
   for (let exponent = PRIME - 2n; exponent > 0n; exponent >>= 1n) {
     if ((exponent & 1n) === 1n) result = mod(result * base);
     base = mod(base * base);

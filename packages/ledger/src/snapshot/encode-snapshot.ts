@@ -74,7 +74,8 @@ export interface EncodedSnapshot extends SnapshotDigest {
  * @throws {LedgerError} `bad-map` (a map or key is repeated), `too-large`, `no-secret`.
  * @throws {RangeError} when a number or length is out of range.
  * @example
- * const [leaf, viewHistory] = [ledger.leaf(seqno), ledger.viewHistory(seqno)];
+ * const leaf = ledger.leaf(seqno);
+ * const viewHistory = ledger.viewHistory(seqno);
  * const { bytes } = encodeSnapshot(suite, secrets, { seqno, leaf, viewHistory, maps });
  */
 export function encodeSnapshot(

@@ -38,7 +38,7 @@ import type {
  */
 const KEPT_LEAVES = 8_192;
 
-interface Place {
+interface WalkPosition {
   seqno: number;
   file: string;
   offset: number;
@@ -68,7 +68,7 @@ export class VerifierWalk {
   #signatures = 0;
   #lastSigned: { readonly txId: TxId; readonly service: string | undefined } | undefined;
   /** The place to report if the next check fails. */
-  #at: Place = { seqno: 1, file: "", offset: 0 };
+  #at: WalkPosition = { seqno: 1, file: "", offset: 0 };
 
   constructor(
     { suite, secrets, serviceCertificate, watcher }: VerifyOptions,

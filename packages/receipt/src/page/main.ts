@@ -1,9 +1,9 @@
 /** The page that checks proofs and receipts from files, links and pasted text. */
 import { decodeText, readBase64, readCertificates } from "@sealane/crypto/input";
-import { RECEIPT_BYTES_MAX, ReceiptError } from "@sealane/ledger/receipt";
+import { ReceiptError } from "@sealane/verify";
+import { identify, RECEIPT_BYTES_MAX } from "@sealane/verify/parts";
 import { base64, fromBase64 } from "@sealane/wire";
 import { ReceiptElement } from "../element.js";
-import { looksLikeProof, unwrapProof } from "../judge-proof.js";
 import { linkTo, openLink, type Proof } from "../link.js";
 import { EXAMPLE } from "./example.js";
 import { find } from "./find.js";
@@ -35,7 +35,8 @@ async function update(isExample = false): Promise<void> {
   if (facts !== undefined) offer({ ...proofOf(given), service: facts.serviceKey });
   if (proof !== undefined) {
     // The link leaves out a proven file and its salt. A valid proof names the key that signed it.
-    const json = unwrapProof(proofOf(given).receipt).proof;
+    const file = identify(proofOf(given).receipt);
+    const json = file?.kind === "proof" ? decodeText(file.content) : "{}";
     offer({ receipt: json, service: fromBase64(JSON.parse(json).service) });
   }
 }
@@ -71,7 +72,7 @@ async function take(list: Iterable<File>): Promise<void> {
   for (const file of list) {
     if (file.size > FILE_BYTES_MAX) return refuse(`${file.name} has more than 64 MiB`);
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const isProof = looksLikeProof(bytes);
+    const isProof = identify(bytes)?.kind === "proof";
     const content =
       bytes.length > RECEIPT_BYTES_MAX && !isProof ? "" : (orUndefined(() => decodeText(bytes).trim()) ?? "");
     if (bytes[0] === COSE_FIRST_BYTE) text.value = base64(bytes);

@@ -8,13 +8,25 @@
  *     {"salt","event"}     one line for each event of the log on it, or {} without its content
  */
 
-import { base64, concatBytes, equalBytes, fromBase64, fromHex, fromUtf8, utf8 } from "@sealane/wire";
+import {
+  base64,
+  concatBytes,
+  equalBytes,
+  errorCode,
+  fieldsOf,
+  fromBase64,
+  fromHex,
+  fromUtf8,
+  utf8,
+} from "@sealane/wire";
+import { membersIn } from "../proof/document.js";
 import { ExportCheck, type ExportFacts } from "../proof/export-check.js";
 import type { ProofOptions, ProvenChange } from "../proof/page-check.js";
 import { ReceiptError } from "../receipt/errors.js";
 
 export const EVENTS_FORMAT = "sealane/events/1";
-const [BATCHES, ERASURES] = ["audit", "audit.erased"];
+const BATCHES = "audit";
+const ERASURES = "audit.erased";
 
 /**
  * For an event, `key` is its number, `value` its text, and `caller` whom that text names. The time
@@ -59,7 +71,7 @@ export class AuditFileCheck {
   /** @returns Rows that **are not proven until `end` succeeds.** Add nothing after an error. */
   async add(line: string): Promise<readonly AuditRow[]> {
     if (this.#events === undefined) {
-      const { format, log } = this.#pages.cursor === undefined ? fieldsOf(line) : {};
+      const { format, log } = this.#pages.cursor === undefined ? membersIn(line) : {};
       if (format !== EVENTS_FORMAT || typeof log !== "string") return this.#pages.add(line);
       this.#events = { log, count: 0, erased: 0, missing: 0 };
     } else if (this.#erasedBy === undefined) await this.#addErasures(line);
@@ -81,10 +93,10 @@ export class AuditFileCheck {
   async #addErasures(line: string): Promise<void> {
     this.#erasures ??= new ExportCheck({
       crypto: this.#options.crypto,
-      serviceCertificate: strictly(() => fromBase64(String(fieldsOf(line).service))),
+      serviceCertificate: strictly(() => fromBase64(String(membersIn(line).service))),
     });
     const changes = await this.#erasures.add(line).catch((error: unknown) => {
-      throw Object(error).code === "bad-service-certificate" ? falseFile("a page names no key") : error;
+      throw errorCode(error) === "bad-service-certificate" ? falseFile("a page names no key") : error;
     });
     for (const { value } of this.#own(changes)) for (const number of readErased(value)) this.#erased.add(number);
     if (this.#erasures.cursor !== null) return;
@@ -105,7 +117,7 @@ export class AuditFileCheck {
 
   async #addEvent(line: string, counts: { count: number; erased: number; missing: number }): Promise<AuditRow> {
     const awaited = this.#awaited.pop();
-    const { salt, event, ...others } = fieldsOf(line);
+    const { salt, event, ...others } = fieldsOf(strictly(() => JSON.parse(line)));
     if (awaited === undefined || Object.keys(others).length > 0) throw falseFile("an event is left out");
     const { number, digest, batch } = awaited;
     const row = { ...batch, key: utf8(`${number}`), caller: undefined, value: undefined };
@@ -121,7 +133,7 @@ export class AuditFileCheck {
     const value = utf8(event);
     const found = await this.#options.crypto.sha256(concatBytes(fromHex(salt), value));
     if (base64(found) !== digest) throw falseFile(`event ${number} is not the one in the ledger`);
-    const { who } = fieldsOf(fromUtf8(value));
+    const { who } = membersIn(fromUtf8(value));
     return { ...row, value, caller: typeof who === "string" ? who : undefined };
   }
 
@@ -133,10 +145,9 @@ export class AuditFileCheck {
 
 /** Reads a value of the map of batches. @throws {ReceiptError} `false-proof`. */
 export function readBatch(value: Uint8Array | undefined): { first: number; digests: readonly string[] } {
-  const { first, digests } = Object(jsonOf(value));
-  const isValid =
-    Number.isSafeInteger(first) && Array.isArray(digests) && digests.every((one) => typeof one === "string");
-  if (isValid) return { first, digests };
+  const { first, digests } = fieldsOf(jsonOf(value));
+  const isList = Array.isArray(digests) && digests.every((one) => typeof one === "string");
+  if (isList && typeof first === "number" && Number.isSafeInteger(first)) return { first, digests };
   throw falseFile("the ledger has no batch of events here");
 }
 
@@ -149,14 +160,6 @@ export function readErased(value: Uint8Array | undefined): readonly number[] {
 
 function jsonOf(value: Uint8Array | undefined): unknown {
   return value && strictly(() => JSON.parse(fromUtf8(value)));
-}
-
-function fieldsOf(text: string): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(text));
-  } catch {
-    return { isNoJson: true };
-  }
 }
 
 function strictly<T>(read: () => T): T {

@@ -1,6 +1,6 @@
 /**
- * The data in an auditor's file. The page in the file and `readAuditFile` both read it with this
- * code. Each item is one line of ASCII:
+ * The data in an auditor's file. The page in the file and the command both read it with this code.
+ * Each item is one line of ASCII:
  *
  *     …                           the viewer: HTML with its style and its script
  *     <div hidden><plaintext>
@@ -12,6 +12,8 @@
  * rest of the file as text, exactly as any other reader does. No line of the data may contain `<`,
  * so a browser cannot be made to begin at a later place.
  */
+import { decodeAscii, decodeTextStream, InputError } from "@sealane/crypto/input";
+import { membersIn } from "../proof/document.js";
 import { ReceiptError } from "../receipt/errors.js";
 
 export const DATA_START = "<div hidden><plaintext>";
@@ -19,6 +21,44 @@ const DATA_END = "end";
 const VERSION = 1;
 /** A page has at most 32 MiB, and an escape has six characters. */
 const LINE_CHARS_MAX = 200 * 1024 * 1024;
+/** Ours has about 100 kB. */
+const VIEWER_CHARS_MAX = 4 * 1024 * 1024;
+/** How much of a file `isAuditFile` needs. */
+export const HEAD_BYTES = 64;
+
+/** What a file has before its first page. Nothing signs it. */
+export interface AuditFileHead {
+  /** The HTML and the script that a browser runs, without blank lines. */
+  readonly viewer: string;
+  /** In PEM. Anybody can make a file with a certificate of their own. */
+  readonly serviceCertificate: string;
+}
+
+/** Whether a file begins as a web page does, and so is no other kind of proof. Give 64 bytes. */
+export function isAuditFile(firstBytes: Uint8Array): boolean {
+  return /^\s*<!doctype html/i.test(decodeAscii(firstBytes.subarray(0, HEAD_BYTES)));
+}
+
+/**
+ * Yields the lines of the data, and holds only one at a time. It runs no script and proves nothing.
+ * @throws {ReceiptError} `malformed` or `too-large`, possibly after the last line.
+ */
+export async function* readAuditLines(
+  chunks: AsyncIterable<Uint8Array>,
+  onHead?: (head: AuditFileHead) => void,
+): AsyncGenerator<string, void> {
+  const lines = linesOf(decodeTextStream(chunks));
+  try {
+    const viewer = await readViewer(lines);
+    const serviceCertificate = await readCertificate(lines);
+    onHead?.({ viewer, serviceCertificate });
+    yield* readPages(lines);
+  } catch (error) {
+    throw error instanceof InputError ? new ReceiptError("malformed", `the file is damaged: ${error.message}`) : error;
+  } finally {
+    await lines.return();
+  }
+}
 
 export function firstLine(serviceCertificate: string): string {
   return auditFilePage(JSON.stringify({ version: VERSION, serviceCertificate }));
@@ -51,6 +91,17 @@ export async function* linesOf(pieces: AsyncIterable<string> | Iterable<string>)
   if (line.trim() !== "") yield line;
 }
 
+async function readViewer(lines: AsyncIterator<string>): Promise<string> {
+  let viewer = "";
+  while (viewer.length <= VIEWER_CHARS_MAX) {
+    const line = await lines.next();
+    if (line.done === true) break;
+    if (line.value === DATA_START) return viewer.slice(0, -1);
+    viewer += `${line.value}\n`;
+  }
+  throw new ReceiptError("malformed", "this page holds no export. It is cut off, or is not an auditor's file");
+}
+
 /**
  * Reads the first line after `DATA_START`.
  * @returns The certificate that the file carries. Anybody can have put it there.
@@ -58,7 +109,7 @@ export async function* linesOf(pieces: AsyncIterable<string> | Iterable<string>)
 export async function readCertificate(lines: AsyncIterator<string>): Promise<string> {
   const line = await lines.next();
   if (line.done === true) throw cutOff();
-  const { version, serviceCertificate } = fieldsOf(line.value);
+  const { version, serviceCertificate } = membersIn(line.value);
   if (typeof version === "number" && version > VERSION)
     throw new ReceiptError("malformed", `the file has version ${version}. Use a newer release of Sealane`);
   if (version !== VERSION || typeof serviceCertificate !== "string" || line.value.includes("<"))
@@ -67,7 +118,7 @@ export async function readCertificate(lines: AsyncIterator<string>): Promise<str
 }
 
 /** Yields the pages after the first line, and throws unless the file ends as it must. */
-export async function* readPages(lines: AsyncIterable<string>): AsyncGenerator<string, void> {
+async function* readPages(lines: AsyncIterable<string>): AsyncGenerator<string, void> {
   let hasEnded = false;
   for await (const line of lines) {
     if (hasEnded) throw new ReceiptError("malformed", "something was added after the end of the file");
@@ -84,14 +135,6 @@ function unescaped(line: string): string {
   return line.replace(/\\(?:u(003c|007f|(?!00[0-7])[\da-f]{4})|\\)/g, (all, code: string | undefined) =>
     code === undefined ? all : String.fromCharCode(Number.parseInt(code, 16)),
   );
-}
-
-function fieldsOf(line: string): { readonly version?: unknown; readonly serviceCertificate?: unknown } {
-  try {
-    return JSON.parse(line) ?? {};
-  } catch {
-    return {};
-  }
 }
 
 function cutOff(): ReceiptError {

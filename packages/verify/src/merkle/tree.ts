@@ -70,7 +70,7 @@ export function inclusionClimb(index: number, size: number): Climb {
   return descend(size, index, ({ start, end }) => end - start === 1);
 }
 
-/** The nodes that a consistency proof needs. It climbs from the highest node that ends at `oldSize`. */
+/** The nodes that a consistency proof needs. It climbs from the top node that ends at `oldSize`. */
 export function consistencyClimb(oldSize: number, size: number): Climb {
   return descend(size, oldSize - 1, ({ end }) => end === oldSize);
 }

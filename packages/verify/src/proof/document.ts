@@ -4,7 +4,7 @@
  * and each value has one spelling. Only white space and the order of members may vary.
  */
 import { decodeText, InputError } from "@sealane/crypto/input";
-import { base64, formatTxId, fromBase64, type TxId, utf8, WireError } from "@sealane/wire";
+import { base64, fieldsOf, formatTxId, fromBase64, type TxId, utf8, WireError } from "@sealane/wire";
 import { readTxId } from "../cose/tx-id-text.js";
 import { DIGEST_BYTES } from "../merkle/tree.js";
 import { ReceiptError } from "../receipt/errors.js";
@@ -38,7 +38,8 @@ const moment = textField<Moment>(
   (at) => String("time" in at ? time.write(at.time) : txId.write(at.txId)),
 );
 const bytes = textField(fromBase64, base64);
-const [digest, salt] = [bytesField(DIGEST_BYTES), bytesField(SALT_BYTES)];
+const digest = bytesField(DIGEST_BYTES);
+const salt = bytesField(SALT_BYTES);
 const hashes = list(digest);
 const number = numberField(Number.MAX_SAFE_INTEGER);
 const count = numberField(0xffff_ffff);
@@ -143,13 +144,23 @@ export function readPage<P extends Page>(field: Field<P>, format: string, given:
 }
 
 /** @throws {ReceiptError} `too-large`, `malformed`. */
-export function readJson(given: Uint8Array | string): Readonly<Record<string, unknown>> {
+function readJson(given: Uint8Array | string): Readonly<Record<string, unknown>> {
   if (given.length > PROOF_BYTES_MAX) throw new ReceiptError("too-large", "this is too long for a proof");
   try {
-    return Object(JSON.parse(decodeText(given)));
+    return fieldsOf(JSON.parse(decodeText(given)));
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof InputError)) throw error;
     throw malformed("it is not JSON, or it is cut off");
+  }
+}
+
+/** The members of a JSON object. Any other file has none. */
+export function membersIn(given: Uint8Array | string): Readonly<Record<string, unknown>> {
+  try {
+    return readJson(given);
+  } catch (error) {
+    if (error instanceof ReceiptError) return {};
+    throw error;
   }
 }
 
@@ -202,7 +213,7 @@ type Struct<T> = Pick<T, Required<T>> & Partial<T>;
 
 function object<Fields extends Record<string, Field<unknown>>>(fields: Fields): Field<Struct<Members<Fields>>> {
   const entries = Object.entries(fields);
-  const convert = (from: Record<string, unknown>, way: "read" | "write"): Record<string, unknown> => {
+  const convert = (from: Readonly<Record<string, unknown>>, way: "read" | "write"): Record<string, unknown> => {
     const to: Record<string, unknown> = {};
     for (const [name, field] of entries) to[name] = field[way](from[name]);
     return to;
@@ -211,8 +222,8 @@ function object<Fields extends Record<string, Field<unknown>>>(fields: Fields): 
     read(json) {
       if (typeof json !== "object" || json === null || Array.isArray(json)) return invalid();
       if (Object.keys(json).some((name) => !Object.hasOwn(fields, name))) return invalid();
-      return convert(Object(json), "read") as Struct<Members<Fields>>; // each field has checked its member
+      return convert(fieldsOf(json), "read") as Struct<Members<Fields>>; // each field has checked its member
     },
-    write: (value) => convert(Object(value), "write"),
+    write: (value) => convert(fieldsOf(value), "write"),
   };
 }

@@ -104,8 +104,18 @@ export class ExportCheck {
     const { map, prefix, since, until, issuedAt } = page;
     const hasEnd = this.#listed !== undefined && this.#listed.time >= until;
     const basis = prefix.length === 0 && this.#hasStart && hasEnd ? "ledger" : word;
-    const [isOver, hasOlder] = [hasEnd || until <= issuedAt, page.hasOlder === true];
-    return { ...anchor, map, prefix, since, until, changes: this.#changes, basis, isOver, hasOlder };
+    const isOver = hasEnd || until <= issuedAt;
+    return {
+      ...anchor,
+      map,
+      prefix,
+      since,
+      until,
+      changes: this.#changes,
+      basis,
+      isOver,
+      hasOlder: page.hasOlder === true,
+    };
   }
 
   #follow(page: ExportPage, { txId, stamp }: OpenedTransaction): ProvenChange[] {

@@ -13,7 +13,7 @@ import { readKey } from "../receipt/certificates.js";
 import { consistencyIn, type Trust, trustedKey, verifyConsistencyReceipt } from "../receipt/consistency-receipt.js";
 import { ReceiptError } from "../receipt/errors.js";
 import { leafOf } from "../receipt/fold.js";
-import { requireBeforeEnd, verifyIdentities } from "../receipt/identities.js";
+import { decideStanding, type KeyHistory, knownKeys, type Standing } from "../standing.js";
 import {
   type HiddenContent,
   type OpenedChange,
@@ -27,12 +27,8 @@ import { changeBytes, headBytes, hiddenBytes, mapBytes } from "./preimages.js";
 
 const NO_CLAIMS = new Uint8Array(DIGEST_BYTES);
 
-export interface ProofOptions extends Trust {
-  /** For a proof that a former key signed: the consistency receipt of its `rootTxId`. */
-  readonly consistency?: Uint8Array | string | undefined;
-  /** For a proof that a former key signed: the answer to `GET /node/identities`. */
-  readonly identities?: Uint8Array | string | undefined;
-}
+/** For a proof of a former key, `consistency` is the consistency receipt of its `rootTxId`. */
+export interface ProofOptions extends Trust, KeyHistory {}
 
 /**
  * Who vouches that no change is missing:
@@ -57,8 +53,8 @@ export interface ProvenChange {
 
 /** The root on which a proof rests, and who signed it. */
 export interface Anchor {
-  /** As in `confirmReceipt`. With `former`, **a thief of that key could have made the proof.** */
-  readonly standing: "current" | "confirmed" | "former";
+  /** With `former`, **a thief of that key could have made the proof.** */
+  readonly standing: Standing;
   /** The hex SHA-256 of the key that signed the proof. */
   readonly serviceId: string;
   readonly root: Uint8Array;
@@ -88,7 +84,7 @@ export class PageCheck {
    * they belong there.
    */
   async add(page: Page): Promise<void> {
-    const { crypto, consistency, identities } = this.#options;
+    const { crypto, consistency, identities, ledger } = this.#options;
     const { service, signature } = page;
     const key = readKey(service);
     if (key === undefined || signature?.length !== 2 * key.fieldBytes) throw malformed("it has no valid signature");
@@ -96,7 +92,7 @@ export class PageCheck {
       throw new ReceiptError("bad-signature", "the proof was changed after the service signed it");
     if (this.#service === undefined) {
       const isTrusted = (await trustedKey(this.#options, hex(await crypto.sha256(service)))) !== undefined;
-      if (!isTrusted && consistency === undefined && identities === undefined) throw otherService();
+      if (!isTrusted && (consistency ?? identities ?? ledger) === undefined) throw otherService();
     } else if (!equalBytes(this.#service, service)) throw falseProof("different keys signed its pages");
     this.#service = service;
 
@@ -119,7 +115,7 @@ export class PageCheck {
    * @returns The root, and what the word of the key that signed the pages is worth.
    */
   async end({ root: given, service, issuedAt, last }: Page): Promise<{ anchor: Anchor; word: Basis }> {
-    const { crypto, consistency, identities } = this.#options;
+    const { crypto } = this.#options;
     if (given === undefined || consistencyIn(given.receipt) === undefined) throw malformed("it has no signed root");
     const { receipt, hashes } = given;
     const signed = await verifyConsistencyReceipt(receipt, { crypto, serviceCertificate: service });
@@ -128,17 +124,12 @@ export class PageCheck {
       throw falseProof("its changes are not those of the signed ledger");
     if (last.seqno < rootTxId.seqno) throw falseProof("its root is newer than the last commit");
 
-    const anchor = { serviceId, root, rootTxId, receipt, issuedAt, last };
-    const chain = identities === undefined ? [] : await verifyIdentities(identities, this.#options);
-    if (consistency !== undefined) await verifyConsistencyReceipt(consistency, { ...this.#options, olderRoot: root });
-    if ((await trustedKey(this.#options, serviceId)) !== undefined)
-      return { anchor: { ...anchor, standing: "current" }, word: "service" };
-    const former = chain.find(({ id }) => id === serviceId);
-    if (consistency !== undefined)
-      return { anchor: { ...anchor, standing: "confirmed" }, word: former === undefined ? "none" : "former-key" };
-    if (former === undefined) throw otherService();
-    requireBeforeEnd(rootTxId, former);
-    return { anchor: { ...anchor, standing: "former" }, word: "former-key" };
+    const keys = await knownKeys(root, this.#options);
+    const standing = decideStanding([serviceId], rootTxId, keys)?.standing;
+    if (standing === undefined) throw otherService();
+    const anchor = { standing, serviceId, root, rootTxId, receipt, issuedAt, last };
+    if (standing === "current") return { anchor, word: "service" };
+    return { anchor, word: keys.formerIds === undefined ? "none" : "former-key" };
   }
 
   async #leafOf(transaction: OpenedTransaction, map: Uint8Array): Promise<Uint8Array> {

@@ -5,7 +5,7 @@
  */
 export const SALT_BYTES = 16;
 
-const [HIDDEN, CHANGE, MAP, HEAD] = [1, 2, 3, 4];
+const TAGS = { hidden: 1, change: 2, map: 3, head: 4 } as const;
 const NUMBERS_BYTES = 1 + 8 + 4;
 const shared = new Uint8Array(64 * 1_024);
 /** The first bytes of `shared`, by their number. Making a view takes as long as filling it. */
@@ -13,20 +13,20 @@ const views = new Array<Uint8Array | undefined>(1_024).fill(undefined);
 
 /** Hides a value or a caller, and whether there is one. */
 export function hiddenBytes(salt: Uint8Array, content: Uint8Array | undefined): Uint8Array {
-  return join(HIDDEN, 0, content === undefined ? 0 : 1, salt, content);
+  return join(TAGS.hidden, 0, content === undefined ? 0 : 1, salt, content);
 }
 
 /** This and the following need no salt, because nobody can guess the digests in them. */
 export function changeBytes(previous: number, valueDigest: Uint8Array, key: Uint8Array): Uint8Array {
-  return join(CHANGE, previous, 0, valueDigest, key);
+  return join(TAGS.change, previous, 0, valueDigest, key);
 }
 
 export function mapBytes(previous: number, count: number, changesRoot: Uint8Array, name: Uint8Array): Uint8Array {
-  return join(MAP, previous, count, changesRoot, name);
+  return join(TAGS.map, previous, count, changesRoot, name);
 }
 
 export function headBytes(time: number, mapCount: number, callerDigest: Uint8Array, mapsRoot: Uint8Array): Uint8Array {
-  return join(HEAD, time, mapCount, callerDigest, mapsRoot);
+  return join(TAGS.head, time, mapCount, callerDigest, mapsRoot);
 }
 
 /** `u8 tag | u64 number | u32 count | first | rest`. The tag decides the length of `first`. */

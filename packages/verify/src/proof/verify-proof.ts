@@ -1,15 +1,14 @@
 /** Verifies the proof of what a key held at some moment (docs/spec/proofs.md §5.1). */
-import { equalBytes, type TxId } from "@sealane/wire";
+import { equalBytes, fieldsOf, type TxId } from "@sealane/wire";
 import { consistencyIn } from "../receipt/consistency-receipt.js";
-import { ReceiptError } from "../receipt/errors.js";
 import {
   keyProof,
   type Moment,
+  membersIn,
   type OpenedChange,
   type OpenedStamp,
   type OpenedTransaction,
   PROOF_FORMAT,
-  readJson,
   readPage,
 } from "./document.js";
 import { falseProof } from "./errors.js";
@@ -56,11 +55,10 @@ export async function verifyProof(proof: Uint8Array | string, options: ProofOpti
   const { anchor, word } = await check.end(page);
 
   const { map, key, at, transactions } = page;
-  const [until, later] = [
-    transactions.filter((each) => !isAfter(each, at)),
-    transactions.filter((each) => isAfter(each, at)),
-  ];
-  const [last, following] = [until[0], later[0]];
+  const until = transactions.filter((each) => !isAfter(each, at));
+  const later = transactions.filter((each) => isAfter(each, at));
+  const [last] = until;
+  const [following] = later;
   if (until.length > 1 || later.length > 1 || (following && following !== transactions.at(-1)))
     throw falseProof("it has other changes than the ones around its moment");
   const change = last?.stamp && provenChange(map, last.txId, last.stamp, onlyChange(last.stamp, key));
@@ -76,7 +74,7 @@ export async function verifyProof(proof: Uint8Array | string, options: ProofOpti
 
 /** Whether a file has the form of a proof. It may still be false. */
 export function isProof(given: Uint8Array | string): boolean {
-  return jsonIn(given)?.format === PROOF_FORMAT;
+  return membersIn(given).format === PROOF_FORMAT;
 }
 
 /**
@@ -84,18 +82,10 @@ export function isProof(given: Uint8Array | string): boolean {
  * it to fetch the consistency receipt, or to look for the root in a ledger or a witnessed log.
  */
 export function anchorOf(given: Uint8Array | string): Pick<Anchor, "receipt" | "rootTxId"> | undefined {
-  const { receipt } = Object(jsonIn(given)?.root);
-  const cose = typeof receipt === "string" ? consistencyIn(receipt) : undefined;
+  const { receipt } = fieldsOf(membersIn(given).root);
+  if (typeof receipt !== "string") return undefined;
+  const cose = consistencyIn(receipt);
   return cose && { receipt, rootTxId: cose.header.txId };
-}
-
-function jsonIn(given: Uint8Array | string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    return readJson(given);
-  } catch (error) {
-    if (error instanceof ReceiptError) return undefined;
-    throw error;
-  }
 }
 
 function isAfter({ txId, stamp }: OpenedTransaction, at: Moment | undefined): boolean {

@@ -16,6 +16,8 @@ import type { ReceiptStep } from "./facts.js";
  * - `other-service`: another service signed the COSE receipt.
  * - `out-of-order`: the COSE signature is older than the transaction.
  * - `false-proof`: the parts of a proof or an export do not fit together, or one is missing.
+ * - `other-record`: the file is valid, but does not prove the given record.
+ * - `cannot-check`: the file is of another kind than the caller wants, or than an option is for.
  */
 export type ReceiptErrorCode =
   | "too-large"
@@ -29,7 +31,9 @@ export type ReceiptErrorCode =
   | "not-endorsed"
   | "other-service"
   | "out-of-order"
-  | "false-proof";
+  | "false-proof"
+  | "other-record"
+  | "cannot-check";
 
 /** The receipt proves nothing. Fetch it again if it may have been damaged in transit. */
 export class ReceiptError extends Error {
@@ -42,4 +46,9 @@ export class ReceiptError extends Error {
     this.code = code;
     this.steps = steps;
   }
+}
+
+/** Whether all that is wrong with a file is that another key than the given one signed it. */
+export function isOtherSigner(error: unknown): error is ReceiptError {
+  return error instanceof ReceiptError && (error.code === "not-endorsed" || error.code === "other-service");
 }

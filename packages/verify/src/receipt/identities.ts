@@ -4,7 +4,7 @@
  * could otherwise change the end of the key before.
  */
 import { decodeAscii } from "@sealane/crypto/input";
-import { formatTxId, fromBase64, hex, type TxId, utf8, WireError } from "@sealane/wire";
+import { fieldsOf, formatTxId, fromBase64, hex, type TxId, utf8, WireError } from "@sealane/wire";
 import { readTxId } from "../cose/tx-id-text.js";
 import { readKey } from "./certificates.js";
 import { type Trust, trustedKey } from "./consistency-receipt.js";
@@ -68,7 +68,7 @@ export function identitiesBytes(service: string, former: readonly FormerIdentity
 function readChain(chain: Uint8Array | string): { service: string; former: FormerIdentity[]; signature: Uint8Array } {
   if (chain.length > CHAIN_BYTES_MAX) throw malformed();
   try {
-    const { format, service, former, signature } = Object(JSON.parse(decodeAscii(chain)));
+    const { format, service, former, signature } = fieldsOf(JSON.parse(decodeAscii(chain)));
     if (format !== IDENTITIES_FORMAT || !isId(service) || !Array.isArray(former) || typeof signature !== "string")
       throw malformed();
     return { service, former: former.map(readIdentity), signature: fromBase64(signature) };
@@ -78,7 +78,7 @@ function readChain(chain: Uint8Array | string): { service: string; former: Forme
 }
 
 function readIdentity(value: unknown): FormerIdentity {
-  const { id, last: text, endedBy, key } = Object(value);
+  const { id, last: text, endedBy, key } = fieldsOf(value);
   const last = typeof text === "string" ? readTxId(text) : undefined;
   if (!isId(id) || last === undefined || (endedBy !== "recovery" && endedBy !== "new-key")) throw malformed();
   if (key === undefined) return { id, last, endedBy };

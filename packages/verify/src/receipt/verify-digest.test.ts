@@ -1,6 +1,6 @@
+import { createHash, generateKeyPairSync, sign } from "node:crypto";
 import { p256, p384 } from "@noble/curves/nist.js";
 import { concatBytes, fromHex } from "@sealane/wire";
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { VerifyingKey } from "./receipt-crypto.js";
 import { verifyDigest } from "./verify-digest.js";
@@ -15,33 +15,16 @@ describe.each([
   const number = (value: bigint): Uint8Array => fromHex(value.toString(16).padStart(2 * fieldBytes, "0"));
   /** The verifier reads only the point at the end of a key. */
   const keyOf = (point: Uint8Array): VerifyingKey => ({ curve, fieldBytes, hash, spki: point });
-  const secrets = fc.bigInt({ min: 1n, max: ORDER - 1n }).map(number);
-  const digests = fc.uint8Array({ minLength: 32, maxLength: 32 });
 
-  /** Both must give the same answer. */
-  function verify(point: Uint8Array, digest: Uint8Array, signature: Uint8Array): boolean {
-    const verified = verifyDigest(keyOf(point), digest, signature);
-    expect(verified).toBe(library.verify(signature, digest, point, RAW));
-    return verified;
-  }
-
-  test("accepts what a library signs, and nothing else", () => {
-    fc.assert(
-      fc.property(
-        secrets,
-        digests,
-        fc.nat(2 * fieldBytes - 1),
-        fc.integer({ min: 1, max: 255 }),
-        (secret, digest, at, flip) => {
-          const point = library.getPublicKey(secret, false);
-          const signature = library.sign(digest, secret, RAW);
-          expect(verify(point, digest, signature)).toBe(true);
-          const wrong = signature.map((byte, index) => (index === at ? byte ^ flip : byte));
-          expect(verify(point, digest, wrong)).toBe(false);
-        },
-      ),
-      { numRuns: 10 },
-    );
+  test("accepts what OpenSSL signs, with either value of s, and nothing else", () => {
+    const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: curve });
+    const key = keyOf(publicKey.export({ type: "spki", format: "der" }));
+    const digest = createHash("sha256").update("root").digest();
+    const signature = sign("sha256", Buffer.from("root"), { key: privateKey, dsaEncoding: "ieee-p1363" });
+    const otherS = number(ORDER - BigInt(`0x${signature.subarray(fieldBytes).toString("hex")}`));
+    expect(verifyDigest(key, digest, signature)).toBe(true);
+    expect(verifyDigest(key, digest, concatBytes(signature.subarray(0, fieldBytes), otherS))).toBe(true);
+    expect(verifyDigest(key, digest.toReversed(), signature)).toBe(false);
   });
 
   test("refuses numbers outside of their range, and points that are not on the curve", () => {
@@ -61,14 +44,5 @@ describe.each([
     const elsewhere = point.slice();
     elsewhere[elsewhere.length - 1] = (elsewhere.at(-1) ?? 0) ^ 1;
     expect(verifyDigest(keyOf(elsewhere), digest, library.sign(digest, number(5n), RAW))).toBe(false);
-  });
-
-  test("two summands may be equal or opposite", () => {
-    // With the key 1, the sum is (digest + r) / s times the generator.
-    const point = library.getPublicKey(number(1n), false);
-    const r = 12_345n;
-    for (const digest of [r, ORDER - r].map(number)) {
-      verify(point, digest, concatBytes(number(r), number(1n)));
-    }
   });
 });

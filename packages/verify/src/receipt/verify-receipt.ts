@@ -24,7 +24,7 @@ import {
   type ReceiptCertificate,
   rawSignature,
 } from "./certificates.js";
-import { ReceiptError, type ReceiptErrorCode } from "./errors.js";
+import { isOtherSigner, ReceiptError, type ReceiptErrorCode } from "./errors.js";
 import type { ReceiptFacts, ReceiptStep } from "./facts.js";
 import { type Receipt, readReceipt } from "./read-receipt.js";
 import type { ReceiptCrypto } from "./receipt-crypto.js";
@@ -67,7 +67,7 @@ export async function verifyReceipt(
     try {
       return await new Verification(options.crypto, service).run(read, options.claims);
     } catch (error) {
-      if (!(error instanceof ReceiptError && ["not-endorsed", "other-service"].includes(error.code))) throw error;
+      if (!isOtherSigner(error)) throw error;
       refusal = error;
     }
   }

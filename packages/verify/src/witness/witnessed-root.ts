@@ -8,9 +8,8 @@
  */
 
 import { equalBytes, formatTxId, type TxId } from "@sealane/wire";
-import { lateLedgerJoin, logJoin, logLeaf } from "../merkle/hash-rules.js";
+import { type LateHash, lateLedgerJoin, logJoin, logLeaf } from "../merkle/hash-rules.js";
 import { DIGEST_BYTES, Frontier } from "../merkle/tree.js";
-import type { ReceiptCrypto } from "../receipt/receipt-crypto.js";
 import { WitnessError } from "./errors.js";
 import { type QuorumOptions, readNote, verifyQuorum, type WitnessedCheckpoint } from "./proof.js";
 import { type LogSource, readTile, TILE_WIDTH, tilesDoNotFit } from "./tiles.js";
@@ -35,7 +34,7 @@ export interface LedgerRoot {
 export async function verifyWitnessedRoot(
   { root, rootTxId }: LedgerRoot,
   log: LogSource,
-  options: QuorumOptions & { readonly suite: Pick<ReceiptCrypto, "sha256"> },
+  options: QuorumOptions & { readonly suite: { sha256(...parts: readonly Uint8Array[]): LateHash } },
 ): Promise<WitnessedCheckpoint> {
   const witnessed = verifyQuorum(await readNote(log), options);
   const { size } = witnessed.checkpoint;

@@ -72,8 +72,10 @@ export type EntriesPage = TypeOf<typeof EntriesPage>;
 
 /** The caller who made the change, if the application knew one. */
 const caller = optional(text(CALLER_CHARS_MAX));
-const Put = object({ txId: TxIdText, value: json, caller });
-const Removal = object({ txId: TxIdText, removed: oneOf(true), caller });
+/** ISO 8601 in UTC. A node sends it only if it is asked for `times`. */
+const time = optional(text(40, (given) => /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/.test(given)));
+const Put = object({ txId: TxIdText, time, value: json, caller });
+const Removal = object({ txId: TxIdText, time, removed: oneOf(true), caller });
 const KeyChange: Shape<TypeOf<typeof Put> | TypeOf<typeof Removal>> = (value) =>
   typeof value === "object" && value !== null && "removed" in value ? Removal(value) : Put(value);
 

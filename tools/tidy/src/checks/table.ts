@@ -96,21 +96,8 @@ const attestation: Part = {
 };
 const channel = pure(["@sealane/crypto", ...WIRE]);
 const transport = pure(WIRE);
-const client = pure([
-  "@sealane/crypto",
-  "@sealane/crypto/input",
-  "@sealane/ledger",
-  "@sealane/ledger/receipt",
-  ...VERIFY,
-  ...WIRE,
-]);
-const receipt = pure([
-  "@sealane/crypto/input",
-  "@sealane/ledger/proof",
-  "@sealane/ledger/receipt",
-  ...VERIFY,
-  "@sealane/wire",
-]);
+const client = pure(["@sealane/crypto", "@sealane/crypto/input", ...VERIFY, ...WIRE]);
+const receipt = pure(["@sealane/crypto/input", ...VERIFY, "@sealane/wire"]);
 const sim = pure(
   [
     ...PURE_PACKAGES,
@@ -276,7 +263,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(client, "src/browser.ts", {}),
     beside(client, "src/auditor.ts", {}),
     beside(client, "src/follow.ts", { workspace: [...client.workspace, "@sealane/ledger/files"], node: "all" }),
-    beside(client, "src/proofs.ts", { workspace: [...client.workspace, "@sealane/ledger/proof"] }),
+    beside(client, "src/proofs.ts", {}),
   ],
   "packages/sim": [
     sim,
@@ -294,7 +281,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
   "packages/receipt": [
     beside(receipt, "src/index.ts", {}),
     beside(receipt, "src/link.ts", {}),
-    beside(receipt, "src/audit.ts", { node: ["node:fs"] }),
+    beside(receipt, "src/audit.ts", { node: ["node:crypto", "node:fs"] }),
     beside(receipt, "src/page/main.ts", {
       workspace: [...receipt.workspace, "@sealane/crypto/verifier"],
       npm: ["qrcode-generator"],

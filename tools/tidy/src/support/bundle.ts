@@ -7,8 +7,17 @@ import { build } from "vite";
  * @returns one ECMAScript module.
  */
 export async function bundleForWeb(code: string, folder: string): Promise<string> {
+  return (await bundlePage(code, folder, { codeSplitting: false })).first.join("");
+}
+
+/** @returns The files that a page with this code loads at once, and those that it loads later. */
+export async function bundlePage(
+  code: string,
+  folder: string,
+  output = { codeSplitting: true },
+): Promise<{ first: string[]; later: string[] }> {
   const entry = `${folder}/bundled.js`;
-  const output = await build({
+  const built = await build({
     root: folder,
     configFile: false,
     logLevel: "error",
@@ -24,12 +33,16 @@ export async function bundleForWeb(code: string, folder: string): Promise<string
       write: false,
       target: "es2023",
       modulePreload: false,
-      rolldownOptions: { input: entry, preserveEntrySignatures: "strict" },
+      rolldownOptions: { input: entry, preserveEntrySignatures: "strict", output },
     },
   });
-  const [result] = [output].flat();
+  const [result] = [built].flat();
   if (result === undefined || !("output" in result)) throw new Error("a build, not a watcher");
-  const chunks = result.output.flatMap((file) => (file.type === "chunk" ? [file.code] : []));
-  if (chunks.length !== 1) throw new Error(`one file, not ${chunks.length}`);
-  return chunks.join("");
+  const chunks = result.output.filter((file) => file.type === "chunk");
+  const first = new Set(chunks.filter(({ isEntry }) => isEntry));
+  for (const { imports } of first) for (const chunk of chunks) if (imports.includes(chunk.fileName)) first.add(chunk);
+  return {
+    first: [...first].map((chunk) => chunk.code),
+    later: chunks.filter((chunk) => !first.has(chunk)).map((chunk) => chunk.code),
+  };
 }

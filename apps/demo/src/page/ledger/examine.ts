@@ -6,13 +6,8 @@
 import { nobleSuite } from "@sealane/crypto";
 import { type DecodedEntry, decodeEntry, LedgerError } from "@sealane/ledger";
 import { MerkleTree } from "@sealane/ledger/append";
-import {
-  type JsonReceipt,
-  type ReceiptCrypto,
-  ReceiptError,
-  type ReceiptStep,
-  verifyReceipt,
-} from "@sealane/ledger/receipt";
+import { type Invalid, type ReceiptCrypto, ReceiptError, verify } from "@sealane/verify";
+import type { JsonReceipt, ReceiptStep } from "@sealane/verify/parts";
 import { base64, equalBytes, hex } from "@sealane/wire";
 import type { ReceiptView } from "../../server/feed.js";
 
@@ -116,13 +111,11 @@ function withBytes(receipt: JsonReceipt, signatureEntry: DecodedEntry | undefine
 async function stepsOf(
   receipt: string,
   options: { readonly crypto: ReceiptCrypto; readonly serviceCertificate: string },
-): Promise<{ readonly steps: readonly ReceiptStep[]; readonly error?: ReceiptError }> {
-  try {
-    return await verifyReceipt(receipt, options);
-  } catch (error) {
-    if (!(error instanceof ReceiptError)) throw error;
-    return { steps: error.steps, error };
-  }
+): Promise<{ readonly steps: readonly ReceiptStep[]; readonly error: Invalid["error"] | undefined }> {
+  const verdict = await verify(receipt, { ...options, kinds: ["receipt"] });
+  const { error } = verdict;
+  if (verdict.error === undefined) return { steps: verdict.signed?.steps ?? [], error };
+  return { steps: error instanceof ReceiptError ? error.steps : [], error };
 }
 
 function checkOf(step: ReceiptStep, expected: ReceiptStep | undefined): Check {
@@ -182,7 +175,7 @@ function claimsText(digest: Uint8Array): string {
   return digest.every((byte) => byte === 0) ? "none" : "the digest of the application's claims";
 }
 
-function brokenBy({ code, message }: ReceiptError): Check {
+function brokenBy({ code, message }: Invalid["error"]): Check {
   const detail =
     code === "bad-signature" ? "The signature is for another root, so the service never signed these bytes." : message;
   return { state: "broken", title: "The proof breaks here", detail };

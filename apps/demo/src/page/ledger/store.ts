@@ -1,7 +1,7 @@
 /** The state of the ledger explorer: a page of one node's entries, and the selected entry. */
 
 import { batch, computed, effect, signal } from "@preact/signals";
-import { webCrypto } from "@sealane/ledger/receipt";
+import { webCrypto } from "@sealane/verify/parts";
 import type { LedgerPageView, OpenedEntryView, ReceiptView } from "../../server/feed.js";
 import { committedSeqno as committedOf } from "../format.js";
 import { request } from "../request.js";

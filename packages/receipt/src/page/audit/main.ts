@@ -1,15 +1,8 @@
 /** The script of the auditor's file. It checks the data that follows it, and shows the result. */
 import { nobleVerifier } from "@sealane/crypto/verifier";
-import { ReceiptError, suiteCrypto } from "@sealane/ledger/receipt";
-import {
-  type AuditFacts,
-  AuditFileCheck,
-  describeExport,
-  linesOf,
-  readCertificate,
-  readPages,
-} from "@sealane/verify/parts";
-import { safeText } from "@sealane/wire";
+import { suiteCrypto, type Valid, verify } from "@sealane/verify";
+import { DATA_START, linesOf, readCertificate } from "@sealane/verify/parts";
+import { errorCode, errorMessage, safeText, utf8 } from "@sealane/wire";
 import { create } from "../../create.js";
 import { find } from "../find.js";
 import { type Row, rowOf } from "./rows.js";
@@ -20,7 +13,7 @@ const crypto = suiteCrypto(nobleVerifier);
 /** No certificate is that long, so the rest of a larger file need not be read. */
 const CERTIFICATE_BYTES_MAX = 1024 * 1024;
 /** The browser draws after about this much of the file. */
-const CHARS_PER_TASK = 200_000;
+const BYTES_PER_TASK = 200_000;
 
 const progress = find("#progress", HTMLProgressElement);
 const chooser = find("#certificate", HTMLInputElement);
@@ -36,28 +29,39 @@ async function check(own?: File): Promise<void> {
   progress.hidden = false;
   try {
     const pieces = dataPieces();
-    progress.max = pieces.reduce((sum, piece) => sum + piece.length, 1);
-    progress.value = 0;
-    const lines = linesOf(pieces);
-    const carried = await readCertificate(lines);
+    const carried = await readCertificate(linesOf(pieces));
     const chosen = own && new Uint8Array(await own.slice(0, CERTIFICATE_BYTES_MAX).arrayBuffer());
-    const exported = new AuditFileCheck({ crypto, serviceCertificate: chosen ?? carried });
     const rows: Row[] = [];
-    let chars = 0;
-    for await (const page of readPages(lines)) {
-      for (const change of await exported.add(page)) rows.push(rowOf(change));
-      chars += page.length;
-      if (chars - progress.value < CHARS_PER_TASK) continue;
-      progress.value = chars;
-      await nextTask();
-      if (number !== checks) return;
-    }
-    const facts = await exported.end();
+    const verdict = await verify(chunksOf(pieces, number), {
+      crypto,
+      serviceCertificate: chosen ?? carried,
+      kinds: ["audit-file"],
+      onRows: (changes) => {
+        for (const change of changes) rows.push(rowOf(change));
+      },
+    });
     if (number !== checks) return;
-    showFacts(facts, own);
+    if (verdict.error !== undefined) return showFailure(verdict.error, own);
+    showFacts(verdict, own);
     showRows(rows);
   } catch (error) {
     if (number === checks) showFailure(error, own);
+  }
+}
+
+/** The file without its viewer. It ends early if a newer check has begun. */
+async function* chunksOf(pieces: readonly string[], number: number): AsyncGenerator<Uint8Array> {
+  progress.max = pieces.reduce((sum, piece) => sum + piece.length, 1);
+  progress.value = 0;
+  yield utf8(`<!doctype html>\n${DATA_START}\n`);
+  for (const piece of pieces) {
+    const bytes = utf8(piece);
+    for (let at = 0; at < bytes.length && number === checks; at += BYTES_PER_TASK) {
+      const chunk = bytes.subarray(at, at + BYTES_PER_TASK);
+      yield chunk;
+      progress.value += chunk.length;
+      await nextTask();
+    }
   }
 }
 
@@ -68,12 +72,11 @@ function dataPieces(): readonly string[] {
   return [...(data?.childNodes ?? [])].map((node) => node.textContent ?? "");
 }
 
-function showFacts(facts: AuditFacts, own: File | undefined): void {
-  const { title, isWhole, fields, parts } = describeExport(facts);
+function showFacts({ result, title, fields, parts, facts }: Valid<"audit-file">, own: File | undefined): void {
   const list = fields.flatMap(({ label, text }) => [create("dt", "", label), create("dd", "", text)]);
   const sentences = parts.map(({ isLimit, text }) => part(isLimit ? "!" : "✓", text));
   const tone = facts.events?.missing ? "bad" : "open";
-  showVerdict(isWhole ? "good" : tone, title, [create("dl", "", ...list), ...sentences]);
+  showVerdict(result === "proven" ? "good" : tone, title, [create("dl", "", ...list), ...sentences]);
   showSigner(
     own === undefined
       ? "The file brought its own certificate, and anybody can make one. The result counts only if this is the fingerprint of your service. Compare it, or choose your own certificate."
@@ -83,9 +86,9 @@ function showFacts(facts: AuditFacts, own: File | undefined): void {
 }
 
 function showFailure(error: unknown, own: File | undefined): void {
-  const message = safeText(error instanceof Error ? error.message : String(error));
+  const message = safeText(errorMessage(error));
   const details = [part("✗", `${message.replace(/^./, (first) => first.toUpperCase())}.`)];
-  const code = own !== undefined && error instanceof ReceiptError ? error.code : undefined;
+  const code = own && errorCode(error);
   if (code === "other-service")
     details.push(create("p", "", "If the service has changed its key, choose the certificate that it had then."));
   showVerdict(

@@ -1,7 +1,7 @@
 /** The rows of the auditor's table, and the search in them. */
-import { shownBytes } from "@sealane/ledger/proof";
+
 import type { AuditRow } from "@sealane/verify/parts";
-import { iso } from "@sealane/verify/parts";
+import { iso, shownBytes } from "@sealane/verify/parts";
 import { formatTxId } from "@sealane/wire";
 
 /** Plain text of a user, or a word of ours with the text that it explains. */

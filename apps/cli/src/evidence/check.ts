@@ -1,0 +1,82 @@
+/** Gives a file to the verifier, with the current certificate and with what `--with` names. */
+import {
+  ContradictionError,
+  type Invalid,
+  type KeyHistory,
+  type Kind,
+  ReceiptError,
+  suiteCrypto,
+  type Valid,
+  type VerifyOptions,
+  verify,
+  WitnessError,
+} from "@sealane/verify";
+import { anchorOf, isOtherSigner } from "@sealane/verify/parts";
+import { formatTxId, type TxId } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
+import { nativeSuite, readCertificate } from "../inputs.js";
+import { anchoredPart, type EvidenceFile } from "./evidence-file.js";
+import type { WithFlags } from "./key-history.js";
+
+export type CheckFlags = WithFlags | { readonly serviceCert: string; readonly with?: undefined };
+
+export interface Checked<K extends Kind> {
+  readonly verdict: Valid<K>;
+  /** With these, `verify` gives that verdict again. */
+  readonly options: VerifyOptions<K>;
+}
+
+/** @throws {CliError} unless the file is valid, {ClientError} if the node of `--with` fails. */
+export async function checkFile<K extends Kind>(
+  file: EvidenceFile,
+  flags: CheckFlags,
+  demands: Omit<VerifyOptions<K>, "serviceCertificate">,
+): Promise<Checked<K>> {
+  const { pem } = await readCertificate(nativeSuite, flags.serviceCert, "the service certificate");
+  const trust = { crypto: suiteCrypto(nativeSuite), serviceCertificate: pem };
+  let refused: Invalid | undefined;
+  async function check(history: KeyHistory): Promise<Checked<K>> {
+    const options = { ...demands, ...history, ...trust };
+    const verdict = await verify(file.content(), options);
+    if (verdict.error === undefined) return { verdict, options };
+    refused = verdict;
+    throw verdict.error;
+  }
+  try {
+    if (flags.with === undefined) return await check({});
+    const { checkWith } = await import("./key-history.js");
+    return await checkWith(file, flags, { ...trust, claims: demands.claims }, check);
+  } catch (cause) {
+    if (!(cause instanceof ReceiptError || cause instanceof ContradictionError || cause instanceof WitnessError))
+      throw cause;
+    const advice = flags.with === undefined && isOtherSigner(cause) ? await adviceForOldKey(file) : "";
+    throw new CliError(`${refusalText(file, cause, refused?.reason ?? cause.message)}${advice}`, { cause });
+  }
+}
+
+/** @param rootTxId - That of a proof. A receipt names its transaction itself. */
+export function howToConfirm(rootTxId?: TxId): string {
+  if (rootTxId === undefined) return "add --with and a node's address, a ledger directory or a consistency receipt";
+  const command = `sealane receipt get URL ${formatTxId(rootTxId)} --consistency`;
+  return `add --with and a node's address, a ledger directory, or a file with the output of \`${command}\``;
+}
+
+function refusalText({ kind }: EvidenceFile, error: Invalid["error"], reason: string): string {
+  const why = `${reason} (${error.code})`;
+  if (error.code === "other-record") return `${why}. One changed byte is enough for that`;
+  if (error instanceof ContradictionError) return why;
+  if (error.code === "bad-service-certificate") return `--service-cert: ${reason}`;
+  if (error.code === "stale") {
+    const advice = kind === "witness-proof" ? "Make the proof again from" : "Ask the operators for";
+    return `the proof is not accepted: ${why}. ${advice} a newer checkpoint`;
+  }
+  if (error instanceof WitnessError || kind === "witness-proof") return `the proof is not accepted: ${why}`;
+  if (kind === "audit-file") return `the auditor's file is not valid: ${why}`;
+  return `the ${kind === "proof" ? "proof" : "receipt"} is not valid: ${why}`;
+}
+
+async function adviceForOldKey(file: EvidenceFile): Promise<string> {
+  const anchor = await anchoredPart(file).then(anchorOf, () => undefined);
+  if (anchor === undefined && file.kind !== "receipt") return "";
+  return `. If the service had another key then, ${howToConfirm(anchor?.rootTxId)}`;
+}

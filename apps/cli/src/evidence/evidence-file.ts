@@ -1,0 +1,105 @@
+/** Opens a file that somebody wants checked, such as a receipt, a proof or an auditor's file. */
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { stat } from "node:fs/promises";
+import { type FileContent, type Kind, ReceiptError } from "@sealane/verify";
+import {
+  anchorOf,
+  HEAD_BYTES,
+  identify,
+  isAuditFile,
+  KIND_NAMES,
+  PROOF_BYTES_MAX,
+  readAuditLines,
+} from "@sealane/verify/parts";
+import { utf8 } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
+import { readInput } from "../inputs.js";
+import { parseBegun } from "../proof/salt.js";
+
+/** Nothing in it is verified. */
+export interface EvidenceFile {
+  readonly path: string;
+  readonly kind: Kind | undefined;
+  /** Whether it is the proof of a file. */
+  readonly isSalted: boolean;
+  /** An auditor's file on a disk may be larger than the memory, so it is read anew each time. */
+  content(): Exclude<FileContent, string>;
+}
+
+/**
+ * @param what - What the file should be, such as "a receipt".
+ * @throws {CliError} if it cannot be read or is empty.
+ */
+export async function openEvidence(path: string, what: string): Promise<EvidenceFile> {
+  if (await isAuditFileOnDisk(path)) {
+    const digests: string[] = [];
+    return { path, kind: "audit-file", isSalted: false, content: () => sameChunks(path, digests) };
+  }
+  const bytes = await readInput(path, what, (read) => read, PROOF_BYTES_MAX);
+  if (bytes.length === 0) throw new CliError(`"${path}" is empty. Get it again`);
+  if (parseBegun(bytes)) throw new CliError(`"${path}" has a salt, but no proof yet. Run \`sealane proof file\` again`);
+  const evidence = identify(bytes);
+  const isSalted = evidence?.kind === "proof" && evidence.salt !== undefined;
+  return { path, kind: evidence?.kind, isSalted, content: () => bytes };
+}
+
+export function isProofOfValues({ kind }: EvidenceFile): boolean {
+  return kind === "proof" || kind === "audit-file";
+}
+
+/**
+ * @param instead - What to do if the file is a proof of values.
+ * @throws {CliError} if the file cannot be read, is empty, or is such a proof.
+ */
+export async function openReceipt(path: string, instead = "Use `sealane proof verify`"): Promise<EvidenceFile> {
+  const file = await openEvidence(path, "a receipt");
+  if (file.kind === undefined || !isProofOfValues(file)) return file;
+  throw new CliError(`"${path}" is ${KIND_NAMES[file.kind]}, not a receipt. ${instead}`);
+}
+
+/** The proof itself, or the last page of an export. @throws {ReceiptError} */
+export async function anchoredPart(file: EvidenceFile): Promise<Uint8Array | string> {
+  const content = file.content();
+  const evidence = content instanceof Uint8Array ? identify(content) : { kind: "audit-file" as const, content };
+  if (evidence?.kind !== "audit-file") return evidence?.content ?? "";
+  let last = "";
+  // The events of an audit log follow their page.
+  for await (const line of readAuditLines(evidence.content)) if (anchorOf(line) !== undefined) last = line;
+  return last;
+}
+
+/** A receipt itself, or the one for the root on which a proof rests. @throws {ReceiptError} */
+export async function receiptIn(file: EvidenceFile): Promise<Uint8Array> {
+  const content = isProofOfValues(file) ? undefined : file.content();
+  if (content instanceof Uint8Array) return content;
+  const anchor = anchorOf(await anchoredPart(file));
+  if (anchor === undefined) throw new ReceiptError("malformed", "it names no root of the ledger");
+  return utf8(anchor.receipt);
+}
+
+/** What was verified in one reading must be what another reading prints. */
+async function* sameChunks(path: string, digests: string[]): AsyncGenerator<Uint8Array> {
+  let index = 0;
+  function compare(chunk: Uint8Array): void {
+    const digest = createHash("sha256").update(chunk).digest("base64");
+    digests[index] ??= digest;
+    if (digests[index++] !== digest) throw new CliError(`"${path}" has changed while it was read`);
+  }
+  for await (const chunk of createReadStream(path)) {
+    compare(chunk);
+    yield chunk;
+  }
+  compare(new Uint8Array()); // The end must stay in its place too.
+}
+
+/** It leaves all errors to `readInput`, which explains them. A pipe can be read only once. */
+async function isAuditFileOnDisk(path: string): Promise<boolean> {
+  try {
+    if (!(await stat(path)).isFile()) return false;
+    for await (const head of createReadStream(path, { end: HEAD_BYTES - 1 })) return isAuditFile(head);
+  } catch {
+    // The file is missing, or may not be read.
+  }
+  return false;
+}

@@ -1,0 +1,71 @@
+/** Gets what ties a file of a former key to the current one, from the source in `--with`. */
+import { stat } from "node:fs/promises";
+import { Auditor, Proofs } from "@sealane/client";
+import { verifyLedgerContains } from "@sealane/ledger";
+import { openLedgerFiles } from "@sealane/operate/store";
+import { type KeyHistory, type ReceiptCrypto, ReceiptError } from "@sealane/verify";
+import { isConsistencyReceipt, statementOf, verifyConsistencyReceipt, verifyIdentities } from "@sealane/verify/parts";
+import { CliError } from "../cli-error.js";
+import { withService } from "../commands/service-options.js";
+import type { ServiceOptions } from "../connection.js";
+import { nativeSuite, readInput } from "../inputs.js";
+import { findingText } from "../ledger/contains.js";
+import { refusal, serviceIdOf } from "../ledger/verify.js";
+import { anchoredPart, type EvidenceFile, isProofOfValues, receiptIn } from "./evidence-file.js";
+
+const FILE = "a consistency receipt or a chain of identities";
+
+export interface WithFlags extends Pick<ServiceOptions, "serviceCert" | "timeout" | "demand"> {
+  readonly with: string;
+  /** The address in `--with`, if that names a node. */
+  readonly url?: string | undefined;
+}
+
+interface Trust {
+  readonly crypto: ReceiptCrypto;
+  readonly serviceCertificate: string;
+  readonly claims: Uint8Array | undefined;
+}
+
+/** @param check - Verifies the file, and throws if it is not valid. */
+export async function checkWith<T>(
+  file: EvidenceFile,
+  { with: source, url, serviceCert, timeout, demand }: WithFlags,
+  trust: Trust,
+  check: (history: KeyHistory) => Promise<T>,
+): Promise<T> {
+  if (url !== undefined) {
+    return withService({ url: [url], serviceCert, timeout, demand }, async (client) => {
+      if (isProofOfValues(file)) return new Proofs(client, trust).confirm(await anchoredPart(file), check);
+      const { consistency } = await new Auditor(client, trust).confirm(await receiptIn(file), { claims: trust.claims });
+      return check({ consistency });
+    });
+  }
+  const isLedger = (await stat(source).catch(() => undefined))?.isDirectory() ?? source.includes("://");
+  return check(isLedger ? await searchLedger(source, file, trust) : await readHistory(source, trust));
+}
+
+/** @throws {CliError} unless the service has signed this ledger, and it has the file's history. */
+async function searchLedger(directory: string, file: EvidenceFile, trust: Trust): Promise<KeyHistory> {
+  const receipt = await receiptIn(file);
+  const { root } = await statementOf(receipt, { crypto: trust.crypto });
+  const { ledger: source, snapshots } = await openLedgerFiles(directory);
+  const checks = { suite: nativeSuite, serviceCertificate: trust.serviceCertificate, ...(snapshots && { snapshots }) };
+  const ledger = await verifyLedgerContains(source, checks, [receipt]);
+  if (!ledger.ok) throw new CliError(`--with: ${refusal(ledger)}`);
+  const failed = ledger.findings.find(({ type }) => type !== "contained");
+  if (failed !== undefined) throw new CliError(findingText(file.path, failed, ledger, serviceIdOf(ledger)));
+  return { ledger: { root, serviceIds: ledger.findings.flatMap(({ serviceId }) => serviceId ?? []) } };
+}
+
+async function readHistory(source: string, trust: Trust): Promise<KeyHistory> {
+  const file = await readInput(source, FILE, (bytes) => bytes);
+  const isConsistency = isConsistencyReceipt(file);
+  // The user must learn which of the two files is wrong.
+  await (isConsistency ? verifyConsistencyReceipt : verifyIdentities)(file, trust).catch((cause: unknown) => {
+    if (!(cause instanceof ReceiptError)) throw cause;
+    const why = cause.code === "malformed" ? `is not ${FILE}` : `is not valid: ${cause.message}`;
+    throw new CliError(`--with: "${source}" ${why} (${cause.code})`, { cause });
+  });
+  return isConsistency ? { consistency: file } : { identities: file };
+}

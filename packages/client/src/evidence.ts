@@ -1,0 +1,48 @@
+/**
+ * Verifies receipts and proofs before the caller gets them. A page loads this file, and the
+ * verifier with it, when it first asks for one.
+ */
+import { type Invalid, verify } from "@sealane/verify";
+import { formatTxId } from "@sealane/wire";
+import { writeJson } from "@sealane/wire/api";
+import { ClientError, malformed } from "./errors.js";
+import type { ProofRequest, ReceiptChecks, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
+import type { Client } from "./interface.js";
+import { askPast, historyPath, isRecords, momentText, otherQuestion, textOf, trustOf } from "./past.js";
+
+/**
+ * @throws {ClientError} `bad-receipt` when it is invalid, or belongs to another transaction.
+ * `malformed` when the service certificate is invalid.
+ */
+export async function checkReceipt(txId: string, receipt: Uint8Array, checks: ReceiptChecks): Promise<VerifiedReceipt> {
+  const { serviceCertificate, claims, crypto } = checks;
+  const verdict = await verify(receipt, { serviceCertificate, claims, crypto, kinds: ["receipt"] });
+  if (verdict.error !== undefined) throw refusal(`the receipt of ${txId}`, verdict.error);
+  const facts = verdict.signed;
+  if (facts === undefined) throw new TypeError("only a key history lets another key sign a receipt");
+  // The receipt of a signature transaction contains no transaction id.
+  if (facts.transactionId !== undefined && formatTxId(facts.transactionId) !== txId) {
+    const message = `the receipt belongs to transaction ${formatTxId(facts.transactionId)}, not to ${txId}`;
+    throw new ClientError("bad-receipt", message, { retryable: false });
+  }
+  return { receipt, facts, verdict };
+}
+
+/** @throws {ClientError} `bad-receipt` when the proof is false, or answers another question. */
+export async function getProof(client: Client, subject: Subject, request: ProofRequest): Promise<VerifiedProof> {
+  const { at, signal, timeoutMs } = request;
+  const trust = trustOf(client, request);
+  const query = { proof: "true", at: at === undefined ? undefined : momentText(at) };
+  const proof = writeJson(await askPast(client, historyPath(subject), { signal, timeoutMs, query }));
+  const verdict = await verify(proof, { ...trust, kinds: ["proof"] });
+  if (verdict.error !== undefined) throw refusal("a node's proof", verdict.error);
+  const { facts } = verdict;
+  if (typeof subject === "string" && !isRecords(facts.map, facts.key, subject)) throw otherQuestion("key");
+  if ((facts.at && textOf(facts.at)) !== query.at) throw otherQuestion("time");
+  return { proof, facts, verdict };
+}
+
+export function refusal(what: string, cause: Invalid["error"]): ClientError {
+  if (cause.code === "bad-service-certificate") return malformed(cause.message, cause);
+  return new ClientError("bad-receipt", `${what} is invalid: ${cause.message}`, { retryable: false, cause });
+}

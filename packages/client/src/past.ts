@@ -1,0 +1,65 @@
+/** What the questions about the past and its proofs have in common. */
+import { type Moment, type ReceiptCrypto, webCrypto } from "@sealane/verify/parts";
+import { equalBytes, fieldsOf, formatTxId, parseTxId, utf8 } from "@sealane/wire";
+import { endpointPath } from "./endpoint-path.js";
+import { ClientError, malformed } from "./errors.js";
+import type { At, Subject, TrustOptions } from "./evidence-types.js";
+import type { CallRequest, Client } from "./interface.js";
+import { recordPath } from "./requests.js";
+
+/** The map of the records application. */
+const RECORDS = "records";
+
+export interface Trust {
+  readonly crypto: ReceiptCrypto;
+  readonly serviceCertificate: string;
+}
+
+/** @throws {ClientError} `malformed` if neither the client nor the options have a certificate. */
+export function trustOf(client: Pick<Client, "serviceCertificate">, options: TrustOptions): Trust {
+  const { serviceCertificate = client.serviceCertificate, crypto = webCrypto(globalThis.crypto.subtle) } = options;
+  if (serviceCertificate === undefined) throw malformed("a proof needs the option `serviceCertificate`");
+  return { crypto, serviceCertificate };
+}
+
+/** A node of an earlier release ignores the parameters, and sends a page of plain changes. */
+export async function askPast(client: Client, path: string, request: CallRequest): Promise<unknown> {
+  const answer = await client.call(`GET ${path}`, request);
+  const { from, changes, transactions } = fieldsOf(answer);
+  if (from === undefined || (changes ?? transactions) === undefined) return answer;
+  throw badAnswer("this node has no proofs and no times. Upgrade the service");
+}
+
+export function isRecords(map: string, key: Uint8Array, asked: string): boolean {
+  return map === RECORDS && equalBytes(key, utf8(asked));
+}
+
+export function historyPath(subject: Subject): string {
+  return typeof subject === "string" ? `${recordPath(subject)}/history` : endpointPath(subject.endpoint);
+}
+
+export function momentText(at: At): string {
+  if (typeof at !== "string") return textOf({ time: timeOf(at) });
+  try {
+    return textOf({ txId: parseTxId(at) });
+  } catch (cause) {
+    throw malformed('"at" is a Date, or the id of a transaction such as "2.17"', cause);
+  }
+}
+
+export function timeOf(date: Date): number {
+  if (date instanceof Date && date.getTime() >= 0 && date.getUTCFullYear() <= 9999) return date.getTime();
+  throw malformed("a time is a Date in the years 1970 to 9999");
+}
+
+export function textOf(moment: Moment): string {
+  return "txId" in moment ? formatTxId(moment.txId) : new Date(moment.time).toISOString();
+}
+
+export function otherQuestion(what: string): ClientError {
+  return new ClientError("bad-receipt", `a node sent the proof for another ${what}`, { retryable: false });
+}
+
+export function badAnswer(message: string, cause?: unknown): ClientError {
+  return new ClientError("bad-answer", message, { retryable: false, cause });
+}

@@ -1,0 +1,59 @@
+/** The auditor's file with its viewer. `@sealane/verify` describes and checks the data in it. */
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { DATA_START, firstLine, readAuditLines } from "@sealane/verify/parts";
+
+/** The build creates it. This relative path works from `src` and from `dist`. */
+const VIEWER = new URL("../dist/audit.html", import.meta.url);
+/** The SHA-256 of the viewer of each earlier release. */
+const EARLIER_VIEWERS = ["97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985"]; // 0.3.0
+
+/** What a file says before its first page. */
+export interface AuditFileStart {
+  /** In PEM. It proves nothing, because anybody can make a file with a certificate of their own. */
+  readonly serviceCertificate: string;
+  /**
+   * Whether the HTML and the script are exactly those of this release or an earlier one. If not, a
+   * later release wrote the file or somebody changed it, and a browser may show anything.
+   */
+  readonly hasOwnViewer: boolean;
+}
+
+/**
+ * The text before the first page.
+ * @param serviceCertificate - In PEM. The page checks with it until the reader chooses another.
+ * @example
+ * const html = auditFileStart(pem) + pages.map(auditFilePage).join("") + auditFileEnd();
+ */
+export function auditFileStart(serviceCertificate: string): string {
+  return `${ownViewer()}\n${DATA_START}\n${firstLine(serviceCertificate)}`;
+}
+
+/** Whether this release, or an earlier one, writes exactly this viewer. */
+export function isOwnViewer(viewer: string): boolean {
+  return viewer === ownViewer() || EARLIER_VIEWERS.includes(createHash("sha256").update(viewer).digest("hex"));
+}
+
+/**
+ * Yields the pages of the export, and holds only one at a time. It runs no script, and proves
+ * nothing: give each page to an `AuditFileCheck`.
+ * @param onStart - It is called before the first page.
+ * @throws {ReceiptError} `malformed` or `too-large`, possibly after the last page.
+ */
+export function readAuditFile(
+  chunks: AsyncIterable<Uint8Array>,
+  onStart?: (start: AuditFileStart) => void,
+): AsyncGenerator<string, void> {
+  return readAuditLines(chunks, ({ viewer, serviceCertificate }) =>
+    onStart?.({ serviceCertificate, hasOwnViewer: isOwnViewer(viewer) }),
+  );
+}
+
+/** It has no blank line. */
+function ownViewer(): string {
+  try {
+    return readFileSync(VIEWER, "utf8");
+  } catch (cause) {
+    throw new Error("the page for auditors is not built. Run pnpm build first", { cause });
+  }
+}

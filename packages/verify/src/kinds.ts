@@ -1,0 +1,110 @@
+/** Finds out which kind of evidence a file is, from its form alone. It verifies nothing. */
+import { decodeAscii, decodeText, InputError } from "@sealane/crypto/input";
+import { concatBytes, fromHex, utf8 } from "@sealane/wire";
+import type { AuditFacts } from "./audit-file/events.js";
+import { HEAD_BYTES, isAuditFile } from "./audit-file/lines.js";
+import { membersIn, PROOF_BYTES_MAX } from "./proof/document.js";
+import type { ProofFacts } from "./proof/verify-proof.js";
+import { unwrapReceipt } from "./receipt/as-given.js";
+import type { CheckedReceipt } from "./receipt/confirm-receipt.js";
+import { type ConsistencyFacts, isConsistencyReceipt } from "./receipt/consistency-receipt.js";
+import { ReceiptError } from "./receipt/errors.js";
+import { COSE_FIRST_BYTE } from "./receipt/read-receipt.js";
+import type { WitnessedCheckpoint, WitnessedFacts } from "./witness/proof.js";
+
+/** HMAC pads or hashes a key of another length, so two salts could give one digest. */
+const SALT = /^[0-9a-f]{64}$/;
+/** These also fit a file that is cut off, whose verifier then says so. */
+const PROOF = /^\{.*"sealane\\?\/(proof|export)\\?\//s;
+const WITNESS_PROOF = /^c2sp\.org\/tlog-proof@/;
+const CHECKPOINT = /^.+\r?\n\d+\r?\n[\w+/]{43}=\r?\n/;
+
+/** What a message calls each kind. */
+export const KIND_NAMES = {
+  receipt: "a receipt",
+  "consistency-receipt": "a consistency receipt",
+  proof: "a proof",
+  "audit-file": "an auditor's file",
+  "witness-proof": "a witness proof",
+  checkpoint: "a checkpoint",
+} as const;
+
+export type Kind = keyof typeof KIND_NAMES;
+
+/** Give an auditor's file in chunks, because it may be larger than the memory. */
+export type FileContent = Uint8Array | string | AsyncIterable<Uint8Array>;
+
+export type Evidence =
+  | { readonly kind: "receipt" | "consistency-receipt"; readonly content: Uint8Array | string }
+  /** The proof of a file is `{"salt": …, "proof": …}`. `content` is then the inner proof. */
+  | { readonly kind: "proof"; readonly content: Uint8Array | string; readonly salt?: Uint8Array }
+  | { readonly kind: "witness-proof" | "checkpoint"; readonly content: string }
+  | { readonly kind: "audit-file"; readonly content: AsyncIterable<Uint8Array> };
+
+/** What each kind of file shows. */
+export type Finding =
+  | ({ readonly kind: "receipt" } & CheckedReceipt)
+  | { readonly kind: "consistency-receipt"; readonly facts: ConsistencyFacts }
+  | { readonly kind: "proof"; readonly facts: ProofFacts }
+  /** `viewer` is the page in the file. Nothing signs it, so a browser may show anything. */
+  | { readonly kind: "audit-file"; readonly facts: AuditFacts; readonly viewer: string }
+  | { readonly kind: "witness-proof"; readonly facts: WitnessedFacts }
+  | { readonly kind: "checkpoint"; readonly facts: WitnessedCheckpoint };
+
+/** @returns undefined for any other file. */
+export function identify(file: Uint8Array | string): Evidence | undefined {
+  if (isAuditFile(typeof file === "string" ? utf8(file.slice(0, HEAD_BYTES)) : file))
+    return { kind: "audit-file", content: chunksOf(typeof file === "string" ? utf8(file) : file) };
+  if (file.length > PROOF_BYTES_MAX) return undefined;
+  if (unwrapReceipt(file)[0] === COSE_FIRST_BYTE)
+    return { kind: isConsistencyReceipt(file) ? "consistency-receipt" : "receipt", content: file };
+  const ascii = decodeAscii(file);
+  if (PROOF.test(ascii)) {
+    const { salt, proof, ...others } = membersIn(file);
+    const isSalted = typeof salt === "string" && SALT.test(salt) && Object.keys(others).length === 0;
+    return isSalted
+      ? { kind: "proof", content: JSON.stringify(proof), salt: fromHex(salt) }
+      : { kind: "proof", content: file };
+  }
+  if (ascii.startsWith("{")) return { kind: "receipt", content: file };
+  if (WITNESS_PROOF.test(ascii)) return noteIn("witness-proof", file);
+  return CHECKPOINT.test(ascii) ? noteIn("checkpoint", file) : undefined;
+}
+
+/**
+ * Like `identify`, but reads no more of an auditor's file than its beginning.
+ * @throws {ReceiptError} `too-large`.
+ */
+export async function identifyChunks(chunks: AsyncIterator<Uint8Array>): Promise<Evidence | undefined> {
+  const read: Uint8Array[] = [];
+  let length = 0;
+  for (let next = await chunks.next(); next.done !== true; next = await chunks.next()) {
+    const isHeadNew = length < HEAD_BYTES;
+    if (next.value.length > 0) read.push(next.value.slice());
+    length += next.value.length;
+    if (isHeadNew && isAuditFile(concatBytes(...read)))
+      return { kind: "audit-file", content: chunksOf(concatBytes(...read), chunks) };
+    if (length > PROOF_BYTES_MAX) throw new ReceiptError("too-large", "this is too long for a proof");
+  }
+  const whole = new Uint8Array(length);
+  for (const chunk of read.reverse()) {
+    length -= chunk.length;
+    whole.set(chunk, length);
+  }
+  return identify(whole);
+}
+
+async function* chunksOf(first: Uint8Array, rest?: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield first;
+  if (rest !== undefined) yield* { [Symbol.asyncIterator]: () => rest };
+}
+
+/** An editor may have changed the line ends, and the white space around the text. */
+function noteIn(kind: "witness-proof" | "checkpoint", file: Uint8Array | string): Evidence | undefined {
+  try {
+    return { kind, content: `${decodeText(file).replaceAll("\r\n", "\n").trim()}\n` };
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}

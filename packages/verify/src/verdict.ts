@@ -1,0 +1,67 @@
+/** What `verify` takes, and what it returns. */
+import type { AuditRow } from "./audit-file/events.js";
+import type { Description } from "./describe.js";
+import type { Finding, Kind } from "./kinds.js";
+import type { ContradictionError } from "./receipt/contradiction.js";
+import type { ReceiptError } from "./receipt/errors.js";
+import type { ReceiptCrypto } from "./receipt/receipt-crypto.js";
+import type { KeyHistory } from "./standing.js";
+import type { WitnessError } from "./witness/errors.js";
+import type { QuorumOptions, WitnessedCheckpoint } from "./witness/proof.js";
+import type { LogSource } from "./witness/tiles.js";
+
+/** What you trust, and what you demand. A demand that a file cannot meet is never skipped. */
+export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
+  /**
+   * The current certificate of the service in PEM or DER, or only its public key. Get it from a
+   * source that you trust, because every verdict rests on it.
+   */
+  readonly serviceCertificate: string | Uint8Array;
+  /** The kinds of file that you expect. Default: all. */
+  readonly kinds?: readonly K[] | undefined;
+  /** Demands a quorum of witnesses. A proof and an auditor's file need the published `log` too. */
+  readonly witnesses?: (QuorumOptions & { readonly log?: LogSource | undefined }) | undefined;
+  /** Demands that the application attached these claims to the transaction of a receipt. */
+  readonly claims?: Uint8Array | undefined;
+  /**
+   * Demands that this is what was committed: the value or the file of a proof, or the claims or the
+   * ledger entry of a receipt. For a large file, give a function that returns its HMAC-SHA-256.
+   */
+  readonly record?: Uint8Array | ((salt: Uint8Array) => Promise<Uint8Array>) | undefined;
+  /**
+   * Gets the rows of an auditor's file as they are read. **Only the verdict proves them.**
+   * @param timeMs - The time of the last transaction so far.
+   */
+  readonly onRows?: ((rows: readonly AuditRow[], timeMs: number | undefined) => void | Promise<void>) | undefined;
+  /** Default: Web Crypto. */
+  readonly crypto?: ReceiptCrypto | undefined;
+}
+
+export type Verdict<K extends Kind = Kind> = Valid<K> | Invalid;
+
+/** The file is genuine. Compare its `facts` with what you wanted to know. */
+export type Valid<K extends Kind = Kind> = Extract<Finding, { readonly kind: K }> &
+  Omit<Description, "isWhole"> & {
+    /** A `limited` file leaves something open, such as a former key's word. A part says what. */
+    readonly result: "proven" | "limited";
+    /** What the witnesses have signed, if you demanded them. */
+    readonly witnessed: WitnessedCheckpoint | undefined;
+    readonly error?: undefined;
+  };
+
+export interface Invalid {
+  /**
+   * - `refused`: the file is false or damaged, or does not meet a demand.
+   * - `unchecked`: nothing is known about it, because your certificate or options do not fit.
+   */
+  readonly result: "refused" | "unchecked";
+  /** Undefined if the file is no evidence at all. */
+  readonly kind: Kind | undefined;
+  readonly title: string;
+  /** Continues a sentence such as "The file is not valid: …". */
+  readonly reason: string;
+  /** Its class and its `code` tell the causes apart. */
+  readonly error: ReceiptError | ContradictionError | WitnessError;
+  /** With the code `other-record`, this is what the file shows without your record. */
+  readonly fileAlone?: Valid;
+}
