@@ -1,5 +1,5 @@
 /** What a node prints when it has started, and what its operator must do next. */
-import { access } from "node:fs/promises";
+import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { RunningNode } from "@sealane/node";
 import { shellWord } from "@sealane/wire";
@@ -16,7 +16,7 @@ export async function announce(
 ): Promise<void> {
   const dataDir = resolve(flags.dataDir);
   const serviceCertificate = join(dataDir, "service.pem");
-  const memberKey = await ifExists(join(dataDir, "member0.private.pem"));
+  const memberKey = [join(dataDir, "member0.private.pem")].find(existsSync);
   const { phase } = node.state();
   const facts = {
     nodeId: node.nodeId,
@@ -94,13 +94,4 @@ export function shareCommand({ apiUrl }: RunningNode): string {
 export function trustCommand({ nodeId }: RunningNode, serviceCertificate = "service.pem", url?: string): string {
   const service = `--service-cert ${shellWord(serviceCertificate)} --url ${url === undefined ? "https://…" : shellWord(url)}`;
   return `sealane trust ${nodeId} --member-key MEMBER_KEY.pem ${service}`;
-}
-
-async function ifExists(path: string): Promise<string | undefined> {
-  try {
-    await access(path);
-    return path;
-  } catch {
-    return undefined;
-  }
 }

@@ -24,5 +24,3 @@ export function exitCodeOf(error: unknown): number {
   if (error instanceof CliError) return error.exitCode;
   return fieldsOf(error).name === "OperateError" && errorCode(error) === "bad-option" ? EXIT_USAGE : EXIT_FAILURE;
 }
-
-export { errorCode };

@@ -2,6 +2,7 @@
 import { spawn } from "node:child_process";
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { delimiter } from "node:path";
+import { connect } from "@sealane/client";
 import { expect, test } from "vitest";
 import { finished, MAIN } from "./command.js";
 import { command } from "./fake-io.js";
@@ -106,10 +107,10 @@ test("the commands and the program of the page for auditors work", async () => {
   await writeFile(at("contract.pdf"), "%PDF");
 
   const built = new URL("../../../packages/client/dist/", import.meta.url);
-  const program = /^```js\n(.*?)^```$/ms.exec(page)?.[1]?.replace(/sealane\/client\/(\w+)/g, `${built.href}$1.js`);
+  const program = /^```js\n(.*?)^```$/ms.exec(page)?.[1]?.replace("sealane/client", `${built.href}index.js`);
   await writeFile(at("check.mjs"), program ?? "");
   const { check } = await import(/* @vite-ignore */ at("check.mjs"));
-  const { saved } = await check(node.client, node.serviceCertificate, undefined);
+  const { saved } = await check(node.client, undefined);
 
   await writeFile(at("sealane"), `#!/bin/sh\nexec "${process.execPath}" "${MAIN}" "$@"\n`, { mode: 0o755 });
   const env = {
@@ -124,6 +125,7 @@ test("the commands and the program of the page for auditors work", async () => {
     const pattern = output.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replaceAll("…", ".+");
     expect({ line, stdout, stderr }).toEqual({ line, stdout: expect.stringMatching(`^${pattern}$`), stderr: "" });
   }
-  const last = await check(node.client, await readFile(at("service.pem"), "utf8"), saved);
+  const renewed = connect({ urls: [node.apiUrl], serviceCertificate: await readFile(at("service.pem"), "utf8") });
+  const last = await check(renewed, saved).finally(() => renewed.close());
   expect([new TextDecoder().decode(last.change.value), last.saved === saved]).toEqual(["950", false]);
 });

@@ -7,6 +7,7 @@ import { connect } from "@sealane/client";
 import { Proofs } from "@sealane/client/proofs";
 import { fieldsOf } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
+import { signedByStranger } from "../../../packages/ledger/test/stamped.js";
 import { run as runCommand } from "../src/cli.js";
 import { sealane } from "./command.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
@@ -308,6 +309,11 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
   await ok("rotate-service-key", "--member-key", at("node0/member0.private.pem"), ...first.service);
   await expect.poll(() => readFile(at("node0/service.pem"), "utf8")).not.toBe(first.serviceCertificate);
   await expectKept(first);
+  await writeFile(at("forged.json"), await signedByStranger(await readFile(at("kept.json"), "utf8")));
+  for (const source of [first.apiUrl, first.dataDir]) {
+    const args = ["proof", "verify", at("forged.json"), ...first.trust, "--with", source];
+    expect(await command(args)).toEqual(fails(/other-service/));
+  }
   await first.stop();
 
   const recovered = await run(at("node0"), "recover", "--majority-is-lost");

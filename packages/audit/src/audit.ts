@@ -1,6 +1,5 @@
 /** An audit log in a PostgreSQL database, which a ledger proves (docs/audit-log.md). */
-import { type Client, type ConnectOptions, connect } from "@sealane/client";
-import { Proofs } from "@sealane/client/proofs";
+import { type Client, type ConnectOptions, connect, Proofs } from "@sealane/client";
 import { auditFileEnd, auditFilePage, auditFileStart, EVENTS_FORMAT } from "@sealane/receipt/audit";
 import { errorMessage, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";

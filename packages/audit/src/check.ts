@@ -1,5 +1,5 @@
 /** Finds rows of the log that somebody has changed, removed or added. */
-import type { Proofs } from "@sealane/client/proofs";
+import type { Proofs } from "@sealane/client";
 import { compare, erasures, type Period } from "./compare.js";
 import type { Log } from "./relay.js";
 

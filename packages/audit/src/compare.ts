@@ -1,6 +1,7 @@
 /** Reads the rows of the log beside the digests that the ledger proves. Its memory is bounded. */
 import { createHash } from "node:crypto";
-import type { ExportPage, Proofs } from "@sealane/client/proofs";
+import type { Proofs } from "@sealane/client";
+import type { ExportPage } from "@sealane/client/proofs";
 import { readBatch, readErased } from "@sealane/receipt/audit";
 import { equalBytes, utf8 } from "@sealane/wire";
 import type { Query } from "./database.js";

@@ -1,15 +1,29 @@
 /** A ledger with stamps, and a plain list of its changes to compare proofs with. */
 
 import type { Moment, ProofOptions, ProvenChange } from "@sealane/verify/parts";
-import { compareBytes, ExportCheck, suiteCrypto } from "@sealane/verify/parts";
-import { fromUtf8, seqno, utf8, view, type WriteSet } from "@sealane/wire";
+import { compareBytes, ExportCheck, statementOf, suiteCrypto } from "@sealane/verify/parts";
+import { base64, fromBase64, fromUtf8, seqno, utf8, view, type WriteSet } from "@sealane/wire";
+import { decodeConsistency } from "../../verify/src/cose/cose-sign1.js";
+import { encodeConsistencyReceipt } from "../src/cose/encode-cose.js";
+import { signCose } from "../src/cose/sign-cose.js";
 import { addStamp, firstStamp, lastChangeOf, type StampedState } from "../src/entry/add-stamp.js";
 import type { DecodedEntry } from "../src/entry/decode-entry.js";
 import { CALLER_TABLE } from "../src/entry/stamp.js";
 import { makeExportPage } from "../src/prove/make-export.js";
 import { makeKeyProof } from "../src/prove/make-proof.js";
 import type { Making, Prover } from "../src/prove/page-maker.js";
-import { createLedger, decode, genesis, secrets, service, servicePem, serviceSigner, sign, suite } from "./fixture.js";
+import {
+  createLedger,
+  createService,
+  decode,
+  genesis,
+  secrets,
+  service,
+  servicePem,
+  serviceSigner,
+  sign,
+  suite,
+} from "./fixture.js";
 
 export const trust = { crypto: suiteCrypto(suite), serviceCertificate: servicePem };
 /** By map and key. Null removes a key. */
@@ -165,4 +179,17 @@ export function resigned(text: string, change: (page: any) => unknown, { keyPair
   change(page);
   const signature = Buffer.from(suite.sign(keyPair.privateKey, utf8(JSON.stringify(page)))).toString("base64");
   return JSON.stringify({ ...page, signature });
+}
+
+/** Keeps the true root of a proof, and signs everything with a key that the service never had. */
+export async function signedByStranger(text: string): Promise<string> {
+  const stranger = createService();
+  const { receipt } = JSON.parse(text).root;
+  const { header, proofs } = decodeConsistency(fromBase64(receipt));
+  const cose = signCose(suite, serviceSigner(stranger), header.txId, (await statementOf(receipt, trust)).root);
+  const change = (page) => {
+    page.root.receipt = base64(encodeConsistencyReceipt(cose, proofs[0]));
+    page.service = base64(stranger.keyPair.publicKey.spki);
+  };
+  return resigned(text, change, stranger);
 }

@@ -22,28 +22,12 @@ export {
   readCertificate,
 } from "./audit-file/lines.js";
 export {
-  ALGORITHM_LABEL,
-  CCF_LABEL,
-  CONSISTENCY_PROOFS,
+  COSE,
   COSE_ALGORITHMS,
-  COSE_SIGN1_TAG,
   type CoseHeader,
-  type CoseProof,
   type CoseSign1,
-  CWT_CLAIMS_LABEL,
   coseSignedBytes,
   decodeCoseSign1,
-  INCLUSION_PROOFS,
-  ISSUED_AT,
-  ISSUER,
-  KEY_ID_LABEL,
-  PROOF_LEAF,
-  PROOF_PATH,
-  PROOFS_LABEL,
-  SUBJECT,
-  TX_ID,
-  VDS_CCF,
-  VDS_LABEL,
 } from "./cose/cose-sign1.js";
 export { type Description, describeExport, describeProof, iso } from "./describe.js";
 export { identify, KIND_NAMES } from "./kinds.js";

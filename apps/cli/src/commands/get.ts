@@ -1,5 +1,5 @@
 /** `sealane get`: reads one record, as it is or as it was. */
-import type { Subject } from "@sealane/client/proofs";
+import type { Subject } from "@sealane/client";
 import { safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type { Command } from "commander";

@@ -1,6 +1,6 @@
 /** `sealane proof`: proves what was written, by whom and when. */
 import { type Command, Option } from "commander";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import type { ExportFlags } from "../proof/export.js";
@@ -41,7 +41,7 @@ export function addProof(program: Command, io: Io): void {
     .addHelpText("after", example("get ship-1 --at 2025-12-31 --out proof.json"))
     .action(async (key: string | undefined, flags: GetProofFlags) => {
       const subject = subjectOf(key, flags);
-      if (flags.force === true && flags.out === undefined) throw usage("--force needs --out");
+      if (flags.force === true && flags.out === undefined) throw usageError("--force needs --out");
       const { getProof } = await import("../proof/get.js");
       await getProof(io, subject, flags);
     });
@@ -63,7 +63,7 @@ export function addProof(program: Command, io: Io): void {
   addUserOptions(exported)
     .addHelpText("after", example("export --from 2025-01-01 --to 2025-12-31 --out audit.html"))
     .action(async (flags: ExportFlags) => {
-      if (flags.to !== undefined && flags.to <= flags.from) throw usage("--from must be before --to");
+      if (flags.to !== undefined && flags.to <= flags.from) throw usageError("--from must be before --to");
       const { exportPeriod } = await import("../proof/export.js");
       await exportPeriod(io, flags);
     });
@@ -113,13 +113,9 @@ export function addProof(program: Command, io: Io): void {
     .addHelpText("after", example("verify proof.json", "verify audit.html --list"))
     .action(async (path: string, flags: VerifyProofFlags) => {
       if ((flags.policy === undefined) !== (flags.checkpoints === undefined))
-        throw usage("--policy and --checkpoints need each other");
-      if (flags.maxAge !== undefined && flags.policy === undefined) throw usage("--max-age needs --policy");
+        throw usageError("--policy and --checkpoints need each other");
+      if (flags.maxAge !== undefined && flags.policy === undefined) throw usageError("--max-age needs --policy");
       const { verifyProofFile } = await import("../proof/verify.js");
       await verifyProofFile(io, path, flags.with === undefined ? flags : { ...flags, url: addressIn(flags.with) });
     });
-}
-
-function usage(message: string): CliError {
-  return new CliError(message, { exitCode: EXIT_USAGE });
 }

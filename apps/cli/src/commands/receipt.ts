@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import type { TxId } from "@sealane/wire";
 import type { Command } from "commander";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import type { GetReceiptFlags } from "../receipt/get.js";
 import type { VerifyReceiptFlags } from "../receipt/verify.js";
@@ -41,11 +41,10 @@ export function addReceipt(program: Command, io: Io): void {
     )
     .action(async (from: string, transaction: TxId, flags: GetReceiptFlags) => {
       const url = addressIn(from);
-      if (flags.to !== undefined && flags.consistency !== true)
-        throw new CliError("--to needs --consistency", { exitCode: EXIT_USAGE });
+      if (flags.to !== undefined && flags.consistency !== true) throw usageError("--to needs --consistency");
       if (flags.consistency === true && (url === undefined || flags.claims !== undefined)) {
         const why = "--consistency needs a node's address, because the service signs it, and takes no --claims";
-        throw new CliError(why, { exitCode: EXIT_USAGE });
+        throw usageError(why);
       }
       if (url !== undefined) {
         const { askReceipt } = await import("../receipt/ask.js");
@@ -92,6 +91,6 @@ export function addressIn(from: string): string | undefined {
     return nodeUrl(from);
   } catch (cause) {
     const expected = cause instanceof Error ? cause.message : "";
-    throw new CliError(`the address is invalid. ${expected}`, { exitCode: EXIT_USAGE, cause });
+    throw usageError(`the address is invalid. ${expected}`, { cause });
   }
 }

@@ -1,5 +1,5 @@
 /** What commands about one key take: a record, or an endpoint of an application. */
-import type { Proofs, Subject } from "@sealane/client/proofs";
+import type { Proofs, Subject } from "@sealane/client";
 import { errorCode } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
@@ -60,8 +60,8 @@ export function withProofs<T>(
   work: (proofs: Proofs, ...rest: Parameters<Parameters<typeof withService>[1]>) => Promise<T>,
 ): Promise<T> {
   return withService(options, async (client, service) => {
-    const { Proofs } = await import("@sealane/client/proofs");
-    const { suiteCrypto } = await import("@sealane/ledger/receipt");
+    const { Proofs } = await import("@sealane/client");
+    const { suiteCrypto } = await import("@sealane/verify");
     const { nativeSuite } = await import("../inputs.js");
     const proofs = new Proofs(client, { serviceCertificate: service.pem, crypto: suiteCrypto(nativeSuite) });
     return work(proofs, client, service).catch((cause: unknown) => {

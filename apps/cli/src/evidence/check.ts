@@ -63,7 +63,6 @@ export function howToConfirm(rootTxId?: TxId): string {
 
 function refusalText({ kind }: EvidenceFile, error: Invalid["error"], reason: string): string {
   const why = `${reason} (${error.code})`;
-  if (error.code === "other-record") return `${why}. One changed byte is enough for that`;
   if (error instanceof ContradictionError) return why;
   if (error.code === "bad-service-certificate") return `--service-cert: ${reason}`;
   if (error.code === "stale") {

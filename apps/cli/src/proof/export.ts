@@ -1,8 +1,8 @@
 /** Writes the changes of a period to one file for an auditor, and checks each page on its way. */
 import type { ExportFacts } from "@sealane/client/proofs";
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
-import { safeText } from "@sealane/wire";
-import { CliError, errorCode } from "../cli-error.js";
+import { errorCode, safeText } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
 import { type SubjectFlags, withProofs } from "../commands/subject.js";
 import { type Io, signalExitCode } from "../io.js";
 import { requireFree, writeNewFile } from "./new-file.js";

@@ -1,8 +1,8 @@
 /** Verifies a proof or an auditor's file, and prints what it shows. */
 import { isOwnViewer } from "@sealane/receipt/audit";
 import { type AuditRow, type Valid, type VerifyOptions, verify } from "@sealane/verify";
-import { safeText } from "@sealane/wire";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { errorCode, fieldsOf, safeText } from "@sealane/wire";
+import { CliError, usageError } from "../cli-error.js";
 import { type CheckFlags, checkFile, howToConfirm } from "../evidence/check.js";
 import { type EvidenceFile, isProofOfValues, openEvidence } from "../evidence/evidence-file.js";
 import type { Io } from "../io.js";
@@ -32,7 +32,7 @@ export async function verifyProofFile(io: Io, path: string, flags: VerifyProofFl
     throw new CliError(`"${path}" is neither a proof nor an auditor's file, or it is cut off or damaged. ${advice}`);
   }
   if (flags.list === true && file.kind !== "audit-file")
-    throw new CliError("--list is for an auditor's file, and this is one proof", { exitCode: EXIT_USAGE });
+    throw usageError("--list is for an auditor's file, and this is one proof");
   if (record !== undefined && !file.isSalted)
     throw new CliError(`"${path}" has no salt. --file needs what \`sealane proof file\` has written`);
   const quorum = policy === undefined ? undefined : await import("../witness/proofs.js");
@@ -43,7 +43,12 @@ export async function verifyProofFile(io: Io, path: string, flags: VerifyProofFl
     witnesses,
     record: record === undefined ? undefined : (salt) => saltedDigest(record, salt),
     onRows: (rows, timeMs) => shown?.advance(rows.length, timeMs),
-  }).finally(() => shown?.stop());
+  })
+    .catch((error: unknown) => {
+      if (errorCode(fieldsOf(error).cause) !== "other-record") throw error;
+      throw new CliError(`"${record}" is not the file that the proof shows. One changed byte is enough for that`);
+    })
+    .finally(() => shown?.stop());
 
   const lack = lackOf(verdict);
   const hasOwnViewer = verdict.kind === "proof" || isOwnViewer(verdict.viewer);
@@ -53,8 +58,15 @@ export async function verifyProofFile(io: Io, path: string, flags: VerifyProofFl
     verdict.kind === "proof"
       ? { ...proofJson(verdict.facts), ...(file.isSalted && { file: record ?? null }) }
       : { ...exportJson(verdict.facts), hasOwnViewer };
-  const lines = [...descriptionLines(verdict), ...(witnessed?.lines ?? [])];
-  if (file.isSalted && record === undefined) lines.push("To compare that file, name it with --file.");
+  const lines = descriptionLines(verdict);
+  // The last part of such a verdict is about the file, whose name only the command knows.
+  if (file.isSalted)
+    lines.splice(
+      -1,
+      1,
+      record ? `"${record}" is the file with that digest.` : "No file was compared. Name it with --file.",
+    );
+  lines.push(...(witnessed?.lines ?? []));
   const printed =
     flags.json === true ? [JSON.stringify({ ok: lack === undefined, ...json, ...witnessed?.json })] : lines;
   await io.printLine(printed.map(safeText).join("\n"));

@@ -1,7 +1,7 @@
 /** Gets a receipt from a node, verifies it and prints it. */
 import { Auditor, ClientError, ContradictionError } from "@sealane/client";
-import { base64, formatTxId, fromUtf8, type TxId } from "@sealane/wire";
-import { CliError, errorCode } from "../cli-error.js";
+import { base64, errorCode, formatTxId, fromUtf8, type TxId } from "@sealane/wire";
+import { CliError } from "../cli-error.js";
 import { withService } from "../commands/service-options.js";
 import { requireKnown } from "../history/require-known.js";
 import { readClaims } from "../inputs.js";

@@ -2,7 +2,7 @@
 import type { Valid } from "@sealane/verify";
 import { type ConfirmedReceipt, iso, type ReceiptFacts } from "@sealane/verify/parts";
 import { formatTxId, hex } from "@sealane/wire";
-import { CliError, EXIT_USAGE } from "../cli-error.js";
+import { usageError } from "../cli-error.js";
 import { type CheckFlags, checkFile, howToConfirm } from "../evidence/check.js";
 import { openReceipt } from "../evidence/evidence-file.js";
 import { readClaims } from "../inputs.js";
@@ -16,7 +16,7 @@ export async function verifyReceiptFile(io: Io, path: string, flags: VerifyRecei
   const file = await openReceipt(path);
   if (file.kind === "consistency-receipt" && (flags.with ?? flags.claims) !== undefined) {
     const order = "Name the receipt of the transaction first, and the consistency receipt after --with";
-    throw new CliError(`this is a consistency receipt. ${order}`, { exitCode: EXIT_USAGE });
+    throw usageError(`this is a consistency receipt. ${order}`);
   }
   const { verdict } = await checkFile(file, flags, { kinds: ["receipt", "consistency-receipt"], claims });
   // With --with, the signer of the receipt does not count.

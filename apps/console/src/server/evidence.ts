@@ -1,5 +1,5 @@
 /** Gets proofs and auditor's files. The page gets them only after they are verified. */
-import { Proofs } from "@sealane/client/proofs";
+import { Proofs } from "@sealane/client";
 import { nativeSuite } from "@sealane/crypto/native";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";

@@ -1,76 +1,50 @@
 /** Writes the COSE forms that `cose-sign1.ts` reads. */
 
 import type { ConsistencyProof } from "@sealane/verify/parts";
-import {
-  ALGORITHM_LABEL,
-  CCF_LABEL,
-  CONSISTENCY_PROOFS,
-  COSE_SIGN1_TAG,
-  type CoseHeader,
-  type CoseProof,
-  type CoseSign1,
-  CWT_CLAIMS_LABEL,
-  INCLUSION_PROOFS,
-  ISSUED_AT,
-  ISSUER,
-  KEY_ID_LABEL,
-  PROOF_LEAF,
-  PROOF_PATH,
-  PROOFS_LABEL,
-  SUBJECT,
-  TX_ID,
-  VDS_CCF,
-  VDS_LABEL,
-} from "@sealane/verify/parts";
+import { COSE, type CoseHeader, type CoseSign1 } from "@sealane/verify/parts";
 import { formatTxId, utf8 } from "@sealane/wire";
 import { encode, Tagged } from "cborg";
 
 export function encodeCoseHeader({ algorithm, keyId, issuedAt, issuer, subject, txId }: CoseHeader): Uint8Array {
   const claims: Members = [
-    [ISSUED_AT, issuedAt],
-    [ISSUER, issuer],
-    [SUBJECT, subject],
+    [COSE.claims.issuedAt, issuedAt],
+    [COSE.claims.issuer, issuer],
+    [COSE.claims.subject, subject],
   ];
   const members: Members = [
-    [ALGORITHM_LABEL, algorithm],
-    [KEY_ID_LABEL, utf8(keyId)],
-    [VDS_LABEL, VDS_CCF],
-    [CWT_CLAIMS_LABEL, new Map(claims)],
-    [CCF_LABEL, new Map([[TX_ID, formatTxId(txId)]])],
+    [COSE.header.algorithm, algorithm],
+    [COSE.header.keyId, utf8(keyId)],
+    [COSE.header.vds, COSE.vdsOfCcf],
+    [COSE.header.claims, new Map(claims)],
+    [COSE.header.ccf, new Map([[COSE.txId, formatTxId(txId)]])],
   ];
   return encodeCbor(new Map(members));
 }
 
 /** Encodes a signature for a signature entry, or a receipt if there is a proof. */
-export function encodeCoseSign1({ protectedBytes, signature, proof }: Omit<CoseSign1, "header">): Uint8Array {
-  const unprotected: Members =
-    proof === undefined ? [] : [[PROOFS_LABEL, new Map([[INCLUSION_PROOFS, [encodeProof(proof)]]])]];
-  return encodeCbor(new Tagged(COSE_SIGN1_TAG, [protectedBytes, new Map(unprotected), null, signature]));
+export function encodeCoseSign1({ proof, ...signed }: Omit<CoseSign1, "header">): Uint8Array {
+  if (proof === undefined) return encodeSigned(signed, new Map());
+  const { writeSetDigest, commitEvidence, claimsDigest, path } = proof;
+  return encodeSigned(signed, proofsOf(COSE.proofs.inclusion, [writeSetDigest, commitEvidence, claimsDigest], path));
 }
 
 /** Encodes a consistency receipt (docs/spec/ledger.md §9.5). */
-export function encodeConsistencyReceipt(
-  { protectedBytes, signature }: Pick<CoseSign1, "protectedBytes" | "signature">,
-  { anchor, path }: ConsistencyProof,
-): Uint8Array {
-  const members: Members = [
-    [PROOF_LEAF, anchor],
-    [PROOF_PATH, pathItems(path)],
-  ];
-  const unprotected = new Map([[PROOFS_LABEL, new Map([[CONSISTENCY_PROOFS, [encodeCbor(new Map(members))]]])]]);
-  return encodeCbor(new Tagged(COSE_SIGN1_TAG, [protectedBytes, unprotected, null, signature]));
+export function encodeConsistencyReceipt(signed: Signed, { anchor, path }: ConsistencyProof): Uint8Array {
+  return encodeSigned(signed, proofsOf(COSE.proofs.consistency, anchor, path));
 }
 
-function pathItems(path: CoseProof["path"]): unknown[] {
-  return path.map((step) => ("left" in step ? [true, step.left] : [false, step.right]));
+type Signed = Pick<CoseSign1, "protectedBytes" | "signature">;
+
+function encodeSigned({ protectedBytes, signature }: Signed, unprotected: Map<number, unknown>): Uint8Array {
+  return encodeCbor(new Tagged(COSE.tag, [protectedBytes, unprotected, null, signature]));
 }
 
-function encodeProof({ writeSetDigest, commitEvidence, claimsDigest, path }: CoseProof): Uint8Array {
+function proofsOf(kind: number, start: unknown, path: ConsistencyProof["path"]): Map<number, unknown> {
   const members: Members = [
-    [PROOF_LEAF, [writeSetDigest, commitEvidence, claimsDigest]],
-    [PROOF_PATH, pathItems(path)],
+    [COSE.proof.start, start],
+    [COSE.proof.path, path.map((step) => ("left" in step ? [true, step.left] : [false, step.right]))],
   ];
-  return encodeCbor(new Map(members));
+  return new Map([[COSE.proofs.all, new Map([[kind, [encodeCbor(new Map(members))]]])]]);
 }
 
 type Members = (readonly [number | string, unknown])[];

@@ -104,11 +104,9 @@ export class CborReader {
     return values as Values; // each member has filled its own place
   }
 
-  /** Skips an empty map. @returns false, without reading anything, if something else comes next. */
-  skipEmptyMap(): boolean {
-    const empty = this.#peek() === MAP << 5;
-    if (empty) this.#offset++;
-    return empty;
+  /** Reads the head of a map. @returns the number of members that follow. */
+  members(): number {
+    return this.#head(MAP);
   }
 
   end(): void {

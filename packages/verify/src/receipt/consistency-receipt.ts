@@ -3,8 +3,7 @@
  * begins with an older one.
  */
 import { equalBytes, formatTxId, hex, type TxId } from "@sealane/wire";
-import { COSE_ALGORITHMS, coseSignedBytes } from "../cose/cose-sign1.js";
-import { type CoseConsistency, readConsistency } from "../cose/read-consistency.js";
+import { COSE_ALGORITHMS, type CoseConsistency, coseSignedBytes, decodeConsistency } from "../cose/cose-sign1.js";
 import { readServices, unwrapReceipt } from "./as-given.js";
 import { ContradictionError } from "./contradiction.js";
 import { ReceiptError } from "./errors.js";
@@ -69,7 +68,7 @@ export function isConsistencyReceipt(given: Uint8Array | string): boolean {
 
 export function consistencyIn(given: Uint8Array | string): CoseConsistency | undefined {
   const bytes = unwrapReceipt(given);
-  return typeof bytes === "string" ? undefined : readConsistency(bytes);
+  return typeof bytes === "string" ? undefined : decodeConsistency(bytes);
 }
 
 /** @throws {ReceiptError} `bad-service-certificate`. */

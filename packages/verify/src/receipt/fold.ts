@@ -1,6 +1,6 @@
 /** Computes the roots to which proofs lead. It checks no signature. */
 import { concatBytes, equalBytes, utf8 } from "@sealane/wire";
-import type { CoseConsistency } from "../cose/read-consistency.js";
+import type { CoseConsistency } from "../cose/cose-sign1.js";
 import { lateLedgerJoin } from "../merkle/hash-rules.js";
 import { foldConsistency, foldPath } from "../merkle/tree.js";
 import { ReceiptError } from "./errors.js";

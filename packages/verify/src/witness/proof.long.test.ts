@@ -20,10 +20,9 @@ test("each flipped bit of a proof is refused, or changes nothing that it shows",
 
 test("the verifier works in a bundle for the web", async () => {
   const proof = await proofOf(JSON.stringify(world.receipt(3).json), [["a", 1_000]]);
-  const code = `import { webCrypto } from "@sealane/ledger/receipt";
-    import { parsePolicy, verifyWitnessProof } from "@sealane/ledger/witness";
-    export default (proof, text, serviceCertificate) =>
-      verifyWitnessProof(proof, { crypto: webCrypto(crypto.subtle), serviceCertificate, policy: parsePolicy(text) });`;
+  const code = `import { parsePolicy, verify } from "@sealane/verify";
+    export default async (proof, text, serviceCertificate) =>
+      (await verify(proof, { serviceCertificate, witnesses: { policy: parsePolicy(text) } })).facts;`;
   const bundle = await bundleForWeb(code, fileURLToPath(new URL("../..", import.meta.url)));
   expect(bundle).not.toMatch(/["']node:/);
   const { default: verify } = await import(/* @vite-ignore */ `data:text/javascript,${encodeURIComponent(bundle)}`);
