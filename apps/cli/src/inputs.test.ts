@@ -3,10 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServiceIdentity, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
+import { parseLedgerSecrets } from "@sealane/ledger";
 import { fieldsOf } from "@sealane/wire";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readCertificate, readMember, readPrivateKey, readText } from "./inputs.js";
-import { parseSecrets, readLedgerSecrets } from "./ledger/secrets.js";
+import { readLedgerSecrets } from "./ledger/secrets.js";
 
 const KEY = "ab".repeat(32);
 let dir = "";
@@ -52,7 +53,9 @@ test("an error names the file and the reason", async () => {
 });
 
 test("no error quotes a ledger secret", async () => {
-  expect(parseSecrets(`[{"from_seqno":1,"key":"${KEY}"}]`)).toEqual([{ from: 1, key: new Uint8Array(32).fill(0xab) }]);
+  expect(parseLedgerSecrets(`[{"from_seqno":1,"key":"${KEY}"}]`)).toEqual([
+    { from: 1, key: new Uint8Array(32).fill(0xab) },
+  ]);
   const wrong = [
     "",
     "[]",
@@ -65,7 +68,7 @@ test("no error quotes a ledger secret", async () => {
     `[{"key":"${KEY}"}]`,
   ];
   for (const text of wrong) {
-    expect(parseSecrets(text), text).toBeUndefined();
+    expect(parseLedgerSecrets(text), text).toBeUndefined();
     const failure = await readLedgerSecrets(await file("secrets.json", text)).catch((error: unknown) => error);
     expect(String(failure)).not.toContain(KEY);
     expect(fieldsOf(failure).cause).toBeUndefined();

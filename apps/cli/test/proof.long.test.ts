@@ -275,6 +275,7 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
   const { txId } = await first.client.put("k", "kept");
   const [{ time }] = await json("history", "k", "--times", ...first.service);
   await first.client.put("k", "next");
+  await first.save(at("receipt"), txId);
   const until = ["--to", new Date(Date.parse(time) + 1).toISOString()];
   await ok("proof", "get", "k", "--at", txId, "--out", at("kept.json"), ...first.service);
   await ok("proof", "export", ...EVER, ...until, "--out", at("kept.html"), ...first.service);
@@ -309,6 +310,8 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
   await ok("rotate-service-key", "--member-key", at("node0/member0.private.pem"), ...first.service);
   await expect.poll(() => readFile(at("node0/service.pem"), "utf8")).not.toBe(first.serviceCertificate);
   await expectKept(first);
+  const kept = await json("receipt", "verify", at("receipt"), ...first.trust, "--with", first.apiUrl);
+  expect(kept).toMatchObject([{ standing: "confirmed", consistency: expect.any(String) }]);
   await writeFile(at("forged.json"), await signedByStranger(await readFile(at("kept.json"), "utf8")));
   for (const source of [first.apiUrl, first.dataDir]) {
     const args = ["proof", "verify", at("forged.json"), ...first.trust, "--with", source];

@@ -54,7 +54,7 @@ export interface VerifiedConsistency {
  * @example
  * const auditor = new Auditor(client, { saved });
  * await auditor.check();
- * await writeFile("root.txt", auditor.save() ?? "");
+ * const root = auditor.save(); // for `saved` of the next run
  */
 export class Auditor {
   readonly #client: Pick<Client, "call" | "status">;
@@ -64,7 +64,9 @@ export class Auditor {
   #lastCheck: Promise<unknown> = Promise.resolve();
 
   /** @throws {ClientError} `malformed` if `saved` is not what `save` returns. */
-  constructor(client: Omit<Client, "call">, { saved, ...options }: AuditorOptions = {}) {
+  constructor(client: Omit<Client, "call">, options: AuditorOptions = {}) {
+    if (typeof options !== "object") throw malformed("give the saved root as { saved }");
+    const { saved } = options;
     // An empty file must not start anew in silence.
     if (saved !== undefined && !isConsistencyReceipt(saved)) throw malformed("`saved` is not what `save` has returned");
     this.#client = client as Client; // a typed client has `call` too, with narrower types

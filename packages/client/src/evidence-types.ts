@@ -26,7 +26,7 @@ export interface VerifiedReceipt {
   readonly receipt: Uint8Array;
   /** What the receipt proves. */
   readonly facts: ReceiptFacts;
-  /** Its result is `limited` if only a former key of the service vouches for the receipt. */
+  /** Its result is `limited` if the receipt rests on a key from before a recovery. */
   readonly verdict: Valid<"receipt">;
 }
 

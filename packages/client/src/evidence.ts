@@ -17,7 +17,8 @@ import { askPast, historyPath, isRecords, momentText, otherQuestion, textOf, tru
 export async function checkReceipt(txId: string, receipt: Uint8Array, checks: ReceiptChecks): Promise<VerifiedReceipt> {
   const { serviceCertificate, claims, crypto } = checks;
   const verdict = await verify(receipt, { serviceCertificate, claims, crypto, kinds: ["receipt"] });
-  if (verdict.error !== undefined) throw refusal(`the receipt of ${txId}`, verdict.error);
+  const advice = verdict.error?.code === "not-endorsed" ? '. After a new service key, ask for the form "cose"' : "";
+  if (verdict.error !== undefined) throw refusal(`the receipt of ${txId}`, verdict.error, advice);
   const facts = verdict.signed;
   if (facts === undefined) throw new TypeError("only a key history lets another key sign a receipt");
   // The receipt of a signature transaction contains no transaction id.
@@ -30,6 +31,7 @@ export async function checkReceipt(txId: string, receipt: Uint8Array, checks: Re
 
 /** @throws {ClientError} `bad-receipt` when the proof is false, or answers another question. */
 export async function getProof(client: Client, subject: Subject, request: ProofRequest): Promise<VerifiedProof> {
+  if (typeof request !== "object" || request instanceof Date) throw malformed("give the moment as { at }");
   const { at, signal, timeoutMs } = request;
   const trust = trustOf(client, request);
   const query = { proof: "true", at: at === undefined ? undefined : momentText(at) };
@@ -42,7 +44,7 @@ export async function getProof(client: Client, subject: Subject, request: ProofR
   return { proof, facts, verdict };
 }
 
-export function refusal(what: string, cause: Invalid["error"]): ClientError {
+export function refusal(what: string, cause: Invalid["error"], advice = ""): ClientError {
   if (cause.code === "bad-service-certificate") return malformed(cause.message, cause);
-  return new ClientError("bad-receipt", `${what} is invalid: ${cause.message}`, { retryable: false, cause });
+  return new ClientError("bad-receipt", `${what} is invalid: ${cause.message}${advice}`, { retryable: false, cause });
 }

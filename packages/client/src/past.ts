@@ -35,7 +35,10 @@ export function isRecords(map: string, key: Uint8Array, asked: string): boolean 
 }
 
 export function historyPath(subject: Subject): string {
-  return typeof subject === "string" ? `${recordPath(subject)}/history` : endpointPath(subject.endpoint);
+  if (typeof subject === "string") return `${recordPath(subject)}/history`;
+  // The proof for a key named ":user" would be true, and of no use.
+  if ("params" in fieldsOf(subject)) throw malformed("write the parameters into the path of the endpoint");
+  return endpointPath(subject.endpoint);
 }
 
 export function momentText(at: At): string {

@@ -16,3 +16,14 @@ test.each<[string, Step, string]>([
   await expect(auditor.check()).rejects.toMatchObject({ name: "ClientError", code });
   expect(auditor.save()).toBeUndefined();
 });
+
+test("an argument in the wrong place is refused, because its answer would be to another question", async () => {
+  const { fetch, clock } = new Script();
+  const client = connect({ urls: ["https://127.0.0.1:1"], serviceCertificate: "unused", fetch, clock });
+  const malformed = { name: "ClientError", code: "malformed" };
+  await expect(client.proof("k", new Date(0))).rejects.toMatchObject(malformed);
+  await expect(client.proof({ endpoint: "/c/:user/history", params: { user: "ada" } })).rejects.toMatchObject(
+    malformed,
+  );
+  expect(() => new Auditor(client, "saved root")).toThrow(expect.objectContaining(malformed));
+});

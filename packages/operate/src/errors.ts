@@ -29,3 +29,15 @@ export class OperateError extends Error {
     this.option = options.option;
   }
 }
+
+/**
+ * An option with a typo must not be ignored. For example, it could name the end of a restore.
+ * @throws {OperateError} `bad-option` for an option that is missing or unknown.
+ */
+export function requireOptions<T extends object>(options: T, required: (keyof T)[], optional: (keyof T)[]): void {
+  if (typeof options !== "object") throw new OperateError("bad-option", "give the options as an object");
+  const unknown = Object.keys(options).find((name) => ![...required, ...optional].some((known) => known === name));
+  if (unknown !== undefined) throw new OperateError("bad-option", `there is no option "${unknown}"`);
+  const missing = required.find((name) => options[name] === undefined);
+  if (missing !== undefined) throw new OperateError("bad-option", `the option "${String(missing)}" is missing`);
+}

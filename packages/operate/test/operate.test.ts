@@ -34,8 +34,15 @@ test("a backup passes the check, and a restore would keep all of it", async () =
   const { last, leftOut, written } = await backUpNode({ dataDir, to });
   expect({ leftOut, written }).toEqual({ leftOut: undefined, written: [expect.stringMatching(/^ledger\//)] });
   expect(await checkLedger({ ledger: to, serviceCertificate })).toMatchObject({ ok: true, lastSigned: last });
-  const service = await prepareRestore({ from: to, serviceCertificate, ledgerSecrets: [] });
+  const ledgerSecrets = JSON.stringify([{ from_seqno: 1, key: "07".repeat(32) }]);
+  const service = await prepareRestore({
+    from: to,
+    serviceCertificate,
+    ledgerSecrets,
+    upTo: `${last.view}.${last.seqno}`,
+  });
   expect(service).toMatchObject({ type: "restore", plan: { last, backedUp: last } });
+  expect(service.ledgerSecrets).toEqual([{ from: 1, key: new Uint8Array(32).fill(7) }]);
 });
 
 test("a signal stops a backup while it writes, and the next run completes it", async () => {
@@ -93,6 +100,7 @@ test("each mistake has a code, names no flag, and makes no key", async () => {
   const listen = { host: "127.0.0.1", port: Number(new URL(running.url).port) };
   const other = await openPublisher({ ...used, stateDir: at("other") });
   onTestFinished(other.close);
+  const restore = { from: at("public", "backup"), serviceCertificate, ledgerSecrets: [] };
   const mistakes: [() => Promise<unknown>, code: string, option?: string][] = [
     [() => backUpNode({ dataDir, to: dataDir }), "unsafe-location"],
     [() => backUpNode({ dataDir: at("none"), to: at("backup") }), "bad-certificate"],
@@ -107,6 +115,16 @@ test("each mistake has a code, names no flag, and makes no key", async () => {
       "ledger",
     ],
     [() => openPublisher({ ...options, stateDir: at("public", "state") }), "unsafe-location", "stateDir"],
+    [() => openPublisher({ ...options, to: at("public", "backup") }), "unsafe-location"],
+    [() => backUpNode({ dataDir, to: "S3://backups/deeds" }), "bad-option"],
+    [() => backUpNode({ dataDir }), "bad-option"],
+    [() => prepareRestore({ ...restore, to: "2.3" }), "bad-option"],
+    [
+      () => prepareRestore({ ...restore, ledgerSecrets: [{ from_seqno: 1, key: "00" }] }),
+      "bad-option",
+      "ledgerSecrets",
+    ],
+    [() => other.publish("quorum none"), "bad-option"],
     [() => other.publish(), "bad-log"],
     [() => startWitness({ ...witness, logs: ["key"] }), "bad-option", "logs"],
     [() => startWitness({ ...witness, stateDir: at() }), "bad-state", "stateDir"],

@@ -1,5 +1,6 @@
 /** Asks the verifier about a receipt or a proof, and gives its verdict in the element's form. */
 import { type Invalid, ReceiptError, type Valid, verify } from "@sealane/verify";
+import { isOtherSigner } from "@sealane/verify/parts";
 import { equalBytes } from "@sealane/wire";
 import type { Proof } from "./link.js";
 import type { Verdict } from "./verdict.js";
@@ -15,7 +16,7 @@ export async function judge(find: () => Proof | Promise<Proof>, trusted?: string
     found = await find();
   } catch (error) {
     if (!(error instanceof ReceiptError)) throw error;
-    return refused("This proves nothing", error.message);
+    return refused(error.code === "cannot-check" ? "Nothing was checked" : "This proves nothing", error.message);
   }
   const { receipt, service, record } = found;
   const serviceCertificate = trusted ?? service;
@@ -41,7 +42,10 @@ function accepted(verdict: Valid): Verdict {
 }
 
 function refusal({ title, error, fileAlone }: Invalid): Verdict {
-  const verdict = refused(title, error.message);
+  const advice = isOtherSigner(error)
+    ? ". If the service has changed its key, use the certificate that it had then"
+    : "";
+  const verdict = refused(title, error.message + advice);
   if (fileAlone === undefined) return verdict;
   const alone = accepted(fileAlone);
   return { ...alone, ...verdict, parts: [...alone.parts, ...verdict.parts] };

@@ -100,7 +100,7 @@ test("a file is compared with the value of a proof, or with its salted digest", 
     );
     return [holds, parts.at(-1)?.text];
   };
-  expect(await last(salted)).toEqual([true, expect.stringContaining("was not compared")]);
+  expect(await last(salted)).toEqual([true, expect.stringContaining("no file was compared")]);
   expect(await last(salted, "the contract")).toEqual([true, "Your file is exactly what this proof shows."]);
   expect(await last(salted, "the contract\n")).toEqual([false, "Your file is not what this proof shows."]);
   expect([(await last(plain, value))[0], (await last(plain, "the contract"))[0]]).toEqual([true, false]);

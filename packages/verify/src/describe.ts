@@ -61,10 +61,11 @@ function describeAlone(finding: Finding): Description {
       // The log has the receipt's leaf, so it does not count which key signed the receipt.
       return plain(`Transaction ${formatTxId(finding.facts.transactionId)} is in the published log`);
     case "checkpoint":
-      return plain(
-        `The published log ends with entry ${finding.facts.checkpoint.size - 1}`,
-        limit("A checkpoint names no service. Only your policy says whose log this is."),
-      );
+      return {
+        ...plain(`The published log ends with entry ${finding.facts.checkpoint.size - 1}`),
+        isWhole: false,
+        parts: [limit("A checkpoint names no service. Only your policy says whose log this is.")],
+      };
   }
 }
 

@@ -79,6 +79,7 @@ export async function identifyChunks(chunks: AsyncIterator<Uint8Array>): Promise
   const read: Uint8Array[] = [];
   let length = 0;
   for (let next = await chunks.next(); next.done !== true; next = await chunks.next()) {
+    if (!ArrayBuffer.isView(next.value)) throw new TypeError("the stream must give bytes, so name no encoding");
     const isHeadNew = length < HEAD_BYTES;
     if (next.value.length > 0) read.push(next.value.slice());
     length += next.value.length;

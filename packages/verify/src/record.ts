@@ -3,6 +3,7 @@ import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { equalBytes, hex, utf8 } from "@sealane/wire";
 import { holds, limit } from "./describe.js";
+import { cannotCheck } from "./options.js";
 import { ReceiptError } from "./receipt/errors.js";
 import type { ReceiptCrypto } from "./receipt/receipt-crypto.js";
 import type { Invalid, Valid, Verdict, VerifyOptions } from "./verdict.js";
@@ -16,7 +17,7 @@ export async function compareRecord(
   const adding = (part: Valid["parts"][number]): Valid => ({ ...valid, parts: [...valid.parts, part] });
   if (record === undefined) {
     if (valid.kind === "receipt") return adding(limit("A receipt shows no key, value, caller or time. A proof does."));
-    return salt === undefined ? valid : adding(limit("The value is the digest of a file. That file was not compared."));
+    return salt === undefined ? valid : adding(limit("The proof has the salt for a file, but no file was compared."));
   }
   if (valid.kind === "proof") {
     const expected = salt === undefined ? bytesOf(record) : await valueOfFile(salt, record);
@@ -41,7 +42,7 @@ async function valueOfFile(salt: Uint8Array, file: NonNullable<VerifyOptions["re
 
 function bytesOf(record: NonNullable<VerifyOptions["record"]>): Uint8Array {
   if (typeof record !== "function") return record;
-  throw new ReceiptError("cannot-check", "this is not the proof of a file, so it has no salt");
+  throw cannotCheck("this is not the proof of a file, so it has no salt");
 }
 
 function otherRecord(fileAlone: Valid, title: string, reason: string): Invalid {

@@ -1,4 +1,5 @@
 import { createHmac } from "node:crypto";
+import { Readable } from "node:stream";
 import { pemEncode, spkiHash } from "@sealane/crypto";
 import { base64, fromUtf8, hex, parseTxId, utf8 } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
@@ -50,10 +51,10 @@ async function* inChunks(bytes, size) {
 }
 
 describe.each(FILES)("a $kind", ({ kind, text, options }) => {
-  test("is found and proven, however it was saved or is read", async () => {
+  test("is found and valid, however it was saved or is read", async () => {
     const windows = Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}\r\n`, "utf16le");
     for (const file of [text, utf8(`\ufeff${text}`), windows, inChunks(utf8(text), 7), inChunks(windows, 1)])
-      expect(await verify(file, options)).toMatchObject({ kind, result: "proven" });
+      expect(await verify(file, options)).toMatchObject({ kind, result: kind === "checkpoint" ? "limited" : "proven" });
   });
 
   test("is refused when it is cut off anywhere", async () => {
@@ -87,6 +88,30 @@ test("an invalid certificate, or a missing policy, says nothing about the file",
   const unchecked = (code) => ({ result: "unchecked", error: { code } });
   expect(await verify(proof, { serviceCertificate: "x" })).toMatchObject(unchecked("bad-service-certificate"));
   expect(await verify(witnessProof, { serviceCertificate: world.servicePem })).toMatchObject(unchecked("cannot-check"));
+});
+
+test.each([
+  { policy: witnessed.witnesses.policy },
+  { kind: "proof" },
+  { kinds: "witness-proof" },
+  { kinds: ["proofs"] },
+  { claims: "" },
+  { record: "1" },
+  { consistency: null },
+  { serviceCertificate: undefined },
+  { witnesses: { policy: "quorum none" } },
+  { witnesses: { ...witnessed.witnesses, ageMax: 1 } },
+  { witnesses: { ...witnessed.witnesses, log: "./log" } },
+  { witnesses: { ...witnessed.witnesses, recent: { now: 1_800_000_000_000, ageMax: 1 } } },
+  { witnesses: { ...witnessed.witnesses, recent: { now: 1, maxAge: 1 } } },
+])("a mistake in the options is thrown, and names the option: %#", async (mistake) => {
+  const message = expect.stringContaining(`"${Object.keys(mistake)[0]}"`);
+  await expect(verify(proof, { ...trust, ...mistake })).rejects.toMatchObject({ name: "TypeError", message });
+});
+
+test("a file in another form is a mistake, and not a false file", async () => {
+  for (const file of [JSON.parse(proof), utf8(proof).buffer, new Blob([proof]), Readable.from([proof])])
+    await expect(verify(file, trust)).rejects.toThrow(/must (be text|give bytes)/);
 });
 
 test("an endless stream is refused and closed, and the error of a stream is thrown", async () => {

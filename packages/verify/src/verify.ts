@@ -1,16 +1,10 @@
 /** The one function that says what a file proves. Start to read here. */
+import { fieldsOf } from "@sealane/wire";
 import { AuditFileCheck } from "./audit-file/events.js";
 import { readAuditLines } from "./audit-file/lines.js";
 import { describeFinding } from "./describe.js";
-import {
-  type Evidence,
-  type FileContent,
-  type Finding,
-  identify,
-  identifyChunks,
-  KIND_NAMES,
-  type Kind,
-} from "./kinds.js";
+import { type Evidence, type FileContent, type Finding, identify, identifyChunks, type Kind } from "./kinds.js";
+import { cannotCheck, isContent, requireFit, requireValid } from "./options.js";
 import { ProofError } from "./proof/errors.js";
 import { verifyProof } from "./proof/verify-proof.js";
 import { checkReceipt } from "./receipt/confirm-receipt.js";
@@ -24,30 +18,22 @@ import { WitnessError } from "./witness/errors.js";
 import { verifyQuorum, verifyWitnessProof, type WitnessedCheckpoint } from "./witness/proof.js";
 import { verifyWitnessedRoot } from "./witness/witnessed-root.js";
 
-const WITH_ROOT: readonly Kind[] = ["receipt", "proof", "audit-file"];
-/** The kinds of file for which each option means something. */
-const KINDS_OF_OPTION = [
-  ["claims", ["receipt", "witness-proof"]],
-  ["record", ["receipt", "proof"]],
-  ["witnesses", ["proof", "audit-file", "witness-proof", "checkpoint"]],
-  ["consistency", WITH_ROOT],
-  ["identities", WITH_ROOT],
-  ["ledger", WITH_ROOT],
-] as const satisfies readonly (readonly [keyof VerifyOptions, readonly Kind[]])[];
-
 type Checks = VerifyOptions & { readonly crypto: ReceiptCrypto };
 
 /**
  * Checks a receipt, a consistency receipt, a proof, an auditor's file, a witness proof or a
  * checkpoint. It needs no node and no clock. A false file gives a verdict, and never an exception.
  * @param file - As it was saved: text or bytes, in UTF-8 or UTF-16.
- * @throws only what your own functions throw, such as the stream of the file.
+ * @throws {TypeError} for a mistake in the call, and what your own functions and streams throw.
  * @example
  * const verdict = await verify(await readFile("proof.json"), { serviceCertificate });
  * if (verdict.result !== "proven") throw new Error(verdict.title);
  */
 export async function verify<K extends Kind = Kind>(file: FileContent, options: VerifyOptions<K>): Promise<Verdict<K>> {
-  const isWhole = typeof file === "string" || ArrayBuffer.isView(file);
+  requireValid(options);
+  const isWhole = isContent(file);
+  if (!isWhole && !(Symbol.asyncIterator in fieldsOf(file)))
+    throw new TypeError("the file must be text, a Uint8Array, or a stream of bytes");
   const chunks = isWhole ? undefined : file[Symbol.asyncIterator]();
   let kind: Kind | undefined;
   try {
@@ -110,16 +96,6 @@ async function checkWitnesses(
   return verifyWitnessedRoot(facts, needed(witnesses.log, "witnesses.log"), { ...witnesses, suite: crypto });
 }
 
-function requireFit(kind: Kind, options: VerifyOptions): void {
-  const { kinds = [kind] } = options;
-  const name = KIND_NAMES[kind];
-  if (!kinds.includes(kind)) throw cannotCheck(`this is ${name}, not ${kinds.map((k) => KIND_NAMES[k]).join(" or ")}`);
-  for (const [option, fitting] of KINDS_OF_OPTION) {
-    if (options[option] !== undefined && !fitting.some((each) => each === kind))
-      throw cannotCheck(`this is ${name}, which cannot be checked with the option "${option}"`);
-  }
-}
-
 function needed<T>(value: T | undefined, option: string): T {
   if (value === undefined) throw cannotCheck(`this file needs the option "${option}"`);
   return value;
@@ -129,10 +105,6 @@ function defaultCrypto(): ReceiptCrypto {
   const { subtle } = globalThis.crypto;
   if (subtle === undefined) throw cannotCheck("open this page over HTTPS to check it");
   return webCrypto(subtle);
-}
-
-function cannotCheck(why: string): ReceiptError {
-  return new ReceiptError("cannot-check", why);
 }
 
 function invalid(kind: Kind | undefined, error: Invalid["error"]): Invalid {

@@ -75,6 +75,7 @@ function refusalText({ kind }: EvidenceFile, error: Invalid["error"], reason: st
 }
 
 async function adviceForOldKey(file: EvidenceFile): Promise<string> {
+  if (file.kind === "witness-proof") return ". If the service had another key then, give the certificate of that time";
   const anchor = await anchoredPart(file).then(anchorOf, () => undefined);
   if (anchor === undefined && file.kind !== "receipt") return "";
   return `. If the service had another key then, ${howToConfirm(anchor?.rootTxId)}`;

@@ -18,10 +18,13 @@ export async function verifyReceiptFile(io: Io, path: string, flags: VerifyRecei
     const order = "Name the receipt of the transaction first, and the consistency receipt after --with";
     throw usageError(`this is a consistency receipt. ${order}`);
   }
-  const { verdict } = await checkFile(file, flags, { kinds: ["receipt", "consistency-receipt"], claims });
+  const { verdict, options } = await checkFile(file, flags, { kinds: ["receipt", "consistency-receipt"], claims });
   // With --with, the signer of the receipt does not count.
   const signed = verdict.kind === "receipt" && flags.with === undefined ? verdict.signed : undefined;
-  if (flags.json === true) await io.printLine(JSON.stringify({ ...signed, ...verdict.facts }, bytesAsHex));
+  // With what a node has sent, anyone can confirm the receipt later without it.
+  const consistency = typeof options.consistency === "string" ? options.consistency : undefined;
+  const json = { ...signed, ...verdict.facts, consistency };
+  if (flags.json === true) await io.printLine(JSON.stringify(json, bytesAsHex));
   else for (const line of [...linesOf(verdict), ...(signed ? signerLines(signed) : [])]) await io.printLine(line);
 }
 

@@ -117,7 +117,8 @@ async function requireSameHistory(
   for await (const { txId, signature } of client.entries({ ...SOON, to: last, newestFirst: true })) {
     if (signature !== null) continue;
     const options = { crypto: suiteCrypto(nativeSuite), serviceCertificate: pem, policy };
-    const { receipt } = await client.receipt(txId, SOON);
+    // The current key signs this form, even for a transaction from before its time.
+    const { receipt } = await client.receipt(txId, { ...SOON, form: "cose" });
     await verifyWitnessProof(await buildWitnessProof(receipt, log, options), options);
     return;
   }

@@ -3,7 +3,7 @@ import { nativeSuite } from "@sealane/crypto/native";
 import { type BackedUp, backUp, backupPlace } from "@sealane/ledger/backup";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
-import { OperateError } from "../errors.js";
+import { OperateError, requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
 
@@ -32,6 +32,7 @@ export interface NodeBackedUp extends BackedUp {
  * const { last } = await backUpNode({ dataDir: "node0", to: "s3://backups/deeds" });
  */
 export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBackedUp> {
+  requireOptions(options, ["dataDir", "to"], ["serviceCertificate", "snapshotsKept", "signal"]);
   const { dataDir, serviceCertificate = certificateOfNode(dataDir), snapshotsKept, signal } = options;
   const store = await openOwnStore(options.to);
   if (await holdsNode(store.location))

@@ -1,14 +1,19 @@
 /** Finds out what a restore will keep, before a node starts from the backup. */
+
+import { parseLedgerSecrets } from "@sealane/ledger";
 import { backupPlace, planRestore } from "@sealane/ledger/backup";
 import type { RestoreService } from "@sealane/node";
-import type { TxId } from "@sealane/wire";
+import { parseTxId, type TxId } from "@sealane/wire";
+import { OperateError, requireOptions } from "../errors.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
 
-export interface RestoreRequest extends Pick<RestoreService, "serviceCertificate" | "ledgerSecrets"> {
+export interface RestoreRequest extends Pick<RestoreService, "serviceCertificate"> {
+  /** The text of the file that `sealane ledger recover-secrets` writes, or the secrets in it. */
+  readonly ledgerSecrets: RestoreService["ledgerSecrets"] | string;
   /** A backup, or the directory of a node that has lost its keys. */
   readonly from: StoreLocation;
   /** Keep nothing that is later than this transaction. Default: keep everything. */
-  readonly upTo?: TxId | undefined;
+  readonly upTo?: TxId | string | undefined;
 }
 
 /**
@@ -19,7 +24,13 @@ export interface RestoreRequest extends Pick<RestoreService, "serviceCertificate
  * const service = await prepareRestore({ from: "/mnt/backup", serviceCertificate, ledgerSecrets });
  * const node = await startNode({ dataDir: "restored", service });
  */
-export async function prepareRestore({ from, upTo, ...keys }: RestoreRequest): Promise<RestoreService> {
+export async function prepareRestore(request: RestoreRequest): Promise<RestoreService> {
+  requireOptions(request, ["from", "serviceCertificate", "ledgerSecrets"], ["upTo"]);
+  const { from, upTo, serviceCertificate, ledgerSecrets: given } = request;
+  const ledgerSecrets = typeof given === "string" ? parseLedgerSecrets(given) : given;
+  if (!ledgerSecrets?.every(({ key }) => ArrayBuffer.isView(key)))
+    throw new OperateError("bad-option", "expected the text of a file of ledger secrets", { option: "ledgerSecrets" });
   const backup = backupPlace(await openOwnStore(from));
-  return { ...keys, type: "restore", backup, plan: await planRestore(backup, upTo) };
+  const plan = await planRestore(backup, typeof upTo === "string" ? parseTxId(upTo) : upTo);
+  return { type: "restore", serviceCertificate, ledgerSecrets, backup, plan };
 }

@@ -2,6 +2,7 @@
 import type { QuoteVerifier } from "@sealane/attestation/policy";
 import { nativeSuite } from "@sealane/crypto/native";
 import { type ContainsResult, type LedgerSecrets, verifyLedger, verifyLedgerContains } from "@sealane/ledger";
+import { requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { openLedgerFiles } from "../store/ledger-files.js";
 import { QuoteAudit, type QuoteFindings } from "./quotes.js";
@@ -13,7 +14,7 @@ export interface CheckLedgerOptions {
   readonly serviceCertificate?: string | undefined;
   /** With them, the check also covers what is encrypted, and the dates of AMD's certificates. */
   readonly secrets?: LedgerSecrets | undefined;
-  /** The result has a finding for each receipt: whether the ledger contains its history. */
+  /** `findings` says for each receipt whether the ledger has its history. `ok` does not. */
   readonly receipts?: readonly (Uint8Array | string)[];
   /** For tests. By default, only AMD's roots are trusted. */
   readonly verifyQuote?: QuoteVerifier | undefined;
@@ -31,6 +32,7 @@ export type CheckedLedger = ContainsResult & { readonly quotes?: QuoteFindings }
  * const { ok } = await checkLedger({ ledger: "s3://backups/deeds", serviceCertificate });
  */
 export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedLedger> {
+  requireOptions(options, ["ledger"], ["serviceCertificate", "secrets", "receipts", "verifyQuote", "signal"]);
   const { serviceCertificate, secrets, receipts = [], signal } = options;
   const { ledger, snapshots } = await openLedgerFiles(options.ledger);
   const source = stoppable(ledger, signal);

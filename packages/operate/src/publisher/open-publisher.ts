@@ -5,7 +5,7 @@ import { formatKey, type LogProgress, parsePolicy, type WitnessPolicy } from "@s
 import { backupSource, holdsNode } from "@sealane/node";
 import { seqno } from "@sealane/wire";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
-import { OperateError } from "../errors.js";
+import { OperateError, requireOptions } from "../errors.js";
 import { StateDirectory } from "../state-directory.js";
 import { stoppable } from "../stoppable.js";
 import { backupIn } from "../store/ledger-files.js";
@@ -45,6 +45,7 @@ export interface Publisher {
  * const publisher = await openPublisher({ ledger: "node0", to: "log", stateDir: "publisher", origin });
  */
 export async function openPublisher(options: PublisherOptions): Promise<Publisher> {
+  requireOptions(options, ["ledger", "to", "stateDir"], ["origin", "serviceCertificate"]);
   const from = await openOwnStore(options.ledger);
   const { ledger, committedSeqno, certificate } = await openSource(from, options.serviceCertificate);
   if (typeof certificate !== "string") await certificate(); // before a key is made
@@ -56,7 +57,9 @@ export async function openPublisher(options: PublisherOptions): Promise<Publishe
   let closing: Promise<void> | undefined;
   return {
     key: formatKey(directory.signer.key),
-    async publish({ policy: given = "quorum none", signal } = {}) {
+    async publish(round = {}) {
+      requireOptions(round, [], ["policy", "signal"]);
+      const { policy: given = "quorum none", signal } = round;
       // Two rounds at once could sign checkpoints that the state directory does not remember.
       if (running ?? closing) throw new OperateError("in-use", "the publisher is closed, or its last round still runs");
       const policy = typeof given === "string" ? parsePolicy(given) : given;
@@ -94,6 +97,7 @@ async function checkIsPublic(log: FileStore, secrets: Readonly<Record<string, Fi
     const what = `"${store.location}" is inside "${log.location}", which is meant to be public`;
     throw new OperateError("unsafe-location", `${what}. Choose another place`, { option });
   }
-  if (await holdsNode(log.location))
-    throw new OperateError("unsafe-location", `"${log.location}" holds a node. Choose another place for the log`);
+  const held = (await holdsNode(log.location)) ? "a node" : (await backupIn(log)) && "a backup";
+  if (held)
+    throw new OperateError("unsafe-location", `"${log.location}" holds ${held}. Choose another place for the log`);
 }

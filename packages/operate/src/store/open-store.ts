@@ -28,7 +28,7 @@ export async function openStore(location: StoreLocation): Promise<FileStore> {
 export async function openOwnStore(location: StoreLocation): Promise<FileStore> {
   if (typeof location !== "string") return location;
   if (!location.startsWith("s3:")) {
-    if (location.trim() === "" || /^[a-z]+:\/\//i.test(location)) throw new OperateError("bad-option", NOT_OWN);
+    if (location.trim() === "" || /^[a-z][a-z0-9]*:\/\//i.test(location)) throw new OperateError("bad-option", NOT_OWN);
     return directoryStore(location);
   }
   const { s3Store } = await import("./s3-store.js").catch((cause: unknown) => {

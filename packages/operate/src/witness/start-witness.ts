@@ -3,7 +3,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { formatKey, type NoteKey, parseKey, type WitnessDecision, WitnessError } from "@sealane/ledger/witness";
 import { base64, errorCode, formatAddress } from "@sealane/wire";
-import { OperateError } from "../errors.js";
+import { OperateError, requireOptions } from "../errors.js";
 import { StateDirectory } from "../state-directory.js";
 import { type WitnessNotes, witnessServer } from "./witness-server.js";
 
@@ -40,6 +40,7 @@ export interface RunningWitness {
  * const witness = await startWitness({ stateDir: "witness", name: "auditor", logs: [logKey] });
  */
 export async function startWitness(options: WitnessOptions): Promise<RunningWitness> {
+  requireOptions(options, ["stateDir", "logs"], ["name", "listen", "onAlarm", "onError", "signal"]);
   const { listen = { host: "127.0.0.1", port: 0 }, onAlarm, onError = () => {}, signal } = options;
   const logs = [...new Set(options.logs)].map(logKey);
   const directory = await StateDirectory.open<WitnessNotes>(options.stateDir, "witness", options.name);

@@ -93,7 +93,7 @@ async function take(list: Iterable<File>): Promise<void> {
 async function refuse(reason: string): Promise<void> {
   find("#result", HTMLElement).hidden = false;
   share.hidden = true;
-  await receipt.show(() => Promise.reject(new ReceiptError("malformed", reason)));
+  await receipt.show(() => Promise.reject(new ReceiptError("cannot-check", reason)));
 }
 
 function pemOf(certificate: Uint8Array): string {

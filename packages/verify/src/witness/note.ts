@@ -26,7 +26,7 @@ export function parseNote(note: string): Note {
   if (lines.size > SIGNATURES_MAX)
     throw new WitnessError("malformed", `a note has at most ${SIGNATURES_MAX} signatures`);
   const signatures = [...lines].map((line) => {
-    const [, name = "", digits = ""] = /^— ([^ ]+) ([^ ]+)$/.exec(line) ?? [];
+    const [, name = "", digits = ""] = /^\u2014 ([^ ]+) ([^ ]+)$/.exec(line) ?? [];
     const bytes = readBytes(digits, "a signature");
     if (!isKeyName(name) || bytes.length <= KEY_ID_BYTES)
       throw new WitnessError("malformed", "a line at the end of the note is not a signature");

@@ -151,7 +151,7 @@ export function verifyQuorum(note: string, { policy, recent }: QuorumOptions): W
 
 /** Reads the newest checkpoint with its signatures, and checks nothing. */
 export async function readNote(log: LogSource): Promise<string> {
-  const file = await log.read("checkpoint");
+  const file = await log.read("checkpoint", NOTE_BYTES_MAX + 1);
   if (file === undefined) throw new WitnessError("not-published", 'the place has no file "checkpoint"');
   return fromUtf8(file);
 }

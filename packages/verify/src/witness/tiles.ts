@@ -12,6 +12,7 @@ import {
 } from "../merkle/tree.js";
 import { WitnessError } from "./errors.js";
 import { leadsTo, type TreeHead } from "./log-proofs.js";
+import { NOTE_BYTES_MAX } from "./note.js";
 
 /** How many hashes or entries a full tile has. */
 export const TILE_WIDTH = 256;
@@ -23,10 +24,11 @@ export type TileLevel = number | "entries";
 /** Where the files of a log can be read: a directory, a bucket or a web server. */
 export interface LogSource {
   /**
-   * @param path - Such as `checkpoint` or `tile/0/017.p/5`. No file is above `NOTE_BYTES_MAX`.
+   * @param path - Such as `checkpoint` or `tile/0/017.p/5`.
+   * @param bytesMax - No valid file has this many bytes, so the rest need not be read.
    * @returns undefined if there is no such file.
    */
-  read(path: string): Promise<Uint8Array | undefined>;
+  read(path: string, bytesMax?: number): Promise<Uint8Array | undefined>;
 }
 
 export interface LogPlace extends LogSource {
@@ -124,9 +126,9 @@ export async function readTile(
   const width = Math.min(TILE_WIDTH, countAt(level, size) - index * TILE_WIDTH);
   if (width === 0) return [];
   const path = tilePath(level, index, width);
-  const own = await source.read(path);
+  const own = await source.read(path, NOTE_BYTES_MAX + 1);
   // An unfinished tile is removed when the full one exists.
-  const bytes = own ?? (width < TILE_WIDTH ? await source.read(tilePath(level, index)) : undefined);
+  const bytes = own ?? (width < TILE_WIDTH ? await source.read(tilePath(level, index), NOTE_BYTES_MAX + 1) : undefined);
   if (bytes === undefined) throw new WitnessError("bad-tile", `the published file ${path} is missing`);
   const itemBytes = DIGEST_BYTES + (level === "entries" ? ENTRY_PREFIX.length : 0);
   if (bytes.length !== itemBytes * (own === undefined ? TILE_WIDTH : width))

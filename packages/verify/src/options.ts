@@ -1,0 +1,74 @@
+/** Makes sure that neither a typo nor the kind of a file lets a demand go unchecked. */
+import { fieldsOf } from "@sealane/wire";
+import { KIND_NAMES, type Kind } from "./kinds.js";
+import { ReceiptError } from "./receipt/errors.js";
+import type { VerifyOptions } from "./verdict.js";
+
+/** A Unix time in seconds stays below this until the year 5138, and one in ms is far above it. */
+const SECONDS_MAX = 1e11;
+const WITH_ROOT: readonly Kind[] = ["receipt", "proof", "audit-file"];
+
+type Rule = readonly [expected: string, fits: (value: unknown) => boolean, kinds?: readonly Kind[]];
+
+/** For each option: its form, and the kinds of file for which it means something. */
+const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
+  serviceCertificate: ["text or bytes", isContent],
+  kinds: ["a list of kinds", (list) => Array.isArray(list) && list.every((kind) => Object.hasOwn(KIND_NAMES, kind))],
+  claims: ["bytes", ArrayBuffer.isView, ["receipt", "witness-proof"]],
+  record: ["bytes or a function", (value) => ArrayBuffer.isView(value) || isFunction(value), ["receipt", "proof"]],
+  witnesses: [
+    "{ policy: parsePolicy(text), log?: { read }, recent?: { now, ageMax } }, with times in seconds",
+    isWitnesses,
+    ["proof", "audit-file", "witness-proof", "checkpoint"],
+  ],
+  consistency: ["text or bytes", isContent, WITH_ROOT],
+  identities: ["text or bytes", isContent, WITH_ROOT],
+  ledger: ["{ root, serviceIds }", (value) => Array.isArray(fieldsOf(value).serviceIds), WITH_ROOT],
+  onRows: ["a function", isFunction],
+  crypto: ["the result of suiteCrypto", (value) => isFunction(fieldsOf(value).sha256)],
+};
+
+/** @throws {TypeError} for an option that is missing, unknown, or has another form. */
+export function requireValid(options: VerifyOptions): void {
+  const unknown = Object.keys(fieldsOf(options)).find((name) => !Object.hasOwn(RULES, name));
+  if (unknown !== undefined) throw new TypeError(`verify has no option "${unknown}"`);
+  for (const [name, [expected, fits]] of Object.entries(RULES)) {
+    const value = fieldsOf(options)[name];
+    if (value === undefined ? name === "serviceCertificate" : !fits(value))
+      throw new TypeError(`the option "${name}" must be ${expected}`);
+  }
+}
+
+/** @throws {ReceiptError} `cannot-check`. */
+export function requireFit(kind: Kind, options: VerifyOptions): void {
+  const { kinds = [kind] } = options;
+  const what = `this is ${KIND_NAMES[kind]}`;
+  if (!kinds.includes(kind)) throw cannotCheck(`${what}, not ${kinds.map((each) => KIND_NAMES[each]).join(" or ")}`);
+  for (const [name, [, , fitting = [kind]]] of Object.entries(RULES)) {
+    if (fieldsOf(options)[name] !== undefined && !fitting.includes(kind))
+      throw cannotCheck(`${what}, which cannot be checked with the option "${name}"`);
+  }
+}
+
+export function cannotCheck(why: string): ReceiptError {
+  return new ReceiptError("cannot-check", why);
+}
+
+export function isContent(value: unknown): value is Uint8Array | string {
+  return typeof value === "string" || ArrayBuffer.isView(value);
+}
+
+function isFunction(value: unknown): boolean {
+  return typeof value === "function";
+}
+
+function isWitnesses(value: unknown): boolean {
+  const { policy, log, recent, ...others } = fieldsOf(value);
+  const { now, ageMax } = fieldsOf(recent);
+  return (
+    Object.keys(others).length === 0 &&
+    Array.isArray(fieldsOf(policy).logs) &&
+    (log === undefined || isFunction(fieldsOf(log).read)) &&
+    (recent === undefined || (typeof now === "number" && now < SECONDS_MAX && typeof ageMax === "number"))
+  );
+}
