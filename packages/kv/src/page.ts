@@ -14,6 +14,7 @@
  */
 import type { TxId } from "@sealane/wire";
 import { seqno, view } from "@sealane/wire";
+import { getU32, setU32 } from "@sealane/wire/codec";
 import { KEY_BYTES_MAX } from "./limits.js";
 
 /** A write copies one page on each level, so a page must be small. */
@@ -90,26 +91,26 @@ export function keyAt(page: Uint8Array, index: number): Uint8Array {
 
 /** The page to which an entry of an inner page leads. */
 export function childAt(page: Uint8Array, index: number): number {
-  return u32(page, payloadOf(page, index));
+  return getU32(page, payloadOf(page, index));
 }
 
 export function setChild(page: Uint8Array, index: number, child: number): void {
-  putU32(page, payloadOf(page, index), child);
+  setU32(page, payloadOf(page, index), child);
 }
 
 /** The transaction that wrote the value of an entry. */
 export function txIdAt(page: Uint8Array, index: number): TxId {
   const start = payloadOf(page, index);
   return {
-    view: view(u32(page, start + 6)),
-    seqno: seqno(u32(page, start) + TWO_POW_32 * u16(page, start + 4)),
+    view: view(getU32(page, start + 6)),
+    seqno: seqno(getU32(page, start) + TWO_POW_32 * u16(page, start + 4)),
   };
 }
 
 /** The page that holds nothing but the value of an entry, or undefined if the value is here. */
 export function valuePageAt(page: Uint8Array, index: number): number | undefined {
   if ((u16(page, positionOf(page, index)) & IS_APART) === 0) return undefined;
-  return u32(page, payloadOf(page, index) + WRITE_BYTES);
+  return getU32(page, payloadOf(page, index) + WRITE_BYTES);
 }
 
 /** The value of an entry that has no page of its own. Borrowed from the page. */
@@ -144,14 +145,14 @@ export class EntryWriter {
     const isApart = typeof value === "number";
     const start = this.#key(key, isApart ? IS_APART : 0);
     putTxId(this.#bytes, start, txId);
-    if (isApart) putU32(this.#bytes, start + WRITE_BYTES, value);
+    if (isApart) setU32(this.#bytes, start + WRITE_BYTES, value);
     else this.#bytes.set(value, start + WRITE_BYTES);
     return this.#bytes.subarray(0, start + WRITE_BYTES + (isApart ? 4 : value.length));
   }
 
   inner(key: Uint8Array, child: number): Uint8Array {
     const start = this.#key(key, 0);
-    putU32(this.#bytes, start, child);
+    setU32(this.#bytes, start, child);
     return this.#bytes.subarray(0, start + 4);
   }
 
@@ -241,22 +242,13 @@ function u16(page: Uint8Array, at: number): number {
   return (page[at] ?? 0) | ((page[at + 1] ?? 0) << 8);
 }
 
-function u32(page: Uint8Array, at: number): number {
-  return (u16(page, at) | (u16(page, at + 2) << 16)) >>> 0;
-}
-
 function putTxId(page: Uint8Array, at: number, { view, seqno }: TxId): void {
-  putU32(page, at, seqno >>> 0);
+  setU32(page, at, seqno >>> 0);
   putU16(page, at + 4, Math.floor(seqno / TWO_POW_32));
-  putU32(page, at + 6, view);
+  setU32(page, at + 6, view);
 }
 
 function putU16(page: Uint8Array, at: number, value: number): void {
   page[at] = value;
   page[at + 1] = value >>> 8;
-}
-
-function putU32(page: Uint8Array, at: number, value: number): void {
-  putU16(page, at, value);
-  putU16(page, at + 2, value >>> 16);
 }

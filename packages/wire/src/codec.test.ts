@@ -80,3 +80,12 @@ test("writing a number that does not fit its field throws RangeError", () => {
   expect(() => new Writer().u8(256)).toThrow(RangeError);
   expect(() => new Writer().u32(2 ** 32)).toThrow(RangeError);
 });
+
+test("a reader skips bytes, and reads nothing after the end that `narrow` has set", () => {
+  const reader = new Reader(Uint8Array.of(1, 2, 3, 4, 5));
+  expect(reader.skip(2)).toBe(0);
+  expect(() => reader.narrow(4)).toThrow(expect.objectContaining({ code: "truncated" }));
+  reader.narrow(2);
+  expect(reader.rest()).toEqual(Uint8Array.of(3, 4));
+  expect(() => reader.u8()).toThrow(expect.objectContaining({ code: "truncated" }));
+});

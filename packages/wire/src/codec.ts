@@ -22,12 +22,14 @@ const SAFE_HIGH_MAX = 0x1f_ffff;
  */
 export class Reader {
   readonly #bytes: Uint8Array;
-  // Invariant: 0 <= #offset <= #bytes.length.
+  // Invariant: 0 <= #offset <= #end <= #bytes.length.
   #offset = 0;
+  #end: number;
 
   /** @param bytes - Borrowed. Byte strings that the reader returns share its memory. */
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
+    this.#end = bytes.length;
   }
 
   /** How many bytes have been read. */
@@ -37,20 +39,20 @@ export class Reader {
 
   /** How many bytes are left. */
   get remaining(): number {
-    return this.#bytes.length - this.#offset;
+    return this.#end - this.#offset;
   }
 
   u8(field = "u8"): number {
-    return this.#bytes[this.#take(1, field)] ?? 0;
+    return this.#bytes[this.skip(1, field)] ?? 0;
   }
 
   u32(field = "u32"): number {
-    return getU32(this.#bytes, this.#take(4, field));
+    return getU32(this.#bytes, this.skip(4, field));
   }
 
   /** @throws {WireError} `out-of-range` above 2^53 − 1. */
   u64(field = "u64"): number {
-    const start = this.#take(8, field);
+    const start = this.skip(8, field);
     const high = getU32(this.#bytes, start + 4);
     if (high > SAFE_HIGH_MAX) throw new WireError("out-of-range", `${field} is above 2^53 - 1`);
     return high * TWO_POW_32 + getU32(this.#bytes, start);
@@ -77,7 +79,7 @@ export class Reader {
 
   /** Reads the next `count` bytes, without a copy. */
   bytes(count: number, field = "bytes"): Uint8Array {
-    const start = this.#take(count, field);
+    const start = this.skip(count, field);
     return this.#bytes.subarray(start, start + count);
   }
 
@@ -107,7 +109,14 @@ export class Reader {
     if (this.remaining > 0) throw new WireError("trailing", `${this.remaining} bytes follow the last field`);
   }
 
-  #take(count: number, field: string): number {
+  /** Ends the input after the next `count` bytes. */
+  narrow(count: number, field = "bytes"): void {
+    this.#offset = this.skip(count, field);
+    this.#end = this.#offset + count;
+  }
+
+  /** Skips `count` bytes. @returns the offset where they start. */
+  skip(count: number, field = "bytes"): number {
     if (count > this.remaining) {
       throw new WireError("truncated", `${field} needs ${count} bytes, but only ${this.remaining} are left`);
     }
@@ -200,13 +209,14 @@ export class Writer {
   }
 }
 
-/** The four bytes are within bounds. `?? 0` only satisfies the type checker. */
-function getU32(bytes: Uint8Array, at: number): number {
+/** Reads a little-endian u32. The caller must check that the four bytes are there. */
+export function getU32(bytes: Uint8Array, at: number): number {
   const low = (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16);
   return low + (bytes[at + 3] ?? 0) * 0x100_0000;
 }
 
-function setU32(bytes: Uint8Array, at: number, value: number): void {
+/** Writes a little-endian u32. The caller must check that there is room for it. */
+export function setU32(bytes: Uint8Array, at: number, value: number): void {
   bytes[at] = value;
   bytes[at + 1] = value >>> 8;
   bytes[at + 2] = value >>> 16;

@@ -10,6 +10,7 @@
  * `encodeRecordTrailer` of `@sealane/wire`.
  */
 import { RECORD_TRAILER_BYTES } from "@sealane/wire/channel";
+import { getU32, setU32 } from "@sealane/wire/codec";
 import type { FrameType } from "@sealane/wire/messages";
 
 /** The layout and the nonce of a record. It has no state. */
@@ -69,13 +70,13 @@ export const RECORD_FORMAT: RecordFormat = {
   },
   writeTrailer(target, keyId, counter, tag) {
     copyFew(target, 0, keyId, 0, COUNTER_OFFSET);
-    writeU32(target, COUNTER_OFFSET, counter);
-    writeU32(target, COUNTER_OFFSET + 4, 0);
+    setU32(target, COUNTER_OFFSET, counter);
+    setU32(target, COUNTER_OFFSET + 4, 0);
     copyFew(target, TAG_OFFSET, tag, 0, TAG_BYTES);
   },
-  readKeyId: readU32,
+  readKeyId: getU32,
   readCounter(payload, offset) {
-    return readU32(payload, offset + COUNTER_OFFSET) + TWO_POW_32 * readU32(payload, offset + COUNTER_OFFSET + 4);
+    return getU32(payload, offset + COUNTER_OFFSET) + TWO_POW_32 * getU32(payload, offset + COUNTER_OFFSET + 4);
   },
   readTag(target, payload, offset) {
     copyFew(target, 0, payload, offset + TAG_OFFSET, TAG_BYTES);
@@ -85,18 +86,4 @@ export const RECORD_FORMAT: RecordFormat = {
 /** Copies a few bytes. Below about 30 bytes a loop is faster than `set`. */
 export function copyFew(target: Uint8Array, at: number, source: Uint8Array, from: number, count: number): void {
   for (let n = 0; n < count; n++) target[at + n] = source[from + n] ?? 0;
-}
-
-/** Writes a u32, little-endian. */
-export function writeU32(target: Uint8Array, offset: number, value: number): void {
-  target[offset] = value & 0xff;
-  target[offset + 1] = (value >>> 8) & 0xff;
-  target[offset + 2] = (value >>> 16) & 0xff;
-  target[offset + 3] = value >>> 24;
-}
-
-/** Reads a u32, little-endian. */
-export function readU32(bytes: Uint8Array, offset: number): number {
-  const low = (bytes[offset] ?? 0) | ((bytes[offset + 1] ?? 0) << 8) | ((bytes[offset + 2] ?? 0) << 16);
-  return (low | ((bytes[offset + 3] ?? 0) << 24)) >>> 0;
 }

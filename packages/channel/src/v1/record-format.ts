@@ -6,7 +6,9 @@
  * The IV is a 0 byte and the counter as 56 bits, little-endian. AES-GCM uses these 8 bytes as they
  * are. The tag does not cover the frame type, and a record does not name its key.
  */
-import { copyFew, type RecordFormat, readU32, writeU32 } from "../records/record-format.js";
+
+import { getU32, setU32 } from "@sealane/wire/codec";
+import { copyFew, type RecordFormat } from "../records/record-format.js";
 
 const TAG_BYTES = 16;
 const IV_BYTES = 8;
@@ -34,7 +36,7 @@ export const RECORD_FORMAT_V1: RecordFormat = {
   readCounter(payload, offset) {
     const iv = offset + TAG_BYTES;
     if (payload[iv] !== 0) return Number.POSITIVE_INFINITY;
-    return (readU32(payload, iv) + 2 ** 32 * readU32(payload, iv + 4)) / 2 ** 8;
+    return (getU32(payload, iv) + 2 ** 32 * getU32(payload, iv + 4)) / 2 ** 8;
   },
   readTag(target, payload, offset) {
     copyFew(target, 0, payload, offset, TAG_BYTES);
@@ -44,6 +46,6 @@ export const RECORD_FORMAT_V1: RecordFormat = {
 /** Counters go up to 2^25, so `counter << 8` would not fit into 32 bits. */
 function writeIv(target: Uint8Array, offset: number, counter: number): void {
   target[offset] = 0;
-  writeU32(target, offset + 1, counter);
+  setU32(target, offset + 1, counter);
   target.fill(0, offset + 5, offset + IV_BYTES);
 }

@@ -9,6 +9,7 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { equalBytes, type Seqno, type View, WireError, type WriteSet } from "@sealane/wire";
+import { Reader } from "@sealane/wire/codec";
 import { LedgerError } from "../errors.js";
 import {
   FLAG_CHUNK_ENDS_AFTER,
@@ -24,7 +25,6 @@ import { leafHash } from "./leaf-hash.js";
 import type { LedgerSecrets } from "./ledger-secrets.js";
 import { mergeDomains } from "./order.js";
 import { type CoseOnlyRecord, readSignature, type SignatureRecord } from "./signature-record.js";
-import { Span } from "./span.js";
 import { timeOf } from "./stamp.js";
 
 /** One entry that is valid by itself. `Ledger` checks whether it fits the entries before it. */
@@ -126,7 +126,7 @@ function decode(
   const publicMaps = decodeMaps(frame.maps, "public");
   if (publicMaps.length === 0 && privateBytes === 0) throw new LedgerError("bad-map", "the entry has no changes");
   const privateDomain = secrets === undefined ? undefined : open(suite, secrets, frame, bytes);
-  const privateMaps = privateDomain === undefined ? undefined : decodeMaps(new Span(privateDomain), "private");
+  const privateMaps = privateDomain === undefined ? undefined : decodeMaps(new Reader(privateDomain), "private");
   if (secrets !== undefined && timeOf(privateMaps ?? NO_MAPS) === undefined) checkEvidence(suite, secrets, frame);
   const signed = readSignature(suite, publicMaps, privateBytes);
   const [signature, coseOnly] = signed === undefined || "node" in signed ? [signed] : [undefined, signed];

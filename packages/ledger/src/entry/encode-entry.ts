@@ -11,7 +11,6 @@
  * plaintext and replaces them with the ciphertext.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { compareBytes } from "@sealane/verify/parts";
 import { type Seqno, VIEW_MAX, type View, type WriteSet } from "@sealane/wire";
 import { assert, LedgerError } from "../errors.js";
 import {
@@ -22,7 +21,6 @@ import {
   FLAGS_KNOWN,
   IV_OFFSET,
   MAPS_MAX,
-  NAME_BYTES_MAX,
   PUBLIC_LENGTH_OFFSET,
   PUBLIC_OFFSET,
   TAG_BYTES,
@@ -32,7 +30,7 @@ import { FieldWriter } from "./field-writer.js";
 import { leafHash } from "./leaf-hash.js";
 import { commitmentOf, type LedgerSecrets } from "./ledger-secrets.js";
 import { bytesOfName } from "./map-names.js";
-import { findCommonKey, isPublicMap } from "./order.js";
+import { checkChanges, checkKeyOrder, checkMapName, isPublicMap } from "./order.js";
 
 const VERSION = 1;
 const ENTRY_TYPE = 4;
@@ -105,14 +103,7 @@ export function planEntry(input: EntryInput): EntryPlan {
   let previous: Uint8Array | undefined;
   for (const map of input.writeSet) {
     const name = bytesOfName(map.name);
-    if (name.length > NAME_BYTES_MAX)
-      throw new LedgerError(
-        "too-large",
-        `a map name has ${name.length} bytes, but at most ${NAME_BYTES_MAX} are allowed`,
-      );
-    if (previous !== undefined && compareBytes(previous, name) >= 0) {
-      throw new LedgerError("bad-map", `map ${map.name} is out of order or repeated`);
-    }
+    checkMapName(map.name, name, previous);
     previous = name;
     names.push(name);
     const mapBytes = measureMap(map, name);
@@ -194,30 +185,23 @@ function checkInput({ view, seqno, writeSet, flags = 0, claimsDigest }: EntryInp
 }
 
 /** Checks one map and returns its encoded length. */
-function measureMap({ name, writes, removes }: WriteSet[number], nameBytes: Uint8Array): number {
-  if (writes.length + removes.length === 0) throw new LedgerError("bad-map", `map ${name} has no changes`);
+function measureMap(map: WriteSet[number], nameBytes: Uint8Array): number {
+  const { name, writes, removes } = map;
   let bytes = MAP_COUNTS_BYTES + nameBytes.length;
   let previous: Uint8Array | undefined;
   for (const [key, value] of writes) {
-    checkKey(name, previous, key);
+    checkKeyOrder(name, previous, key);
     previous = key;
     bytes += 16 + key.length + value.length;
   }
   previous = undefined;
   for (const key of removes) {
-    checkKey(name, previous, key);
+    checkKeyOrder(name, previous, key);
     previous = key;
     bytes += 8 + key.length;
   }
-  if (findCommonKey(writes, removes) !== undefined)
-    throw new LedgerError("bad-map", `map ${name} writes and removes the same key`);
+  checkChanges(map);
   return bytes;
-}
-
-function checkKey(name: string, previous: Uint8Array | undefined, key: Uint8Array): void {
-  if (previous !== undefined && compareBytes(previous, key) >= 0) {
-    throw new LedgerError("bad-map", `map ${name} has keys that are out of order or repeated`);
-  }
 }
 
 /** Writes the maps of one domain. */

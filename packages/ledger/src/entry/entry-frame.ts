@@ -3,10 +3,10 @@
  * (docs/spec/ledger.md §2 and §3.1).
  */
 import { type Seqno, seqno, type View, view } from "@sealane/wire";
+import { Reader } from "@sealane/wire/codec";
 import { LedgerError } from "../errors.js";
 import { DIGEST_BYTES, IV_OFFSET } from "../limits.js";
 import { parseEntryHeader } from "./entry-header.js";
-import { Span } from "./span.js";
 
 /** The top bit of the view in the IV marks a snapshot (docs/spec/ledger.md §2.1). */
 const SNAPSHOT_BIT = 0x8000_0000;
@@ -24,7 +24,7 @@ export interface EntryFrame {
   readonly claimsDigest: Uint8Array | undefined;
   readonly commitEvidenceDigest: Uint8Array | undefined;
   /** The rest of the public domain. Its next field is the first public map. */
-  readonly maps: Span;
+  readonly maps: Reader;
   /** The offset where the public domain ends. The ciphertext follows and fills the rest. */
   readonly publicEnd: number;
 }
@@ -42,22 +42,22 @@ export function readFrame(bytes: Uint8Array): EntryFrame {
   if (header.bytes < bytes.length)
     throw new LedgerError("trailing", `${bytes.length - header.bytes} bytes follow the entry`);
 
-  const span = new Span(bytes);
-  span.skip(IV_OFFSET, "header and tag");
-  const ivSeqno = span.u64("IV seqno");
-  const ivView = span.u32("IV view");
-  span.narrow(span.u64("public domain"), "public domain");
-  const publicEnd = span.offset + span.remaining;
+  const reader = new Reader(bytes);
+  reader.skip(IV_OFFSET, "header and tag");
+  const ivSeqno = reader.u64("IV seqno");
+  const ivView = reader.u32("IV view");
+  reader.narrow(reader.u64("public domain"), "public domain");
+  const publicEnd = reader.offset + reader.remaining;
   if ((ivView & SNAPSHOT_BIT) !== 0) throw new LedgerError("bad-iv", "the IV belongs to a snapshot");
 
-  const entryType = decodeType(span.u8("entry type"));
-  const domainSeqno = span.u64("seqno");
+  const entryType = decodeType(reader.u8("entry type"));
+  const domainSeqno = reader.u64("seqno");
   if (domainSeqno !== ivSeqno || domainSeqno === 0)
     throw new LedgerError("bad-iv", `the IV has seqno ${ivSeqno}, the public domain has ${domainSeqno}`);
   const hasClaims = entryType === 2 || entryType === 4;
-  const claimsDigest = hasClaims ? takeDigest(span, "claims digest") : undefined;
-  const commitEvidenceDigest = entryType >= 3 ? takeDigest(span, "commit evidence digest") : undefined;
-  span.skip(RESERVED_BYTES, "reserved"); // some older entries hold -1
+  const claimsDigest = hasClaims ? reader.bytes(DIGEST_BYTES, "claims digest") : undefined;
+  const commitEvidenceDigest = entryType >= 3 ? reader.bytes(DIGEST_BYTES, "commit evidence digest") : undefined;
+  reader.skip(RESERVED_BYTES, "reserved"); // some older entries hold -1
   return {
     flags: header.flags,
     seqno: seqno(domainSeqno),
@@ -65,14 +65,9 @@ export function readFrame(bytes: Uint8Array): EntryFrame {
     entryType,
     claimsDigest,
     commitEvidenceDigest,
-    maps: span,
+    maps: reader,
     publicEnd,
   };
-}
-
-function takeDigest(span: Span, field: string): Uint8Array {
-  const start = span.skip(DIGEST_BYTES, field);
-  return span.bytes.subarray(start, start + DIGEST_BYTES);
 }
 
 function decodeType(type: number): EntryType {

@@ -2,6 +2,8 @@
  * Writes little-endian fields into existing memory. The `Writer` of `@sealane/wire` allocates new
  * memory, and copying each entry from there would cost too much.
  */
+import { setU32 } from "@sealane/wire/codec";
+
 const TWO_POW_32 = 0x1_0000_0000;
 
 export class FieldWriter {
@@ -28,12 +30,7 @@ export class FieldWriter {
   }
 
   u32(value: number): void {
-    const { target } = this;
-    const start = this.#take(4);
-    target[start] = value;
-    target[start + 1] = value >>> 8;
-    target[start + 2] = value >>> 16;
-    target[start + 3] = value >>> 24;
+    setU32(this.target, this.#take(4), value);
   }
 
   u48(value: number): void {

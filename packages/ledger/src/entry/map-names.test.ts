@@ -1,13 +1,13 @@
 import { concatBytes, utf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
-import { bytesOfName, nameIn } from "./map-names.js";
+import { bytesOfName, nameOf } from "./map-names.js";
 
 test("names that share their length and last byte are told apart, however many there are", () => {
   for (let round = 0; round < 2; round++) {
     for (let index = 0; index < 300; index++) {
       const name = `${index}é.map`;
       const source = concatBytes(utf8("ab"), bytesOfName(name), utf8("c"));
-      expect(nameIn(source, 2, source.length - 1)).toBe(name);
+      expect(nameOf(source.subarray(2, -1))).toBe(name);
       expect(bytesOfName(name)).toEqual(utf8(name));
     }
   }
@@ -15,9 +15,9 @@ test("names that share their length and last byte are told apart, however many t
 
 test("a kept name does not change with the memory that it came from", () => {
   const source = utf8("ships");
-  expect(nameIn(source, 0, 5)).toBe("ships");
+  expect(nameOf(source.subarray(0, 5))).toBe("ships");
   source.set(utf8("shops"));
-  expect(nameIn(source, 0, 5)).toBe("shops");
+  expect(nameOf(source.subarray(0, 5))).toBe("shops");
   source[2] = 0xff;
-  expect(() => nameIn(source, 0, 5)).toThrow("UTF-8");
+  expect(() => nameOf(source.subarray(0, 5))).toThrow("UTF-8");
 });

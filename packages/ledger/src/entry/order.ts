@@ -1,35 +1,50 @@
-/** Byte order, and the order of maps in a write set (docs/spec/ledger.md §3.2). */
+/** The rules for maps and keys that all writers and readers check (docs/spec/ledger.md §3.2). */
 import { compareBytes } from "@sealane/verify/parts";
-import { PUBLIC_PREFIX, utf8, type WriteSet } from "@sealane/wire";
+import { type MapWrites, PUBLIC_PREFIX, utf8, type WriteSet } from "@sealane/wire";
+import { LedgerError } from "../errors.js";
+import { NAME_BYTES_MAX } from "../limits.js";
 
-/** Like `compareBytes`, for two ranges of the same memory. */
-export function compareRanges(bytes: Uint8Array, a: number, aEnd: number, b: number, bEnd: number): number {
-  const length = Math.min(aEnd - a, bEnd - b);
-  for (let index = 0; index < length; index++) {
-    const difference = (bytes[a + index] ?? 0) - (bytes[b + index] ?? 0); // both within bounds
-    if (difference !== 0) return difference;
-  }
-  return aEnd - a - (bEnd - b);
-}
+export type Domain = "public" | "private";
 
 export function isPublicMap(name: string): boolean {
   return name.startsWith(PUBLIC_PREFIX);
 }
 
-/** Finds a key that is both written and removed. Both lists ascend, so one pass is enough. */
-export function findCommonKey(
-  writes: readonly (readonly [Uint8Array, Uint8Array])[],
-  removes: readonly Uint8Array[],
-): Uint8Array | undefined {
+/**
+ * Checks the name of a map, and its place after the `previous` one.
+ * @param domain - Where a reader has found the map.
+ * @throws {LedgerError} `too-large`, `bad-map`.
+ */
+export function checkMapName(name: string, bytes: Uint8Array, previous?: Uint8Array, domain?: Domain): void {
+  const { length } = bytes;
+  if (length > NAME_BYTES_MAX)
+    throw new LedgerError("too-large", `a map name has ${length} bytes, but at most ${NAME_BYTES_MAX} are allowed`);
+  if (domain !== undefined && isPublicMap(name) !== (domain === "public"))
+    throw badMap(name, `must not be in the ${domain} domain`);
+  if (previous !== undefined && compareBytes(previous, bytes) >= 0) throw badMap(name, "is out of order or repeated");
+}
+
+/** @throws {LedgerError} `bad-map`. */
+export function checkKeyOrder(name: string, previous: Uint8Array | undefined, key: Uint8Array): void {
+  if (previous !== undefined && compareBytes(previous, key) >= 0)
+    throw badMap(name, "has keys that are out of order or repeated");
+}
+
+/** Both lists must ascend, so that one pass is enough. @throws {LedgerError} `bad-map`. */
+export function checkChanges({ name, writes, removes }: MapWrites): void {
+  if (writes.length + removes.length === 0) throw badMap(name, "has no changes");
   let next = 0;
   for (const key of removes) {
     for (let write = writes[next]; write !== undefined; write = writes[++next]) {
       const order = compareBytes(write[0], key);
-      if (order === 0) return key;
+      if (order === 0) throw badMap(name, "writes and removes the same key");
       if (order > 0) break;
     }
   }
-  return undefined;
+}
+
+export function badMap(name: string, what: string): LedgerError {
+  return new LedgerError("bad-map", `map ${name} ${what}`);
 }
 
 /** Merges the maps of both domains into one write set, ascending by name. */

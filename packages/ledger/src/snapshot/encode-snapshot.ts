@@ -18,13 +18,12 @@ import { streamsOf } from "../deprecated/streams.js";
 import { type IterableMaps, indexedMaps, type WithBytes, withBytes } from "../deprecated/whole-snapshot.js";
 import { FieldWriter } from "../entry/field-writer.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
-import { isPublicMap } from "../entry/order.js";
+import { checkMapName, isPublicMap } from "../entry/order.js";
 import { assert, LedgerError } from "../errors.js";
 import {
   DIGEST_BYTES,
   ENTRY_HEADER_BYTES,
   IV_BYTES,
-  NAME_BYTES_MAX,
   PUBLIC_OFFSET,
   SNAPSHOT_BYTES_MAX,
   SNAPSHOT_MAPS_MAX,
@@ -200,11 +199,7 @@ function* readMaps(states: Iterable<SnapshotMapState>): Generator<undefined, Rea
   const counts = { public: 0, private: 0 };
   for (const { name, changedAt, entries } of states) {
     const nameBytes = utf8(name);
-    if (nameBytes.length > NAME_BYTES_MAX)
-      throw new LedgerError(
-        "too-large",
-        `a map name has ${nameBytes.length} bytes, but at most ${NAME_BYTES_MAX} are allowed`,
-      );
+    checkMapName(name, nameBytes);
     maps.push({ name, nameBytes, changedAt, entries: yield* SortedEntries.sort(entries, name) });
     if (++counts[isPublicMap(name) ? "public" : "private"] > SNAPSHOT_MAPS_MAX)
       throw new LedgerError(

@@ -3,9 +3,8 @@
  * need more bytes. They refuse a wrong order, padding that is not zero, and repeated keys.
  */
 
-import { compareBytes } from "@sealane/verify/parts";
 import { fromUtf8, type Seqno, seqno } from "@sealane/wire";
-import { isPublicMap } from "../entry/order.js";
+import { checkMapName, type Domain } from "../entry/order.js";
 import { LedgerError } from "../errors.js";
 import {
   DIGEST_BYTES,
@@ -69,15 +68,12 @@ function readViewHistory(bytes: Uint8Array): number[] {
 }
 
 /** Reads maps until the domain ends. */
-export function* readMaps(fields: FieldWindow, domain: "public" | "private", take: TakeMap): Reading<void> {
+export function* readMaps(fields: FieldWindow, domain: Domain, take: TakeMap): Reading<void> {
   let previous: Uint8Array | undefined;
   for (let count = 0; fields.left > 0; count++) {
     const nameBytes = (yield* readBlob(fields, NAME_BYTES_MAX, "map name")).slice();
     const name = fromUtf8(nameBytes);
-    if (isPublicMap(name) !== (domain === "public"))
-      throw new LedgerError("bad-map", `map ${name} must not be in the ${domain} domain`);
-    if (previous !== undefined && compareBytes(previous, nameBytes) >= 0)
-      throw new LedgerError("bad-map", `map ${name} is out of order or repeated`);
+    checkMapName(name, nameBytes, previous, domain);
     previous = nameBytes;
     if (count >= SNAPSHOT_MAPS_MAX) throw new LedgerError("too-large", "the snapshot has too many maps");
     while (!fields.has(8 + 8)) yield;

@@ -8,6 +8,7 @@
  */
 import type { Writable } from "node:stream";
 import type { NodeId } from "@sealane/wire";
+import { setU32 } from "@sealane/wire/codec";
 import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameType } from "@sealane/wire/messages";
 import { COPY_BYTES_MAX } from "../limits.js";
 import { allocate } from "./buffers.js";
@@ -111,11 +112,7 @@ export class FrameWriter {
       header = encodeFrameHeader(type, this.#self, 0);
       this.#headers[type] = header;
     }
-    const size = FRAME_HEADER_BYTES - 4 + payloadBytes;
-    header[0] = size;
-    header[1] = size >>> 8;
-    header[2] = size >>> 16;
-    header[3] = size >>> 24;
+    setU32(header, 0, FRAME_HEADER_BYTES - 4 + payloadBytes);
     return header;
   }
 

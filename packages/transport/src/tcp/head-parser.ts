@@ -4,6 +4,8 @@
  * reading the sender's id again. Headers that differ, and sizes that may be refused, go to
  * `parseFrameHead`.
  */
+
+import { getU32 } from "@sealane/wire/codec";
 import { FRAME_HEADER_BYTES, type FrameHead, parseFrameHead } from "@sealane/wire/messages";
 
 /** The length of the size field. Type and sender follow it. */
@@ -17,7 +19,7 @@ export class HeadParser {
   parse(buffer: Uint8Array, offset: number, end: number, maxBytes: number): FrameHead | undefined {
     const known = this.#known;
     if (known !== undefined && end - offset >= FRAME_HEADER_BYTES && this.#matches(buffer, offset)) {
-      const frameBytes = SIZE_BYTES + readU32(buffer, offset);
+      const frameBytes = SIZE_BYTES + getU32(buffer, offset);
       if (frameBytes >= FRAME_HEADER_BYTES && frameBytes <= maxBytes) {
         const { type, sender } = known;
         return { type, sender, payloadOffset: offset + FRAME_HEADER_BYTES, frameEnd: offset + frameBytes };
@@ -38,10 +40,4 @@ export class HeadParser {
     }
     return true;
   }
-}
-
-/** Little-endian. The caller has checked that the bytes are there. */
-function readU32(buffer: Uint8Array, at: number): number {
-  const [b0 = 0, b1 = 0, b2 = 0, b3 = 0] = [buffer[at], buffer[at + 1], buffer[at + 2], buffer[at + 3]];
-  return (b0 | (b1 << 8) | (b2 << 16) | (b3 << 24)) >>> 0;
 }
