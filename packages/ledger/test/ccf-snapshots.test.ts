@@ -6,11 +6,12 @@ import { equalBytes, hex } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
 import { entriesFrom } from "../src/chunks/chunk-walk.js";
 import { decodeEntry } from "../src/entry/decode-entry.js";
+import { valueIn } from "../src/entry/order.js";
 import { ledgerDirectory, snapshotDirectory } from "../src/files/ledger-directory.js";
 import { Ledger } from "../src/log/ledger.js";
 import { decodeSnapshot } from "../src/snapshot/decode-snapshot.js";
 import { encodeSnapshot } from "../src/snapshot/encode-snapshot.js";
-import { isEvidenceOf } from "../src/snapshot/snapshot-evidence.js";
+import { isEvidenceOf, SNAPSHOT_EVIDENCE_TABLE } from "../src/snapshot/snapshot-evidence.js";
 import { verifySnapshot } from "../src/snapshot/verify-snapshot.js";
 import { verifyLedger } from "../src/verify/verify-ledger.js";
 import {
@@ -53,7 +54,8 @@ describe.each(CCF_SNAPSHOTS)("%s %s", (service, name) => {
     expect(ledger.viewHistory(snapshot.seqno)).toEqual(snapshot.viewHistory);
     for await (const { seqno, bytes } of entriesFrom(ledgerDirectory(ledgerDirectoryOf(service)), snapshot.seqno + 1)) {
       const entry = decodeEntry(suite, secrets, bytes);
-      if (seqno === evidence.seqno) expect(isEvidenceOf(entry.publicMaps, snapshot)).toBe(true);
+      if (seqno === evidence.seqno)
+        expect(isEvidenceOf(valueIn(entry.publicMaps, SNAPSHOT_EVIDENCE_TABLE), snapshot)).toBe(true);
       if (entry.isSignature) {
         const { root } = expected.signature_roots.find((signed) => signed.seqno === seqno) ?? { root: "" };
         expect(hex(ledger.root())).toBe(root);

@@ -5,8 +5,8 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import { errorCode, type Seqno, type TxId } from "@sealane/wire";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
-import { assert, LedgerError } from "../errors.js";
-import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
+import { LedgerError } from "../errors.js";
+import { committedSnapshots } from "../snapshot/snapshot-name.js";
 import type { LedgerVerified } from "../verify/verification.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { checkOwner, checkpointFile, firstCheckpoint, newestCheckpoint } from "./checkpoint-file.js";
@@ -98,7 +98,7 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
   // Write nothing before it is certain that the node continues this very ledger.
   const parts = [...chunks, ...(tail === undefined ? [] : [tail])];
   const own = { files: async () => parts.map(({ file }) => file) };
-  const planned = { files: async () => plan.snapshots.map((snapshot) => fileOf(snapshots, snapshot)) };
+  const planned = { files: async () => plan.snapshots.map((snapshot) => snapshot.file) };
   const proven = after === undefined ? source.snapshots : planned;
   const { serviceCertificates } = await verify(own, proven, "the ledger of this node does not fit the backup");
   if (before !== undefined) checkOwner(before, serviceCertificates, suite);
@@ -106,9 +106,9 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
   if (before === undefined) await place.write(checkpointFile(firstCheckpoint(serviceCertificate)));
 
   const written = [
-    ...plan.chunks.map((chunk) => renamed(fileOf(chunks, chunk), `${LEDGER_FOLDER}${chunk.name}`)),
-    ...(plan.tail === undefined || tail === undefined ? [] : [renamed(tail.file, tailName(tail))]),
-    ...plan.snapshots.map((snapshot) => renamed(fileOf(snapshots, snapshot), `${SNAPSHOTS_FOLDER}${snapshot.name}`)),
+    ...plan.chunks.map((chunk) => renamed(chunk.file, `${LEDGER_FOLDER}${chunk.name}`)),
+    ...(plan.tail === undefined ? [] : [renamed(plan.tail.file, tailName(plan.tail))]),
+    ...plan.snapshots.map((snapshot) => renamed(snapshot.file, `${SNAPSHOTS_FOLDER}${snapshot.name}`)),
   ];
   for (const file of written) await place.write(file);
 
@@ -123,7 +123,8 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
   if (checkpoint !== undefined) await place.write(checkpointFile(checkpoint));
   const now = readNames((await place.files()).map(({ name }) => name));
   for (const name of planRemoval(now, snapshotsKept)) await place.remove(name);
-  return { written: written.map(({ name }) => name), writtenBytes: sum(written), last: lastSigned };
+  const writtenBytes = written.reduce((bytes, { size }) => bytes + size, 0);
+  return { written: written.map(({ name }) => name), writtenBytes, last: lastSigned };
 }
 
 /**
@@ -154,25 +155,4 @@ async function checkSameHistory(
     "other-service",
     `${tail.name} in the backup has other entries than this node. Keep that backup, and choose a new place`,
   );
-}
-
-async function committedSnapshots(source: LedgerSource): Promise<(SnapshotName & { readonly file: LedgerFile })[]> {
-  const found = (await source.files()).flatMap((file) => {
-    const name = parseSnapshotName(file.name);
-    return name?.committed === true ? [{ ...name, file }] : [];
-  });
-  return found.sort((a, b) => a.seqno - b.seqno);
-}
-
-function fileOf<T extends { readonly name: string; readonly file: LedgerFile }>(
-  files: readonly T[],
-  wanted: { readonly name: string },
-): LedgerFile {
-  const found = files.find(({ name }) => name === wanted.name);
-  assert(found !== undefined, "the plan names only files of the node");
-  return found.file;
-}
-
-function sum(files: readonly LedgerFile[]): number {
-  return files.reduce((bytes, { size }) => bytes + size, 0);
 }

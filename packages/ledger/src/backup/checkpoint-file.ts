@@ -1,8 +1,9 @@
 /** The files in a backup that say whose it is, and up to where it was verified. */
 import type { CryptoSuite } from "@sealane/crypto";
-import { fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
+import { fieldsOf, utf8 } from "@sealane/wire";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { SignatureChecker } from "../entry/check-signature.js";
+import { jsonIn } from "../entry/service-tables.js";
 import { LedgerError } from "../errors.js";
 import type { Checkpoint } from "../verify/verification.js";
 import { checkpointName, readNames } from "./place.js";
@@ -42,8 +43,8 @@ export async function newestCheckpoint(files: readonly LedgerFile[]): Promise<Ch
   }
   const file = files.find(({ name }) => name === checkpointName(newest));
   const isShort = file !== undefined && file.size <= CHECKPOINT_BYTES_MAX;
-  const checkpoint = isShort ? parse(await file.read(0, file.size)) : undefined;
-  if (checkpoint?.seqno === newest) return checkpoint;
+  const checkpoint = isShort ? jsonIn(await file.read(0, file.size)) : undefined;
+  if (isCheckpoint(checkpoint) && checkpoint.seqno === newest) return checkpoint;
   throw new LedgerError(
     "corrupt",
     `${checkpointName(newest)} in the backup is damaged. Remove it. The next run then verifies the whole backup`,
@@ -63,15 +64,6 @@ export function checkOwner({ trust }: Checkpoint, services: readonly string[], s
 }
 
 /** Checks the form alone. The verifier checks what the fields say. */
-function parse(bytes: Uint8Array): Checkpoint | undefined {
-  try {
-    const value: unknown = JSON.parse(fromUtf8(bytes));
-    return isCheckpoint(value) ? value : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
 function isCheckpoint(value: unknown): value is Checkpoint {
   const { seqno, view, tree, trust } = fieldsOf(value);
   const { nodes, certificates, services, former } = fieldsOf(trust);

@@ -1,5 +1,5 @@
 /** Finds the committed entries in the ledger of a node, also while the node writes to it. */
-import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
+import { type ChunkFile, entriesFrom, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
 import { type LedgerFile, type LedgerSource, WindowReader } from "../chunks/ledger-source.js";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
@@ -63,8 +63,7 @@ export async function lastWritten(source: LedgerSource): Promise<number> {
  */
 export async function firstEntries({ file, name, first }: ChunkFile, to: number): Promise<FixedPart> {
   const reader = new WindowReader(file);
-  const header = await reader.take(0, CHUNK_HEADER_BYTES);
-  const table = Number(new DataView(header.buffer, header.byteOffset).getBigUint64(0, true));
+  const table = tableOffsetIn(await reader.take(0, CHUNK_HEADER_BYTES));
   const limit = table === 0 ? file.size : table;
   let end = CHUNK_HEADER_BYTES;
   let last = first - 1;

@@ -4,31 +4,29 @@ import type { SnapshotName } from "../snapshot/snapshot-name.js";
 import { checkpointName, currentTail, type PlaceNames, SNAPSHOTS_FOLDER, type Stretch } from "./place.js";
 
 /** What a node has. */
-export interface NodeNames {
+export interface NodeNames<Chunk extends Stretch, Snapshot extends SnapshotName> {
   /** Its committed chunks, oldest first. */
-  readonly chunks: readonly Stretch[];
+  readonly chunks: readonly Chunk[];
   /** The committed entries of the next chunk. */
-  readonly tail: Stretch | undefined;
+  readonly tail: Chunk | undefined;
   /** Its committed snapshots, oldest first. */
-  readonly snapshots: readonly SnapshotName[];
-}
-
-/** What to copy, in this order. After each file, the place holds a whole ledger up to there. */
-export interface BackupPlan {
-  readonly chunks: readonly Stretch[];
-  readonly tail: Stretch | undefined;
-  readonly snapshots: readonly SnapshotName[];
+  readonly snapshots: readonly Snapshot[];
 }
 
 /**
+ * @returns What to copy, in this order. After each file, the place holds a whole ledger up to
+ * there.
  * @throws {LedgerError} `gap` if the node no longer has the entries that the place needs next;
  * `other-service` if the place has entries that the node's service lost.
  */
-export function planBackup(node: NodeNames, place: PlaceNames): BackupPlan {
+export function planBackup<Chunk extends Stretch, Snapshot extends SnapshotName>(
+  node: NodeNames<Chunk, Snapshot>,
+  place: PlaceNames,
+): NodeNames<Chunk, Snapshot> {
   const there = currentTail(place);
   const start = place.chunks[0]?.first ?? there?.first ?? 0;
   const known = new Set(place.chunks.map(({ first, last }) => `${first}-${last}`));
-  const chunks: Stretch[] = [];
+  const chunks: Chunk[] = [];
   /** Where the place continues. `undefined` while it is empty. */
   let next = place.chunks.length > 0 ? (place.chunks.at(-1)?.last ?? 0) + 1 : there?.first;
   for (const chunk of node.chunks) {

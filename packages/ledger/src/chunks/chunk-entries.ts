@@ -4,6 +4,7 @@
  * checks the entries themselves.
  */
 
+import { getU32 } from "@sealane/wire/codec";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
 import {
@@ -13,7 +14,7 @@ import {
   FLAG_CHUNK_ENDS_BEFORE,
   POSITION_BYTES,
 } from "../limits.js";
-import type { ChunkFile } from "./chunk-walk.js";
+import { type ChunkFile, tableOffsetIn } from "./chunk-walk.js";
 import { WindowReader } from "./ledger-source.js";
 
 /** The fields of an entry that decide where a chunk may end. */
@@ -36,13 +37,13 @@ export class ChunkEntries {
   #index = 0;
   #previous: ChunkMember | undefined;
 
-  private constructor(chunk: ChunkFile, isLast: boolean, entries: WindowReader, tableOffset: bigint) {
+  private constructor(chunk: ChunkFile, isLast: boolean, entries: WindowReader, tableOffset: number) {
     this.#chunk = chunk;
     this.#isLast = isLast;
     this.#entries = entries;
     this.#positions = new WindowReader(chunk.file);
-    this.#finished = tableOffset !== 0n;
-    this.#end = this.#finished ? Number(tableOffset) : chunk.file.size;
+    this.#finished = tableOffset !== 0;
+    this.#end = this.#finished ? tableOffset : chunk.file.size;
   }
 
   /**
@@ -61,9 +62,9 @@ export class ChunkEntries {
     if (first !== after + 1) throw new LedgerError("gap", `${name} does not follow entry ${after}`);
     if (file.size < CHUNK_HEADER_BYTES) throw new LedgerError("unfinished", `${name} is shorter than its header`);
     const entries = new WindowReader(file, { reuse });
-    const tableOffset = readU64(await entries.take(0, CHUNK_HEADER_BYTES));
-    const finished = tableOffset !== 0n;
-    if (finished && (tableOffset <= BigInt(CHUNK_HEADER_BYTES) || tableOffset >= BigInt(file.size)))
+    const tableOffset = tableOffsetIn(await entries.take(0, CHUNK_HEADER_BYTES));
+    const finished = tableOffset !== 0;
+    if (finished && (tableOffset <= CHUNK_HEADER_BYTES || tableOffset >= file.size))
       throw new LedgerError("bad-positions", `the positions table of ${name} is outside the file`);
     if (!finished && (committed || last !== undefined))
       throw new LedgerError("bad-file-name", `${name} is an open chunk, but has the name of a finished one`);
@@ -162,9 +163,7 @@ export class ChunkEntries {
   }
 
   #checkPosition(bytes: Uint8Array, at: number): void {
-    let position = 0;
-    for (let index = POSITION_BYTES - 1; index >= 0; index--) position = position * 256 + (bytes[at + index] ?? 0);
-    if (position !== this.#offset)
+    if (getU32(bytes, at) !== this.#offset)
       throw new LedgerError("bad-positions", `the positions table of ${this.#chunk.name} has a wrong offset`);
   }
 
@@ -184,8 +183,4 @@ export class ChunkEntries {
       ? new LedgerError("truncated", "the entry overlaps the positions table")
       : new LedgerError("unfinished", "the last entry is cut short");
   }
-}
-
-function readU64(bytes: Uint8Array): bigint {
-  return new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(0, true);
 }

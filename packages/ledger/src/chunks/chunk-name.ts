@@ -2,7 +2,7 @@
  * Names of chunk files (docs/spec/ledger.md §1.1): `ledger_<first>`, `ledger_<first>-<last>` and
  * `ledger_<first>-<last>.committed`.
  */
-import { LedgerError } from "../errors.js";
+import { LedgerError, type LedgerErrorCode } from "../errors.js";
 
 export interface ChunkName {
   readonly name: string;
@@ -33,13 +33,13 @@ export function parseChunkName(name: string): ChunkName | "other" | undefined {
 
 /**
  * Parses the names in a ledger directory. Skips other files and sorts the chunks by their entries.
- * @throws {LedgerError} `corrupt` for an invalid name.
+ * @throws {LedgerError} with this code for an invalid name.
  */
-export function parseChunkNames(names: readonly string[]): ChunkName[] {
+export function parseChunkNames(names: readonly string[], code: LedgerErrorCode = "corrupt"): ChunkName[] {
   const chunks: ChunkName[] = [];
   for (const name of names) {
     const parsed = parseChunkName(name);
-    if (parsed === undefined) throw new LedgerError("corrupt", `${name} is not a valid name of a chunk file`);
+    if (parsed === undefined) throw new LedgerError(code, `${name} is not a valid name of a chunk file`);
     if (parsed !== "other") chunks.push(parsed);
   }
   return chunks.sort((a, b) => a.first - b.first);

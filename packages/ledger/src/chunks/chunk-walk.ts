@@ -2,10 +2,12 @@
  * Lists the chunk files of a ledger in order and reads the entries in them (docs/spec/ledger.md
  * §1). Does not verify anything.
  */
+
+import { getU32 } from "@sealane/wire/codec";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES } from "../limits.js";
-import { type ChunkName, parseChunkName } from "./chunk-name.js";
+import { type ChunkName, parseChunkNames } from "./chunk-name.js";
 import { type LedgerFile, type LedgerSource, WindowReader } from "./ledger-source.js";
 
 export interface ChunkFile extends ChunkName {
@@ -14,13 +16,15 @@ export interface ChunkFile extends ChunkName {
 
 /** Sorts the chunk files and skips other files. @throws {LedgerError} `bad-file-name`. */
 export function orderChunks(files: readonly LedgerFile[]): ChunkFile[] {
-  const chunks: ChunkFile[] = [];
-  for (const file of files) {
-    const name = parseChunkName(file.name);
-    if (name === undefined) throw new LedgerError("bad-file-name", `${file.name} is not a valid name of a chunk file`);
-    if (name !== "other") chunks.push({ ...name, file });
-  }
+  const chunks = files.flatMap((file) =>
+    parseChunkNames([file.name], "bad-file-name").map((name) => ({ ...name, file })),
+  );
   return chunks.sort((a, b) => a.first - b.first);
+}
+
+/** The offset of the positions table that a chunk's header names. It is 0 in an open chunk. */
+export function tableOffsetIn(header: Uint8Array): number {
+  return getU32(header, 0) + 2 ** 32 * getU32(header, 4);
 }
 
 /** One entry and its place. */
@@ -70,9 +74,8 @@ function entryLength(header: Uint8Array, name: string, offset: number): number {
 
 async function endOfEntries(file: LedgerFile, reader: WindowReader): Promise<number> {
   if (file.size < CHUNK_HEADER_BYTES) return 0;
-  const header = await reader.take(0, CHUNK_HEADER_BYTES);
-  const table = new DataView(header.buffer, header.byteOffset).getBigUint64(0, true);
-  if (table > BigInt(file.size))
+  const table = tableOffsetIn(await reader.take(0, CHUNK_HEADER_BYTES));
+  if (table > file.size)
     throw new LedgerError("bad-positions", `the positions table of ${file.name} is outside the file`);
-  return table === 0n ? file.size : Number(table);
+  return table === 0 ? file.size : table;
 }

@@ -22,46 +22,23 @@ export async function directoryReader(source: LedgerSource): Promise<EntryReader
   const chunks = orderChunks(files);
   const lastChunk = chunks.at(-1);
   const fixed = { files: async () => files };
-  let last = (lastChunk?.first ?? 1) - 1;
-  if (lastChunk !== undefined) for await (const entry of entriesFrom(fixed, lastChunk.first)) last = entry.seqno;
-  const committed = chunks.findLast((chunk) => chunk.committed)?.last ?? (chunks[0]?.first ?? 1) - 1;
-  return new DirectoryReader(fixed, seqno(chunks[0]?.first ?? 1), seqno(last), seqno(committed));
-}
+  let lastSeqno = seqno((lastChunk?.first ?? 1) - 1);
+  if (lastChunk !== undefined)
+    for await (const entry of entriesFrom(fixed, lastChunk.first)) lastSeqno = seqno(entry.seqno);
+  const firstSeqno = seqno(chunks[0]?.first ?? 1);
+  const committedSeqno = seqno(chunks.findLast((chunk) => chunk.committed)?.last ?? firstSeqno - 1);
+  // The next read usually continues where the last one ended, so it need not skip entries again.
+  let cursor: Cursor | undefined;
 
-/** A walk through the entries, the seqno of the next one, and that entry if it was already read. */
-interface Cursor {
-  readonly next: number;
-  readonly pending: PlacedEntry | undefined;
-  readonly walk: AsyncGenerator<PlacedEntry, void, undefined>;
-}
-
-class DirectoryReader implements EntryReader {
-  readonly #source: LedgerSource;
-  readonly firstSeqno: Seqno;
-  readonly lastSeqno: Seqno;
-  readonly committedSeqno: Seqno;
-  /**
-   * Where the last read ended. The next read usually continues there, so it need not skip entries
-   * again.
-   */
-  #cursor: Cursor | undefined;
-
-  constructor(source: LedgerSource, firstSeqno: Seqno, lastSeqno: Seqno, committedSeqno: Seqno) {
-    this.#source = source;
-    this.firstSeqno = firstSeqno;
-    this.lastSeqno = lastSeqno;
-    this.committedSeqno = committedSeqno;
-  }
-
-  async read(from: Seqno, to: Seqno, bytesMax = READ_BYTES_MAX_DEFAULT): Promise<Uint8Array[]> {
-    if (from < this.firstSeqno || to > this.lastSeqno || from > to)
+  async function read(from: Seqno, to: Seqno, bytesMax = READ_BYTES_MAX_DEFAULT): Promise<Uint8Array[]> {
+    if (from < firstSeqno || to > lastSeqno || from > to)
       throw new LedgerError(
         "not-found",
-        `the ledger has entries ${this.firstSeqno} to ${this.lastSeqno}, not all of ${from} to ${to}`,
+        `the ledger has entries ${firstSeqno} to ${lastSeqno}, not all of ${from} to ${to}`,
       );
-    const kept = this.#cursor;
-    this.#cursor = undefined; // reads may overlap, and only one can use the walk
-    let { walk, pending } = kept?.next === from ? kept : { walk: entriesFrom(this.#source, from), pending: undefined };
+    const kept = cursor;
+    cursor = undefined; // reads may overlap, and only one can use the walk
+    let { walk, pending } = kept?.next === from ? kept : { walk: entriesFrom(fixed, from), pending: undefined };
     const entries: Uint8Array[] = [];
     let bytes = 0;
     for (let next: number = from; next <= to; next++) {
@@ -75,7 +52,16 @@ class DirectoryReader implements EntryReader {
       }
       entries.push(placed.bytes);
     }
-    this.#cursor = { next: from + entries.length, pending, walk };
+    cursor = { next: from + entries.length, pending, walk };
     return entries;
   }
+
+  return { firstSeqno, lastSeqno, committedSeqno, read };
+}
+
+/** A walk through the entries, the seqno of the next one, and that entry if it was already read. */
+interface Cursor {
+  readonly next: number;
+  readonly pending: PlacedEntry | undefined;
+  readonly walk: AsyncGenerator<PlacedEntry, void, undefined>;
 }

@@ -83,8 +83,8 @@ export async function* queryEntries(
 ): AsyncGenerator<DecodedEntry, void, undefined> {
   const { suite, secrets, from = reader.firstSeqno, to = reader.committedSeqno, signal } = options;
   const { newestFirst = false, batchBytes = BATCH_BYTES_DEFAULT } = options;
-  const batches = newestFirst ? backward : forward;
-  for await (const { first, entries } of batches(reader, from, to, batchBytes, signal)) {
+  const read: ReadBatch = (first, last) => abortable(() => reader.read(seqno(first), seqno(last), batchBytes), signal);
+  for await (const { first, entries } of (newestFirst ? backward : forward)(read, from, to)) {
     const indexes = entries.map((_, index) => (newestFirst ? entries.length - 1 - index : index));
     for (const index of indexes) {
       signal?.throwIfAborted();
@@ -120,36 +120,26 @@ export async function* queryKey(
   }
 }
 
+type ReadBatch = (from: number, to: number) => Promise<Batch["entries"]>;
+
 interface Batch {
   readonly first: number;
   readonly entries: readonly Uint8Array[];
 }
 
-async function* forward(
-  reader: EntryReader,
-  from: number,
-  to: number,
-  batchBytes: number,
-  signal: AbortSignal | undefined,
-): AsyncGenerator<Batch, void, undefined> {
+async function* forward(read: ReadBatch, from: number, to: number): AsyncGenerator<Batch, void, undefined> {
   for (let next = from; next <= to; ) {
-    const entries = await abortable(() => reader.read(seqno(next), seqno(to), batchBytes), signal);
+    const entries = await read(next, to);
     yield { first: next, entries };
     next += entries.length;
   }
 }
 
-async function* backward(
-  reader: EntryReader,
-  from: number,
-  to: number,
-  batchBytes: number,
-  signal: AbortSignal | undefined,
-): AsyncGenerator<Batch, void, undefined> {
+async function* backward(read: ReadBatch, from: number, to: number): AsyncGenerator<Batch, void, undefined> {
   for (let last = to; last >= from; ) {
     let first = Math.max(from, last - BATCH_ENTRIES + 1);
     for (;;) {
-      const entries = await abortable(() => reader.read(seqno(first), seqno(last), batchBytes), signal);
+      const entries = await read(first, last);
       if (first + entries.length > last) {
         yield { first, entries };
         break;

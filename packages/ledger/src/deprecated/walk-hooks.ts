@@ -3,8 +3,8 @@ import { equalBytes } from "@sealane/wire";
 import { SignatureChecker } from "../entry/check-signature.js";
 import { LedgerError } from "../errors.js";
 import { decodeSnapshot } from "../snapshot/decode-snapshot.js";
+import type { SnapshotFile } from "../snapshot/snapshot-name.js";
 import type { VerifiedSnapshot } from "../snapshot/verify-snapshot.js";
-import type { SnapshotFile } from "../verify/snapshot-audit.js";
 import type { VerifyOptions } from "../verify/verification.js";
 
 /** @deprecated Call `verifySnapshotFile` for the snapshots that you want to read. */

@@ -1,7 +1,6 @@
 /** `SnapshotDirectory` of 0.1.0 wrote and read whole files, and kept provisional ones by name. */
 import { concatBytes, type Seqno } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
-import type { Disk } from "../files/disk.js";
 import { committedSnapshotName, provisionalSnapshotName } from "../snapshot/snapshot-name.js";
 
 /** The part of `SnapshotDirectory` that these functions use. */
@@ -19,28 +18,6 @@ interface Snapshots {
 
 /** The limit of 0.1.0 for a snapshot of 1 GiB and its receipt. */
 const WHOLE_FILE_BYTES_MAX = 1025 * 1024 * 1024;
-
-/** The file gets its name only when all of it is durable. */
-export async function writeProvisional(
-  disk: Disk,
-  directory: string,
-  at: Seqno,
-  evidenceSeqno: Seqno,
-  bytes: Uint8Array,
-): Promise<void> {
-  const name = provisionalSnapshotName(at, evidenceSeqno);
-  const temporary = `${directory}/${name}.part`;
-  if ((await disk.list(directory)).includes(`${name}.part`)) await disk.remove(temporary);
-  const file = await disk.open(temporary, "create");
-  try {
-    await file.write([bytes], 0);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-  await disk.rename(temporary, `${directory}/${name}`);
-  await disk.syncDirectory(directory);
-}
 
 export async function commitProvisional(
   snapshots: Snapshots,

@@ -14,7 +14,7 @@ import {
   spkiHash,
 } from "@sealane/crypto";
 import { COSE_ALGORITHMS, type CoseSign1, coseSignedBytes } from "@sealane/verify/parts";
-import { equalBytes, type NodeId, type Seqno, type TxId, type View } from "@sealane/wire";
+import { equalBytes, type NodeId, type TxId } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
 import type { CoseOnlyRecord, SignatureRecord, SignedRoot } from "./signature-record.js";
@@ -55,7 +55,7 @@ export class SignatureChecker {
    */
   check(
     record: SignatureRecord,
-    at: { readonly seqno: Seqno; readonly view: View },
+    at: TxId,
     tree: MerkleTree,
     certificateOf: CertificateLookup,
     serviceCertificate: ServiceLookup,
@@ -92,7 +92,7 @@ export class SignatureChecker {
    * @returns The root.
    * @throws {LedgerError} `bad-seqno`, `bad-view`, `root-mismatch`, `bad-tree`.
    */
-  checkRoot(record: SignatureRecord, at: { readonly seqno: Seqno; readonly view: View }, tree: MerkleTree): Uint8Array {
+  checkRoot(record: SignatureRecord, at: TxId, tree: MerkleTree): Uint8Array {
     return this.checkSignedRoot(record, at, tree);
   }
 
@@ -111,12 +111,7 @@ export class SignatureChecker {
     return root;
   }
 
-  #checkCose(
-    cose: CoseSign1,
-    at: { readonly seqno: Seqno; readonly view: View },
-    root: Uint8Array,
-    service: string | undefined,
-  ): void {
+  #checkCose(cose: CoseSign1, at: TxId, root: Uint8Array, service: string | undefined): void {
     const { header, signature } = cose;
     if (header.txId.seqno !== at.seqno)
       throw new LedgerError("bad-seqno", `the COSE signature names seqno ${header.txId.seqno}, not ${at.seqno}`);
@@ -139,7 +134,8 @@ export class SignatureChecker {
     const known = this.#keys.get(pem);
     if (known !== undefined) return known;
     try {
-      const der = certificateDer(pem);
+      // Some older CCF releases stored the text with its final NUL byte.
+      const der = pemDecode("CERTIFICATE", pem.endsWith("\0") ? pem.slice(0, -1) : pem);
       const key = parseCertificate(this.#suite, der).publicKey;
       const parsed = { key, id: spkiHash(this.#suite, key.spki), der };
       const oldest = this.#keys.keys().next();
@@ -181,13 +177,4 @@ export class SignatureChecker {
       throw new LedgerError("bad-signature", "the signature is not a DER ECDSA signature", { cause });
     }
   }
-}
-
-/**
- * Decodes a certificate from the tables. Some older CCF releases stored the text with its final NUL
- * byte.
- * @throws {CryptoError} for invalid PEM.
- */
-function certificateDer(pem: string): Uint8Array {
-  return pemDecode("CERTIFICATE", pem.endsWith("\0") ? pem.slice(0, -1) : pem);
 }

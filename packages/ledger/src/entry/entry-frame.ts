@@ -71,15 +71,6 @@ export function readFrame(bytes: Uint8Array): EntryFrame {
 }
 
 function decodeType(type: number): EntryType {
-  switch (type) {
-    case 0:
-    case 2:
-    case 3:
-    case 4:
-      return type;
-    case 1:
-      throw new LedgerError("bad-type", "a snapshot cannot be part of the log");
-    default:
-      throw new LedgerError("bad-type", `unknown entry type ${type}`);
-  }
+  if (type === 0 || type === 2 || type === 3 || type === 4) return type;
+  throw new LedgerError("bad-type", type === 1 ? "a snapshot cannot be part of the log" : `unknown entry type ${type}`);
 }

@@ -53,3 +53,13 @@ export function mergeDomains(publicMaps: WriteSet, privateMaps: WriteSet): Write
   if (publicMaps.length === 0) return privateMaps;
   return [...publicMaps, ...privateMaps].sort((a, b) => compareBytes(utf8(a.name), utf8(b.name)));
 }
+
+/** The value that a write set gives to a table with a single key. */
+export function valueIn(writeSet: WriteSet, table: string): Uint8Array | undefined {
+  return writesOf(writeSet, table)?.[0]?.[1];
+}
+
+export function writesOf(writeSet: WriteSet, table: string): MapWrites["writes"] | undefined {
+  for (const { name, writes } of writeSet) if (name === table) return writes;
+  return undefined;
+}

@@ -36,23 +36,23 @@ export function parseNodeRecord(value: Uint8Array): NodeRecord {
 
 /** Parses a record that is a JSON object. @throws {LedgerError} `bad-table`. */
 export function parseRecord(value: Uint8Array): Readonly<Record<string, unknown>> {
-  const parsed = parseJson(value);
+  const parsed = jsonIn(recordText(value));
   if (typeof parsed === "object" && parsed !== null) return { ...parsed };
   throw new LedgerError("bad-table", "a record is not a JSON object");
 }
 
 /** Parses a record that is a JSON string. @throws {LedgerError} `bad-table`. */
 export function parseText(value: Uint8Array): string {
-  const parsed = parseJson(value);
+  const parsed = jsonIn(recordText(value));
   if (typeof parsed === "string") return parsed;
   throw new LedgerError("bad-table", "a record is not a JSON string");
 }
 
-function parseJson(value: Uint8Array): unknown {
+/** @returns undefined unless the value is JSON. */
+export function jsonIn(value: Uint8Array | string): unknown {
   try {
-    return JSON.parse(recordText(value));
-  } catch (cause) {
-    if (!(cause instanceof SyntaxError)) throw cause;
+    return JSON.parse(typeof value === "string" ? value : fromUtf8(value));
+  } catch {
     return undefined;
   }
 }

@@ -8,9 +8,10 @@
  */
 
 import { compareBytes } from "@sealane/verify/parts";
-import { equalBytes, type MapWrites, type TxId, type WriteSet } from "@sealane/wire";
+import { equalBytes, type TxId, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import { DIGEST_BYTES } from "../limits.js";
+import { valueIn, writesOf } from "./order.js";
 
 export const STAMP_TABLE = "sealane.stamp";
 export const REMOVED_TABLE = "sealane.removed";
@@ -154,15 +155,6 @@ export function putNumber(bytes: number[], value: number): number[] {
 /** A link is stored as a distance, which is mostly short. 0 names no entry. */
 export function putLink(bytes: number[], seqno: number, previous: number): number[] {
   return putNumber(bytes, previous === 0 ? 0 : seqno - previous);
-}
-
-function valueIn(writeSet: WriteSet, table: string): Uint8Array | undefined {
-  return writesOf(writeSet, table)?.[0]?.[1];
-}
-
-function writesOf(writeSet: WriteSet, table: string): MapWrites["writes"] | undefined {
-  for (const { name, writes } of writeSet) if (name === table) return writes;
-  return undefined;
 }
 
 /** Reads numbers in unsigned LEB128. Each has one valid form. */

@@ -18,7 +18,7 @@ import { LedgerError } from "../errors.js";
 import { SnapshotAudit } from "../verify/snapshot-audit.js";
 import { checkTarget } from "./archive-target.js";
 import type { Disk } from "./disk.js";
-import { storageError, unless } from "./disk.js";
+import { guarded, unless } from "./disk.js";
 import { ledgerDirectory, ledgerFile, snapshotDirectory } from "./ledger-directory.js";
 import { nodeDisk } from "./node-disk.js";
 import { piecesOf, writeAtomically } from "./whole-file.js";
@@ -67,7 +67,7 @@ export interface Archived {
  */
 export async function archiveBelow(directory: string, target: string, options: ArchiveOptions): Promise<Archived> {
   const { disk = nodeDisk } = options;
-  try {
+  return guarded("archive", async () => {
     const chunks = orderNames(await disk.list(directory));
     const snapshot = await oldestSnapshot(directory, options, disk);
     const last = chunks.at(-1);
@@ -81,9 +81,7 @@ export async function archiveBelow(directory: string, target: string, options: A
     await disk.makeDirectory(target);
     for (const { name } of old) await move(disk, directory, target, name);
     return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot };
-  } catch (cause) {
-    throw storageError("cannot archive", cause);
-  }
+  });
 }
 
 async function oldestSnapshot(

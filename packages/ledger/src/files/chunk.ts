@@ -5,7 +5,7 @@
 import { committedChunkName, openChunkName } from "../chunks/chunk-name.js";
 import { assert, LedgerError } from "../errors.js";
 import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
-import type { Disk, DiskFile } from "./disk.js";
+import { type Disk, type DiskFile, withFile } from "./disk.js";
 import { Positions } from "./positions.js";
 
 /** Shared by all chunks of a directory. */
@@ -22,9 +22,8 @@ export class Chunk {
   #last: number;
   /** The end of the last entry. The next entry or the positions table starts here. */
   #end: number;
-  #finished: boolean;
   #committed: boolean;
-  // Invariant: `undefined` if and only if the chunk is finished. The table is then in the file.
+  /** `undefined` if the chunk is finished. The table is then in the file. */
   #positions: Positions | undefined;
   /** Set while the file is open for writing. */
   #file: DiskFile | undefined;
@@ -52,7 +51,6 @@ export class Chunk {
     this.#end = state.end;
     this.#committed = state.committed;
     this.#positions = state.positions;
-    this.#finished = state.positions === undefined;
   }
 
   /** Creates the file of a new chunk. The first `write` begins with the chunk's header. */
@@ -82,7 +80,7 @@ export class Chunk {
   }
 
   get finished(): boolean {
-    return this.#finished;
+    return this.#positions === undefined;
   }
 
   get committed(): boolean {
@@ -140,14 +138,13 @@ export class Chunk {
     await this.sync();
     await this.#write([encodeHeader(this.#end)], 0);
     await this.sync();
-    this.#finished = true;
     this.#positions = undefined;
     await this.close();
   }
 
   /** Renames the file to its committed name. The caller must sync the directory. */
   async commit(): Promise<void> {
-    assert(this.#finished && !this.#committed, "only a finished chunk can be committed, and only once");
+    assert(this.finished && !this.#committed, "only a finished chunk can be committed, and only once");
     const name = committedChunkName(this.first, this.#last);
     await this.#context.disk.rename(this.path, `${this.#context.directory}/${name}`);
     this.#name = name;
@@ -161,16 +158,14 @@ export class Chunk {
       "only an uncommitted chunk can be cut, and it keeps at least one entry",
     );
     await this.write();
-    if (this.#finished) {
+    if (this.#positions === undefined) {
       const table = await this.positions(this.first, this.#last);
       this.#positions = Positions.decode(table);
-      this.#finished = false;
       // Mark the chunk as open first. A crash before the cut then leaves an open chunk with all its
       // entries, not a wrong table.
       await this.#write([encodeHeader(0)], 0);
       await this.sync();
     }
-    assert(this.#positions !== undefined, "the chunk is open");
     const kept = seqno - this.first + 1;
     const end = this.#positions.at(kept);
     this.#positions.truncate(kept);
@@ -197,15 +192,15 @@ export class Chunk {
     if (this.#committed || this.#last <= durable) return;
     const kept = Math.max(durable + 1 - this.first, 0);
     const table = await this.positions(this.first + kept, this.first + kept);
-    const end = this.#finished ? this.#end + (this.#last - this.first + 1) * POSITION_BYTES : this.#end;
+    const end = this.finished ? this.#end + (this.#last - this.first + 1) * POSITION_BYTES : this.#end;
     for (let position = Positions.decode(table).at(0); position < end; position += PIECE_BYTES) {
       await this.#write([await this.#read(position, Math.min(PIECE_BYTES, end - position))], position);
     }
     // As in `finish`, the header of a finished chunk comes after its table.
     await this.sync();
-    await this.#write([encodeHeader(this.#finished ? this.#end : 0)], 0);
+    await this.#write([encodeHeader(this.finished ? this.#end : 0)], 0);
     await this.sync();
-    if (this.#finished) await this.close();
+    if (this.finished) await this.close();
   }
 
   async remove(): Promise<void> {
@@ -257,13 +252,8 @@ export class Chunk {
     return entries;
   }
 
-  async #read(position: number, length: number): Promise<Uint8Array> {
-    const file = await this.#context.disk.open(this.path, "read");
-    try {
-      return await file.read(position, length);
-    } finally {
-      await file.close();
-    }
+  #read(position: number, length: number): Promise<Uint8Array> {
+    return withFile(this.#context.disk, this.path, (file) => file.read(position, length));
   }
 
   async #write(parts: readonly Uint8Array[], position: number): Promise<void> {

@@ -71,3 +71,25 @@ export const unlessMissing: (error: unknown) => undefined = unless("ENOENT", und
 export function storageError(what: string, cause: unknown, code: LedgerErrorCode = "storage-failed"): LedgerError {
   return cause instanceof LedgerError ? cause : new LedgerError(code, `${what}: ${errorMessage(cause)}`, { cause });
 }
+
+/**
+ * Reports errors of the operating system as `LedgerError`.
+ * @param isNamed - Whether the call reads one named file, which may be missing.
+ */
+export async function guarded<T>(what: string, run: () => Promise<T>, isNamed = false): Promise<T> {
+  try {
+    return await run();
+  } catch (cause) {
+    throw storageError(`cannot ${what}`, cause, isNamed && errorCode(cause) === "ENOENT" ? "not-found" : undefined);
+  }
+}
+
+/** Opens a file for one read. So no file stays open if a reader stops early. */
+export async function withFile<T>(disk: Disk, path: string, use: (file: DiskFile) => Promise<T>): Promise<T> {
+  const file = await disk.open(path, "read");
+  try {
+    return await use(file);
+  } finally {
+    await file.close();
+  }
+}

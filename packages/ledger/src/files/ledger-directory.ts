@@ -3,7 +3,7 @@
  * so a node may be using the directory.
  */
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
-import type { Disk } from "./disk.js";
+import { type Disk, withFile } from "./disk.js";
 import { nodeDisk } from "./node-disk.js";
 
 /**
@@ -39,18 +39,4 @@ export async function ledgerFile(disk: Disk, path: string, name: string): Promis
     read: (offset, length, into) => withFile(disk, path, (file) => file.read(offset, length, into)),
     locate: async () => (await disk.locate?.(path))?.[0],
   };
-}
-
-/** Opens the file for each read of up to 1 MiB. So no file stays open if a reader stops early. */
-async function withFile<T>(
-  disk: Disk,
-  path: string,
-  use: (file: Awaited<ReturnType<Disk["open"]>>) => Promise<T>,
-): Promise<T> {
-  const file = await disk.open(path, "read");
-  try {
-    return await use(file);
-  } finally {
-    await file.close();
-  }
 }

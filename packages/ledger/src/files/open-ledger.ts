@@ -4,14 +4,17 @@
  */
 import { type Seqno, seqno } from "@sealane/wire";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
+import { tableOffsetIn } from "../chunks/chunk-walk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
 import { Chunk, type ChunkContext } from "./chunk.js";
 import type { Disk, DiskFile } from "./disk.js";
-import { storageError } from "./disk.js";
+import { guarded, withFile } from "./disk.js";
 import { FileLedger, QUEUE_BYTES_MAX_DEFAULT } from "./file-ledger.js";
 import { scanOpenChunk } from "./repair.js";
+
+const OPEN = "open the ledger";
 
 export interface OpenLedgerOptions {
   /**
@@ -83,7 +86,7 @@ export async function openLedgerOn(
   directory: string,
   options: OpenLedgerOptions = {},
 ): Promise<OpenedLedger> {
-  await guarded(() => disk.makeDirectory(directory));
+  await guarded(OPEN, () => disk.makeDirectory(directory));
   return (await inspectLedger(disk, directory, options)).open();
 }
 
@@ -104,7 +107,7 @@ export async function inspectLedger(
   const { durable = 0, isIntact = () => true, snapshot = seqno(0) } = options;
   const { queueBytesMax = QUEUE_BYTES_MAX_DEFAULT, tailBytesMax } = options;
   const context: ChunkContext = { disk, directory, stats: { syncs: 0, writes: 0, directorySyncs: 0 } };
-  const found = await guarded(async () =>
+  const found = await guarded(OPEN, async () =>
     findChunks(context, parseChunkNames(await disk.list(directory)), { durable, isIntact, snapshot }),
   );
   const chunks = found.flatMap(({ chunk }) => chunk ?? []);
@@ -135,16 +138,8 @@ export async function inspectLedger(
     firstSeqno,
     lastSeqno,
     entriesFrom: (from) => readFrom(reader, from, chunks.length === 0 ? seqno(0) : lastSeqno),
-    open: () => guarded(open),
+    open: () => guarded(OPEN, open),
   };
-}
-
-async function guarded<T>(run: () => Promise<T>): Promise<T> {
-  try {
-    return await run();
-  } catch (cause) {
-    throw storageError("cannot open the ledger", cause);
-  }
 }
 
 type RepairOptions = Required<Pick<OpenLedgerOptions, "isIntact" | "snapshot">> & { readonly durable: number };
@@ -180,12 +175,8 @@ async function findChunks(
         `${name.name} does not follow ${previous.name}, which ends with entry ${previous.last}`,
       );
     }
-    const file = await context.disk.open(`${context.directory}/${name.name}`, "read");
-    try {
-      found.push(await findChunk(context, name, file, index === names.length - 1, repair));
-    } finally {
-      await file.close();
-    }
+    const find = (file: DiskFile) => findChunk(context, name, file, index === names.length - 1, repair);
+    found.push(await withFile(context.disk, `${context.directory}/${name.name}`, find));
   }
   const last = found.findLast(({ chunk }) => chunk !== undefined)?.chunk?.last ?? repair.snapshot;
   if (last < repair.durable)
@@ -202,9 +193,8 @@ async function findChunk(
 ): Promise<FoundChunk> {
   const size = await file.size();
   const header = await file.read(0, CHUNK_HEADER_BYTES);
-  const tableOffset =
-    header.length < CHUNK_HEADER_BYTES ? 0n : new DataView(header.buffer, header.byteOffset).getBigUint64(0, true);
-  if (tableOffset !== 0n) return { chunk: finishedChunk(context, name, Number(tableOffset), size) };
+  const tableOffset = header.length < CHUNK_HEADER_BYTES ? 0 : tableOffsetIn(header);
+  if (tableOffset !== 0) return { chunk: finishedChunk(context, name, tableOffset, size) };
 
   if (name.last !== undefined || !isLast)
     throw new LedgerError(
@@ -213,14 +203,7 @@ async function findChunk(
     );
   const source: LedgerFile = { name: name.name, size, read: (position, length) => file.read(position, length) };
   const { positions, end, ends } = await scanOpenChunk(source, { first: name.first, ...repair });
-  const chunk = new Chunk(context, {
-    first: name.first,
-    last: name.first + positions.count - 1,
-    name: name.name,
-    end,
-    committed: false,
-    positions,
-  });
+  const chunk = new Chunk(context, { ...name, last: name.first + positions.count - 1, end, positions });
   if (positions.count === 0) {
     // A crash tore its header or its only entry.
     const remove = async (): Promise<void> => {
@@ -247,5 +230,5 @@ function finishedChunk(context: ChunkContext, name: ChunkName, tableOffset: numb
   if (!fits || (name.last !== undefined && name.last !== last)) {
     throw new LedgerError("corrupt", `the positions table of ${name.name} does not match the size or name of the file`);
   }
-  return new Chunk(context, { first: name.first, last, name: name.name, end: tableOffset, committed: name.committed });
+  return new Chunk(context, { ...name, last, end: tableOffset });
 }

@@ -5,14 +5,20 @@
  * files, which `open` removes. A disk can still damage a file later. `newest` skips such files and
  * reports them.
  */
-import { errorCode, type Seqno, seqno } from "@sealane/wire";
+import { type Seqno, seqno } from "@sealane/wire";
 import type { LedgerFile } from "../chunks/ledger-source.js";
-import { commitProvisional, readWhole, storeWhole, writeProvisional } from "../deprecated/whole-files.js";
+import { commitProvisional, readWhole, storeWhole } from "../deprecated/whole-files.js";
 import { LedgerError } from "../errors.js";
-import { committedSnapshotName, parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
+import {
+  committedSnapshotName,
+  parseSnapshotName,
+  provisionalSnapshotName,
+  type SnapshotName,
+} from "../snapshot/snapshot-name.js";
 import type { Disk, DiskFile } from "./disk.js";
-import { storageError, unless } from "./disk.js";
+import { guarded, unless, withFile } from "./disk.js";
 import { nodeDisk } from "./node-disk.js";
+import { writeAtomically } from "./whole-file.js";
 
 const TEMPORARY_SUFFIX = ".part";
 /**
@@ -101,8 +107,8 @@ export class SnapshotDirectory {
    * @throws {LedgerError} `not-found`, `storage-failed`; `corrupt` when the file is too short.
    */
   async *pieces(name: string, position: number, length: number): AsyncGenerator<Uint8Array, void, undefined> {
-    if (parseSnapshotName(name) === undefined) throw new LedgerError("not-found", `${name} is not a snapshot`);
-    const file = await guarded(`read ${name}`, () => this.#disk.open(`${this.#directory}/${name}`, "read"), true);
+    const path = this.#pathOf(name);
+    const file = await guarded(`read ${name}`, () => this.#disk.open(path, "read"), true);
     try {
       for (let done = 0; done < length; ) {
         const wanted = Math.min(PIECE_BYTES, length - done);
@@ -154,9 +160,9 @@ export class SnapshotDirectory {
    * @throws {LedgerError} `not-found`, `storage-failed`.
    */
   async remove(name: string): Promise<void> {
-    if (parseSnapshotName(name) === undefined) throw new LedgerError("not-found", `${name} is not a snapshot`);
+    const path = this.#pathOf(name);
     const remove = async () => {
-      await this.#disk.remove(`${this.#directory}/${name}`);
+      await this.#disk.remove(path);
       await this.#disk.syncDirectory(this.#directory);
     };
     await guarded(`remove ${name}`, remove, true);
@@ -188,7 +194,9 @@ export class SnapshotDirectory {
     { seqno: at, bytes }: { readonly seqno: Seqno; readonly bytes: Uint8Array },
     evidenceSeqno: Seqno,
   ): Promise<void> {
-    return guarded("write a snapshot", () => writeProvisional(this.#disk, this.#directory, at, evidenceSeqno, bytes));
+    const path = `${this.#directory}/${provisionalSnapshotName(at, evidenceSeqno)}`;
+    const options = { disk: this.#disk, draft: `${path}${TEMPORARY_SUFFIX}` };
+    return guarded("write a snapshot", () => writeAtomically(path, bytes, options));
   }
 
   /** @deprecated Append the receipt to the file that `create` returned, and call `keep`. */
@@ -213,16 +221,13 @@ export class SnapshotDirectory {
   }
 
   async #with<T>(name: string, use: (file: DiskFile) => Promise<T>): Promise<T> {
+    const path = this.#pathOf(name);
+    return guarded(`read ${name}`, () => withFile(this.#disk, path, use), true);
+  }
+
+  #pathOf(name: string): string {
     if (parseSnapshotName(name) === undefined) throw new LedgerError("not-found", `${name} is not a snapshot`);
-    const read = async () => {
-      const file = await this.#disk.open(`${this.#directory}/${name}`, "read");
-      try {
-        return await use(file);
-      } finally {
-        await file.close();
-      }
-    };
-    return guarded(`read ${name}`, read, true);
+    return `${this.#directory}/${name}`;
   }
 }
 
@@ -324,17 +329,5 @@ export class GrowingSnapshot implements Pick<LedgerFile, "size" | "read"> {
   async #sync(): Promise<void> {
     await this.#file.sync();
     this.#syncedSize = this.#size;
-  }
-}
-
-/**
- * Reports errors of the operating system as `LedgerError`.
- * @param isNamed - Whether the call reads one named file, which may be missing.
- */
-async function guarded<T>(what: string, run: () => Promise<T>, isNamed = false): Promise<T> {
-  try {
-    return await run();
-  } catch (cause) {
-    throw storageError(`cannot ${what}`, cause, isNamed && errorCode(cause) === "ENOENT" ? "not-found" : undefined);
   }
 }

@@ -61,15 +61,13 @@ export function makeRecovery(
       }),
       historical: encodeHistoricalSecret({
         ...(from === undefined ? {} : { next: from }),
-        ...(previous === undefined
-          ? {}
-          : {
-              previous: {
-                encrypted: wrapSecret(suite, key, suite.randomBytes(IV_BYTES), previous.key),
-                from: previous.from,
-                ...(previous.stored === undefined ? {} : { stored: previous.stored }),
-              },
-            }),
+        ...(previous && {
+          previous: {
+            encrypted: wrapSecret(suite, key, suite.randomBytes(IV_BYTES), previous.key),
+            from: previous.from,
+            ...(previous.stored === undefined ? {} : { stored: previous.stored }),
+          },
+        }),
       }),
     };
   } finally {

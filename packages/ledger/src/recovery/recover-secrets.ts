@@ -7,14 +7,15 @@
  * signed them. Decoding an entry checks that the secrets are right.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { type Seqno, seqno, type WriteSet } from "@sealane/wire";
+import { type Seqno, seqno } from "@sealane/wire";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerSource } from "../chunks/ledger-source.js";
 import { decodeEntry } from "../entry/decode-entry.js";
 import type { LedgerSecret } from "../entry/ledger-secrets.js";
+import { valueIn } from "../entry/order.js";
 import { LedgerError } from "../errors.js";
 import { readSnapshot } from "../snapshot/decode-snapshot.js";
-import { parseSnapshotName } from "../snapshot/snapshot-name.js";
+import { committedSnapshots } from "../snapshot/snapshot-name.js";
 import {
   decodeHistoricalSecret,
   decodeRecoveryShares,
@@ -63,19 +64,15 @@ export async function readRecovery(
   const earlier = start === 1 ? undefined : await recordsBefore(start, snapshots, suite);
   const historical = new Map<Seqno, HistoricalSecret>(earlier?.historical);
   /** Records that no signature covers yet. A view change may remove them. */
-  let unsigned: { readonly at: Seqno; readonly shares?: RecoveryShares; readonly link?: HistoricalSecret }[] = [];
+  let unsigned: { at: Seqno; shares: RecoveryShares | undefined; link: HistoricalSecret | undefined }[] = [];
   let shares = earlier?.shares;
   for await (const { bytes } of entriesFrom(source, 1)) {
     const { seqno: at, publicMaps, isSignature } = decodeEntry(suite, undefined, bytes);
-    const [sharesValue, linkValue] = [RECOVERY_SHARES_TABLE, HISTORICAL_SECRET_TABLE].map((table) =>
-      valueIn(publicMaps, table),
-    );
+    const sharesValue = valueIn(publicMaps, RECOVERY_SHARES_TABLE);
+    const linkValue = valueIn(publicMaps, HISTORICAL_SECRET_TABLE);
     if (sharesValue !== undefined || linkValue !== undefined) {
-      unsigned.push({
-        at,
-        ...(sharesValue === undefined ? {} : { shares: decodeRecoveryShares(sharesValue) }),
-        ...(linkValue === undefined ? {} : { link: decodeHistoricalSecret(linkValue) }),
-      });
+      const shares = sharesValue && decodeRecoveryShares(sharesValue);
+      unsigned.push({ at, shares, link: linkValue && decodeHistoricalSecret(linkValue) });
     }
     if (unsigned.length + historical.size > RECORDS_MAX)
       throw new LedgerError("too-large", `the ledger has more than ${RECORDS_MAX} recovery records`);
@@ -97,11 +94,7 @@ async function recordsBefore(
   snapshots: LedgerSource | undefined,
   suite: CryptoSuite,
 ): Promise<RecoveryRecords | undefined> {
-  const found = (await snapshots?.files())?.flatMap((file) => {
-    const name = parseSnapshotName(file.name);
-    return name?.committed === true && name.seqno >= start - 1 ? [{ ...name, file }] : [];
-  });
-  const [oldest] = found?.sort((a, b) => a.seqno - b.seqno) ?? [];
+  const oldest = (await committedSnapshots(snapshots)).find((snapshot) => snapshot.seqno >= start - 1);
   if (oldest === undefined) return undefined;
   const values = new Map<string, { readonly at: number; readonly value: Uint8Array }>();
   await readSnapshot(suite, undefined, oldest.file, ({ name }) => {
@@ -178,8 +171,4 @@ export function olderSecrets(
   const ascending = [...secrets].map(([from, key]) => ({ from, key })).sort((a, b) => a.from - b.from);
   const openFrom = ascending[0]?.from ?? seqno(1);
   return openFrom === 1 ? { secrets: ascending } : { secrets: ascending, openFrom };
-}
-
-function valueIn(maps: WriteSet, table: string): Uint8Array | undefined {
-  return maps.find(({ name }) => name === table)?.writes[0]?.[1];
 }

@@ -3,7 +3,8 @@
  * secret comes with two: encrypted shares for the members, and the older secret encrypted with the
  * new one. Both are compact JSON with sorted keys.
  */
-import { base64, fromBase64, fromUtf8, type Seqno, seqno, utf8, WireError } from "@sealane/wire";
+import { base64, fromBase64, type Seqno, seqno, utf8, WireError } from "@sealane/wire";
+import { jsonIn } from "../entry/service-tables.js";
 import { LedgerError } from "../errors.js";
 import { SHARES_MAX } from "./shamir.js";
 
@@ -39,29 +40,25 @@ export function encodeRecoveryShares({ wrapped, encryptedShares, previousStored 
   const members = [...encryptedShares].sort(([a], [b]) => (a < b ? -1 : 1));
   return jsonBytes({
     encrypted_shares: Object.fromEntries(members.map(([member, share]) => [member, base64(share)])),
-    ...(previousStored === undefined ? {} : { previous_secret_stored_version: previousStored }),
+    previous_secret_stored_version: previousStored,
     wrapped_latest_ledger_secret: base64(wrapped),
   });
 }
 
 export function encodeHistoricalSecret({ next, previous }: HistoricalSecret): Uint8Array {
   return jsonBytes({
-    ...(next === undefined ? {} : { next_version: next }),
-    ...(previous === undefined
-      ? {}
-      : {
-          previous_ledger_secret: {
-            encrypted_data: base64(previous.encrypted),
-            ...(previous.stored === undefined ? {} : { previous_secret_stored_version: previous.stored }),
-            version: previous.from,
-          },
-        }),
+    next_version: next,
+    previous_ledger_secret: previous && {
+      encrypted_data: base64(previous.encrypted),
+      previous_secret_stored_version: previous.stored,
+      version: previous.from,
+    },
   });
 }
 
 /** @throws {LedgerError} `bad-recovery`. */
 export function decodeRecoveryShares(value: Uint8Array): RecoveryShares {
-  const fields = objectIn(value);
+  const fields = asObject(jsonIn(value));
   const shares = Object.entries(asObject(fields.encrypted_shares));
   if (shares.length > SHARES_MAX) throw malformed();
   const previousStored = optionalSeqno(fields.previous_secret_stored_version);
@@ -74,7 +71,7 @@ export function decodeRecoveryShares(value: Uint8Array): RecoveryShares {
 
 /** @throws {LedgerError} `bad-recovery`. */
 export function decodeHistoricalSecret(value: Uint8Array): HistoricalSecret {
-  const fields = objectIn(value);
+  const fields = asObject(jsonIn(value));
   const next = optionalSeqno(fields.next_version);
   return { ...(next === undefined ? {} : { next }), ...previousIn(fields.previous_ledger_secret) };
 }
@@ -90,17 +87,9 @@ function previousIn(value: unknown): Pick<HistoricalSecret, "previous"> {
   };
 }
 
+/** A member that is undefined is left out. */
 function jsonBytes(value: object): Uint8Array {
   return utf8(JSON.stringify(value));
-}
-
-function objectIn(bytes: Uint8Array): Readonly<Record<string, unknown>> {
-  try {
-    return asObject(JSON.parse(fromUtf8(bytes)));
-  } catch (error) {
-    if (error instanceof SyntaxError || error instanceof WireError) throw malformed();
-    throw error;
-  }
 }
 
 function asObject(value: unknown): Readonly<Record<string, unknown>> {

@@ -3,6 +3,7 @@
  * stored as tag ‖ IV ‖ ciphertext.
  */
 import type { CryptoSuite } from "@sealane/crypto";
+import { concatBytes } from "@sealane/wire";
 import { IV_BYTES, TAG_BYTES } from "../limits.js";
 
 const KEY_BYTES = 32;
@@ -22,11 +23,7 @@ export function wrappingKey(suite: CryptoSuite, secret: Uint8Array): Uint8Array 
 /** @param iv - 12 bytes. All zeros are allowed if `key` encrypts nothing else. */
 export function wrapSecret(suite: CryptoSuite, key: Uint8Array, iv: Uint8Array, secret: Uint8Array): Uint8Array {
   const { ciphertext, tag } = suite.aead(key).seal(iv, NO_BYTES, secret);
-  const wrapped = new Uint8Array(WRAPPED_BYTES);
-  wrapped.set(tag, 0);
-  wrapped.set(iv, TAG_BYTES);
-  wrapped.set(ciphertext, TAG_BYTES + IV_BYTES);
-  return wrapped;
+  return concatBytes(tag, iv, ciphertext);
 }
 
 /** @returns The secret, or `undefined` if another key encrypted it. */

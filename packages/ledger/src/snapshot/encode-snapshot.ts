@@ -216,10 +216,9 @@ function* readMaps(states: Iterable<SnapshotMapState>): Generator<undefined, Rea
 /** Writes everything before the public domain. */
 function entryStart(total: number, tag: Uint8Array, iv: Uint8Array, publicBytes: number): Uint8Array {
   const put = new FieldWriter(new Uint8Array(PUBLIC_OFFSET));
-  const size = total - ENTRY_HEADER_BYTES;
   put.u8(VERSION);
   put.u8(0); // a snapshot has no flags
-  put.u48(size);
+  put.u48(total - ENTRY_HEADER_BYTES);
   put.bytes(tag);
   put.bytes(iv);
   put.u64(publicBytes);

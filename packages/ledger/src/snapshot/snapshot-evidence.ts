@@ -2,7 +2,8 @@
  * The evidence transaction of a snapshot (docs/spec/ledger.md §10.3). It writes the snapshot's
  * digest. The same digest is its claims digest, so its receipt proves the snapshot.
  */
-import { fromUtf8, hex, utf8, WireError, type WriteSet } from "@sealane/wire";
+import { fieldsOf, hex, utf8, type WriteSet } from "@sealane/wire";
+import { jsonIn } from "../entry/service-tables.js";
 import { SINGLE_KEY } from "../entry/signature-record.js";
 import type { SnapshotDigest } from "./encode-snapshot.js";
 
@@ -23,15 +24,8 @@ export function snapshotEvidence({ seqno, digest }: SnapshotDigest): {
   return { writeSet, claimsDigest: digest };
 }
 
-/** Whether a transaction with these public maps is the evidence of the snapshot. */
-export function isEvidenceOf(publicMaps: WriteSet, { seqno, digest }: SnapshotDigest): boolean {
-  const value = publicMaps.find(({ name }) => name === SNAPSHOT_EVIDENCE_TABLE)?.writes[0]?.[1];
-  if (value === undefined) return false;
-  try {
-    const { hash, version } = JSON.parse(fromUtf8(value)) ?? {};
-    return hash === hex(digest) && version === seqno;
-  } catch (error) {
-    if (!(error instanceof SyntaxError || error instanceof WireError)) throw error;
-    return false;
-  }
+/** Whether this value of the table of evidence names the snapshot. */
+export function isEvidenceOf(value: Uint8Array | undefined, { seqno, digest }: SnapshotDigest): boolean {
+  const { hash, version } = fieldsOf(value && jsonIn(value));
+  return hash === hex(digest) && version === seqno;
 }

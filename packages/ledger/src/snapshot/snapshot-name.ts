@@ -3,6 +3,8 @@
  * with a receipt also has the suffix `.committed`.
  */
 
+import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
+
 export interface SnapshotName {
   readonly name: string;
   readonly seqno: number;
@@ -29,4 +31,17 @@ export function provisionalSnapshotName(seqno: number, evidenceSeqno: number): s
 
 export function committedSnapshotName(seqno: number, evidenceSeqno: number): string {
   return `${provisionalSnapshotName(seqno, evidenceSeqno)}.committed`;
+}
+
+export interface SnapshotFile extends SnapshotName {
+  readonly file: LedgerFile;
+}
+
+/** Lists the snapshots that have their receipt, oldest first. */
+export async function committedSnapshots(source: LedgerSource | undefined): Promise<SnapshotFile[]> {
+  const found = ((await source?.files()) ?? []).flatMap((file) => {
+    const name = parseSnapshotName(file.name);
+    return name?.committed === true ? [{ ...name, file }] : [];
+  });
+  return found.sort((a, b) => a.seqno - b.seqno);
 }

@@ -18,6 +18,7 @@ import {
   V2,
 } from "../../test/fixture.js";
 import { entriesOf, flip, type ProvenSnapshot, proveSnapshot, stateOf, takeSnapshot } from "../../test/state.js";
+import { valueIn } from "../entry/order.js";
 import { LedgerError } from "../errors.js";
 import { FLAG_CHUNK_ENDS_AFTER } from "../limits.js";
 import { receiptOf } from "../prove/build-receipt.js";
@@ -53,12 +54,11 @@ test("verifies a snapshot and returns what a ledger needs to continue", async ()
   expect(evidence).toEqual({ view: 3, seqno: snapshot.seqno + 1 });
   expect(base).toMatchObject({ seqno: snapshot.seqno, view: 3, viewHistory: [1, 1, 7] });
   expect(receipt.nodeId).toBe(node.nodeId);
-  expect(isEvidenceOf(decode(proven.evidence).publicMaps, snapshot)).toBe(true);
-  expect(isEvidenceOf(decode(proven.evidence).publicMaps, { ...snapshot, seqno: seqno(3) })).toBe(false);
-  expect(isEvidenceOf(decode(proven.signature).publicMaps, snapshot)).toBe(false);
-  expect(
-    isEvidenceOf([{ name: SNAPSHOT_EVIDENCE_TABLE, writes: [[utf8("k"), utf8("{")]], removes: [] }], snapshot),
-  ).toBe(false);
+  const evidenceIn = (entry: typeof proven.evidence) => valueIn(decode(entry).publicMaps, SNAPSHOT_EVIDENCE_TABLE);
+  expect(isEvidenceOf(evidenceIn(proven.evidence), snapshot)).toBe(true);
+  expect(isEvidenceOf(evidenceIn(proven.evidence), { ...snapshot, seqno: seqno(3) })).toBe(false);
+  expect(isEvidenceOf(evidenceIn(proven.signature), snapshot)).toBe(false);
+  expect(isEvidenceOf(utf8("{"), snapshot)).toBe(false);
 });
 
 describe("a ledger that continues from it", () => {

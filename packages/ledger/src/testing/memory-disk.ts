@@ -12,7 +12,7 @@
  * Tests can also damage files (`rot`, `cut`), let operations fail (`fault`), and let a sync succeed
  * without effect (`syncLies`).
  */
-import { equalBytes } from "@sealane/wire";
+import { concatBytes, equalBytes } from "@sealane/wire";
 import type { Disk, DiskFile } from "../files/disk.js";
 
 const SECTOR_BYTES = 512;
@@ -75,12 +75,7 @@ export class MemoryDisk implements Disk {
     for (const change of this.#directoryChanges.slice(0, kept)) change(entries);
     const after = new MemoryDisk();
     after.syncsWrites = this.syncsWrites;
-    for (const [path, inode] of entries) {
-      const bytes = torn(inode, random);
-      const settled = inodeOf(bytes);
-      after.#durable.set(path, settled);
-      after.#current.set(path, settled);
-    }
+    for (const [path, inode] of entries) after.put(path, torn(inode, random));
     return after;
   }
 
@@ -175,21 +170,12 @@ export class MemoryDisk implements Disk {
       write: async (parts, position) => {
         const failed = this.#meets("write");
         this.log.push(`write ${path} ${parts.length}`);
-        let left = failed === undefined ? Number.POSITIVE_INFINITY : (failed.bytes ?? 0);
-        const arriving = parts.map((part) => {
-          const arrives = part.subarray(0, Math.min(part.length, left));
-          left -= arrives.length;
-          return arrives;
-        });
-        const size = arriving.reduce((sum, { length }) => sum + length, 0);
+        const arriving = concatBytes(...parts).subarray(0, failed && (failed.bytes ?? 0));
+        const size = arriving.length;
         if (size > 0) {
           const bytes = new Uint8Array(Math.max(inode.current.length, position + size));
           bytes.set(inode.current);
-          let at = position;
-          for (const part of arriving) {
-            bytes.set(part, at);
-            at += part.length;
-          }
+          bytes.set(arriving, position);
           inode.current = bytes;
           inode.written.push({ from: position, to: position + size });
         }

@@ -5,21 +5,18 @@
  * only these few values. It reads the snapshots one at a time.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { equalBytes, fromUtf8, WireError } from "@sealane/wire";
-import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
+import { equalBytes, fieldsOf } from "@sealane/wire";
+import type { LedgerSource } from "../chunks/ledger-source.js";
 import type { FollowedEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
-import { SERVICE_INFO_TABLE } from "../entry/service-tables.js";
+import { valueIn } from "../entry/order.js";
+import { jsonIn, SERVICE_INFO_TABLE } from "../entry/service-tables.js";
 import { LedgerError } from "../errors.js";
 import { readSnapshot, type TakeState } from "../snapshot/decode-snapshot.js";
 import type { SnapshotMap } from "../snapshot/layout.js";
-import { isEvidenceOf } from "../snapshot/snapshot-evidence.js";
-import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
+import { isEvidenceOf, SNAPSHOT_EVIDENCE_TABLE } from "../snapshot/snapshot-evidence.js";
+import { committedSnapshots, type SnapshotFile } from "../snapshot/snapshot-name.js";
 import { takeNothing, type VerifiedSnapshot, verifySnapshotFile } from "../snapshot/verify-snapshot.js";
-
-export interface SnapshotFile extends SnapshotName {
-  readonly file: LedgerFile;
-}
 
 interface AuditOptions {
   readonly suite: CryptoSuite;
@@ -35,7 +32,7 @@ export class SnapshotAudit {
   readonly #leafWanted: ReadonlySet<number>;
   readonly #evidenceWanted: ReadonlySet<number>;
   readonly #leaves = new Map<number, Uint8Array>();
-  readonly #evidence = new Map<number, FollowedEntry["publicMaps"]>();
+  readonly #evidence = new Map<number, Uint8Array | undefined>();
 
   private constructor(options: AuditOptions, files: readonly SnapshotFile[]) {
     this.#options = options;
@@ -45,28 +42,15 @@ export class SnapshotAudit {
   }
 
   static async of(source: LedgerSource | undefined, options: AuditOptions): Promise<SnapshotAudit> {
-    const files: SnapshotFile[] = [];
-    for (const file of (await source?.files()) ?? []) {
-      const name = parseSnapshotName(file.name);
-      if (name?.committed === true) files.push({ ...name, file });
-    }
-    return new SnapshotAudit(
-      options,
-      files.sort((a, b) => a.seqno - b.seqno),
-    );
+    return new SnapshotAudit(options, await committedSnapshots(source));
   }
 
   /** Keeps what `check` needs from this entry. */
   observe({ seqno, leaf, publicMaps }: FollowedEntry): void {
     if (this.#leafWanted.has(seqno)) this.#leaves.set(seqno, leaf.slice());
-    if (!this.#evidenceWanted.has(seqno)) return;
-    // Copy them, because the memory of the entry will be overwritten.
-    const copied = publicMaps.map(({ name, writes }) => ({
-      name,
-      writes: writes.map(([key, value]) => [key.slice(), value.slice()] as const),
-      removes: [],
-    }));
-    this.#evidence.set(seqno, copied);
+    // Copy it, because the memory of the entry will be overwritten.
+    if (this.#evidenceWanted.has(seqno))
+      this.#evidence.set(seqno, valueIn(publicMaps, SNAPSHOT_EVIDENCE_TABLE)?.slice());
   }
 
   /**
@@ -91,8 +75,7 @@ export class SnapshotAudit {
     const leaf = this.#leaves.get(seqno);
     if (leaf !== undefined && !equalBytes(leaf, snapshot.leaf))
       throw new LedgerError("bad-snapshot", `${name} does not belong to this ledger: entry ${seqno} has another leaf`);
-    const evidenceMaps = this.#evidence.get(evidenceSeqno);
-    if (evidenceMaps !== undefined && !isEvidenceOf(evidenceMaps, snapshot))
+    if (this.#evidence.has(evidenceSeqno) && !isEvidenceOf(this.#evidence.get(evidenceSeqno), snapshot))
       throw new LedgerError("bad-snapshot", `entry ${evidenceSeqno} does not name ${name} as its snapshot`);
     return verified;
   }
@@ -112,12 +95,6 @@ export class SnapshotAudit {
 /** Finds the current service certificate (PEM) in the state of a snapshot. */
 export function serviceCertificateIn(maps: readonly SnapshotMap[]): string | undefined {
   const value = maps.find(({ name }) => name === SERVICE_INFO_TABLE)?.entries[0]?.value;
-  if (value === undefined) return undefined;
-  try {
-    const { cert } = JSON.parse(fromUtf8(value)) ?? {};
-    return typeof cert === "string" ? cert : undefined;
-  } catch (error) {
-    if (!(error instanceof SyntaxError || error instanceof WireError)) throw error;
-    return undefined;
-  }
+  const { cert } = fieldsOf(value && jsonIn(value));
+  return typeof cert === "string" ? cert : undefined;
 }

@@ -7,10 +7,10 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { base64, equalBytes, fromBase64, type MapWrites, type Seqno, seqno, type TxId, view } from "@sealane/wire";
 import { ChunkEntries } from "../chunks/chunk-entries.js";
 import { type ChunkFile, entriesFrom } from "../chunks/chunk-walk.js";
-import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
+import type { LedgerSource } from "../chunks/ledger-source.js";
 import type { SnapshotObserver } from "../deprecated/walk-hooks.js";
 import type { SignatureChecker } from "../entry/check-signature.js";
-import { checkEntry, type DecodedEntry, decodeEntry, type FollowedEntry } from "../entry/decode-entry.js";
+import { checkEntry, decodeEntry, type FollowedEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { readTable } from "../entry/service-tables.js";
 import { timeOf } from "../entry/stamp.js";
@@ -38,12 +38,6 @@ import type {
  */
 const KEPT_LEAVES = 8_192;
 
-interface WalkPosition {
-  seqno: number;
-  file: string;
-  offset: number;
-}
-
 export class VerifierWalk {
   readonly #suite: CryptoSuite;
   readonly #secrets: LedgerSecrets | undefined;
@@ -68,7 +62,7 @@ export class VerifierWalk {
   #signatures = 0;
   #lastSigned: { readonly txId: TxId; readonly service: string | undefined } | undefined;
   /** The place to report if the next check fails. */
-  #at: WalkPosition = { seqno: 1, file: "", offset: 0 };
+  readonly #at = { seqno: 1, file: "", offset: 0 };
 
   constructor(
     { suite, secrets, serviceCertificate, watcher }: VerifyOptions,
@@ -177,12 +171,10 @@ export class VerifierWalk {
   /** Checks the snapshots against the ledger, one at a time. */
   async checkSnapshots(onSnapshot?: SnapshotObserver): Promise<void> {
     const after = this.#lastSeqno + 1;
-    if (this.#base !== undefined && this.#lastSeqno < this.#base.seqno) {
-      this.#locateAt(after, this.#base.file, 0);
-      throw new LedgerError("gap", `the ledger ends with entry ${this.#lastSeqno}, before its oldest snapshot`);
-    }
     if (this.#base !== undefined) {
       this.#locateAt(after, this.#base.file, 0);
+      if (this.#lastSeqno < this.#base.seqno)
+        throw new LedgerError("gap", `the ledger ends with entry ${this.#lastSeqno}, before its oldest snapshot`);
       this.#requireSameService(this.#base.maps);
       // It belongs to the service, so what it says about earlier identities is true.
       this.#trust.installFormer(this.#base.maps);
@@ -213,38 +205,32 @@ export class VerifierWalk {
       throw new LedgerError("other-service", "the snapshot belongs to another service");
   }
 
-  /** Checks a chunk and yields its entries. */
-  async *checkedEntries(chunk: ChunkFile, next: ChunkFile | undefined): AsyncGenerator<VerifiedEntry, void, undefined> {
-    this.#locate(chunk.file, 0);
-    const entries = await ChunkEntries.open(chunk, next, this.#lastSeqno, false);
-    const { name: file } = chunk.file;
+  /**
+   * Checks a chunk.
+   * @param yields - Whether to yield its entries. That costs more than checking a small entry.
+   */
+  async *checkChunk(
+    chunk: ChunkFile,
+    next: ChunkFile | undefined,
+    yields: boolean,
+  ): AsyncGenerator<VerifiedEntry, void> {
+    const { name: file } = chunk;
+    this.#locateAt(this.#lastSeqno + 1, file, 0);
+    const entries = await ChunkEntries.open(chunk, next, this.#lastSeqno, !yields);
+    const decodes = yields || this.#secrets !== undefined;
     while (!entries.isAtEnd) {
       const { offset } = entries;
-      this.#locate(chunk.file, offset);
-      const entry = this.#decode(entries.peek() ?? (await entries.read()));
+      this.#locateAt(this.#lastSeqno + 1, file, offset);
+      const bytes = entries.peek() ?? (await entries.read());
+      const decoded = decodes ? decodeEntry(this.#suite, this.#secrets, bytes) : undefined;
+      if (decoded !== undefined) this.#stamps?.check(decoded);
+      const entry = decoded ?? checkEntry(this.#suite, bytes);
       entries.checkFlags(entry);
       this.#follow(entry);
-      if (this.#isWatched(entry)) await this.#tellWatcher(entry);
-      yield { entry, file, offset };
-      entries.advance(entry, entry.bytes.length);
-    }
-    entries.checkEnd();
-  }
-
-  /**
-   * Checks a chunk without yielding its entries. This is faster, because yielding costs more than
-   * checking a small entry.
-   */
-  async checkChunk(chunk: ChunkFile, next: ChunkFile | undefined): Promise<void> {
-    this.#locate(chunk.file, 0);
-    const entries = await ChunkEntries.open(chunk, next, this.#lastSeqno, true);
-    while (!entries.isAtEnd) {
-      this.#locate(chunk.file, entries.offset);
-      const entry = this.#check(entries.peek() ?? (await entries.read()));
-      entries.checkFlags(entry);
-      this.#follow(entry);
-      if (this.#isWatched(entry)) await this.#tellWatcher(entry);
-      entries.advance(entry, entry.bytes.length);
+      if (this.#isWatched(entry))
+        await this.#watcher?.handleEntry(entry.seqno, entry.publicMaps, decoded && timeOf(decoded.writeSet));
+      if (yields && decoded !== undefined) yield { entry: decoded, file, offset };
+      entries.advance(entry, bytes.length);
     }
     entries.checkEnd();
   }
@@ -273,29 +259,10 @@ export class VerifierWalk {
     };
   }
 
-  #check(bytes: Uint8Array): FollowedEntry {
-    return this.#secrets === undefined ? checkEntry(this.#suite, bytes) : this.#decode(bytes);
-  }
-
-  #decode(bytes: Uint8Array): DecodedEntry {
-    const entry = decodeEntry(this.#suite, this.#secrets, bytes);
-    this.#stamps?.check(entry);
-    return entry;
-  }
-
   #isWatched({ seqno: at, publicMaps }: FollowedEntry): boolean {
     const tables = this.#watcher?.tables;
     if (tables === undefined || publicMaps.length === 0 || at <= (this.#base?.seqno ?? 0)) return false;
     return publicMaps.some(({ name }) => tables.includes(name));
-  }
-
-  async #tellWatcher(entry: FollowedEntry | DecodedEntry): Promise<void> {
-    const timeMs = "writeSet" in entry ? timeOf(entry.writeSet) : undefined;
-    await this.#watcher?.handleEntry(entry.seqno, entry.publicMaps, timeMs);
-  }
-
-  #locate({ name }: LedgerFile, offset: number): void {
-    this.#locateAt(this.#lastSeqno + 1, name, offset);
   }
 
   /** Changes the fields in place, because this runs for every entry. */

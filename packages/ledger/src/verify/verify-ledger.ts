@@ -83,8 +83,7 @@ async function* walkLedger(
     if (after === undefined && first > 1) await walk.start(source, first, onBase);
     for (const [index, chunk] of chunks.entries()) {
       const next = chunks[index + 1];
-      if (yieldsEntries) yield* walk.checkedEntries(chunk, next);
-      else await walk.checkChunk(chunk, next);
+      yield* walk.checkChunk(chunk, next, yieldsEntries);
       if (chunk.committed && next?.committed !== true) walk.handleCommittedEnd();
     }
     await walk.checkSnapshots(onSnapshot);

@@ -1,6 +1,7 @@
 /** Adds up the figures of all entries of a ledger. */
 
 import { hex, type MapWrites } from "@sealane/wire";
+import { tableOffsetIn } from "../../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../../chunks/ledger-source.js";
 import type { SignatureRecord } from "../../entry/signature-record.js";
 import type { DecodedSnapshot } from "../../snapshot/decode-snapshot.js";
@@ -73,7 +74,7 @@ export class Tally {
     for (const file of await source.files()) {
       const entries = this.#files.get(file.name);
       if (entries === undefined) continue;
-      const table = Number(dataView(await file.read(0, 8)).getBigUint64(0, true));
+      const table = tableOffsetIn(await file.read(0, 8));
       figures.push({
         name: file.name,
         size: file.size,
