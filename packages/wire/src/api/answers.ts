@@ -1,5 +1,5 @@
 /** The answers to clients: for writes, reads and the status of a transaction, and errors. */
-import { documentParser, TxIdText } from "./document.js";
+import { documentParser, type Parser, TxIdText } from "./document.js";
 import { isStoredKey, KEY_CHARS_MAX } from "./names.js";
 import {
   boolean,
@@ -123,20 +123,10 @@ const ErrorAnswer = object({
 });
 export type ErrorAnswer = TypeOf<typeof ErrorAnswer>;
 
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseTxStatusResponse: (value: unknown) => TxStatusResponse = documentParser(
-  "transaction status",
-  TxStatusResponse,
-);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseWriteAnswer: (value: unknown) => WriteAnswer = documentParser("answer to a write", WriteAnswer);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseRecordAnswer: (value: unknown) => RecordAnswer = documentParser("answer to a read", RecordAnswer);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseRecordsPage: (value: unknown) => RecordsPage = documentParser("list of records", RecordsPage);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseRemoveAnswer: (value: unknown) => RemoveAnswer = documentParser("answer to a removal", RemoveAnswer);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseBatchAnswer: (value: unknown) => BatchAnswer = documentParser("answer to a batch", BatchAnswer);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseErrorAnswer: (value: unknown) => ErrorAnswer = documentParser("error answer", ErrorAnswer);
+export const parseTxStatusResponse: Parser<TxStatusResponse> = documentParser("transaction status", TxStatusResponse);
+export const parseWriteAnswer: Parser<WriteAnswer> = documentParser("answer to a write", WriteAnswer);
+export const parseRecordAnswer: Parser<RecordAnswer> = documentParser("answer to a read", RecordAnswer);
+export const parseRecordsPage: Parser<RecordsPage> = documentParser("list of records", RecordsPage);
+export const parseRemoveAnswer: Parser<RemoveAnswer> = documentParser("answer to a removal", RemoveAnswer);
+export const parseBatchAnswer: Parser<BatchAnswer> = documentParser("answer to a batch", BatchAnswer);
+export const parseErrorAnswer: Parser<ErrorAnswer> = documentParser("error answer", ErrorAnswer);

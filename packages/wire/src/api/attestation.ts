@@ -1,7 +1,7 @@
 /** The documents of an attested service: its rules, and how members recover it. */
 import { fromHex, utf8 } from "../bytes.js";
 import { Writer } from "../codec.js";
-import { base64Text, documentParser, NodeIdText, Sha256Text } from "./document.js";
+import { base64Text, documentParser, NodeIdText, type Parser, Sha256Text } from "./document.js";
 import { MEMBERS_MAX } from "./governance.js";
 import { NODES_MAX, SPKI_BYTES_MAX, SPKI_BYTES_MIN } from "./join.js";
 import { boolean, integer, json, list, object, oneOf, optional, type TypeOf, text } from "./shape.js";
@@ -63,14 +63,11 @@ export type GivenShare = TypeOf<typeof GivenShare>;
 const ShareAnswer = object({ given: integer(1, MEMBERS_MAX), isEnough: boolean });
 export type ShareAnswer = TypeOf<typeof ShareAnswer>;
 
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseAttestationState: (value: unknown) => AttestationState = documentParser("rules", AttestationState);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseRecoveryState: (value: unknown) => RecoveryState = documentParser("recovery", RecoveryState);
-/** @throws {WireError} `malformed` with one sentence that names the field but never quotes it. */
-export const parseGivenShare: (value: unknown) => GivenShare = documentParser("share", GivenShare);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseShareAnswer: (value: unknown) => ShareAnswer = documentParser("answer to a share", ShareAnswer);
+export const parseAttestationState: Parser<AttestationState> = documentParser("rules", AttestationState);
+export const parseRecoveryState: Parser<RecoveryState> = documentParser("recovery", RecoveryState);
+/** Its error never quotes the field. */
+export const parseGivenShare: Parser<GivenShare> = documentParser("share", GivenShare);
+export const parseShareAnswer: Parser<ShareAnswer> = documentParser("answer to a share", ShareAnswer);
 
 /** What a member signs: `"sealane/recovery-share/1" ‖ 0x00 ‖ node id (32) ‖ share`. */
 export function givenShareBytes(nodeId: string, share: Uint8Array): Uint8Array {

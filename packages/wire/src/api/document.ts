@@ -28,12 +28,17 @@ export function parseJson(text: string | Uint8Array): unknown {
   }
 }
 
-/**
- * Makes the parse function of a document. It takes what `JSON.parse` returned and throws
- * `WireError` `malformed` when the shape does not fit.
- */
+export interface Parser<T> {
+  /**
+   * Reads a document from what `JSON.parse` returned.
+   * @throws {WireError} `malformed` with one sentence that names the field.
+   */
+  // biome-ignore lint/style/useShorthandFunctionType: only so do editors show this text at a call
+  (value: unknown): T;
+}
+
 /* @__NO_SIDE_EFFECTS__ */
-export function documentParser<T>(name: string, shape: Shape<T>): (value: unknown) => T {
+export function documentParser<T>(name: string, shape: Shape<T>): Parser<T> {
   return (value) => {
     try {
       return shape(value);

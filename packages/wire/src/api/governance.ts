@@ -4,7 +4,16 @@ import { fromHex, utf8 } from "../bytes.js";
 import { Writer } from "../codec.js";
 import { WireError } from "../errors.js";
 import { isNodeId } from "../ids.js";
-import { base64Text, documentParser, NodeIdText, SeqnoNumber, Sha256Text, TxIdText, ViewNumber } from "./document.js";
+import {
+  base64Text,
+  documentParser,
+  NodeIdText,
+  type Parser,
+  SeqnoNumber,
+  Sha256Text,
+  TxIdText,
+  ViewNumber,
+} from "./document.js";
 import { SPKI_BYTES_MAX, SPKI_BYTES_MIN } from "./join.js";
 import { boolean, integer, list, nullable, object, oneOf, optional, type TypeOf, text, variant } from "./shape.js";
 import { type Credential, User, UserId } from "./users.js";
@@ -114,15 +123,9 @@ const GovernanceState = object({
 export type GovernanceState = TypeOf<typeof GovernanceState>;
 export type OpenAction = GovernanceState["open"][number];
 
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseGovernanceState: (value: unknown) => GovernanceState = documentParser(
-  "governance state",
-  GovernanceState,
-);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseBallot: (value: unknown) => Ballot = documentParser("ballot", Ballot);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseBallotAnswer: (value: unknown) => BallotAnswer = documentParser("answer to a ballot", BallotAnswer);
+export const parseGovernanceState: Parser<GovernanceState> = documentParser("governance state", GovernanceState);
+export const parseBallot: Parser<Ballot> = documentParser("ballot", Ballot);
+export const parseBallotAnswer: Parser<BallotAnswer> = documentParser("answer to a ballot", BallotAnswer);
 
 const BALLOT_LABEL = "sealane/governance/ballot/2";
 
@@ -139,7 +142,6 @@ export function actionName(action: GovernanceAction): string {
     case "remove-node":
       return `${action.type}:${action.nodeId}`;
     case "rotate-ledger-secret":
-      return `${action.type}:${action.current}`;
     case "rotate-service-key":
       return `${action.type}:${action.current}`;
     case "transfer-primary":

@@ -3,7 +3,7 @@
  * /records/:key/history`. A page covers the seqnos from `from` to `to`. If `next` is a seqno,
  * request the next page from there.
  */
-import { base64Bytes, documentParser, NodeIdText, SeqnoNumber, Sha256Text, TxIdText } from "./document.js";
+import { base64Bytes, documentParser, NodeIdText, type Parser, SeqnoNumber, Sha256Text, TxIdText } from "./document.js";
 import { integer, json, list, nullable, object, oneOf, optional, type Shape, type TypeOf, text } from "./shape.js";
 
 /** The most entries or changes in one page. */
@@ -98,17 +98,10 @@ const RecordsChange = object({
 const RecordsHistoryPage = object({ transactions: list(RecordsChange, HISTORY_PAGE_ITEMS_MAX), ...range });
 export type RecordsHistoryPage = TypeOf<typeof RecordsHistoryPage>;
 
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseHistoricalEntry: (value: unknown) => HistoricalEntry = documentParser("entry", HistoricalEntry);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseEntriesPage: (value: unknown) => EntriesPage = documentParser("page of entries", EntriesPage);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseKeyHistoryPage: (value: unknown) => KeyHistoryPage = documentParser(
-  "history of a key",
-  KeyHistoryPage,
-);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseRecordsHistoryPage: (value: unknown) => RecordsHistoryPage = documentParser(
+export const parseHistoricalEntry: Parser<HistoricalEntry> = documentParser("entry", HistoricalEntry);
+export const parseEntriesPage: Parser<EntriesPage> = documentParser("page of entries", EntriesPage);
+export const parseKeyHistoryPage: Parser<KeyHistoryPage> = documentParser("history of a key", KeyHistoryPage);
+export const parseRecordsHistoryPage: Parser<RecordsHistoryPage> = documentParser(
   "history of records",
   RecordsHistoryPage,
 );

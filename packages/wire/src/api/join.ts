@@ -5,6 +5,7 @@ import {
   CertificatePem,
   documentParser,
   NodeIdText,
+  type Parser,
   PrivateKeyPem,
   PublicKeyPem,
   SeqnoNumber,
@@ -106,9 +107,7 @@ const JoinResponse = variant("status", {
 });
 export type JoinResponse = TypeOf<typeof JoinResponse>;
 
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseJoinRequest: (value: unknown) => JoinRequest = documentParser("join request", JoinRequest);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseNodeAddresses: (value: unknown) => NodeAddresses = documentParser("node addresses", NodeAddresses);
-/** @throws {WireError} `malformed` with one sentence that names the field but never quotes it. */
-export const parseJoinResponse: (value: unknown) => JoinResponse = documentParser("join response", JoinResponse);
+export const parseJoinRequest: Parser<JoinRequest> = documentParser("join request", JoinRequest);
+export const parseNodeAddresses: Parser<NodeAddresses> = documentParser("node addresses", NodeAddresses);
+/** Its error never quotes the field. */
+export const parseJoinResponse: Parser<JoinResponse> = documentParser("join response", JoinResponse);

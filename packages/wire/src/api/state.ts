@@ -7,6 +7,7 @@ import {
   CertificatePem,
   documentParser,
   NodeIdText,
+  type Parser,
   SeqnoNumber,
   Sha256Text,
   TxIdText,
@@ -109,7 +110,5 @@ const NetworkState = object({
 });
 export type NetworkState = TypeOf<typeof NetworkState>;
 
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseNodeState: (value: unknown) => NodeState = documentParser("node state", NodeState);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseNetworkState: (value: unknown) => NetworkState = documentParser("network state", NetworkState);
+export const parseNodeState: Parser<NodeState> = documentParser("node state", NodeState);
+export const parseNetworkState: Parser<NetworkState> = documentParser("network state", NetworkState);

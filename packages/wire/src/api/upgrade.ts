@@ -3,7 +3,7 @@
  * (docs/spec/node.md §7). During an upgrade, nodes of different releases read these documents. So
  * they may have fields that this release does not know.
  */
-import { documentParser, NodeIdText } from "./document.js";
+import { documentParser, NodeIdText, type Parser } from "./document.js";
 import { NODES_MAX } from "./join.js";
 import { integer, list, nullable, openObject, type TypeOf, text } from "./shape.js";
 
@@ -56,9 +56,6 @@ const Binding = openObject({ bindTo: FormatsNumber });
 /** The answer to a `NodeRelease`: the node must bind its directory to these formats. */
 export type Binding = TypeOf<typeof Binding>;
 
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseNodeRelease: (value: unknown) => NodeRelease = documentParser("release of a node", NodeRelease);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseUpgradeState: (value: unknown) => UpgradeState = documentParser("state of an upgrade", UpgradeState);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseBinding: (value: unknown) => Binding = documentParser("binding", Binding);
+export const parseNodeRelease: Parser<NodeRelease> = documentParser("release of a node", NodeRelease);
+export const parseUpgradeState: Parser<UpgradeState> = documentParser("state of an upgrade", UpgradeState);
+export const parseBinding: Parser<Binding> = documentParser("binding", Binding);

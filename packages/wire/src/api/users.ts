@@ -3,7 +3,7 @@
  * tokens.
  */
 import { fieldsOf } from "../unknown.js";
-import { documentParser, Sha256Text } from "./document.js";
+import { documentParser, type Parser, Sha256Text } from "./document.js";
 import { isName, nameRule, ROLE_CHARS_MAX, USER_ID_CHARS_MAX } from "./names.js";
 import {
   integer,
@@ -104,12 +104,7 @@ function isForEncryption(key: unknown): boolean {
   return typeof key === "object" && key !== null && "use" in key && key.use !== "sig";
 }
 
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseUser: (value: unknown) => User = documentParser("user", User);
-/** @throws {WireError} `malformed` with one sentence that names the field. */
-export const parseUsersPage: (value: unknown) => UsersPage = documentParser("list of users", UsersPage);
-/**
- * Reads the key set of an issuer (RFC 7517 §5).
- * @throws {WireError} `malformed` with one sentence that names the field.
- */
-export const parseIssuerKeys: (value: unknown) => IssuerKeys = documentParser("key set of an issuer", UsableKeys);
+export const parseUser: Parser<User> = documentParser("user", User);
+export const parseUsersPage: Parser<UsersPage> = documentParser("list of users", UsersPage);
+/** Reads the key set of an issuer (RFC 7517 §5). */
+export const parseIssuerKeys: Parser<IssuerKeys> = documentParser("key set of an issuer", UsableKeys);
