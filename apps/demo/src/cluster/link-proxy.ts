@@ -42,16 +42,11 @@ export interface LinkProxyOptions {
   readonly tap?: (stream: ProxiedStream) => Tap;
 }
 
-interface Connection {
-  readonly dialler: string;
-  readonly sockets: readonly [Socket, Socket];
-}
-
 export class LinkProxy {
   readonly #options: LinkProxyOptions;
   readonly #server = createServer({ noDelay: true }, (socket) => this.#greet(socket));
-  readonly #unnamed = new Set<Socket>();
-  readonly #connections = new Set<Connection>();
+  /** The socket of each dialler, with its id once that is known. */
+  readonly #diallers = new Map<Socket, string | undefined>();
   #port = 0;
 
   private constructor(options: LinkProxyOptions) {
@@ -73,7 +68,7 @@ export class LinkProxy {
 
   /** The number of connections whose dialler is known. */
   get connections(): number {
-    return this.#connections.size;
+    return [...this.#diallers.values()].filter((dialler) => dialler !== undefined).length;
   }
 
   /**
@@ -81,33 +76,22 @@ export class LinkProxy {
    * @param dialler - Undefined for a node that never ran, so it has none.
    */
   drop(dialler: string | undefined): void {
-    for (const connection of this.#connections) {
-      if (connection.dialler !== dialler) continue;
-      for (const socket of connection.sockets) socket.destroy();
-    }
+    for (const [socket, id] of this.#diallers) if (id !== undefined && id === dialler) socket.destroy();
   }
 
   async close(): Promise<void> {
-    for (const socket of this.#unnamed) socket.destroy();
-    for (const { sockets } of this.#connections) for (const socket of sockets) socket.destroy();
+    for (const socket of this.#diallers.keys()) socket.destroy();
     if (this.#server.listening) await new Promise<void>((resolve) => this.#server.close(() => resolve()));
   }
 
   /** Reads until the dialler has named itself. Holds at most 84 bytes and one more chunk. */
   #greet(dialling: Socket): void {
-    this.#unnamed.add(dialling);
+    this.#diallers.set(dialling, undefined);
     let head: Buffer = Buffer.alloc(0);
-    const leave = () => {
-      this.#unnamed.delete(dialling);
-      dialling.removeListener("data", onData).removeListener("close", leave).removeListener("timeout", onTimeout);
-      dialling.setTimeout(0);
-    };
-    const onTimeout = () => dialling.destroy();
     const onData = (chunk: Buffer) => {
       head = head.length === 0 ? chunk : Buffer.concat([head, chunk]);
       if (head.length < FRAME_HEADER_BYTES) return;
-      leave();
-      dialling.pause();
+      dialling.removeListener("data", onData).setTimeout(0).pause();
       const dialler = head.toString("latin1", SENDER_OFFSET, FRAME_HEADER_BYTES);
       if (this.#options.admits !== undefined && !this.#options.admits(dialler)) {
         dialling.destroy();
@@ -115,21 +99,19 @@ export class LinkProxy {
       }
       this.#join(dialler, dialling, head);
     };
-    dialling.on("error", () => dialling.destroy());
-    dialling.on("data", onData).on("close", leave).setTimeout(HELLO_TIMEOUT_MS).on("timeout", onTimeout);
+    dialling.on("error", () => dialling.destroy()).on("close", () => this.#diallers.delete(dialling));
+    dialling.on("data", onData).setTimeout(HELLO_TIMEOUT_MS, () => dialling.destroy());
   }
 
   #join(dialler: string, dialling: Socket, head: Uint8Array): void {
     const target = new Socket();
-    const connection: Connection = { dialler, sockets: [dialling, target] };
-    this.#connections.add(connection);
+    this.#diallers.set(dialling, dialler);
     // When one end closes, the other one closes too: nodes do not use half-open connections.
     const end = () => {
-      this.#connections.delete(connection);
       dialling.destroy();
       target.destroy();
     };
-    for (const socket of connection.sockets) socket.on("close", end).on("error", end);
+    for (const socket of [dialling, target]) socket.on("close", end).on("error", end);
     const forward = this.#pump(dialler, "to-listener", dialling, target);
     this.#pump(dialler, "to-dialler", target, dialling);
     target.setNoDelay(true);

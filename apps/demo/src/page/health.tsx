@@ -30,10 +30,7 @@ export function Health() {
 }
 
 export async function carryOut(remedy: Remedy): Promise<void> {
-  const request =
-    remedy.type === "restart"
-      ? { path: `/api/nodes/${remedy.node}/restart` }
-      : { path: "/api/links", body: { a: remedy.a, b: remedy.b, cut: false } };
-  await post(request.path, request.body);
+  if (remedy.type === "restart") await post(`/api/nodes/${remedy.node}/restart`);
+  else await post("/api/links", { a: remedy.a, b: remedy.b, cut: false });
   showCommands(effectCommands);
 }

@@ -1,7 +1,6 @@
 /** Describes an entry in a few words, from its public part. */
 import { whole } from "@sealane/console/ui";
 import type { DecodedEntry } from "@sealane/ledger";
-import { formatTxId } from "@sealane/wire";
 
 export type EntryKind = "signature" | "service" | "application";
 
@@ -28,8 +27,4 @@ export function aboutEntry(entry: DecodedEntry): string {
   const tables = entry.publicMaps.map(({ name }) => TABLE_NAMES[name] ?? name.replace(/^public:/, ""));
   const sealed = entry.privateBytes === 0 ? [] : [`${whole(entry.privateBytes)} encrypted bytes`];
   return [...tables, ...sealed].join(", ");
-}
-
-export function txIdOf({ view, seqno }: DecodedEntry): string {
-  return formatTxId({ view, seqno });
 }

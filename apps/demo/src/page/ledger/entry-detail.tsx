@@ -2,12 +2,12 @@
 
 import { bytes as bytesText, Segments, shortId } from "@sealane/console/ui";
 import { type DecodedEntry, type Shown, type ShownMap, shownMaps } from "@sealane/ledger";
+import { formatTxId } from "@sealane/wire";
 import { exactNumber, parseJsonNumbers, writeJson } from "@sealane/wire/api";
 import { nodeName } from "../../server/feed.js";
 import { decryptCommands } from "../commands.js";
 import { nodes } from "../store.js";
 import { showCommands } from "../terminal.js";
-import { txIdOf } from "./describe.js";
 import { Proof } from "./proof.js";
 import type { ListedEntry } from "./read-entries.js";
 import { opened, openPrivate, tab } from "./store.js";
@@ -24,7 +24,7 @@ export function EntryDetail({ listed }: { readonly listed: ListedEntry }) {
     <section class="entry-detail" aria-label={`Entry ${entry.seqno}`}>
       <header>
         <h3>
-          Transaction <span class="mono">{txIdOf(entry)}</span>
+          Transaction <span class="mono">{formatTxId(entry)}</span>
         </h3>
         <Segments label="Show" choices={TABS} chosen={tab.value} onChoose={(value) => (tab.value = value)} />
       </header>
@@ -45,7 +45,7 @@ export function EntryDetail({ listed }: { readonly listed: ListedEntry }) {
 }
 
 async function decrypt(entry: DecodedEntry): Promise<void> {
-  showCommands((target) => decryptCommands(target, txIdOf(entry)));
+  showCommands((target) => decryptCommands(target, formatTxId(entry)));
   await openPrivate();
 }
 

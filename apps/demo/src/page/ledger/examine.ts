@@ -20,7 +20,7 @@ export interface Check {
   readonly title: string;
   readonly detail?: string;
   /** 64 hex digits. */
-  readonly digest?: string;
+  readonly digest?: string | undefined;
 }
 
 export interface Examined {
@@ -91,7 +91,7 @@ function checkTree({ signature }: DecodedEntry, checks: Check[]): void {
     title: holds
       ? "The tree in this entry has the signed root"
       : "The tree in this entry has another root than the signed one",
-    ...(root === undefined ? {} : { digest: hex(root) }),
+    digest: root && hex(root),
   });
 }
 
@@ -120,29 +120,24 @@ async function stepsOf(
 
 function checkOf(step: ReceiptStep, expected: ReceiptStep | undefined): Check {
   const digest = digestOf(step);
-  const before = expected === undefined ? undefined : digestOf(expected);
+  const before = expected && digestOf(expected);
   const state = digest === before ? "holds" : "changed";
   switch (step.type) {
     case "evidence":
-      return { state, title: "Commit evidence", detail: step.text, ...shown(digest) };
+      return { state, title: "Commit evidence", detail: step.text, digest };
     case "claims":
-      return { state, title: "Claims of the application", detail: claimsText(step.digest), ...shown(digest) };
+      return { state, title: "Claims of the application", detail: claimsText(step.digest), digest };
     case "leaf":
-      return {
-        state,
-        title: "Leaf of the Merkle tree",
-        detail: "SHA-256 of the three digests above",
-        ...shown(digest),
-      };
+      return { state, title: "Leaf of the Merkle tree", detail: "SHA-256 of the three digests above", digest };
     case "fold":
       return {
         state,
         title: step.side === "left" ? "Joined with its left sibling" : "Joined with its right sibling",
         detail: hex(step.side === "left" ? step.left : step.right),
-        ...shown(digest),
+        digest,
       };
     case "signature":
-      return { state, title: `The root is signed by the ${step.by}`, detail: step.keyId, ...shown(digest) };
+      return { state, title: `The root is signed by the ${step.by}`, detail: step.keyId, digest };
     case "endorsement":
       return { state, title: "That node is endorsed by the service", detail: step.issuerKeyId };
     default:
@@ -165,10 +160,6 @@ function digestOf(step: ReceiptStep): string | undefined {
     default:
       return step satisfies never;
   }
-}
-
-function shown(digest: string | undefined): { readonly digest?: string } {
-  return digest === undefined ? {} : { digest };
 }
 
 function claimsText(digest: Uint8Array): string {

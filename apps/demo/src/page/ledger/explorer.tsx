@@ -2,10 +2,11 @@
 
 import { useSignal } from "@preact/signals";
 import { Segments, whole } from "@sealane/console/ui";
+import { formatTxId } from "@sealane/wire";
 import { useEffect, useRef } from "preact/hooks";
 import { nodeName } from "../../server/feed.js";
 import { nodes } from "../store.js";
-import { aboutEntry, kindOf, txIdOf } from "./describe.js";
+import { aboutEntry, kindOf } from "./describe.js";
 import { EntryDetail } from "./entry-detail.js";
 import type { ListedEntry } from "./read-entries.js";
 import {
@@ -133,7 +134,7 @@ function Row({ one }: { readonly one: ListedEntry }) {
         aria-pressed={selected.value?.entry.seqno === entry.seqno}
         onClick={() => select(one)}
       >
-        <span class="mono">{txIdOf(entry)}</span>
+        <span class="mono">{formatTxId(entry)}</span>
         <span class={`tag ${kind}`}>{KIND_NAMES[kind]}</span>
         <span class="about">{aboutEntry(entry)}</span>
         <span class="status">{isCommitted ? "" : "Pending"}</span>

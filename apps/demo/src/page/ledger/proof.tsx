@@ -1,7 +1,8 @@
 /** The receipt of the selected entry, and each step of its verification in this browser. */
+
+import { formatTxId } from "@sealane/wire";
 import { proofCommands } from "../commands.js";
 import { showCommands } from "../terminal.js";
-import { txIdOf } from "./describe.js";
 import type { Check, Examined } from "./examine.js";
 import { buildReceipt, examined, receipt, selected } from "./store.js";
 
@@ -10,7 +11,7 @@ const STATE_WORDS = { holds: "holds", changed: "differs", broken: "fails" } as c
 
 async function build(): Promise<void> {
   const entry = selected.value?.entry;
-  if (entry !== undefined) showCommands((target) => proofCommands(target, txIdOf(entry)));
+  if (entry !== undefined) showCommands((target) => proofCommands(target, formatTxId(entry)));
   await buildReceipt();
 }
 
