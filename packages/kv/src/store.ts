@@ -248,12 +248,7 @@ export class Store {
     };
   }
 
-  #installEntry(
-    name: string,
-    changedAt: number,
-    { key, value, writtenAt }: CommittedEntry,
-    viewAt: (seqno: Seqno) => View,
-  ): void {
+  #installEntry(name: string, changedAt: number, { key, value, writtenAt }: CommittedEntry, viewAt: ViewAt): void {
     checkKey(key);
     checkValue(value);
     if (writtenAt > changedAt)

@@ -6,11 +6,12 @@
  */
 
 import { gcm } from "@noble/ciphers/aes.js";
+import { equalBytes as equalConstantTime } from "@noble/ciphers/utils.js";
 import { expand, extract } from "@noble/hashes/hkdf.js";
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { randomBytes } from "@noble/hashes/utils.js";
-import { concat, equalConstantTime } from "../bytes.js";
+import { concat } from "../bytes.js";
 import { curveFacts, publicKey } from "../encoding/curves.js";
 import { decodePkcs8, decodeSpki, encodePkcs8 } from "../encoding/key-encoding.js";
 import {

@@ -3,14 +3,14 @@
  * meanwhile, and so may other backups to the same place.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { errorCode, type Seqno, type TxId } from "@sealane/wire";
+import type { Seqno, TxId } from "@sealane/wire";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
 import { committedSnapshots } from "../snapshot/snapshot-name.js";
 import type { LedgerVerified } from "../verify/verification.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { checkOwner, checkpointFile, firstCheckpoint, newestCheckpoint } from "./checkpoint-file.js";
-import { committedPart, type FixedPart } from "./committed-part.js";
+import { againIfGone, committedPart, type FixedPart } from "./committed-part.js";
 import {
   type BackupPlace,
   backupContents,
@@ -48,9 +48,6 @@ export interface BackedUp {
   readonly last: TxId | undefined;
 }
 
-/** How often to start again when a node or another run removes a file while it is being read. */
-const ATTEMPTS = 5;
-
 /**
  * Brings a backup up to date. The first run copies everything, and later ones what is new.
  * @throws {LedgerError} `other-service` if the place belongs to another service, `gap` if the node
@@ -60,13 +57,7 @@ const ATTEMPTS = 5;
  * const { last } = await backUp(source, backupDirectory("/mnt/backup"), { suite, serviceCertificate });
  */
 export async function backUp(source: BackupSource, place: BackupPlace, options: BackupOptions): Promise<BackedUp> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await runOnce(source, place, options);
-    } catch (error) {
-      if (errorCode(error) !== "ENOENT" || attempt === ATTEMPTS) throw error;
-    }
-  }
+  return againIfGone(() => runOnce(source, place, options));
 }
 
 async function runOnce(source: BackupSource, place: BackupPlace, options: BackupOptions): Promise<BackedUp> {

@@ -1,10 +1,14 @@
 /** Finds the committed entries in the ledger of a node, also while the node writes to it. */
+
+import { errorCode } from "@sealane/wire";
 import { type ChunkFile, entriesFrom, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
 import { type LedgerFile, type LedgerSource, WindowReader } from "../chunks/ledger-source.js";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES } from "../limits.js";
 import type { Stretch } from "./place.js";
+
+const ATTEMPTS = 5;
 
 /** A part of a ledger that no longer changes. */
 export interface FixedPart extends Stretch {
@@ -89,4 +93,15 @@ function openChunk({ name, ...file }: LedgerFile, end: number): LedgerFile {
       return copy;
     },
   };
+}
+
+/** Runs `work` again when a node or another run removes or renames a file that it is reading. */
+export async function againIfGone<T>(work: () => Promise<T>): Promise<T> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await work();
+    } catch (error) {
+      if (errorCode(error) !== "ENOENT" || attempt === ATTEMPTS) throw error;
+    }
+  }
 }

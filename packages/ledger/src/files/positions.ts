@@ -6,35 +6,29 @@ import { assert } from "../errors.js";
 import { POSITION_BYTES } from "../limits.js";
 
 export class Positions {
-  #offsets = new Uint32Array(64);
-  #count = 0;
+  readonly #offsets: number[] = [];
 
   get count(): number {
-    return this.#count;
+    return this.#offsets.length;
   }
 
   push(offset: number): void {
-    if (this.#count === this.#offsets.length) {
-      const offsets = new Uint32Array(2 * this.#count);
-      offsets.set(this.#offsets);
-      this.#offsets = offsets;
-    }
-    this.#offsets[this.#count++] = offset;
+    this.#offsets.push(offset);
   }
 
   at(index: number): number {
     const offset = this.#offsets[index];
-    assert(offset !== undefined && index >= 0 && index < this.#count, "the entry is in this chunk");
+    assert(offset !== undefined, "the entry is in this chunk");
     return offset;
   }
 
   truncate(count: number): void {
-    assert(count <= this.#count, "a chunk is cut at one of its entries");
-    this.#count = count;
+    assert(count <= this.count, "a chunk is cut at one of its entries");
+    this.#offsets.length = count;
   }
 
   /** Encodes the offsets of `count` entries from `index` on. Default: all. */
-  encode(index = 0, count = this.#count): Uint8Array {
+  encode(index = 0, count = this.count): Uint8Array {
     const bytes = new Uint8Array(count * POSITION_BYTES);
     const data = new DataView(bytes.buffer);
     for (let entry = 0; entry < count; entry++) data.setUint32(entry * POSITION_BYTES, this.at(index + entry), true);

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { Slabs } from "./slabs.js";
 
 const digestOf = (seqno: number, fill: number) => new Uint8Array(32).fill(fill + seqno);
+const entryOf = (slabs: Slabs, seqno: number) => slabs.range(seqno, seqno)?.[0] ?? expect.unreachable();
 
 test("keeps the right entries after any mix of push, rollback and release, and returned bytes never change", () => {
   const operation = fc.oneof(
@@ -29,7 +30,7 @@ test("keeps the right entries after any mix of push, rollback and release, and r
           slabs.reserve(amount).fill(fill);
           slabs.push(amount, digestOf(model.length + 1, fill));
           model.push({ fill, bytes: amount });
-          handedOut.push({ view: slabs.entry(model.length), fill });
+          handedOut.push({ view: entryOf(slabs, model.length), fill });
         } else if (type === "reserve") {
           slabs.reserve(amount);
         } else if (type === "rollback") {
@@ -45,7 +46,7 @@ test("keeps the right entries after any mix of push, rollback and release, and r
           model.slice(slabs.firstSeqno - 1).reduce((sum, { bytes }) => sum + bytes, 0),
         );
         for (let seqno = slabs.firstSeqno; seqno <= slabs.lastSeqno; seqno++) {
-          const entry = slabs.entry(seqno);
+          const entry = entryOf(slabs, seqno);
           expect([entry.length, entry[0], entry.at(-1)]).toEqual([
             model[seqno - 1]?.bytes,
             model[seqno - 1]?.fill,

@@ -68,11 +68,6 @@ export class Slabs {
     this.#lastSeqno++;
   }
 
-  /** Returns the bytes of one stored entry, without a copy. */
-  entry(seqno: number): Uint8Array {
-    return this.#cut(this.#slabOf(seqno), seqno, seqno);
-  }
-
   /**
    * Returns the entries from `from` to `to`, inclusive, in one piece per slab. `undefined` unless
    * all are stored.
@@ -83,7 +78,7 @@ export class Slabs {
     for (let seqno = from; seqno <= to; ) {
       const slab = this.#slabOf(seqno);
       const last = Math.min(to, slab.firstSeqno + slab.ends.length - 1);
-      views.push(this.#cut(slab, seqno, last));
+      views.push(slab.bytes.subarray(slab.ends[seqno - slab.firstSeqno - 1] ?? 0, slab.ends[last - slab.firstSeqno]));
       seqno = last + 1;
     }
     return views;
@@ -153,25 +148,10 @@ export class Slabs {
     return slab;
   }
 
-  /** Finds the slab of an entry by binary search. */
+  /** Searches from the end, because most questions are about the newest entries. */
   #slabOf(seqno: number): Slab {
-    let low = 0;
-    let high = this.#slabs.length - 1;
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if ((this.#slabs[middle]?.firstSeqno ?? Number.POSITIVE_INFINITY) <= seqno) low = middle;
-      else high = middle - 1;
-    }
-    const slab = this.#slabs[low];
-    assert(
-      slab !== undefined && seqno >= slab.firstSeqno && seqno < slab.firstSeqno + slab.ends.length,
-      "the entry is stored",
-    );
+    const slab = this.#slabs.findLast(({ firstSeqno }) => firstSeqno <= seqno);
+    assert(slab !== undefined && seqno < slab.firstSeqno + slab.ends.length, "the entry is stored");
     return slab;
-  }
-
-  #cut(slab: Slab, from: number, to: number): Uint8Array {
-    const start = slab.ends[from - slab.firstSeqno - 1] ?? 0;
-    return slab.bytes.subarray(start, slab.ends[to - slab.firstSeqno]);
   }
 }

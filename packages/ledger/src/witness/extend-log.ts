@@ -10,7 +10,7 @@ import type { LogCheckpoint } from "@sealane/verify/parts";
 import { DIGEST_BYTES, type LogPlace, TileReader, WitnessError } from "@sealane/verify/parts";
 import { base64, equalBytes, errorCode, fromBase64 } from "@sealane/wire";
 import type { BackupSource } from "../backup/back-up.js";
-import { committedPart, type FixedPart, firstEntries } from "../backup/committed-part.js";
+import { againIfGone, committedPart, type FixedPart, firstEntries } from "../backup/committed-part.js";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import { decodeEntry } from "../entry/decode-entry.js";
@@ -18,9 +18,6 @@ import { assert, LedgerError } from "../errors.js";
 import type { Checkpoint, LedgerVerified, VerifyOptions, VerifyResult } from "../verify/verification.js";
 import { verifiedEntries, verifyLedger } from "../verify/verify-ledger.js";
 import { outgrownFolders, TileWriter } from "./tile-writer.js";
-
-/** How often to start again when a node removes or renames a file while it is being read. */
-const ATTEMPTS = 5;
 
 /** What a publisher must remember. It can be stored as JSON. */
 export interface LogProgress {
@@ -69,13 +66,7 @@ export async function extendLog(
   place: LogPlace,
   options: ExtendOptions,
 ): Promise<ExtendedLog | undefined> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await extendOnce(await committedEntries(source), place, options);
-    } catch (error) {
-      if (!isGone(error) || attempt === ATTEMPTS) throw error;
-    }
-  }
+  return againIfGone(async () => extendOnce(await committedEntries(source), place, options));
 }
 
 async function extendOnce(
@@ -176,7 +167,7 @@ function followed(ledger: LedgerSource, tail: FixedPart): LedgerFile {
     size: file.size,
     read: (offset, length) =>
       file.read(offset, length).catch(async (error: unknown) => {
-        if (!isGone(error)) throw error;
+        if (errorCode(error) !== "ENOENT") throw error;
         const chunk = orderChunks(await ledger.files()).find(({ first }) => first === tail.first);
         if (chunk === undefined) throw error;
         ({ file } = await firstEntries(chunk, tail.last));
@@ -192,10 +183,6 @@ function accepted(result: VerifyResult): LedgerVerified {
     code,
     `the ledger is not valid: ${at.file === "" ? "" : `${at.file}, entry ${at.seqno}: `}${message}`,
   );
-}
-
-function isGone(error: unknown): boolean {
-  return errorCode(error) === "ENOENT";
 }
 
 function fork(seqno: number): WitnessError {

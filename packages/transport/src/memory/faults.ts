@@ -75,12 +75,8 @@ export type Adversary = (frame: WireFrame) => readonly ForgedFrame[] | undefined
 
 /** @throws {RangeError} when a fault has an impossible value. */
 export function checkFaults(faults: NetworkFaults): void {
-  for (const [name, value] of [
-    ["loss", faults.loss] as const,
-    ["duplicate", faults.duplicate] as const,
-    ["reorder", faults.reorder] as const,
-    ["reset", faults.reset] as const,
-  ]) {
+  for (const name of ["loss", "duplicate", "reorder", "reset"] as const) {
+    const value = faults[name];
     if (!(value >= 0 && value <= 1)) throw new RangeError(`${name} is a probability from 0 to 1, not ${value}`);
   }
   const [minMs, maxMs] = faults.delayMs;

@@ -12,7 +12,14 @@ import { TransportError } from "../errors.js";
 import type { CloseReason, Transport } from "../transport.js";
 import { DueQueue } from "./due-queue.js";
 import { type EndpointNetwork, type InMemoryTransportOptions, MemoryEndpoint } from "./endpoint.js";
-import { type Adversary, checkFaults, type FaultCounts, type NetworkFaults, NO_FAULTS } from "./faults.js";
+import {
+  type Adversary,
+  checkFaults,
+  type FaultCounts,
+  type ForgedFrame,
+  type NetworkFaults,
+  NO_FAULTS,
+} from "./faults.js";
 import { DirectedLink, type Session } from "./link.js";
 
 export interface InMemoryNetworkOptions {
@@ -269,31 +276,20 @@ class MemoryNetwork implements ResettableNetwork, EndpointNetwork {
     }
     const payload = concatBytes(...parts);
     const forged = this.#adversary?.({ from: link.from, to: link.to, type, payload });
-    if (forged === undefined) this.#carry(link, type, payload, payloadBytes, 0);
-    else
+    if (forged !== undefined) {
       for (const frame of forged)
-        this.#carry(
-          this.link(frame.from, frame.to),
-          frame.type,
-          frame.payload.slice(),
-          0,
-          frame.delayMs,
-          frame.stranger,
-        );
-    if (forged === undefined && this.#happens(this.#faults.duplicate)) {
+        this.#carry(this.link(frame.from, frame.to), { ...frame, payload: frame.payload.slice() });
+      return;
+    }
+    this.#carry(link, { type, payload, delayMs: 0 }, payloadBytes);
+    if (this.#happens(this.#faults.duplicate)) {
       this.counts.duplicated++;
-      this.#carry(link, type, payload.slice(), 0, 0);
+      this.#carry(link, { type, payload: payload.slice(), delayMs: 0 });
     }
   }
 
-  #carry(
-    link: DirectedLink,
-    type: FrameType,
-    payload: Uint8Array,
-    countedBytes: number,
-    delayMs: number,
-    stranger?: string,
-  ): void {
+  #carry(link: DirectedLink, frame: Omit<ForgedFrame, "from" | "to">, countedBytes = 0): void {
+    const { type, payload, delayMs, stranger } = frame;
     this.counts.carried++;
     link.bufferedBytes += countedBytes;
     const breaks = this.#happens(this.#faults.reset);
