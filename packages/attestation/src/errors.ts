@@ -1,3 +1,5 @@
+import { CodedError } from "@sealane/wire";
+
 /** The codes are in the order of the checks in docs/spec/attestation.md. */
 export type AttestationErrorCode =
   // The quote proves nothing.
@@ -37,12 +39,6 @@ export type AttestationErrorCode =
  * A quote was refused or could not be made. The message is a sentence for people, and holds only
  * public values.
  */
-export class AttestationError extends Error {
+export class AttestationError extends CodedError<AttestationErrorCode> {
   override readonly name = "AttestationError";
-  readonly code: AttestationErrorCode;
-
-  constructor(code: AttestationErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
-  }
 }

@@ -1,4 +1,5 @@
 /** The error of this package. */
+import { CodedError } from "@sealane/wire";
 
 /**
  * - `bad-seqno`: `apply` did not get the next seqno, the seqnos of a snapshot contradict each
@@ -29,13 +30,8 @@ export type KvErrorCode =
   | "malformed";
 
 /** The store refused an operation, and has not changed. The message never contains a value. */
-export class KvError extends Error {
+export class KvError extends CodedError<KvErrorCode> {
   override readonly name = "KvError";
-  readonly code: KvErrorCode;
-  constructor(code: KvErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
-  }
 }
 
 /** Fails only because of a bug in this package. */

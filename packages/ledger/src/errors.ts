@@ -1,4 +1,5 @@
 /** The errors of this package. Each code says what is wrong, so callers never match on text. */
+import { CodedError } from "@sealane/wire";
 
 /**
  * The bytes are not one valid entry (docs/spec/ledger.md §2 to §5):
@@ -151,13 +152,8 @@ export type LedgerErrorCode = VerifyErrorCode | StorageErrorCode | ReceiptSource
  * what the peer sent; if the bytes came from our own disk, the ledger is damaged. For the other
  * codes see their types. Messages name fields, files and numbers, never contents or keys.
  */
-export class LedgerError extends Error {
+export class LedgerError extends CodedError<LedgerErrorCode> {
   override readonly name = "LedgerError";
-  readonly code: LedgerErrorCode;
-  constructor(code: LedgerErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
-  }
 }
 
 /**

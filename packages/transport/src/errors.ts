@@ -2,6 +2,7 @@
  * Why a transport could not start, or could not use an address. What happens on the network later
  * is an event, not an error.
  */
+import { CodedError } from "@sealane/wire";
 
 /**
  * - `address-in-use`: another process listens there. Stop it, or choose another port.
@@ -14,11 +15,6 @@
 export type TransportErrorCode = "address-in-use" | "address-denied" | "bad-address" | "listen-failed" | "id-in-use";
 
 /** The message is a sentence for the operator. */
-export class TransportError extends Error {
+export class TransportError extends CodedError<TransportErrorCode> {
   override readonly name = "TransportError";
-  readonly code: TransportErrorCode;
-  constructor(code: TransportErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
-  }
 }

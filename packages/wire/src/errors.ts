@@ -18,16 +18,20 @@ export type WireErrorCode =
   | "utf8"
   | "malformed";
 
+/** An error whose `code` tells a program what happened. The message is for people. */
+export class CodedError<Code extends string> extends Error {
+  readonly code: Code;
+  constructor(code: Code, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
 /**
  * Input from outside was refused. Drop a peer's message, and close the connection if its frame was
  * refused. Answer a client with the error `malformed`. The message names fields and lengths but
  * never quotes the input, so it is safe to log.
  */
-export class WireError extends Error {
+export class WireError extends CodedError<WireErrorCode> {
   override readonly name = "WireError";
-  readonly code: WireErrorCode;
-  constructor(code: WireErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
-  }
 }

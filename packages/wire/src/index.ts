@@ -7,7 +7,7 @@ export { type BackoffRange, backoffMs } from "./backoff.js";
 export { base64, concatBytes, equalBytes, fromBase64, fromHex, fromUtf8, hex, utf8 } from "./bytes.js";
 export * from "./deprecated/exports.js";
 export * from "./deprecated/forwarded.js";
-export { WireError, type WireErrorCode } from "./errors.js";
+export { CodedError, WireError, type WireErrorCode } from "./errors.js";
 export { NodeId, Seqno, View } from "./id-schemas.js";
 export {
   formatTxId,

@@ -10,7 +10,7 @@ import { committedSnapshots } from "../snapshot/snapshot-name.js";
 import type { LedgerVerified } from "../verify/verification.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { checkOwner, checkpointFile, firstCheckpoint, newestCheckpoint } from "./checkpoint-file.js";
-import { againIfGone, committedPart, type FixedPart } from "./committed-part.js";
+import { accepted, againIfGone, committedPart, type FixedPart } from "./committed-part.js";
 import {
   type BackupPlace,
   backupContents,
@@ -81,10 +81,7 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
   const after = before === undefined || before.seqno === 0 ? undefined : before;
   const verify = async (ledger: LedgerSource, proven: LedgerSource, bad: string): Promise<LedgerVerified> => {
     const more = after === undefined ? {} : { after };
-    const result = await verifyLedger(ledger, { suite, serviceCertificate, snapshots: proven, ...more });
-    if (result.ok) return result;
-    const { at, code, message } = result;
-    throw new LedgerError(code, `${bad}: ${at.file === "" ? "" : `${at.file}, entry ${at.seqno}: `}${message}`);
+    return accepted(await verifyLedger(ledger, { suite, serviceCertificate, snapshots: proven, ...more }), bad);
   };
   // Write nothing before it is certain that the node continues this very ledger.
   const parts = [...chunks, ...(tail === undefined ? [] : [tail])];

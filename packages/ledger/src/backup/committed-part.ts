@@ -6,6 +6,7 @@ import { type LedgerFile, type LedgerSource, WindowReader } from "../chunks/ledg
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES } from "../limits.js";
+import type { LedgerVerified, VerifyResult } from "../verify/verification.js";
 import type { Stretch } from "./place.js";
 
 const ATTEMPTS = 5;
@@ -104,4 +105,11 @@ export async function againIfGone<T>(work: () => Promise<T>): Promise<T> {
       if (errorCode(error) !== "ENOENT" || attempt === ATTEMPTS) throw error;
     }
   }
+}
+
+/** @throws {LedgerError} what the verifier has found, after the words `bad`. */
+export function accepted(result: VerifyResult, bad = "the ledger is not valid"): LedgerVerified {
+  if (result.ok) return result;
+  const { at, code, message } = result;
+  throw new LedgerError(code, `${bad}: ${at.file === "" ? "" : `${at.file}, entry ${at.seqno}: `}${message}`);
 }

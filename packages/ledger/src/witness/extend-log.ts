@@ -10,12 +10,12 @@ import type { LogCheckpoint } from "@sealane/verify/parts";
 import { DIGEST_BYTES, type LogPlace, TileReader, WitnessError } from "@sealane/verify/parts";
 import { base64, equalBytes, errorCode, fromBase64 } from "@sealane/wire";
 import type { BackupSource } from "../backup/back-up.js";
-import { againIfGone, committedPart, type FixedPart, firstEntries } from "../backup/committed-part.js";
+import { accepted, againIfGone, committedPart, type FixedPart, firstEntries } from "../backup/committed-part.js";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import { decodeEntry } from "../entry/decode-entry.js";
 import { assert, LedgerError } from "../errors.js";
-import type { Checkpoint, LedgerVerified, VerifyOptions, VerifyResult } from "../verify/verification.js";
+import type { Checkpoint, VerifyOptions } from "../verify/verification.js";
 import { verifiedEntries, verifyLedger } from "../verify/verify-ledger.js";
 import { outgrownFolders, TileWriter } from "./tile-writer.js";
 
@@ -174,15 +174,6 @@ function followed(ledger: LedgerSource, tail: FixedPart): LedgerFile {
         return file.read(offset, length);
       }),
   };
-}
-
-function accepted(result: VerifyResult): LedgerVerified {
-  if (result.ok) return result;
-  const { at, code, message } = result;
-  throw new LedgerError(
-    code,
-    `the ledger is not valid: ${at.file === "" ? "" : `${at.file}, entry ${at.seqno}: `}${message}`,
-  );
 }
 
 function fork(seqno: number): WitnessError {

@@ -167,28 +167,19 @@ export function decodeHandshake(payload: Uint8Array): HandshakeMessage {
   const version = reader.u64("version");
   if (version !== VERSION)
     throw new WireError("unknown-kind", `the key exchange has version ${version}, not ${VERSION}`);
-  switch (kind) {
-    case INIT: {
-      const initiator = nodeIdFromBytes(reader.bytes(NODE_ID_BYTES, "initiator id"));
-      const responder = nodeIdFromBytes(reader.bytes(NODE_ID_BYTES, "responder id"));
-      return { kind: "init", initiator, responder, ...readExchangeFields(reader), ...readSignature(reader, payload) };
-    }
-    case RESPONSE: {
-      const handshakeId = reader.bytes(HANDSHAKE_ID_BYTES, "handshake id");
-      return { kind: "response", handshakeId, ...readExchangeFields(reader), ...readSignature(reader, payload) };
-    }
-    case FINAL: {
-      const handshakeId = reader.bytes(HANDSHAKE_ID_BYTES, "handshake id");
-      return { kind: "final", handshakeId, ...readSignature(reader, payload) };
-    }
-    default: {
-      const handshakeId = reader.bytes(HANDSHAKE_ID_BYTES, "handshake id");
-      const header = payload.subarray(0, reader.offset);
-      const trailer = readRecordTrailer(reader);
-      reader.done();
-      return { kind: "confirm", handshakeId, header, ...trailer };
-    }
+  if (kind === INIT) {
+    const initiator = nodeIdFromBytes(reader.bytes(NODE_ID_BYTES, "initiator id"));
+    const responder = nodeIdFromBytes(reader.bytes(NODE_ID_BYTES, "responder id"));
+    return { kind: "init", initiator, responder, ...readExchangeFields(reader), ...readSignature(reader, payload) };
   }
+  const handshakeId = reader.bytes(HANDSHAKE_ID_BYTES, "handshake id");
+  if (kind === RESPONSE)
+    return { kind: "response", handshakeId, ...readExchangeFields(reader), ...readSignature(reader, payload) };
+  if (kind === FINAL) return { kind: "final", handshakeId, ...readSignature(reader, payload) };
+  const header = payload.subarray(0, reader.offset);
+  const trailer = readRecordTrailer(reader);
+  reader.done();
+  return { kind: "confirm", handshakeId, header, ...trailer };
 }
 
 function readExchangeFields(reader: Reader): { nonce: Uint8Array; share: Uint8Array; certificate: Uint8Array } {
