@@ -43,7 +43,9 @@ export function addWitness(program: Command, io: Io): void {
       const repeats = new Repeats(io);
       await untilStopped(io, async (stopped) => {
         const { key, url, policyLine, stop } = await startWitness({
-          ...flags,
+          stateDir: flags.stateDir,
+          name: flags.name,
+          listen: flags.listen,
           logs: flags.log,
           onAlarm: (text) => repeats.warn(text),
           onError: (error) => repeats.warn(sentenceOf(error)),

@@ -36,9 +36,9 @@ export interface PublishFlags {
 export async function publish(io: Io, target: string, flags: PublishFlags): Promise<void> {
   if (flags.monitor !== undefined && flags.every === undefined) throw usageError("--monitor needs --every");
   const policy = await readPolicy(flags.policy);
-  const { serviceCert } = flags;
+  const { serviceCert, ledger, stateDir, origin } = flags;
   const serviceCertificate = serviceCert === undefined ? undefined : () => readServicePem(serviceCert);
-  const publisher = await openPublisher({ ...flags, to: target, serviceCertificate });
+  const publisher = await openPublisher({ ledger, to: target, stateDir, origin, serviceCertificate });
   let monitor: PublisherMonitor | undefined;
   try {
     monitor = await openMonitor(io, flags, policy);

@@ -1,5 +1,5 @@
 /** Turns an error into a sentence for the page that says what to do. */
-import { errorCode } from "@sealane/wire";
+import { CodedError, errorCode } from "@sealane/wire";
 
 export const NO_RIGHT =
   "these credentials may not look into the service. Start the console with `--member-key` or `--member-pass`, " +
@@ -37,11 +37,6 @@ export type ConsoleErrorCode =
   | "old-node"
   | "stopped";
 
-export class ConsoleError extends Error {
+export class ConsoleError extends CodedError<ConsoleErrorCode> {
   override readonly name = "ConsoleError";
-  readonly code: ConsoleErrorCode;
-  constructor(code: ConsoleErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
-  }
 }

@@ -1,4 +1,5 @@
 /** The error for a history that is not the one that the verifier has seen before. */
+import { CodedError } from "@sealane/wire";
 
 /**
  * - `forked`: the service has other entries in the place of those that it has shown before.
@@ -9,11 +10,6 @@
 export type ContradictionCode = "forked" | "cut-off" | "after-end";
 
 /** Asking again does not help. Keep the receipt or the root, because it is the evidence. */
-export class ContradictionError extends Error {
+export class ContradictionError extends CodedError<ContradictionCode> {
   override readonly name = "ContradictionError";
-  readonly code: ContradictionCode;
-  constructor(code: ContradictionCode, message: string) {
-    super(message);
-    this.code = code;
-  }
 }

@@ -1,3 +1,6 @@
+/** The error for published logs and their witnesses. */
+import { CodedError } from "@sealane/wire";
+
 export type WitnessErrorCode =
   /** A note, checkpoint, request or proof does not have the form of its specification. */
   | "malformed"
@@ -22,11 +25,6 @@ export type WitnessErrorCode =
   | "cut-off";
 
 /** Something about a published log or its witnesses is wrong. The message says what. */
-export class WitnessError extends Error {
+export class WitnessError extends CodedError<WitnessErrorCode> {
   override readonly name = "WitnessError";
-  readonly code: WitnessErrorCode;
-  constructor(code: WitnessErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
-  }
 }
