@@ -33,8 +33,8 @@ export const CLIENT_FAULTS: readonly Fault[] = [
   ),
   fault("batch written again", "putMany sends its batch again to learn the results", [
     CLIENT,
-    "batchAnswerOf(this, txId, Object(parseJsonNumbers(body, this.#readNumber)).records, this.#restOf(deadline)),",
-    'this.putMany(records, { ...this.#restOf(deadline), if: "absent" }).then((results) => ({ txId, results })),',
+    "batchAnswerOf(this, txId, sent.records, this.#restOf(deadline));",
+    'this.putMany(records, { ...this.#restOf(deadline), if: "absent" }).then((results) => ({ txId, results }));',
   ]),
   fault("call without id", "call sends only an idempotency key", [
     WRITE_IDS,
