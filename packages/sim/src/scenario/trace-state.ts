@@ -5,15 +5,16 @@
 import type { Configuration, RetirementPhase, Role } from "@sealane/consensus";
 import type { StoredEntry } from "../invariants/stored-entry.js";
 import { PHASE_NAMES, ROLE_NAMES } from "./describe.js";
+import { configurationJson } from "./trace-packet.js";
 import type { ScenarioNode } from "./world.js";
 
 export class TraceState {
   readonly #id: string;
   readonly #preVote: boolean;
-  #role: Role;
-  #view: number;
-  #lastSeqno: number;
-  #commitSeqno: number;
+  #role: Role = "none";
+  #view = 0;
+  #lastSeqno = 0;
+  #commitSeqno = 0;
   #committable: readonly number[] = [];
   #configurations: readonly Configuration[];
   /** The entry that removed this node. */
@@ -28,10 +29,6 @@ export class TraceState {
   constructor({ id, preVote, replica }: ScenarioNode) {
     this.#id = id;
     this.#preVote = preVote;
-    this.#role = "none";
-    this.#view = 0;
-    this.#lastSeqno = 0;
-    this.#commitSeqno = 0;
     // The `nodes` command gives all nodes a configuration at seqno 0, without an entry.
     this.#configurations = replica.configurations.filter(({ seqno }) => seqno === 0);
   }
@@ -44,8 +41,8 @@ export class TraceState {
     return this.#lastSeqno;
   }
 
-  get configurations(): readonly Configuration[] {
-    return this.#configurations;
+  get configurationsJson(): readonly unknown[] {
+    return this.#configurations.map(configurationJson);
   }
 
   get json(): Readonly<Record<string, unknown>> {
@@ -117,15 +114,8 @@ export class TraceState {
   }
 
   /** @throws {Error} when the events so far do not lead to the replica's actual state. */
-  checkAgainst({
-    role,
-    view,
-    lastSeqno,
-    commitSeqno,
-    committableSeqnos,
-    retirementPhase,
-    configurations,
-  }: ScenarioNode["replica"]): void {
+  checkAgainst(replica: ScenarioNode["replica"]): void {
+    const { role, view, lastSeqno, commitSeqno, committableSeqnos, retirementPhase, configurations } = replica;
     const traced = [this.#role, this.#view, this.#lastSeqno, this.#commitSeqno, this.#committable, this.#phase];
     const actual = [role, view, lastSeqno, commitSeqno, committableSeqnos, retirementPhase];
     const traceText = `${traced.join(" ")} ${JSON.stringify(this.#configurations)}`;

@@ -27,6 +27,8 @@ export interface TraceLine {
 
 type Sends = Extract<Output<StoredEntry>, { type: "send" }>[];
 type Fields = Readonly<Record<string, unknown>>;
+/** Writes an event with the node's current state. */
+type Log = (event: string, fields?: Fields) => void;
 
 /**
  * The first events of a trace, up to the commit of the first signature. One `bootstrap` event
@@ -74,7 +76,8 @@ export class Trace implements ScenarioObserver {
   step(node: ScenarioNode, input: Input<StoredEntry>, before: Before, outputs: readonly Output<StoredEntry>[]): void {
     if (input.type === "start-ticking") return; // in a trace, every node ticks from its creation
     const state = this.#stateOf(node);
-    new Step(state, input, before, outputs, (event, fields, json) => this.#log(event, fields, json)).run(node.ledger);
+    const log: Log = (event, fields = {}) => this.#log(event, fields, state.json);
+    new Step(state, before, outputs, log).run(input, node.ledger);
     state.checkAgainst(node.replica);
   }
 
@@ -99,10 +102,9 @@ export class Trace implements ScenarioObserver {
 /** Derives the events of one input, in the order that docs/spec/trace.md §3 defines. */
 class Step {
   readonly #state: TraceState;
-  readonly #input: Input<StoredEntry>;
   readonly #before: Before;
   readonly #outputs: readonly Output<StoredEntry>[];
-  readonly #log: (event: string, fields: Fields, state: Fields) => void;
+  readonly #event: Log;
   /**
    * The messages that have no event yet. The core outputs messages last, but the event of a message
    * belongs where the core created it.
@@ -110,27 +112,20 @@ class Step {
   readonly #sends: Sends;
   readonly #sent = new Map<NodeId, { sent: number; match: number }>();
 
-  constructor(
-    state: TraceState,
-    input: Input<StoredEntry>,
-    before: Before,
-    outputs: readonly Output<StoredEntry>[],
-    log: (event: string, fields: Fields, state: Fields) => void,
-  ) {
+  constructor(state: TraceState, before: Before, outputs: readonly Output<StoredEntry>[], log: Log) {
     this.#state = state;
-    this.#input = input;
     this.#before = before;
     this.#outputs = outputs;
-    this.#log = log;
+    this.#event = log;
     this.#sends = outputs.filter((output) => output.type === "send");
     for (const { node, sentSeqno, matchSeqno } of before.peers)
       this.#sent.set(node, { sent: sentSeqno, match: matchSeqno });
   }
 
-  run(ledger: readonly StoredEntry[]): void {
-    if (this.#input.type === "message") this.#receive(this.#input);
-    if (this.#input.type === "replicate") this.#replicate(ledger);
-    for (const output of this.#outputs) this.#carryOut(output);
+  run(input: Input<StoredEntry>, ledger: readonly StoredEntry[]): void {
+    if (input.type === "message") this.#receive(input);
+    if (input.type === "replicate") this.#replicate(ledger);
+    for (const output of this.#outputs) this.#carryOut(output, input.type === "message" ? input.from : undefined);
     this.#preVoteAgain();
     this.#sendAppendEntries(() => true);
     for (const { to, message } of this.#sends) {
@@ -139,36 +134,13 @@ class Step {
     }
   }
 
-  #event(event: string, fields: Fields = {}): void {
-    this.#log(event, fields, this.#state.json);
-  }
-
   #receive({ from, message }: Extract<Input<StoredEntry>, { type: "message" }>): void {
+    const event = `recv_${message.type.replaceAll("-", "_")}`;
     const fields = { from_node_id: from, packet: packetOf(message) };
-    switch (message.type) {
-      case "append-entries":
-        this.#event("recv_append_entries", fields);
-        break;
-      case "append-entries-response": {
-        const progress = this.#sent.get(from); // a response from an unknown sender has no event
-        if (progress !== undefined) {
-          const { match, sent } = progress;
-          this.#event("recv_append_entries_response", { ...fields, match_idx: match, sent_idx: sent });
-        }
-        break;
-      }
-      case "request-vote":
-        this.#event("recv_request_vote", fields);
-        break;
-      case "request-vote-response":
-        this.#event("recv_request_vote_response", fields);
-        break;
-      case "propose-request-vote":
-        this.#event("recv_propose_request_vote", fields);
-        break;
-      default:
-        message satisfies never;
-    }
+    const progress = this.#sent.get(from); // a response from an unknown sender has no event
+    if (message.type !== "append-entries-response") this.#event(event, fields);
+    else if (progress !== undefined)
+      this.#event(event, { ...fields, match_idx: progress.match, sent_idx: progress.sent });
   }
 
   /**
@@ -189,27 +161,24 @@ class Step {
 
   #addConfiguration({ seqno, configuration = [] }: StoredEntry): void {
     this.#event("add_configuration", {
-      configurations: this.#state.configurations.map(configurationJson),
+      configurations: this.#state.configurationsJson,
       args: { configuration: configurationJson({ seqno, nodes: configuration }) },
     });
   }
 
-  #carryOut(output: Output<StoredEntry>): void {
+  #carryOut(output: Output<StoredEntry>, from: NodeId | undefined): void {
     const state = this.#state;
     switch (output.type) {
       case "rollback":
         state.rollback(output.to);
         break;
       case "append":
-        for (const entry of output.entries) this.#execute(entry);
+        for (const entry of output.entries) this.#execute(entry, from);
         break;
       case "commit":
         // Messages that were created before this commit carry a lower commit seqno.
         this.#sendAppendEntries(({ message }) => message.commitSeqno < output.seqno);
-        this.#event("commit", {
-          args: { idx: output.seqno },
-          configurations: state.configurations.map(configurationJson),
-        });
+        this.#event("commit", { args: { idx: output.seqno }, configurations: state.configurationsJson });
         state.commit(output.seqno);
         break;
       case "role":
@@ -220,8 +189,7 @@ class Step {
   }
 
   /** A backup has stored a new entry. */
-  #execute(entry: StoredEntry): void {
-    const { from } = this.#input.type === "message" ? this.#input : { from: undefined };
+  #execute(entry: StoredEntry, from: NodeId | undefined): void {
     if (entry.configuration === undefined) this.#event("execute_append_entries_sync", { from_node_id: from });
     this.#state.append(entry);
     if (entry.configuration !== undefined) this.#addConfiguration(entry);
@@ -233,7 +201,7 @@ class Step {
     // A primary sends its heartbeats before it checks whether it still hears from a majority.
     if (state.role === "primary" && role !== "primary") this.#sendAppendEntries(() => true);
     state.setRole(role, view);
-    const configurations = { configurations: state.configurations.map(configurationJson) };
+    const configurations = { configurations: state.configurationsJson };
     if (role === "pre-vote-candidate") this.#event("become_pre_vote_candidate", configurations);
     if (role === "candidate") this.#event("become_candidate", configurations);
     if (role === "primary") this.#event("become_leader", configurations);
@@ -246,7 +214,7 @@ class Step {
   /** A pre-vote candidate that tries again keeps its role, so the core reports no new role. */
   #preVoteAgain(): void {
     if (!this.#sends.some(({ message }) => message.type === "request-vote")) return;
-    this.#event("become_pre_vote_candidate", { configurations: this.#state.configurations.map(configurationJson) });
+    this.#event("become_pre_vote_candidate", { configurations: this.#state.configurationsJson });
     this.#requestVotes("pre-vote-candidate");
   }
 

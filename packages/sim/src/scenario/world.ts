@@ -190,10 +190,7 @@ export class World {
   primary(view: View | "latest"): ScenarioNode | undefined {
     const primaries = this.nodes.filter((node) => node.replica.role === "primary");
     if (view !== "latest") return primaries.find((node) => node.replica.view === view);
-    return primaries.reduce<ScenarioNode | undefined>(
-      (best, node) => (best === undefined || node.replica.view >= best.replica.view ? node : best),
-      undefined,
-    );
+    return primaries.sort((a, b) => a.replica.view - b.replica.view).at(-1);
   }
 
   tick(id: NodeId, elapsedMs: number): void {
