@@ -1,4 +1,6 @@
 /** The error that all checks throw. */
+import type { NodeId } from "@sealane/wire";
+
 export type ViolationCode =
   /** Two nodes have committed different entries. */
   | "agreement"
@@ -40,4 +42,9 @@ export class ViolationError extends Error {
     super(message, options);
     this.code = code;
   }
+}
+
+/** Checks name a node by the first digits of its id. */
+export function short(id: NodeId): string {
+  return id.slice(0, 8);
 }

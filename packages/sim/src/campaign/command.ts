@@ -14,18 +14,9 @@ import {
   parseOptions,
   UsageError,
 } from "../command-line.js";
-import type { FaultKind } from "../faults/fault.js";
 import { FAULT_KINDS, OPTIONAL_KINDS } from "../faults/plan.js";
 import { fragmentOf } from "../recording/link.js";
-import {
-  campaignSettings,
-  parseSettings,
-  policyOf,
-  type RunSettings,
-  SUITES,
-  type SuiteName,
-  type Summary,
-} from "./settings.js";
+import { campaignSettings, parseSettings, policyOf, type RunSettings, SUITES, type Summary } from "./settings.js";
 
 export interface SimulationHost extends CommandHost {
   /** The number of runs that may take place at the same time. */
@@ -39,7 +30,7 @@ export interface SimulationHost extends CommandHost {
   nowMs(): number;
 }
 
-const SUITE_NAMES: readonly string[] = SUITES;
+const KINDS = [...FAULT_KINDS, ...OPTIONAL_KINDS];
 
 const USAGE = `Runs whole clusters in virtual time, with faults, and checks them. One seed decides everything in a run.
 
@@ -55,7 +46,7 @@ Usage: sim [options]
   --intensity X     cause X faults in ten virtual seconds (default 8)
   --kinds A,B       cause only these kinds of fault; "--kinds list" prints all kinds
   --attested        run an attested service, whose nodes come back with new keys
-  --suite NAME      use the crypto suite ${SUITE_NAMES.join(", ")} (default ${SUITE_NAMES[0]})
+  --suite NAME      use the crypto suite ${SUITES.join(", ")} (default ${SUITES[0]})
   --no-shrink       do not look for a smaller run that fails in the same way
   --out FILE        save the smallest failing run in FILE (default sim-SEED.json)
   --help            print this text
@@ -88,7 +79,7 @@ export async function simulationCommand(argv: readonly string[], host: Simulatio
     const { values, positionals } = parseOptions(argv, OPTIONS);
     if (positionals.length > 0) throw new UsageError(`"${positionals[0]}" is not an option. Try --help.`);
     if (values.help === true) host.print(USAGE);
-    else if (values.kinds === "list") host.print([...FAULT_KINDS, ...OPTIONAL_KINDS].join("\n"));
+    else if (values.kinds === "list") host.print(KINDS.join("\n"));
     else return await runAll(runsOf(values, host), values, host);
     return EXIT_OK;
   } catch (error) {
@@ -122,30 +113,15 @@ function settingsOf(values: Values): Omit<RunSettings, "seed"> {
     }
     numbers[name] = value * unit;
   }
-  const { suite, attested } = values;
-  const kinds = values.kinds?.split(",");
-  const unknown = kinds?.find((kind) => !isKind(kind));
-  if (unknown !== undefined) {
-    throw new UsageError(`"${unknown}" is not a kind of fault. "--kinds list" prints all kinds.`);
-  }
-  if (suite !== undefined && !isSuite(suite)) {
-    throw new UsageError(`--suite needs one of ${SUITE_NAMES.join(", ")}, not "${suite}".`);
-  }
-  return {
-    ...numbers,
-    ...(kinds && { kinds: kinds.filter(isKind) }),
-    ...(suite && { suite }),
-    ...(attested && { attested }),
-  };
-}
-
-function isKind(text: string): text is FaultKind {
-  const kinds: readonly string[] = [...FAULT_KINDS, ...OPTIONAL_KINDS];
-  return kinds.includes(text);
-}
-
-function isSuite(text: string): text is SuiteName {
-  return SUITE_NAMES.includes(text);
+  const kinds = values.kinds?.split(",").map((name) => {
+    const kind = KINDS.find((each) => each === name);
+    if (kind !== undefined) return kind;
+    throw new UsageError(`"${name}" is not a kind of fault. "--kinds list" prints all kinds.`);
+  });
+  const suite = SUITES.find((each) => each === values.suite);
+  if (values.suite !== suite) throw new UsageError(`--suite needs one of ${SUITES.join(", ")}, not "${values.suite}".`);
+  const { attested } = values;
+  return { ...numbers, ...(kinds && { kinds }), ...(suite && { suite }), ...(attested && { attested }) };
 }
 
 function seedsOf({ seed = "1", seeds }: Values): readonly number[] {

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** `pnpm sim`: runs the simulation command, with a worker thread for each concurrent run. */
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { isMainThread, parentPort, Worker } from "node:worker_threads";
@@ -24,18 +25,13 @@ async function main(): Promise<void> {
   /**
    * The command never has more than `workers` tasks at a time, so each task finds a free thread.
    */
-  const ask = (task: Task): Promise<Summary | undefined> => {
+  const ask = async (task: Task): Promise<Summary | undefined> => {
     const worker = idle.pop() ?? new Worker(new URL(import.meta.url));
     if (!all.includes(worker)) all.push(worker);
-    return new Promise((resolve, reject) => {
-      worker.once("error", reject);
-      worker.once("message", (summary: Summary | undefined) => {
-        worker.off("error", reject);
-        idle.push(worker);
-        resolve(summary);
-      });
-      worker.postMessage(task);
-    });
+    worker.postMessage(task);
+    const [summary]: (Summary | undefined)[] = await once(worker, "message");
+    idle.push(worker);
+    return summary;
   };
   const page = new URL("../simulator.html", import.meta.url);
   process.exitCode = await simulationCommand(process.argv.slice(2), {

@@ -56,15 +56,10 @@ export function shrinkSettings(settings: RunSettings, suites?: MoreSuites): Summ
 }
 
 function summaryOf(settings: RunSettings, report: Report): Summary {
-  const { seed, traceHash, simulatedMs, operations, committed, checks, reached, violation } = report;
+  const { plan, startupMs, reached, violation, ...counts } = report;
   return {
     settings,
-    seed,
-    traceHash,
-    simulatedMs,
-    operations,
-    committed,
-    checks,
+    ...counts,
     reached: Object.fromEntries(reached),
     ...(violation && { violation: { code: violation.code, message: violation.message, atMs: violation.atMs } }),
   };

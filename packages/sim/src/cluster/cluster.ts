@@ -17,7 +17,8 @@ import { checkAgreement } from "./check-agreement.js";
 import type { ClusterOptions } from "./cluster-options.js";
 import { Consortium, type OwnConfig } from "./consortium.js";
 import { Joining, type JoiningWorld, type Trust } from "./joining.js";
-import { Removing, type RemovingWorld } from "./removing.js";
+import { removeNode } from "./removing.js";
+import type { RequestWorld } from "./repeated-request.js";
 import { Roster } from "./roster.js";
 import { RunTrace } from "./run-trace.js";
 import {
@@ -90,9 +91,6 @@ export class Cluster {
       places: this.#places,
       get nowMs() {
         return cluster.#nowMs;
-      },
-      get newcomers() {
-        return cluster.#roster.newcomers;
       },
       change: (node) => this.#change(node),
       isAttested: options.attested === true,
@@ -177,10 +175,7 @@ export class Cluster {
     const node = this.#add(config, this.#places.length);
     node.start({ type: "new", members: this.#consortium.members }, this.#nowMs);
     this.#roster.addFounder(node);
-    if (config.attested !== undefined) {
-      const ballot = this.ballot({ type: "allow", rule: "returns" });
-      this.until(() => this.ask(node, ballot)?.status === 200);
-    }
+    if (config.attested !== undefined) this.#decide(node, this.ballot({ type: "allow", rule: "returns" }));
     return node;
   }
 
@@ -191,9 +186,9 @@ export class Cluster {
    */
   join(via: SimulatedNode, ballot: Trust = "trust-node"): SimulatedNode {
     const joining = this.#join(this.#places.length, via, ballot);
-    this.until(() => joining.isActive);
-    if (joining.node === undefined) throw new Error("an active node has started");
-    return joining.node;
+    this.until(() => joining.active !== undefined);
+    if (joining.active === undefined) throw new Error("the node is active by now");
+    return joining.active;
   }
 
   /**
@@ -215,8 +210,7 @@ export class Cluster {
    * @throws {Error} when that takes too long.
    */
   rotate(via: SimulatedNode, what: Rotation = "rotate-ledger-secret"): void {
-    const ballot = this.rotationOf(this.#networkOf(via), what);
-    this.until(() => this.ask(via, ballot)?.status === 200);
+    this.#decide(via, this.rotationOf(this.#networkOf(via), what));
     this.#consortium.follow(this.#networkOf(via).serviceCertificate);
   }
 
@@ -230,12 +224,11 @@ export class Cluster {
   /** @deprecated Pass the state of the network and `"rotate-ledger-secret"`. */
   rotationOf(current: Seqno): SimulatedRequest;
   rotationOf(network: NetworkState | Seqno, what: Rotation = "rotate-ledger-secret"): SimulatedRequest {
-    if (typeof network === "number")
-      return this.#consortium.ballot({ type: "rotate-ledger-secret", current: network }, this.#nowMs);
+    if (typeof network === "number") return this.ballot({ type: "rotate-ledger-secret", current: network });
     const { ledgerSecretSeqno, serviceCertificate } = network;
     this.#consortium.follow(serviceCertificate);
     if (what === "rotate-service-key") return this.#consortium.serviceBallot(this.#nowMs);
-    return this.#consortium.ballot({ type: what, current: ledgerSecretSeqno }, this.#nowMs);
+    return this.ballot({ type: what, current: ledgerSecretSeqno });
   }
 
   #networkOf(node: SimulatedNode): NetworkState {
@@ -248,8 +241,11 @@ export class Cluster {
    * @throws {Error} when that takes too long.
    */
   addUser(via: SimulatedNode, userId: string, user: TestUser): void {
-    const action = { type: "set-user", userId, user: userWithKey(this.#suite, user) } as const;
-    const ballot = this.#consortium.ballot(action, this.#nowMs);
+    this.#decide(via, this.ballot({ type: "set-user", userId, user: userWithKey(this.#suite, user) }));
+  }
+
+  /** Repeats a ballot until the service accepts it. */
+  #decide(via: SimulatedNode, ballot: SimulatedRequest): void {
     this.until(() => this.ask(via, ballot)?.status === 200);
   }
 
@@ -262,13 +258,12 @@ export class Cluster {
   ballotFor(nodeId: NodeId, type: Trust | "remove-node"): SimulatedRequest {
     const { apiAddress = "" } = this.#nodes.find(({ id }) => id === nodeId)?.config ?? {};
     const action = type === "remove-node" ? { type, nodeId } : { type, nodeId, host: parseAddress(apiAddress).host };
-    return this.#consortium.ballot(action, this.#nowMs);
+    return this.ballot(action);
   }
 
   /** The ballot to make a node the primary. It counts only in the given view. */
   transferBallot(nodeId: NodeId, view: number): SimulatedRequest {
-    const action = { type: "transfer-primary", nodeId, view: View.parse(view) } as const;
-    return this.#consortium.ballot(action, this.#nowMs);
+    return this.ballot({ type: "transfer-primary", nodeId, view: View.parse(view) });
   }
 
   /**
@@ -420,11 +415,11 @@ export class Cluster {
       this.#roster.remove(node);
       whenRetired();
     };
-    new Removing(this.#requestWorld(node), node, retired, via);
+    removeNode(this.#requestWorld(node), node, retired, via);
   }
 
   /** @param except - This node gets no requests. */
-  #requestWorld(except?: SimulatedNode): RemovingWorld {
+  #requestWorld(except?: SimulatedNode): RequestWorld {
     const cluster = this;
     return {
       consortium: this.#consortium,

@@ -5,13 +5,12 @@
 import { THIS_RELEASE } from "@sealane/node/core";
 import { fromUtf8, parseAddress, type Seqno, seqno } from "@sealane/wire";
 import { type JoinedNetwork, parseErrorAnswer, parseJoinResponse } from "@sealane/wire/api";
-import type { Consortium, OwnConfig } from "./consortium.js";
+import type { OwnConfig } from "./consortium.js";
 import { RETRY_MS, RepeatedRequest, type RequestWorld } from "./repeated-request.js";
 import type { Answer, SimulatedNode, SimulatedRequest } from "./simulated-node.js";
 import type { SnapshotFile } from "./simulated-snapshots.js";
 
 export interface JoiningWorld extends RequestWorld {
-  readonly consortium: Consortium;
   /** A valid snapshot of some node, at `since` or later; undefined when no node has one now. */
   snapshotSince(since: Seqno): SnapshotFile | undefined;
   /**
@@ -74,13 +73,9 @@ export class Joining {
     return this.#own.keyPair.publicKey.spki;
   }
 
-  /** The node, once it has started. */
-  get node(): SimulatedNode | undefined {
-    return this.#node;
-  }
-
-  get isActive(): boolean {
-    return this.#isActive;
+  /** The node, once it is active. */
+  get active(): SimulatedNode | undefined {
+    return this.#isActive ? this.#node : undefined;
   }
 
   /** Calls back once the node is active. */

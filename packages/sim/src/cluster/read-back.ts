@@ -10,7 +10,6 @@ export type ReadBack =
   | {
       readonly type: "read";
       readonly replay: Replay;
-      readonly fromSnapshot: boolean;
       /** The number of newer snapshots that could not be used. */
       readonly unusable: number;
       /** Synced data is missing, which a real node cannot always notice. */
@@ -50,14 +49,7 @@ export function readBack(
     for (const { seqno } of restart.finish()) snapshots.committed.delete(seqno);
     // A node does not read the entries before its snapshot, so it does not notice damage there.
     const hasDamage = ledger.entries.slice(0, covered).some((entry) => !decoder.isIntact(entry));
-    const lostSynced = opened.lostSynced || hasDamage;
-    return {
-      type: "read",
-      replay,
-      fromSnapshot: replay.startedAt !== undefined,
-      unusable: restart.skipped,
-      lostSynced,
-    };
+    return { type: "read", replay, unusable: restart.skipped, lostSynced: opened.lostSynced || hasDamage };
   } catch (error) {
     if (error instanceof FaultError) return { type: "damaged" };
     throw error;

@@ -1,8 +1,10 @@
 /** Repeats a request until it succeeds, at one node after another, while nodes and links fail. */
 import type { Timeline } from "../faults/timeline.js";
+import type { Consortium } from "./consortium.js";
 import type { Answer, SimulatedNode, SimulatedRequest } from "./simulated-node.js";
 
 export interface RequestWorld {
+  readonly consortium: Consortium;
   readonly timeline: Timeline;
   readonly nowMs: number;
   /** The node with this API address, or else a random one. */

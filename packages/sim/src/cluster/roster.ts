@@ -29,7 +29,7 @@ export class Roster {
     return this.#joining.size + this.#leaving.size;
   }
 
-  /** The public keys of the nodes that are joining. DER. */
+  /** The public keys of the nodes that are joining, in DER. Anyone can read them in the ledger. */
   get newcomers(): readonly Uint8Array[] {
     return [...this.#joining].map(({ publicKey }) => publicKey);
   }

@@ -96,11 +96,7 @@ export class SimulatedNode {
   readonly disk: SimulatedDisk;
   readonly clock = new NodeClock();
   #config: SimulatedConfig;
-  readonly #network: InMemoryNetwork;
-  readonly #trace: RunTrace;
-  readonly #observer: NodeObserver | undefined;
-  readonly #networkAt: SimulatedWorld["networkAt"];
-  readonly #timesOfOthers: SimulatedWorld["timesOfOthers"];
+  readonly #world: SimulatedWorld;
   readonly #answers = new Map<number, (answer: Answer) => void>();
   #core: NodeCore | undefined;
   #transport: Transport | undefined;
@@ -133,11 +129,7 @@ export class SimulatedNode {
   constructor(config: SimulatedConfig, world: SimulatedWorld, old?: SimulatedNode) {
     this.#config = config;
     this.#certificate = config.certificate;
-    this.#network = world.network;
-    this.#trace = world.trace;
-    this.#observer = world.observer;
-    this.#networkAt = world.networkAt;
-    this.#timesOfOthers = world.timesOfOthers;
+    this.#world = world;
     this.disk = old?.disk ?? new SimulatedDisk(world.random);
     this.snapshots = old?.snapshots ?? new SimulatedSnapshots();
   }
@@ -210,20 +202,20 @@ export class SimulatedNode {
     this.#core = core;
     this.#aheadMs = 0;
     this.#certificate = this.config.certificate;
-    this.#transport = this.#network.transport({
+    this.#transport = this.#world.network.transport({
       self: this.id,
       onFrame: ({ from, type, payload, stranger }) => {
         this.#turnIsDue = true;
-        const { nowMs: atMs } = this.#network;
-        this.#observer?.handleArrival?.(this, from, payload);
+        const { nowMs: atMs } = this.#world.network;
+        this.#world.observer?.handleArrival?.(this, from, payload);
         const verdict = this.#core?.handleFrame(from, type, payload, this.#readClock(atMs), stranger) ?? "unproven";
-        this.#trace.handleArrival(atMs, from, this.id, verdict);
+        this.#world.trace.handleArrival(atMs, from, this.id, verdict);
         return verdict;
       },
-      onPeerDown: (node) => this.#handle({ type: "peer-down", node }, this.#network.nowMs),
+      onPeerDown: (node) => this.#handle({ type: "peer-down", node }, this.#world.network.nowMs),
     });
     this.#turnIsDue = true;
-    this.#observer?.handleStart(this, core, this.clock.read(nowMs));
+    this.#world.observer?.handleStart(this, core, this.clock.read(nowMs));
   }
 
   /** Starts again with the data on its disk. */
@@ -279,8 +271,8 @@ export class SimulatedNode {
     this.start({ type: "join", ...info }, nowMs);
   }
 
-  #begin({ replay, fromSnapshot, unusable }: Extract<ReadBack, { type: "read" }>, nowMs: number): void {
-    if (fromSnapshot) this.#startsFromSnapshot += 1;
+  #begin({ replay, unusable }: Extract<ReadBack, { type: "read" }>, nowMs: number): void {
+    if (replay.startedAt !== undefined) this.#startsFromSnapshot += 1;
     this.#unusableSnapshots += unusable;
     this.start({ type: "resume", replay, nodes: this.#knownNodes }, nowMs);
   }
@@ -291,7 +283,7 @@ export class SimulatedNode {
   kill(how: PowerLoss = "lost-suffix"): void {
     if (this.#core === undefined) return;
     this.resume();
-    this.#network.crash(this.id);
+    this.#world.network.crash(this.id);
     this.#core = undefined;
     this.#transport = undefined;
     this.#answers.clear();
@@ -299,7 +291,7 @@ export class SimulatedNode {
     this.#sessions.clear();
     this.disk.crash(how);
     this.#committed = this.disk.hardState.commitSeqno;
-    this.#observer?.handleEnd(this);
+    this.#world.observer?.handleEnd(this);
   }
 
   /** The node will stop soon. If it is the primary, it hands its role over. */
@@ -322,12 +314,12 @@ export class SimulatedNode {
   pause(): void {
     if (this.#core === undefined) return;
     this.#isPaused = true;
-    this.#network.hold(this.id);
+    this.#world.network.hold(this.id);
   }
 
   resume(): void {
     this.#isPaused = false;
-    this.#network.release(this.id);
+    this.#world.network.release(this.id);
   }
 
   /** Undefined while the node is down. */
@@ -356,7 +348,7 @@ export class SimulatedNode {
     if (this.#core === undefined) return;
     const id = this.#nextRequestId++;
     gone?.addEventListener("abort", () => {
-      if (this.#answers.delete(id)) this.#handle({ type: "gone", id }, this.#network.nowMs);
+      if (this.#answers.delete(id)) this.#handle({ type: "gone", id }, this.#world.network.nowMs);
     });
     this.#answers.set(id, answered);
     this.#core.handle(
@@ -432,7 +424,9 @@ export class SimulatedNode {
 
   #compareClocks(nowMs: number, localMs: number): void {
     const ownMs = this.clock.timeOfDay(nowMs);
-    const answers = (this.#timesOfOthers?.(this.id) ?? []).map((ms) => (ms === undefined ? undefined : ms - ownMs));
+    const answers = (this.#world.timesOfOthers?.(this.id) ?? []).map((ms) =>
+      ms === undefined ? undefined : ms - ownMs,
+    );
     const { aheadMs, againInMs } = this.#comparisons.handleAnswers(answers, this.replication?.primary !== undefined);
     this.#compareMs = nowMs + againInMs;
     if (aheadMs !== undefined) this.#core?.handle({ type: "clock-compared", aheadMs }, localMs);
@@ -443,7 +437,7 @@ export class SimulatedNode {
     if (core === undefined) return;
     // A callback that gets an answer may kill the node, which ends this loop.
     for (let output = core.pollOutput(); this.#core === core; output = core.pollOutput()) {
-      this.#observer?.handleOutput(this, output);
+      this.#world.observer?.handleOutput(this, output);
       switch (output.type) {
         case "append":
         case "truncate":
@@ -465,7 +459,7 @@ export class SimulatedNode {
           this.snapshots.handle(output);
           break;
         case "transmit":
-          this.#trace.handleFrame(nowMs, this.id, output.to, output.frameType, output.parts);
+          this.#world.trace.handleFrame(nowMs, this.id, output.to, output.frameType, output.parts);
           this.#transport?.send(output.to, output.frameType, output.parts);
           break;
         case "peer":
@@ -476,7 +470,7 @@ export class SimulatedNode {
           break;
         case "inquire":
           for (const address of output.addresses) {
-            const answer = this.#networkAt(address);
+            const answer = this.#world.networkAt(address);
             if (answer !== undefined) core.handle({ type: "network", ...answer }, localMs);
           }
           break;
@@ -492,7 +486,7 @@ export class SimulatedNode {
           this.#sessions.delete(output.session);
           break;
         case "event":
-          this.#trace.handleEvent(this.id, output.event);
+          this.#world.trace.handleEvent(this.id, output.event);
           break;
         // After a restart, the node finds the new certificate in its ledger.
         case "certificate":
@@ -506,7 +500,7 @@ export class SimulatedNode {
           break;
         case "wait":
           this.#untilMs = output.untilMs;
-          this.#observer?.handleTurn(this);
+          this.#world.observer?.handleTurn(this);
           return;
         default:
           output satisfies never;

@@ -198,7 +198,7 @@ export class StoredLedger {
    */
   #damageUnsynced(how: PowerLoss, synced: number): Uint8Array {
     const random = this.#random;
-    const start = LEDGER_HEADER_BYTES + byteCount(this.#entries.slice(0, synced));
+    const start = imageOf(this.#entries.slice(0, synced)).length;
     const whole = imageOf(this.#entries);
     const length = random.chance(0.3) ? whole.length : start + random.upTo(whole.length - start);
     const image = whole.slice(0, length);
@@ -225,8 +225,4 @@ export class StoredLedger {
 
 function imageOf(entries: readonly Uint8Array[]): Uint8Array {
   return concatBytes(new Uint8Array(LEDGER_HEADER_BYTES), ...entries);
-}
-
-function byteCount(entries: readonly Uint8Array[]): number {
-  return entries.reduce((sum, { length }) => sum + length, 0);
 }

@@ -15,8 +15,6 @@ export interface FaultyWorld {
   readonly roster: Roster;
   readonly places: readonly SimulatedNode[];
   readonly nowMs: number;
-  /** The public keys of the nodes that are joining, in DER. Anyone can read them in the ledger. */
-  readonly newcomers: readonly Uint8Array[];
   /**
    * Installs the program from before an upgrade on a node, or the one from after it. The node uses
    * it from its next start on.

@@ -25,7 +25,7 @@ import {
 } from "@sealane/wire/messages";
 import { type Call, decodeReplies, encodeCalls } from "@sealane/wire/session";
 import type { SimulatedNode } from "../cluster/simulated-node.js";
-import { ViolationError } from "../violation.js";
+import { short, ViolationError } from "../violation.js";
 import type { TheftFault } from "./fault.js";
 import type { FaultyWorld } from "./faulty-world.js";
 
@@ -36,20 +36,15 @@ export class KeyThief {
   readonly #world: FaultyWorld;
   readonly #node: SimulatedNode;
   readonly #kind: TheftFault["kind"];
-  readonly #onReached: () => void;
   readonly #transport: Transport;
   readonly #channels = new Map<NodeId, Channel>();
   #calls = 0;
 
-  /**
-   * @param node - The owner of the key. It is down.
-   * @param onReached - Called for each message that the attacker seals with the stolen key.
-   */
-  constructor(world: FaultyWorld, node: SimulatedNode, kind: TheftFault["kind"], onReached: () => void) {
+  /** @param node - The owner of the key. It is down. */
+  constructor(world: FaultyWorld, node: SimulatedNode, kind: TheftFault["kind"]) {
     this.#world = world;
     this.#node = node;
     this.#kind = kind;
-    this.#onReached = onReached;
     this.#transport = world.network.transport({ self: node.id, onFrame: (frame) => this.#handleFrame(frame) });
     // Whoever asks this node hears that the service has removed all others.
     node.impostor = () =>
@@ -58,8 +53,11 @@ export class KeyThief {
       });
   }
 
-  /** Sends a message to each node that is up. */
-  act(): void {
+  /**
+   * Sends a message to each node that is up.
+   * @param onReached - Called for each message that the attacker seals with the stolen key.
+   */
+  act(onReached: () => void): void {
     const { nowMs } = this.#world;
     for (const target of this.#others) {
       const channel = this.#channelTo(target.id);
@@ -68,7 +66,7 @@ export class KeyThief {
       if (channel.isOpen) {
         if (this.#kind === "stolen-key-views") this.#sendView(channel, target);
         else this.#forward(channel, target);
-        this.#onReached();
+        onReached();
       }
       this.#drain(channel);
     }
@@ -108,10 +106,10 @@ export class KeyThief {
 
   /** Forwards a request: one from a client, or one that only another node may make. */
   #forward(channel: Channel, { replication }: SimulatedNode): void {
-    const { random, nowMs, newcomers } = this.#world;
+    const { random, nowMs, roster } = this.#world;
     const { nodeAddress, apiAddress, encryption } = this.#node.config;
     const own = { nodeAddress, apiAddress };
-    const joins = newcomers.map((publicKey) =>
+    const joins = roster.newcomers.map((publicKey) =>
       requestOf("POST", "/node/join", { publicKey: base64(publicKey), encryptionKey: encryption?.publicKey, ...own }),
     );
     const request = random.pick([
@@ -189,8 +187,4 @@ function messagesIn(later: View): readonly ConsensusMessage[] {
 
 function requestOf(method: string, path: string, body?: object): Omit<Call, "id"> {
   return { method, path, headers: {}, body: body === undefined ? new Uint8Array(0) : utf8(JSON.stringify(body)) };
-}
-
-function short(id: NodeId): string {
-  return id.slice(0, 8);
 }

@@ -8,6 +8,7 @@
 import { seqno } from "@sealane/wire";
 import type { CrashPoint, Synced } from "../cluster/simulated-disk.js";
 import type { SimulatedNode } from "../cluster/simulated-node.js";
+import type { PowerLoss } from "../cluster/stored-ledger.js";
 import type { ClockFault, DiskFault, Fault, MembershipFault, PowerCut, ProcessFault, TheftFault } from "./fault.js";
 import type { FaultCounter } from "./fault-counter.js";
 import type { FaultTimers, FaultyWorld } from "./faulty-world.js";
@@ -40,12 +41,7 @@ const SAFE_FOR_KEYS: ReadonlySet<Fault["kind"]> = new Set<Fault["kind"]>([
 ]);
 
 export type NodeFault = Extract<Fault, { readonly node: number }>;
-type ArmedFault =
-  | PowerCut
-  | Extract<
-      DiskFault,
-      { readonly kind: "lost-suffix" | "torn-write" | "reordered-writes" | "sync-error" | "disk-full" }
-    >;
+type ArmedFault = PowerCut | (DiskFault & { readonly kind: PowerLoss | "sync-error" | "disk-full" });
 
 export class NodeInjector {
   readonly #world: FaultyWorld;
@@ -156,11 +152,11 @@ export class NodeInjector {
 
   #steal(node: SimulatedNode, fault: TheftFault): void {
     this.#endNode(node);
-    const thief = new KeyThief(this.#world, node, fault.kind, () => this.#counter.countOnce(fault));
+    const thief = new KeyThief(this.#world, node, fault.kind);
     this.#thieves.add(thief);
     const act = (): void => {
       if (!this.#thieves.has(thief)) return;
-      thief.act();
+      thief.act(() => this.#counter.countOnce(fault));
       this.#timers.after(fault.everyMs, act);
     };
     act();

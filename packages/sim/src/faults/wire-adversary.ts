@@ -1,8 +1,9 @@
 /** An attacker on every link, who remembers recent frames and has no keys. */
 import type { Adversary, ForgedFrame, WireFrame } from "@sealane/transport";
 import { FRAME_CHANNEL, FRAME_CONSENSUS, FRAME_FORWARDED } from "@sealane/wire/messages";
-import type { SeededRandom } from "../random.js";
 import type { WireFault } from "./fault.js";
+import type { FaultCounter } from "./fault-counter.js";
+import type { FaultTimers, FaultyWorld } from "./faulty-world.js";
 
 /** The attacker remembers this many frames, and this many key exchanges. */
 const REMEMBERED_MAX = 64;
@@ -15,42 +16,43 @@ const INJECTED_BYTES_MAX = 400;
 const FRAME_TYPES = [FRAME_CHANNEL, FRAME_CONSENSUS, FRAME_FORWARDED] as const;
 
 export class WireAdversary {
-  readonly #random: SeededRandom;
-  readonly #onReached: (fault: WireFault) => void;
+  readonly #network: FaultyWorld["network"];
+  readonly #random: FaultyWorld["random"];
+  readonly #timers: FaultTimers;
+  readonly #counter: FaultCounter;
   readonly #active = new Set<WireFault>();
   readonly #remembered: WireFrame[] = [];
   #nextSlot = 0;
   /** The newest is last. */
   readonly #exchanges: WireFrame[] = [];
 
-  /** @param onReached - Called for each frame that a fault has changed. */
-  constructor(random: SeededRandom, onReached: (fault: WireFault) => void) {
+  constructor({ network, random }: FaultyWorld, timers: FaultTimers, counter: FaultCounter) {
+    this.#network = network;
     this.#random = random;
-    this.#onReached = onReached;
+    this.#timers = timers;
+    this.#counter = counter;
   }
 
-  get isActive(): boolean {
-    return this.#active.size > 0;
-  }
-
-  begin(fault: WireFault): void {
+  attack(fault: WireFault): void {
     this.#active.add(fault);
+    this.#network.setAdversary(this.#handleFrame);
+    this.#timers.after(fault.forMs, () => {
+      this.#active.delete(fault);
+      if (this.#active.size === 0) this.#network.setAdversary(undefined);
+    });
   }
 
-  end(fault: WireFault): void {
-    this.#active.delete(fault);
-  }
-
-  endAll(): void {
+  healAll(): void {
     this.#active.clear();
+    this.#network.setAdversary(undefined);
   }
 
-  readonly handleFrame: Adversary = (frame) => {
+  readonly #handleFrame: Adversary = (frame) => {
     for (const fault of this.#active) {
       if (!this.#random.chance(fault.probability)) continue;
       const forged = this.#forge(fault, frame);
       if (forged === undefined) continue;
-      this.#onReached(fault);
+      this.#counter.countOnce(fault);
       this.#remember(frame);
       return forged;
     }
@@ -70,10 +72,8 @@ export class WireAdversary {
     const { from, to, payload } = frame;
     const passed: ForgedFrame = { ...frame, delayMs: 0 };
     switch (kind) {
-      case "wire-flip": {
-        if (payload.length === 0) return undefined;
-        return [{ ...passed, payload: this.#flipped(payload) }];
-      }
+      case "wire-flip":
+        return payload.length === 0 ? undefined : [{ ...passed, payload: this.#flipped(payload) }];
       case "wire-truncate":
         return payload.length === 0
           ? undefined

@@ -112,13 +112,12 @@ class Search<State, Input, Output> {
   readonly #model: Model<State, Input, Output>;
   /** The start of the list. */
   readonly #head: { next: Event<Input, Output> | undefined };
-  readonly #ordered: OrderedSet;
+  readonly #ordered = new OrderedSet();
   /** The number of operations that returned and are not in the order yet. */
   #open: number;
 
   constructor(model: Model<State, Input, Output>, operations: readonly Operation<Input, Output>[]) {
     this.#model = model;
-    this.#ordered = new OrderedSet(operations.length);
     this.#open = operations.filter(({ outcome }) => outcome.type === "ok").length;
     this.#head = { next: linked(eventsOf(operations)) };
   }
@@ -224,14 +223,10 @@ function linked<Input, Output>(events: readonly Event<Input, Output>[]): Event<I
  * so the text is that number and the few others.
  */
 class OrderedSet {
-  readonly #has: boolean[];
+  readonly #has: boolean[] = [];
   /** Invariant: the set contains all numbers below `#full`. */
   #full = 0;
   #last = -1;
-
-  constructor(size: number) {
-    this.#has = new Array<boolean>(size).fill(false);
-  }
 
   add(index: number): void {
     this.#has[index] = true;

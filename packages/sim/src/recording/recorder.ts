@@ -5,6 +5,7 @@ import type { NodeObserver, ObservedHost } from "../cluster/node-observer.js";
 import { Hash } from "../hash.js";
 import type { Operation } from "../history/history.js";
 import type { Report, WatchedRun } from "../simulation/simulate.js";
+import { short } from "../violation.js";
 import type { Recording, SentStep, ShownOperation, ShownState, Step } from "./recording.js";
 
 /** Enough for several minutes with three nodes. The oldest steps are dropped first. */
@@ -90,9 +91,8 @@ export class Recorder implements NodeObserver {
     };
   }
 
-  /** Checks name a node by the first digits of its id. */
   #named(message: string): string {
-    return [...this.#numbers].reduce((text, [id, node]) => text.replaceAll(id.slice(0, 8), `Node ${node}`), message);
+    return [...this.#numbers].reduce((text, [id, node]) => text.replaceAll(short(id), `Node ${node}`), message);
   }
 
   #hear(event: NodeEvent): void {

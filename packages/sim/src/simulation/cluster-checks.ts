@@ -20,7 +20,7 @@ import { Invariants } from "../invariants/invariants.js";
 import { copyOf, type Observed, type ObservedReplica } from "../invariants/observed.js";
 import { ObservedLog } from "../invariants/observed-log.js";
 import { checkRoleChange } from "../invariants/step-properties.js";
-import { ViolationError } from "../violation.js";
+import { short, ViolationError } from "../violation.js";
 import { EntryReader } from "./entry-reader.js";
 
 /** Checks the committed state of a node. Throws an error when the state is wrong. */
@@ -184,10 +184,6 @@ export class ClusterChecks implements NodeObserver {
 
 /** A node that is down has no role, and reports nothing as committed. */
 const AT_REST = { role: "none", commitSeqno: seqno(0), retirementPhase: undefined } as const;
-
-function short(id: NodeId): string {
-  return id.slice(0, 8);
-}
 
 const WINDOW_PATH = "/simulation/committed";
 /** Clients never use this request id. */

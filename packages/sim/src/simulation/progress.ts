@@ -9,7 +9,7 @@ import { trueTimeOfDay } from "../cluster/node-clock.js";
 import type { SimulatedNode } from "../cluster/simulated-node.js";
 import type { History } from "../history/history.js";
 import type { SeededRandom } from "../random.js";
-import { ViolationError } from "../violation.js";
+import { short, ViolationError } from "../violation.js";
 
 /**
  * A part of a run. It yields how many virtual ms must pass before it continues. So the caller can
@@ -174,15 +174,13 @@ function agree(cluster: Cluster): boolean {
 }
 
 function names(nodes: readonly SimulatedNode[]): string {
-  return nodes.map(({ id }) => id.slice(0, 8)).join(", ");
+  return nodes.map(({ id }) => short(id)).join(", ");
 }
 
 function stateText({ id, replication }: SimulatedNode): string {
-  if (replication === undefined) return `${id.slice(0, 8)} is down`;
+  if (replication === undefined) return `${short(id)} is down`;
   const { role, view, commitSeqno, lastSeqno, configurations } = replication;
-  const voters = configurations.map(
-    ({ seqno, nodes }) => `${nodes.map((node) => node.slice(0, 8)).join("+")}@${seqno}`,
-  );
+  const voters = configurations.map(({ seqno, nodes }) => `${nodes.map(short).join("+")}@${seqno}`);
   const log = `${commitSeqno} of ${lastSeqno} committed, and counts ${voters.join(" and ")}`;
-  return `${id.slice(0, 8)} is ${role} in view ${view} with ${log}`;
+  return `${short(id)} is ${role} in view ${view} with ${log}`;
 }

@@ -16,12 +16,12 @@ import { checkStatuses } from "../history/transactions.js";
 import { InvariantError } from "../invariants/observed.js";
 import { SeededRandom } from "../random.js";
 import { type ViolationCode, ViolationError } from "../violation.js";
-import { type AnswerListener, Client, type ClientPolicy, type Service, type ServiceNode } from "../workload/client.js";
+import { Client, type ClientPolicy, type Service, type ServiceNode, type Stage } from "../workload/client.js";
 import { Sessions } from "../workload/sessions.js";
 import type { Reply, Workload } from "../workload/workload.js";
 import { ClusterChecks, type StateInvariant } from "./cluster-checks.js";
 import { checkProgress, checkUpgrade, newest, type Phase, type RunningClient } from "./progress.js";
-import { StatusProbe } from "./status-probe.js";
+import { type StatusProbe, startStatusProbe } from "./status-probe.js";
 
 /** The application to test, with its clients and checks. */
 export interface Subject<Input, Output> {
@@ -100,7 +100,6 @@ export interface Report {
 export const DURATION_MS_DEFAULT = 60_000;
 export const NODES_DEFAULT = 3;
 export const CLIENTS_DEFAULT = 3;
-const STATUS_EVERY_MS = 300;
 const PLAN_STREAM = 0x706c616e;
 const PROBE_STREAM = 0x70726f62;
 const SESSIONS_STREAM = 0x73657373;
@@ -135,7 +134,7 @@ export function simulate<Input, Output>(
 /** Starts the clients that follow the scripts of a workload. */
 function startScripted<Input, Output>(
   options: SimulationOptions<Input, Output>,
-  { service, history, handleReply }: Stage<Input, Output>,
+  stage: Stage<Input, Output>,
 ): readonly RunningClient[] {
   const { seed, policy = {}, clients: length = CLIENTS_DEFAULT, operationsMax = Number.POSITIVE_INFINITY } = options;
   const workload = options.subject.workload();
@@ -143,14 +142,11 @@ function startScripted<Input, Output>(
     run: (input, operation) => workload.run(input, operation),
     next: (random, client) => {
       const input = workload.next(random, client);
-      if (history.operations.length + 1 >= operationsMax) for (const each of clients) each.stop();
+      if (stage.history.operations.length + 1 >= operationsMax) for (const each of clients) each.stop();
       return input;
     },
   };
-  const clients = Array.from(
-    { length },
-    (_, number) => new Client(number, seed, service, bounded, history, policy, handleReply),
-  );
+  const clients = Array.from({ length }, (_, number) => new Client(number, seed, stage, bounded, policy));
   return clients;
 }
 
@@ -160,19 +156,11 @@ export interface RunOptions<Input, Output>
   readonly subject: Omit<Subject<Input, Output>, "workload">;
 }
 
-/** What clients get when the service has started. */
-export interface Stage<Input, Output> {
-  readonly service: Service;
-  readonly history: History<Input, Output>;
-  /** Checks an answer of a node. */
-  readonly handleReply: AnswerListener;
-}
-
 /** The cluster, the faults and the checks of one run. Its caller brings clients and time. */
-export class Simulation<Input, Output> {
+export class Simulation<Input, Output> implements WatchedRun {
+  readonly cluster: Cluster;
   readonly #options: RunOptions<Input, Output>;
   readonly #checks: ClusterChecks;
-  readonly #cluster: Cluster;
   readonly #history = new History<Input, Output>();
   readonly #plan: readonly TimedFault[];
   readonly #beganMs: number;
@@ -189,54 +177,46 @@ export class Simulation<Input, Output> {
     this.#options = options;
     this.#checks = new ClusterChecks(subject.invariant);
     // The checks come last, because they end the run when something is wrong.
-    const observer = watch === undefined ? this.#checks : observeAll([watch(this.#watched()), this.#checks]);
-    this.#cluster = new Cluster({
+    const observer = watch === undefined ? this.#checks : observeAll([watch(this), this.#checks]);
+    this.cluster = new Cluster({
       ...options,
       ...(options.before?.app && { before: { ...options.before, app: this.#checks.through(options.before.app) } }),
       app: this.#checks.through(subject.app),
       observer,
     });
-    this.#beganMs = this.#cluster.nowMs;
+    this.#beganMs = this.cluster.nowMs;
     if (options.sessions === true) {
-      this.#sessions = new Sessions(this.#cluster, new SeededRandom(seed ^ SESSIONS_STREAM));
+      this.#sessions = new Sessions(this.cluster, new SeededRandom(seed ^ SESSIONS_STREAM));
     }
     const random = new SeededRandom(seed ^ PLAN_STREAM);
     this.#plan =
       options.plan ?? planFaults({ ...options, upgrades: options.before !== undefined, random, nodes, durationMs });
   }
 
-  #watched(): WatchedRun {
-    const simulation = this;
-    return {
-      get nowMs() {
-        return simulation.#cluster.nowMs;
-      },
-      get operations() {
-        return simulation.#history.operations;
-      },
-    };
+  get nowMs(): number {
+    return this.cluster.nowMs;
   }
 
-  get cluster(): Cluster {
-    return this.#cluster;
+  get operations(): readonly Operation<Input, Output>[] {
+    return this.#history.operations;
   }
 
   /** @param failure - What the phases or the cluster have thrown, if anything. */
   report(failure?: { readonly cause: unknown }): Report {
     const { seed } = this.#options;
-    const violation = failure && { ...described(failure.cause), atMs: this.#cluster.nowMs, cause: failure.cause };
+    const violation = failure && { ...described(failure.cause), atMs: this.cluster.nowMs, cause: failure.cause };
     const operations = { ok: 0, failed: 0, unknown: 0 };
     for (const { outcome } of this.#history.operations) operations[outcome.type] += 1;
     return {
       seed,
-      traceHash: this.#cluster.trace.hash,
-      simulatedMs: this.#cluster.nowMs - this.#beganMs,
+      traceHash: this.cluster.trace.hash,
+      simulatedMs: this.cluster.nowMs - this.#beganMs,
       plan: this.#plan,
       startupMs: this.#startupMs,
       operations,
       committed: this.#checks.invariants.committed.length,
       checks: this.#checks.invariants.checks,
-      reached: this.#reached ?? this.#cluster.reached,
+      reached: this.#reached ?? this.cluster.reached,
       ...(violation !== undefined && { violation }),
     };
   }
@@ -244,15 +224,15 @@ export class Simulation<Input, Output> {
   /** The whole run. It throws when a check fails. */
   *phases(startClients: (stage: Stage<Input, Output>) => readonly RunningClient[]): Phase {
     const clients = startClients(this.#start());
-    this.#startupMs = this.#cluster.nowMs - this.#beganMs;
-    this.#cluster.schedule(this.#plan);
+    this.#startupMs = this.cluster.nowMs - this.#beganMs;
+    this.cluster.schedule(this.#plan);
     yield this.#options.durationMs ?? DURATION_MS_DEFAULT;
-    this.#cluster.upgradeAll();
-    this.#cluster.healAll();
-    this.#sessions?.calm();
-    this.#reached = new Map(this.#cluster.reached); // later faults are not part of the plan
+    this.cluster.upgradeAll();
+    this.cluster.healAll();
+    if (this.#sessions !== undefined) this.#sessions.isCalm = true;
+    this.#reached = new Map(this.cluster.reached); // later faults are not part of the plan
     yield* checkProgress({
-      cluster: this.#cluster,
+      cluster: this.cluster,
       random: new SeededRandom(this.#options.seed ^ PROBE_STREAM),
       clients,
       history: this.#history,
@@ -261,19 +241,19 @@ export class Simulation<Input, Output> {
         this.#reachable = nodes;
       },
     });
-    if (this.#options.before !== undefined) yield* checkUpgrade(this.#cluster);
+    if (this.#options.before !== undefined) yield* checkUpgrade(this.cluster);
     this.#judge();
   }
 
   #start(): Stage<Input, Output> {
     const { seed, subject, nodes = NODES_DEFAULT, spares = 0 } = this.#options;
-    const first = this.#cluster.found();
-    for (let joined = 1; joined < nodes; joined++) this.#cluster.join(first);
-    for (let joined = 0; joined < spares; joined++) this.#cluster.join(first, "trust-spare");
-    for (const [id, user] of Object.entries(subject.users ?? {})) this.#cluster.addUser(first, id, user);
+    const first = this.cluster.found();
+    for (let joined = 1; joined < nodes; joined++) this.cluster.join(first);
+    for (let joined = 0; joined < spares; joined++) this.cluster.join(first, "trust-spare");
+    for (const [id, user] of Object.entries(subject.users ?? {})) this.cluster.addUser(first, id, user);
     const service = this.#service();
     const random = new SeededRandom(seed ^ PROBE_STREAM);
-    this.#probe = new StatusProbe(service, random, STATUS_EVERY_MS, (node) => this.#checks.lifeOf(node));
+    this.#probe = startStatusProbe(service, random, (node) => this.#checks.lifeOf(node));
     return { service, history: this.#history, handleReply: (node, reply) => this.#handleReply(node, reply) };
   }
 
@@ -286,7 +266,7 @@ export class Simulation<Input, Output> {
   }
 
   #service(): Service {
-    const cluster = this.#cluster;
+    const cluster = this.cluster;
     const simulation = this;
     const asSeen = (node: SimulatedNode): ServiceNode => this.#sessions?.with(node) ?? node;
     return {
@@ -308,7 +288,7 @@ export class Simulation<Input, Output> {
   #judge(): void {
     checkStatuses(this.#probe?.answers ?? []);
     // The voters agree by now, but a spare may still be catching up.
-    const node = newest(this.#cluster);
+    const node = newest(this.cluster);
     const committed = node === undefined ? undefined : this.#checks.committedOf(node.id);
     if (committed === undefined) throw new ViolationError("no-progress", "no node is up at the end");
     this.#options.subject.judge?.(committed, this.#history.operations);

@@ -4,6 +4,7 @@
  */
 import { fieldsOf, fromUtf8, type NodeId, parseTxId, utf8 } from "@sealane/wire";
 import { WRITE_AFTER, WRITE_ID } from "@sealane/wire/session";
+import type { Answer } from "../cluster/simulated-node.js";
 import type { History, Outcome } from "../history/history.js";
 import { SeededRandom } from "../random.js";
 import { type Call, Refused, type Reply, type Script, type Workload } from "./workload.js";
@@ -23,7 +24,7 @@ export interface ServiceNode {
   request(
     request: Omit<Call, "body"> & { readonly body?: Uint8Array },
     nowMs: number,
-    answered: (answer: { readonly status: number; readonly body: Uint8Array }) => void,
+    answered: (answer: Answer) => void,
   ): void;
 }
 
@@ -53,17 +54,20 @@ const DEFAULTS = {
 const PAUSE_MS = 100;
 const OK = 200;
 
-/** Hears about every answer. */
-export type AnswerListener = (node: NodeId, reply: Reply) => void;
+/** What clients get when the service has started. */
+export interface Stage<Input, Output> {
+  readonly service: Service;
+  readonly history: History<Input, Output>;
+  /** Checks an answer of a node. */
+  readonly handleReply: (node: NodeId, reply: Reply) => void;
+}
 
 export class Client<Input, Output> {
   readonly #number: number;
-  readonly #service: Service;
+  readonly #stage: Stage<Input, Output>;
   readonly #workload: Workload<Input, Output>;
-  readonly #history: History<Input, Output>;
   readonly #policy: Required<ClientPolicy>;
   readonly #random: SeededRandom;
-  readonly #onAnswer: AnswerListener;
   #target: ServiceNode | undefined;
   /** The highest seqno of a committed transaction that an answer has named. */
   #committedSeqno = 0;
@@ -73,20 +77,16 @@ export class Client<Input, Output> {
   constructor(
     number: number,
     seed: number,
-    service: Service,
+    stage: Stage<Input, Output>,
     workload: Workload<Input, Output>,
-    history: History<Input, Output>,
     policy: ClientPolicy,
-    onAnswer: AnswerListener,
   ) {
     this.#number = number;
-    this.#service = service;
+    this.#stage = stage;
     this.#workload = workload;
-    this.#history = history;
     this.#policy = { ...DEFAULTS, ...policy };
     // Clients have their own random numbers, so that they do the same when faults are removed.
     this.#random = new SeededRandom(Math.imul(seed, 0x9e3779b1) ^ (number + 1));
-    this.#onAnswer = onAnswer;
     this.#think();
   }
 
@@ -111,8 +111,8 @@ export class Client<Input, Output> {
   #begin(): void {
     this.#isIdle = false;
     const input = this.#workload.next(this.#random, this.#number);
-    const id = this.#history.invoke(this.#number, input, this.#service.nowMs);
-    const deadlineMs = this.#service.nowMs + this.#policy.operationTimeoutMs;
+    const id = this.#stage.history.invoke(this.#number, input, this.#stage.service.nowMs);
+    const deadlineMs = this.#stage.service.nowMs + this.#policy.operationTimeoutMs;
     const operation: Running<Output> = {
       id,
       script: this.#workload.run(input, id),
@@ -148,12 +148,12 @@ export class Client<Input, Output> {
   }
 
   #end(operation: Running<Output>, outcome: Outcome<Output>): void {
-    this.#history.complete(operation.id, outcome, this.#service.nowMs);
+    this.#stage.history.complete(operation.id, outcome, this.#stage.service.nowMs);
     this.#think();
   }
 
   #ask(operation: Running<Output>, call: Call): void {
-    const { nowMs } = this.#service;
+    const { nowMs } = this.#stage.service;
     if (nowMs >= operation.deadlineMs) {
       // This call was never sent, but earlier calls of the operation may have had an effect.
       this.#end(operation, operation.hasWritten ? { type: "unknown" } : { type: "failed" });
@@ -184,14 +184,9 @@ export class Client<Input, Output> {
     endIn(this.#policy.requestTimeoutMs, () => this.#handleDoubt(operation, call));
   }
 
-  #handleAnswer(
-    operation: Running<Output>,
-    call: Call,
-    target: ServiceNode,
-    answer: { readonly status: number; readonly body: Uint8Array },
-  ): void {
+  #handleAnswer(operation: Running<Output>, call: Call, target: ServiceNode, answer: Answer): void {
     const reply = replyOf(answer);
-    this.#onAnswer(target.id, reply);
+    this.#stage.handleReply(target.id, reply);
     const error = fieldsOf(reply.body.error);
     // The error code says whether the outcome is unknown, or whether a retry is safe.
     if (error.code === "undecided") this.#handleDoubt(operation, call, error.txId !== undefined);
@@ -229,7 +224,7 @@ export class Client<Input, Output> {
 
   /** Prefers the node that answered last, then the primary, then any node. */
   #choose(): ServiceNode | undefined {
-    const { nodes, primary } = this.#service;
+    const { nodes, primary } = this.#stage.service;
     const known = this.#target;
     if (known !== undefined && nodes.includes(known) && !this.#random.chance(0.1)) return known;
     if (primary !== undefined && this.#random.chance(0.5)) return primary;
@@ -237,7 +232,7 @@ export class Client<Input, Output> {
   }
 
   #later(inMs: number, action: () => void): void {
-    this.#service.at(this.#service.nowMs + inMs, action);
+    this.#stage.service.at(this.#stage.service.nowMs + inMs, action);
   }
 }
 
@@ -255,7 +250,7 @@ interface Running<Output> {
   isInDoubt: boolean;
 }
 
-export function replyOf({ status, body }: { readonly status: number; readonly body: Uint8Array }): Reply {
+export function replyOf({ status, body }: Answer): Reply {
   const value: unknown = body.length === 0 ? {} : JSON.parse(fromUtf8(body));
   const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
   return { status, body: isObject ? { ...value } : {} };

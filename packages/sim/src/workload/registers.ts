@@ -48,7 +48,7 @@ export const registerModel: Model<Register, RegisterInput, RegisterOutput> = {
 
 function afterwards(state: Register, input: RegisterInput): Register {
   if (!writes(input, { found: state.value })) return state;
-  return { value: valueAfter(input), version: state.version + 1 };
+  return { value: input.type === "put" || input.type === "put-if" ? input.value : null, version: state.version + 1 };
 }
 
 /** Whether an operation changes the register, given the value before it. */
@@ -65,9 +65,4 @@ export function writes(input: RegisterInput, { found }: Pick<RegisterOutput, "fo
     default:
       return input satisfies never;
   }
-}
-
-/** The value after an operation that changed the register. */
-function valueAfter(input: RegisterInput): string | null {
-  return input.type === "put" || input.type === "put-if" ? input.value : null;
 }

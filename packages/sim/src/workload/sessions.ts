@@ -19,36 +19,28 @@ const NO_BODY = new Uint8Array(0);
 type Answered = Parameters<ServiceNode["request"]>[2];
 
 export class Sessions {
-  readonly #clock: Pick<Service, "nowMs" | "at">;
-  readonly #random: SeededRandom;
+  readonly clock: Pick<Service, "nowMs" | "at">;
+  readonly random: SeededRandom;
+  /** While this is set, no link breaks. */
+  isCalm = false;
   readonly #sessions = new Map<SimulatedNode, Session>();
-  #isCalm = false;
 
   constructor(clock: Pick<Service, "nowMs" | "at">, random: SeededRandom) {
-    this.#clock = clock;
-    this.#random = random;
+    this.clock = clock;
+    this.random = random;
   }
 
   /** Returns a node as clients see it who use its session. */
   with(node: SimulatedNode): ServiceNode {
-    const known = this.#sessions.get(node);
-    if (known !== undefined) return known;
-    const session = new Session(node, this.#clock, this.#random, () => !this.#isCalm && this.#random.chance(BROKEN));
+    const session = this.#sessions.get(node) ?? new Session(node, this);
     this.#sessions.set(node, session);
     return session;
-  }
-
-  /** From now on, no link breaks. */
-  calm(): void {
-    this.#isCalm = true;
   }
 }
 
 class Session implements ServiceNode {
   readonly #node: SimulatedNode;
-  readonly #clock: Pick<Service, "nowMs" | "at">;
-  readonly #random: SeededRandom;
-  readonly #breaks: () => boolean;
+  readonly #all: Sessions;
   /** Calls that have not left yet. */
   #waiting: (Call & { readonly answered: Answered })[] = [];
   /** The calls that the node has got, or should have. */
@@ -57,11 +49,9 @@ class Session implements ServiceNode {
   /** The node's number for the open session. */
   #number: number | undefined;
 
-  constructor(node: SimulatedNode, clock: Pick<Service, "nowMs" | "at">, random: SeededRandom, breaks: () => boolean) {
+  constructor(node: SimulatedNode, all: Sessions) {
     this.#node = node;
-    this.#clock = clock;
-    this.#random = random;
-    this.#breaks = breaks;
+    this.#all = all;
   }
 
   get id() {
@@ -70,11 +60,12 @@ class Session implements ServiceNode {
 
   request(request: Parameters<ServiceNode["request"]>[0], nowMs: number, answered: Answered) {
     this.#waiting.push({ headers: {}, body: NO_BODY, ...request, id: this.#nextId++, answered });
-    if (this.#waiting.length === 1) this.#clock.at(nowMs + this.#random.upTo(TOGETHER_MS), () => this.#send());
+    if (this.#waiting.length === 1) this.#all.clock.at(nowMs + this.#all.random.upTo(TOGETHER_MS), () => this.#send());
   }
 
   #send(): void {
-    const { nowMs } = this.#clock;
+    const { clock, random, isCalm } = this.#all;
+    const { nowMs } = clock;
     const message = encodeClientMessage({ type: "calls", calls: this.#waiting });
     for (const { id, answered } of this.#waiting) this.#sent.set(id, answered);
     this.#waiting = [];
@@ -83,13 +74,13 @@ class Session implements ServiceNode {
       nowMs,
     );
     const number = this.#number;
-    const breaks = this.#breaks();
-    if (number === undefined || (breaks && this.#random.chance(0.5))) {
+    const breaks = !isCalm && random.chance(BROKEN);
+    if (number === undefined || (breaks && random.chance(0.5))) {
       this.#break(number); // before the message has arrived
       return;
     }
     this.#node.handleSessionMessage(number, message, nowMs);
-    if (breaks) this.#clock.at(nowMs + this.#random.upTo(BREAKS_WITHIN_MS), () => this.#break(number));
+    if (breaks) clock.at(nowMs + random.upTo(BREAKS_WITHIN_MS), () => this.#break(number));
   }
 
   #handleMessage(bytes: Uint8Array): void {
@@ -105,7 +96,7 @@ class Session implements ServiceNode {
   #break(number: number | undefined): void {
     if (number !== this.#number) return;
     this.#forget();
-    if (number !== undefined) this.#node.closeSession(number, this.#clock.nowMs);
+    if (number !== undefined) this.#node.closeSession(number, this.#all.clock.nowMs);
   }
 
   /** Calls without a reply never get one. Their clients notice by the time. */
