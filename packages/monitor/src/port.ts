@@ -3,6 +3,7 @@
  * orchestrator know the certificate of the service. So only they should be able to reach it. It
  * shows no application data, and no request can change anything.
  */
+import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 
 export interface Answer {
@@ -40,10 +41,7 @@ export async function openPort(
     });
   });
   server.maxConnections = CONNECTIONS_MAX;
-  await new Promise<void>((resolve, reject) => {
-    server.once("error", reject);
-    server.listen({ host, port }, resolve);
-  });
+  await once(server.listen({ host, port }), "listening");
   server.on("error", onError);
   return server;
 }
