@@ -1,5 +1,6 @@
 /** `sealane channel`: reads the files, makes or awaits the connection, and prints the result. */
-import { createConnection, createServer, type Server, type Socket } from "node:net";
+import { once } from "node:events";
+import { type AddressInfo, createConnection, createServer, type Server, type Socket } from "node:net";
 import { CertificateError, type CryptoSuite, spkiHash, verifyEndorsement } from "@sealane/crypto";
 import { errorCode, NodeId } from "@sealane/wire";
 import { CliError } from "../../cli-error.js";
@@ -14,6 +15,19 @@ export interface ChannelEnd {
   readonly port: number;
 }
 
+interface Run {
+  readonly place: ChannelEnd;
+  readonly options: SessionOptions;
+  readonly plan: Plan;
+  /** Prints the event with `--json`, or else the text. */
+  print(event: object, text: string | undefined): Promise<void>;
+  session?: Session;
+  server?: Server;
+  socket?: Socket;
+}
+
+type RunEnd = SessionEnd | "deadline" | StopSignal;
+
 /** With fewer messages for each key, exchanges come faster than the channel allows by default. */
 const SHORT_LIMIT = 100_000;
 const ATTEMPTS_OF_SHORT_LIMIT = 10_000;
@@ -27,163 +41,109 @@ export async function runChannel(io: Io, place: ChannelEnd, flags: ChannelFlags)
     echo: flags.echo === true,
     initiates: place.type === "connect",
   };
-  const run = new Run(io, place, flags, options, plan);
-  await run.toEnd();
+  const print: Run["print"] = async (event, text) => {
+    if (flags.json === true) await io.printLine(JSON.stringify(event));
+    else if (text !== undefined) await io.printLine(text);
+  };
+  const run: Run = { place, options, plan, print };
+  let timer: NodeJS.Timeout | undefined;
+  let unlisten = (): void => {};
+  const interrupted = new Promise<RunEnd>((resolve) => {
+    timer = setTimeout(resolve, flags.deadline * 1_000, "deadline");
+    unlisten = io.onStopSignal(resolve);
+  });
+  try {
+    const end = await Promise.race([place.type === "connect" ? dial(run) : serve(run), interrupted]);
+    if (await printResult(run, end)) return;
+    const exit = end === "SIGINT" || end === "SIGTERM" ? { exitCode: signalExitCode(end) } : {};
+    throw new CliError(`${reasonOf(run, end, flags)}; ${progressOf(run)}`, exit);
+  } finally {
+    clearTimeout(timer);
+    unlisten();
+    run.server?.close();
+    run.socket?.destroy();
+  }
 }
 
-class Run {
-  readonly #io: Io;
-  readonly #place: ChannelEnd;
-  readonly #flags: ChannelFlags;
-  readonly #options: SessionOptions;
-  readonly #plan: Plan;
-  #session: Session | undefined;
-  #server: Server | undefined;
-  #socket: Socket | undefined;
+async function dial(run: Run): Promise<SessionEnd> {
+  const { host, port } = run.place;
+  run.socket = createConnection({ host, port, allowHalfOpen: true });
+  await once(run.socket, "connect");
+  return runOn(run, run.socket);
+}
 
-  constructor(io: Io, place: ChannelEnd, flags: ChannelFlags, options: SessionOptions, plan: Plan) {
-    this.#io = io;
-    this.#place = place;
-    this.#flags = flags;
-    this.#options = options;
-    this.#plan = plan;
-  }
-
-  async toEnd(): Promise<void> {
-    let timer: NodeJS.Timeout | undefined;
-    let unlisten = (): void => {};
-    const deadline = new Promise<"deadline">((resolve) => {
-      timer = setTimeout(resolve, this.#flags.deadline * 1_000, "deadline");
+/** Serves one connection at a time, until one has agreed on keys. */
+function serve(run: Run): Promise<SessionEnd> {
+  const { host, port } = run.place;
+  const server = createServer({ allowHalfOpen: true, pauseOnConnect: true });
+  run.server = server;
+  let isBusy = false;
+  return new Promise((resolve, reject) => {
+    server.once("error", (cause) => reject(cannotListen(cause, `${host}:${port}`)));
+    server.on("connection", (socket) => {
+      if (isBusy) {
+        socket.destroy();
+        return;
+      }
+      isBusy = true;
+      run.socket = socket;
+      runOn(run, socket).then((end) => {
+        isBusy = false;
+        if (end === "done" || run.session?.isEstablished === true) resolve(end);
+      }, reject);
     });
-    const stopped = new Promise<StopSignal>((resolve) => {
-      unlisten = this.#io.onStopSignal(resolve);
+    server.listen({ host, port }, () => {
+      const { port: actual } = server.address() as AddressInfo; // it listens with TCP
+      run.print({ event: "listening", host, port: actual }, `listening on ${host}:${actual}`).catch(reject);
     });
-    try {
-      const end = await Promise.race([this.#untilEnd(), deadline, stopped]);
-      await this.#tell(end);
-    } finally {
-      clearTimeout(timer);
-      unlisten();
-      this.#server?.close();
-      this.#socket?.destroy();
-    }
-  }
+  });
+}
 
-  async #untilEnd(): Promise<SessionEnd> {
-    return this.#place.type === "connect" ? this.#runOn(await this.#dial()) : this.#serve();
-  }
+function runOn(run: Run, socket: Socket): Promise<SessionEnd> {
+  run.session = new Session(socket, run.options, run.plan);
+  socket.resume();
+  return run.session.ended;
+}
 
-  #dial(): Promise<Socket> {
-    const { host, port } = this.#place;
-    const socket = createConnection({ host, port, allowHalfOpen: true });
-    this.#socket = socket;
-    return new Promise((resolve, reject) => {
-      socket.once("error", reject);
-      socket.once("connect", () => {
-        socket.off("error", reject);
-        resolve(socket);
-      });
-    });
-  }
+/** Ends the session. @returns whether the run has succeeded. */
+async function printResult({ session, options, place, print }: Run, end: RunEnd): Promise<boolean> {
+  // An end that is done succeeds even if the other one never closes.
+  const ok = end === "done" || (end === "deadline" && session?.isDone === true);
+  session?.abort();
+  const { accepted = NONE, sent = NONE, exchanges = 0, refused = {} } = session?.facts ?? {};
+  const { self, peer, version } = options;
+  await print(
+    { event: "result", ok, version, role: place.type, self: self.id, peer, accepted, sent, exchanges, refused },
+    ok
+      ? `accepted ${accepted.consensus} consensus and ${accepted.forwarded} forwarded messages, sent ${sent.consensus} and ${sent.forwarded}, in ${exchanges} key exchanges`
+      : undefined,
+  );
+  return ok;
+}
 
-  /** Serves one connection at a time, until one has agreed on keys. */
-  #serve(): Promise<SessionEnd> {
-    const { host, port } = this.#place;
-    const server = createServer({ allowHalfOpen: true, pauseOnConnect: true });
-    this.#server = server;
-    let isBusy = false;
-    return new Promise((resolve, reject) => {
-      server.once("error", (cause) => reject(cannotListen(cause, `${host}:${port}`)));
-      server.on("connection", (socket) => {
-        if (isBusy) {
-          socket.destroy();
-          return;
-        }
-        isBusy = true;
-        this.#socket = socket;
-        this.#runOn(socket).then((end) => {
-          isBusy = false;
-          if (end === "done" || this.#session?.isEstablished === true) resolve(end);
-        }, reject);
-      });
-      server.listen({ host, port }, () => {
-        const address = server.address();
-        const actual = typeof address === "object" && address !== null ? address.port : port;
-        this.#print({ event: "listening", host, port: actual }, `listening on ${host}:${actual}`).catch(reject);
-      });
-    });
+function reasonOf({ session }: Run, end: RunEnd, { deadline }: ChannelFlags): string {
+  switch (end) {
+    case "deadline":
+      return session === undefined ? `nobody connected within ${deadline} s` : `the deadline of ${deadline} s passed`;
+    case "closed-by-peer":
+      return "the other side closed the connection";
+    case "connection-lost":
+      return "the connection was lost";
+    case "not-the-framing":
+      return "the other side does not speak the framing of these channels, and was disconnected";
+    default:
+      return "stopped by a signal";
   }
+}
 
-  #runOn(socket: Socket): Promise<SessionEnd> {
-    this.#session = new Session(socket, this.#options, this.#plan);
-    socket.resume();
-    return this.#session.ended;
-  }
-
-  async #tell(end: SessionEnd | "deadline" | StopSignal): Promise<void> {
-    const session = this.#session;
-    // An end that is done succeeds even if the other one never closes.
-    const isDone = end === "done" || (end === "deadline" && session?.isDone === true);
-    session?.abort();
-    const { accepted = NONE, sent = NONE, exchanges = 0, refused = {} } = session?.facts ?? {};
-    const { self, peer, version } = this.#options;
-    await this.#print(
-      {
-        event: "result",
-        ok: isDone,
-        version,
-        role: this.#place.type,
-        self: self.id,
-        peer,
-        accepted,
-        sent,
-        exchanges,
-        refused,
-      },
-      isDone
-        ? `accepted ${accepted.consensus} consensus and ${accepted.forwarded} forwarded messages, sent ${sent.consensus} and ${sent.forwarded}, in ${exchanges} key exchanges`
-        : undefined,
-    );
-    if (isDone) return;
-    const isSignal = end === "SIGINT" || end === "SIGTERM";
-    throw new CliError(`${this.#reason(end)}; ${this.#progress()}`, isSignal ? { exitCode: signalExitCode(end) } : {});
-  }
-
-  #reason(end: SessionEnd | "deadline" | StopSignal): string {
-    const { deadline } = this.#flags;
-    switch (end) {
-      case "deadline":
-        return this.#session === undefined
-          ? `nobody connected within ${deadline} s`
-          : `the deadline of ${deadline} s passed`;
-      case "closed-by-peer":
-        return "the other side closed the connection";
-      case "connection-lost":
-        return "the connection was lost";
-      case "not-the-framing":
-        return "the other side does not speak the framing of these channels, and was disconnected";
-      case "done":
-        return "it is done";
-      default:
-        return "stopped by a signal";
-    }
-  }
-
-  #progress(): string {
-    const { accepted = NONE, sent = NONE, lastError } = this.#session?.facts ?? {};
-    const { expect, send } = this.#plan;
-    const keys = this.#session?.isEstablished === true ? "" : "no keys were agreed, ";
-    const refusal = lastError === undefined ? "" : `, and the last refusal here was ${lastError}`;
-    return (
-      `${keys}${accepted.consensus} of ${expect.consensus} consensus and ${accepted.forwarded} of ${expect.forwarded} forwarded messages ` +
-      `were accepted, ${sent.consensus} of ${send.consensus} and ${sent.forwarded} of ${send.forwarded} sent${refusal}`
-    );
-  }
-
-  async #print(event: object, text: string | undefined): Promise<void> {
-    if (this.#flags.json === true) await this.#io.printLine(JSON.stringify(event));
-    else if (text !== undefined) await this.#io.printLine(text);
-  }
+function progressOf({ session, plan: { expect, send } }: Run): string {
+  const { accepted = NONE, sent = NONE, lastError } = session?.facts ?? {};
+  const keys = session?.isEstablished === true ? "" : "no keys were agreed, ";
+  const refusal = lastError === undefined ? "" : `, and the last refusal here was ${lastError}`;
+  return (
+    `${keys}${accepted.consensus} of ${expect.consensus} consensus and ${accepted.forwarded} of ${expect.forwarded} forwarded messages ` +
+    `were accepted, ${sent.consensus} of ${send.consensus} and ${sent.forwarded} of ${send.forwarded} sent${refusal}`
+  );
 }
 
 function cannotListen(cause: Error, where: string): Error {

@@ -128,14 +128,12 @@ export class Session {
 
   /** Everything was sent, and everything expected was accepted. */
   get isDone(): boolean {
+    return this.isEstablished && !this.#hasMore && this.#hasAcceptedAll;
+  }
+
+  get #hasMore(): boolean {
     const { send } = this.#plan;
-    return (
-      this.isEstablished &&
-      this.#echoes.length === 0 &&
-      this.#sent.consensus >= send.consensus &&
-      this.#sent.forwarded >= send.forwarded &&
-      this.#hasAcceptedAll
-    );
+    return this.#echoes.length > 0 || this.#sent.consensus < send.consensus || this.#sent.forwarded < send.forwarded;
   }
 
   get #hasAcceptedAll(): boolean {
@@ -202,18 +200,15 @@ export class Session {
 
   /** @returns when to look again. */
   #sendSome(): number {
-    const { send, initiates } = this.#plan;
-    const hasMore = (): boolean =>
-      this.#echoes.length > 0 || this.#sent.consensus < send.consensus || this.#sent.forwarded < send.forwarded;
-    if (!hasMore() || this.#halfClosed) return Number.POSITIVE_INFINITY;
-    if (!initiates && !this.#channel.isOpen && !this.#channel.isInExchange) {
+    if (!this.#hasMore || this.#halfClosed) return Number.POSITIVE_INFINITY;
+    if (!this.#plan.initiates && !this.#channel.isOpen && !this.#channel.isInExchange) {
       const atMs = this.#startMs + INITIATE_AFTER_MS;
       if (nowMs() < atMs) return atMs;
       this.#channel.initiate(nowMs());
       return this.#drain();
     }
     for (let count = 0; count < BATCH; count++) {
-      if (!hasMore() || !this.#channel.isOpen || this.#channel.isInExchange || this.#socket.writableNeedDrain) {
+      if (!this.#hasMore || !this.#channel.isOpen || this.#channel.isInExchange || this.#socket.writableNeedDrain) {
         return this.#drain();
       }
       this.#sendOne();
