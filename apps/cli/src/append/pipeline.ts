@@ -50,7 +50,8 @@ export async function appendInOrder(
   pipeline: Pipeline,
 ): Promise<Outcome> {
   const { put, emit, inFlightMax, signal } = pipeline;
-  const places = new Places(inFlightMax);
+  /** For each batch in flight, oldest first: resolves when its answers are emitted. */
+  const inFlight: Promise<void>[] = [];
   const stop = new Stop(signal);
   let failed: { record: KeyedRecord; error: unknown } | undefined;
   let committed = 0;
@@ -73,8 +74,8 @@ export async function appendInOrder(
       }
       if (written.length > 0) await emit(written);
       committed += written.length;
-      places.leave();
     });
+    inFlight.push(emitted);
   };
 
   let input: { readonly error: unknown } | undefined;
@@ -82,7 +83,7 @@ export async function appendInOrder(
     const source = batches[Symbol.asyncIterator]();
     for (;;) {
       // Reading only for a free place lets batches grow while the service is busy.
-      await places.enter();
+      if (inFlight.length >= inFlightMax) await inFlight.shift();
       // An idle input must not delay the report of a failure. The generator stays open then,
       // because it may wait for a line that never comes.
       const next = await stop.orNext(source);
@@ -94,31 +95,6 @@ export async function appendInOrder(
   }
   await emitted;
   return { committed, ...(failed && { failed }), ...(input && { inputError: input.error }) };
-}
-
-/** A semaphore with one waiter. */
-class Places {
-  #free: number;
-  #wake: (() => void) | undefined;
-
-  constructor(places: number) {
-    this.#free = places;
-  }
-
-  async enter(): Promise<void> {
-    if (this.#free === 0) {
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve;
-      });
-    }
-    this.#free -= 1;
-  }
-
-  leave(): void {
-    this.#free += 1;
-    this.#wake?.();
-    this.#wake = undefined;
-  }
 }
 
 /** A request to stop, which ends the wait for the next item. */
