@@ -20,18 +20,12 @@ export async function readApp(path: string): Promise<App> {
  */
 export async function importDefault<T>(path: string): Promise<Partial<T> | undefined> {
   const file = resolve(path);
-  if (!(await isFile(file))) throw new CliError(`there is no file ${path}`);
+  const stats = await stat(file).catch(() => undefined);
+  if (stats?.isFile() !== true) throw new CliError(`there is no file ${path}`);
   const module: { readonly default?: Partial<T> } = await import(pathToFileURL(file).href).catch((cause: unknown) => {
     throw new CliError(`${path} cannot be loaded: ${faultOf(cause, file)}`, { cause });
   });
   return module.default;
-}
-
-function isFile(path: string): Promise<boolean> {
-  return stat(path).then(
-    (stats) => stats.isFile(),
-    () => false,
-  );
 }
 
 function faultOf(cause: unknown, file: string): string {

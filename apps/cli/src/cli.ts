@@ -37,7 +37,7 @@ import { addSim } from "./commands/sim.js";
 import { addStart } from "./commands/start.js";
 import { addStatus } from "./commands/status.js";
 import { addUser } from "./commands/user.js";
-import { addRemove, addRotateSecret, addRotateServiceKey, addTransfer, addTrust } from "./commands/vote.js";
+import { addVotes } from "./commands/vote.js";
 import { addWitness } from "./commands/witness.js";
 import { addDeprecated } from "./deprecated/commands.js";
 import type { Io } from "./io.js";
@@ -52,20 +52,7 @@ const COMMANDS: readonly (readonly [heading: string, additions: readonly ((progr
   ["Prove what was written:", [addProof, addReceipt, addLedger, addCheckpoint, addWitness, addQuote]],
   ["Keep a copy:", [addBackup, addRestore]],
   ["Write your own application:", [addInit, addDev, addCall, addSim]],
-  [
-    "Decide as a member:",
-    [
-      addTrust,
-      addRemove,
-      addTransfer,
-      addRotateSecret,
-      addRotateServiceKey,
-      addMember,
-      addBallot,
-      addUser,
-      addAttestation,
-    ],
-  ],
+  ["Decide as a member:", [addVotes, addMember, addBallot, addUser, addAttestation]],
 ];
 
 /**

@@ -115,34 +115,31 @@ function describeSystem({ code, syscall, path, address, port }: Facts): string |
   if (code === undefined) return undefined;
   const where = port === undefined ? "the address" : `port ${port} on ${address ?? "this host"}`;
   const file = path === undefined ? "a file" : `"${path}"`;
+  const isListening = syscall === "listen" || syscall === "bind";
+  if (code === "EACCES" && isListening) return `${where} is reserved. Choose a port above 1023`;
   switch (code) {
     case "EADDRINUSE":
       return `${where} is already in use. Choose another one with --node, --api or --web`;
     case "EADDRNOTAVAIL":
       return `${address ?? "the address"} is not an address of this host. Choose another one with --node, --api or --web`;
-    case "EACCES":
-      if (syscall === "listen" || syscall === "bind") return `${where} is reserved. Choose a port above 1023`;
-      return `${file} cannot be used: permission denied`;
-    case "EPERM":
-      return `${file} cannot be used: the operation is not permitted`;
-    case "ENOENT":
-      return `${file} does not exist`;
-    case "EISDIR":
-      return `${file} is a directory, not a file`;
-    case "ENOTDIR":
-      return `${file} is not a directory`;
-    case "EEXIST":
-      return `${file} already exists`;
-    case "EROFS":
-      return `${file} is on a read-only file system`;
     case "ENOSPC":
       return "the disk is full";
     case "EMFILE":
       return "too many files are open";
     default:
-      return CONNECTION[code];
+      return code in FILE_PROBLEMS ? `${file} ${FILE_PROBLEMS[code]}` : CONNECTION[code];
   }
 }
+
+const FILE_PROBLEMS: Readonly<Record<string, string>> = {
+  EACCES: "cannot be used: permission denied",
+  EPERM: "cannot be used: the operation is not permitted",
+  ENOENT: "does not exist",
+  EISDIR: "is a directory, not a file",
+  ENOTDIR: "is not a directory",
+  EEXIST: "already exists",
+  EROFS: "is on a read-only file system",
+};
 
 const CONNECTION: Readonly<Record<string, string>> = {
   ECONNREFUSED: "connection refused. Check the address, and that the node runs",

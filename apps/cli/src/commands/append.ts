@@ -13,6 +13,7 @@ import { type Io, type StopSignal, signalExitCode } from "../io.js";
 import { clauseOf } from "../sentence.js";
 import { keyPrefix, wholeNumber } from "../values.js";
 import { addReadOptions } from "./append-options.js";
+import { addCommand } from "./command.js";
 import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface AppendOptions extends ServiceOptions, ReadOptions {
@@ -30,13 +31,13 @@ const IN_FLIGHT_MAX = 1024;
 const BATCH_BOUNDS = { recordsMax: BATCH_RECORDS_MAX, bytesMax: 65_000 };
 
 export function addAppend(program: Command, io: Io): void {
-  const command = program
-    .command("append")
-    .summary("write records from a file")
-    .description(
+  const command = addCommand(program, "append", {
+    summary: "write records from a file",
+    description:
       "Write the records of a file: JSON lines, indented JSON, a JSON array, CSV or TSV, also in gzip. Prints the transaction id and the key of each committed record, in the order of " +
-        "the lines. The key is PREFIX-N, where N is the line, or the place in an array or a table. You can run the command again with the same prefix: it writes nothing twice, and never replaces other data.",
-    )
+      "the lines. The key is PREFIX-N, where N is the line, or the place in an array or a table. You can run the command again with the same prefix: it writes nothing twice, and never replaces other data.",
+    example: "append records.ndjson --service-cert service.pem > transactions.txt",
+  })
     .argument("[file]", "the file, or - for stdin", "-")
     .option(
       "--prefix <name>",
@@ -54,9 +55,9 @@ export function addAppend(program: Command, io: Io): void {
     .on("option:dry-run", () => {
       for (const option of command.options) option.makeOptionMandatory(false);
     });
-  addUserOptions(command)
-    .addHelpText("after", "\nExample:\n  $ sealane append records.ndjson --service-cert service.pem > transactions.txt")
-    .action((file: string, options: AppendOptions) => (options.dryRun ? dryRun : append)(io, file, options));
+  addUserOptions(command).action((file: string, options: AppendOptions) =>
+    (options.dryRun ? dryRun : append)(io, file, options),
+  );
 }
 
 async function dryRun(io: Io, file: string, options: AppendOptions): Promise<void> {
@@ -101,11 +102,8 @@ async function append(io: Io, file: string, options: AppendOptions): Promise<voi
   }
 }
 
-export interface AppendTask {
+export interface AppendTask extends Omit<Pipeline, "emit"> {
   readonly prefix: string;
-  readonly put: Pipeline["put"];
-  readonly inFlightMax: number;
-  readonly signal?: AbortSignal;
 }
 
 /** Writes all records of a source. Tests replace `put` and need no service. */

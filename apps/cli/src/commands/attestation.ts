@@ -1,11 +1,11 @@
 /** `sealane attestation`: what the nodes of an attested service may run, and its recovery. */
 import { Argument, type Command } from "commander";
-import type { ShareFlags } from "../attestation/give-share.js";
 import { CliError, usageError } from "../cli-error.js";
 import { addVote } from "../governance/cast-vote.js";
 import { EXAMPLE_FLAGS } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
 import { nodeUrl } from "../values.js";
+import { addCommand, onDemand } from "./command.js";
 import {
   addMemberOptions,
   addServiceOptions,
@@ -21,84 +21,67 @@ type Kind = (typeof KINDS)[number];
 const KINDS = ["measurement", "host-data", "firmware", "returns"] as const;
 
 export function addAttestation(program: Command, io: Io): void {
-  const group = program
-    .command("attestation")
-    .summary("show or vote on what attested nodes may run")
-    .description(
+  const group = addCommand(program, "attestation", {
+    summary: "show or vote on what attested nodes may run",
+    description:
       "Show what the nodes of an attested service may run, vote to change it, or help to recover the service.",
-    )
-    .addHelpText("after", "\nExample:\n  $ sealane attestation show --service-cert service.pem");
+    example: "attestation show --service-cert service.pem",
+  });
 
-  const show = group
-    .command("show")
-    .summary("show what members allow, and what the nodes run")
-    .description(
+  const show = addCommand(group, "show", {
+    summary: "show what members allow, and what the nodes run",
+    description:
       "Show what the members allow, and what the nodes run. With --attested, also show whether the node that answers has made the service key.",
-    )
-    .option("--json", "print both as one JSON line");
-  addServiceOptions(show)
-    .addHelpText("after", "\nExample:\n  $ sealane attestation show --service-cert service.pem")
-    .action(async (options: ServiceOptions) => {
-      const { attestationOf, makerOfKey, NOT_ATTESTED, stateLines } = await import("../attestation/rules.js");
-      const [state, keyMadeIn] = await withService(
-        options,
-        async (client, service) =>
-          [
-            await attestationOf(client),
-            options.demand === undefined ? undefined : await makerOfKey(client, service),
-          ] as const,
-      );
+    example: "attestation show --service-cert service.pem",
+  }).option("--json", "print both as one JSON line");
+  addServiceOptions(show).action(async (options: ServiceOptions) => {
+    const { attestationOf, makerOfKey, NOT_ATTESTED, stateLines } = await import("../attestation/rules.js");
+    await withService(options, async (client, service) => {
+      const state = await attestationOf(client);
+      const keyMadeIn = options.demand === undefined ? undefined : await makerOfKey(client, service);
       if (state === undefined) throw new CliError(NOT_ATTESTED);
       if (options.json === true) await io.printLine(JSON.stringify({ ...state, keyMadeIn }));
       else for (const line of stateLines(state, keyMadeIn)) await io.printLine(line);
     });
+  });
 
-  const allow = group
-    .command("allow")
-    .summary("vote to allow a value")
-    .description(
+  const allow = addCommand(group, "allow", {
+    summary: "vote to allow a value",
+    description:
       "Vote to let in nodes with a measurement or with host data, to set the lowest firmware level of a kind of processor, or to let a " +
-        "node that has stopped return to its place without a vote.",
-    );
-  addRule(io, allow, "allow", "hex as `sealane quote verify` prints it; CPUID:TCB for firmware; nothing for returns");
-  const disallow = group
-    .command("disallow")
-    .summary("vote to withdraw a value")
-    .description("Vote to withdraw what was allowed. Nodes that take part already stay until they stop.");
-  addRule(
-    io,
-    disallow,
-    "disallow",
-    "hex as `sealane attestation show` prints it; CPUID for firmware; nothing for returns",
-  );
+      "node that has stopped return to its place without a vote.",
+    example: `attestation allow measurement 5f…a0 ${EXAMPLE_FLAGS}`,
+  });
+  addRule(io, allow, "allow");
+  const disallow = addCommand(group, "disallow", {
+    summary: "vote to withdraw a value",
+    description: "Vote to withdraw what was allowed. Nodes that take part already stay until they stop.",
+    example: `attestation disallow measurement 5f…a0 ${EXAMPLE_FLAGS}`,
+  });
+  addRule(io, disallow, "disallow");
 
-  const give = group
-    .command("give-share")
-    .summary("give your share to a node that recovers the service")
-    .description(
+  const give = addCommand(group, "give-share", {
+    summary: "give your share to a node that recovers the service",
+    description:
       "Give your share of the ledger secrets to a node that `sealane recover` or `sealane restore` has started. The command first checks " +
-        "the node's quote against your own values. The share goes only to the key in that quote.",
-    )
+      "the node's quote against your own values. The share goes only to the key in that quote.",
+    example:
+      "attestation give-share --url https://10.0.0.1:8001 --attested policy.json \\\n" +
+      "      --service-cert service.pem --member-key alice.pem --encryption-key alice.enc.pem",
+  })
     .requiredOption("--url <url>", "the address of that node", nodeUrl)
     .addOption(serviceCertOption("your own copy of the certificate that the service had, in PEM").makeOptionMandatory())
     .requiredOption("--attested <file>", "what you accept that node to run, as JSON")
     .requiredOption("--encryption-key <file>", "your private encryption key")
     .addOption(timeoutOption("give up on a request after this time"));
-  addMemberOptions(give)
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane attestation give-share --url https://10.0.0.1:8001 --attested policy.json \\\n" +
-        "      --service-cert service.pem --member-key alice.pem --encryption-key alice.enc.pem",
-    )
-    .action(async (flags: ShareFlags) => {
-      const { giveShare } = await import("../attestation/give-share.js");
-      await giveShare(io, flags);
-    });
+  addMemberOptions(give).action(onDemand(io, async () => (await import("../attestation/give-share.js")).giveShare));
 }
 
-function addRule(io: Io, command: Command, type: Verb, valueText: string): void {
+function addRule(io: Io, command: Command, type: Verb): void {
+  const [source, firmware] = type === "allow" ? ["quote verify", "CPUID:TCB"] : ["attestation show", "CPUID"];
+  const valueText = `hex as \`sealane ${source}\` prints it; ${firmware} for firmware; nothing for returns`;
   command.addArgument(new Argument("<what>", "the kind of rule").choices(KINDS)).argument("[value]", valueText);
-  addVote(io, command, `attestation ${type} measurement 5f…a0 ${EXAMPLE_FLAGS}`, (kind: Kind, value?: string) => {
+  addVote(io, command, (kind: Kind, value?: string) => {
     const rule = ruleOf(type, kind, value);
     return {
       action: async () => ({ type, rule }),

@@ -5,6 +5,7 @@ import type { Command } from "commander";
 import type { Io } from "../io.js";
 import { everyOption, repeatEvery } from "../repeats.js";
 import { wholeNumber } from "../values.js";
+import { addCommand } from "./command.js";
 import { serviceCertOption } from "./service-options.js";
 
 interface BackupFlags {
@@ -16,13 +17,13 @@ interface BackupFlags {
 }
 
 export function addBackup(program: Command, io: Io): void {
-  program
-    .command("backup")
-    .summary("copy a node's ledger to a safe place")
-    .description(
+  addCommand(program, "backup", {
+    summary: "copy a node's ledger to a safe place",
+    description:
       "Copy all committed entries and the snapshots of a node to a directory, and verify them there. Later runs copy only what is new. The " +
-        "node may run meanwhile. The backup holds no keys: what is encrypted stays so. Back up any node, or several of them to the same place.",
-    )
+      "node may run meanwhile. The backup holds no keys: what is encrypted stays so. Back up any node, or several of them to the same place.",
+    example: "backup /mnt/backup --data-dir ./node0",
+  })
     .argument("<place>", "a directory, which is made if it does not exist, or s3://BUCKET/PREFIX")
     .requiredOption("--data-dir <dir>", "the directory of the node")
     .addOption(serviceCertOption("the certificate of the service in PEM (default: service.pem of the node)"))
@@ -33,7 +34,6 @@ export function addBackup(program: Command, io: Io): void {
       wholeNumber(1, Number.MAX_SAFE_INTEGER),
     )
     .option("--json", "print the result as one JSON line")
-    .addHelpText("after", "\nExample:\n  $ sealane backup /mnt/backup --data-dir ./node0")
     .action(async (place: string, flags: BackupFlags) => {
       const { dataDir, serviceCert, keepSnapshots: snapshotsKept, every, json } = flags;
       const { backUpNode } = await import("@sealane/operate");

@@ -3,19 +3,20 @@ import { type Command, InvalidArgumentError } from "commander";
 import type { CallFlags } from "../call/call.js";
 import type { Io } from "../io.js";
 import { collect } from "../values.js";
+import { addCommand } from "./command.js";
 import { addServiceOptions } from "./service-options.js";
 import { endpointPath } from "./subject.js";
 
 const METHODS = ["GET", "POST", "PUT", "PATCH", "DELETE"];
 
 export function addCall(program: Command, io: Io): void {
-  const command = program
-    .command("call")
-    .summary("call an endpoint of your application")
-    .description(
+  const command = addCommand(program, "call", {
+    summary: "call an endpoint of your application",
+    description:
       "Call an endpoint, and print its answer as JSON. A write runs once, even if the command has to send it again. The exit code is 1 if " +
-        "the call was refused or failed, 3 if a write may have run, and 4 if the service was not available and nothing was written.",
-    )
+      "the call was refused or failed, 3 if a write may have run, and 4 if the service was not available and nothing was written.",
+    example: `call POST /transfers '{"to":"bob","amount":5}' --user-api-key ada.key --service-cert service.pem`,
+  })
     .argument("<method>", METHODS.join(", "), method)
     .argument("<path>", "the path with its query, such as /ships/Vega", path)
     .argument("[body]", "JSON, @FILE for a file with JSON, or - for stdin")
@@ -24,15 +25,12 @@ export function addCall(program: Command, io: Io): void {
       "a header; repeat it for several. With the same idempotency-key, a second command does not write again",
       collect(header),
     );
-  addServiceOptions(command)
-    .addHelpText(
-      "after",
-      `\nExample:\n  $ sealane call POST /transfers '{"to":"bob","amount":5}' --user-api-key ada.key --service-cert service.pem`,
-    )
-    .action(async (method: string, path: string, body: string | undefined, flags: CallFlags) => {
+  addServiceOptions(command).action(
+    async (method: string, path: string, body: string | undefined, flags: CallFlags) => {
       const { call } = await import("../call/call.js");
       await call(io, { method, path, body }, flags);
-    });
+    },
+  );
 }
 
 function method(text: string): string {

@@ -4,31 +4,28 @@ import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import { everyOption } from "../repeats.js";
 import { listenAddress } from "../values.js";
-import type { ProveFlags, VerifyFlags } from "../witness/proofs.js";
-import type { PublishFlags } from "../witness/publish.js";
+import { addCommand, onDemand } from "./command.js";
 import { serviceCertOption } from "./service-options.js";
 
 export const AGE_S_MAX = 3_650 * 86_400;
-const PUBLISH_EXAMPLE =
-  "\nExample:\n  $ sealane checkpoint publish ./log --ledger ./node0 --state-dir ./publisher --origin example.com/deeds";
+const PUBLISH_EXAMPLE = "checkpoint publish ./log --ledger ./node0 --state-dir ./publisher --origin example.com/deeds";
 
 export function addCheckpoint(program: Command, io: Io): void {
-  const checkpoint = program
-    .command("checkpoint")
-    .summary("have witnesses sign the ledger's history, and prove it")
-    .description(
+  const checkpoint = addCommand(program, "checkpoint", {
+    summary: "have witnesses sign the ledger's history, and prove it",
+    description:
       "Publish checkpoints of a ledger and have witnesses cosign them. Then its operators cannot rewrite it unnoticed.",
-    )
-    .addHelpText("after", PUBLISH_EXAMPLE);
+    example: PUBLISH_EXAMPLE,
+  });
   const serviceCert = () => serviceCertOption("the certificate of the service that committed the transaction (PEM)");
 
-  checkpoint
-    .command("publish")
-    .summary("publish a checkpoint, and ask the witnesses")
-    .description(
+  addCommand(checkpoint, "publish", {
+    summary: "publish a checkpoint, and ask the witnesses",
+    description:
       "Write a log with one hash for each committed entry, sign its checkpoint, and have witnesses cosign it. Later runs add what is " +
-        "new. The node may run meanwhile, and never waits for this. The files show no keys or values.",
-    )
+      "new. The node may run meanwhile, and never waits for this. The files show no keys or values.",
+    example: PUBLISH_EXAMPLE,
+  })
     .argument("<place>", "a directory, which is made if it does not exist, or s3://BUCKET/PREFIX")
     .requiredOption("--ledger <place>", "the directory of a node, or a backup")
     .requiredOption("--state-dir <dir>", "where it keeps the log's private key and what it has signed")
@@ -38,36 +35,25 @@ export function addCheckpoint(program: Command, io: Io): void {
     .addOption(everyOption())
     .option("--monitor <host:port>", "with --every: where to answer /live and /metrics, over plain HTTP", listenAddress)
     .option("--json", "print each result as one JSON line")
-    .addHelpText("after", PUBLISH_EXAMPLE)
-    .action(async (place: string, flags: PublishFlags) => {
-      const { publish } = await import("../witness/publish.js");
-      await publish(io, place, flags);
-    });
+    .action(onDemand(io, async () => (await import("../witness/publish.js")).publish));
 
-  checkpoint
-    .command("prove")
-    .summary("add the witnesses' word to a receipt")
-    .description(
+  addCommand(checkpoint, "prove", {
+    summary: "add the witnesses' word to a receipt",
+    description:
       "Print a proof that the newest checkpoint contains the transaction of a receipt. The proof includes the receipt.",
-    )
+    example: "checkpoint prove ./log receipt.json --service-cert service.pem > receipt.tlog-proof",
+  })
     .argument("<place>", "the published files: a directory, s3://BUCKET/PREFIX, or an http or https address")
     .argument("<receipt>", "the file with the receipt")
     .addOption(serviceCert().makeOptionMandatory())
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane checkpoint prove ./log receipt.json --service-cert service.pem > receipt.tlog-proof",
-    )
-    .action(async (place: string, receipt: string, flags: ProveFlags) => {
-      const { prove } = await import("../witness/proofs.js");
-      await prove(io, place, receipt, flags);
-    });
+    .action(onDemand(io, async () => (await import("../witness/proofs.js")).prove));
 
-  checkpoint
-    .command("verify")
-    .summary("check that a quorum of witnesses has seen a transaction")
-    .description(
+  addCommand(checkpoint, "verify", {
+    summary: "check that a quorum of witnesses has seen a transaction",
+    description:
       "Check a proof without a network: its receipt, its place in the log, and the signatures that your policy demands.",
-    )
+    example: "checkpoint verify receipt.tlog-proof --policy policy.txt --service-cert service.pem",
+  })
     .argument("<file>", "the proof")
     .requiredOption("--policy <file>", "the log and the witnesses that you trust, and how many must have signed")
     .addOption(serviceCert().makeOptionMandatory())
@@ -78,12 +64,5 @@ export function addCheckpoint(program: Command, io: Io): void {
     )
     .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction")
     .option("--json", "print the result as one JSON line")
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane checkpoint verify receipt.tlog-proof --policy policy.txt --service-cert service.pem",
-    )
-    .action(async (file: string, flags: VerifyFlags) => {
-      const { verify } = await import("../witness/proofs.js");
-      await verify(io, file, flags);
-    });
+    .action(onDemand(io, async () => (await import("../witness/proofs.js")).verify));
 }

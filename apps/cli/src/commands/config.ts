@@ -4,6 +4,7 @@ import { readApp } from "../app.js";
 import type { Io } from "../io.js";
 import { pathOf } from "../paths.js";
 import { readSettings, readVariables, settable, variableOf } from "../settings.js";
+import { addCommand } from "./command.js";
 import { checkNodeFlags, type FoundingFlags, newServiceOf } from "./node-checks.js";
 import type { NodeFlags } from "./run-node.js";
 
@@ -16,15 +17,14 @@ export function addConfig(program: Command, io: Io): void {
     if (found === undefined) throw new Error(`sealane has the command ${name}`);
     return found;
   };
-  group
-    .command("check")
-    .summary("check a file of settings")
-    .description(
+  addCommand(group, "check", {
+    summary: "check a file of settings",
+    description:
       "Check a file that you will give to `sealane start` or `sealane join` with --config, together with the files that it names and the environment. Starts nothing.",
-    )
+    example: "config check node0.yaml",
+  })
     .argument("<file>", "the file")
     .option("--join", "the file is for `sealane join`")
-    .addHelpText("after", "\nExample:\n  $ sealane config check node0.yaml")
     .action(async (path: string, { join = false }: { readonly join?: boolean }) => {
       const command = commandFor(join ? "join" : "start");
       const settings = await readSettings(command, pathOf(path, "the argument"));
@@ -36,12 +36,12 @@ export function addConfig(program: Command, io: Io): void {
       const count = settings.size === 1 ? "1 setting" : `${settings.size} settings`;
       await io.printLine(`${path} is valid for sealane ${command.name()}: ${count}`);
     });
-  group
-    .command("example")
-    .summary("print a file with every setting")
-    .description("Print a file with every setting, its meaning, and the environment variable that sets it too.")
+  addCommand(group, "example", {
+    summary: "print a file with every setting",
+    description: "Print a file with every setting, its meaning, and the environment variable that sets it too.",
+    example: "config example > node0.yaml",
+  })
     .option("--join", "for `sealane join`")
-    .addHelpText("after", "\nExample:\n  $ sealane config example > node0.yaml")
     .action(async ({ join = false }: { readonly join?: boolean }) => {
       const command = commandFor(join ? "join" : "start");
       await io.printLine(`# Settings for: sealane ${command.name()} --config FILE`);

@@ -18,6 +18,7 @@ import { importLike, readApp } from "../app.js";
 import type { Io } from "../io.js";
 import { clauseOf } from "../sentence.js";
 import { wholeNumber } from "../values.js";
+import { addCommand } from "./command.js";
 import { PORT_MAX } from "./console.js";
 import { curveOption, type FoundingFlags } from "./node-checks.js";
 
@@ -38,13 +39,13 @@ const CONSOLE_TIMEOUT_MS = 30_000;
 const MAIN = fileURLToPath(new URL("../main.js", import.meta.url));
 
 export function addDev(program: Command, io: Io): void {
-  program
-    .command("dev")
-    .summary("run your application on this machine while you write it")
-    .description(
+  addCommand(program, "dev", {
+    summary: "run your application on this machine while you write it",
+    description:
       "Run an application on three nodes, and start them again when one of its files changes. Errors of handlers reach clients with their " +
-        "stack. A console shows all maps. The command runs until you stop it.",
-    )
+      "stack. A console shows all maps. The command runs until you stop it.",
+    example: "dev app.js",
+  })
     .argument("<file>", "a module that exports your application as its default")
     .option("--nodes <n>", "how many nodes", wholeNumber(1, NODES_MAX), 3)
     .option("--dir <dir>", "keep the data in this directory (default: a temporary one)")
@@ -54,7 +55,6 @@ export function addDev(program: Command, io: Io): void {
       wholeNumber(0, PORT_MAX),
     )
     .addOption(curveOption())
-    .addHelpText("after", "\nExample:\n  $ sealane dev app.js")
     .action(async (file: string, options: DevOptions) => {
       if (io.env[RUNNING] === undefined) await watch(io, file, options);
       else await runNodes(io, file, options);

@@ -1,21 +1,22 @@
 /** `sealane found`: makes a service of three nodes with its members, ready to start. */
 import type { Command } from "commander";
-import { type FoundFlags, hostList, nameList } from "../found/plan.js";
+import { hostList, nameList } from "../found/plan.js";
 import type { Io } from "../io.js";
 import { paths, userId, wholeNumber } from "../values.js";
+import { addCommand, onDemand } from "./command.js";
 import { curveOption, MEMBERS_MAX } from "./node-checks.js";
 
 /** On one machine, the third node takes the port after the next. */
 const port = wholeNumber(1, 65_533);
 
 export function addFound(program: Command, io: Io): void {
-  program
-    .command("found")
-    .summary("make a service of three nodes with its members")
-    .description(
+  addCommand(program, "found", {
+    summary: "make a service of three nodes with its members",
+    description:
       "Make the keys of the members, and a directory for each of three nodes. Prints what to copy where, how to start each node, and which " +
-        "files to guard. In a terminal, it asks for hosts and members unless flags name them. It connects to no other machine.",
-    )
+      "files to guard. In a terminal, it asks for hosts and members unless flags name them. It connects to no other machine.",
+    example: "found service --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --members alice,bob,carol",
+  })
     .argument("<folder>", "a new folder for everything")
     .option("--hosts <hosts>", "three names or IP addresses with commas, or local (default: local)", hostList)
     .option("--members <names>", "members whose keys the command makes (default: member1,member2,member3)", nameList)
@@ -32,12 +33,5 @@ export function addFound(program: Command, io: Io): void {
     .option("--app <file>", "your application, for the settings of the nodes (default: records)")
     .option("--user <id>", "a first user of the application, who gets an API key", userId)
     .option("--role <name>", "a role of that user; repeat it for several", paths)
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane found service --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --members alice,bob,carol",
-    )
-    .action(async (folder: string, flags: FoundFlags) => {
-      const { found } = await import("../found/found.js");
-      await found(io, folder, flags);
-    });
+    .action(onDemand(io, async () => (await import("../found/found.js")).found));
 }

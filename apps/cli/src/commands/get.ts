@@ -6,6 +6,7 @@ import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { momentText } from "../times.js";
+import { addCommand } from "./command.js";
 import { addUserOptions, withService } from "./service-options.js";
 import {
   addSubject,
@@ -23,26 +24,22 @@ interface GetOptions extends SubjectFlags {
 }
 
 export function addGet(program: Command, io: Io): void {
-  const command = program
-    .command("get")
-    .summary("read a record")
-    .description("Read one record and print its value as JSON.");
+  const command = addCommand(program, "get", {
+    summary: "read a record",
+    description: "Read one record and print its value as JSON.",
+    example: ["get ship-1 --service-cert service.pem", "get ship-1 --at 2025-12-31 --service-cert service.pem"],
+  });
   addSubject(command)
     .addOption(atOption("read the value that it had then").conflicts("serializable"))
     .option("--serializable", "read from one node, even without a quorum; the value may be outdated")
     .option("--json", "print key, value and transaction id as one JSON line");
-  addUserOptions(command)
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane get ship-1 --service-cert service.pem\n  $ sealane get ship-1 --at 2025-12-31 --service-cert service.pem",
-    )
-    .action(async (key: string | undefined, options: GetOptions) => {
-      const subject = subjectOf(key, options);
-      const record = await (options.at === undefined ? current(subject, options) : past(subject, options.at, options));
-      await io.printLine(safeText(writeJson(options.json === true ? record : record.value)));
-      if (options.at instanceof Date && options.json !== true && io.stderrIsTerminal)
-        io.warnLine(`at ${momentText(options.at)}, written in ${record.txId}`);
-    });
+  addUserOptions(command).action(async (key: string | undefined, options: GetOptions) => {
+    const subject = subjectOf(key, options);
+    const record = await (options.at === undefined ? current(subject, options) : past(subject, options.at, options));
+    await io.printLine(safeText(writeJson(options.json === true ? record : record.value)));
+    if (options.at instanceof Date && options.json !== true && io.stderrIsTerminal)
+      io.warnLine(`at ${momentText(options.at)}, written in ${record.txId}`);
+  });
 }
 
 function current(subject: Subject, options: GetOptions) {

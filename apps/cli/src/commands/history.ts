@@ -7,6 +7,7 @@ import { type Command, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { txId, wholeNumber } from "../values.js";
+import { addCommand } from "./command.js";
 import { addServiceOptions, addUserOptions, type ServiceOptions, withService } from "./service-options.js";
 import { addSubject, type SubjectFlags, subjectOf, subjectText, withProofs } from "./subject.js";
 
@@ -24,25 +25,22 @@ const PAGE_ITEMS_MAX = 1_000;
 const seqno = wholeNumber(1, Number.MAX_SAFE_INTEGER);
 
 export function addHistory(program: Command, io: Io): void {
-  const history = program
-    .command("history")
-    .summary("show earlier values of a record, or earlier transactions")
-    .description(
+  const history = addCommand(program, "history", {
+    summary: "show earlier values of a record, or earlier transactions",
+    description:
       "Show the earlier values of a record, or earlier transactions. The node could send false data. To prove a value, use `sealane " +
-        "proof get`. To check the whole ledger, use `sealane ledger verify`.",
-    )
-    .addHelpText("after", "\nExample:\n  $ sealane history ship-1 --service-cert service.pem");
+      "proof get`. To check the whole ledger, use `sealane ledger verify`.",
+    example: "history ship-1 --service-cert service.pem",
+  });
 
-  const key = history
-    .command("key", { isDefault: true })
-    .summary("print the changes of a record")
-    .description("Print every committed change of one record: the transaction and the value as JSON.");
+  const key = addCommand(history, "key", {
+    isDefault: true,
+    summary: "print the changes of a record",
+    description: "Print every committed change of one record: the transaction and the value as JSON.",
+    example: "history key ship-1 --newest-first --limit 3 --service-cert service.pem",
+  });
   addUserOptions(addRangeOptions(addSubject(key)))
     .option("--times", "also print the time and the caller of each change (default: in a terminal)")
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane history key ship-1 --newest-first --limit 3 --service-cert service.pem",
-    )
     .action(async (key: string | undefined, flags: RangeFlags & SubjectFlags & { readonly times?: boolean }) => {
       const subject = subjectOf(key, flags);
       const range = rangeOf(flags);
@@ -59,39 +57,36 @@ export function addHistory(program: Command, io: Io): void {
         throw new CliError(`no record ever had ${subjectText(subject)}`);
     });
 
-  const entry = history
-    .command("entry")
-    .summary("print one transaction")
-    .description("Print one transaction. If it is not committed yet, the command waits until it is.")
+  const entry = addCommand(history, "entry", {
+    summary: "print one transaction",
+    description: "Print one transaction. If it is not committed yet, the command waits until it is.",
+    example: "history entry 2.17 --service-cert service.pem",
+  })
     .argument("<txid>", "the transaction, such as 2.17", txId)
     .option("--json", "print it as one JSON line");
-  addServiceOptions(entry)
-    .addHelpText("after", "\nExample:\n  $ sealane history entry 2.17 --service-cert service.pem")
-    .action(async (transaction: TxId, flags: ServiceOptions) => {
-      const { printEntry } = await import("../history/print-entry.js");
-      const { requireKnown } = await import("../history/require-known.js");
-      const id = formatTxId(transaction);
-      await withService(flags, async (client) => {
-        await requireKnown(client, id);
-        await printEntry(io, await client.entry(id), flags.json === true);
-      });
+  addServiceOptions(entry).action(async (transaction: TxId, flags: ServiceOptions) => {
+    const { printEntry } = await import("../history/print-entry.js");
+    const { requireKnown } = await import("../history/require-known.js");
+    const id = formatTxId(transaction);
+    await withService(flags, async (client) => {
+      await requireKnown(client, id);
+      await printEntry(io, await client.entry(id), flags.json === true);
     });
+  });
 
-  const entries = history
-    .command("entries")
-    .summary("print a range of transactions")
-    .description(
+  const entries = addCommand(history, "entries", {
+    summary: "print a range of transactions",
+    description:
       "Print a range of committed transactions: their public maps, and the private maps that the application shows to clients.",
+    example: "history entries --from 10 --to 12 --service-cert service.pem",
+  });
+  addServiceOptions(addRangeOptions(entries)).action(async (flags: RangeFlags) => {
+    const range = rangeOf(flags);
+    const { printEntry } = await import("../history/print-entry.js");
+    await withService(flags, (client) =>
+      printEach(client.entries(range), flags, (entry) => printEntry(io, entry, flags.json === true)),
     );
-  addServiceOptions(addRangeOptions(entries))
-    .addHelpText("after", "\nExample:\n  $ sealane history entries --from 10 --to 12 --service-cert service.pem")
-    .action(async (flags: RangeFlags) => {
-      const range = rangeOf(flags);
-      const { printEntry } = await import("../history/print-entry.js");
-      await withService(flags, (client) =>
-        printEach(client.entries(range), flags, (entry) => printEntry(io, entry, flags.json === true)),
-      );
-    });
+  });
 }
 
 function changeLine(change: TimedChange, hasTimes: boolean): string {

@@ -1,30 +1,27 @@
 /** `sealane ledger`: works with a ledger directory, without a node. Only `archive` changes one. */
 import type { Command } from "commander";
 import type { Io } from "../io.js";
-import type { ArchiveFlags } from "../ledger/archive.js";
-import type { RecoverFlags } from "../ledger/recover-secrets.js";
-import type { ShowOptions } from "../ledger/show.js";
-import type { VerifyOptions } from "../ledger/verify.js";
 import { paths, wholeNumber } from "../values.js";
+import { addCommand, onDemand } from "./command.js";
 
 const DIRECTORY = "a ledger directory, or a node's data directory";
 const SECRETS_FORMAT = '[{"from_seqno": 1, "key": "<64 hex digits>"}]';
 const seqno = wholeNumber(1, Number.MAX_SAFE_INTEGER);
 
 export function addLedger(program: Command, io: Io): void {
-  const ledger = program
-    .command("ledger")
-    .summary("verify, show, archive or decrypt a ledger directory")
-    .description("Verify, show, archive or decrypt a ledger directory. This needs no running node.")
-    .addHelpText("after", "\nExample:\n  $ sealane ledger verify ./node0");
+  const ledger = addCommand(program, "ledger", {
+    summary: "verify, show, archive or decrypt a ledger directory",
+    description: "Verify, show, archive or decrypt a ledger directory. This needs no running node.",
+    example: "ledger verify ./node0",
+  });
 
-  ledger
-    .command("verify")
-    .summary("check every entry and signature")
-    .description(
+  addCommand(ledger, "verify", {
+    summary: "check every entry and signature",
+    description:
       "Check every entry, the Merkle tree, every signature and every snapshot of a ledger. If something is wrong, the command names the " +
-        "first bad entry. If the oldest entries were archived, it starts at the oldest snapshot. In an attested service, it also checks the quote of each node.",
-    )
+      "first bad entry. If the oldest entries were archived, it starts at the oldest snapshot. In an attested service, it also checks the quote of each node.",
+    example: "ledger verify ./node0 --service-cert service.pem",
+  })
     .argument("<dir>", DIRECTORY)
     .option("--secrets <file>", `check the encryption too, with these ledger secrets: ${SECRETS_FORMAT}`)
     .option("--service-cert <file>", "check that the ledger belongs to the service with this certificate (PEM)")
@@ -34,52 +31,41 @@ export function addLedger(program: Command, io: Io): void {
       paths,
     )
     .option("--json", "print the result as one JSON line")
-    .addHelpText("after", "\nExample:\n  $ sealane ledger verify ./node0 --service-cert service.pem")
-    .action(async (directory: string, options: VerifyOptions) => {
-      const { verify } = await import("../ledger/verify.js");
-      await verify(io, directory, options);
-    });
+    .action(onDemand(io, async () => (await import("../ledger/verify.js")).verify));
 
-  ledger
-    .command("show")
-    .summary("print entries")
-    .description("Print the entries of a ledger. This checks each entry alone; `verify` checks the whole ledger.")
+  addCommand(ledger, "show", {
+    summary: "print entries",
+    description: "Print the entries of a ledger. This checks each entry alone; `verify` checks the whole ledger.",
+    example: "ledger show ./node0 --from 10 --to 12",
+  })
     .argument("<dir>", DIRECTORY)
     .option("--from <seqno>", "the first entry", seqno, 1)
     .option("--to <seqno>", "the last entry (default: all)", seqno)
     .option("--secrets <file>", `decrypt private maps with these ledger secrets: ${SECRETS_FORMAT}`)
     .option("--json", "print each entry as one JSON line")
-    .addHelpText("after", "\nExample:\n  $ sealane ledger show ./node0 --from 10 --to 12")
-    .action(async (directory: string, options: ShowOptions) => {
-      const { show } = await import("../ledger/show.js");
-      await show(io, directory, options);
-    });
+    .action(onDemand(io, async () => (await import("../ledger/show.js")).show));
 
-  ledger
-    .command("archive")
-    .summary("move old entries to another directory")
-    .description(
+  addCommand(ledger, "archive", {
+    summary: "move old entries to another directory",
+    description:
       "Move the files with entries before the oldest snapshot to another directory. The node then starts from the snapshot. Keep the moved " +
-        "files: without them nobody can verify the ledger from its first entry.",
-    )
+      "files: without them nobody can verify the ledger from its first entry.",
+    example: "ledger archive ./node0 /mnt/archive/node0",
+  })
     .argument("<dir>", DIRECTORY)
     .argument("<target>", "where to move the files; created if it does not exist")
     .option("--below <seqno>", "move only files that end before this entry", seqno)
     .option("--secrets <file>", `check the snapshot's encryption too, with these ledger secrets: ${SECRETS_FORMAT}`)
     .option("--service-cert <file>", "check that the snapshot belongs to the service with this certificate (PEM)")
-    .addHelpText("after", "\nExample:\n  $ sealane ledger archive ./node0 /mnt/archive/node0")
-    .action(async (directory: string, target: string, flags: ArchiveFlags) => {
-      const { archive } = await import("../ledger/archive.js");
-      await archive(io, directory, target, flags);
-    });
+    .action(onDemand(io, async () => (await import("../ledger/archive.js")).archive));
 
-  ledger
-    .command("recover-secrets")
-    .summary("recover the ledger secrets with members' keys")
-    .description(
+  addCommand(ledger, "recover-secrets", {
+    summary: "recover the ledger secrets with members' keys",
+    description:
       "Recover the secrets that encrypt a ledger, with the private encryption keys of enough members. This works even if all nodes are lost. " +
-        "Anyone who has the resulting file can read the ledger.",
-    )
+      "Anyone who has the resulting file can read the ledger.",
+    example: "ledger recover-secrets ./node0 --encryption-key member0.encryption.private.pem --out secrets.json",
+  })
     .argument("<dir>", DIRECTORY)
     .requiredOption(
       "--encryption-key <file>",
@@ -87,12 +73,5 @@ export function addLedger(program: Command, io: Io): void {
       paths,
     )
     .requiredOption("--out <file>", "a new file for the secrets; other commands take it with --secrets")
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane ledger recover-secrets ./node0 --encryption-key member0.encryption.private.pem --out secrets.json",
-    )
-    .action(async (directory: string, flags: RecoverFlags) => {
-      const { recover } = await import("../ledger/recover-secrets.js");
-      await recover(io, directory, flags);
-    });
+    .action(onDemand(io, async () => (await import("../ledger/recover-secrets.js")).recover));
 }

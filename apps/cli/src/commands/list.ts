@@ -2,6 +2,7 @@
 import { type Command, Option } from "commander";
 import type { Io } from "../io.js";
 import { wholeNumber } from "../values.js";
+import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface ListFlags extends ServiceOptions {
@@ -12,13 +13,13 @@ interface ListFlags extends ServiceOptions {
 }
 
 export function addList(program: Command, io: Io): void {
-  const command = program
-    .command("list")
-    .summary("print records as a table, JSON or CSV")
-    .description(
+  const command = addCommand(program, "list", {
+    summary: "print records as a table, JSON or CSV",
+    description:
       "Print the records, or a map of your application, in the order of the keys. The command reads page by page, so it sees what is written " +
-        "meanwhile. In CSV, a ' is put before text that a spreadsheet would run as a formula.",
-    )
+      "meanwhile. In CSV, a ' is put before text that a spreadsheet would run as a formula.",
+    example: "list --prefix ship- --format csv --service-cert service.pem",
+  })
     .option("--prefix <text>", "only keys that begin with this text")
     .option("--map <name>", "a map of your application, as it is stored; the rule `browse` must allow it")
     .addOption(
@@ -27,15 +28,13 @@ export function addList(program: Command, io: Io): void {
         .default("table"),
     )
     .option("--limit <n>", "stop after this many", wholeNumber(1, Number.MAX_SAFE_INTEGER));
-  addServiceOptions(command)
-    .addHelpText("after", "\nExample:\n  $ sealane list --prefix ship- --format csv --service-cert service.pem")
-    .action(async (flags: ListFlags) => {
-      const { prefix, map, limit, format } = flags;
-      const { mapRows, recordRows, upTo } = await import("../list/rows.js");
-      const { printRows } = await import("../list/print.js");
-      await withService(flags, (client) => {
-        const rows = map === undefined ? recordRows(client, prefix) : mapRows(client, map, prefix);
-        return printRows(io, upTo(rows, limit), format, map === undefined);
-      });
+  addServiceOptions(command).action(async (flags: ListFlags) => {
+    const { prefix, map, limit, format } = flags;
+    const { mapRows, recordRows, upTo } = await import("../list/rows.js");
+    const { printRows } = await import("../list/print.js");
+    await withService(flags, (client) => {
+      const rows = map === undefined ? recordRows(client, prefix) : mapRows(client, map, prefix);
+      return printRows(io, upTo(rows, limit), format, map === undefined);
     });
+  });
 }

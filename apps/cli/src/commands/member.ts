@@ -4,6 +4,7 @@ import { addVote } from "../governance/cast-vote.js";
 import { EXAMPLE_FLAGS, type Vote } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
 import { memberId, wholeNumber } from "../values.js";
+import { addCommand } from "./command.js";
 import { addPass } from "./member-pass.js";
 import { MEMBERS_MAX } from "./node-checks.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
@@ -16,61 +17,55 @@ const KEY_FILE = "the new member's certificate or public key in PEM";
 const SHOWN_ID = "the member's id from `sealane member list`";
 
 export function addMember(program: Command, io: Io): void {
-  const member = program
-    .command("member")
-    .summary("show the members, or vote to change them")
-    .description(
+  const member = addCommand(program, "member", {
+    summary: "show the members, or vote to change them",
+    description:
       "Show the members of the consortium, or vote to change them. A change needs more than half of the members before it, and more than " +
-        "half of those after it. So a new member may have to sign too.",
-    )
-    .addHelpText("after", "\nExample:\n  $ sealane member list --service-cert service.pem");
+      "half of those after it. So a new member may have to sign too.",
+    example: "member list --service-cert service.pem",
+  });
 
-  const list = member
-    .command("list")
-    .summary("show the members")
-    .description("Show the members, and who has a share of the ledger secrets.")
-    .option("--json", "print the members as one JSON line");
-  addServiceOptions(list)
-    .addHelpText("after", "\nExample:\n  $ sealane member list --service-cert service.pem")
-    .action(async (options: ServiceOptions) => {
-      const state = await withService(options, (client) => client.governance());
-      const { members, recoveryThreshold } = state;
-      const { memberLines } = await import("../governance/lists.js");
-      if (options.json === true) await io.printLine(JSON.stringify({ members, recoveryThreshold }));
-      else for (const line of memberLines(state)) await io.printLine(line);
-    });
+  const list = addCommand(member, "list", {
+    summary: "show the members",
+    description: "Show the members, and who has a share of the ledger secrets.",
+    example: "member list --service-cert service.pem",
+  }).option("--json", "print the members as one JSON line");
+  addServiceOptions(list).action(async (options: ServiceOptions) => {
+    const state = await withService(options, (client) => client.governance());
+    const { members, recoveryThreshold } = state;
+    const { memberLines } = await import("../governance/lists.js");
+    if (options.json === true) await io.printLine(JSON.stringify({ members, recoveryThreshold }));
+    else for (const line of memberLines(state)) await io.printLine(line);
+  });
 
-  const add = member
-    .command("add")
-    .summary("vote to add a member")
-    .description(
+  const add = addCommand(member, "add", {
+    summary: "vote to add a member",
+    description:
       "Vote to add a member. With an encryption key the member gets a share of the ledger secrets. For somebody who is a member already, " +
-        "this changes the encryption key.",
-    )
-    .argument("<key-file>", KEY_FILE);
-  const example = `member add dora.pub.pem --encryption-key dora.enc.pem ${EXAMPLE_FLAGS}`;
-  addVote(io, addEncryptionKey(add), example, (file: string, options: AddOptions) => addition(options, file));
+      "this changes the encryption key.",
+    example: `member add dora.pub.pem --encryption-key dora.enc.pem ${EXAMPLE_FLAGS}`,
+  }).argument("<key-file>", KEY_FILE);
+  addVote(io, addEncryptionKey(add), (file: string, options: AddOptions) => addition(options, file));
 
-  const replace = member
-    .command("replace")
-    .summary("vote to replace a member with another one")
-    .description(
+  const replace = addCommand(member, "replace", {
+    summary: "vote to replace a member with another one",
+    description:
       "Vote to remove one member and add another in the same transaction. Do this when a person leaves, or when a member's key was lost or stolen. " +
-        "The old key can never be used again.",
-    )
+      "The old key can never be used again.",
+    example: `member replace 3f…e1 dora.pub.pem ${EXAMPLE_FLAGS}`,
+  })
     .argument("<member-id>", SHOWN_ID, memberId)
     .argument("<key-file>", KEY_FILE);
   const replacement = (id: string, file: string, options: AddOptions) => addition(options, file, id);
-  addVote(io, addEncryptionKey(replace), `member replace 3f…e1 dora.pub.pem ${EXAMPLE_FLAGS}`, replacement);
+  addVote(io, addEncryptionKey(replace), replacement);
 
-  const remove = member
-    .command("remove")
-    .summary("vote to remove a member for good")
-    .description(
+  const remove = addCommand(member, "remove", {
+    summary: "vote to remove a member for good",
+    description:
       "Vote to remove a member. Its key can never be used again, and its share opens nothing that is written later.",
-    )
-    .argument("<member-id>", SHOWN_ID, memberId);
-  addVote(io, remove, `member remove 3f…e1 ${EXAMPLE_FLAGS}`, (id: string) => ({
+    example: `member remove 3f…e1 ${EXAMPLE_FLAGS}`,
+  }).argument("<member-id>", SHOWN_ID, memberId);
+  addVote(io, remove, (id: string) => ({
     action: async (client) => {
       const { requireMember } = await import("../governance/lists.js");
       await requireMember(client, id);
@@ -79,12 +74,12 @@ export function addMember(program: Command, io: Io): void {
     outcome: () => "the member is removed",
   }));
 
-  const threshold = member
-    .command("threshold")
-    .summary("vote for how many members can recover the ledger secrets")
-    .description("Vote for how many members together can recover the ledger secrets from the files of a node.")
-    .argument("<n>", "the number of members", wholeNumber(1, MEMBERS_MAX));
-  addVote(io, threshold, `member threshold 2 ${EXAMPLE_FLAGS}`, (count: number) => ({
+  const threshold = addCommand(member, "threshold", {
+    summary: "vote for how many members can recover the ledger secrets",
+    description: "Vote for how many members together can recover the ledger secrets from the files of a node.",
+    example: `member threshold 2 ${EXAMPLE_FLAGS}`,
+  }).argument("<n>", "the number of members", wholeNumber(1, MEMBERS_MAX));
+  addVote(io, threshold, (count: number) => ({
     action: async () => ({ type: "set-recovery-threshold", threshold: count }),
     outcome: () => `any ${count} members with a share can recover the ledger secrets`,
   }));

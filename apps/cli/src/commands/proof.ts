@@ -4,55 +4,51 @@ import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import type { ExportFlags } from "../proof/export.js";
-import type { FileFlags } from "../proof/file.js";
 import type { GetProofFlags } from "../proof/get.js";
 import type { VerifyProofFlags } from "../proof/verify.js";
 import { since, until } from "../times.js";
 import { recordKey } from "../values.js";
 import { AGE_S_MAX } from "./checkpoint.js";
+import { addCommand, onDemand } from "./command.js";
 import { addressIn } from "./receipt.js";
 import { addUserOptions, attestedOption, serviceCertOption, timeoutOption } from "./service-options.js";
 import { addSubject, atOption, endpointPath, subjectOf } from "./subject.js";
 
 const FORCE = "replace the file of --out if it exists";
-const example = (...lines: readonly string[]): string =>
-  `\nExample:${lines.map((line) => `\n  $ sealane proof ${line} --service-cert service.pem`).join("")}`;
+const example = (...lines: readonly string[]) => lines.map((line) => `proof ${line} --service-cert service.pem`);
 
 export function addProof(program: Command, io: Io): void {
-  const proof = program
-    .command("proof")
-    .summary("prove what was written, by whom and when")
-    .description(
+  const proof = addCommand(program, "proof", {
+    summary: "prove what was written, by whom and when",
+    description:
       "Prove a value, all changes of a period, or a file. To verify a proof, you need only the service certificate.",
-    )
-    .addHelpText("after", example("get ship-1 --out proof.json", "verify proof.json"));
+    example: example("get ship-1 --out proof.json", "verify proof.json"),
+  });
 
-  const get = proof
-    .command("get")
-    .summary("get the proof of a value")
-    .description(
+  const get = addCommand(proof, "get", {
+    summary: "get the proof of a value",
+    description:
       "Get and check the proof of what a key said, who wrote it and when. It shows no other key. Prints one line of JSON.",
-    );
+    example: example("get ship-1 --at 2025-12-31 --out proof.json"),
+  });
   addSubject(get)
     .addOption(atOption("prove the value that it had then (default: now)"))
     .option("--out <file>", "write the proof to this new file, and print what it shows")
     .option("--force", FORCE);
-  addUserOptions(get)
-    .addHelpText("after", example("get ship-1 --at 2025-12-31 --out proof.json"))
-    .action(async (key: string | undefined, flags: GetProofFlags) => {
-      const subject = subjectOf(key, flags);
-      if (flags.force === true && flags.out === undefined) throw usageError("--force needs --out");
-      const { getProof } = await import("../proof/get.js");
-      await getProof(io, subject, flags);
-    });
+  addUserOptions(get).action(async (key: string | undefined, flags: GetProofFlags) => {
+    const subject = subjectOf(key, flags);
+    if (flags.force === true && flags.out === undefined) throw usageError("--force needs --out");
+    const { getProof } = await import("../proof/get.js");
+    await getProof(io, subject, flags);
+  });
 
-  const exported = proof
-    .command("export")
-    .summary("write all changes of a period to one file for an auditor")
-    .description(
+  const exported = addCommand(proof, "export", {
+    summary: "write all changes of a period to one file for an auditor",
+    description:
       "Write all changes of a period, with their proofs, to one file. It opens in a browser without a network, and checks itself. " +
-        "A date means that whole day in UTC. A time needs its zone.",
-    )
+      "A date means that whole day in UTC. A time needs its zone.",
+    example: example("export --from 2025-01-01 --to 2025-12-31 --out audit.html"),
+  })
     .requiredOption("--from <time>", "the first day, such as 2025-01-01, or the time at which the period begins", since)
     .option("--to <time>", "the last day, or the time before which the period ends (default: now)", until)
     .option("--prefix <text>", "only keys that begin with this text")
@@ -60,38 +56,31 @@ export function addProof(program: Command, io: Io): void {
     .requiredOption("--out <file>", "a new file, such as audit.html")
     .option("--force", FORCE)
     .option("--json", "print the result as one JSON line");
-  addUserOptions(exported)
-    .addHelpText("after", example("export --from 2025-01-01 --to 2025-12-31 --out audit.html"))
-    .action(async (flags: ExportFlags) => {
-      if (flags.to !== undefined && flags.to <= flags.from) throw usageError("--from must be before --to");
-      const { exportPeriod } = await import("../proof/export.js");
-      await exportPeriod(io, flags);
-    });
+  addUserOptions(exported).action(async (flags: ExportFlags) => {
+    if (flags.to !== undefined && flags.to <= flags.from) throw usageError("--from must be before --to");
+    const { exportPeriod } = await import("../proof/export.js");
+    await exportPeriod(io, flags);
+  });
 
-  const file = proof
-    .command("file")
-    .summary("record the digest of a file, and get its proof")
-    .description(
+  const file = addCommand(proof, "file", {
+    summary: "record the digest of a file, and get its proof",
+    description:
       "Write the salted digest of a file of any size to a record, and save its proof. Only that proof has the salt, so keep it with " +
-        "the file. If the command fails, run it again.",
-    )
+      "the file. If the command fails, run it again.",
+    example: example("file contract.pdf", "verify contract.pdf.proof.json --file contract.pdf"),
+  })
     .argument("<file>", "the file; it stays on this machine")
     .option("--key <key>", 'the record to write (default: "file/" and the digest)', recordKey)
     .option("--out <file>", 'a new file for the proof (default: the name of the file and ".proof.json")');
-  addUserOptions(file)
-    .addHelpText("after", example("file contract.pdf", "verify contract.pdf.proof.json --file contract.pdf"))
-    .action(async (path: string, flags: FileFlags) => {
-      const { proveFile } = await import("../proof/file.js");
-      await proveFile(io, path, flags);
-    });
+  addUserOptions(file).action(onDemand(io, async () => (await import("../proof/file.js")).proveFile));
 
-  proof
-    .command("verify")
-    .summary("verify a proof or an auditor's file")
-    .description(
+  addCommand(proof, "verify", {
+    summary: "verify a proof or an auditor's file",
+    description:
       "Verify a proof or an auditor's file without a node, and print what it shows. The exit code is 0 only if the current key of " +
-        "the service has signed or confirmed it, and if a period is complete.",
-    )
+      "the service has signed or confirmed it, and if a period is complete.",
+    example: example("verify proof.json", "verify audit.html --list"),
+  })
     .argument("<proof>", "the proof, or the file of `sealane proof export`")
     .addOption(serviceCertOption("the current certificate of the service (PEM)").makeOptionMandatory())
     .option("--file <file>", "check that this is the file that `sealane proof file` has recorded")
@@ -110,7 +99,6 @@ export function addProof(program: Command, io: Io): void {
       ),
     )
     .option("--json", "print the result as one JSON line, and one more for each change with --list")
-    .addHelpText("after", example("verify proof.json", "verify audit.html --list"))
     .action(async (path: string, flags: VerifyProofFlags) => {
       if ((flags.policy === undefined) !== (flags.checkpoints === undefined))
         throw usageError("--policy and --checkpoints need each other");

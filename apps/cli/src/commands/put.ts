@@ -5,6 +5,7 @@ import { exactJson } from "../append/value.js";
 import { EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { recordKey, txId } from "../values.js";
+import { addCommand } from "./command.js";
 import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
 
 interface PutFlags extends ServiceOptions {
@@ -15,22 +16,20 @@ interface PutFlags extends ServiceOptions {
 const HINT = `Put it in single quotes, as in '"Vega"' or '{"name":"Vega"}'`;
 
 export function addPut(program: Command, io: Io): void {
-  const command = program
-    .command("put")
-    .summary("write a record")
-    .description(
+  const command = addCommand(program, "put", {
+    summary: "write a record",
+    description:
       "Write one record, and replace its earlier value. Prints the transaction id and the key when the record is committed.",
-    )
+    example: `put ship-1 '{"name":"Vega"}' --service-cert service.pem`,
+  })
     .argument("<key>", "the record's key", recordKey)
     .argument("<value>", "the value as JSON", (text) => exactJson(text, "the value", HINT, EXIT_USAGE))
     .option("--if <txid>", 'only if this transaction wrote the current value; "absent" replaces no value', condition)
     .option("--json", "print the answer as one JSON line");
-  addUserOptions(command)
-    .addHelpText("after", `\nExample:\n  $ sealane put ship-1 '{"name":"Vega"}' --service-cert service.pem`)
-    .action(async (key: string, value: unknown, flags: PutFlags) => {
-      const answer = await withService(flags, (client) => client.put(key, value, { if: flags.if }));
-      await io.printLine(flags.json === true ? JSON.stringify(answer) : `${answer.txId} ${key}`);
-    });
+  addUserOptions(command).action(async (key: string, value: unknown, flags: PutFlags) => {
+    const answer = await withService(flags, (client) => client.put(key, value, { if: flags.if }));
+    await io.printLine(flags.json === true ? JSON.stringify(answer) : `${answer.txId} ${key}`);
+  });
 }
 
 function condition(text: string): string {

@@ -1,24 +1,27 @@
 /** `sealane quote`: what a processor has signed about a node. */
 import { type Command, InvalidArgumentError } from "commander";
 import type { Io } from "../io.js";
-import type { VerifyQuoteFlags } from "../quote/verify.js";
 import { since } from "../times.js";
 import { collect, paths } from "../values.js";
+import { addCommand, onDemand } from "./command.js";
 
 export function addQuote(program: Command, io: Io): void {
-  const quote = program
-    .command("quote")
-    .summary("verify the report of an AMD SEV-SNP processor")
-    .description("Verify what an AMD SEV-SNP processor has signed about a node. This needs no network.")
-    .addHelpText("after", "\nExample:\n  $ sealane quote verify report.bin --endorsements chain.pem");
+  const quote = addCommand(program, "quote", {
+    summary: "verify the report of an AMD SEV-SNP processor",
+    description: "Verify what an AMD SEV-SNP processor has signed about a node. This needs no network.",
+    example: "quote verify report.bin --endorsements chain.pem",
+  });
 
-  quote
-    .command("verify")
-    .summary("verify a report")
-    .description(
+  addCommand(quote, "verify", {
+    summary: "verify a report",
+    description:
       "Verify a report against AMD's roots, and print what it proves. Anyone can rent a genuine processor, so also give the values " +
-        "that you expect.",
-    )
+      "that you expect.",
+    example: [
+      "quote verify report.bin --endorsements vcek.der --endorsements cert_chain.pem",
+      "quote verify quote.json --min-tcb 00a10f11:541700000000000a",
+    ],
+  })
     .argument("<report>", "the report as bytes, hex or base64, or the answer of GET /node/quotes/self")
     .option(
       "--endorsements <file>",
@@ -35,15 +38,7 @@ export function addQuote(program: Command, io: Io): void {
     )
     .option("--node-id <id>", "expect that the report binds the key of this node", hexDigits(64))
     .option("--json", "print the result as one JSON line")
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane quote verify report.bin --endorsements vcek.der --endorsements cert_chain.pem\n" +
-        "  $ sealane quote verify quote.json --min-tcb 00a10f11:541700000000000a",
-    )
-    .action(async (path: string, flags: VerifyQuoteFlags) => {
-      const { verifyQuoteFile } = await import("../quote/verify.js");
-      await verifyQuoteFile(io, path, flags);
-    });
+    .action(onDemand(io, async () => (await import("../quote/verify.js")).verifyQuoteFile));
 }
 
 function hexDigits(count: number): (text: string) => string {

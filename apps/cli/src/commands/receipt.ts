@@ -7,23 +7,26 @@ import type { Io } from "../io.js";
 import type { GetReceiptFlags } from "../receipt/get.js";
 import type { VerifyReceiptFlags } from "../receipt/verify.js";
 import { nodeUrl, txId } from "../values.js";
+import { addCommand } from "./command.js";
 import { attestedOption, serviceCertOption, timeoutOption } from "./service-options.js";
 
 export function addReceipt(program: Command, io: Io): void {
-  const receipt = program
-    .command("receipt")
-    .summary("get or verify the receipt of a transaction")
-    .description(
+  const receipt = addCommand(program, "receipt", {
+    summary: "get or verify the receipt of a transaction",
+    description:
       "Get or verify a receipt: a proof that a transaction is committed. To verify one, you need only the service certificate.",
-    )
-    .addHelpText("after", "\nExample:\n  $ sealane receipt verify receipt.json --service-cert service.pem");
+    example: "receipt verify receipt.json --service-cert service.pem",
+  });
 
-  receipt
-    .command("get")
-    .summary("get a receipt")
-    .description(
+  addCommand(receipt, "get", {
+    summary: "get a receipt",
+    description:
       "Get the receipt of one transaction from a running node, or build it from a ledger directory. Prints one line: JSON, or base64 with --cose.",
-    )
+    example: [
+      "receipt get https://127.0.0.1:8001 2.17 --service-cert service.pem > receipt.json",
+      "receipt get ./node0 2.17 --secrets secrets.json > receipt.json",
+    ],
+  })
     .argument("<from>", "a node's https address, a ledger directory, or a node's data directory")
     .argument("<txid>", "the transaction, such as 2.17", txId)
     .option("--cose", "print the COSE form, which the service itself has signed")
@@ -35,10 +38,6 @@ export function addReceipt(program: Command, io: Io): void {
     .option("--secrets <file>", 'from a directory: the ledger secrets: [{"from_seqno": 1, "key": "<64 hex digits>"}]')
     .option("--claims <file>", "the exact bytes that the application claimed in the transaction")
     .option("--committed", "from a directory: you know that the transaction is committed, because a node said so")
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane receipt get https://127.0.0.1:8001 2.17 --service-cert service.pem > receipt.json\n  $ sealane receipt get ./node0 2.17 --secrets secrets.json > receipt.json",
-    )
     .action(async (from: string, transaction: TxId, flags: GetReceiptFlags) => {
       const url = addressIn(from);
       if (flags.to !== undefined && flags.consistency !== true) throw usageError("--to needs --consistency");
@@ -55,12 +54,12 @@ export function addReceipt(program: Command, io: Io): void {
       await getReceipt(io, from, transaction, flags);
     });
 
-  receipt
-    .command("verify")
-    .summary("verify a receipt")
-    .description(
+  addCommand(receipt, "verify", {
+    summary: "verify a receipt",
+    description:
       "Verify a receipt and print what it proves. The file may hold JSON, or the COSE form as bytes or in base64. Expired certificates are accepted.",
-    )
+    example: "receipt verify receipt.json --service-cert service.pem",
+  })
     .argument("<file>", "the receipt")
     .addOption(
       serviceCertOption("the certificate of the service that committed the transaction (PEM)").makeOptionMandatory(),
@@ -73,7 +72,6 @@ export function addReceipt(program: Command, io: Io): void {
     .addOption(attestedOption())
     .addOption(timeoutOption("with a node: give up after this time"))
     .option("--json", "print each step of the proof, as one JSON line")
-    .addHelpText("after", "\nExample:\n  $ sealane receipt verify receipt.json --service-cert service.pem")
     .action(async (file: string, flags: VerifyReceiptFlags) => {
       const { verifyReceiptFile } = await import("../receipt/verify.js");
       await verifyReceiptFile(io, file, flags.with === undefined ? flags : { ...flags, url: addressIn(flags.with) });

@@ -262,8 +262,8 @@ function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOptions, "ser
   const api = flags.api ?? (resumed ? flags.publishedApi && AS_BEFORE : API_DEFAULT);
   return {
     dataDir: flags.dataDir,
-    ...(node && { node: withPublished(node, flags.publishedNode) }),
-    ...(api && { api: withPublished(api, flags.publishedApi) }),
+    ...(node && { node: { ...node, ...(flags.publishedNode && { published: flags.publishedNode }) } }),
+    ...(api && { api: { ...api, ...(flags.publishedApi && { published: flags.publishedApi }) } }),
     ...(flags.electionTimeout !== undefined && { electionTimeoutMs: flags.electionTimeout }),
     ...(flags.heartbeat !== undefined && { heartbeatMs: flags.heartbeat }),
     ...(flags.readLease !== undefined && { readLease: { clockDriftMax: flags.readLease / 100 } }),
@@ -272,8 +272,4 @@ function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOptions, "ser
     ...(flags.replaceAfter !== undefined && { replaceAfterMs: flags.replaceAfter }),
     ...(flags.oldClients === true && { oldClients: true }),
   };
-}
-
-function withPublished(listen: ListenAddress, published: string | undefined): ListenAddress & { published?: string } {
-  return published === undefined ? listen : { ...listen, published };
 }

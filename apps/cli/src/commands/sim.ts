@@ -5,6 +5,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { importDefault, importLike } from "../app.js";
 import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
+import { addCommand } from "./command.js";
 
 /** The first seed and the last one. */
 type Seeds = readonly [first: number, last: number];
@@ -12,20 +13,19 @@ type Seeds = readonly [first: number, last: number];
 const SEED_END = 2 ** 32;
 
 export function addSim(program: Command, io: Io): void {
-  program
-    .command("sim")
-    .summary("look for bugs in your application with simulated faults")
-    .description(
+  addCommand(program, "sim", {
+    summary: "look for bugs in your application with simulated faults",
+    description:
       "Run an application on simulated nodes that crash, lose messages and break their disks, while simulated clients use it. The command " +
-        "ends at the first seed that breaks a check, and prints the link of a page that shows the moment.",
-    )
+      "ends at the first seed that breaks a check, and prints the link of a page that shows the moment.",
+    example: "sim simulation.js --seeds 1..100",
+  })
     .argument("<file>", "a module that exports a simulation as its default")
     .addOption(
       new Option("--seeds <range>", "one seed, or a range. Each one has other faults")
         .argParser(seedRange)
         .default([1, 10], "1..10"),
     )
-    .addHelpText("after", "\nExample:\n  $ sealane sim simulation.js --seeds 1..100")
     .action((file: string, { seeds }: { readonly seeds: Seeds }) => run(io, file, seeds));
 }
 

@@ -2,17 +2,18 @@
 import type { Command } from "commander";
 import type { Io } from "../io.js";
 import { paths, wholeNumber } from "../values.js";
+import { addCommand } from "./command.js";
 import { curveOption, type FoundingFlags, MEMBERS_MAX, newServiceOf } from "./node-checks.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 
 export function addStart(program: Command, io: Io): void {
-  const command = program
-    .command("start")
-    .summary("start a new service, or an existing node")
-    .description(
+  const command = addCommand(program, "start", {
+    summary: "start a new service, or an existing node",
+    description:
       "Start the first node of a new service. If the data directory already holds a node, that node continues. The command runs until you " +
-        "stop it.",
-    );
+      "stop it.",
+    example: "start --data-dir ./node0 --node 127.0.0.1:7001 --api 127.0.0.1:8001",
+  });
   addNodeOptions(command)
     .option(
       "--member-cert <file>",
@@ -30,7 +31,6 @@ export function addStart(program: Command, io: Io): void {
       "how many members must give their share to recover the ledger secrets (default: more than half)",
       wholeNumber(1, MEMBERS_MAX),
     )
-    .addHelpText("after", "\nExample:\n  $ sealane start --data-dir ./node0 --node 127.0.0.1:7001 --api 127.0.0.1:8001")
     .action(async (flags: NodeFlags & FoundingFlags) => {
       const service = await newServiceOf(flags);
       await runNode(io, flags, async () => service);

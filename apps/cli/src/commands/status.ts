@@ -11,35 +11,33 @@ import {
 } from "@sealane/wire/api";
 import type { Command } from "commander";
 import type { Io } from "../io.js";
+import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
 /** The primary answers this question from its memory. */
 const UPGRADE_TIMEOUT_MS = 3_000;
 
 export function addStatus(program: Command, io: Io): void {
-  const command = program
-    .command("status")
-    .summary("show whether the service works, and its nodes")
-    .description(
+  const command = addCommand(program, "status", {
+    summary: "show whether the service works, and its nodes",
+    description:
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
-        "nodes that ask to join.",
-    )
-    .option("--json", 'print {"node": …, "network": …, "upgrade": …} as one JSON line');
-  addServiceOptions(command)
-    .addHelpText("after", "\nExample:\n  $ sealane status --url https://127.0.0.1:8002 --service-cert service.pem")
-    .action(async (options: ServiceOptions) => {
-      const { networkWithJoiners } = await import("../joining-nodes.js");
-      const { node, network, upgrade, pem } = await withService(options, async (client, service) => {
-        const { pem } = service;
-        const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
-        return { node, network, upgrade: standingOf(node).canCommit ? await upgradeOf(client) : undefined, pem };
-      });
-      const { endingCertificate, isCurrentService, NEW_SERVICE_KEY } = await import("@sealane/console/wording");
-      const warning = isCurrentService(pem, network) ? endingCertificate(pem, Date.now()) : NEW_SERVICE_KEY;
-      if (warning !== undefined) io.warnLine(`sealane: ${warning}.`);
-      if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade }));
-      else for (const line of statusLines(node, network, upgrade)) await io.printLine(line);
+      "nodes that ask to join.",
+    example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
+  }).option("--json", 'print {"node": …, "network": …, "upgrade": …} as one JSON line');
+  addServiceOptions(command).action(async (options: ServiceOptions) => {
+    const { networkWithJoiners } = await import("../joining-nodes.js");
+    const { node, network, upgrade, pem } = await withService(options, async (client, service) => {
+      const { pem } = service;
+      const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
+      return { node, network, upgrade: standingOf(node).canCommit ? await upgradeOf(client) : undefined, pem };
     });
+    const { endingCertificate, isCurrentService, NEW_SERVICE_KEY } = await import("@sealane/console/wording");
+    const warning = isCurrentService(pem, network) ? endingCertificate(pem, Date.now()) : NEW_SERVICE_KEY;
+    if (warning !== undefined) io.warnLine(`sealane: ${warning}.`);
+    if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade }));
+    else for (const line of statusLines(node, network, upgrade)) await io.printLine(line);
+  });
 }
 
 /** @returns undefined when the primary does not answer, or runs release 0.1.0. */
@@ -59,7 +57,7 @@ async function upgradeOf(client: Client): Promise<UpgradeState | undefined> {
  */
 export function statusLines(node: NodeState, network: NetworkState, upgrade: UpgradeState | undefined): string[] {
   const { reason, missing } = standingOf(node);
-  const rows: [label: string, text: string][] = [
+  const rows: [label: string, text: string | undefined][] = [
     ["service", reason],
     ...missing.map((node) => ["missing", missingText(node)] satisfies [string, string]),
     ["node", node.nodeId],
@@ -70,11 +68,9 @@ export function statusLines(node: NodeState, network: NetworkState, upgrade: Upg
     ["primary", network.primary ?? "unknown"],
     ["primary api", network.primaryApi ?? "unknown"],
     ["snapshot", snapshotText(node.snapshots)],
-    ...(node.disk === undefined || node.disk === "ok"
-      ? []
-      : [["disk", DISK_TEXTS[node.disk]] satisfies [string, string]]),
+    ["disk", DISK_TEXTS[node.disk ?? "ok"]],
     ["formats", formatsText(upgrade)],
-    ...migrationRows(upgrade),
+    ["migrations", migrationsText(upgrade)],
     ["members", `${network.members.length}`],
     ["up", seconds(node.uptimeMs)],
   ];
@@ -87,7 +83,7 @@ export function statusLines(node: NodeState, network: NetworkState, upgrade: Upg
   const silent = new Set(missing.map(({ id }) => id));
   const channels = node.channels.map((channel) => `  ${channel.peer}  ${channelText(channel, silent)}`);
   return [
-    ...rows.map(([label, text]) => `${`${label}:`.padEnd(13)}${text}`),
+    ...rows.filter(([, text]) => text !== undefined).map(([label, text]) => `${`${label}:`.padEnd(13)}${text}`),
     "nodes:",
     ...nodes,
     "channels:",
@@ -96,6 +92,7 @@ export function statusLines(node: NodeState, network: NetworkState, upgrade: Upg
 }
 
 const DISK_TEXTS = {
+  ok: undefined,
   low: "nearly full: the node takes no writes from clients",
   full: "full: the node stores nothing until there is room",
 } as const;
@@ -113,11 +110,11 @@ function formatsText(upgrade: UpgradeState | undefined): string {
   return `${formats}; formats ${next.formats} ${when}`;
 }
 
-function migrationRows(upgrade: UpgradeState | undefined): [label: string, text: string][] {
+function migrationsText(upgrade: UpgradeState | undefined): string | undefined {
   const { migrations = 0, current = null, failure = null } = upgrade?.application ?? {};
-  if (migrations === 0 && current === null) return [];
+  if (migrations === 0 && current === null) return undefined;
   const next = current === null ? "" : `; "${current}" ${failure === null ? "runs" : `has failed: ${failure}`}`;
-  return [["migrations", `${migrations} done${next}`]];
+  return `${migrations} done${next}`;
 }
 
 /** A removed node is retiring as long as the service may still need it. */

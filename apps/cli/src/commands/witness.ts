@@ -4,6 +4,7 @@ import { type Io, untilStopped } from "../io.js";
 import { Repeats } from "../repeats.js";
 import { sentenceOf } from "../sentence.js";
 import { collect, type ListenAddress, listenAddress } from "../values.js";
+import { addCommand } from "./command.js";
 
 interface WitnessFlags {
   readonly stateDir: string;
@@ -14,13 +15,13 @@ interface WitnessFlags {
 }
 
 export function addWitness(program: Command, io: Io): void {
-  program
-    .command("witness")
-    .summary("vouch that somebody's ledger has only one history")
-    .description(
+  addCommand(program, "witness", {
+    summary: "vouch that somebody's ledger has only one history",
+    description:
       "Run a witness. It remembers the newest checkpoint of each log, and cosigns only those that continue it. It sees no data. Run it " +
-        "where the operators of the ledger cannot reach its directory, and give them the key that it prints.",
-    )
+      "where the operators of the ledger cannot reach its directory, and give them the key that it prints.",
+    example: "witness --state-dir ./witness --name auditor.example.org --log LOG_KEY",
+  })
     .requiredOption("--state-dir <dir>", "where it keeps its key and what it has signed; never put an old copy back")
     .option("--name <name>", "the first time: its name for ever, such as auditor.example.org")
     .requiredOption(
@@ -34,10 +35,6 @@ export function addWitness(program: Command, io: Io): void {
         .default({ host: "127.0.0.1", port: 7380 }, "127.0.0.1:7380"),
     )
     .option("--json", "print its key and address as one JSON line")
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane witness --state-dir ./witness --name auditor.example.org --log LOG_KEY",
-    )
     .action(async (flags: WitnessFlags) => {
       const { startWitness } = await import("@sealane/operate");
       const repeats = new Repeats(io);

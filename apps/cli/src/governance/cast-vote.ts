@@ -2,22 +2,22 @@
 import type { Command } from "commander";
 import { withService } from "../commands/service-options.js";
 import type { Io } from "../io.js";
-import { addVoteOptions, type Vote, type VoteOptions } from "./vote-options.js";
+import { addSignerOptions, type Vote, type VoteOptions } from "./vote-options.js";
 
 /**
  * Gives a command the flags of a vote, and lets it cast one.
- * @param example - What follows `sealane` in the example of its help.
  * @param voteOf - Gets the arguments of the command, and then its options.
  */
 export function addVote<Args extends unknown[]>(
   io: Io,
   command: Command,
-  example: string,
   voteOf: (...args: Args) => Vote | Promise<Vote>,
 ): void {
-  addVoteOptions(command)
-    .addHelpText("after", `\nExample:\n  $ sealane ${example}`)
-    .action(async (...args) => castVote(io, command.opts(), await voteOf(...(args as Args)))); // as its parsers say
+  command
+    .option("--preview", "say what the vote would change, and sign nothing")
+    .option("--withdraw", "take back this member's earlier vote, if the vote is still open");
+  // The arguments are what the command's parsers return.
+  addSignerOptions(command).action(async (...args) => castVote(io, command.opts(), await voteOf(...(args as Args))));
 }
 
 export async function castVote(io: Io, options: VoteOptions, work: Vote): Promise<void> {

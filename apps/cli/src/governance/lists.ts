@@ -73,14 +73,11 @@ export async function requireMember(client: Client, id: string): Promise<void> {
 
 export async function additionOf(file: string, encryptionKey?: string, replaces?: string): Promise<GovernanceAction> {
   const { spki } = (await readMember(file)).publicKey;
+  const pem = encryptionKey === undefined ? undefined : await readPublicEncryptionKey(encryptionKey);
   return {
     type: "add-member",
     publicKey: base64(spki),
-    ...(encryptionKey !== undefined && { encryptionKey: await readEncryptionKey(encryptionKey) }),
+    ...(pem !== undefined && { encryptionKey: base64(pemDecode("PUBLIC KEY", pem)) }),
     ...(replaces !== undefined && { replaces }),
   };
-}
-
-async function readEncryptionKey(path: string): Promise<string> {
-  return base64(pemDecode("PUBLIC KEY", await readPublicEncryptionKey(path)));
 }

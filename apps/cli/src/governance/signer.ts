@@ -46,8 +46,16 @@ export function withSigner<T>(
   service: Certificate,
   work: (sign: Signer) => Promise<T>,
 ): Promise<T> {
-  const signedAtMs = isHandedIn(options) ? options.signedAt : undefined;
-  return withKey(options, (key) => work(signerOf(key, service, signedAtMs)));
+  const isHandedIn = options.memberKey === undefined && options.signWith === undefined;
+  const serviceId = spkiHash(suite, service.publicKey.spki);
+  return withKey(options, ({ publicKey, sign }) =>
+    work(async (action, withdraw = false) => {
+      const signedAtMs = (isHandedIn ? options.signedAt : undefined) ?? Date.now();
+      const vote = { action, signedAtMs, ...(withdraw && { withdrawn: true as const }) };
+      const signature = base64(await sign(ballotBytes(serviceId, vote)));
+      return { ...vote, memberId: spkiHash(suite, publicKey.spki), signature };
+    }),
+  );
 }
 
 /**
@@ -90,22 +98,9 @@ export async function digestOfBytes(
   return { digest: digestFor(publicKey, bytes), hash: publicKey.curve === "P-384" ? "SHA-384" : "SHA-256" };
 }
 
-function isHandedIn({ memberKey, signWith }: SignerOptions): boolean {
-  return memberKey === undefined && signWith === undefined;
-}
-
 async function memberIn({ member }: SignerOptions): Promise<PublicKey> {
   if (member !== undefined) return (await readMember(member)).publicKey;
   throw usageError("--member is missing. Give the certificate or public key of the member who signs");
-}
-
-function signerOf({ publicKey: { spki }, sign }: MemberKey, service: Certificate, signedAtMs?: number): Signer {
-  const serviceId = spkiHash(suite, service.publicKey.spki);
-  const memberId = spkiHash(suite, spki);
-  return async (action, withdraw = false) => {
-    const vote = { action, signedAtMs: signedAtMs ?? Date.now(), ...(withdraw && { withdrawn: true as const }) };
-    return { ...vote, memberId, signature: base64(await sign(ballotBytes(serviceId, vote))) };
-  };
 }
 
 /** ECDSA signs a digest of the length of its curve (FIPS 186-5 §6.4). */

@@ -23,13 +23,6 @@ export interface Vote {
   outcome(action: GovernanceAction): string;
 }
 
-export function addVoteOptions(command: Command): Command {
-  command
-    .option("--preview", "say what the vote would change, and sign nothing")
-    .option("--withdraw", "take back this member's earlier vote, if the vote is still open");
-  return addSignerOptions(command);
-}
-
 export function addSignerOptions(command: Command): Command {
   return addSigningOptions(addServiceOptions(command)).option("--json", "print the answer as one JSON line");
 }
