@@ -8,8 +8,7 @@ import { CALL_ID, WRITE_ID } from "@sealane/wire/session";
 import type { Cluster } from "../../src/cluster/cluster.js";
 import type { Answer, SimulatedNode, SimulatedRequest } from "../../src/cluster/simulated-node.js";
 import type { SeededRandom } from "../../src/random.js";
-import type { Stage } from "../../src/simulation/simulate.js";
-import { replyOf } from "../../src/workload/client.js";
+import { replyOf, type Stage } from "../../src/workload/client.js";
 import type { VirtualTime } from "./virtual-time.js";
 
 /** One name for each place that a cluster can have. It leads to the current node there. */
