@@ -1,7 +1,7 @@
 /** Tells the host when this node is ready, has handed its role over, or is retired. */
 
-import { type Seqno, seqno } from "@sealane/wire";
-import type { Feature, Listeners } from "./feature.js";
+import { seqno } from "@sealane/wire";
+import type { Feature } from "./feature.js";
 import type { NodeParts } from "./requests/node-parts.js";
 
 export type MilestoneOutput =
@@ -12,36 +12,32 @@ export type MilestoneOutput =
   /** `NodeCore.isRetired` has become true. This comes once. */
   | { readonly type: "retired" };
 
-export class Milestones implements Feature {
-  readonly #parts: NodeParts;
-  readonly #awaited = new Set<MilestoneOutput["type"]>(["ready", "retired"]);
+export function milestones({ config, log, outputs }: NodeParts<MilestoneOutput>): Feature & { isReady(): boolean } {
+  const { replica, standing } = log;
+  const awaited = new Set<MilestoneOutput["type"]>(["ready", "retired"]);
   /** The node is ready once this entry is committed. */
-  #readyFrom: Seqno = seqno(1);
+  let readyFrom = seqno(1);
 
-  constructor(parts: NodeParts<MilestoneOutput>) {
-    this.#parts = parts;
-    if (parts.config.tellsHost === true) parts.outputs.atEnd(() => this.#next());
+  function isReady(): boolean {
+    const hasPlace = replica.configurations[0]?.nodes.includes(config.id) === true || standing.isSpare;
+    return hasPlace && replica.commitSeqno >= readyFrom;
   }
 
-  readonly on: Listeners = {
-    start: () => {
-      if (this.#parts.config.start.type === "recover") this.#readyFrom = this.#parts.log.lastTxId.seqno;
-    },
-    leave: () => void this.#awaited.add("left"),
-    stop: () => this.#awaited.clear(),
-  };
-
-  get isReady(): boolean {
-    const { replica, standing } = this.#parts.log;
-    const hasPlace = replica.configurations[0]?.nodes.includes(this.#parts.config.id) === true || standing.isSpare;
-    return hasPlace && replica.commitSeqno >= this.#readyFrom;
-  }
-
-  #next(): MilestoneOutput | undefined {
-    const { replica, standing } = this.#parts.log;
-    const awaited = this.#awaited;
+  function next(): MilestoneOutput | undefined {
     if (standing.role !== "primary" && replica.primary !== undefined && awaited.delete("left")) return { type: "left" };
-    if (awaited.has("ready") && this.isReady && awaited.delete("ready")) return { type: "ready" };
+    if (awaited.has("ready") && isReady() && awaited.delete("ready")) return { type: "ready" };
     return standing.isRetired && awaited.delete("retired") ? { type: "retired" } : undefined;
   }
+
+  if (config.tellsHost === true) outputs.atEnd(next);
+  return {
+    isReady,
+    on: {
+      start() {
+        if (config.start.type === "recover") readyFrom = log.lastTxId.seqno;
+      },
+      leave: () => void awaited.add("left"),
+      stop: () => awaited.clear(),
+    },
+  };
 }

@@ -24,19 +24,19 @@ import { attestation } from "./features/attestation/attestation.js";
 import { governance } from "./features/governance/governance.js";
 import { history } from "./features/history/history.js";
 import { maps } from "./features/maps/maps.js";
-import { Membership } from "./features/membership/membership.js";
+import { type Membership, membership } from "./features/membership/membership.js";
 import { proofs } from "./features/proofs/proofs.js";
 import { upgrades } from "./features/upgrades/upgrades.js";
 import type { Input } from "./input.js";
 import { EntryReads } from "./log/entry-reads.js";
 import type { LogEvent } from "./log/log-output.js";
 import { ReplicatedLog } from "./log/replicated-log.js";
-import { Milestones } from "./milestones.js";
+import { milestones } from "./milestones.js";
 import type { Output } from "./output.js";
 import { Questions } from "./past/questions.js";
-import { Frames } from "./peers/frames.js";
-import { MessageSender } from "./peers/message-sender.js";
-import { Payloads } from "./peers/payloads.js";
+import { frameHandler } from "./peers/frames.js";
+import { type MessageSender, messageSender } from "./peers/message-sender.js";
+import { payloadsOf } from "./peers/payloads.js";
 import { Peers } from "./peers/peers.js";
 import { CallerKeys } from "./requests/caller-keys.js";
 import { Dispatch } from "./requests/dispatch.js";
@@ -59,8 +59,8 @@ export class NodeCore {
   readonly #upgrades: ReturnType<typeof upgrades>;
   readonly #dispatch: Dispatch;
   readonly #features: FeatureList;
-  readonly #frames: Frames;
-  readonly #milestones: Milestones;
+  readonly #handleFrame: NodeCore["handleFrame"];
+  readonly #milestones: ReturnType<typeof milestones>;
 
   constructor(config: CoreConfig, nowMs: number) {
     const outputs = new OutputQueue<Output>(config.observe, config.observeTraffic);
@@ -70,8 +70,8 @@ export class NodeCore {
     const log = new ReplicatedLog(config, { machine, outputs, tell }, nowMs);
     const entryReads = new EntryReads(outputs);
     const peers = new Peers(config, log, outputs, (...sealed) => sender.sendSealed(...sealed));
-    const payloads = new Payloads(config.suite, log.state.ledger);
-    const sender: MessageSender = new MessageSender({ replica: log.replica, payloads, peers, entryReads, outputs });
+    const payloads = payloadsOf(config.suite, log.state.ledger);
+    const sender: MessageSender = messageSender({ replica: log.replica, payloads, peers, entryReads, outputs });
     const forwarder = new Forwarder(config, { log, peers }, outputs.observeTraffic);
     const issuers = new Issuers({ config, outputs, log, forwarder });
     const execution = new Execution({ config, outputs, machine, log, forwarder, issuers });
@@ -82,7 +82,7 @@ export class NodeCore {
     this.#parts = parts;
     this.#log = log;
     this.#issuers = issuers;
-    this.#membership = new Membership(parts, nowMs);
+    this.#membership = membership(parts, nowMs);
     this.#upgrades = upgrades(parts);
     const questions = new Questions(parts);
     // They hear events and write in this order. The log ticks first, the service is founded before
@@ -102,9 +102,9 @@ export class NodeCore {
     ];
     // It comes last, because its end of a turn sends what the features have asked of the primary.
     this.#dispatch = new Dispatch(parts, list);
-    this.#milestones = new Milestones(parts);
+    this.#milestones = milestones(parts);
     this.#features = new FeatureList(log, machine, [...list, this.#milestones, this.#dispatch]);
-    this.#frames = new Frames(config, { peers, log, requests: this.#dispatch, outputs });
+    this.#handleFrame = frameHandler({ ...parts, requests: this.#dispatch });
     this.#features.tell({ type: "start" }, nowMs);
     outputs.endInput();
   }
@@ -131,7 +131,7 @@ export class NodeCore {
    */
   handleFrame(from: NodeId, frameType: FrameType, payload: Uint8Array, nowMs: number, stranger?: string): FrameVerdict {
     this.#outputs.beginInput(nowMs);
-    const verdict = this.#frames.handleFrame(from, frameType, payload, nowMs, stranger);
+    const verdict = this.#handleFrame(from, frameType, payload, nowMs, stranger);
     this.#outputs.endInput();
     return verdict;
   }
@@ -179,7 +179,7 @@ export class NodeCore {
    * this node recovers a service, the first transaction of the recovery must be committed.
    */
   get isReady(): boolean {
-    return this.#milestones.isReady;
+    return this.#milestones.isReady();
   }
 
   /** The first entry under the service's current identity: 1, or that of the last recovery. */

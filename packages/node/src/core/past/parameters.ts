@@ -101,5 +101,3 @@ function msOf(text: string, rounding: "down" | "up"): number | undefined {
   const time = start + Number(second + fraction.padEnd(3, "0").slice(0, 3)) + finer - zoneMs;
   return time >= 0 ? time : undefined;
 }
-
-/** Reads a whole number from 1 to `max`. */

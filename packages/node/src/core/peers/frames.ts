@@ -29,41 +29,25 @@ import type { Peers } from "./peers.js";
 export interface FrameParts {
   readonly peers: Peers;
   readonly log: ReplicatedLog;
-  readonly requests: {
-    handleCalls(from: NodeId, view: View, calls: readonly Call[], nowMs: number): void;
-    handleReplies(from: NodeId, replies: readonly Reply[]): void;
-  };
+  readonly config: Pick<LogConfig, "id" | "suite">;
+  readonly requests: { handleCalls(from: NodeId, view: View, calls: readonly Call[], nowMs: number): void };
+  readonly forwarder: { handleReplies(from: NodeId, replies: readonly Reply[]): void };
   readonly outputs: Pick<Outputs, "observe" | "observeTraffic">;
 }
 
-export class Frames {
-  readonly #config: Pick<LogConfig, "id" | "suite">;
-  readonly #parts: FrameParts;
-
-  constructor(config: Pick<LogConfig, "id" | "suite">, parts: FrameParts) {
-    this.#config = config;
-    this.#parts = parts;
-  }
-
-  /**
-   * @param from - The node that the frame claims to come from. Only a tag or a signature proves it.
-   * @param stranger - The remote address, if nothing shows yet that the connection belongs to
-   * `from`.
-   */
-  handleFrame(
+/** @returns the function behind `NodeCore.handleFrame`, which explains its parameters. */
+export function frameHandler({ config, peers, log, outputs, forwarder, requests }: FrameParts) {
+  function handleFrame(
     from: NodeId,
     frameType: FrameType,
     payload: Uint8Array,
     nowMs: number,
-    stranger: string | undefined,
+    stranger?: string,
   ): FrameVerdict {
-    const { peers, outputs } = this.#parts;
-    if (!peers.has(from) && !(frameType === FRAME_CHANNEL && this.#admits(from, nowMs))) return "unproven";
+    if (!peers.has(from) && !(frameType === FRAME_CHANNEL && admits(from, nowMs))) return "unproven";
     if (frameType === FRAME_CHANNEL) return peers.handleExchange(from, payload, nowMs, stranger);
     try {
-      return frameType === FRAME_CONSENSUS
-        ? this.#openConsensus(from, payload, nowMs)
-        : this.#openForwarded(from, payload, nowMs);
+      return frameType === FRAME_CONSENSUS ? openConsensus(from, payload, nowMs) : openForwarded(from, payload, nowMs);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
       outputs.observe?.({ type: "rejected", peer: from, code: error.code });
@@ -75,23 +59,21 @@ export class Frames {
    * Whether to open a channel to a node that has no record here. While this node knows no primary,
    * that node may be the primary (docs/spec/node.md §1.1).
    */
-  #admits(from: NodeId, nowMs: number): boolean {
-    const { log, peers } = this.#parts;
-    if (from === this.#config.id || log.standing.isRetired || log.replica.primary !== undefined) return false;
+  function admits(from: NodeId, nowMs: number): boolean {
+    if (from === config.id || log.standing.isRetired || log.replica.primary !== undefined) return false;
     return !log.store.read("latest").map(nodeInfos).has(from) && peers.admit(from, nowMs);
   }
 
-  #openConsensus(from: NodeId, payload: Uint8Array, nowMs: number): FrameVerdict {
-    const { peers, log, outputs } = this.#parts;
+  function openConsensus(from: NodeId, payload: Uint8Array, nowMs: number): FrameVerdict {
     const headerBytes = consensusHeaderBytes(payload);
     const opened = peers.open(from, FRAME_CONSENSUS, headerBytes, payload, nowMs);
     if (opened === undefined) return "unproven";
     const { message, entriesDigest: digest } = decodeConsensus(opened.header);
     // A removed node may still campaign, if it has not heard of its removal. That would only cause
     // a delay.
-    if (!this.#isTakenFrom(MESSAGES.consensus[message.type], from)) return "authentic";
+    if (!isTakenFrom(MESSAGES.consensus[message.type], from)) return "authentic";
     const first = seqno(message.type === "append-entries" ? message.prevSeqno + 1 : 0);
-    const decoded = digest === undefined ? [] : this.#decodeEntries(opened.rest, first, digest);
+    const decoded = digest === undefined ? [] : decodeEntries(opened.rest, first, digest);
     if (decoded === undefined) {
       // The header is authentic, but the entries after it were changed on the way. The peer will
       // send them again, as if the frame was lost.
@@ -104,24 +86,23 @@ export class Frames {
   }
 
   /** @returns undefined when the header's digest is not that of these entries. */
-  #decodeEntries(bytes: Uint8Array, first: Seqno, digest: Uint8Array): DecodedEntry[] | undefined {
+  function decodeEntries(bytes: Uint8Array, first: Seqno, digest: Uint8Array): DecodedEntry[] | undefined {
     try {
       const entries = splitEntries(bytes);
-      const decoded = this.#parts.log.state.secrets.decodeAll(entries, first);
-      const digests = entries.map((entry, index) => decoded[index]?.writeSetDigest ?? this.#config.suite.sha256(entry));
-      return equalBytes(entriesDigest(this.#config.suite, digests), digest) ? decoded : undefined;
+      const decoded = log.state.secrets.decodeAll(entries, first);
+      const digests = entries.map((entry, index) => decoded[index]?.writeSetDigest ?? config.suite.sha256(entry));
+      return equalBytes(entriesDigest(config.suite, digests), digest) ? decoded : undefined;
     } catch (error) {
       if (error instanceof LedgerError) return undefined;
       throw error;
     }
   }
 
-  #openForwarded(from: NodeId, payload: Uint8Array, nowMs: number): FrameVerdict {
-    const { peers, requests, outputs } = this.#parts;
+  function openForwarded(from: NodeId, payload: Uint8Array, nowMs: number): FrameVerdict {
     const opened = peers.open(from, FRAME_FORWARDED, FORWARDED_HEADER_BYTES, payload, nowMs);
     if (opened === undefined) return "unproven";
     const { type, view } = decodeForwardedHeader(opened.header);
-    if (!this.#isTakenFrom(MESSAGES.forwarded[type], from)) return "authentic";
+    if (!isTakenFrom(MESSAGES.forwarded[type], from)) return "authentic";
     const observed = (count: number): void =>
       outputs.observeTraffic?.(forwardedEvent(from, "received", type, count, payload.length));
     if (type === "calls") {
@@ -131,7 +112,7 @@ export class Frames {
     } else {
       const replies = decodeReplies(opened.plaintext);
       observed(replies.length);
-      requests.handleReplies(from, replies);
+      forwarder.handleReplies(from, replies);
     }
     return "authentic";
   }
@@ -139,8 +120,10 @@ export class Frames {
   /**
    * Whether the table of rights lets a node send this message. The frame is authentic either way.
    */
-  #isTakenFrom(senders: readonly PeerStanding[], from: NodeId): boolean {
-    const standing = this.#parts.peers.standingOf(from);
+  function isTakenFrom(senders: readonly PeerStanding[], from: NodeId): boolean {
+    const standing = peers.standingOf(from);
     return standing !== undefined && senders.includes(standing);
   }
+
+  return handleFrame;
 }

@@ -3,7 +3,7 @@ import { type AppendEntries, decodeConsensus } from "@sealane/wire/messages";
 import { describe, expect, it } from "vitest";
 import { OutputQueue } from "../../base/outputs.js";
 import { EntryReads, type ReadOutput } from "../log/entry-reads.js";
-import { MessageSender } from "./message-sender.js";
+import { messageSender } from "./message-sender.js";
 import type { Payload } from "./payloads.js";
 import type { TransmitOutput } from "./peers.js";
 
@@ -29,7 +29,7 @@ class World {
   inMemory: Payload | undefined;
   isBeforeMemory = true;
   hasKeys = true;
-  readonly sender = new MessageSender({
+  readonly sender = messageSender({
     replica: this.replica,
     payloads: {
       of: () => this.inMemory,

@@ -22,30 +22,26 @@ const READ_BYTES_MAX = 4 * 1024 * 1024;
 
 export interface SenderParts {
   readonly replica: Pick<ReplicatedLog["replica"], "role" | "view">;
-  readonly payloads: Pick<Payloads, "of" | "from" | "isBeforeMemory">;
+  readonly payloads: Payloads;
   readonly peers: Pick<Peers, "seal">;
   readonly entryReads: Pick<EntryReads, "read">;
   readonly outputs: Outputs<TransmitOutput>;
 }
 
-export class MessageSender {
-  readonly #parts: SenderParts;
+export type MessageSender = ReturnType<typeof messageSender>;
+
+export function messageSender({ replica, payloads, peers, entryReads, outputs }: SenderParts) {
   /** The peers for which the host reads entries now. */
-  readonly #reading = new Set<NodeId>();
+  const reading = new Set<NodeId>();
 
-  constructor(parts: SenderParts) {
-    this.#parts = parts;
-  }
-
-  send(to: NodeId, message: ConsensusMessage, nowMs: number): void {
+  function send(to: NodeId, message: ConsensusMessage, nowMs: number): void {
     if (message.type !== "append-entries") {
-      this.#transmit(to, message, undefined, nowMs);
+      transmit(to, message, undefined, nowMs);
       return;
     }
-    const { payloads } = this.#parts;
     const payload = payloads.of(message);
-    if (payload !== undefined) this.#transmit(to, message, payload, nowMs);
-    else if (payloads.isBeforeMemory(message)) this.#readFor(to, message);
+    if (payload !== undefined) transmit(to, message, payload, nowMs);
+    else if (payloads.isBeforeMemory(message)) readFor(to, message);
     // Otherwise the entries were rolled back. The peer learns that from the next message
     // (docs/spec/consensus.md §7.5).
   }
@@ -54,43 +50,40 @@ export class MessageSender {
    * Sends a header that had to wait for the channel's keys. Its entries are attached only now, and
    * only if they are still the same.
    */
-  sendSealed(to: NodeId, header: Uint8Array, trailer: Uint8Array): void {
+  function sendSealed(to: NodeId, header: Uint8Array, trailer: Uint8Array): void {
     const { message, entriesDigest: digest } = decodeConsensus(header);
-    const payload = message.type === "append-entries" ? this.#parts.payloads.of(message) : undefined;
+    const payload = message.type === "append-entries" ? payloads.of(message) : undefined;
     if (digest !== undefined && (payload === undefined || !equalBytes(payload.digest, digest))) return;
     const parts = [header, trailer, ...(payload?.entries ?? [])];
-    this.#parts.outputs.push({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
+    outputs.push({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
   }
 
   /**
    * Asks the host to read entries that are no longer in memory. There is one read at a time for
    * each peer. Further messages are dropped, as if the network had lost them.
    */
-  #readFor(to: NodeId, message: AppendEntries): void {
-    if (this.#reading.has(to)) return;
-    this.#reading.add(to);
+  function readFor(to: NodeId, message: AppendEntries): void {
+    if (reading.has(to)) return;
+    reading.add(to);
     const range = { from: seqno(message.prevSeqno + 1), through: message.seqno, bytesMax: READ_BYTES_MAX };
-    this.#parts.entryReads.read(range, (entries, nowMs) => this.#handleRead(to, message, entries, nowMs));
+    entryReads.read(range, (entries, nowMs) => {
+      reading.delete(to);
+      if (replica.role !== "primary" || replica.view !== message.view) return;
+      // A node that started from a snapshot does not know the sizes of earlier entries, so it may ask
+      // for more than fits into one message.
+      const last = seqno(message.prevSeqno + entries.length);
+      if (entries.length === 0 || last > message.seqno) return;
+      transmit(to, { ...message, seqno: last }, payloads.from(entries), nowMs);
+    });
   }
 
-  #handleRead(to: NodeId, message: AppendEntries, entries: readonly Uint8Array[], nowMs: number): void {
-    this.#reading.delete(to);
-    const { replica, payloads } = this.#parts;
-    if (replica.role !== "primary" || replica.view !== message.view) return;
-    // A node that started from a snapshot does not know the sizes of earlier entries, so it may ask
-    // for more than fits into one message.
-    const last = seqno(message.prevSeqno + entries.length);
-    if (entries.length === 0 || last > message.seqno) return;
-    this.#transmit(to, { ...message, seqno: last }, payloads.from(entries), nowMs);
-  }
-
-  #transmit(to: NodeId, message: ConsensusMessage, payload: Payload | undefined, nowMs: number): void {
+  function transmit(to: NodeId, message: ConsensusMessage, payload: Payload | undefined, nowMs: number): void {
     const header = encodeConsensus(message, payload?.digest);
-    const trailer = this.#parts.peers.seal(to, header, nowMs);
+    const trailer = peers.seal(to, header, nowMs);
     if (trailer === undefined) return; // the channel has no keys yet and keeps the header
     const parts = [header, trailer, ...(payload?.entries ?? [])];
     const count = message.type === "append-entries" ? message.seqno - message.prevSeqno : 0;
-    this.#parts.outputs.observeTraffic?.(
+    outputs.observeTraffic?.(
       headerEvent(
         to,
         "sent",
@@ -99,6 +92,8 @@ export class MessageSender {
         count,
       ),
     );
-    this.#parts.outputs.push({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
+    outputs.push({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
   }
+
+  return { send, sendSealed };
 }

@@ -2,11 +2,11 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { seqno, view } from "@sealane/wire";
 import type { AppendEntries } from "@sealane/wire/messages";
 import { expect, it } from "vitest";
-import { Payloads } from "./payloads.js";
+import { payloadsOf } from "./payloads.js";
 
 it("a heartbeat needs no entries, even if its peer is behind everything in memory", () => {
   // Entries before 100 are only in files.
-  const payloads = new Payloads(suite, { firstSeqno: seqno(100), range: () => undefined, digests: () => undefined });
+  const payloads = payloadsOf(suite, { firstSeqno: seqno(100), range: () => undefined, digests: () => undefined });
   const message: AppendEntries = {
     type: "append-entries",
     prevSeqno: seqno(7),

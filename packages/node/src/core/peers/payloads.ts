@@ -13,36 +13,32 @@ export interface Payload {
   readonly digest: Uint8Array;
 }
 
-export class Payloads {
-  readonly #suite: CryptoSuite;
-  readonly #ledger: Pick<Ledger, "range" | "digests" | "firstSeqno">;
-  readonly #nothing: Payload;
+export type Payloads = ReturnType<typeof payloadsOf>;
 
-  constructor(suite: CryptoSuite, ledger: Pick<Ledger, "range" | "digests" | "firstSeqno">) {
-    this.#suite = suite;
-    this.#ledger = ledger;
-    this.#nothing = this.from([]);
-  }
+export function payloadsOf(suite: CryptoSuite, ledger: Pick<Ledger, "range" | "digests" | "firstSeqno">) {
+  const nothing = from([]);
 
   /** @returns the entries that a message covers; undefined when they are not in memory. */
-  of({ prevSeqno, seqno: last }: AppendEntries): Payload | undefined {
+  function of({ prevSeqno, seqno: last }: AppendEntries): Payload | undefined {
     // A heartbeat reaches a peer that is far behind, whatever is left in memory.
-    if (last === prevSeqno) return this.#nothing;
+    if (last === prevSeqno) return nothing;
     const first = seqno(prevSeqno + 1);
-    const entries = this.#ledger.range(first, last);
-    const digests = this.#ledger.digests(first, last);
+    const entries = ledger.range(first, last);
+    const digests = ledger.digests(first, last);
     if (entries === undefined || digests === undefined) return undefined;
-    return { entries, digest: entriesDigest(this.#suite, [digests]) };
+    return { entries, digest: entriesDigest(suite, [digests]) };
   }
 
   /** @param entries - Entries that the host has read from its files. */
-  from(entries: readonly Uint8Array[]): Payload {
-    const digests = entries.map((entry) => this.#suite.sha256(entry));
-    return { entries, digest: entriesDigest(this.#suite, digests) };
+  function from(entries: readonly Uint8Array[]): Payload {
+    const digests = entries.map((entry) => suite.sha256(entry));
+    return { entries, digest: entriesDigest(suite, digests) };
   }
 
   /** Whether a message begins with an old committed entry that is no longer in memory. */
-  isBeforeMemory({ prevSeqno }: AppendEntries): boolean {
-    return prevSeqno + 1 < this.#ledger.firstSeqno;
+  function isBeforeMemory({ prevSeqno }: AppendEntries): boolean {
+    return prevSeqno + 1 < ledger.firstSeqno;
   }
+
+  return { of, from, isBeforeMemory };
 }

@@ -6,7 +6,7 @@
 
 import type { NodeId, TxId, View } from "@sealane/wire";
 import { CERTIFICATE_BYTES_MAX } from "@sealane/wire/channel";
-import type { Call, Headers, Reply } from "@sealane/wire/session";
+import type { Call, Headers } from "@sealane/wire/session";
 import { type RoutedRequest, refuseBody } from "../../app/accept.js";
 import { malformed, RequestError } from "../../base/errors.js";
 import { refuseConditions } from "../../base/http.js";
@@ -23,7 +23,7 @@ import { SERVICE_ROUTES, type Way } from "../../base/rights.js";
 import { hasDotSegment, nameOf, parseTarget, patternOf, Router } from "../../base/routing.js";
 import type { Feature, Handler, Listeners, Route, Waiting } from "../feature.js";
 import { CommitWaiters } from "./commit-waiters.js";
-import { Inspectors } from "./inspectors.js";
+import { inspectorCheck } from "./inspectors.js";
 import type { NodeParts } from "./node-parts.js";
 import type { SessionOutput } from "./sessions.js";
 import { Sessions } from "./sessions.js";
@@ -48,7 +48,7 @@ export class Dispatch implements Feature {
   readonly waiting: readonly Waiting[];
   readonly #parts: NodeParts<RespondOutput | SessionOutput>;
   readonly #router: Router<Route>;
-  readonly #inspectors: Inspectors;
+  readonly #requireInspector: ReturnType<typeof inspectorCheck>;
   readonly #commits = new CommitWaiters();
   readonly #writes: Writes;
   readonly #signedWrites = new SignedWrites();
@@ -58,7 +58,7 @@ export class Dispatch implements Feature {
   constructor(parts: NodeParts<RespondOutput | SessionOutput>, features: readonly Feature[]) {
     this.#parts = parts;
     this.#router = routerOf(features);
-    this.#inspectors = new Inspectors(parts);
+    this.#requireInspector = inspectorCheck(parts);
     this.#writes = new Writes(parts, this.#commits);
     this.#holders = features.flatMap(({ waiting = [] }) => waiting);
     this.sessions = new Sessions(this, parts.outputs);
@@ -127,10 +127,6 @@ export class Dispatch implements Feature {
     }
   }
 
-  handleReplies(from: NodeId, replies: readonly Reply[]): void {
-    this.#parts.forwarder.handleReplies(from, replies);
-  }
-
   /** These two callbacks can wait for long. They must not keep the request's body in memory. */
   #responding(id: number): Answering {
     return (given) => this.#parts.outputs.push({ type: "respond", id, ...given });
@@ -166,7 +162,7 @@ export class Dispatch implements Feature {
     const { config, execution, forwarder, log } = this.#parts;
     const { route, input, path } = this.#route(request, from);
     const requireRight = (): void => {
-      if (route.right.sender === "inspector") this.#inspectors.require(input, path, nowMs);
+      if (route.right.sender === "inspector") this.#requireInspector(input, path, nowMs);
     };
     requireRight();
     if (route.type === "read") refuseBody(input.body); // now, because a read that waits would keep it

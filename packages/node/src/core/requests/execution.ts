@@ -37,6 +37,8 @@ export interface ExecutionParts {
   };
 }
 
+type ReadRoute = GuardedRoute & Pick<ReadEndpoint, "run">;
+
 export class Execution {
   readonly waiters = new ReadWaiters();
   readonly #parts: ExecutionParts;
@@ -50,12 +52,7 @@ export class Execution {
   }
 
   /** Reads what this node knows to be committed. Other nodes may know of newer commits. */
-  read(
-    route: GuardedRoute & Pick<ReadEndpoint, "run">,
-    request: RoutedRequest,
-    answer: Answering,
-    nowMs: number,
-  ): void {
+  read(route: ReadRoute, request: RoutedRequest, answer: Answering, nowMs: number): void {
     const state = this.#parts.log.store.read("committed");
     const run = (): Answer => {
       const { body, details } = withDetails(
@@ -68,12 +65,7 @@ export class Execution {
   }
 
   /** Reads on the primary. The read sees every write that was answered before it began. */
-  readNewest(
-    route: GuardedRoute & Pick<ReadEndpoint, "run">,
-    request: RoutedRequest,
-    answer: Answering,
-    nowMs: number,
-  ): void {
+  readNewest(route: ReadRoute, request: RoutedRequest, answer: Answering, nowMs: number): void {
     const ready = () => guard(answer, () => this.read(route, request, answer, nowMs));
     this.whenNewest({ ready, refuse: (error) => answer(refusal(error)) }, nowMs);
   }

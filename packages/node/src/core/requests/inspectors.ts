@@ -2,21 +2,15 @@
 import type { RoutedRequest } from "../../app/accept.js";
 import { MEMBER_PASS } from "../../app/callers.js";
 import { memberCertificates, nodeInfos } from "../state/tables.js";
-import { MemberPasses } from "./member-passes.js";
+import { passCheck } from "./member-passes.js";
 import type { NodeParts } from "./node-parts.js";
 
-export class Inspectors {
-  readonly #parts: NodeParts;
-  readonly #passes: MemberPasses;
+/** @returns a check that throws RequestError `unauthenticated`, `forbidden` or `overloaded`. */
+export function inspectorCheck(parts: NodeParts): (request: RoutedRequest, path: string, nowMs: number) => void {
+  const { config, log, callers, execution } = parts;
+  const requirePass = passCheck(parts);
 
-  constructor(parts: NodeParts) {
-    this.#parts = parts;
-    this.#passes = new MemberPasses(parts.config.suite);
-  }
-
-  /** @throws RequestError `unauthenticated`, `forbidden`, `overloaded`. */
-  require(request: RoutedRequest, path: string, nowMs: number): void {
-    const { config, machine, log, callers, execution } = this.#parts;
+  return (request, path, nowMs) => {
     const { inspect } = config.app;
     if (typeof inspect !== "function") return;
     const state = log.store.read("latest");
@@ -29,6 +23,6 @@ export class Inspectors {
     }
     const pass = request.headers[MEMBER_PASS];
     if (pass === undefined) execution.requireCaller(inspect, request, nowMs);
-    else this.#passes.require(pass, state, log.service.id, machine.timeOfDay(nowMs));
-  }
+    else requirePass(pass, nowMs);
+  };
 }

@@ -1,13 +1,12 @@
 /** Checks the passes with which members look into a service. `@sealane/wire/api` has the format. */
 
-import type { CryptoSuite } from "@sealane/crypto";
-import type { Reader } from "@sealane/kv";
 import { fromHex } from "@sealane/wire";
 import { memberPassBytes } from "@sealane/wire/api";
 import { BoundedMap } from "../../base/bounded-map.js";
 import { overloaded, RequestError } from "../../base/errors.js";
 import { readMember } from "../state/identity.js";
 import { memberCertificates } from "../state/tables.js";
+import type { NodeParts } from "./node-parts.js";
 
 /** The longest life of a pass. A ballot stays open as long. */
 const PASS_MS_MAX = 7 * 86_400_000;
@@ -19,25 +18,18 @@ const CHECKS_MAX = 20;
 const KNOWN_MAX = 1_024;
 const PASS = /^([0-9a-f]{64})\.([0-9]{1,15})\.([0-9a-f]{128}|[0-9a-f]{192})$/;
 
-export class MemberPasses {
-  readonly #suite: CryptoSuite;
+/** @returns a check that throws RequestError `unauthenticated` or `overloaded`. */
+export function passCheck({ config: { suite }, log, machine }: NodeParts): (pass: string, nowMs: number) => void {
   /** The service id for which each pass has a right signature. The oldest comes first. */
-  readonly #known = new BoundedMap<string, string>(KNOWN_MAX);
-  #second = 0;
-  #checks = 0;
+  const known = new BoundedMap<string, string>(KNOWN_MAX);
+  let spent = { second: 0, checks: 0 };
 
-  constructor(suite: CryptoSuite) {
-    this.#suite = suite;
-  }
-
-  /**
-   * @param now - The time of day, in ms since 1970.
-   * @throws RequestError `unauthenticated`, `overloaded`.
-   */
-  require(pass: string, state: Reader, serviceId: string, now: number): void {
+  return (pass, nowMs) => {
+    const now = machine.timeOfDay(nowMs);
+    const serviceId = log.service.id;
     const [, memberId = "", end, signature = ""] = PASS.exec(pass) ?? [];
     if (end === undefined) throw refused('This is not a member\'s pass. Make one with "sealane member pass".');
-    const certificate = state.map(memberCertificates).get(memberId);
+    const certificate = log.store.read("latest").map(memberCertificates).get(memberId);
     if (certificate === undefined)
       throw refused(`The key ${memberId} belongs to no member of this service. Use a member's key.`);
     const endMs = Number(end);
@@ -48,23 +40,18 @@ export class MemberPasses {
         "This member's pass lasts longer than 7 days. Make a shorter one, and check the clock of your machine.",
       );
     }
-    if (this.#known.get(pass) === serviceId) return;
-    this.#spendCheck(now);
-    const { publicKey } = readMember(this.#suite, certificate);
-    if (!this.#suite.verify(publicKey, memberPassBytes(serviceId, endMs), fromHex(signature))) {
+    if (known.get(pass) === serviceId) return;
+    const second = Math.floor(now / 1_000);
+    if (second !== spent.second) spent = { second, checks: 0 };
+    if (++spent.checks > CHECKS_MAX) throw overloaded("This node has checked too many passes in this second.");
+    const { publicKey } = readMember(suite, certificate);
+    if (!suite.verify(publicKey, memberPassBytes(serviceId, endMs), fromHex(signature))) {
       throw refused(
         "This member's pass is not signed for the current key of this service. Get the current service.pem from a node, and make a new pass.",
       );
     }
-    this.#known.set(pass, serviceId);
-  }
-
-  #spendCheck(now: number): void {
-    const second = Math.floor(now / 1_000);
-    if (second !== this.#second) [this.#second, this.#checks] = [second, 0];
-    this.#checks += 1;
-    if (this.#checks > CHECKS_MAX) throw overloaded("This node has checked too many passes in this second.");
-  }
+    known.set(pass, serviceId);
+  };
 }
 
 function refused(why: string): RequestError {

@@ -3,14 +3,14 @@ import { openApiOf } from "../../../app/openapi.js";
 import type { Feature } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import type { Issuers } from "./issuer-keys.js";
-import { Schedule } from "./schedule.js";
+import { schedule } from "./schedule.js";
 
 export function application(parts: NodeParts, issuers: Issuers): Feature {
   const { app } = parts.config;
   let description: object | undefined;
   return {
     endpoints: app.routes.filter((route) => route.type !== "history"),
-    duties: [issuers, new Schedule(parts)],
+    duties: [issuers, schedule(parts)],
     routes: {
       "GET /openapi.json": {
         type: "local",

@@ -23,52 +23,45 @@ import type { NodeParts } from "../../requests/node-parts.js";
  */
 const STEP_BACK_MS = 60_000;
 
-export class Schedule implements Duty {
-  readonly #scheduled: readonly (readonly [name: string, scheduled: Scheduled])[];
-  readonly #fit: ApplicationFit;
-  readonly #random: Random;
-  readonly #outputs: NodeParts["outputs"];
-  /** A clock that is ahead would end entries too early. */
-  readonly needsClock = true;
-  dueAt = 0;
+export function schedule({ config: { app, suite }, outputs }: NodeParts): Duty {
+  const all = Object.entries(app.scheduled);
+  const fit = new ApplicationFit(app);
+  const random = new Random(suite);
+  // A clock that is ahead would end entries too early.
+  const duty = { needsClock: true, dueAt: 0, take };
 
-  constructor({ config: { app, suite }, outputs }: NodeParts) {
-    this.#scheduled = Object.entries(app.scheduled);
-    this.#fit = new ApplicationFit(app);
-    this.#random = new Random(suite);
-    this.#outputs = outputs;
-  }
-
-  take(store: Store, now: number): WriteSet {
-    this.dueAt = nextEndMs(store);
-    if (this.dueAt <= now) return removeEnded(store, now);
-    if (this.#fit.in(store.read("latest")) !== "fits") return [];
-    for (const [name, scheduled] of this.#scheduled) {
+  function take(store: Store, now: number): WriteSet {
+    duty.dueAt = nextEndMs(store);
+    if (duty.dueAt <= now) return removeEnded(store, now);
+    if (fit.in(store.read("latest")) !== "fits") return [];
+    for (const [name, scheduled] of all) {
       const dueMs = store.read("latest").map(scheduledRuns).get(name)?.dueMs;
       const latestMs = now + scheduled.everyMs + Math.max(scheduled.everyMs, STEP_BACK_MS);
       if (dueMs === undefined || dueMs <= now || dueMs > latestMs) {
-        this.dueAt = now;
-        return this.#run(name, scheduled, store, now, dueMs !== undefined && dueMs <= now);
+        duty.dueAt = now;
+        return runAndPlan(name, scheduled, store, now, dueMs !== undefined && dueMs <= now);
       }
-      this.dueAt = Math.min(this.dueAt, dueMs);
+      duty.dueAt = Math.min(duty.dueAt, dueMs);
     }
     return [];
   }
 
   /** @param isDue - False when only the next run is to be planned. */
-  #run(name: string, { everyMs, run }: Scheduled, store: Store, now: number, isDue: boolean): WriteSet {
+  function runAndPlan(name: string, { everyMs, run }: Scheduled, store: Store, now: number, isDue: boolean): WriteSet {
     const next = { dueMs: (Math.floor(now / everyMs) + 1) * everyMs };
     const tx = beginWithEnds(store);
     try {
-      if (isDue) atOnce(run(tx, { now, random: this.#random }));
+      if (isDue) atOnce(run(tx, { now, random }));
       tx.map(scheduledRuns).put(name, next);
       return tx.writeSet();
     } catch (error) {
       const failure = failureText(error);
-      this.#outputs.observe?.({ type: "application-failed", what: `scheduled "${name}"`, why: failure });
+      outputs.observe?.({ type: "application-failed", what: `scheduled "${name}"`, why: failure });
       const failed = store.begin();
       failed.map(scheduledRuns).put(name, { ...next, failure });
       return failed.writeSet();
     }
   }
+
+  return duty;
 }

@@ -12,7 +12,7 @@ import type { NodeParts } from "../../requests/node-parts.js";
 import { type NodeInfo, nodeInfos, type RecordedNode } from "../../state/tables.js";
 import type { Membership } from "../membership/membership.js";
 import { JoinerQuotes } from "./joiner-quotes.js";
-import { Returns } from "./returns.js";
+import { returns } from "./returns.js";
 import { modeIn, policyIn, RULE_ACTIONS } from "./rules.js";
 
 export function attestation(parts: NodeParts, membership: Membership): Feature {
@@ -45,7 +45,7 @@ export function attestation(parts: NodeParts, membership: Membership): Feature {
     },
     actions: RULE_ACTIONS,
     admit,
-    duties: attested ? [new Returns(parts, membership, admit)] : [],
+    duties: attested ? [returns(parts, membership, admit)] : [],
   };
 }
 

@@ -20,32 +20,22 @@ import { modeIn } from "./rules.js";
 /** A joiner that has not asked for this many ms may have stopped again. It asks every 250 ms. */
 const ASKED_MS_MAX = 1_000;
 
-export class Returns implements Duty {
-  readonly #parts: NodeParts;
-  readonly #membership: Membership;
-  readonly #quotes: JoinerQuotes;
-  #lookedMs = Number.NEGATIVE_INFINITY;
+export function returns({ config, log }: NodeParts, membership: Membership, quotes: JoinerQuotes): Duty {
+  let lookedMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: NodeParts, membership: Membership, quotes: JoinerQuotes) {
-    this.#parts = parts;
-    this.#membership = membership;
-    this.#quotes = quotes;
-  }
-
-  take(store: Store, timeOfDay: number, nowMs: number): WriteSet {
-    const { config, log } = this.#parts;
-    if (nowMs - this.#lookedMs < config.timing.heartbeatMs) return [];
-    this.#lookedMs = nowMs;
+  function take(store: Store, timeOfDay: number, nowMs: number): WriteSet {
+    if (nowMs - lookedMs < config.timing.heartbeatMs) return [];
+    lookedMs = nowMs;
     const latest = store.read("latest");
     if (modeIn(latest)?.returns !== true) return [];
     for (const old of log.state.nodes) {
-      const nodeId = old.status === "trusted" ? this.#successorOf(latest, old, nowMs) : undefined;
+      const nodeId = old.status === "trusted" ? successorOf(latest, old, nowMs) : undefined;
       if (nodeId === undefined) continue;
       const type = latest.map(nodeInfos).get(old.id)?.spare || old.spare ? "trust-spare" : "trust-node";
       const tx = store.begin();
       try {
         const action = { type, nodeId, host: parseAddress(old.apiAddress).host } as const;
-        this.#membership.actions[type].prepare(tx, action, timeOfDay)();
+        membership.actions[type].prepare(tx, action, timeOfDay)();
         return tx.writeSet();
       } catch (error) {
         // A ballot would be refused too, mostly because the old node has not been silent for long.
@@ -55,18 +45,20 @@ export class Returns implements Duty {
     return [];
   }
 
-  #successorOf(latest: Reader, old: RecordedNode, nowMs: number): NodeId | undefined {
-    const asking = this.#membership.joiners.askingFor(old, nowMs - ASKED_MS_MAX);
+  function successorOf(latest: Reader, old: RecordedNode, nowMs: number): NodeId | undefined {
+    const asking = membership.joiners.askingFor(old, nowMs - ASKED_MS_MAX);
     if (asking.length === 0) return undefined;
     const infos = latest.map(nodeInfos);
     const certificate = endorsedCertificate(latest, old.id);
     const { host } = parseAddress(old.apiAddress);
-    if (certificate === undefined || !isEndorsedFor(this.#parts.config.suite, certificate, host)) return undefined;
+    if (certificate === undefined || !isEndorsedFor(config.suite, certificate, host)) return undefined;
     const chipId = infos.get(old.id)?.claims?.chipId;
     return asking.findLast((id) => {
-      const claims = this.#quotes.claimsOf(id);
+      const claims = quotes.claimsOf(id);
       const isNew = (infos.get(id)?.status ?? "Pending") === "Pending";
       return isNew && claims?.format === "AMD_SEV_SNP_v1" && claims.chipId === chipId;
     });
   }
+
+  return { take };
 }

@@ -36,6 +36,7 @@ export function prepareNewSecret(
   secrets: SecretsState,
   current = secrets.current.from,
 ): () => void {
+  const { wrapping } = secrets;
   const { from } = secrets.current;
   if (current > from)
     throw conflict(
@@ -54,25 +55,25 @@ export function prepareNewSecret(
     throw overloaded("A node is being removed.");
   }
   const keylessNode = nodes.find(({ id }) => tx.map(nodeInfos).get(id)?.encryption_pub_key === undefined);
-  if (secrets.wrapping === undefined || keylessNode !== undefined) {
+  if (wrapping === undefined || keylessNode !== undefined) {
     const who = keylessNode === undefined ? "the primary" : `node ${keylessNode.id}`;
     throw conflict(
       `The ledger secret cannot be changed, because ${who} has no encryption key. Replace that node first.`,
     );
   }
-  return () => rotateLedgerSecret(tx, suite, secrets);
+  return () => rotateLedgerSecret(tx, suite, wrapping, secrets.current);
 }
 
-function rotateLedgerSecret(tx: Transaction, suite: CryptoSuite, { wrapping, current }: SecretsState): void {
+function rotateLedgerSecret(tx: Transaction, suite: CryptoSuite, wrapping: KeyWrapping, current: LedgerSecret): void {
   const secret = suite.randomBytes(LEDGER_SECRET_BYTES);
   try {
     const shares = networkNodes(tx, tx)
       .filter(({ status }) => status === "trusted")
       .map(({ id }) => {
-        const wrapped = wrapping?.wrap(tx.map(nodeInfos).get(id)?.encryption_pub_key ?? "", secret);
-        return [id, [{ version: null, encrypted_secret: base64(wrapped ?? new Uint8Array(0)) }]] as const;
+        const wrapped = wrapping.wrap(tx.map(nodeInfos).get(id)?.encryption_pub_key ?? "", secret);
+        return [id, [{ version: null, encrypted_secret: base64(wrapped) }]] as const;
       });
-    if (wrapping !== undefined) writeShares(tx, suite, wrapping, { key: secret }, current);
+    writeShares(tx, suite, wrapping, { key: secret }, current);
     tx.map(encryptedLedgerSecrets).put(SINGLE, Object.fromEntries(shares.map(([id, share]) => [id, [...share]])));
   } catch (cause) {
     if (!(cause instanceof CryptoError)) throw cause;

@@ -17,34 +17,24 @@ const ROUTE = patternOf("GET /node/maps");
 const NOBODY = "This application lets nobody browse private maps and callers. Give `browse` to its `defineApp`.";
 
 /** The rights of one request, at one moment. */
-export class MapRights {
-  readonly #parts: NodeParts;
-  readonly #request: RoutedRequest;
-  readonly #nowMs: number;
+export function mapRights({ config, execution, log }: NodeParts, request: RoutedRequest, nowMs: number) {
   /** A token costs a signature, so the list of maps identifies its caller only once. */
-  #identified: { readonly caller: Caller | undefined } | RequestError | undefined;
-
-  constructor(parts: NodeParts, request: RoutedRequest, nowMs: number) {
-    this.#parts = parts;
-    this.#request = request;
-    this.#nowMs = nowMs;
-  }
+  let identified: { readonly caller: Caller | undefined } | RequestError | undefined;
 
   /** @returns why the request may not see the keys and values of a map; undefined if it may. */
-  refusalOfData(map: string): RequestError | undefined {
+  function refusalOfData(map: string): RequestError | undefined {
     if (!MAP_NAME.test(map))
       return malformed(`The name of a map has 1 to ${MAP_NAME_CHARS_MAX} printable ASCII characters.`);
     if (!isProvable(map)) return new RequestError("forbidden", "Nodes keep the maps sealane.* for themselves.");
-    return isPublicMap(map) || this.#parts.config.app.shownMaps.has(map) ? undefined : this.#refusalOfBrowsing(map);
+    return isPublicMap(map) || config.app.shownMaps.has(map) ? undefined : refusalOfBrowsing(map);
   }
 
   /** Who has changed a map is private, even if the map is public. */
-  refusalOfCallers(map: string): RequestError | undefined {
-    return this.#parts.config.app.shownMaps.has(callerOfEntry.name) ? undefined : this.#refusalOfBrowsing(map);
+  function refusalOfCallers(map: string): RequestError | undefined {
+    return config.app.shownMaps.has(callerOfEntry.name) ? undefined : refusalOfBrowsing(map);
   }
 
-  #refusalOfBrowsing(map: string): RequestError | undefined {
-    const { config, execution, log } = this.#parts;
+  function refusalOfBrowsing(map: string): RequestError | undefined {
     const { browse, browsedMaps } = config.app;
     if (config.development === true || browsedMaps?.has(map) === true) return undefined;
     if (browse === undefined) return new RequestError("forbidden", NOBODY);
@@ -59,9 +49,11 @@ export class MapRights {
         throw error;
       }
     };
-    this.#identified ??= refusing(() => ({ caller: execution.identify(state, this.#request, false, this.#nowMs) }));
-    if (this.#identified instanceof RequestError) return this.#identified;
-    const { caller } = this.#identified;
+    identified ??= refusing(() => ({ caller: execution.identify(state, request, false, nowMs) }));
+    if (identified instanceof RequestError) return identified;
+    const { caller } = identified;
     return refusing(() => void requireAllowed(browse, state, caller, { map }));
   }
+
+  return { refusalOfData, refusalOfCallers };
 }

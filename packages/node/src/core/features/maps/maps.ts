@@ -17,7 +17,7 @@ import type { NodeParts } from "../../requests/node-parts.js";
 import { endpointQuestion } from "../history/endpoint-question.js";
 import { filteredChanges } from "./map-changes.js";
 import { keysQuestion } from "./map-keys.js";
-import { MapRights } from "./map-rights.js";
+import { mapRights } from "./map-rights.js";
 
 const HISTORY = ["from", "to", "limit", "order", "watch", "times", "proof"];
 
@@ -30,7 +30,7 @@ export function maps(parts: NodeParts, questions: Questions): Feature {
   const allowed = (request: RoutedRequest, nowMs: number, namesCallers: boolean): ShownMap => {
     const { params, query } = request;
     const { map = "" } = params;
-    const rights = new MapRights(parts, request, nowMs);
+    const rights = mapRights(parts, request, nowMs);
     const ofData = rights.refusalOfData(map);
     if (ofData !== undefined) throw ofData;
     const ofCallers = rights.refusalOfCallers(map);
@@ -65,7 +65,7 @@ export function maps(parts: NodeParts, questions: Questions): Feature {
       type: "later",
       run(request, { answer }, nowMs) {
         refuseBody(request.body);
-        const list = () => answer(jsonAnswer(200, listOf(state, new MapRights(parts, request, nowMs))));
+        const list = () => answer(jsonAnswer(200, listOf(state, mapRights(parts, request, nowMs))));
         questions.whenCurrent(request, "now", answer, nowMs, list);
       },
     },
@@ -92,7 +92,7 @@ export function maps(parts: NodeParts, questions: Questions): Feature {
   return { routes };
 }
 
-function listOf(state: Reader, rights: MapRights): object {
+function listOf(state: Reader, rights: ReturnType<typeof mapRights>): object {
   // A map whose last key was removed still has a past. The keys before these names are buckets.
   const emptied = Array.from(state.entries(REMOVED_TABLE, { gte: Uint8Array.of(1) }), ([name]) => fromUtf8(name));
   const names = [...new Set([...state.maps(), ...emptied])].filter(isProvable).sort();

@@ -13,7 +13,7 @@ import { Machine } from "../../state/machine.js";
 import { configuration, type NodeInfo, nodeInfos } from "../../state/tables.js";
 import { JoinerQuotes } from "../attestation/joiner-quotes.js";
 import { genesisOf } from "../governance/genesis.js";
-import { Admissions } from "./admissions.js";
+import { admissions } from "./admissions.js";
 
 /** The log of a service's first node. It has trusted a joiner that has not taken part yet. */
 class World {
@@ -53,7 +53,7 @@ class World {
     this.trustedAt = this.log.append(trust.writeSet(), 0).seqno;
     this.log.handleFlush(0);
     this.features = new FeatureList(this.log, new Machine(new OutputQueue()), [
-      { duties: [new Admissions(this.log, 100)] },
+      { duties: [admissions(this.log, 100)] },
     ]);
   }
 

@@ -9,10 +9,10 @@
  * later cannot get them.
  */
 import type { Reader, Store } from "@sealane/kv";
-import type { NodeId, Seqno, WriteSet } from "@sealane/wire";
+import type { WriteSet } from "@sealane/wire";
 import type { Duty } from "../../feature.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
-import { type NodeInfo, nodeInfos, participationOf, type RecordedNode } from "../../state/tables.js";
+import { nodeInfos, participationOf, type RecordedNode } from "../../state/tables.js";
 import { admitNode } from "./node-records.js";
 
 /**
@@ -21,26 +21,20 @@ import { admitNode } from "./node-records.js";
  */
 export const BEHIND_MAX = 1_000;
 
-export class Admissions implements Duty {
-  readonly #log: ReplicatedLog;
-  readonly #silentMsMax: number;
-  /** The records from which `#waiting` was made. */
-  #nodes: readonly RecordedNode[] = [];
-  #waiting: readonly { readonly id: NodeId; readonly info: NodeInfo; readonly trustedIn: Seqno }[] = [];
+/** @param silentMsMax - A node that has been silent for longer may have died since. */
+export function admissions(log: ReplicatedLog, silentMsMax: number): Duty {
+  /** The records from which `waiting` was made. */
+  let known: readonly RecordedNode[] = [];
+  let waiting: ReturnType<typeof waitingIn> = [];
 
-  /** @param silentMsMax - A node that has been silent for longer may have died since. */
-  constructor(log: ReplicatedLog, silentMsMax: number) {
-    this.#log = log;
-    this.#silentMsMax = silentMsMax;
-  }
-
-  take(store: Store, _timeOfDay: number, nowMs: number): WriteSet {
-    const { replica, state } = this.#log;
-    if (this.#nodes !== state.nodes) this.#findWaiting(store.read("latest"), state.nodes);
-    const next = this.#waiting.find(({ id, trustedIn }) => {
+  function take(store: Store, _timeOfDay: number, nowMs: number): WriteSet {
+    const { replica, state } = log;
+    if (known !== state.nodes) waiting = waitingIn(store.read("latest"), state.nodes);
+    known = state.nodes;
+    const next = waiting.find(({ id, trustedIn }) => {
       // The replica ignores a late acknowledgement of entries that were rolled back.
       const peer = replica.peers.find(({ node }) => node === id);
-      if (peer === undefined || nowMs - peer.lastAckMs > this.#silentMsMax) return false;
+      if (peer === undefined || nowMs - peer.lastAckMs > silentMsMax) return false;
       return peer.matchSeqno >= trustedIn && replica.lastSeqno - peer.matchSeqno <= BEHIND_MAX;
     });
     if (next === undefined) return [];
@@ -49,13 +43,14 @@ export class Admissions implements Duty {
     return tx.writeSet();
   }
 
-  #findWaiting(latest: Reader, nodes: readonly RecordedNode[]): void {
-    this.#nodes = nodes;
-    this.#waiting = nodes.flatMap(({ id, status }) => {
-      const info = status === "trusted" ? latest.map(nodeInfos).get(id) : undefined;
-      const trustedIn = latest.map(nodeInfos).versionOf(id)?.seqno;
-      if (info === undefined || trustedIn === undefined) return [];
-      return info.joined && participationOf(latest, id, info) !== "learner" ? [] : { id, info, trustedIn };
-    });
-  }
+  return { take };
+}
+
+function waitingIn(latest: Reader, nodes: readonly RecordedNode[]) {
+  return nodes.flatMap(({ id, status }) => {
+    const info = status === "trusted" ? latest.map(nodeInfos).get(id) : undefined;
+    const trustedIn = latest.map(nodeInfos).versionOf(id)?.seqno;
+    if (info === undefined || trustedIn === undefined) return [];
+    return info.joined && participationOf(latest, id, info) !== "learner" ? [] : { id, info, trustedIn };
+  });
 }

@@ -14,7 +14,7 @@ import type { RoutedRequest } from "../../../app/accept.js";
 import { conflict, RequestError } from "../../../base/errors.js";
 import { type Answer, guard, jsonAnswer } from "../../../base/request.js";
 import { SINGLE, serviceFormats } from "../../../base/tables.js";
-import type { WaitingClient } from "../../feature.js";
+import type { Handler, WaitingClient } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { nodeCurves } from "../../state/identity.js";
 import { endorsedCertificates, nodeInfos } from "../../state/tables.js";
@@ -28,29 +28,23 @@ import type { WaitingJoiners } from "./waiting-joiners.js";
  */
 const READS_MAX = 16;
 
-export class JoinerEndpoint {
-  readonly #parts: NodeParts;
-  readonly #waiting: WaitingJoiners;
-  #reading = 0;
-
-  constructor(parts: NodeParts, waiting: WaitingJoiners) {
-    this.#parts = parts;
-    this.#waiting = waiting;
-  }
+export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handler {
+  const { config, outputs, machine, log, entryReads, callers, features } = parts;
+  let reading = 0;
 
   /**
    * @throws RequestError `forbidden` when the client does not prove that it holds the joiner's key,
    * or when the service does not allow the curve of that key. Also WireError, CertificateError and
    * CryptoError.
    */
-  handleRequest(input: RoutedRequest, { remoteAddress, answer }: WaitingClient, nowMs: number): void {
+  function run(input: RoutedRequest, { remoteAddress, answer }: WaitingClient, nowMs: number): void {
     const request = parseJoinRequest(parseExactJson(input.body));
-    const id = this.#provenId(request, input.callerCertificate);
-    this.#requireFormats(input.query.formats);
-    this.#whenChecked(
+    const id = provenId(request, input.callerCertificate);
+    requireFormats(input.query.formats);
+    whenChecked(
       request.startupSeqno ?? seqno(0),
       (canServe, atMs) =>
-        guard(answer, () => answer(this.#answer(id, request, { remoteAddress, target: input.target }, canServe, atMs))),
+        guard(answer, () => answer(answerTo(id, request, { remoteAddress, target: input.target }, canServe, atMs))),
       nowMs,
     );
   }
@@ -58,14 +52,14 @@ export class JoinerEndpoint {
   /**
    * @param known - The newest formats that the joiner knows. Only release 0.1.0 does not say it.
    */
-  #requireFormats(known: string | undefined): void {
+  function requireFormats(known: string | undefined): void {
     if (known === undefined) {
       throw conflict(
         "The joining node runs Sealane 0.1.0, which cannot work together with later releases. " +
           "Stop all nodes that run it, upgrade them, and start them again.",
       );
     }
-    const needs = this.#parts.log.store.read("latest").map(serviceFormats).get(SINGLE);
+    const needs = log.store.read("latest").map(serviceFormats).get(SINGLE);
     if (needs === undefined || Number(known) >= needs.formats) return;
     throw conflict(
       `This service uses formats ${needs.formats}, which the release of Sealane on the joining node does not know. ` +
@@ -73,15 +67,15 @@ export class JoinerEndpoint {
     );
   }
 
-  #provenId({ publicKey }: JoinRequest, certificate: Uint8Array | undefined): NodeId {
-    const caller = certificate === undefined ? undefined : this.#parts.callers.of(certificate);
+  function provenId({ publicKey }: JoinRequest, certificate: Uint8Array | undefined): NodeId {
+    const caller = certificate === undefined ? undefined : callers.of(certificate);
     if (caller === undefined || !equalBytes(caller.publicKey.spki, fromBase64(publicKey))) {
       throw new RequestError(
         "forbidden",
         "The client certificate is not for the key in this request. Send the request with a certificate for that key.",
       );
     }
-    const curves = nodeCurves(this.#parts.log.service.keyPair.publicKey.curve);
+    const curves = nodeCurves(log.service.keyPair.publicKey.curve);
     if (curves.includes(caller.publicKey.curve)) return caller.id;
     throw new RequestError(
       "forbidden",
@@ -96,17 +90,16 @@ export class JoinerEndpoint {
    * @param startupSeqno - The seqno of the joiner's snapshot; 0 without one.
    * @param then - Called once, now or when the host has read the entry.
    */
-  #whenChecked(startupSeqno: Seqno, then: (canServe: boolean, nowMs: number) => void, nowMs: number): void {
-    const { log, entryReads } = this.#parts;
+  function whenChecked(startupSeqno: Seqno, then: (canServe: boolean, nowMs: number) => void, nowMs: number): void {
     const first = seqno(startupSeqno + 1);
     const isInMemory = first > log.replica.lastSeqno || log.state.entryAt(first) !== undefined;
-    if (isInMemory || this.#reading >= READS_MAX) {
+    if (isInMemory || reading >= READS_MAX) {
       then(true, nowMs);
       return;
     }
-    this.#reading += 1;
+    reading += 1;
     entryReads.read({ from: first, through: first, bytesMax: 1 }, (entries, readMs) => {
-      this.#reading -= 1;
+      reading -= 1;
       then(entries.length > 0, readMs);
     });
   }
@@ -118,20 +111,19 @@ export class JoinerEndpoint {
    * `startup-seqno-old` when this node cannot serve it; `no-quorum` when no primary is known; and
    * those of the features' checks.
    */
-  #answer(
+  function answerTo(
     id: NodeId,
     request: JoinRequest,
     { remoteAddress, target }: { readonly remoteAddress: string | undefined; readonly target: string },
     canServe: boolean,
     nowMs: number,
   ): Answer {
-    const { log, outputs, machine, features } = this.#parts;
     const { admit } = features();
     const latest = log.store.read("latest");
-    const admission = this.#admission(id);
+    const admission = admissionOf(id);
     // A backup that is behind may not know yet what the members allow.
     if (admission !== undefined || log.standing.role === "primary") {
-      const sender = { remoteAddress, isExpected: admission !== undefined || this.#waiting.isReserved(id) };
+      const sender = { remoteAddress, isExpected: admission !== undefined || waiting.isReserved(id) };
       admit.checkRequest(latest, id, request, sender, machine.timeOfDay(nowMs));
     }
     if (admission !== undefined) {
@@ -148,7 +140,7 @@ export class JoinerEndpoint {
     if (!canServe) throw tooOld(request);
     assertMayAsk(latest, id, request, admit, log.state.nodes);
     const { apiAddress } = request;
-    if (this.#waiting.add(id, request, remoteAddress, nowMs)) outputs.observe?.({ type: "joiner", id, apiAddress });
+    if (waiting.add(id, request, remoteAddress, nowMs)) outputs.observe?.({ type: "joiner", id, apiAddress });
     return jsonAnswer(200, { status: "pending", nodeId: id } satisfies JoinResponse);
   }
 
@@ -159,9 +151,8 @@ export class JoinerEndpoint {
    * joiner it can commit only after the joiner takes part, because both configurations count
    * (docs/spec/consensus.md §10.1).
    */
-  #admission(id: NodeId): JoinResponse | undefined {
-    const { suite } = this.#parts.config;
-    const { replica, state, store, service } = this.#parts.log;
+  function admissionOf(id: NodeId): JoinResponse | undefined {
+    const { replica, state, store, service } = log;
     const latest = store.read("latest");
     const info = latest.map(nodeInfos).get(id);
     if (info?.status !== "Trusted") return undefined;
@@ -177,7 +168,7 @@ export class JoinerEndpoint {
       nodeId: id,
       network: {
         serviceCertificate: pemEncode("CERTIFICATE", service.certificate),
-        servicePrivateKey: pemEncode("PRIVATE KEY", suite.exportPrivateKey(service.keyPair.privateKey)),
+        servicePrivateKey: pemEncode("PRIVATE KEY", config.suite.exportPrivateKey(service.keyPair.privateKey)),
         endorsedCertificate: certificate,
         // The joiner's snapshot may be newer than the entry that brought a secret, so the joiner
         // gets all secrets that cannot be rolled back. It learns later ones from the ledger.
@@ -190,6 +181,8 @@ export class JoinerEndpoint {
       },
     };
   }
+
+  return { type: "later", parameters: ["formats"], run };
 }
 
 function tooOld({ startupSeqno = seqno(0) }: JoinRequest): RequestError {
