@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { ClockWatch } from "./clock-watch.js";
+import { clockWatch } from "./clock-watch.js";
 
 /** @param answers - What each other node says, in turn. */
 async function compare(...answers: (number | undefined)[][]): Promise<number[]> {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const found: number[] = [];
-  const watch = new ClockWatch({
+  const watch = clockWatch({
     others: () => answers[0]?.map((_, index) => `${index}`) ?? [],
     knowsPrimary: () => true,
     ask: async (address) => (answers.length > 1 ? answers[0] : answers.at(-1))?.[Number(address)],
@@ -39,7 +39,7 @@ test("waits for the first answer, but not for ever", async () => {
 function watched(answers: (number | undefined)[], knowsPrimary: boolean) {
   vi.useFakeTimers();
   const found: number[] = [];
-  const watch = new ClockWatch({
+  const watch = clockWatch({
     others: () => ["0", "1"],
     knowsPrimary: () => knowsPrimary,
     ask: async (address) => answers[Number(address)],

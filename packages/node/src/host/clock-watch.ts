@@ -15,35 +15,27 @@ export interface ClockWatchParts {
   readonly onCompared: (aheadMs: number) => void;
 }
 
-export class ClockWatch {
-  readonly #parts: ClockWatchParts;
-  #timer: NodeJS.Timeout | undefined;
+export function clockWatch({ others, knowsPrimary, ask, onCompared }: ClockWatchParts) {
+  let timer: NodeJS.Timeout | undefined;
   /** The number of comparisons. A newer one replaces one that still runs. */
-  #begun = 0;
+  let begun = 0;
 
-  constructor(parts: ClockWatchParts) {
-    this.#parts = parts;
-  }
-
-  /** Forgets earlier results. Compares now, and from then on regularly. */
-  compare(): Promise<void> {
-    return this.#compare(new ClockComparisons());
-  }
-
-  async #compare(comparisons: ClockComparisons): Promise<void> {
-    clearTimeout(this.#timer);
-    const number = ++this.#begun;
-    const { others, knowsPrimary, ask, onCompared } = this.#parts;
+  /** Compares now, and from then on regularly. Without an argument, it forgets earlier results. */
+  async function compare(comparisons = new ClockComparisons()): Promise<void> {
+    clearTimeout(timer);
+    const number = ++begun;
     const urls = others();
     const answers = urls.length === 0 ? [] : await Promise.all(urls.map(ask));
-    if (number !== this.#begun) return;
+    if (number !== begun) return;
     const { aheadMs, againInMs } = comparisons.handleAnswers(answers, knowsPrimary());
-    this.#timer = setTimeout(() => void this.#compare(comparisons), againInMs).unref();
+    timer = setTimeout(() => void compare(comparisons), againInMs).unref();
     if (aheadMs !== undefined) onCompared(aheadMs);
   }
 
-  stop(): void {
-    this.#begun++;
-    clearTimeout(this.#timer);
+  function stop(): void {
+    begun++;
+    clearTimeout(timer);
   }
+
+  return { compare, stop };
 }

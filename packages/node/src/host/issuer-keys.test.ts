@@ -1,7 +1,7 @@
 import { createServer, type RequestListener } from "node:http";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Input, Role } from "../core/index.js";
-import { fetchIssuerKeys, IssuerFollower } from "./issuer-keys.js";
+import { fetchIssuerKeys, issuerFollower } from "./issuer-keys.js";
 
 const CONFIGURATION = "/.well-known/openid-configuration";
 const KEY = { kty: "OKP", crv: "Ed25519", x: "AAAA" };
@@ -39,7 +39,7 @@ it("hands in the keys again without another question, and asks again when somebo
       if (input.type === "issuer-fetched" && seen.push(input.problem ?? "fetched") === 5) follower.fetchNow();
     },
   };
-  const follower = new IssuerFollower(url, host, (event) => "state" in event && event.state === "idle" && end.abort());
+  const follower = issuerFollower(url, host, (event) => "state" in event && event.state === "idle" && end.abort());
   await follower.follow(end.signal);
   expect(seen).toEqual(["keys after 3", "fetched", "keys after 3", "keys after 6", "fetched"]);
 });

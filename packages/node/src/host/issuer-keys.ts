@@ -6,6 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { errorCode, errorMessage, fieldsOf } from "@sealane/wire";
 import { type IssuerKeys, parseIssuerKeys } from "@sealane/wire/api";
 import { Agent, type Dispatcher, EnvHttpProxyAgent, fetch } from "undici";
+import { causesOf } from "../base/errors.js";
 import type { NodeEvent } from "../base/events.js";
 import type { Input } from "../core/input.js";
 import type { NodeCore } from "../core/node-core.js";
@@ -21,7 +22,6 @@ const TIMEOUT_MS = 10_000;
 const LOOK_MS = 1_000;
 const ANSWER_BYTES_MAX = 256 * 1024;
 const REDIRECTS_MAX = 3;
-const CAUSES_MAX = 4;
 const THIS_MACHINE = ["127.0.0.1", "localhost", "[::1]"];
 /** The codes with which OpenSSL says that it does not know who signed a certificate. */
 const UNKNOWN_AUTHORITY = /SELF_SIGNED_CERT|^UNABLE_TO_/;
@@ -36,37 +36,26 @@ interface Host {
  * Fetches the keys again and again while this node leads, because only the primary records them. A
  * new primary fetches them at once.
  */
-export class IssuerFollower {
-  readonly #issuer: string;
-  readonly #host: Host;
-  readonly #observer: ((event: NodeEvent) => void) | undefined;
+export function issuerFollower(issuer: string, host: Host, observer?: (event: NodeEvent) => void) {
   /** Aborted when somebody wants a fetch before it is due. */
-  #wanted = new AbortController();
+  let wanted = new AbortController();
 
-  constructor(issuer: string, host: Host, observer?: (event: NodeEvent) => void) {
-    this.#issuer = issuer;
-    this.#host = host;
-    this.#observer = observer;
-  }
-
-  fetchNow(): void {
-    this.#wanted.abort();
+  function fetchNow(): void {
+    wanted.abort();
   }
 
   /** Resolves when `signal` is aborted. */
-  async follow(signal: AbortSignal): Promise<void> {
-    const issuer = this.#issuer;
-    const host = this.#host;
+  async function follow(signal: AbortSignal): Promise<void> {
     // The core gets the keys again and again, because a busy primary refuses to record them, and an
     // election can undo what it has recorded.
     const take = (keys: IssuerKeys): void => host.handle({ type: "issuer-keys", issuer, keys });
-    signal.addEventListener("abort", () => this.#wanted.abort(), { once: true });
+    signal.addEventListener("abort", fetchNow, { once: true });
     let keys: IssuerKeys | undefined;
     for (let dueMs = 0; !signal.aborted; ) {
-      const isDue = this.#wanted.signal.aborted || nowMs() >= dueMs;
-      this.#wanted = new AbortController();
+      const isDue = wanted.signal.aborted || nowMs() >= dueMs;
+      wanted = new AbortController();
       if (host.core.role !== "primary") {
-        if (dueMs > 0) this.#observer?.({ type: "issuer", issuer, state: "idle", atMs: nowMs() });
+        if (dueMs > 0) observer?.({ type: "issuer", issuer, state: "idle", atMs: nowMs() });
         dueMs = 0;
         keys = undefined;
       } else if (isDue) {
@@ -77,13 +66,15 @@ export class IssuerFollower {
         if (keys !== undefined) take(keys);
         host.handle({ type: "issuer-fetched", issuer, problem });
         const outcome = problem === undefined ? { state: "fetched" as const } : { state: "failed" as const, problem };
-        this.#observer?.({ type: "issuer", issuer, ...outcome, atMs: nowMs() });
+        observer?.({ type: "issuer", issuer, ...outcome, atMs: nowMs() });
         dueMs = nowMs() + (problem === undefined ? REFRESH_MS : RETRY_MS);
       } else if (keys !== undefined) take(keys);
       // This rejects only to end the pause early.
-      await delay(LOOK_MS, undefined, { signal: this.#wanted.signal, ref: false }).catch(() => {});
+      await delay(LOOK_MS, undefined, { signal: wanted.signal, ref: false }).catch(() => {});
     }
   }
+
+  return { follow, fetchNow };
 }
 
 /** @throws an error whose message is a sentence with the address and the reason. */
@@ -151,9 +142,7 @@ async function getJson(first: URL, { dispatcher, isLocal, signal }: Asking): Pro
 /** `fetch` says only "fetch failed". The reason is its last cause. */
 function reasonOf(error: unknown): string {
   if (error instanceof SyntaxError) return "its answer is not JSON";
-  let cause = error;
-  for (let depth = 0; depth < CAUSES_MAX && error instanceof TypeError; depth += 1)
-    cause = fieldsOf(cause).cause ?? cause;
+  const cause = error instanceof TypeError ? (causesOf(error.cause).at(-1) ?? error) : error;
   const code = errorCode(cause) ?? "";
   if (UNKNOWN_AUTHORITY.test(code))
     return "its certificate is from an unknown authority, which NODE_EXTRA_CA_CERTS can name";

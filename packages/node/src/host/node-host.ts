@@ -17,11 +17,11 @@ import type { Output } from "../core/output.js";
 import { NOTHING_YET } from "../core/state/restart.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
-import { SnapshotEndpoint } from "./api/snapshot-endpoint.js";
-import { ClockWatch } from "./clock-watch.js";
+import { snapshotEndpoint } from "./api/snapshot-endpoint.js";
+import { clockWatch } from "./clock-watch.js";
 import type { SnapshotFileOutput } from "./directory/snapshot-store.js";
 import { Storage } from "./directory/storage.js";
-import { IssuerFollower } from "./issuer-keys.js";
+import { issuerFollower } from "./issuer-keys.js";
 import { askNetwork, otherUrls } from "./joining/ask-network.js";
 import type { Asker } from "./joining/node-client.js";
 import type { Ports } from "./ports.js";
@@ -46,10 +46,10 @@ export class NodeHost {
   readonly #files: Pick<Beginning, "ledger" | "snapshots">;
   readonly #onFailed: (error: unknown) => void;
   readonly #stopping = new AbortController();
-  readonly #issuers: ReadonlyMap<string, IssuerFollower>;
+  readonly #issuers: ReadonlyMap<string, ReturnType<typeof issuerFollower>>;
   #keyring: Keyring;
   readonly #storage: Storage;
-  readonly #snapshots: SnapshotEndpoint;
+  readonly #snapshots: ReturnType<typeof snapshotEndpoint>;
   readonly #answers = new Map<number, (answer: Answer) => void>();
   #nextRequestId = 0;
   readonly #sessions = new Map<number, SessionLink>();
@@ -66,7 +66,7 @@ export class NodeHost {
   #isReady = false;
   #stopped = false;
   #left: Deferred<void> | undefined;
-  readonly #clocks = new ClockWatch({
+  readonly #clocks = clockWatch({
     others: () => otherUrls(this.state),
     knowsPrimary: () => this.core.replication.primary !== undefined,
     ask: async (url) => (await askNetwork(url, this.asker))?.aheadMs,
@@ -84,7 +84,7 @@ export class NodeHost {
     this.#onFailed = onFailed;
     this.#keyring = keyring;
     ports.setCertificate(keyring);
-    this.#snapshots = new SnapshotEndpoint(snapshots, core);
+    this.#snapshots = snapshotEndpoint(snapshots, core);
     this.#storage = new Storage(ledger, site.dataDir, "replay" in start ? start.replay.hardState : NOTHING_YET, nowMs, {
       onPersisted: (token) => this.handle({ type: "persisted", token }),
       onBound: (formats) => this.handle({ type: "bound", formats }),
@@ -96,7 +96,7 @@ export class NodeHost {
       this.handle({ type: "disk", state });
     });
     this.handle({ type: "clock-compared", aheadMs: undefined });
-    this.#issuers = new Map(app.issuers.map((issuer) => [issuer, new IssuerFollower(issuer, this, observer)]));
+    this.#issuers = new Map(app.issuers.map((issuer) => [issuer, issuerFollower(issuer, this, observer)]));
     for (const follower of this.#issuers.values()) follower.follow(this.#stopping.signal).catch(this.#fail);
   }
 

@@ -8,17 +8,13 @@ import { readInputFile, readTlsIdentity, shownPath } from "@sealane/crypto/files
 import { errorMessage } from "@sealane/wire";
 import { NodeError } from "./shared/errors.js";
 import type { TlsIdentity } from "./shared/keyring.js";
+import type { WebOptions } from "./start/options.js";
 
 /** Works on every file system, and with the symbolic links that tools replace. */
 const LOOK_EVERY_MS = 2_000;
 
-export interface CertificateFiles {
-  readonly certificateFile: string;
-  readonly keyFile: string;
-}
-
 /** @throws NodeError `bad-certificate`. */
-export async function readWebCertificate({ certificateFile, keyFile }: CertificateFiles): Promise<TlsIdentity> {
+export async function readWebCertificate({ certificateFile, keyFile }: WebOptions): Promise<TlsIdentity> {
   try {
     const [certificate, privateKey] = await Promise.all([readInputFile(certificateFile), readInputFile(keyFile)]);
     const identity = readTlsIdentity({ certificate, privateKey });
@@ -37,7 +33,7 @@ export async function readWebCertificate({ certificateFile, keyFile }: Certifica
  * @param signal - Ends it.
  */
 export function watchWebCertificate(
-  { certificateFile, keyFile }: CertificateFiles,
+  { certificateFile, keyFile }: WebOptions,
   onChange: () => void,
   signal: AbortSignal,
 ): void {

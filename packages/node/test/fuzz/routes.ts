@@ -10,7 +10,7 @@ import type { Output } from "../../src/core/output.js";
 import { SIGNING_DEFAULTS } from "../../src/core/state/config.js";
 import { nodeIdOf } from "../../src/core/state/identity.js";
 import { hostRouteOf } from "../../src/host/api/host-routes.js";
-import { SnapshotEndpoint } from "../../src/host/api/snapshot-endpoint.js";
+import { snapshotEndpoint } from "../../src/host/api/snapshot-endpoint.js";
 import { LoneCore } from "../lone-core.js";
 import type { Target } from "./decoders.js";
 
@@ -166,7 +166,7 @@ export function hostRoutes(): Target[] {
     size: async (name: string) => (name === SNAPSHOT ? 100 : undefined),
     pieces: async function* () {},
   };
-  const endpoint = new SnapshotEndpoint(store, { serviceSince: 1, snapshotSender: () => "anybody" });
+  const endpoint = snapshotEndpoint(store, { serviceSince: 1, snapshotSender: () => "anybody" });
   const send = async (path: string, range: string): Promise<void> => {
     const route = hostRouteOf(path);
     if (!route?.startsWith("GET /node/snapshot")) return; // These do not get to the endpoint.

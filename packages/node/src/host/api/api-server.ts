@@ -19,12 +19,10 @@ import type { TlsIdentity } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
 import { ApiGuests, CONNECTIONS_MAX, SHORT_BODY_BYTES } from "./api-guests.js";
 import { callerOf, refuseForeignPage } from "./caller.js";
-import { checkHeaders, headersOf, NO_STORE, OWN_CHALLENGE, plainBody, targetOf, unreadable } from "./http-forms.js";
-import { type SessionOpener, SessionServer } from "./session-server.js";
+import { checkHeaders, headersOf, NO_STORE, plainBody, targetOf, unreadable } from "./http-forms.js";
+import { type SessionOpener, sessionServer } from "./session-server.js";
 import type { WebPages } from "./web-pages.js";
 
-/** A client has this many ms for the TLS handshake, and again for the headers of a request. */
-const HANDSHAKE_TIMEOUT_MS = 10_000;
 /** A client has this many ms to send a whole request. */
 const REQUEST_TIMEOUT_MS = 30_000;
 /** The server looks for requests that are too slow at this interval, in ms. */
@@ -34,16 +32,21 @@ const SLOW_REQUESTS_EVERY_MS = 2_000;
  * wait 60 s.
  */
 const KEEP_ALIVE_MS = 75_000;
-/**
- * A client that reads nothing of a long answer for this many ms is disconnected. Short answers fit
- * into the buffers of the operating system.
- */
-const SEND_TIMEOUT_MS = 30_000;
-/**
- * When nothing has moved on a session for this many ms, the node asks the client. After the same
- * time again, it closes the connection.
- */
-const SILENCE_MS = 15_000;
+const TIMEOUTS = {
+  /** A client has this many ms for the TLS handshake, and again for the headers of a request. */
+  handshakeMs: 10_000,
+  /**
+   * A client that reads nothing of a long answer for this many ms is disconnected. Short answers
+   * fit into the buffers of the operating system.
+   */
+  sendMs: 30_000,
+  /**
+   * When nothing has moved on a session for this many ms, the node asks the client. After the same
+   * time again, it closes the connection.
+   */
+  silenceMs: 15_000,
+};
+export type ApiTimeouts = typeof TIMEOUTS;
 const ACCEPT = "accept connections from clients";
 const LONG_ANSWER_BYTES = 64 * 1024;
 const Json = /^application\/json *(;|$)/i;
@@ -89,37 +92,25 @@ export interface Listening {
   readonly tlsMin?: "1.2" | "1.3" | undefined;
 }
 
-export interface ApiTimeouts {
-  /** For the TLS handshake, and again for the headers of a request. */
-  readonly handshakeMs: number;
-  /** For a client that reads nothing of a long answer. */
-  readonly sendMs: number;
-  /** For a session on which nothing moves. */
-  readonly silenceMs: number;
-}
-
 export class ApiServer {
   readonly #server: Server;
   readonly #guests: ApiGuests;
   readonly #handler: ApiHandler;
   readonly #sendMs: number;
-  readonly #pages: WebPages | undefined;
-  readonly #challenge: string;
-  readonly #tlsMin: Listening["tlsMin"];
+  readonly #options: Listening;
   #isOpen: boolean;
 
   private constructor(
-    { pages, connectionsMax = CONNECTIONS_MAX, challenge = OWN_CHALLENGE, idleMs = KEEP_ALIVE_MS, tlsMin }: Listening,
+    options: Listening,
     identity: TlsIdentity | undefined,
     { handleRequest, openSession }: ApiHandlers,
     { handshakeMs, sendMs, silenceMs }: ApiTimeouts,
   ) {
-    this.#challenge = challenge;
-    this.#tlsMin = tlsMin;
+    const { pages, connectionsMax = CONNECTIONS_MAX, idleMs = KEEP_ALIVE_MS, tlsMin } = options;
+    this.#options = options;
     this.#guests = new ApiGuests(connectionsMax);
     this.#handler = handleRequest;
     this.#sendMs = sendMs;
-    this.#pages = pages;
     this.#isOpen = identity !== undefined;
     this.#server = createServer(
       {
@@ -136,9 +127,8 @@ export class ApiServer {
       (incoming, response) => void this.#serve(incoming, response),
     );
     this.#server.maxConnections = connectionsMax;
-    this.#server.on("clientError", (error, socket) => this.#refuseUnreadable(error, socket));
-    const sessions = new SessionServer(this.#guests, openSession, silenceMs, pages);
-    this.#server.on("upgrade", (incoming, socket: Socket, head) => sessions.handleUpgrade(incoming, socket, head));
+    this.#server.on("clientError", refuseUnreadable);
+    this.#server.on("upgrade", sessionServer(this.#guests, openSession, silenceMs, pages));
     // The server's own listener starts TLS. Ours runs first and decides whether that happens.
     const beginTls = this.#server.listeners("connection");
     this.#server.removeAllListeners("connection").on("connection", (socket: Socket) => {
@@ -178,13 +168,13 @@ export class ApiServer {
 
   /** Sets the certificate for new connections, and opens the port to clients. */
   setIdentity(identity: TlsIdentity): void {
-    this.#server.setSecureContext(secureContext(identity, this.#tlsMin));
+    this.#server.setSecureContext(secureContext(identity, this.#options.tlsMin));
     this.#isOpen = true;
   }
 
   /** Stops listening, and closes the connections that are still in use after `graceMs`. */
   async close(graceMs: number): Promise<void> {
-    const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
+    const closed = new Promise((resolve) => this.#server.close(resolve));
     this.#server.closeIdleConnections();
     const timer = setTimeout(() => this.#guests.dismiss(), graceMs);
     await closed;
@@ -193,7 +183,7 @@ export class ApiServer {
 
   /** Answers one request. Never throws. */
   async #serve(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
-    this.#pages?.permitReading(incoming, response);
+    this.#options.pages?.permitReading(incoming, response);
     try {
       const gone = incoming.method === "GET" || incoming.method === "HEAD" ? goneSignal(response) : undefined;
       const answer = await this.#answer(incoming, gone).finally(() => this.#guests.handleAnswer(incoming.socket));
@@ -208,7 +198,7 @@ export class ApiServer {
   }
 
   async #answer(incoming: IncomingMessage, gone: AbortSignal | undefined): Promise<Answer | FileAnswer> {
-    const pages = this.#pages;
+    const { pages } = this.#options;
     const { method = "", socket } = incoming;
     const path = targetOf(incoming);
     if (pages !== undefined && method === "OPTIONS") return pages.preflight(incoming);
@@ -225,28 +215,22 @@ export class ApiServer {
     const { status, body } = answer;
     // A client that does not read must not keep a long answer in memory forever.
     if (body.length > LONG_ANSWER_BYTES) response.setTimeout(this.#sendMs, () => response.destroy());
-    response.writeHead(status, headersOf(answer, this.#challenge));
+    response.writeHead(status, headersOf(answer, this.#options.challenge));
     response.end(allowsBody(status) ? body : undefined);
-  }
-
-  /** Node.js would answer with a status alone. */
-  #refuseUnreadable(error: Error, socket: Duplex): void {
-    const refused = unreadable(errorCode(error));
-    // The refusal must not land in the middle of an earlier answer.
-    if (refused !== undefined && socket.writable && socket.writableLength === 0) {
-      const { status, body } = refusal(refused);
-      const head = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nconnection: close\r\ncache-control: no-store\r\ncontent-type: application/json`;
-      socket.write(Buffer.concat([Buffer.from(`${head}\r\ncontent-length: ${body.length}\r\n\r\n`), body]));
-    }
-    socket.destroy();
   }
 }
 
-const TIMEOUTS: ApiTimeouts = {
-  handshakeMs: HANDSHAKE_TIMEOUT_MS,
-  sendMs: SEND_TIMEOUT_MS,
-  silenceMs: SILENCE_MS,
-};
+/** Node.js would answer with a status alone. */
+function refuseUnreadable(error: Error, socket: Duplex): void {
+  const refused = unreadable(errorCode(error));
+  // The refusal must not land in the middle of an earlier answer.
+  if (refused !== undefined && socket.writable && socket.writableLength === 0) {
+    const { status, body } = refusal(refused);
+    const head = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nconnection: close\r\ncache-control: no-store\r\ncontent-type: application/json`;
+    socket.write(Buffer.concat([Buffer.from(`${head}\r\ncontent-length: ${body.length}\r\n\r\n`), body]));
+  }
+  socket.destroy();
+}
 
 const FAILED = new RequestError(
   "internal",

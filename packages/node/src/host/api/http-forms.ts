@@ -88,7 +88,7 @@ export const NO_STORE = { "cache-control": "no-store" } as const;
 /** @param challenge - See `challengeOf`. */
 export function headersOf(
   { status, body, contentType, location, headers }: Answer,
-  challenge: string,
+  challenge = OWN_CHALLENGE,
 ): OutgoingHttpHeaders {
   const all: OutgoingHttpHeaders = { ...NO_STORE, ...headers };
   if (allowsBody(status)) {
@@ -106,7 +106,7 @@ export function challengeOf({ issuers }: Pick<App, "issuers">): string {
   return issuers.length > 0 ? 'Bearer realm="sealane"' : OWN_CHALLENGE;
 }
 
-export const OWN_CHALLENGE = 'Sealane realm="sealane"';
+const OWN_CHALLENGE = 'Sealane realm="sealane"';
 
 /** The refusal of a request that the parser of Node.js cannot read. Undefined if nobody listens. */
 export function unreadable(code: string | undefined): RequestError | undefined {

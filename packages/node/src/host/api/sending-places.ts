@@ -25,7 +25,7 @@ export class SendingPlaces {
    * @returns undefined if there is no place now.
    */
   take(sender: string, isKnown: boolean, nowMs: number): SendingPlace | undefined {
-    const place = new SendingPlace(sender, isKnown, nowMs, () => this.#places.delete(place));
+    const place: SendingPlace = sendingPlace(sender, isKnown, nowMs, () => this.#places.delete(place));
     const all = [...this.#places];
     const own = all.filter((other) => other.sender === sender);
     const isSenderAtLimit = own.length >= SENDING_OF_SENDER_MAX;
@@ -43,39 +43,32 @@ export class SendingPlaces {
   }
 }
 
-export class SendingPlace {
-  readonly sender: string;
-  readonly sinceMs: number;
-  /** Frees the place. It may be called more than once. */
-  readonly free: () => void;
-  readonly #lost = new AbortController();
-  /** Aborted when another node gets this place. */
-  readonly lost: AbortSignal = this.#lost.signal;
-  readonly isKnown: boolean;
-  #bytes = 0;
+export type SendingPlace = ReturnType<typeof sendingPlace>;
 
-  constructor(sender: string, isKnown: boolean, nowMs: number, free: () => void) {
-    this.sender = sender;
-    this.sinceMs = nowMs;
-    this.free = free;
-    this.isKnown = isKnown;
-  }
-
-  /** The average number of bytes per ms. */
-  rateAt(nowMs: number): number {
-    return this.#bytes / Math.max(1, nowMs - this.sinceMs);
-  }
-
-  /** Yields the same pieces, and counts their bytes. */
-  async *count(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
-    for await (const piece of pieces) {
-      this.#bytes += piece.length;
-      yield piece;
-    }
-  }
-
-  giveWay(): void {
-    this.free();
-    this.#lost.abort();
-  }
+/** @param free - Frees the place. It may be called more than once. */
+function sendingPlace(sender: string, isKnown: boolean, sinceMs: number, free: () => void) {
+  const losing = new AbortController();
+  const lost: AbortSignal = losing.signal;
+  let bytes = 0;
+  return {
+    sender,
+    isKnown,
+    sinceMs,
+    free,
+    /** Aborted when another node gets this place. */
+    lost,
+    /** The average number of bytes per ms. */
+    rateAt: (nowMs: number): number => bytes / Math.max(1, nowMs - sinceMs),
+    /** Yields the same pieces, and counts their bytes. */
+    async *count(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+      for await (const piece of pieces) {
+        bytes += piece.length;
+        yield piece;
+      }
+    },
+    giveWay(): void {
+      free();
+      losing.abort();
+    },
+  };
 }

@@ -60,29 +60,17 @@ export interface OpenSession {
 /** @returns undefined if the node takes no sessions now. */
 export type SessionOpener = (caller: ClientConnection, link: SessionLink) => OpenSession | undefined;
 
-export class SessionServer {
-  readonly #guests: ApiGuests;
-  readonly #open: SessionOpener;
-  readonly #silenceMs: number;
-  readonly #pages: WebPages | undefined;
-  readonly #server = new WebSocketServer(WEBSOCKET);
-
-  /**
-   * @param silenceMs - When nothing has moved for so long, a client must show that it is there.
-   * @param pages - Given at the port for web pages.
-   */
-  constructor(guests: ApiGuests, open: SessionOpener, silenceMs: number, pages: WebPages | undefined) {
-    this.#guests = guests;
-    this.#open = open;
-    this.#silenceMs = silenceMs;
-    this.#pages = pages;
-  }
-
-  /** Answers a request to upgrade a connection. @param head - What came after the request. */
-  handleUpgrade(incoming: IncomingMessage, socket: Socket, head: Buffer): void {
+/**
+ * Makes the listener for requests to upgrade a connection.
+ * @param silenceMs - When nothing has moved for so long, a client must show that it is there.
+ * @param pages - Given at the port for web pages.
+ */
+export function sessionServer(guests: ApiGuests, open: SessionOpener, silenceMs: number, pages: WebPages | undefined) {
+  const server = new WebSocketServer(WEBSOCKET);
+  return (incoming: IncomingMessage, socket: Socket, head: Buffer): void => {
     socket.on("error", () => {}); // A broken connection also closes, and only that matters.
     try {
-      checkUpgrade(incoming, this.#pages);
+      checkUpgrade(incoming, pages);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       const { status, body } = refusal(error);
@@ -91,14 +79,14 @@ export class SessionServer {
       socket.end(Buffer.concat([Buffer.from(`HTTP/1.1 ${status} Refused\r\n${headers}\r\n\r\n`), body]));
       return;
     }
-    this.#server.handleUpgrade(incoming, socket, head, (webSocket) => {
-      this.#guests.handleRequest(socket);
-      const link = new Link(webSocket, socket, this.#guests, certificateEndMs(incoming));
-      const session = this.#open(callerOf(incoming, this.#pages), link);
+    server.handleUpgrade(incoming, socket, head, (webSocket) => {
+      guests.handleRequest(socket);
+      const link = new Link(webSocket, socket, guests, certificateEndMs(incoming));
+      const session = open(callerOf(incoming, pages), link);
       if (session === undefined) link.end(SESSION_END.stopping, "This node takes no sessions now. Use another node.");
-      else link.begin(session, this.#silenceMs);
+      else link.begin(session, silenceMs);
     });
-  }
+  };
 }
 
 /** @throws RequestError `not-found`, `forbidden`, `malformed`. */

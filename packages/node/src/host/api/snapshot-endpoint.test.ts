@@ -2,7 +2,7 @@ import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { expect, it } from "vitest";
 import type { FileAnswer } from "./api-server.js";
 import { SENDING_OF_SENDER_MAX } from "./sending-places.js";
-import { SnapshotEndpoint } from "./snapshot-endpoint.js";
+import { snapshotEndpoint } from "./snapshot-endpoint.js";
 
 const NAME = "snapshot_20_22.committed";
 
@@ -14,14 +14,14 @@ async function* bytes(): AsyncGenerator<Uint8Array, void, undefined> {
  * An endpoint with one snapshot of 10 bytes, taken at seqno 20.
  * @param serviceSince - The seqno at which the service got its identity.
  */
-function endpoint(serviceSince: number): SnapshotEndpoint {
+function endpoint(serviceSince: number): ReturnType<typeof snapshotEndpoint> {
   const snapshot: SnapshotName = { name: NAME, seqno: 20, evidenceSeqno: 22, committed: true };
   const store = {
     newestName: () => Promise.resolve(snapshot),
     size: (name: string) => Promise.resolve(name === NAME ? 10 : undefined),
     pieces: bytes,
   };
-  return new SnapshotEndpoint(store, { serviceSince, snapshotSender: () => "anybody" });
+  return snapshotEndpoint(store, { serviceSince, snapshotSender: () => "anybody" });
 }
 
 const ask = (since: number, path: string, range?: string) =>

@@ -24,41 +24,34 @@ const Range = /^bytes=([0-9]{1,15})-([0-9]{1,15})?$/;
 type Store = Pick<SnapshotStore, "newestName" | "size" | "pieces">;
 type Core = Pick<NodeCore, "snapshotSender"> & { readonly serviceSince: number };
 
-export class SnapshotEndpoint {
-  readonly #store: Store;
-  readonly #core: Core;
-  readonly #places = new SendingPlaces();
-
-  constructor(store: Store, core: Core) {
-    this.#store = store;
-    this.#core = core;
-  }
+export function snapshotEndpoint(store: Store, core: Core) {
+  const places = new SendingPlaces();
 
   /** @throws RequestError `not-found`, `method-not-allowed`, `malformed`, `overloaded`. */
-  async handle(request: Omit<ApiRequest, "body">): Promise<Answer | FileAnswer> {
+  async function handle(request: Omit<ApiRequest, "body">): Promise<Answer | FileAnswer> {
     const { method, callerCertificate } = request;
-    const sender = this.#core.snapshotSender(callerCertificate);
+    const sender = core.snapshotSender(callerCertificate);
     // A joiner then asks to join without a snapshot. It gets one when members have signed for it.
     if (!sender) throw new RequestError("not-found", "This node shows its snapshots only to nodes of the service.");
     const { path, query } = parseTarget(request.path);
     if (method !== "GET" && method !== "HEAD") throw methodNotAllowed(method, ["GET"]);
-    if (path === PATH) return this.#redirect(query.since);
-    return this.#file(path.slice(PATH.length + 1), request, sender === "node");
+    if (path === PATH) return redirect(query.since);
+    return file(path.slice(PATH.length + 1), request, sender === "node");
   }
 
-  async #redirect(since = "0"): Promise<Answer> {
+  async function redirect(since = "0"): Promise<Answer> {
     if (!Seqno.test(since)) throw new RequestError("malformed", '"since" must be a sequence number.');
-    const name = await this.#store.newestName();
+    const name = await store.newestName();
     // Joiners refuse a snapshot from before the current identity of the service.
-    if (name === undefined || name.seqno < Math.max(Number(since), this.#core.serviceSince)) {
+    if (name === undefined || name.seqno < Math.max(Number(since), core.serviceSince)) {
       throw new RequestError("not-found", "This node has no such snapshot. Ask another node, or try again later.");
     }
     return { status: 308, body: utf8("{}"), location: `${PATH}/${name.name}` };
   }
 
-  async #file(name: string, request: Omit<ApiRequest, "body">, isKnown: boolean): Promise<FileAnswer | Answer> {
+  async function file(name: string, request: Omit<ApiRequest, "body">, isKnown: boolean): Promise<FileAnswer | Answer> {
     const { method, headers: asked, remoteAddress } = request;
-    const size = parseSnapshotName(name)?.committed === true ? await this.#store.size(name) : undefined;
+    const size = parseSnapshotName(name)?.committed === true ? await store.size(name) : undefined;
     if (size === undefined)
       throw new RequestError("not-found", "This node no longer has this snapshot. Ask for the newest one.");
     // RFC 9110 §13.1.5: the file has no validator, so this condition is false.
@@ -68,7 +61,7 @@ export class SnapshotEndpoint {
       return { status: 416, body: utf8("{}"), headers: { "content-range": `bytes */${size}` } };
     }
     const { from, bytes } = part ?? { from: 0, bytes: size };
-    const place = this.#places.take(remoteNetwork(remoteAddress ?? ""), isKnown, nowMs());
+    const place = places.take(remoteNetwork(remoteAddress ?? ""), isKnown, nowMs());
     if (place === undefined) {
       throw new RequestError(
         "overloaded",
@@ -80,12 +73,14 @@ export class SnapshotEndpoint {
       headers:
         part === undefined ? headers : { ...headers, "content-range": `bytes ${from}-${from + bytes - 1}/${size}` },
       bytes,
-      pieces: method === "HEAD" ? nothing() : place.count(this.#store.pieces(name, from, bytes)),
+      pieces: method === "HEAD" ? nothing() : place.count(store.pieces(name, from, bytes)),
       timeoutMs: SENDING_GRACE_MS + Math.ceil(bytes / RATE_BYTES_PER_MS),
       givesWay: place.lost,
       done: () => place.free(),
     };
   }
+
+  return { handle };
 }
 
 /**

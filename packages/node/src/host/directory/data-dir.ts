@@ -145,8 +145,7 @@ export class DataDir {
 
   /** Like `readHardState`, but returns undefined if the file is missing. */
   async findHardState(): Promise<HardState | undefined> {
-    const text = await readText(join(this.path, "state.json"));
-    if (text === undefined) return undefined;
+    if ((await readText(join(this.path, "state.json"))) === undefined) return undefined;
     const { needs } = await this.#read("state.json", StateNeeds);
     assertKnown(RELEASE, needs);
     const { version: _, votedFor, ...state } = await this.#read("state.json", StateFile);

@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { DirectoryLock } from "./directory-lock.js";
+import { type DirectoryLock, lockWithSocket } from "./directory-lock.js";
 
 const MACHINE = "0123abcd";
 
@@ -21,11 +21,11 @@ function isLock(found: DirectoryLock | string): found is DirectoryLock {
 test("when many start at once, exactly one gets the lock", async () => {
   const dir = await temporaryDir();
   for (let round = 0; round < 20; round++) {
-    const found = await Promise.all(Array.from({ length: 8 }, () => DirectoryLock.take(dir, MACHINE)));
+    const found = await Promise.all(Array.from({ length: 8 }, () => lockWithSocket(dir, MACHINE)));
     const [winner, ...more] = found.filter(isLock);
     expect(more).toEqual([]);
     expect(await readdir(dir)).toHaveLength(1);
-    expect(await DirectoryLock.take(dir, MACHINE)).toBe("held");
+    expect(await lockWithSocket(dir, MACHINE)).toBe("held");
     await winner?.release();
     expect(await readdir(dir)).toEqual([]);
   }
@@ -34,10 +34,10 @@ test("when many start at once, exactly one gets the lock", async () => {
 test("the path of the directory may be too long for a socket", async () => {
   const dir = join(await temporaryDir(), "d".repeat(120));
   await mkdir(dir);
-  const first = await DirectoryLock.take(dir, MACHINE);
-  expect(await DirectoryLock.take(dir, MACHINE)).toBe("held");
+  const first = await lockWithSocket(dir, MACHINE);
+  expect(await lockWithSocket(dir, MACHINE)).toBe("held");
   if (isLock(first)) await first.release();
-  expect(isLock(await DirectoryLock.take(dir, MACHINE))).toBe(true);
+  expect(isLock(await lockWithSocket(dir, MACHINE))).toBe(true);
 });
 
 test("the lock of a killed process is free, even if the process is still a zombie", async () => {
@@ -51,10 +51,10 @@ test("the lock of a killed process is free, even if the process is still a zombi
   });
   onTestFinished(() => void parent.kill("SIGKILL"));
   const holder = Number(String((await once(parent.stdout, "data"))[0]));
-  expect(await DirectoryLock.take(dir, MACHINE)).toBe("held");
+  expect(await lockWithSocket(dir, MACHINE)).toBe("held");
   process.kill(holder, "SIGKILL");
-  let lock = await DirectoryLock.take(dir, MACHINE);
-  while (!isLock(lock)) lock = await DirectoryLock.take(dir, MACHINE); // The process needs a moment to end.
+  let lock = await lockWithSocket(dir, MACHINE);
+  while (!isLock(lock)) lock = await lockWithSocket(dir, MACHINE); // The process needs a moment to end.
   expect(await readdir(dir)).toHaveLength(1);
   expect(() => process.kill(holder, 0)).not.toThrow();
   await lock.release();

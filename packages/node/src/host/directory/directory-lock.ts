@@ -17,7 +17,7 @@ import { randomBytes } from "node:crypto";
 import { mkdtemp, readdir, rename, rm, rmdir, symlink, unlink } from "node:fs/promises";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { errorCode } from "@sealane/wire";
 import { Deferred } from "../shared/deferred.js";
 
@@ -35,77 +35,64 @@ const ANSWER_MS_MAX = 5_000;
 /** These errors mean that the other process ended or gave up while we asked. */
 const GONE = new Set(["ECONNRESET", "ENOENT", "EPIPE"]);
 
-export class DirectoryLock {
-  readonly #path: string;
-  readonly #server: Server;
-  readonly #decision: Deferred<boolean>;
-
-  private constructor(path: string, server: Server, decision: Deferred<boolean>) {
-    this.#path = path;
-    this.#server = server;
-    this.#decision = decision;
-  }
-
-  /**
-   * @param directory - Must exist.
-   * @param machine - 8 hex digits, the same for all processes of one running kernel. On a shared
-   *   volume, sockets of other machines refuse connections although their processes live.
-   * @returns "held" if another process has the lock, "unsupported" if the file system has no
-   *   sockets.
-   */
-  static take(directory: string, machine: string): Promise<DirectoryLock | "held" | "unsupported"> {
-    return withShortPath(directory, async (short) => {
-      const name = `lock.${machine}.${randomBytes(8).toString("hex")}`;
-      const decision = new Deferred<boolean>();
-      const server = await listen(join(short, `${name}.new`), decision.promise);
-      if (server === undefined) return "unsupported";
-      const lock = new DirectoryLock(join(directory, name), server, decision);
-      try {
-        if (await lock.#wins(short, name)) return lock;
-      } catch (cause) {
-        await lock.release();
-        throw cause;
-      }
-      await lock.release();
-      return "held";
-    });
-  }
-
-  async #wins(short: string, name: string): Promise<boolean> {
-    try {
-      await rename(join(short, `${name}.new`), join(short, name));
-    } catch (cause) {
-      // The holder has removed our socket, see `removeOthers`.
-      if (errorCode(cause) === "ENOENT") return false;
-      throw cause;
-    }
-    const machine = name.slice(0, "lock.01234567.".length);
-    for (const other of await readdir(short)) {
-      if (!Name.test(other) || !other.startsWith(machine) || other === name) continue;
-      if (await isHeld(join(short, other), other < name)) return false;
-    }
-    this.#decision.resolve(true);
-    return true;
-  }
-
+export interface DirectoryLock {
+  /** Idempotent. */
+  release(): Promise<void>;
   /**
    * Removes the sockets that crashed processes have left. Call this only when no other machine runs
    * a node here. If another process is starting, it may lose its socket, but it cannot get the lock
    * anyway.
    */
-  async removeOthers(): Promise<void> {
-    const directory = dirname(this.#path);
-    for (const name of await readdir(directory)) {
-      const path = join(directory, name);
-      if (name.startsWith("lock.") && path !== this.#path) await rm(path, { force: true });
-    }
-  }
+  removeOthers?(): Promise<void>;
+}
 
-  /** Idempotent. */
-  async release(): Promise<void> {
-    await rm(this.#path, { force: true });
-    this.#decision.resolve(false); // This has no effect if we held the lock.
-    this.#server.close();
+/**
+ * @param directory - Must exist.
+ * @param machine - 8 hex digits, the same for all processes of one running kernel. On a shared
+ *   volume, sockets of other machines refuse connections although their processes live.
+ * @returns "held" if another process has the lock, "unsupported" if the file system has no sockets.
+ */
+export function lockWithSocket(directory: string, machine: string): Promise<DirectoryLock | "held" | "unsupported"> {
+  return withShortPath(directory, async (short) => {
+    const name = `lock.${machine}.${randomBytes(8).toString("hex")}`;
+    const decision = new Deferred<boolean>();
+    const server = await listen(join(short, `${name}.new`), decision.promise);
+    if (server === undefined) return "unsupported";
+    const release = async (): Promise<void> => {
+      await rm(join(directory, name), { force: true });
+      decision.resolve(false); // This has no effect if we held the lock.
+      server.close();
+    };
+    let hasWon = false;
+    try {
+      hasWon = await wins(short, name);
+    } finally {
+      if (hasWon) decision.resolve(true);
+      else await release();
+    }
+    return hasWon ? { release, removeOthers: () => removeOthers(directory, name) } : "held";
+  });
+}
+
+async function wins(short: string, name: string): Promise<boolean> {
+  try {
+    await rename(join(short, `${name}.new`), join(short, name));
+  } catch (cause) {
+    // The holder has removed our socket, see `removeOthers`.
+    if (errorCode(cause) === "ENOENT") return false;
+    throw cause;
+  }
+  const machine = name.slice(0, "lock.01234567.".length);
+  for (const other of await readdir(short)) {
+    if (!Name.test(other) || !other.startsWith(machine) || other === name) continue;
+    if (await isHeld(join(short, other), other < name)) return false;
+  }
+  return true;
+}
+
+async function removeOthers(directory: string, own: string): Promise<void> {
+  for (const name of await readdir(directory)) {
+    if (name.startsWith("lock.") && name !== own) await rm(join(directory, name), { force: true });
   }
 }
 

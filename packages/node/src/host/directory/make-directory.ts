@@ -1,5 +1,6 @@
-import { mkdir, stat } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
+import { isDirectory } from "@sealane/ledger/files";
 import { errorCode } from "@sealane/wire";
 
 /**
@@ -19,11 +20,4 @@ export async function makeDirectory(path: string): Promise<void> {
       if (!(await isDirectory(path))) throw again;
     });
   }
-}
-
-function isDirectory(path: string): Promise<boolean> {
-  return stat(path).then(
-    (found) => found.isDirectory(),
-    () => false,
-  );
 }

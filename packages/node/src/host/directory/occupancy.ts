@@ -21,12 +21,13 @@ import { constants, open, readFile, rm, utimes, writeFile } from "node:fs/promis
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { unlessMissing } from "@sealane/ledger/files";
 import { errorCode } from "@sealane/wire";
 import { Deferred } from "../shared/deferred.js";
 import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
-import { DirectoryLock } from "./directory-lock.js";
-import { PipeLock } from "./pipe-lock.js";
+import { type DirectoryLock, lockWithSocket } from "./directory-lock.js";
+import { lockWithPipe } from "./pipe-lock.js";
 
 const FILE = "occupant";
 /** A link is refused, because it may lead to any file that this process can write. */
@@ -51,8 +52,6 @@ export type OccupancyTimes = typeof OCCUPANCY_TIMES;
 /** How often a newcomer looks at the file while it waits. */
 const LOOK_MS = 250;
 
-type Lock = DirectoryLock | PipeLock;
-
 /** What is in the file, and when somebody last touched it. */
 interface Seen {
   readonly name: string;
@@ -60,12 +59,12 @@ interface Seen {
 }
 
 export class Occupancy {
-  /** Resolves when another node has taken over the directory. This node must stop. */
-  readonly lost: Promise<NodeError>;
   readonly #lost = new Deferred<NodeError>();
+  /** Resolves when another node has taken over the directory. This node must stop. */
+  readonly lost = this.#lost.promise;
   readonly #directory: string;
   readonly #name: string;
-  readonly #lock: Lock | undefined;
+  readonly #lock: DirectoryLock | undefined;
   readonly #freshMs: number;
   readonly #timer: NodeJS.Timeout;
   #seen = now();
@@ -75,11 +74,10 @@ export class Occupancy {
   private constructor(
     directory: string,
     name: string,
-    lock: Lock | undefined,
+    lock: DirectoryLock | undefined,
     times: OccupancyTimes,
     problems: Problems,
   ) {
-    this.lost = this.#lost.promise;
     this.#directory = directory;
     this.#name = name;
     this.#lock = lock;
@@ -93,15 +91,13 @@ export class Occupancy {
   static async begin(directory: string, times = OCCUPANCY_TIMES, problems = new Problems()): Promise<Occupancy> {
     const boot = await bootId();
     const machine = createHash("sha256").update(boot).digest("hex").slice(0, 8);
-    const found = await (process.platform === "win32"
-      ? PipeLock.take(directory)
-      : DirectoryLock.take(directory, machine));
+    const found = await (process.platform === "win32" ? lockWithPipe(directory) : lockWithSocket(directory, machine));
     if (found === "held") throw inUse(directory, "A node");
     const lock = found === "unsupported" ? undefined : found;
     try {
       const name = [boot, randomBytes(16).toString("hex"), hostname()].join("\n");
       await moveIn(directory, name, { ...times, ...(lock === undefined ? {} : { boot }) });
-      if (lock instanceof DirectoryLock) await lock.removeOthers();
+      await lock?.removeOthers?.();
       return new Occupancy(directory, name, lock, times, problems);
     } catch (cause) {
       await lock?.release();
@@ -213,16 +209,13 @@ async function watch(path: string, forMs: number, isOver: (seen?: Seen) => boole
  * Opens the file, because only then a network file system asks its server for the newest version.
  */
 async function look(path: string): Promise<Seen | undefined> {
+  const file = await open(path, READ).catch(unlessMissing);
   try {
-    const file = await open(path, READ);
-    try {
-      return { touchedMs: (await file.stat()).mtimeMs, name: await file.readFile("utf8") };
-    } finally {
-      await file.close();
-    }
-  } catch (cause) {
-    if (errorCode(cause) === "ENOENT") return undefined;
-    throw cause;
+    return file && { touchedMs: (await file.stat()).mtimeMs, name: await file.readFile("utf8") };
+  } catch (error) {
+    return unlessMissing(error); // A network file system can lose a file that is open.
+  } finally {
+    await file?.close();
   }
 }
 

@@ -25,7 +25,14 @@ export interface MemberOptions {
 export function checkMembers(members: readonly (string | MemberOptions)[], recoveryThreshold?: number): void {
   const read = readMembers(members);
   const holders = read.length === 0 ? 1 : read.filter(({ encryptionKey }) => encryptionKey !== undefined).length;
-  if (recoveryThreshold !== undefined) checkThreshold(holders, recoveryThreshold);
+  if (recoveryThreshold === undefined) return;
+  // The service needs enough shares of the ledger secrets for a recovery.
+  if (Number.isInteger(recoveryThreshold) && recoveryThreshold >= 1 && recoveryThreshold <= holders) return;
+  const message =
+    holders === 0
+      ? "A recovery threshold needs members with encryption keys. Give at least one member such a key."
+      : `The recovery threshold must be a whole number from 1 to ${holders}, the number of members with encryption keys.`;
+  throw new NodeError("bad-members", message);
 }
 
 /**
@@ -69,18 +76,12 @@ function check<T>(what: string, read: () => T): T {
   }
 }
 
-export interface FirstMember {
-  readonly member: Member;
-  /** Writes its keys to the directory, for the operator. */
-  write(): Promise<void>;
-}
-
 /**
  * Makes the first member of a service. It takes the private keys that the directory has already,
  * for example from a start that was interrupted.
  * @throws NodeError `bad-members` if such a key is invalid.
  */
-export async function firstMember(dataDir: DataDir): Promise<FirstMember> {
+export async function firstMember(dataDir: DataDir) {
   // The key is on P-384 in every service, because scripts sign with the hash of that curve.
   const signing = (await dataDir.readMemberKey("member0")) ?? privatePem(suite, suite.generateKeyPair("P-384"));
   const decrypting =
@@ -94,6 +95,7 @@ export async function firstMember(dataDir: DataDir): Promise<FirstMember> {
     wrapping.wrap(encryptionKey, new Uint8Array(1));
     return {
       member: { ...readMember(suite, certificate), encryptionKey },
+      /** Writes its keys to the directory, for the operator. */
       async write() {
         await dataDir.writeMemberKey("member0", certificate, signing);
         await dataDir.writeMemberKey("member0.encryption", encryptionKey, decrypting);
@@ -104,17 +106,4 @@ export async function firstMember(dataDir: DataDir): Promise<FirstMember> {
     const what = `${dataDir.path} has a file member0….private.pem without a valid key`;
     throw new NodeError("bad-members", `${what}. Move it elsewhere, or choose another directory.`);
   }
-}
-
-/**
- * Checks that the service will have enough shares of the ledger secrets for a recovery.
- * @throws NodeError `bad-members`.
- */
-function checkThreshold(holders: number, threshold: number): void {
-  if (Number.isInteger(threshold) && threshold >= 1 && threshold <= holders) return;
-  const message =
-    holders === 0
-      ? "A recovery threshold needs members with encryption keys. Give at least one member such a key."
-      : `The recovery threshold must be a whole number from 1 to ${holders}, the number of members with encryption keys.`;
-  throw new NodeError("bad-members", message);
 }
