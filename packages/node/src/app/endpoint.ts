@@ -337,13 +337,7 @@ export function changes<Path, K, V, Nobody = never, Params extends Optional<AnyS
 
 type Handler<State> = (state: State, request: EndpointRequest) => unknown;
 
-function describe({
-  allow,
-  conditional,
-  params,
-  query,
-  body,
-  reply,
-}: { readonly allow: unknown; readonly conditional?: boolean } & Omit<Description, "isOpen">): Description {
+function describe(definition: Omit<Description, "isOpen"> & { allow: unknown; conditional?: boolean }): Description {
+  const { allow, conditional, params, query, body, reply } = definition;
   return { isOpen: typeof allow !== "function", isConditional: conditional === true, params, query, body, reply };
 }

@@ -118,6 +118,16 @@ export function toRequestError(error: unknown): RequestError {
   );
 }
 
+/** @returns the result of `run`, or undefined if it throws an error of the expected class. */
+export function unlessThrown<T>(expected: new (...args: never[]) => Error, run: () => T): T | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof expected) return undefined;
+    throw error;
+  }
+}
+
 export function stopping(): RequestError {
   return new RequestError("stopping", "This node is stopping. Send this request to another node.");
 }

@@ -45,6 +45,7 @@ export type Happening =
       readonly what: ForwardedHeader["type"];
       /** How many calls or replies the record has. */
       readonly count: number;
+      /** The size of the whole frame if received, and of the plaintext if sent. */
       readonly bytes: number;
     }
   | { readonly type: "channel"; readonly peer: NodeId; readonly state: string; readonly open: boolean }
@@ -161,15 +162,4 @@ export function headerEvent(
         ? { seqno: message.lastSeqno }
         : {};
   return { type: "header", peer, direction, kind, view, ...range, bytes, entries };
-}
-
-/** @param bytes - The size of the whole frame if received, and of the plaintext if sent. */
-export function forwardedEvent(
-  peer: NodeId,
-  direction: Direction,
-  what: ForwardedHeader["type"],
-  count: number,
-  bytes: number,
-): Happening {
-  return { type: "forwarded", peer, direction, what, count, bytes };
 }

@@ -20,7 +20,7 @@ import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { snapshotEndpoint } from "./api/snapshot-endpoint.js";
 import { clockWatch } from "./clock-watch.js";
 import type { SnapshotFileOutput } from "./directory/snapshot-store.js";
-import { Storage } from "./directory/storage.js";
+import { type Storage, storageOf } from "./directory/storage.js";
 import { issuerFollower } from "./issuer-keys.js";
 import { askNetwork, otherUrls } from "./joining/ask-network.js";
 import type { Asker } from "./joining/node-client.js";
@@ -85,7 +85,7 @@ export class NodeHost {
     this.#keyring = keyring;
     ports.setCertificate(keyring);
     this.#snapshots = snapshotEndpoint(snapshots, core);
-    this.#storage = new Storage(ledger, site.dataDir, "replay" in start ? start.replay.hardState : NOTHING_YET, nowMs, {
+    this.#storage = storageOf(ledger, site.dataDir, "replay" in start ? start.replay.hardState : NOTHING_YET, nowMs, {
       onPersisted: (token) => this.handle({ type: "persisted", token }),
       onBound: (formats) => this.handle({ type: "bound", formats }),
       onSynced: (durationMs) => observer?.({ type: "synced", durationMs, atMs: nowMs() }),

@@ -10,6 +10,7 @@ import type { RunningNode } from "./running-node.js";
 import { NodeError, retiredError } from "./shared/errors.js";
 import { type NodeKeys, newNodeKeys, readService } from "./shared/keyring.js";
 import { Problems } from "./shared/problems.js";
+import { FREE_PORT } from "./shared/stand-ins.js";
 import { attest, formatOf } from "./start/attest.js";
 import type { Site, Starter } from "./start/beginning.js";
 import { comeBackAsNew } from "./start/come-back.js";
@@ -25,8 +26,6 @@ interface StartedNode extends RunningNode {
   /** @deprecated Use `nodeId`. A program does not need the private keys of its node. */
   readonly keys: NodeKeys;
 }
-
-const LOOPBACK: ListenOptions = { host: "127.0.0.1", port: 0 };
 
 /**
  * Starts a node and returns when it listens. A new service has then committed its first
@@ -189,7 +188,7 @@ function mayAsk({ file, hasSecrets, serviceIds }: HeldNode, { serviceCertificate
  * keeps its published address, if that differs from the address where it listened.
  */
 function listenOptions(given: ListenOptions | undefined, before?: Address, published?: string): ListenOptions {
-  if (before === undefined || published === undefined) return given ?? LOOPBACK;
+  if (before === undefined || published === undefined) return given ?? FREE_PORT;
   const { host, port } = given === undefined || given.port === 0 ? before : given;
   if (given?.published !== undefined) return { host, port, published: given.published };
   return published === formatAddress(before) ? { host, port } : { host, port, published };

@@ -18,7 +18,7 @@ import type { LogConfig } from "../state/config.js";
 import { type CurrentService, KnownServices } from "../state/known-services.js";
 import { type LogEntry, LogState, logEntry } from "../state/log-state.js";
 import type { Machine } from "../state/machine.js";
-import { configurationIn, endorsedCertificates, serviceInfo, successorIn } from "../state/tables.js";
+import { configurationIn, endorsedCertificates, serviceInfo, singleIn, succession } from "../state/tables.js";
 import { HandOver } from "./hand-over.js";
 import { LogChanges } from "./log-changes.js";
 import type { LogListeners } from "./log-output.js";
@@ -306,7 +306,7 @@ export class ReplicatedLog {
   #replicate(entry: LedgerEntry, writeSet: WriteSet, nowMs: number): void {
     this.#changes.handleOwn(entry, writeSet);
     this.replica.handle({ type: "replicate", view: entry.view, entries: [logEntry(entry, writeSet)] }, nowMs);
-    const successor = successorIn(writeSet);
+    const successor = singleIn(writeSet, succession)?.node;
     if (successor !== undefined) this.replica.handle({ type: "transfer", to: successor }, nowMs);
     this.#drain(nowMs);
   }

@@ -10,8 +10,8 @@ import type { DecodedEntry } from "@sealane/ledger";
 import { timeOf } from "@sealane/ledger/append";
 import type { TxId } from "@sealane/wire";
 import type { Landmark } from "./landmarks.js";
-import { Effort, type Page, scan } from "./page.js";
-import { needed, type Search } from "./searches.js";
+import { type Page, scan } from "./page.js";
+import { Effort, needed, type Search } from "./searches.js";
 import { changeIn, type Trail } from "./trail.js";
 
 /** A page walks at most this many entries to get to its items. */

@@ -1,13 +1,11 @@
 /** Fills one page with items, forwards or backwards, and knows where the next page begins. */
 import type { DecodedEntry } from "@sealane/ledger";
-import { needed, type Search } from "./searches.js";
+import { Effort, needed, type Search } from "./searches.js";
 
 /** A page ends once its items have this many bytes of JSON text. */
 export const PAGE_BYTES_MAX = 1_048_576;
 /** A page also ends after this many entries, even if it has no items. */
 export const SCANNED_ENTRIES_MAX = 4_096;
-/** A page also ends after this many bytes of entries. */
-const SCANNED_BYTES_MAX = 4 * 1_048_576;
 
 export interface PageOrder {
   /** Both ends are included. */
@@ -20,26 +18,6 @@ export interface PageOrder {
    * @throws RequestError `too-large`.
    */
   item(entry: DecodedEntry): string | undefined;
-}
-
-/** Counts the entries that a search has looked at. */
-export class Effort {
-  #entries: number;
-  #bytes: number;
-
-  constructor(entriesMax: number, bytesMax = SCANNED_BYTES_MAX) {
-    this.#entries = entriesMax;
-    this.#bytes = bytesMax;
-  }
-
-  get isSpent(): boolean {
-    return this.#entries <= 0 || this.#bytes <= 0;
-  }
-
-  count({ bytes }: DecodedEntry): void {
-    this.#entries -= 1;
-    this.#bytes -= bytes.length;
-  }
 }
 
 export class Page {

@@ -14,7 +14,7 @@ import { isSignatureEntry } from "@sealane/ledger/append";
 import { remoteNetwork, type Seqno, seqno, type TxId } from "@sealane/wire";
 import type { TxStatus } from "@sealane/wire/api";
 import { BoundedMap } from "../../base/bounded-map.js";
-import { overloaded, RequestError, toRequestError } from "../../base/errors.js";
+import { overloaded, RequestError, toRequestError, unlessThrown } from "../../base/errors.js";
 import { FairPlaces } from "../../base/fair-places.js";
 import { type Answer, refusal } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
@@ -36,6 +36,8 @@ const READS_MAX = 2 * RUNNING_MAX;
 export const ENTRIES_PER_TURN_MAX = 64;
 /** To make or check a signature counts as this many entries. */
 export const SIGNATURE_COST = 8;
+/** A page, or a part of a walk, ends after this many bytes of entries. */
+const SCANNED_BYTES_MAX = 4 * 1_048_576;
 
 /**
  * Clients that watch all look at the newest entries. So this many decrypted entries are kept, but
@@ -103,9 +105,24 @@ interface Running {
   firstHeld: Seqno | undefined;
 }
 
-interface Budget {
-  entries: number;
-  bytes: number;
+/** Counts the entries that a search has looked at. */
+export class Effort {
+  #entries: number;
+  #bytes: number;
+
+  constructor(entriesMax: number, bytesMax = SCANNED_BYTES_MAX) {
+    this.#entries = entriesMax;
+    this.#bytes = bytesMax;
+  }
+
+  get isSpent(): boolean {
+    return this.#entries <= 0 || this.#bytes <= 0;
+  }
+
+  count(entry: DecodedEntry | undefined, cost = 1): void {
+    this.#entries -= cost;
+    this.#bytes -= entry?.bytes.length ?? 0;
+  }
 }
 
 export class Searches {
@@ -182,14 +199,14 @@ export class Searches {
 
   /** Does the work of one turn. */
   handleFlush(): void {
-    const budget: Budget = { entries: ENTRIES_PER_TURN_MAX, bytes: QUEUES[this.#name].bytesPerTurn };
+    const budget = new Effort(ENTRIES_PER_TURN_MAX, QUEUES[this.#name].bytesPerTurn);
     // A search that ends lets another one begin.
     while (this.#hasWork && this.#pending.size > 0) {
       this.#hasWork = false;
       this.#beginAll();
       for (const [pending, running] of [...this.#running]) {
         this.#advance(pending, running, budget);
-        if (!isSpent(budget)) continue;
+        if (!budget.isSpent) continue;
         if (this.#running.delete(pending)) this.#running.set(pending, running);
         this.#hasWork = true;
         return;
@@ -220,15 +237,14 @@ export class Searches {
   }
 
   /** Continues a search until it ends, or needs a read, or the turn's share is used up. */
-  #advance(pending: Pending, running: Running, budget: Budget): void {
+  #advance(pending: Pending, running: Running, budget: Effort): void {
     try {
-      while (!isSpent(budget)) {
+      while (!budget.isSpent) {
         const { wanted } = running;
         const entry = wanted && this.#find(running, wanted);
         if (entry === "later") return;
-        if (wanted === undefined) budget.entries -= QUEUES[this.#name].startCost;
-        else budget.entries -= wanted.type === "signature" ? SIGNATURE_COST : 1;
-        budget.bytes -= entry?.bytes.length ?? 0;
+        const cost = wanted?.type === "signature" ? SIGNATURE_COST : 1;
+        budget.count(entry, wanted === undefined ? QUEUES[this.#name].startCost : cost);
         const step = running.search.next(entry);
         if (step.done === true) {
           this.#answer(pending, step.value);
@@ -281,15 +297,10 @@ export class Searches {
    * @returns undefined when it was not.
    */
   #open(at: number, bytes: Uint8Array): DecodedEntry | undefined {
-    try {
-      const entry = this.#log.state.secrets.decode(bytes);
-      if (entry.seqno !== at || this.#log.replica.status(entry) !== "committed") return undefined;
-      if (bytes.length <= KEPT_BYTES_MAX) this.#kept.set(at, entry);
-      return entry;
-    } catch (error) {
-      if (error instanceof LedgerError) return undefined;
-      throw error;
-    }
+    const entry = unlessThrown(LedgerError, () => this.#log.state.secrets.decode(bytes));
+    if (entry?.seqno !== at || this.#log.replica.status(entry) !== "committed") return undefined;
+    if (bytes.length <= KEPT_BYTES_MAX) this.#kept.set(at, entry);
+    return entry;
   }
 
   #settle(pending: Pending, error: RequestError): void {
@@ -318,10 +329,6 @@ export function* needed(at: number, towards = at): Search<DecodedEntry> {
 
 export function unreadable(at: number): LedgerError {
   return new LedgerError("not-found", `entry ${at} cannot be read`);
-}
-
-function isSpent({ entries, bytes }: Budget): boolean {
-  return entries <= 0 || bytes <= 0;
 }
 
 function errorOf(error: unknown, { what }: Question, firstHeld: Seqno | undefined): RequestError {

@@ -7,8 +7,7 @@ import type { DecodedEntry } from "@sealane/ledger";
 import { firstStamp, isProvable, type StampedState, timeOf, trailBefore, trailHead } from "@sealane/ledger/append";
 import { equalBytes } from "@sealane/wire";
 import type { KnownTrails, Landmark, Landmarks } from "./landmarks.js";
-import { Effort } from "./page.js";
-import { needed, type Search } from "./searches.js";
+import { Effort, needed, type Search } from "./searches.js";
 
 /** A walk leaves a landmark after this many entries, or after this many bytes. */
 export const LANDMARK_EVERY = 32;

@@ -18,7 +18,8 @@ import {
   type FrameType,
 } from "@sealane/wire/messages";
 import { type Call, decodeCalls, decodeReplies, type Reply } from "@sealane/wire/session";
-import { forwardedEvent, headerEvent } from "../../base/events.js";
+import { unlessThrown } from "../../base/errors.js";
+import { headerEvent } from "../../base/events.js";
 import type { Outputs } from "../../base/outputs.js";
 import { MESSAGES, type PeerStanding } from "../../base/rights.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
@@ -87,25 +88,23 @@ export function frameHandler({ config, peers, log, outputs, forwarder, requests 
 
   /** @returns undefined when the header's digest is not that of these entries. */
   function decodeEntries(bytes: Uint8Array, first: Seqno, digest: Uint8Array): DecodedEntry[] | undefined {
-    try {
+    return unlessThrown(LedgerError, () => {
       const entries = splitEntries(bytes);
       const decoded = log.state.secrets.decodeAll(entries, first);
       const digests = entries.map((entry, index) => decoded[index]?.writeSetDigest ?? config.suite.sha256(entry));
       return equalBytes(entriesDigest(config.suite, digests), digest) ? decoded : undefined;
-    } catch (error) {
-      if (error instanceof LedgerError) return undefined;
-      throw error;
-    }
+    });
   }
 
   function openForwarded(from: NodeId, payload: Uint8Array, nowMs: number): FrameVerdict {
     const opened = peers.open(from, FRAME_FORWARDED, FORWARDED_HEADER_BYTES, payload, nowMs);
     if (opened === undefined) return "unproven";
-    const { type, view } = decodeForwardedHeader(opened.header);
-    if (!isTakenFrom(MESSAGES.forwarded[type], from)) return "authentic";
+    const { type: what, view } = decodeForwardedHeader(opened.header);
+    const bytes = payload.length;
+    if (!isTakenFrom(MESSAGES.forwarded[what], from)) return "authentic";
     const observed = (count: number): void =>
-      outputs.observeTraffic?.(forwardedEvent(from, "received", type, count, payload.length));
-    if (type === "calls") {
+      outputs.observeTraffic?.({ type: "forwarded", peer: from, direction: "received", what, count, bytes });
+    if (what === "calls") {
       const calls = decodeCalls(opened.plaintext);
       observed(calls.length);
       requests.handleCalls(from, view, calls, nowMs);

@@ -69,8 +69,8 @@ export function messageSender({ replica, payloads, peers, entryReads, outputs }:
     entryReads.read(range, (entries, nowMs) => {
       reading.delete(to);
       if (replica.role !== "primary" || replica.view !== message.view) return;
-      // A node that started from a snapshot does not know the sizes of earlier entries, so it may ask
-      // for more than fits into one message.
+      // A node that started from a snapshot does not know the sizes of earlier entries, so it may
+      // ask for more than fits into one message.
       const last = seqno(message.prevSeqno + entries.length);
       if (entries.length === 0 || last > message.seqno) return;
       transmit(to, { ...message, seqno: last }, payloads.from(entries), nowMs);

@@ -247,7 +247,9 @@ export class Peers {
     const idleMs = IDLE_PATIENCES * patienceOf(this.#config.timing);
     for (const [id, { channel, leavesMs }] of this.#peers) {
       if (leavesMs !== undefined && leavesMs <= nowMs) {
-        this.#remove(id, channel);
+        channel.close();
+        this.#peers.delete(id);
+        this.#outputs.push({ type: "peer", id, address: undefined });
         continue;
       }
       channel.handleTick(nowMs);
@@ -268,12 +270,6 @@ export class Peers {
       ...channel.describe(nowMs),
       silentMs: Number.isFinite(heardMs) ? Math.max(0, Math.floor(nowMs - heardMs)) : null,
     }));
-  }
-
-  #remove(id: NodeId, channel: Channel): void {
-    channel.close();
-    this.#peers.delete(id);
-    this.#outputs.push({ type: "peer", id, address: undefined });
   }
 
   #openChannel(peer: NodeId): Channel {

@@ -6,6 +6,7 @@
 import { CertificateError, type CryptoSuite, type PublicKey, parseCertificate } from "@sealane/crypto";
 import { hex, type NodeId } from "@sealane/wire";
 import { BoundedMap } from "../../base/bounded-map.js";
+import { unlessThrown } from "../../base/errors.js";
 import { nodeIdOf } from "../state/identity.js";
 
 /** How many certificates are remembered: twice as many as there can be waiting joiners. */
@@ -35,12 +36,7 @@ export class CallerKeys {
 
   /** The id of the key that TLS has proven. Undefined also for a kind of key that no node has. */
   idOf(certificate: Uint8Array | undefined): NodeId | undefined {
-    try {
-      return certificate && this.of(certificate).id;
-    } catch (error) {
-      if (error instanceof CertificateError) return undefined;
-      throw error;
-    }
+    return certificate && unlessThrown(CertificateError, () => this.of(certificate).id);
   }
 
   #read(certificate: Uint8Array): CallerKey {

@@ -12,7 +12,6 @@ import { Reader } from "@sealane/wire/codec";
 import { encodeForwardedHeader, type ForwardedHeader, FRAME_FORWARDED } from "@sealane/wire/messages";
 import { type Call, checkCall, encodeCalls, encodeReplies, listsOf, type Reply } from "@sealane/wire/session";
 import { malformed, overloaded, RequestError, undecided } from "../../base/errors.js";
-import { forwardedEvent } from "../../base/events.js";
 import type { Outputs } from "../../base/outputs.js";
 import {
   type Answer,
@@ -325,7 +324,8 @@ export class Forwarder {
   #send(to: NodeId, type: ForwardedHeader["type"], count: number, body: Uint8Array, nowMs: number): boolean {
     const header = encodeForwardedHeader({ type, view: this.#log.replica.view });
     const sent = this.#peers.sendEncrypted(to, FRAME_FORWARDED, header, body, nowMs);
-    if (sent) this.#observe?.(forwardedEvent(to, "sent", type, count, body.length));
+    if (sent)
+      this.#observe?.({ type: "forwarded", peer: to, direction: "sent", what: type, count, bytes: body.length });
     return sent;
   }
 }

@@ -22,10 +22,10 @@ import {
   endorsementsSince,
   formatsWrittenIn,
   networkNodes,
-  provesSnapshot,
   type RecordedNode,
   releasedIn,
   serviceInfo,
+  snapshotEvidences,
 } from "./tables.js";
 import { WriteIds } from "./write-ids.js";
 
@@ -149,7 +149,8 @@ export class LogState {
    */
   apply({ view, seqno, isSignature }: LedgerEntry, writeSet: WriteSet): boolean {
     assertKnown(this.#release, formatsWrittenIn(writeSet));
-    if (provesSnapshot(writeSet)) this.#spacing.handleEvidence(seqno, this.ledger.totalBytes, this.store.latestBytes);
+    const provesSnapshot = writeSet.some(({ name }) => name === snapshotEvidences.name);
+    if (provesSnapshot) this.#spacing.handleEvidence(seqno, this.ledger.totalBytes, this.store.latestBytes);
     // Only a signature can be the last committed entry, so the entries up to one form a group.
     this.store.apply(writeSet, { view, seqno }, isSignature);
     if (changesNodes(writeSet)) this.#handleNodes(seqno);

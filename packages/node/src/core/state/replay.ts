@@ -3,7 +3,7 @@ import { LogReplay, type RestoredState } from "@sealane/consensus";
 import type { Reader } from "@sealane/kv";
 import { LedgerError } from "@sealane/ledger";
 import { errorMessage, NodeId, type Seqno, type View } from "@sealane/wire";
-import { FaultError } from "../../base/errors.js";
+import { FaultError, unlessThrown } from "../../base/errors.js";
 import type { Formats } from "../../base/tables.js";
 import { SINGLE } from "../../base/tables.js";
 import { assertKnown, THIS_RELEASE } from "./formats.js";
@@ -23,6 +23,8 @@ export interface HardState {
   /** No release that does not know these formats may start in the node's directory. */
   readonly needs?: Formats;
 }
+
+export type ReplayKeys = Omit<LogKeys, "ledgerSecrets"> & { readonly ledgerSecrets: readonly KeptSecret[] };
 
 /**
  * Takes the entries of a node's ledger in order, and makes the same checks as a backup.
@@ -50,11 +52,7 @@ export class Replay {
    * @throws LedgerError `bad-snapshot` when this node cannot continue from the snapshot.
    * @throws FaultError `release-too-old`.
    */
-  constructor(
-    keys: Omit<LogKeys, "ledgerSecrets"> & { readonly ledgerSecrets: readonly KeptSecret[] },
-    hardState: HardState,
-    snapshot?: StartSnapshot,
-  ) {
+  constructor(keys: ReplayKeys, hardState: HardState, snapshot?: StartSnapshot) {
     assertKnown(keys.release ?? THIS_RELEASE, hardState.needs);
     // Secrets from before the snapshot stay, because the node does not read their entries again.
     const learnedTo = snapshot === undefined ? 0 : snapshot.base.seqno + 1;
@@ -88,13 +86,7 @@ export class Replay {
    * wrong content.
    */
   isIntact(bytes: Uint8Array): boolean {
-    try {
-      this.#kept.decode(bytes);
-      return true;
-    } catch (error) {
-      if (error instanceof LedgerError) return false;
-      throw error;
-    }
+    return unlessThrown(LedgerError, () => this.#kept.decode(bytes)) !== undefined;
   }
 
   /**

@@ -5,7 +5,7 @@
 import { LedgerError } from "@sealane/ledger";
 import { type NodeId, type Seqno, seqno, view } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
-import { type HardState, Replay } from "./replay.js";
+import { type HardState, Replay, type ReplayKeys } from "./replay.js";
 import type { StartSnapshot } from "./snapshot-state.js";
 
 /** The hard state of a node that has stored nothing yet. */
@@ -40,7 +40,7 @@ export interface StoredNode<Snapshot extends StoredSnapshot> {
  * for (const file of restart.finish()) setAside(file);
  */
 export class Restart<Snapshot extends StoredSnapshot> {
-  readonly #keys: ConstructorParameters<typeof Replay>[0];
+  readonly #keys: ReplayKeys;
   readonly #stored: StoredNode<Snapshot>;
   readonly #purpose: "resume" | "recover";
   readonly #hardState: HardState;
@@ -49,11 +49,7 @@ export class Restart<Snapshot extends StoredSnapshot> {
   readonly #skipped: string[] = [];
   #replay: Replay | undefined;
 
-  constructor(
-    keys: ConstructorParameters<typeof Replay>[0],
-    stored: StoredNode<Snapshot>,
-    purpose: "resume" | "recover",
-  ) {
+  constructor(keys: ReplayKeys, stored: StoredNode<Snapshot>, purpose: "resume" | "recover") {
     this.#keys = keys;
     this.#stored = stored;
     this.#purpose = purpose;

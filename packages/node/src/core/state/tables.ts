@@ -197,11 +197,6 @@ export function wrappedSecretsIn(writeSet: WriteSet): z.infer<typeof WrappedSecr
   return singleIn(writeSet, encryptedLedgerSecrets);
 }
 
-/** @returns the node that an entry names as the next primary; undefined when it names none. */
-export function successorIn(writeSet: WriteSet): NodeId | undefined {
-  return singleIn(writeSet, succession)?.node;
-}
-
 /** @returns the formats that the service uses from an entry on; undefined without a change. */
 export function formatsWrittenIn(writeSet: WriteSet): Formats | undefined {
   return singleIn(writeSet, serviceFormats);
@@ -210,7 +205,7 @@ export function formatsWrittenIn(writeSet: WriteSet): Formats | undefined {
 /**
  * @returns what an entry writes to a table with only one value; undefined when it writes nothing.
  */
-function singleIn<V>(writeSet: WriteSet, { name, value }: MapHandle<number, V>): V | undefined {
+export function singleIn<V>(writeSet: WriteSet, { name, value }: MapHandle<number, V>): V | undefined {
   const bytes = writeSet.find((changes) => changes.name === name)?.writes[0]?.[1];
   return bytes === undefined ? undefined : value.decode(bytes);
 }
@@ -248,9 +243,4 @@ export function endorsementsSince(committed: Reader, at: Seqno): string[] {
 /** Whether an entry changes who takes part, or how. */
 export function touchesNodes(writeSet: WriteSet): boolean {
   return writeSet.some(({ name }) => name === nodeInfos.name || name === configuration.name);
-}
-
-/** Whether an entry is the evidence of a snapshot. */
-export function provesSnapshot(writeSet: WriteSet): boolean {
-  return writeSet.some(({ name }) => name === snapshotEvidences.name);
 }

@@ -81,10 +81,10 @@ export function sessionServer(guests: ApiGuests, open: SessionOpener, silenceMs:
     }
     server.handleUpgrade(incoming, socket, head, (webSocket) => {
       guests.handleRequest(socket);
-      const link = new Link(webSocket, socket, guests, certificateEndMs(incoming));
+      const link = linkOf(webSocket, socket, guests, certificateEndMs(incoming), silenceMs);
       const session = open(callerOf(incoming, pages), link);
       if (session === undefined) link.end(SESSION_END.stopping, "This node takes no sessions now. Use another node.");
-      else link.begin(session, silenceMs);
+      else link.begin(session);
     });
   };
 }
@@ -102,113 +102,99 @@ function checkUpgrade(incoming: IncomingMessage, pages: WebPages | undefined): v
   }
 }
 
-class Link implements SessionLink, GuestSession {
-  readonly #webSocket: WebSocket;
-  readonly #socket: Socket;
-  readonly #guests: ApiGuests;
-  readonly remoteAddress: string | undefined;
-  /** What the client could prove when its calls began, it can no longer prove after this time. */
-  readonly #certificateEndMs: number;
-  #session: OpenSession | undefined;
-  #isBlocked = false;
+/** @param endMs - The client's certificate proves nothing after this time of day. */
+function linkOf(webSocket: WebSocket, socket: Socket, guests: ApiGuests, endMs: number, silenceMs: number) {
+  let session: OpenSession | undefined;
+  let isBlocked = false;
   /** This node has sent a ping, and nothing has come since. */
-  #isAsked = false;
+  let isAsked = false;
   /** Bytes of a message that is not complete. */
-  #unfinishedBytes = 0;
+  let unfinishedBytes = 0;
+  webSocket.on("error", () => {}); // The WebSocket closes by itself.
+  const guest: GuestSession = {
+    remoteAddress: socket.remoteAddress,
+    get isBusy() {
+      return session?.isBusy === true;
+    },
+    giveWay: () =>
+      end(SESSION_END.overloaded, "This node has too many sessions. Use another node, or try again later."),
+  };
 
-  constructor(webSocket: WebSocket, socket: Socket, guests: ApiGuests, certificateEndMs: number) {
-    this.#webSocket = webSocket;
-    this.#socket = socket;
-    this.#guests = guests;
-    this.remoteAddress = socket.remoteAddress;
-    this.#certificateEndMs = certificateEndMs;
-    webSocket.on("error", () => {}); // The WebSocket closes by itself.
-  }
-
-  get isBusy(): boolean {
-    return this.#session?.isBusy === true;
-  }
-
-  begin(session: OpenSession, silenceMs: number): void {
-    this.#session = session;
-    this.#guests.admitSession(this);
-    this.#webSocket.on("message", (data) => this.#handleMessage(data));
-    this.#webSocket.on("ping", (data) => this.#handleControl(data.length));
-    this.#webSocket.on("pong", (data) => {
-      this.#isAsked = false;
-      this.#handleControl(data.length);
+  function begin(opened: OpenSession): void {
+    session = opened;
+    guests.admitSession(guest);
+    webSocket.on("message", handleMessage);
+    // A ping or pong can come between the pieces of a message. It is not kept.
+    const dropControl = (data: Buffer): void => {
+      unfinishedBytes -= CONTROL_HEAD_BYTES + data.length;
+    };
+    webSocket.on("ping", dropControl);
+    webSocket.on("pong", (data) => {
+      isAsked = false;
+      dropControl(data);
     });
-    this.#webSocket.once("close", () => {
-      this.#guests.leaveSession(this);
-      session.handleClosed();
+    webSocket.once("close", () => {
+      guests.leaveSession(guest);
+      opened.handleClosed();
     });
     // This runs before the listener of the WebSocket, which may find the end of a message.
-    this.#socket.prependListener("data", (chunk: Buffer) => this.#handleChunk(chunk.length));
-    this.#socket.on("timeout", () => this.#handleSilence(silenceMs));
-    this.#socket.setTimeout(silenceMs);
+    socket.prependListener("data", (chunk: Buffer) => {
+      const before = unfinishedBytes;
+      unfinishedBytes += chunk.length;
+      if (before <= SHORT_BODY_BYTES && unfinishedBytes > SHORT_BODY_BYTES) guests.admitBody(guest);
+    });
+    socket.on("timeout", handleSilence);
+    socket.setTimeout(silenceMs);
   }
 
-  send(message: Uint8Array): void {
-    if (this.#endsWithCertificate()) return;
-    this.#webSocket.send(message);
-    if (this.#isBlocked || this.#socket.writableLength <= UNSENT_BYTES_MAX) return;
-    this.#setBlocked(true);
-    this.#socket.once("drain", () => this.#setBlocked(false));
+  function send(message: Uint8Array): void {
+    if (endsWithCertificate()) return;
+    webSocket.send(message);
+    if (isBlocked || socket.writableLength <= UNSENT_BYTES_MAX) return;
+    setBlocked(true);
+    socket.once("drain", () => setBlocked(false));
   }
 
-  end(code: number, reason: string): void {
-    if (this.#isBlocked) this.#webSocket.terminate();
-    else this.#webSocket.close(code, reason);
+  function end(code: number, reason: string): void {
+    if (isBlocked) webSocket.terminate();
+    else webSocket.close(code, reason);
   }
 
-  giveWay(): void {
-    this.end(SESSION_END.overloaded, "This node has too many sessions. Use another node, or try again later.");
-  }
-
-  #handleMessage(data: RawData): void {
-    this.#isAsked = false;
-    if (this.#unfinishedBytes > SHORT_BODY_BYTES) this.#guests.leaveBody(this);
-    this.#unfinishedBytes = 0;
-    if (this.#endsWithCertificate()) return;
+  function handleMessage(data: RawData): void {
+    isAsked = false;
+    if (unfinishedBytes > SHORT_BODY_BYTES) guests.leaveBody(guest);
+    unfinishedBytes = 0;
+    if (endsWithCertificate()) return;
     // The type allows for other settings of `binaryType`. By default, this is a `Buffer`.
     const { buffer, byteOffset, byteLength } = data as Buffer;
-    this.#session?.handleMessage(new Uint8Array(buffer, byteOffset, byteLength));
+    session?.handleMessage(new Uint8Array(buffer, byteOffset, byteLength));
   }
 
   /** Ends the session if the client's certificate has ended. @returns whether it has. */
-  #endsWithCertificate(): boolean {
-    if (Date.now() < this.#certificateEndMs) return false;
-    this.end(SESSION_END.limit, "Your certificate has ended. Open a session with a new one.");
+  function endsWithCertificate(): boolean {
+    if (Date.now() < endMs) return false;
+    end(SESSION_END.limit, "Your certificate has ended. Open a session with a new one.");
     return true;
   }
 
-  #handleChunk(bytes: number): void {
-    const before = this.#unfinishedBytes;
-    this.#unfinishedBytes += bytes;
-    if (before <= SHORT_BODY_BYTES && this.#unfinishedBytes > SHORT_BODY_BYTES) this.#guests.admitBody(this);
-  }
-
-  /** A ping or pong can come between the pieces of a message. It is not kept. */
-  #handleControl(bytes: number): void {
-    this.#unfinishedBytes -= CONTROL_HEAD_BYTES + bytes;
-  }
-
-  #setBlocked(isBlocked: boolean): void {
-    this.#isBlocked = isBlocked;
-    if (isBlocked) this.#webSocket.pause();
-    else this.#webSocket.resume();
-    this.#guests.noteBlocked(this, isBlocked);
-    this.#session?.handleBlocked(isBlocked);
+  function setBlocked(blocked: boolean): void {
+    isBlocked = blocked;
+    if (isBlocked) webSocket.pause();
+    else webSocket.resume();
+    guests.noteBlocked(guest, isBlocked);
+    session?.handleBlocked(isBlocked);
   }
 
   /** Also called when the client reads nothing of a long reply. */
-  #handleSilence(silenceMs: number): void {
-    if (this.#isAsked) {
-      this.#webSocket.terminate();
+  function handleSilence(): void {
+    if (isAsked) {
+      webSocket.terminate();
       return;
     }
-    this.#isAsked = true;
-    this.#webSocket.ping();
-    this.#socket.setTimeout(silenceMs); // The ping may have to wait, and then it does not count as a move.
+    isAsked = true;
+    webSocket.ping();
+    socket.setTimeout(silenceMs); // The ping may have to wait, and then it does not count as a move.
   }
+
+  return { begin, send, end };
 }

@@ -5,7 +5,6 @@
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { LedgerError, LedgerSecrets, verifyLedger } from "@sealane/ledger";
 import {
-  type FileLedger,
   type FoundLedger,
   inspectLedger,
   ledgerDirectory,
@@ -35,18 +34,12 @@ export interface Owner {
   readonly keyring: ReadingKeys;
 }
 
-export interface ReadBack {
-  readonly replay: Replay;
-  readonly ledger: FileLedger;
-  readonly snapshots: SnapshotStore;
-}
-
 /**
  * Verifies the newest snapshot by its receipt, and every later entry as a backup does. Skips
  * snapshots that do not verify: a complete ledger contains the same data.
  * @throws NodeError `fault` if the files cannot be opened, do not verify, or do not fit together.
  */
-export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover"): Promise<ReadBack> {
+export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
   const { suite, app, keys: own, keyring } = owner;
   const { id, encryption } = own;
   const keys = { suite, app, release: RELEASE, id, encryption, ledgerSecrets: keyring.ledgerSecrets };

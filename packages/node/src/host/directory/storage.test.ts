@@ -8,7 +8,7 @@ import { openLedger } from "@sealane/ledger/files";
 import { seqno, utf8, view } from "@sealane/wire";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { DataDir } from "./data-dir.js";
-import { Storage } from "./storage.js";
+import { storageOf } from "./storage.js";
 
 /** Opens an empty directory, and a ledger that makes entries for it. */
 async function openStorage(nowMs = () => 0) {
@@ -20,7 +20,7 @@ async function openStorage(nowMs = () => 0) {
   const ledger = new Ledger({ suite, secrets });
   let persisted: (token: number) => void = () => {};
   const hardState = { view: view(2), votedFor: undefined, commitSeqno: seqno(0) };
-  const storage = new Storage(files, dataDir, hardState, nowMs, {
+  const storage = storageOf(files, dataDir, hardState, nowMs, {
     onPersisted: (token) => persisted(token),
     onBound: () => {},
     onSynced: () => {},

@@ -4,16 +4,14 @@
  */
 import { LedgerError } from "@sealane/ledger";
 import type { FileLedger } from "@sealane/ledger/files";
-import { errorMessage, type Seqno, seqno } from "@sealane/wire";
-import type { Output } from "../../core/output.js";
+import { errorMessage, seqno } from "@sealane/wire";
+import type { BindOutput } from "../../core/features/upgrades/releases.js";
+import type { StorageOutput as LogStorageOutput } from "../../core/log/log-output.js";
 import type { HardState } from "../../core/state/replay.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 
-export type StorageOutput = Extract<
-  Output,
-  { type: "append" | "truncate" | "secrets" | "persist" | "commit" | "bind" }
->;
+export type StorageOutput = LogStorageOutput | BindOutput;
 
 export interface StorageHandlers {
   /** Everything up to the `persist` output with this token is durable. */
@@ -32,91 +30,80 @@ export interface StorageHandlers {
  */
 const COMMIT_HINT_MS = 1_000;
 
-export class Storage {
-  readonly #ledger: FileLedger;
-  readonly #dataDir: DataDir;
-  readonly #handlers: StorageHandlers;
-  readonly #nowMs: () => number;
-  #queue: StorageOutput[] = [];
-  #hardState: HardState;
-  #hintWrittenMs = 0;
-  #hintedSeqno: Seqno;
-  #hintTimer: NodeJS.Timeout | undefined;
-  #working: Promise<void> | undefined;
+export type Storage = ReturnType<typeof storageOf>;
 
-  constructor(
-    ledger: FileLedger,
-    dataDir: DataDir,
-    hardState: HardState,
-    nowMs: () => number,
-    handlers: StorageHandlers,
-  ) {
-    this.#ledger = ledger;
-    this.#dataDir = dataDir;
-    this.#hardState = hardState;
-    this.#hintedSeqno = hardState.commitSeqno;
-    this.#nowMs = nowMs;
-    this.#handlers = handlers;
-  }
+export function storageOf(
+  ledger: FileLedger,
+  dataDir: DataDir,
+  stored: HardState,
+  nowMs: () => number,
+  handlers: StorageHandlers,
+) {
+  let queue: StorageOutput[] = [];
+  let hardState = stored;
+  let hintWrittenMs = 0;
+  let hintedSeqno = stored.commitSeqno;
+  let hintTimer: NodeJS.Timeout | undefined;
+  let working: Promise<void> | undefined;
 
-  handle(output: StorageOutput): void {
-    this.#queue.push(output);
-    this.#begin();
+  function handle(output: StorageOutput): void {
+    queue.push(output);
+    begin();
   }
 
   /** Finishes the queue, writes the commit seqno, and closes the files. */
-  async close(): Promise<void> {
-    await this.#working;
-    clearTimeout(this.#hintTimer);
+  async function close(): Promise<void> {
+    await working;
+    clearTimeout(hintTimer);
     try {
-      await this.#writeState();
-      await this.#ledger.close();
+      await writeState();
+      await ledger.close();
     } catch (cause) {
-      await this.#ledger.close().catch(() => {}); // The first error says why.
+      await ledger.close().catch(() => {}); // The first error says why.
       throw asStorageError(cause);
     }
   }
 
   /**
-   * Begins after the current turn, so that all its decisions share one fdatasync. `#work` must not
-   * end before `#working` is set, or nothing would ever begin again.
+   * Begins after the current turn, so that all its decisions share one fdatasync. `work` must not
+   * end before `working` is set, or nothing would ever begin again.
    */
-  #begin(): void {
-    this.#working ??= Promise.resolve().then(() => this.#work());
+  function begin(): void {
+    working ??= Promise.resolve().then(work);
   }
 
-  async #work(): Promise<void> {
+  async function work(): Promise<void> {
     try {
-      while (this.#queue.length > 0 || this.#hintIsDue) {
-        const group = this.#queue;
-        this.#queue = [];
-        if (group.length > 0) await this.#carryOut(group);
-        else await this.#writeState();
+      while (queue.length > 0 || hintIsDue()) {
+        const group = queue;
+        queue = [];
+        if (group.length > 0) await carryOut(group);
+        else await writeState();
       }
       // A node that becomes idle has nothing else to write.
-      if (this.#hintIsOld) this.#hintTimer ??= setTimeout(() => this.#handleHintTimer(), COMMIT_HINT_MS).unref();
+      if (hintIsOld()) hintTimer ??= setTimeout(handleHintTimer, COMMIT_HINT_MS).unref();
     } catch (cause) {
-      this.#handlers.onFailed(asStorageError(cause));
+      handlers.onFailed(asStorageError(cause));
     } finally {
-      this.#working = undefined;
+      working = undefined;
     }
   }
 
-  #handleHintTimer(): void {
-    this.#hintTimer = undefined;
-    this.#begin();
+  function handleHintTimer(): void {
+    hintTimer = undefined;
+    begin();
   }
 
-  get #hintIsOld(): boolean {
-    return this.#hardState.commitSeqno > this.#hintedSeqno;
+  function hintIsOld(): boolean {
+    return hardState.commitSeqno > hintedSeqno;
   }
 
-  get #hintIsDue(): boolean {
-    return this.#hintIsOld && this.#nowMs() - this.#hintWrittenMs >= COMMIT_HINT_MS;
+  function hintIsDue(): boolean {
+    return hintIsOld() && nowMs() - hintWrittenMs >= COMMIT_HINT_MS;
   }
 
-  async #carryOut(group: readonly StorageOutput[]): Promise<void> {
-    await this.#dataDir.room.use(() => this.#dataDir.checkLately());
+  async function carryOut(group: readonly StorageOutput[]): Promise<void> {
+    await dataDir.room.use(() => dataDir.checkLately());
     let token: number | undefined;
     let isUrgent = false;
     let boundTo: number | undefined;
@@ -125,24 +112,24 @@ export class Storage {
         case "append":
           // There is no `await` here if there is room, so the files get entries and `flush`
           // together.
-          if (this.#append(output.entries)) break;
+          if (append(output.entries)) break;
           // An empty queue accepts a group of any size. The core limits how much is uncommitted.
-          await this.#ledger.flush();
-          this.#ledger.append(output.entries);
+          await ledger.flush();
+          ledger.append(output.entries);
           break;
         case "truncate":
-          this.#ledger.truncate(output.to);
+          ledger.truncate(output.to);
           break;
         case "secrets":
           // Entries that were rolled back must leave the disk before their secret does.
-          await this.#ledger.flush();
-          await this.#dataDir.writeLedgerSecrets(output.secrets);
+          await ledger.flush();
+          await dataDir.writeLedgerSecrets(output.secrets);
           break;
         case "commit":
-          this.#ledger.commit(output.seqno);
-          this.#hardState = {
-            ...this.#hardState,
-            commitSeqno: seqno(Math.max(output.seqno, this.#hardState.commitSeqno)),
+          ledger.commit(output.seqno);
+          hardState = {
+            ...hardState,
+            commitSeqno: seqno(Math.max(output.seqno, hardState.commitSeqno)),
           };
           isUrgent ||= output.reconfigures;
           break;
@@ -150,11 +137,11 @@ export class Storage {
           token = output.token;
           if (output.hardState === undefined) break;
           isUrgent = true;
-          this.#hardState = { ...this.#hardState, ...output.hardState, commitSeqno: this.#hardState.commitSeqno };
+          hardState = { ...hardState, ...output.hardState, commitSeqno: hardState.commitSeqno };
           break;
         case "bind":
           isUrgent = true;
-          this.#hardState = { ...this.#hardState, needs: output.needs };
+          hardState = { ...hardState, needs: output.needs };
           boundTo = output.needs.formats;
           break;
         default:
@@ -162,17 +149,17 @@ export class Storage {
       }
     }
     const startMs = performance.now();
-    await this.#ledger.flush();
-    this.#handlers.onSynced(performance.now() - startMs);
-    if (isUrgent || this.#hintIsDue) await this.#writeState();
-    if (token !== undefined) this.#handlers.onPersisted(token);
-    if (boundTo !== undefined) this.#handlers.onBound(boundTo);
+    await ledger.flush();
+    handlers.onSynced(performance.now() - startMs);
+    if (isUrgent || hintIsDue()) await writeState();
+    if (token !== undefined) handlers.onPersisted(token);
+    if (boundTo !== undefined) handlers.onBound(boundTo);
   }
 
   /** @returns false if too much already waits to be written. */
-  #append(entries: Extract<StorageOutput, { type: "append" }>["entries"]): boolean {
+  function append(entries: Extract<StorageOutput, { type: "append" }>["entries"]): boolean {
     try {
-      this.#ledger.append(entries);
+      ledger.append(entries);
       return true;
     } catch (error) {
       if (error instanceof LedgerError && error.code === "queue-full") return false;
@@ -180,12 +167,14 @@ export class Storage {
     }
   }
 
-  async #writeState(): Promise<void> {
-    this.#hintWrittenMs = this.#nowMs();
-    const { commitSeqno } = this.#hardState;
-    await this.#dataDir.writeHardState(this.#hardState);
-    this.#hintedSeqno = commitSeqno;
+  async function writeState(): Promise<void> {
+    hintWrittenMs = nowMs();
+    const { commitSeqno } = hardState;
+    await dataDir.writeHardState(hardState);
+    hintedSeqno = commitSeqno;
   }
+
+  return { handle, close };
 }
 
 function asStorageError(cause: unknown): NodeError {

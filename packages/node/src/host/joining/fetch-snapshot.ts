@@ -92,7 +92,7 @@ interface Part {
  */
 export async function fetchSnapshot(options: FetchOptions): Promise<FetchedSnapshot | undefined> {
   const dispatcher = new NodeClient(options, -1);
-  const fetching = new Fetching(options, dispatcher);
+  const fetching = download(options, dispatcher);
   try {
     return await fetching.run();
   } catch (cause) {
@@ -104,21 +104,13 @@ export async function fetchSnapshot(options: FetchOptions): Promise<FetchedSnaps
   }
 }
 
-class Fetching {
-  readonly #options: FetchOptions;
-  readonly #dispatcher: Dispatcher;
-  readonly #limits: FetchLimits;
-  #part: Part | undefined;
+function download(options: FetchOptions, dispatcher: Dispatcher) {
+  const { suite, serviceCertificate, urls, since, snapshots, signal, problems } = options;
+  const limits = { ...LIMITS, ...options.limits };
+  const { rangeBytes, rangeTimeoutMs, fileBytesMax, triesMax, patienceMs, retryMsMax } = limits;
+  let unfinished: Part | undefined;
 
-  constructor(options: FetchOptions, dispatcher: Dispatcher) {
-    this.#options = options;
-    this.#dispatcher = dispatcher;
-    this.#limits = { ...LIMITS, ...options.limits };
-  }
-
-  async run(): Promise<FetchedSnapshot | undefined> {
-    const { urls, signal } = this.#options;
-    const { triesMax, patienceMs, retryMsMax } = this.#limits;
+  async function run(): Promise<FetchedSnapshot | undefined> {
     let failures = 0;
     let patientUntilMs = Number.POSITIVE_INFINITY;
     for (let retryMs = RETRY_MS; ; retryMs = Math.min(retryMs * 2, retryMsMax)) {
@@ -127,16 +119,16 @@ class Fetching {
       // One hostile node can fill the disk. So give up only if no node's file could be stored.
       const storageFailures: NodeError[] = [];
       for (const url of urls) {
-        const name = await this.#announcedBy(url);
+        const name = await announcedBy(url);
         anyAnswered ||= name !== "unreachable";
         if (typeof name === "string") continue;
         announced += 1;
         if (patientUntilMs === Number.POSITIVE_INFINITY) patientUntilMs = nowMs() + patienceMs;
-        const had = this.#part?.file.size ?? 0;
-        const outcome = await this.#take(url, name);
+        const had = unfinished?.file.size ?? 0;
+        const outcome = await take(url, name);
         if ("file" in outcome) return outcome;
-        this.#options.problems?.missed(`fetch a snapshot from ${url}`, outcome.cause);
-        if ((this.#part?.file.size ?? 0) > had) {
+        problems?.missed(`fetch a snapshot from ${url}`, outcome.cause);
+        if ((unfinished?.file.size ?? 0) > had) {
           failures = 0;
           patientUntilMs = nowMs() + patienceMs;
           retryMs = RETRY_MS;
@@ -150,19 +142,19 @@ class Fetching {
     }
   }
 
-  async #announcedBy(url: string): Promise<SnapshotName | "none" | "unreachable"> {
+  async function announcedBy(url: string): Promise<SnapshotName | "none" | "unreachable"> {
     const what = `ask ${url} for a snapshot`;
     try {
-      const { statusCode, headers, body } = await this.#ask("HEAD", `${url}${PATH}?since=${this.#options.since}`, {});
+      const { statusCode, headers, body } = await ask("HEAD", `${url}${PATH}?since=${since}`, {});
       await body.dump();
       const name = statusCode === 308 ? nameIn(headers.location) : undefined;
-      const isUsable = name?.committed === true && name.seqno >= this.#options.since;
+      const isUsable = name?.committed === true && name.seqno >= since;
       if (!isUsable && statusCode !== 404) throw new Error(`its answer ${statusCode} names no usable snapshot`);
-      this.#options.problems?.worked(what);
+      problems?.worked(what);
       return isUsable ? name : "none";
     } catch (cause) {
-      this.#handleFailure(url, cause);
-      this.#options.problems?.missed(what, cause);
+      handleFailure(url, cause);
+      problems?.missed(what, cause);
       return "unreachable";
     }
   }
@@ -171,54 +163,52 @@ class Fetching {
    * Fetches the rest of the file and verifies all of it. Removes an invalid file. If another node
    * sent the beginning of it, fetches the whole file again from this node.
    */
-  async #take(url: string, name: SnapshotName): Promise<FetchedSnapshot | NodeError> {
+  async function take(url: string, name: SnapshotName): Promise<FetchedSnapshot | NodeError> {
     try {
-      const part = await this.#partOf(name, url);
-      while (part.bytes === 0 || part.file.size < part.bytes) await this.#takeRange(url, part);
-      const { suite, serviceCertificate } = this.#options;
-      const options = { suite, serviceCertificates: [serviceCertificate], take: takeNothing };
-      await verifySnapshotFile(name, part.file, options);
-      this.#part = undefined; // The file belongs to the caller now.
+      const part = await partOf(name, url);
+      while (part.bytes === 0 || part.file.size < part.bytes) await takeRange(url, part);
+      const checks = { suite, serviceCertificates: [serviceCertificate], take: takeNothing };
+      await verifySnapshotFile(name, part.file, checks);
+      unfinished = undefined; // The file belongs to the caller now.
       return { name, file: part.file };
     } catch (cause) {
       if (cause instanceof LedgerError && cause.code === "storage-failed") {
-        await this.forget();
+        await forget();
         const message = `The snapshot of the service cannot be stored: ${cause.message}. Check the disk.`;
         return new NodeError("storage-failed", message, { cause });
       }
       if (cause instanceof LedgerError) {
-        const isBegunHere = this.#part?.begunBy === url;
-        await this.forget();
-        if (!isBegunHere) return this.#take(url, name);
+        const isBegunHere = unfinished?.begunBy === url;
+        await forget();
+        if (!isBegunHere) return take(url, name);
         const message = `${url} sent the snapshot ${name.name}, which the service has not proven: ${cause.message}.`;
         return new NodeError("bad-snapshot", message, { cause });
       }
-      this.#handleFailure(url, cause);
+      handleFailure(url, cause);
       const message = `The snapshot ${name.name} cannot be fetched from ${url}: ${errorMessage(cause)}.`;
       return new NodeError("snapshot-unavailable", message, { cause });
     }
   }
 
   /** Removes the unfinished file. */
-  async forget(): Promise<void> {
-    const part = this.#part;
-    this.#part = undefined;
+  async function forget(): Promise<void> {
+    const part = unfinished;
+    unfinished = undefined;
     await part?.file.discard();
   }
 
-  async #partOf(name: SnapshotName, url: string): Promise<Part> {
-    if (this.#part?.name.name === name.name) return this.#part;
-    await this.forget();
-    this.#part = { name, begunBy: url, file: await this.#options.snapshots.receive(name), bytes: 0 };
-    return this.#part;
+  async function partOf(name: SnapshotName, url: string): Promise<Part> {
+    if (unfinished?.name.name === name.name) return unfinished;
+    await forget();
+    unfinished = { name, begunBy: url, file: await snapshots.receive(name), bytes: 0 };
+    return unfinished;
   }
 
-  async #takeRange(url: string, part: Part): Promise<void> {
-    const { rangeBytes, fileBytesMax } = this.#limits;
+  async function takeRange(url: string, part: Part): Promise<void> {
     const first = part.file.size;
     const last = first + rangeBytes - 1;
     const range = { range: `bytes=${first}-${last}` };
-    const { statusCode, headers, body } = await this.#ask("GET", `${url}${PATH}/${part.name.name}`, range);
+    const { statusCode, headers, body } = await ask("GET", `${url}${PATH}/${part.name.name}`, range);
     const [, sentFirst, sentLast, total] = (ContentRange.exec(String(headers["content-range"])) ?? []).map(Number);
     if (statusCode === 503) {
       body.destroy();
@@ -255,9 +245,8 @@ class Fetching {
     }
   }
 
-  async #ask(method: "GET" | "HEAD", url: string, headers: Record<string, string>): Promise<Dispatcher.ResponseData> {
-    const signal = deadline(this.#options.signal, this.#limits.rangeTimeoutMs);
-    const response = await request(url, { method, headers, dispatcher: this.#dispatcher, signal });
+  async function ask(method: "GET" | "HEAD", url: string, headers: Record<string, string>) {
+    const response = await request(url, { method, headers, dispatcher, signal: deadline(signal, rangeTimeoutMs) });
     // Destroying an unread body emits an error, which does not matter.
     response.body.on("error", () => {});
     return response;
@@ -268,10 +257,12 @@ class Fetching {
    * @throws NodeError `wrong-service` if the first node has the wrong certificate. The operator
    *   named only that node.
    */
-  #handleFailure(url: string, cause: unknown): void {
-    if (this.#options.signal.aborted) throw cause;
-    if (url === this.#options.urls[0]) refuseWrongService(url, cause);
+  function handleFailure(url: string, cause: unknown): void {
+    if (signal.aborted) throw cause;
+    if (url === urls[0]) refuseWrongService(url, cause);
   }
+
+  return { run, forget };
 }
 
 /** Whether the node was busy or the connection was lost. */

@@ -19,6 +19,7 @@ export type MemberAction = Extract<
   GovernanceAction,
   { readonly type: "add-member" | "remove-member" | "set-recovery-threshold" }
 >;
+type Addition = Extract<MemberAction, { readonly type: "add-member" }>;
 
 /** @throws CryptoError when the key is not on P-384 or P-256. */
 export function memberIdOf(suite: CryptoSuite, publicKey: string): string {
@@ -88,12 +89,8 @@ function leaverOf(action: MemberAction): string | undefined {
   return action.type === "add-member" ? action.replaces : undefined;
 }
 
-function assertMayAdd(
-  tx: Transaction,
-  { publicKey, encryptionKey, replaces }: Extract<MemberAction, { readonly type: "add-member" }>,
-  suite: CryptoSuite,
-  secrets: SecretsState,
-): void {
+function assertMayAdd(tx: Transaction, addition: Addition, suite: CryptoSuite, secrets: SecretsState): void {
+  const { publicKey, encryptionKey, replaces } = addition;
   const id = memberIdOf(suite, publicKey);
   if (id === replaces) throw conflict("A member cannot replace itself. Make a new key for the new member.");
   if (tx.map(formerMembers).has(id)) {
@@ -136,11 +133,7 @@ function removeMember(tx: Transaction, id: string): void {
   forgetBallotsOf(tx, id);
 }
 
-function addMember(
-  tx: Transaction,
-  { publicKey, encryptionKey }: Extract<MemberAction, { readonly type: "add-member" }>,
-  suite: CryptoSuite,
-): void {
+function addMember(tx: Transaction, { publicKey, encryptionKey }: Addition, suite: CryptoSuite): void {
   const id = memberIdOf(suite, publicKey);
   if (!tx.map(memberCertificates).has(id)) {
     tx.map(memberCertificates).put(id, pemEncode("PUBLIC KEY", fromBase64(publicKey)));

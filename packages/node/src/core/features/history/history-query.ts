@@ -19,6 +19,7 @@ import type { Past } from "../../past/past.js";
 import { textAnswer, trailIn } from "../../past/past.js";
 import { needed, type Question, type Search } from "../../past/searches.js";
 import { changeIn, type Trail } from "../../past/trail.js";
+import { singleIn } from "../../state/tables.js";
 
 /** The longest JSON text of one item. An entry of `SHOWN_ENTRY_BYTES_MAX` fits, in base64. */
 const ITEM_CHARS_MAX = 6 * 1_048_576;
@@ -139,8 +140,8 @@ function itemText(
 }
 
 export function callerIn({ writeSet }: DecodedEntry): { readonly caller?: string } {
-  const id = writeSet.find(({ name }) => name === callerOfEntry.name)?.writes[0]?.[1];
-  return id === undefined ? {} : { caller: callerOfEntry.value.decode(id) };
+  const caller = singleIn(writeSet, callerOfEntry);
+  return caller === undefined ? {} : { caller };
 }
 
 function entryText(entry: DecodedEntry, shown: ReadonlySet<string>): string {

@@ -47,7 +47,7 @@ export function keysQuestion(asking: Asking, map: string, query: Query): Questio
 
   function* search(): Search {
     const since = yield* firstSince(past, moment);
-    const candidates = new Candidates(range, after);
+    const candidates = candidatesIn(range, after);
     // The scan ends at the commit whose keys this takes. So no removal falls between the two.
     candidates.addPresent(parts.log.store.read("committed"), map, since, itemsMax);
     const end = lastRemoval(past, map, since);
@@ -61,7 +61,7 @@ export function keysQuestion(asking: Asking, map: string, query: Query): Questio
       if (item !== undefined) items.push(item);
       bytes += item?.length ?? 0;
     }
-    return answerUpTo(candidates.hasMore ? last : undefined);
+    return answerUpTo(candidates.hasMore() ? last : undefined);
   }
   return { what: "the past of this map", begin: search, partial: () => last && answerUpTo(last) };
 }
@@ -99,67 +99,58 @@ function itemOf(key: Uint8Array, value: Uint8Array, txId: TxId): string {
 }
 
 /** The first keys of a range. It knows them in hex, which sorts as the bytes do. */
-class Candidates {
-  readonly #range: Range<Uint8Array>;
-  readonly #prefix: string;
-  readonly #after: string | undefined;
-  readonly #found = new Map<string, Candidate>();
+function candidatesIn(range: Range<Uint8Array> & { readonly prefix: Uint8Array }, afterKey: Uint8Array | undefined) {
+  const prefix = hex(range.prefix);
+  const after = afterKey && hex(afterKey);
+  const found = new Map<string, Candidate>();
   /** The first key that is left to a later page. Invariant: all that were found come before it. */
-  #horizon: string | undefined;
-
-  constructor(range: Range<Uint8Array> & { readonly prefix: Uint8Array }, after: Uint8Array | undefined) {
-    this.#range = range;
-    this.#prefix = hex(range.prefix);
-    this.#after = after && hex(after);
-  }
-
-  get hasMore(): boolean {
-    return this.#horizon !== undefined;
-  }
+  let horizon: string | undefined;
 
   /** @param since - The first seqno after the moment. */
-  addPresent(state: Reader, map: string, since: number, itemsMax: number): void {
+  function addPresent(state: Reader, map: string, since: number, itemsMax: number): void {
     let items = 0;
     let itemBytes = 0;
     let copiedBytes = 0;
-    for (const [key, value] of state.entries(map, this.#range)) {
+    for (const [key, value] of state.entries(map, range)) {
       const isFull = items >= itemsMax || itemBytes >= PAGE_BYTES_MAX;
-      if (isFull || this.#found.size >= KEYS_SEEN_MAX || copiedBytes >= COPIED_BYTES_MAX) {
-        this.#horizon = hex(key);
+      if (isFull || found.size >= KEYS_SEEN_MAX || copiedBytes >= COPIED_BYTES_MAX) {
+        horizon = hex(key);
         return;
       }
       const txId = state.versionOf(map, key);
       const item = txId !== undefined && txId.seqno < since ? itemOf(key, value, txId) : undefined;
-      this.#found.set(hex(key), item === undefined ? { key } : { key, item });
+      found.set(hex(key), item === undefined ? { key } : { key, item });
       if (item !== undefined) items += 1;
       itemBytes += item?.length ?? 0;
       copiedBytes += value.length;
     }
   }
 
-  addRemoved(keys: readonly Uint8Array[]): void {
+  function addRemoved(keys: readonly Uint8Array[]): void {
     for (const key of keys) {
       const id = hex(key);
-      const isAfter = this.#after === undefined || this.#isBefore(this.#after, id);
-      const isNear = this.#horizon === undefined || this.#isBefore(id, this.#horizon);
+      const isAfter = after === undefined || isBefore(after, id);
+      const isNear = horizon === undefined || isBefore(id, horizon);
       // The copy lets go of the entry.
-      if (isAfter && isNear && id.startsWith(this.#prefix)) this.#found.set(id, { key: new Uint8Array(key) });
-      if (this.#found.size < 2 * KEYS_SEEN_MAX) continue;
-      const later = this.#ids().slice(KEYS_SEEN_MAX);
-      this.#horizon = later[0];
-      for (const each of later) this.#found.delete(each);
+      if (isAfter && isNear && id.startsWith(prefix)) found.set(id, { key: new Uint8Array(key) });
+      if (found.size < 2 * KEYS_SEEN_MAX) continue;
+      const later = ids().slice(KEYS_SEEN_MAX);
+      horizon = later[0];
+      for (const each of later) found.delete(each);
     }
   }
 
-  inOrder(): readonly Candidate[] {
-    return this.#ids().flatMap((id) => this.#found.get(id) ?? []);
+  function inOrder(): readonly Candidate[] {
+    return ids().flatMap((id) => found.get(id) ?? []);
   }
 
-  #ids(): string[] {
-    return [...this.#found.keys()].sort((a, b) => (this.#isBefore(a, b) ? -1 : 1));
+  function ids(): string[] {
+    return [...found.keys()].sort((a, b) => (isBefore(a, b) ? -1 : 1));
   }
 
-  #isBefore(a: string, b: string): boolean {
-    return this.#range.reverse === true ? a > b : a < b;
+  function isBefore(a: string, b: string): boolean {
+    return range.reverse === true ? a > b : a < b;
   }
+
+  return { addPresent, addRemoved, inOrder, hasMore: () => horizon !== undefined };
 }

@@ -7,7 +7,7 @@ import { pemEncode } from "@sealane/crypto";
 import { formatTxId, type NodeId } from "@sealane/wire";
 import { type NetworkState, type NodeState, parseExactJson, parseNodeAddresses } from "@sealane/wire/api";
 import { RequestError } from "../../../base/errors.js";
-import type { Feature, Listeners } from "../../feature.js";
+import type { Duty, Feature, Listeners } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { patienceOf } from "../../state/config.js";
 import { memberCertificates } from "../../state/tables.js";
@@ -18,9 +18,8 @@ import type { Liveness } from "./living-majority.js";
 import { livenessAfter } from "./living-majority.js";
 import type { NodeContext } from "./node-actions.js";
 import { nodeActions } from "./node-actions.js";
-import { recordAddresses, shownNodes } from "./node-records.js";
-import { Replacements } from "./replacements.js";
-import { Retirements } from "./retirements.js";
+import { completeRemovals, recordAddresses, shownNodes } from "./node-records.js";
+import { replacementsOf } from "./replacements.js";
 import { WaitingJoiners } from "./waiting-joiners.js";
 
 const NOT_A_NODE =
@@ -34,8 +33,22 @@ export function membership(parts: NodeParts<InquireOutput>, startedMs: number) {
   const { replica, standing } = log;
   const joiners = new WaitingJoiners();
   const inquiry = new Inquiry(id, patienceOf(timing), "nodes" in start ? start.nodes : []);
-  const retirements = new Retirements();
-  const replacements = new Replacements(parts);
+  /** Their removal is committed, but lacks its second entry (docs/spec/consensus.md §11.3). */
+  let removed: readonly NodeId[] = [];
+  const retirements: Duty = {
+    take(store) {
+      if (removed.length === 0) return [];
+      const tx = store.begin();
+      completeRemovals(tx, removed);
+      removed = [];
+      return tx.writeSet();
+    },
+    // The next primary gets the list from its own replica.
+    handleNoPrimary() {
+      removed = [];
+    },
+  };
+  const replacements = replacementsOf(parts);
   const duties = [retirements, admissions(log, timing.heartbeatMs), replacements];
 
   const routes: Required<Feature>["routes"] = {
@@ -68,7 +81,9 @@ export function membership(parts: NodeParts<InquireOutput>, startedMs: number) {
     },
     role: (_, nowMs) => followRole(nowMs),
     membership: (_, nowMs) => updatePeers(nowMs),
-    "cleanup-retired": ({ nodes }) => retirements.handleCleanup(nodes),
+    "cleanup-retired": ({ nodes }) => {
+      removed = nodes;
+    },
     moved: ({ nodes }) => {
       for (const { id, nodeAddress } of nodes) peers.handleMoved(id, nodeAddress, false);
     },

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { World } from "../../../../test/core/governance-world.js";
 import { OutputQueue } from "../../../base/outputs.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { Replacements } from "./replacements.js";
+import { replacementsOf } from "./replacements.js";
 
 const timing = { electionTimeoutMs: 1_000, heartbeatMs: 100, commitTimeoutMs: 1_000 };
 const LAST = 5_000;
@@ -14,7 +14,7 @@ class Bench {
   readonly ids = ["a", "b", "c", "s"].map((name) => this.world.join(name));
   readonly lastAckMs: number[] = [0, 0, 0, 0];
   readonly matchSeqno = [LAST, LAST, LAST, LAST];
-  readonly replacements: Replacements;
+  readonly replacements: ReturnType<typeof replacementsOf>;
   readonly outputs = new OutputQueue<never>(true);
   removedNodes: readonly NodeId[] = [];
   commitSeqno = 0;
@@ -56,7 +56,7 @@ class Bench {
     };
     // Only these parts of the log are used.
     const config = { id: this.world.first.id, timing, replaceAfterMs };
-    this.replacements = new Replacements({ config, log, outputs: this.outputs } as unknown as NodeParts);
+    this.replacements = replacementsOf({ config, log, outputs: this.outputs } as unknown as NodeParts);
   }
 
   /** Runs for some time, in which only these nodes answer. @returns who was replaced by whom. */

@@ -1,6 +1,6 @@
 /**
  * Spares are trusted nodes that follow the log, but count for no majority. When a voter has been
- * silent for long, the primary lets a spare take its place (`Replacements`). The silent node
+ * silent for long, the primary lets a spare take its place (`replacements.ts`). The silent node
  * becomes a spare, so it can return (docs/spec/node.md §2.7).
  *
  * A voter that becomes a spare first leaves the configuration. Its record changes only with the

@@ -8,10 +8,10 @@
  * receipt before the commit. The host is not trusted. An entry that it returns must open with the
  * ledger secret and name the right transaction. A node must have signed the tree that holds it.
  */
-import { type BuiltReceipt, LedgerError } from "@sealane/ledger";
+import { LedgerError } from "@sealane/ledger";
 import { isSignatureEntry, type ServiceSigner } from "@sealane/ledger/append";
 import { formatTxId, type Seqno, seqno, type TxId } from "@sealane/wire";
-import { overloaded, RequestError } from "../../../base/errors.js";
+import { overloaded, RequestError, unlessThrown } from "../../../base/errors.js";
 import { type Answer, type Answering, jsonAnswer, refusal } from "../../../base/request.js";
 import type { QueueState } from "../../../base/vitals.js";
 import type { EntryReads } from "../../log/entry-reads.js";
@@ -180,22 +180,14 @@ export class Receipts {
   }
 
   #answerWith({ txId, service }: Pending, entry: Uint8Array, signature: Uint8Array): Answer {
-    const receipt = this.#make(txId, entry, signature, service);
-    if (receipt === undefined) return refusal(notHeld(txId)); // this node's files are damaged
+    const { state, replica } = this.#log;
+    const receipt = unlessThrown(LedgerError, () => state.receiptOf(txId, entry, signature, service));
+    const isDamaged = receipt === undefined || replica.status(receipt.signatureTxId) !== "committed";
+    if (isDamaged) return refusal(notHeld(txId));
     if (service === undefined) return jsonAnswer(200, receipt.json);
     if (receipt.cose !== undefined) return { status: 200, body: receipt.cose, contentType: "application/cose" };
     const why = `Transaction ${formatTxId(txId)} is a signature. It has no receipt in COSE form, only in JSON form.`;
     return refusal(new RequestError("not-found", why));
-  }
-
-  #make(...asked: Parameters<LogState["receiptOf"]>): BuiltReceipt | undefined {
-    try {
-      const receipt = this.#log.state.receiptOf(...asked);
-      return this.#log.replica.status(receipt.signatureTxId) === "committed" ? receipt : undefined;
-    } catch (error) {
-      if (error instanceof LedgerError) return undefined;
-      throw error;
-    }
   }
 
   #answer(pending: Pending, answer: Answer): void {

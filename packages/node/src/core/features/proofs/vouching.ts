@@ -18,7 +18,7 @@ import type { Feature, Handler } from "../../feature.js";
 import type { Questions } from "../../past/questions.js";
 import { type Asker, type Search, unreadable } from "../../past/searches.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { formerServices, serviceRotation } from "../../state/tables.js";
+import { formerServices, serviceRotation, singleIn } from "../../state/tables.js";
 import { serviceSigner } from "./proof-question.js";
 
 export function vouchingRoutes(parts: NodeParts, questions: Questions): NonNullable<Feature["routes"]> {
@@ -87,8 +87,7 @@ function* identitiesSearch({ config: { suite }, log }: NodeParts): Search {
     if (pem === undefined) {
       // The maps keep only the last change of the key. An earlier one is in its entry.
       const entry = yield { type: "entry", at: until + 1 };
-      const value = entry?.publicMaps.find(({ name }) => name === serviceRotation.name)?.writes[0]?.[1];
-      pem = value && serviceRotation.value.decode(value).previous;
+      pem = entry && singleIn(entry.publicMaps, serviceRotation)?.previous;
     }
     former.push({
       id,

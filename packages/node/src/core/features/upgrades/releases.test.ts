@@ -6,7 +6,7 @@ import { OutputQueue } from "../../../base/outputs.js";
 import { formatsIn } from "../../../base/tables.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { FORMATS_NEWEST } from "../../state/formats.js";
-import { Migrator } from "./migrator.js";
+import { migratorOf } from "./migrator.js";
 import { type BindOutput, Releases } from "./releases.js";
 
 const timing = { electionTimeoutMs: 1_000, heartbeatMs: 100, commitTimeoutMs: 1_000 };
@@ -54,7 +54,7 @@ class Bench {
     // Only these parts of the log are used.
     const settings = { ...config, upgradeAfterMs: 10_000, replaceAfterMs: 5_000 };
     const parts = { config: settings, log, outputs: this.#outputs } as unknown as NodeParts<BindOutput>;
-    this.releases = new Releases(parts, new Migrator(parts));
+    this.releases = new Releases(parts, migratorOf(parts));
   }
 
   /** Runs for some time, in which these nodes answer. @returns the formats of the service. */

@@ -17,6 +17,7 @@ import { type NodeId, WireError, type WriteSet } from "@sealane/wire";
 import { type Binding, type NodeRelease, parseBinding, parseJson, type UpgradeState } from "@sealane/wire/api";
 import { migrationProgress } from "../../../app/migrations.js";
 import { NODE_DEFAULTS } from "../../../base/defaults.js";
+import { unlessThrown } from "../../../base/errors.js";
 import type { Answer } from "../../../base/request.js";
 import { type Formats, formatsIn, SINGLE, serviceFormats } from "../../../base/tables.js";
 import type { Duty } from "../../feature.js";
@@ -96,12 +97,7 @@ export class Releases implements Duty {
 
   /** The primary's answer to a report. Release 0.1.0 does not know such reports. */
   handleAnswer({ status, body }: Answer): void {
-    if (status !== 200) return;
-    try {
-      this.#bind(parseBinding(parseJson(body)).bindTo);
-    } catch (error) {
-      if (!(error instanceof WireError)) throw error;
-    }
+    if (status === 200) unlessThrown(WireError, () => this.#bind(parseBinding(parseJson(body)).bindTo));
   }
 
   /** The directory is bound. The primary should hear it at once. */
@@ -248,7 +244,7 @@ export class Releases implements Duty {
     if (this.#migrator.canRun(latest)) return;
     const { done, current } = migrationProgress(latest);
     const begun = done.length + Number(current !== undefined);
-    const isBehind = this.#migrator.fit(latest) === "behind";
+    const isBehind = this.#migrator.fitness.in(latest) === "behind";
     // A spare cannot lead.
     const voters = this.#log.replica.configurations.at(-1)?.nodes ?? [];
     const able = voters.find((id) => {

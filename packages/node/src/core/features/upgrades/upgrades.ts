@@ -5,12 +5,12 @@ import type { Feature } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { assertMayMigrate } from "../../state/formats.js";
 import { nodeInfos } from "../../state/tables.js";
-import { Migrator } from "./migrator.js";
+import { migratorOf } from "./migrator.js";
 import { type BindOutput, Releases } from "./releases.js";
 
 export function upgrades(parts: NodeParts<BindOutput>): Feature & { state(): UpgradeState } {
   const { config, log, forwarder } = parts;
-  const migrator = new Migrator(parts);
+  const migrator = migratorOf(parts);
   const releases = new Releases(parts, migrator);
   return {
     state: () => releases.state(),
