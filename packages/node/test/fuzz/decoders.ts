@@ -190,6 +190,7 @@ export function decoders(world: LoneCore): Target[] {
       wire.decodeForwardedResponse,
     ),
     bytes("decodeRecordTrailer", [trailer], wire.decodeRecordTrailer),
+    text("parseLedgerSecrets", [JSON.stringify([{ from_seqno: 1, key: ID }])], ledger.parseLedgerSecrets),
     text("parseNodeId", [ID], wire.parseNodeId),
     text("parseTxId", [txId], wire.parseTxId),
     text("parseAddress", ["node.example:7001", "[::1]:7001"], wire.parseAddress),
