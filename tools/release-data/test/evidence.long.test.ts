@@ -12,9 +12,9 @@ import { hasProofs, type Verdict } from "../src/programs.js";
 import { PUBLISH, Witness } from "../src/witness.js";
 import { dataOf, freeAddress, LISTEN, RELEASES, serviceIn, TODAY } from "./support.js";
 
-/** A cosignature grows older, and each release has another viewer in its auditors' files. */
+/** A cosignature grows older. */
 function lasting(verdict: Verdict): Verdict {
-  const changing = ["ageSeconds", "hasOwnViewer"];
+  const changing = ["ageSeconds"];
   return JSON.parse(JSON.stringify(verdict, (name, value) => (changing.includes(name) ? undefined : value)));
 }
 
