@@ -34,6 +34,10 @@ test("a backup passes the check, and a restore would keep all of it", async () =
   const { last, leftOut, written } = await backUpNode({ dataDir, to });
   expect({ leftOut, written }).toEqual({ leftOut: undefined, written: [expect.stringMatching(/^ledger\//)] });
   expect(await checkLedger({ ledger: to, serviceCertificate })).toMatchObject({ ok: true, lastSigned: last });
+  expect(await checkLedger({ ledger: to, receipts: ["{}"] })).toMatchObject({
+    ok: false,
+    findings: [{ type: "invalid" }],
+  });
   const ledgerSecrets = JSON.stringify([{ from_seqno: 1, key: "07".repeat(32) }]);
   const service = await prepareRestore({
     from: to,

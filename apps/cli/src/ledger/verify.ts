@@ -28,11 +28,12 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
     serviceCertificate: serviceCert === undefined ? undefined : await readServicePem(serviceCert),
     verifyQuote: io.attestation?.verifyQuote,
   });
-  if (!checked.ok) {
+  if (!("findings" in checked)) {
     if (json === true) await io.printLine(JSON.stringify(checked));
     throw new CliError(refusal(checked));
   }
-  const { findings: found, quotes, ...result } = checked;
+  const { findings: found, quotes, ...valid } = checked;
+  const result = { ...valid, ok: true } as const; // The findings follow, and can still change `ok`.
   const findings = found.map((finding, index) => {
     const file = contains[index] ?? "";
     const message = findingText(file, finding, result, serviceIdOf(result));

@@ -1,7 +1,15 @@
 /** Checks a whole ledger where it lies, with the quotes of its nodes. */
 import type { QuoteVerifier } from "@sealane/attestation/policy";
 import { nativeSuite } from "@sealane/crypto/native";
-import { type ContainsResult, type LedgerSecrets, verifyLedger, verifyLedgerContains } from "@sealane/ledger";
+import {
+  type LedgerRefused,
+  type LedgerSecrets,
+  type LedgerVerified,
+  type ReceiptFinding,
+  type VerifyResult,
+  verifyLedger,
+  verifyLedgerContains,
+} from "@sealane/ledger";
 import { requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { openLedgerFiles } from "../store/ledger-files.js";
@@ -14,15 +22,22 @@ export interface CheckLedgerOptions {
   readonly serviceCertificate?: string | undefined;
   /** With them, the check also covers what is encrypted, and the dates of AMD's certificates. */
   readonly secrets?: LedgerSecrets | undefined;
-  /** `findings` says for each receipt whether the ledger has its history. `ok` does not. */
+  /** The ledger must contain the history of each receipt. `findings` has the result for each. */
   readonly receipts?: readonly (Uint8Array | string)[];
   /** For tests. By default, only AMD's roots are trusted. */
   readonly verifyQuote?: QuoteVerifier | undefined;
   readonly signal?: AbortSignal;
 }
 
-/** A valid ledger has `quotes` if its service is attested. */
-export type CheckedLedger = ContainsResult & { readonly quotes?: QuoteFindings };
+/** A ledger that is valid in itself has `findings`, and `quotes` if its service is attested. */
+export type CheckedLedger =
+  | LedgerRefused
+  | (Omit<LedgerVerified, "ok"> & {
+      /** False if the ledger lacks the history of a receipt, as a forked or cut-off one does. */
+      readonly ok: boolean;
+      readonly findings: readonly ReceiptFinding[];
+      readonly quotes?: QuoteFindings;
+    });
 
 /**
  * Does what `verifyLedger` does, and checks the quote of each node against the rules of its time.
@@ -43,9 +58,11 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
     ...(serviceCertificate !== undefined && { serviceCertificate }),
     ...(snapshots && { snapshots: stoppable(snapshots, signal) }),
   };
-  const result = await (receipts.length === 0
+  const result: VerifyResult & { readonly findings?: readonly ReceiptFinding[] } = await (receipts.length === 0
     ? verifyLedger(source, checks)
     : verifyLedgerContains(source, checks, receipts));
+  if (!result.ok) return result;
   const quotes = checks.watcher.findings;
-  return result.ok ? { findings: [], ...result, ...(quotes && { quotes }) } : result;
+  const { findings = [] } = result;
+  return { ...result, ok: findings.every(({ type }) => type === "contained"), findings, ...(quotes && { quotes }) };
 }

@@ -36,6 +36,7 @@ export interface Round {
   readonly root: Uint8Array;
   /** By the names in the policy. */
   readonly answers: ReadonlyMap<string, WitnessAnswer>;
+  /** The policy is met. Without a policy no witness is asked, and this is always true. */
   readonly hasQuorum: boolean;
   /** False if the log keeps its older checkpoint, because only that one has a quorum. */
   readonly isPublished: boolean;
