@@ -23,7 +23,7 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   ],
   consistency: ["text or bytes", isContent, WITH_ROOT],
   identities: ["text or bytes", isContent, WITH_ROOT],
-  ledger: ["{ root, serviceIds }", (value) => Array.isArray(fieldsOf(value).serviceIds), WITH_ROOT],
+  ledger: ["{ root, serviceIds }", isLedger, WITH_ROOT],
   onRows: ["a function", isFunction],
   crypto: ["the result of suiteCrypto", (value) => isFunction(fieldsOf(value).sha256)],
 };
@@ -60,6 +60,11 @@ export function isContent(value: unknown): value is Uint8Array | string {
 
 function isFunction(value: unknown): boolean {
   return typeof value === "function";
+}
+
+function isLedger(value: unknown): boolean {
+  const { root, serviceIds } = fieldsOf(value);
+  return ArrayBuffer.isView(root) && Array.isArray(serviceIds);
 }
 
 function isWitnesses(value: unknown): boolean {

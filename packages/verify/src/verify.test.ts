@@ -98,6 +98,7 @@ test.each([
   { claims: "" },
   { record: "1" },
   { consistency: null },
+  { ledger: { serviceIds: [] } },
   { serviceCertificate: undefined },
   { witnesses: { policy: "quorum none" } },
   { witnesses: { ...witnessed.witnesses, ageMax: 1 } },
