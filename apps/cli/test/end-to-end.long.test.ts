@@ -439,7 +439,9 @@ test("a backup that was made under load restores a service whose nodes are all l
     );
     for (const { stdout, stderr } of runs) {
       expect(stderr).toBe("");
-      ends.push(Number(JSON.parse(stdout).last.split(".")[1]));
+      // A node that has just joined may not have noted a commit yet, and then it copies nothing.
+      const { last } = JSON.parse(stdout);
+      if (last !== null) ends.push(Number(last.split(".")[1]));
     }
   }
   for (const { process, end } of [first, second]) {
