@@ -11,8 +11,8 @@ import { type AttestedConfig, connectAttested, unattested } from "./attested.js"
 import { checkHost, identityIn, trustIn } from "./certificates.js";
 import { SilenceWatch } from "./silence-watch.js";
 
-/** Enough for a record of 1 MiB in escaped JSON, and for the state of a thousand nodes. */
-const ANSWER_BYTES_MAX = 8 * 1024 * 1024;
+/** Enough for the proof of a value of 16 MiB. */
+const ANSWER_BYTES_MAX = 32 * 1024 * 1024;
 const CONNECT_TIMEOUT_MS = 5_000;
 /** A node that ends a session closes the connection within this time. */
 const CLOSE_TIMEOUT_MS = 1_000;

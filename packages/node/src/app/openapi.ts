@@ -32,7 +32,7 @@ const ERROR = {
   },
   required: ["error"],
 };
-const RANGE = ["from", "to", "limit", "order", "consistency", "times", "proof"];
+const RANGE = ["from", "to", "limit", "order", "consistency", "times", "proof", "proofVersion"];
 const PAGE = {
   type: "object",
   properties: {

@@ -179,7 +179,9 @@ export class Sessions {
     const call = this.#calls.get(requestId);
     if (call === undefined) return; // Its session has ended.
     const { session, read } = call;
-    if (read !== undefined && session.replyBytes + output.body.length > UNREAD_BYTES_MAX) this.#finish(call, UNREAD);
+    // The proof of a large value exceeds the bound by itself. One such reply may wait.
+    const added = output.body.length > UNREAD_BYTES_MAX ? 0 : output.body.length;
+    if (read !== undefined && session.replyBytes + added > UNREAD_BYTES_MAX) this.#finish(call, UNREAD);
     else if (output.watch === undefined) this.#finish(call, output);
     else this.#continue(call, output, output.watch, nowMs);
   }

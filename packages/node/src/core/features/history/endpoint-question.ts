@@ -33,6 +33,7 @@ export function endpointQuestion(
   };
   const wantsProof = isTrue(query, "proof");
   if (wantsProof) refuse(PAGE, 'does not go with "proof"');
+  else refuse(["proofVersion"], 'needs "proof=true"');
   if (wantsProof && !hasLinks(history.map))
     throw new RequestError("not-found", `Nodes keep ${history.map} for themselves, so it has no proofs.`);
   const isMap = "prefix" in history;

@@ -19,7 +19,7 @@ import { filteredChanges } from "./map-changes.js";
 import { keysQuestion } from "./map-keys.js";
 import { mapRights } from "./map-rights.js";
 
-const HISTORY = ["from", "to", "limit", "order", "watch", "times", "proof"];
+const HISTORY = ["from", "to", "limit", "order", "watch", "times", "proof", "proofVersion"];
 
 type ShownMap = Omit<KeyHistory, "key">;
 
