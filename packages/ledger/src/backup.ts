@@ -8,3 +8,4 @@ export { backupPlace, type FileHeaders, type FileStore } from "./backup/file-sto
 export { type BackupContents, type BackupPlace, backupContents } from "./backup/place.js";
 export { planRestore, type RestoreOptions, type RestorePlan, restoreLedger } from "./backup/restore.js";
 export { restoreSource } from "./backup/restore-source.js";
+export { EarlierChunk, type Leaf, leafBefore } from "./chunks/earlier-chunk.js";

@@ -32,6 +32,19 @@ interface Edge {
 
 const COUNTS_BYTES = 8 + 8;
 
+/**
+ * Reads one leaf of a serialised tree, without the hashing that `deserialise` does.
+ * @returns a view of `bytes`; undefined if they do not list this leaf.
+ */
+export function serialisedLeaf(bytes: Uint8Array, index: number): Uint8Array | undefined {
+  if (bytes.length < COUNTS_BYTES) return undefined;
+  const data = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  const place = index - Number(data.getBigUint64(8));
+  const end = COUNTS_BYTES + (place + 1) * DIGEST_BYTES;
+  const isListed = place >= 0 && place < Number(data.getBigUint64(0)) && end <= bytes.length;
+  return isListed ? bytes.subarray(end - DIGEST_BYTES, end) : undefined;
+}
+
 export class MerkleTree {
   readonly #suite: TreeSuite;
   // Invariant: row `level` ends at floor(size / 2^level). It starts at or before the left sibling

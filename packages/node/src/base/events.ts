@@ -118,7 +118,14 @@ export type Happening =
    * `node` was silent for so long that the spare `by` has taken its place. It is a spare now. Only
    * the primary that did it says so.
    */
-  | { readonly type: "replaced"; readonly node: NodeId; readonly by: NodeId; readonly silentMs: number }
+  | {
+      readonly type: "replaced";
+      readonly node: NodeId;
+      readonly by: NodeId;
+      readonly silentMs: number;
+      /** The entries that no other node holds. The disk of the silent node may be their last copy. */
+      readonly heldOnly?: { readonly first: number; readonly last: number };
+    }
   /**
    * This node hears from no primary, and the nodes `by` say that the service has removed it. They
    * are too few to be certain.

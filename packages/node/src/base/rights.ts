@@ -74,6 +74,7 @@ export const HOST_ROUTES = {
 export const SERVICE_ROUTES = {
   "GET /node/state": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /node/network": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
+  "GET /node/past": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /tx": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   "GET /tx/:txId": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
   "GET /tx/:txId/receipt": { sender: "anybody", ways: ["client", "web"], cost: "files" },
@@ -96,6 +97,8 @@ export const SERVICE_ROUTES = {
   "POST /node/moved": { sender: "node", ways: ["client"], cost: "memory" },
   /** Every node tells the primary again and again which release it runs. */
   "PUT /node/release": { sender: "node", ways: ["forwarded"], cost: "memory" },
+  /** Every node tells the primary which entries it holds, and learns what the others hold. */
+  "PUT /node/past": { sender: "node", ways: ["forwarded"], cost: "memory" },
   /** A backup tells the primary for how long it refuses votes, so that a lease can rest on that. */
   "PUT /node/promise": { sender: "node", ways: ["forwarded"], cost: "memory" },
   /** A backup has met a token with an unknown key, and asks the primary to fetch the keys. */

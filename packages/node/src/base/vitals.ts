@@ -3,6 +3,7 @@
  * release would refuse new fields in `GET /node/state`.
  */
 import type { NodeId } from "@sealane/wire";
+import type { PastState } from "@sealane/wire/api";
 
 export interface Vitals {
   readonly queues: readonly QueueState[];
@@ -13,6 +14,8 @@ export interface Vitals {
    * second. Undefined while the node compares them.
    */
   readonly clockAheadMs: number | undefined;
+  /** Which node holds which entries, as `GET /node/past` says it. */
+  readonly past?: PastState;
 }
 
 /** Something that a busy service can fill. docs/limits.md says what happens then. */

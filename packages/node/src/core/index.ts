@@ -11,6 +11,7 @@ export type { ClientRequest } from "../base/request.js";
 export type { QueueState, Vitals } from "../base/vitals.js";
 export type { CoreConfig } from "./config.js";
 export type { Input } from "./input.js";
+export type { Held } from "./log/holdings.js";
 export { NodeCore, type Replication } from "./node-core.js";
 export type { Output } from "./output.js";
 export { ClockComparisons } from "./state/clock-comparisons.js";

@@ -2,6 +2,7 @@
 import type { NodeId, Seqno } from "@sealane/wire";
 import type { DiskState, IssuerKeys, NetworkNode } from "@sealane/wire/api";
 import type { ClientConnection, ClientRequest } from "../base/request.js";
+import type { Held } from "./log/holdings.js";
 
 export type Input =
   /** Time has passed. Hand this in no later than the time of the last `wait` output. */
@@ -61,7 +62,16 @@ export type Input =
       readonly entries: readonly Uint8Array[];
       /** The first entry that the files hold. */
       readonly firstHeld?: Seqno;
-    };
+      /** Why an archive or a node could not be read. A source that lacks the entry has none. */
+      readonly problem?: string | undefined;
+    }
+  /**
+   * Which entries the host has. Hand it in at the start, and when that changes. Without this input,
+   * the node reads only its own files, fetches no older entries, and tells nobody what it holds.
+   */
+  | ({ readonly type: "held" } & Held)
+  /** The host has carried out a `fetch-past` output. */
+  | { readonly type: "past-fetched"; readonly hasWorked: boolean };
 
 /** The host chooses the number of a session, and never uses it again. */
 export type SessionInput =

@@ -23,17 +23,20 @@ import { Issuers } from "./features/application/issuer-keys.js";
 import { attestation } from "./features/attestation/attestation.js";
 import { governance } from "./features/governance/governance.js";
 import { history } from "./features/history/history.js";
+import { holdings } from "./features/holdings/holdings.js";
 import { maps } from "./features/maps/maps.js";
 import { type Membership, membership } from "./features/membership/membership.js";
 import { proofs } from "./features/proofs/proofs.js";
 import { upgrades } from "./features/upgrades/upgrades.js";
 import type { Input } from "./input.js";
 import { EntryReads } from "./log/entry-reads.js";
+import { Holdings } from "./log/holdings.js";
 import type { LogEvent } from "./log/log-output.js";
 import { ReplicatedLog } from "./log/replicated-log.js";
 import { milestones } from "./milestones.js";
 import type { Output } from "./output.js";
 import { Questions } from "./past/questions.js";
+import { openCommitted } from "./past/searches.js";
 import { frameHandler } from "./peers/frames.js";
 import { type MessageSender, messageSender } from "./peers/message-sender.js";
 import { payloadsOf } from "./peers/payloads.js";
@@ -55,12 +58,15 @@ export class NodeCore {
   readonly #parts: NodeParts<Output>;
   readonly #log: ReplicatedLog;
   readonly #issuers: Issuers;
+  readonly #holdings: Holdings;
   readonly #membership: Membership;
   readonly #upgrades: ReturnType<typeof upgrades>;
   readonly #dispatch: Dispatch;
   readonly #features: FeatureList;
   readonly #handleFrame: NodeCore["handleFrame"];
   readonly #milestones: ReturnType<typeof milestones>;
+  /** The time of the last input. */
+  #nowMs = 0;
 
   constructor(config: CoreConfig, nowMs: number) {
     const outputs = new OutputQueue<Output>(config.observe, config.observeTraffic);
@@ -68,7 +74,9 @@ export class NodeCore {
     const machine = new Machine(outputs);
     const tell = (event: LogEvent): void => outputs.later((atMs) => this.#features.tell(event, atMs));
     const log = new ReplicatedLog(config, { machine, outputs, tell }, nowMs);
-    const entryReads = new EntryReads(outputs);
+    const held = new Holdings(config.id, config.timing.heartbeatMs, () => log.state.nodes);
+    const isCommitted = (bytes: Uint8Array, at: number) => openCommitted(log, bytes, at) !== undefined;
+    const entryReads = new EntryReads(outputs, { holdings: held, isCommitted });
     const peers = new Peers(config, log, outputs, (...sealed) => sender.sendSealed(...sealed));
     const payloads = payloadsOf(config.suite, log.state.ledger);
     const sender: MessageSender = messageSender({ replica: log.replica, payloads, peers, entryReads, outputs });
@@ -82,7 +90,8 @@ export class NodeCore {
     this.#parts = parts;
     this.#log = log;
     this.#issuers = issuers;
-    this.#membership = membership(parts, nowMs);
+    this.#holdings = held;
+    this.#membership = membership(parts, held, nowMs);
     this.#upgrades = upgrades(parts);
     const questions = new Questions(parts);
     // They hear events and write in this order. The log ticks first, the service is founded before
@@ -94,6 +103,7 @@ export class NodeCore {
       this.#membership,
       attestation(parts, this.#membership),
       this.#upgrades,
+      holdings(parts, held),
       proofs(parts, questions),
       questions,
       history(parts, questions),
@@ -110,6 +120,7 @@ export class NodeCore {
   }
 
   handle(input: Input, nowMs: number): void {
+    this.#nowMs = nowMs;
     this.#outputs.beginInput(nowMs);
     this.#features.tell(input, nowMs);
     if (input.type === "flush") {
@@ -204,6 +215,15 @@ export class NodeCore {
     return typeof this.#parts.config.app.inspect === "function" ? undefined : "anybody";
   }
 
+  /**
+   * Whether a client is a trusted node, which may read this node's chunks.
+   * @param certificate - DER. TLS has proven its key.
+   */
+  isTrustedNode(certificate: Uint8Array | undefined): boolean {
+    const id = this.#parts.callers.idOf(certificate);
+    return id !== undefined && this.#log.store.read("latest").map(nodeInfos).get(id)?.status === "Trusted";
+  }
+
   /** Whether this node was removed from its service. It can never take part again. */
   get isRetired(): boolean {
     return this.#log.standing.isRetired;
@@ -215,7 +235,9 @@ export class NodeCore {
   }
 
   get vitals(): Vitals {
-    return { queues: this.#features.queues, behind: this.#log.behind, clockAheadMs: this.#parts.machine.clockAheadMs };
+    const { clockAheadMs } = this.#parts.machine;
+    const past = this.#holdings.state(this.#nowMs);
+    return { queues: this.#features.queues, behind: this.#log.behind, clockAheadMs, past };
   }
 
   state(nowMs: number): NodeState {
@@ -235,7 +257,8 @@ function groundwork({ machine, log, entryReads, peers, forwarder }: NodeParts, s
       "peer-down": ({ node }, nowMs) => log.handlePeerDown(node, nowMs),
       persisted: ({ token }, nowMs) => log.handlePersisted(token, nowMs),
       "snapshot-stored": ({ seqno: at, failure }) => log.snapshots.handleStored(at, failure),
-      entries: ({ id, entries, firstHeld }, nowMs) => entryReads.handleEntries(id, entries, nowMs, firstHeld),
+      entries: ({ id, entries, firstHeld, problem }, nowMs) =>
+        entryReads.handleEntries(id, entries, nowMs, firstHeld, problem),
       send({ to, message }, nowMs) {
         // This message begins a new view, so the answers of this view go first.
         if (message.type === "propose-request-vote") forwarder.sendReplies(nowMs);

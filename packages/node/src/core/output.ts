@@ -3,6 +3,7 @@
 import type { EventOutput } from "../base/events.js";
 import type { RespondOutput } from "../base/request.js";
 import type { FetchKeysOutput } from "./features/application/issuer-keys.js";
+import type { FetchPastOutput } from "./features/holdings/backfill.js";
 import type { InquireOutput } from "./features/membership/inquiry.js";
 import type { SnapshotCommittedOutput } from "./features/proofs/proofs.js";
 import type { BindOutput } from "./features/upgrades/releases.js";
@@ -16,6 +17,7 @@ export type Output =
   | StorageOutput
   | CertificateOutput
   | ReadOutput
+  | FetchPastOutput
   /** The host stores snapshots in this order too, but they need not wait for storage. */
   | SnapshotOutput
   | SnapshotCommittedOutput

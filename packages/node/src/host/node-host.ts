@@ -343,6 +343,8 @@ export class NodeHost {
       case "read":
         void this.#read(output);
         break;
+      case "fetch-past":
+        break;
       case "inquire":
         for (const address of output.addresses) void this.#inquire(address);
         break;

@@ -497,6 +497,7 @@ export class SimulatedNode {
         case "left":
         case "retired":
         case "fetch-keys":
+        case "fetch-past":
           break;
         case "wait":
           this.#untilMs = output.untilMs;

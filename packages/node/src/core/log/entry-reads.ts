@@ -1,10 +1,25 @@
 /**
- * Asks the host for committed entries that are no longer in memory. The host reads them from its
- * files. Each caller checks the entries, because the host is not trusted. Each caller also limits
- * how many reads it has open, because each read can return up to `bytesMax` bytes.
+ * Asks the host for entries that are no longer in memory. It reads them from its own files, then
+ * from its archives, then from other nodes, until one of them has the first entry.
+ *
+ * The host is not trusted, so each caller checks the entries that it uses. The checks here only
+ * decide whether to try the next source. Each caller also limits how many reads it has open,
+ * because each read can return up to `bytesMax` bytes.
  */
 import type { Seqno } from "@sealane/wire";
+import { BoundedMap } from "../../base/bounded-map.js";
 import type { Outputs } from "../../base/outputs.js";
+import type { Holdings } from "./holdings.js";
+
+/** A source that has failed is tried last for this long, in ms. It may hang. */
+const AVOIDED_MS = 10_000;
+/** The log hears of a source that fails and works in turn at most once in this time, in ms. */
+const TOLD_EVERY_MS = 60_000;
+/** More than the nodes and archives of any service. */
+const SOURCES_MAX = 256;
+
+/** An archive by its name in the input `held`, or another node by its address for clients. */
+export type ReadSource = { readonly archive: string } | { readonly apiAddress: string };
 
 /**
  * Asks the host to read the entries from `from` to `through`, both included. The host returns as
@@ -17,35 +32,157 @@ export interface ReadOutput {
   readonly from: Seqno;
   readonly through: Seqno;
   readonly bytesMax: number;
+  /** Default: the host's own files. Only a host that hands in `held` is asked for another one. */
+  readonly source?: ReadSource;
 }
 
 export type EntryRange = Pick<ReadOutput, "from" | "through" | "bytesMax">;
 
 /**
+ * Which entries of a read must open as the committed ones: the `first` or all that come from
+ * `elsewhere` than the node's own files, or `all` from anywhere.
+ */
+export type Checked = "first" | "elsewhere" | "all";
+
+/**
  * @param entries - Consecutive entries from `from` on. There are fewer than requested, or none, if
  * they exceed `bytesMax` or the host cannot read them.
- * @param firstHeld - The first entry in the host's files, if the host reported it.
+ * @param why - If there are none: sentences for a client, each after a space.
  */
-type Done = (entries: readonly Uint8Array[], nowMs: number, firstHeld: Seqno | undefined) => void;
+type Done = (entries: readonly Uint8Array[], nowMs: number, why: string) => void;
+
+export interface OtherSources {
+  readonly holdings: Holdings;
+  /** Whether these bytes are the entry that was committed at this seqno. */
+  isCommitted(bytes: Uint8Array, seqno: number): boolean;
+}
+
+interface Reading {
+  readonly range: EntryRange;
+  readonly checked: Checked;
+  readonly done: Done;
+  readonly source: ReadSource | undefined;
+  /** The sources that come after this one. Undefined until the node's own files have failed. */
+  readonly left?: readonly ReadSource[];
+  /** What was wrong with the first copy that was there. */
+  readonly damage?: string | undefined;
+}
+
+interface Trouble {
+  readonly failedMs: number;
+  readonly toldMs: number;
+  readonly isOpen: boolean;
+}
 
 export class EntryReads {
-  readonly #open = new Map<number, Done>();
+  readonly #open = new Map<number, Reading>();
   readonly #outputs: Outputs<ReadOutput>;
+  readonly #others: OtherSources | undefined;
+  readonly #troubles = new BoundedMap<string, Trouble>(SOURCES_MAX);
   #nextId = 0;
 
-  constructor(outputs: Outputs<ReadOutput>) {
+  constructor(outputs: Outputs<ReadOutput>, others?: OtherSources) {
     this.#outputs = outputs;
+    this.#others = others;
   }
 
-  read(range: EntryRange, done: Done): void {
-    const id = this.#nextId++;
-    this.#open.set(id, done);
-    this.#outputs.push({ type: "read", id, ...range });
+  /** Whether a read with stricter checks can find a good copy of an entry that was damaged. */
+  get hasOtherSources(): boolean {
+    return this.#others?.holdings.own !== undefined;
   }
 
-  handleEntries(id: number, entries: readonly Uint8Array[], nowMs: number, firstHeld?: Seqno): void {
-    const done = this.#open.get(id);
+  read(range: EntryRange, done: Done, checked: Checked = "first"): void {
+    this.#ask({ range, checked, done, source: undefined });
+  }
+
+  /** @param problem - Why the host could not read a source that should have the entry. */
+  handleEntries(id: number, entries: readonly Uint8Array[], nowMs: number, firstHeld?: Seqno, problem?: string): void {
+    const reading = this.#open.get(id);
     this.#open.delete(id);
-    done?.(entries, nowMs, firstHeld);
+    if (reading === undefined) return;
+    const { range, source, done } = reading;
+    const others = this.hasOtherSources ? this.#others : undefined;
+    if (others === undefined) {
+      done(
+        entries,
+        nowMs,
+        `${firstHeld === undefined ? "" : ` It holds entries from ${firstHeld} on.`} Ask another node.`,
+      );
+      return;
+    }
+    const good = entries.slice(0, goodOf(entries, reading, others));
+    if (good.length > 0) {
+      if (source !== undefined) this.#handleSuccess(source);
+      done(good, nowMs, "");
+      return;
+    }
+    const failure = entries.length > 0 ? `entry ${range.from} is damaged, or belongs to another ledger` : problem;
+    if (failure !== undefined) this.#handleFailure(source, failure, nowMs);
+    const damage = reading.damage ?? (failure === undefined ? undefined : damageOf(source, range.from));
+    const [next, ...left] = reading.left ?? this.#sourcesOf(range.from, others.holdings, nowMs);
+    if (next !== undefined) this.#ask({ ...reading, source: next, left, damage });
+    else done([], nowMs, whyNot(range.from, damage, others.holdings));
   }
+
+  #ask(reading: Reading): void {
+    const id = this.#nextId++;
+    const { range, source } = reading;
+    this.#open.set(id, reading);
+    this.#outputs.push({ type: "read", id, ...range, ...(source && { source }) });
+  }
+
+  /** A node that has said nothing of the entry may have it all the same, so it comes after those. */
+  #sourcesOf(seqno: number, holdings: Holdings, nowMs: number): ReadSource[] {
+    const nodes = new Set([...holdings.holdersOf(seqno, nowMs), ...holdings.others].map((node) => node.apiAddress));
+    const sources = [
+      ...(holdings.own?.archives ?? []).map((archive) => ({ archive })),
+      ...[...nodes].map((apiAddress) => ({ apiAddress })),
+    ];
+    const isAvoided = (source: ReadSource): number =>
+      Number(nowMs - (this.#troubles.get(nameOf(source))?.failedMs ?? Number.NEGATIVE_INFINITY) < AVOIDED_MS);
+    return sources.sort((a, b) => isAvoided(a) - isAvoided(b));
+  }
+
+  #handleFailure(source: ReadSource | undefined, why: string, nowMs: number): void {
+    const name = nameOf(source);
+    const { toldMs = Number.NEGATIVE_INFINITY, isOpen = false } = this.#troubles.get(name) ?? {};
+    // A node that does not answer is in the log already.
+    const isTold = nowMs - toldMs >= TOLD_EVERY_MS && !(source !== undefined && "apiAddress" in source);
+    this.#troubles.set(name, { failedMs: nowMs, toldMs: isTold ? nowMs : toldMs, isOpen: isOpen || isTold });
+    if (isTold) this.#outputs.observe?.({ type: "problem", what: `read an entry of ${name}`, why });
+  }
+
+  #handleSuccess(source: ReadSource): void {
+    const name = nameOf(source);
+    const trouble = this.#troubles.get(name);
+    if (trouble?.isOpen !== true) return;
+    this.#troubles.set(name, { ...trouble, isOpen: false });
+    this.#outputs.observe?.({ type: "problem", what: `read an entry of ${name}`, why: undefined });
+  }
+}
+
+/** @returns how many of the entries may be handed on. */
+function goodOf(entries: readonly Uint8Array[], { range, checked, source }: Reading, others: OtherSources): number {
+  if (source === undefined && checked !== "all") return entries.length;
+  const doubted = checked === "first" ? entries.slice(0, 1) : entries;
+  const bad = doubted.findIndex((bytes, index) => !others.isCommitted(bytes, range.from + index));
+  return bad < 0 ? entries.length : bad;
+}
+
+function nameOf(source: ReadSource | undefined): string {
+  if (source === undefined) return "its ledger";
+  return "archive" in source ? `the archive ${source.archive}` : `the node at ${source.apiAddress}`;
+}
+
+/** A client does not learn where the node keeps its files. */
+function damageOf(source: ReadSource | undefined, seqno: number): string | undefined {
+  if (source !== undefined && "apiAddress" in source) return undefined;
+  const place = source === undefined ? "on its disk" : "in its archive";
+  return ` The file with entry ${seqno} ${place} is damaged, belongs to another ledger, or cannot be read. Its log says more.`;
+}
+
+function whyNot(seqno: number, damage: string | undefined, { own }: Holdings): string {
+  const place = own !== undefined && own.archives.length > 0 ? "its disk and its archives" : "its disk";
+  const what = damage ?? ` Entry ${seqno} is missing from ${place}.`;
+  return `${what} No other node that answers has it. An operator can start a node with --archive and a backup that has it.`;
 }

@@ -19,7 +19,7 @@ import { FairPlaces } from "../../base/fair-places.js";
 import { type Answer, refusal } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
 import type { WaitingClient } from "../feature.js";
-import type { EntryReads } from "../log/entry-reads.js";
+import type { Checked, EntryReads } from "../log/entry-reads.js";
 import type { KnownSecrets } from "../state/known-secrets.js";
 import type { LogState } from "../state/log-state.js";
 import { EntryWindow } from "./entry-window.js";
@@ -102,7 +102,10 @@ interface Running {
   wanted: Wanted | undefined;
   /** How the read of the wanted entry stands. */
   read: "open" | "failed" | undefined;
-  firstHeld: Seqno | undefined;
+  /** Why the last read has failed, for the client. */
+  why: string | undefined;
+  /** The entry whose first copy did not open, and which was read again. */
+  doubted?: number;
 }
 
 /** Counts the entries that a search has looked at. */
@@ -223,7 +226,7 @@ export class Searches {
         pending.awaitsCommit = search === undefined;
         if (search === undefined) continue;
         const window = new EntryWindow();
-        this.#running.set(pending, { search, window, wanted: undefined, read: undefined, firstHeld: undefined });
+        this.#running.set(pending, { search, window, wanted: undefined, read: undefined, why: undefined });
       } catch (error) {
         this.#answer(pending, refusal(toRequestError(error)));
       }
@@ -253,7 +256,7 @@ export class Searches {
         running.wanted = step.value;
       }
     } catch (error) {
-      this.#settle(pending, errorOf(error, pending.question, running.firstHeld));
+      this.#settle(pending, errorOf(error, pending.question, running.why));
     }
   }
 
@@ -274,32 +277,33 @@ export class Searches {
         if (this.#reads < READS_MAX) this.#read(running, at, Math.min(towards, commitSeqno));
         return "later";
       }
-      if (!wantsSignature || isSignatureEntry(bytes)) return kept ?? this.#open(at, bytes);
+      if (wantsSignature && !isSignatureEntry(bytes)) continue;
+      const entry = kept ?? this.#open(at, bytes);
+      if (entry !== undefined || running.doubted === at || !this.#entryReads.hasOtherSources) return entry;
+      running.wanted = { ...wanted, at };
+      running.doubted = at;
+      this.#read(running, at, at, "all");
+      return "later";
     }
     return undefined;
   }
 
-  #read(running: Running, at: number, towards: number): void {
+  #read(running: Running, at: number, towards: number, checked?: Checked): void {
     const range = running.window.rangeFor(at, towards);
     running.read = "open";
     this.#reads += 1;
-    this.#entryReads.read(range, (entries, _nowMs, firstHeld) => {
+    const done = (entries: readonly Uint8Array[], _nowMs: number, why: string): void => {
       running.read = running.window.handleRead(at, range, entries) ? undefined : "failed";
-      if (running.read === "failed") running.firstHeld = firstHeld;
+      if (running.read === "failed") running.why = why;
       this.#reads -= 1;
       this.#hasWork = true;
-    });
+    };
+    this.#entryReads.read(range, done, checked);
   }
 
-  /**
-   * Decrypts an entry and checks that it was committed at this seqno. Files may be damaged, or hold
-   * an entry that was rolled back.
-   * @returns undefined when it was not.
-   */
   #open(at: number, bytes: Uint8Array): DecodedEntry | undefined {
-    const entry = unlessThrown(LedgerError, () => this.#log.state.secrets.decode(bytes));
-    if (entry?.seqno !== at || this.#log.replica.status(entry) !== "committed") return undefined;
-    if (bytes.length <= KEPT_BYTES_MAX) this.#kept.set(at, entry);
+    const entry = openCommitted(this.#log, bytes, at);
+    if (entry !== undefined && bytes.length <= KEPT_BYTES_MAX) this.#kept.set(at, entry);
     return entry;
   }
 
@@ -320,6 +324,16 @@ export class Searches {
   }
 }
 
+/**
+ * Decrypts an entry and checks that it was committed at this seqno. Files may be damaged, or hold
+ * an entry that was rolled back.
+ * @returns undefined when it was not.
+ */
+export function openCommitted({ state, replica }: SearchLog, bytes: Uint8Array, at: number): DecodedEntry | undefined {
+  const entry = unlessThrown(LedgerError, () => state.secrets.decode(bytes));
+  return entry?.seqno === at && replica.status(entry) === "committed" ? entry : undefined;
+}
+
 /** Gets an entry that the search cannot do without. @throws LedgerError `not-found`. */
 export function* needed(at: number, towards = at): Search<DecodedEntry> {
   const entry = yield { type: "entry", at, towards };
@@ -331,10 +345,9 @@ export function unreadable(at: number): LedgerError {
   return new LedgerError("not-found", `entry ${at} cannot be read`);
 }
 
-function errorOf(error: unknown, { what }: Question, firstHeld: Seqno | undefined): RequestError {
+function errorOf(error: unknown, { what }: Question, why = " Ask another node."): RequestError {
   if (!(error instanceof LedgerError)) return toRequestError(error);
   if (error.code === "too-large")
     return new RequestError("too-large", `The answer would be too large: ${error.message}. Ask for less.`);
-  const from = firstHeld === undefined ? "" : ` It holds entries from ${firstHeld} on.`;
-  return new RequestError("not-held", `This node cannot read ${what}.${from} Ask another node.`);
+  return new RequestError("not-held", `This node cannot read ${what}.${why}`);
 }

@@ -66,7 +66,7 @@ export function messageSender({ replica, payloads, peers, entryReads, outputs }:
     if (reading.has(to)) return;
     reading.add(to);
     const range = { from: seqno(message.prevSeqno + 1), through: message.seqno, bytesMax: READ_BYTES_MAX };
-    entryReads.read(range, (entries, nowMs) => {
+    const sendRead = (entries: readonly Uint8Array[], nowMs: number): void => {
       reading.delete(to);
       if (replica.role !== "primary" || replica.view !== message.view) return;
       // A node that started from a snapshot does not know the sizes of earlier entries, so it may
@@ -74,7 +74,8 @@ export function messageSender({ replica, payloads, peers, entryReads, outputs }:
       const last = seqno(message.prevSeqno + entries.length);
       if (entries.length === 0 || last > message.seqno) return;
       transmit(to, { ...message, seqno: last }, payloads.from(entries), nowMs);
-    });
+    };
+    entryReads.read(range, sendRead, "elsewhere");
   }
 
   function transmit(to: NodeId, message: ConsensusMessage, payload: Payload | undefined, nowMs: number): void {

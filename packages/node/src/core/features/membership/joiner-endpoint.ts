@@ -85,8 +85,8 @@ export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handl
 
   /**
    * Finds out whether this node can send the joiner all entries after its snapshot. This node may
-   * itself have started from a snapshot, or its oldest files may have been archived. If it has the
-   * first of those entries, it has them all.
+   * itself have started from a snapshot, or its oldest files may have been archived. If it can read
+   * the first of those entries, there or at another node, it can read them all.
    * @param startupSeqno - The seqno of the joiner's snapshot; 0 without one.
    * @param then - Called once, now or when the host has read the entry.
    */
@@ -137,7 +137,9 @@ export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handl
       }
       return jsonAnswer(308, {}, `https://${primary.apiAddress}${target.slice("POST ".length)}`);
     }
-    if (!canServe) throw tooOld(request);
+    // Where snapshots are only for nodes on record, a joiner gets one when a member has signed.
+    const getsSnapshots = typeof config.app.inspect !== "function" || latest.map(nodeInfos).has(id);
+    if (!canServe && getsSnapshots) throw tooOld(request);
     assertMayAsk(latest, id, request, admit, log.state.nodes);
     const { apiAddress } = request;
     if (waiting.add(id, request, remoteAddress, nowMs)) outputs.observe?.({ type: "joiner", id, apiAddress });

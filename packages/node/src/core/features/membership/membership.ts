@@ -8,12 +8,14 @@ import { formatTxId, type NodeId } from "@sealane/wire";
 import { type NetworkState, type NodeState, parseExactJson, parseNodeAddresses } from "@sealane/wire/api";
 import { RequestError } from "../../../base/errors.js";
 import type { Duty, Feature, Listeners } from "../../feature.js";
+import type { Holdings } from "../../log/holdings.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { patienceOf } from "../../state/config.js";
 import { memberCertificates } from "../../state/tables.js";
 import { admissions } from "./admissions.js";
 import { type InquireOutput, Inquiry, peersOf } from "./inquiry.js";
 import { joinerEndpoint } from "./joiner-endpoint.js";
+import { assertNotLastHolder } from "./last-holder.js";
 import type { Liveness } from "./living-majority.js";
 import { livenessAfter } from "./living-majority.js";
 import type { NodeContext } from "./node-actions.js";
@@ -27,7 +29,7 @@ const NOT_A_NODE =
 
 export type Membership = ReturnType<typeof membership>;
 
-export function membership(parts: NodeParts<InquireOutput>, startedMs: number) {
+export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, startedMs: number) {
   const { config, outputs, machine, log, peers, features } = parts;
   const { suite, id, timing, start } = config;
   const { replica, standing } = log;
@@ -48,7 +50,7 @@ export function membership(parts: NodeParts<InquireOutput>, startedMs: number) {
       removed = [];
     },
   };
-  const replacements = replacementsOf(parts);
+  const replacements = replacementsOf(parts, holdings);
   const duties = [retirements, admissions(log, timing.heartbeatMs), replacements];
 
   const routes: Required<Feature>["routes"] = {
@@ -143,7 +145,9 @@ export function membership(parts: NodeParts<InquireOutput>, startedMs: number) {
       return livenessAfter(nowMs - peers.heardMs(other), nowMs - lastAckMs, timing.heartbeatMs);
     };
     const { admit } = features();
-    return { suite, service, timeOfDay, joiners, admit, id, view: replica.view, isSecretSettled, livenessOf };
+    const assertMayLeave = (node: NodeId): void => assertNotLastHolder(node, holdings, livenessOf, nowMs);
+    const { view } = replica;
+    return { suite, service, timeOfDay, joiners, admit, id, view, isSecretSettled, livenessOf, assertMayLeave };
   }
 
   function followRole(nowMs: number): void {

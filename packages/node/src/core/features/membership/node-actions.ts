@@ -41,6 +41,8 @@ export interface NodeContext extends Endorser {
   readonly isSecretSettled: boolean;
   /** Whether a node of the configuration answers the primary now. */
   livenessOf(id: NodeId): Liveness;
+  /** @throws RequestError while only this node holds some entries. */
+  assertMayLeave(id: NodeId): void;
 }
 
 export type NodeActions = Readonly<Record<NodeAction["type"], Action<NodeAction>>>;
@@ -127,7 +129,10 @@ function prepareForNode(tx: Transaction, action: NodeAction, info: NodeInfo, con
       };
     case "remove-node":
       assertMayRemove(tx, nodeId);
-      return () => removeNode(tx, nodeId, info);
+      return () => {
+        if (info.joined) context.assertMayLeave(nodeId);
+        removeNode(tx, nodeId, info);
+      };
     case "transfer-primary":
       assertMayLead(info, action.view, view);
       return () => tx.map(succession).put(SINGLE, { node: nodeId, view });

@@ -10,8 +10,10 @@
 
 import type { Store } from "@sealane/kv";
 import { type NodeId, seqno, type TxId, type WriteSet } from "@sealane/wire";
+import { heldOnlyBy } from "@sealane/wire/api";
 import { NODE_DEFAULTS } from "../../../base/defaults.js";
 import type { Happening } from "../../../base/events.js";
+import type { Holdings } from "../../log/holdings.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { patienceOf } from "../../state/config.js";
 import { BEHIND_MAX } from "./admissions.js";
@@ -19,7 +21,10 @@ import { replaceVoter } from "./spares.js";
 
 type Swap = Extract<Happening, { type: "replaced" }>;
 
-export function replacementsOf({ config, log, outputs }: Pick<NodeParts, "config" | "log" | "outputs">) {
+export function replacementsOf(
+  { config, log, outputs }: Pick<NodeParts, "config" | "log" | "outputs">,
+  holdings: Holdings,
+) {
   const { id: own, timing, replaceAfterMs = NODE_DEFAULTS.replaceAfterMs } = config;
   const patienceMs = patienceOf(timing);
   let lookedMs = Number.NEGATIVE_INFINITY;
@@ -37,7 +42,10 @@ export function replacementsOf({ config, log, outputs }: Pick<NodeParts, "config
     lastTickMs = nowMs;
     if (written === undefined || log.replica.commitSeqno < written.txId.seqno) return;
     // A later primary may have rolled the replacement back.
-    if (log.replica.status(written.txId) === "committed") outputs.observe?.(written.swap);
+    if (log.replica.status(written.txId) === "committed") {
+      const heldOnly = heldOnlyBy(holdings.state(nowMs), written.swap.node);
+      outputs.observe?.({ ...written.swap, ...(heldOnly && { heldOnly }) });
+    }
     written = undefined;
   }
 

@@ -53,6 +53,8 @@ interface Pending {
   /** The next entry to look at. */
   next: Seqno;
   isReading: boolean;
+  /** A first attempt has met a damaged entry, so now every entry is checked as it is read. */
+  isDoubting?: true;
 }
 
 /** The parts of the node's log that receipts need. */
@@ -139,7 +141,7 @@ export class Receipts {
       }
       if (this.#take(pending, bytes)) return;
     }
-    this.#answer(pending, refusal(notHeld(txId))); // the host returned wrong entries
+    this.#handleDamage(pending); // the host returned wrong entries
   }
 
   #read(pending: Pending): void {
@@ -147,21 +149,22 @@ export class Receipts {
     pending.isReading = true;
     this.#reads += 1;
     const range = { from: pending.next, through: this.#log.replica.commitSeqno, bytesMax: READ_BYTES_MAX };
-    this.#entryReads.read(range, (entries) => {
+    const done = (entries: readonly Uint8Array[], _nowMs: number, why: string): void => {
       pending.isReading = false;
       this.#reads -= 1;
-      this.#handleRead(pending, entries);
+      this.#handleRead(pending, entries, why);
       for (const other of this.#pending) {
         if (this.#reads >= READS_MAX) break;
         if (!other.isReading) this.#advance(other);
       }
-    });
+    };
+    this.#entryReads.read(range, done, pending.isDoubting ? "all" : "first");
   }
 
-  #handleRead(pending: Pending, entries: readonly Uint8Array[]): void {
+  #handleRead(pending: Pending, entries: readonly Uint8Array[], why: string): void {
     if (!this.#pending.has(pending)) return; // its deadline has passed
     if (entries.length === 0) {
-      this.#answer(pending, refusal(notHeld(pending.txId)));
+      this.#answer(pending, refusal(notHeld(pending.txId, why)));
       return;
     }
     for (const bytes of entries) if (this.#take(pending, bytes)) return;
@@ -175,15 +178,29 @@ export class Receipts {
     if (pending.entry === undefined || !isSignatureEntry(bytes)) return false;
     this.#madeThisTurn += 1;
     this.#hashedBytesThisTurn += pending.entry.length + bytes.length;
-    this.#answer(pending, this.#answerWith(pending, pending.entry, bytes));
+    const answer = this.#answerWith(pending, pending.entry, bytes);
+    if (answer === undefined) this.#handleDamage(pending);
+    else this.#answer(pending, answer);
     return true;
   }
 
-  #answerWith({ txId, service }: Pending, entry: Uint8Array, signature: Uint8Array): Answer {
+  /** Begins once more if an archive or another node may have a good copy. */
+  #handleDamage(pending: Pending): void {
+    if (pending.isDoubting || !this.#entryReads.hasOtherSources) {
+      this.#answer(pending, refusal(notHeld(pending.txId)));
+      return;
+    }
+    pending.isDoubting = true;
+    pending.entry = undefined;
+    pending.next = pending.txId.seqno;
+    this.#advance(pending);
+  }
+
+  #answerWith({ txId, service }: Pending, entry: Uint8Array, signature: Uint8Array): Answer | undefined {
     const { state, replica } = this.#log;
     const receipt = unlessThrown(LedgerError, () => state.receiptOf(txId, entry, signature, service));
     const isDamaged = receipt === undefined || replica.status(receipt.signatureTxId) !== "committed";
-    if (isDamaged) return refusal(notHeld(txId));
+    if (isDamaged) return undefined;
     if (service === undefined) return jsonAnswer(200, receipt.json);
     if (receipt.cose !== undefined) return { status: 200, body: receipt.cose, contentType: "application/cose" };
     const why = `Transaction ${formatTxId(txId)} is a signature. It has no receipt in COSE form, only in JSON form.`;
@@ -199,7 +216,7 @@ function rolledBack(txId: TxId): RequestError {
   return new RequestError("not-found", `Transaction ${formatTxId(txId)} was rolled back, so it has no receipt.`);
 }
 
-function notHeld(txId: TxId): RequestError {
+function notHeld(txId: TxId, why = " Ask another node."): RequestError {
   const which = formatTxId(txId);
-  return new RequestError("not-held", `This node can no longer read transaction ${which}. Ask another node.`);
+  return new RequestError("not-held", `This node can no longer read transaction ${which}.${why}`);
 }

@@ -1,0 +1,80 @@
+/** Tells the other nodes which entries this one holds, and fetches those that it lacks. */
+import { WireError } from "@sealane/wire";
+import { parseExactJson, parseHolding, parseJson, parsePastState } from "@sealane/wire/api";
+import { RequestError, unlessThrown } from "../../../base/errors.js";
+import type { Feature } from "../../feature.js";
+import type { Holdings } from "../../log/holdings.js";
+import type { NodeParts } from "../../requests/node-parts.js";
+import { Backfill, type FetchPastOutput } from "./backfill.js";
+
+export function holdings(parts: NodeParts<FetchPastOutput>, known: Holdings): Feature {
+  const { config, log, forwarder } = parts;
+  const backfill = new Backfill(parts, known);
+  /** The view whose primary has this node's last report. */
+  let reportedIn: number | undefined;
+  let reportedMs = Number.NEGATIVE_INFINITY;
+  /** Whether the last report is out of date, or has got no list in return. */
+  let isUrgent = true;
+  let isAsking = false;
+
+  function dueMs(): number {
+    const { primary, view } = log.replica;
+    const isIdle = known.own === undefined || primary === undefined || primary === config.id || log.standing.isRetired;
+    if (isIdle || (isAsking && reportedIn === view)) return Number.POSITIVE_INFINITY;
+    // A node that lacks entries wants to know soon who has them.
+    const isSoon = isUrgent || reportedIn !== view;
+    return reportedMs + (isSoon ? config.timing.heartbeatMs : known.reportEveryMs);
+  }
+
+  function report(nowMs: number): void {
+    if (known.own === undefined) return;
+    const { first, firstOnDisk } = known.own;
+    reportedIn = log.replica.view;
+    reportedMs = nowMs;
+    isUrgent = false;
+    isAsking = true;
+    forwarder.ask("PUT /node/past", { first, firstOnDisk }, nowMs, ({ status, body }) => {
+      isAsking = false;
+      // A primary of an earlier release does not know the route.
+      if (status === 200) unlessThrown(WireError, () => known.handleList(parsePastState(parseJson(body)), nowMs));
+      else isUrgent ||= status === 503;
+    });
+  }
+
+  return {
+    waiting: [
+      backfill,
+      {
+        get waitUntilMs() {
+          return dueMs();
+        },
+      },
+    ],
+    routes: {
+      "GET /node/past": { type: "local", run: (_, nowMs) => known.state(nowMs) },
+      "PUT /node/past": {
+        type: "local",
+        run({ body, node }, nowMs) {
+          if (node === undefined) throw new RequestError("forbidden", "Only a node can say which entries it holds.");
+          known.handleReport(node, parseHolding(parseExactJson(body)), nowMs);
+          return known.state(nowMs);
+        },
+      },
+    },
+    on: {
+      held({ first, firstOnDisk, archives, wants }) {
+        isUrgent ||= first !== known.own?.first || firstOnDisk !== known.own.firstOnDisk;
+        known.own = { first, firstOnDisk, archives, wants };
+      },
+      "past-fetched": ({ hasWorked }, nowMs) => backfill.handleFetched(hasWorked, nowMs),
+      commit: (_, nowMs) => backfill.handleCommit(nowMs),
+      membership: () => {
+        isUrgent = true;
+      },
+      flush(_, nowMs) {
+        if (nowMs >= dueMs()) report(nowMs);
+        backfill.handleTurn(nowMs);
+      },
+    },
+  };
+}

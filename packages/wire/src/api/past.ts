@@ -1,0 +1,55 @@
+/**
+ * Which node holds which part of the ledger (docs/spec/node.md §8). Nodes of different releases
+ * read these documents, so they may have fields that this release does not know.
+ */
+import { documentParser, NodeIdText, type Parser } from "./document.js";
+import { NODES_MAX } from "./join.js";
+import { boolean, integer, list, nullable, openObject, type TypeOf } from "./shape.js";
+
+const Holding = openObject({
+  /** The node has every entry from this one on, on its disk or in its archives. */
+  first: integer(1),
+  /** The first entry on its own disk. */
+  firstOnDisk: integer(1),
+});
+export type Holding = TypeOf<typeof Holding>;
+
+const PastState = openObject({
+  /** The trusted nodes, spares included. */
+  nodes: list(
+    openObject({
+      id: NodeIdText,
+      /** What the node said last. Null if it has said nothing, as with releases before 0.4.0. */
+      holds: nullable(Holding),
+      /** Whether it has said so lately. */
+      answers: boolean,
+    }),
+    NODES_MAX,
+  ),
+});
+export type PastState = TypeOf<typeof PastState>;
+
+export const parseHolding: Parser<Holding> = documentParser("holding of a node", Holding);
+export const parsePastState: Parser<PastState> = documentParser("state of the past", PastState);
+
+/**
+ * @param without - A node that does not count, because it will leave.
+ * @returns the first entry that a node which answers has. 1 means that the past is whole. Undefined
+ * if no such node has said what it holds.
+ */
+export function firstHeld({ nodes }: PastState, without?: string): number | undefined {
+  const firsts = nodes.flatMap(({ id, holds, answers }) => (answers && id !== without ? (holds?.first ?? []) : []));
+  return firsts.length === 0 ? undefined : Math.min(...firsts);
+}
+
+/**
+ * Finds the entries that the service would lack without a node. If nobody knows what that node has,
+ * it may have all of them.
+ * @returns undefined if another node that answers has all that this one has.
+ */
+export function heldOnlyBy(past: PastState, id: string): { readonly first: number; readonly last: number } | undefined {
+  const node = past.nodes.find((each) => each.id === id);
+  const first = node?.holds?.first ?? 1;
+  const others = firstHeld(past, id);
+  return node === undefined || others === undefined || others <= first ? undefined : { first, last: others - 1 };
+}
