@@ -9,6 +9,7 @@ import { join } from "node:path";
 import type { App } from "@sealane/node";
 import { type Cluster, startCluster } from "@sealane/node/testing";
 import type { Plugin, ProxyOptions } from "vite";
+import { failureLog } from "./failure-log.js";
 
 export interface SealaneOptions {
   /** Import it in the configuration of Vite. */
@@ -39,17 +40,20 @@ let last: Cluster | undefined;
  */
 export function sealane({ app, nodes = 1, dir = join("node_modules", ".sealane") }: SealaneOptions): Plugin {
   let cluster: Cluster | undefined;
+  // A migration can fail before Vite has a logger.
+  let printError = (line: string): void => process.emitWarning(line, "SealaneWarning");
   return {
     name: "sealane",
     // Vitest has a server of Vite, too.
     apply: (_config, { command }) => command === "serve" && process.env.VITEST === undefined,
     async config() {
       await last?.stop();
-      cluster = await startCluster({ app, nodes, dir, development: true });
+      cluster = await startCluster({ app, nodes, dir, development: true, ...failureLog((line) => printError(line)) });
       last = cluster;
       return { server: { proxy: { [pathsOf(app)]: proxyTo(cluster) } } };
     },
     configureServer({ config }) {
+      printError = (line) => config.logger.error(line);
       for (const [index, url] of (cluster?.urls ?? []).entries()) config.logger.info(`  node ${index}: ${url}`);
     },
     closeBundle: () => cluster?.stop(), // at the end of the server

@@ -7,7 +7,7 @@ export function connect(options: ConnectOptions): ProvingClient {
   return new ServiceClient(options, browserPlatform);
 }
 
-export { Decimal, isRecordKey } from "@sealane/wire/api";
+export { Decimal, isRecordKey, migrationOf } from "@sealane/wire/api";
 export { Auditor, ContradictionError } from "./auditor.js";
 export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT, URLS_MAX } from "./client.js";
 export { BACKOFF_MS_MAX, BACKOFF_MS_MIN, createClient } from "./deprecated.js";

@@ -274,8 +274,9 @@ export class ServiceClient implements ProvingClient {
   /** How to get the pages of a history. */
   #book<P>(read: (reply: Reply) => P, options: CallOptions): Book<P> {
     return {
-      page: (path) => this.#get(path, read, options),
-      watch: (path) => this.#exchange.watch(get(path, read), this.#deadline(options)),
+      page: (path, headers) => this.#exchange.ask({ ...get(path, read), headers }, this.#deadline(options)),
+      watch: (path, headers) => this.#exchange.watch({ ...get(path, read), headers }, this.#deadline(options)),
+      status: (txId) => this.status(txId, options),
     };
   }
 

@@ -54,7 +54,7 @@ export class ClientError extends Error {
   readonly status: number | undefined;
   /**
    * The transaction of a write that may have been executed. `client.status(txId)` says what
-   * happened.
+   * happened. If a reader's position is refused, this is the last transaction that a restore kept.
    */
   readonly txId: string | undefined;
   constructor(code: ClientErrorCode, message: string, details: ClientErrorDetails) {

@@ -3,15 +3,38 @@
  * it never stores more than one. Every node can answer every page, because committed entries never
  * change.
  */
-import { parseTxId } from "@sealane/wire";
-import type { EntriesPage, KeyHistoryPage, RecordsHistoryPage } from "@sealane/wire/api";
+import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
+import {
+  type EntriesPage,
+  type KeyHistoryPage,
+  parsePosition,
+  READ_AFTER,
+  type RecordsHistoryPage,
+  type TxStatus,
+} from "@sealane/wire/api";
+import type { Headers } from "@sealane/wire/session";
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import { throwIfAborted } from "./waits.js";
 
 export interface RangeOptions extends CallOptions {
-  /** The first seqno. Default 1. */
+  /**
+   * The first seqno, in the ledger as it is now. Default 1. To continue an earlier call, use
+   * `after`, because a restore gives the seqnos of lost entries to new ones.
+   */
   readonly from?: number | undefined;
+  /**
+   * Continues after an item: its `position`, or else its `txId`. If the ledger lacks that item, the
+   * call fails with `conflict`. After a restore, the error's `txId` is the last one that was kept.
+   */
+  readonly after?: string | undefined;
+  /**
+   * Called if `from` lies after a restore or a recovery, with the last transaction that it kept. If
+   * you got `from` before that restore, the call skips changes.
+   */
+  readonly onRecovery?: ((txId: string) => void) | undefined;
+  /** Whether each item has its `position`. A new transaction can never have that of a lost one. */
+  readonly positions?: boolean | undefined;
   /**
    * The last seqno. If it is not committed yet, the call waits for it. Default: the last committed
    * entry when the call starts.
@@ -27,7 +50,7 @@ export interface RangeOptions extends CallOptions {
   readonly newestFirst?: boolean | undefined;
   /**
    * Whether to continue with new items as they are committed, until `signal` ends the call. To
-   * continue later, pass the seqno after the last item as `from`. Do not combine it with `to` or
+   * continue later, pass the last item's `position` as `after`. Do not combine it with `to` or
    * `newestFirst`.
    */
   readonly watch?: boolean | undefined;
@@ -46,13 +69,77 @@ export interface ChangesOptions extends RangeOptions {
 /** What a committed transaction has done to records. */
 export type RecordsChange = RecordsHistoryPage["transactions"][number];
 
-type Page = Pick<EntriesPage, "from" | "to" | "next">;
+type Page = Pick<EntriesPage, "from" | "to" | "next" | "position" | "recoveredAfter">;
+type Item = { readonly txId: string; readonly position?: string };
 
 export interface Book<P> {
   /** Requests one page. Each page has its own time limit. */
-  page(path: string): Promise<P>;
+  page(path: string, headers: Headers): Promise<P>;
   /** Yields pages as they are written, until the node or the connection ends that. */
-  watch(path: string): AsyncGenerator<P, void, undefined>;
+  watch(path: string, headers: Headers): AsyncGenerator<P, void, undefined>;
+  status(txId: string): Promise<TxStatus>;
+}
+
+/** How far a call has read. Each request names that position, and the node checks it. */
+class Bookmark {
+  readonly #options: RangeOptions;
+  #position: string | undefined;
+  /** The caller's position, until a node has checked it. */
+  #unchecked: TxId | undefined;
+  /** The first seqno after the caller's position. */
+  readonly first: number | undefined;
+
+  /** @throws {ClientError} `malformed`. */
+  constructor(options: RangeOptions) {
+    this.#options = options;
+    this.#position = options.after;
+    this.#unchecked = txIdAfter(options);
+    this.first = this.#unchecked && this.#unchecked.seqno + 1;
+  }
+
+  get headers(): Headers {
+    return { [READ_AFTER]: this.#position ?? "none" };
+  }
+
+  /** Moves past a page, and yields its items. */
+  async *take<T extends Item>(
+    page: Page,
+    items: readonly T[],
+    book: Book<unknown>,
+  ): AsyncGenerator<T, void, undefined> {
+    const { newestFirst, positions, onRecovery, signal } = this.#options;
+    if (page.recoveredAfter !== undefined && this.#position === undefined) onRecovery?.(page.recoveredAfter);
+    // A node of 0.3.0 ignores the header.
+    if (page.position === undefined && this.#unchecked !== undefined) {
+      const txId = formatTxId(this.#unchecked);
+      const status = await book.status(txId);
+      if (status === "invalid" || (status !== "committed" && items.length > 0)) throw neverHad(txId);
+      if (status !== "committed") return;
+    }
+    if (!newestFirst || this.#position === this.#options.after) this.#position = page.position ?? this.#position;
+    this.#unchecked = undefined;
+    for (const item of items) {
+      throwIfAborted(signal);
+      const { position = item.txId, ...plain } = item;
+      yield (positions ? { ...plain, position } : plain) as T; // an item need not have a position
+    }
+  }
+}
+
+/** Reads the option `after`. @throws {ClientError} `malformed`. */
+export function txIdAfter({ after, from }: Pick<RangeOptions, "after" | "from">): TxId | undefined {
+  if (after === undefined) return undefined;
+  if (from !== undefined) throw malformed('give "after" or "from", not both');
+  try {
+    return parsePosition(after).txId;
+  } catch (cause) {
+    throw malformed('"after" is the position of an item, or the id of a transaction such as "2.17"', cause);
+  }
+}
+
+export function neverHad(txId: string): ClientError {
+  const advice = "If the service was restored, continue after the last transaction that it has kept";
+  return new ClientError("conflict", `this ledger never had the transaction ${txId}. ${advice}`, { retryable: false });
 }
 
 /**
@@ -61,14 +148,15 @@ export interface Book<P> {
  * @throws {ClientError} `malformed` for invalid options, `bad-answer` when a page does not fit the
  * one before, and all errors of `book`.
  */
-export async function* pages<P extends Page, T extends { readonly txId: string }>(
+export async function* pages<P extends Page, T extends Item>(
   path: string,
   options: RangeOptions,
   book: Book<P>,
   itemsOf: (page: P) => readonly T[],
 ): AsyncGenerator<T, void, undefined> {
-  const { newestFirst = false, pageSize, watch = false, consistency, signal } = options;
-  let from = whole(options.from, "from") ?? 1;
+  const { newestFirst = false, pageSize, watch = false, consistency } = options;
+  const bookmark = new Bookmark(options);
+  let from = bookmark.first ?? whole(options.from, "from") ?? 1;
   let to = whole(options.to, "to");
   if (to !== undefined && from > to) throw malformed(`"from" (${from}) is higher than "to" (${to})`);
   const limit = whole(pageSize, "pageSize");
@@ -80,13 +168,14 @@ export async function* pages<P extends Page, T extends { readonly txId: string }
     (consistency === "serializable" ? "&consistency=serializable" : "");
   const first = path.includes("?") ? "&" : "?";
   if (watch) {
-    for (;;) from = yield* watched(`${path}${first}watch=true${rest}`, from, book, itemsOf, signal);
+    for (;;) from = yield* watched(`${path}${first}watch=true${rest}`, from, book, itemsOf, bookmark);
   }
   for (;;) {
-    const page = await book.page(`${path}${first}from=${from}${to === undefined ? "" : `&to=${to}`}${rest}`);
+    const range = `from=${from}${to === undefined ? "" : `&to=${to}`}`;
+    const page = await book.page(`${path}${first}${range}${rest}`, bookmark.headers);
     const items = itemsOf(page);
     requireInOrder(page, items, { from, to, newestFirst });
-    yield* whileWanted(items, signal);
+    yield* bookmark.take(page, items, book);
     if (page.next === null) return;
     if (newestFirst) to = page.next;
     else [from, to] = [page.next, page.to];
@@ -94,17 +183,17 @@ export async function* pages<P extends Page, T extends { readonly txId: string }
 }
 
 /** @returns the seqno from which to continue. */
-async function* watched<P extends Page, T extends { readonly txId: string }>(
+async function* watched<P extends Page, T extends Item>(
   path: string,
   start: number,
   book: Book<P>,
   itemsOf: (page: P) => readonly T[],
-  signal: AbortSignal | undefined,
+  bookmark: Bookmark,
 ): AsyncGenerator<T, number, undefined> {
   let from = start;
   let isFirst = true;
   try {
-    for await (const page of book.watch(`${path}&from=${from}`)) {
+    for await (const page of book.watch(`${path}&from=${from}`, bookmark.headers)) {
       const items = itemsOf(page);
       const { to, next } = page;
       // The node sends later pages only when they have items. So there may be entries in between.
@@ -112,7 +201,7 @@ async function* watched<P extends Page, T extends { readonly txId: string }>(
       isFirst = false;
       requireInOrder({ from: page.from, to, next: null }, items, { from, to: undefined, newestFirst: false });
       if (next !== to + 1 || next < from) throw wrongPage();
-      yield* whileWanted(items, signal);
+      yield* bookmark.take(page, items, book);
       from = next;
     }
   } catch (error) {
@@ -120,13 +209,6 @@ async function* watched<P extends Page, T extends { readonly txId: string }>(
     if (!(error instanceof ClientError) || error.code !== "timeout") throw error;
   }
   return from;
-}
-
-function* whileWanted<T>(items: readonly T[], signal: AbortSignal | undefined): Generator<T, void, undefined> {
-  for (const item of items) {
-    throwIfAborted(signal);
-    yield item;
-  }
 }
 
 /**

@@ -24,7 +24,7 @@ export function connect(options: ConnectOptions): ProvingClient {
   return new ServiceClient(options, nodePlatform(options));
 }
 
-export { Decimal, isRecordKey } from "@sealane/wire/api";
+export { Decimal, isRecordKey, migrationOf } from "@sealane/wire/api";
 export { Auditor, type AuditorOptions, ContradictionError } from "./auditor.js";
 export type { CallOptions } from "./call-options.js";
 export type { Fetch, FetchAnswer, FetchInit } from "./carriers/platform.js";
@@ -60,4 +60,4 @@ export type {
   RemoveOptions,
   RequestTo,
 } from "./interface.js";
-export { type ExportOptions, type ExportPage, Proofs } from "./proofs.js";
+export { type AtOptions, type ExportOptions, type ExportPage, Proofs } from "./proofs.js";

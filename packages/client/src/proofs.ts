@@ -13,7 +13,7 @@ import { endpointPath } from "./endpoint-path.js";
 import { malformed } from "./errors.js";
 import { getProof, refusal } from "./evidence.js";
 import type { At, Subject, TrustOptions, VerifiedProof } from "./evidence-types.js";
-import { pages, type RangeOptions, type RecordChange } from "./history.js";
+import { type Book, pages, type RangeOptions, type RecordChange } from "./history.js";
 import type { Client } from "./interface.js";
 import {
   askPast,
@@ -35,6 +35,14 @@ export type ProofsOptions = TrustOptions;
 
 /** A receipt has the time of the service in whole seconds. */
 const SECOND_MS = 1_000;
+
+export interface AtOptions extends CallOptions {
+  /**
+   * Called if the key had no change, but a migration has changed its map later. The value may have
+   * had another key, or have been in another map.
+   */
+  readonly onMigration?: ((name: string) => void) | undefined;
+}
 
 export interface ExportOptions extends CallOptions {
   readonly since: Date;
@@ -77,20 +85,23 @@ export class Proofs {
    * Returns the last change of a key at a time or a transaction, without a proof.
    * @returns undefined if the key had no change until then.
    */
-  async at(subject: Subject, at: At, options: CallOptions = {}): Promise<TimedChange | undefined> {
-    const query = { at: momentText(at) };
-    const { change } = fieldsOf(await askPast(this.#client, historyPath(subject), { ...options, query }));
+  async at(subject: Subject, at: At, { onMigration, ...options }: AtOptions = {}): Promise<TimedChange | undefined> {
+    const query = { at: momentText(at), ...marksOf(subject) };
+    const { change, before } = fieldsOf(await askPast(this.#client, historyPath(subject), { ...options, query }));
+    if (typeof before === "string") onMigration?.(before);
     return change === null ? undefined : readPage({ changes: [change], from: 1, to: 1, next: null }).changes[0];
   }
 
   /** Like `history` of a client, but each change has its time. */
   history(subject: Subject, options: RangeOptions = {}): AsyncGenerator<TimedChange, void, undefined> {
-    const page = async (path: string) =>
-      readPage(await this.#client.call(`GET ${path}`, { ...options, query: { times: "true" } }));
-    async function* watch(path: string) {
-      yield await page(path);
+    const query = { times: "true", ...marksOf(subject) };
+    const page: Book<KeyHistoryPage>["page"] = async (path, headers) =>
+      readPage(await this.#client.call(`GET ${path}`, { ...options, query, headers }));
+    async function* watch(...asked: Parameters<typeof page>) {
+      yield await page(...asked);
     }
-    return pages(historyPath(subject), options, { page, watch }, ({ changes }) => changes);
+    const status = (txId: string) => this.#client.status(txId, options);
+    return pages(historyPath(subject), options, { page, watch, status }, ({ changes }) => changes);
   }
 
   /** @deprecated Use `proof` of the client. */
@@ -174,6 +185,11 @@ export class Proofs {
     }
     return verify({ ...trust, consistency });
   }
+}
+
+/** Asks for the mark `before`. Nodes of 0.3.0 refuse that on their own routes, which need none. */
+function marksOf(subject: Subject): { readonly migrations?: "true" } {
+  return typeof subject === "string" || /^\/(node|records)\//.test(subject.endpoint) ? {} : { migrations: "true" };
 }
 
 function readPage(answer: unknown): KeyHistoryPage {

@@ -6,7 +6,7 @@
  * sets and snapshots do not contain it, because each store derives it again.
  *
  * The keys of an index are tuples: what it sorts by, and the key of the entry. The values are
- * empty.
+ * empty. One more such map has the keys of the entries that an index has failed on.
  */
 import { equalBytes, type MapWrites } from "@sealane/wire";
 import { checkKey } from "./check.js";
@@ -61,10 +61,21 @@ export class Indexes {
   ): readonly MapWrites[] {
     const indexes = this.#maps.get(name);
     if (indexes === undefined) return [];
-    const changes = indexes.names.map((index) => ({ name: index, writes: [] as Write[], removes: [] as Uint8Array[] }));
+    const empty = (index: string) => ({ name: index, writes: [] as Write[], removes: [] as Uint8Array[] });
+    const changes = indexes.names.map(empty);
+    const failed = empty(leftOutName(name));
     const move = (key: Uint8Array, value: Uint8Array | undefined): void => {
-      const before = indexes.placesOf(key, valueBefore(key), leaveOut);
-      const after = indexes.placesOf(key, value, refuse);
+      let hadFailed = false;
+      let hasFailed = false;
+      const before = indexes.placesOf(key, valueBefore(key), () => {
+        hadFailed = true;
+      });
+      const after = indexes.placesOf(key, value, (error) => {
+        hasFailed = true;
+        refuse(error);
+      });
+      if (hasFailed && !hadFailed) failed.writes.push([key, NOTHING]);
+      if (hadFailed && !hasFailed) failed.removes.push(key);
       for (const [index, change] of changes.entries()) {
         const from = before[index];
         const to = after[index];
@@ -75,8 +86,20 @@ export class Indexes {
     };
     for (const key of removes) move(key, undefined);
     for (const [key, value] of writes) move(key, value);
-    return changes;
+    return failed.writes.length + failed.removes.length === 0 ? changes : [...changes, failed];
   }
+
+  /** Why an index leaves out an entry. */
+  errorOf(map: string, key: Uint8Array, value: Uint8Array | undefined): unknown {
+    const errors: unknown[] = [];
+    this.#maps.get(map)?.placesOf(key, value, (error) => errors.push(error));
+    return errors[0];
+  }
+}
+
+/** The name of the map that has the keys which an index of this map has failed on. */
+export function leftOutName(map: string): string {
+  return SEPARATOR + map;
 }
 
 type Write = MapWrites["writes"][number];

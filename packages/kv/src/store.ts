@@ -10,7 +10,7 @@ import { checkKey, checkMapName, checkValue, checkWriteSet } from "./check.js";
 import { Copies } from "./copies.js";
 import { copiedMaps, type IterableMap, installMaps, type WholeMap } from "./deprecated/whole-maps.js";
 import { KvError } from "./errors.js";
-import { Indexes, isIndex } from "./indexes.js";
+import { Indexes, isIndex, leftOutName } from "./indexes.js";
 import type { IndexedMap } from "./map-handle.js";
 import { EMPTY, type PageChanges, Pages } from "./pages.js";
 import { type MapVersion, type StateName, type StateReader, StoreReader } from "./reader.js";
@@ -102,6 +102,19 @@ export class Store {
   /** Reads the latest or the committed state. The reader always sees the current one. */
   read(state: StateName): StateReader {
     return this.#readers[state];
+  }
+
+  /**
+   * Counts the committed entries of a map on which a codec or an index throws. The index lacks
+   * them. A transaction cannot write such an entry, but a snapshot or another store may bring one.
+   * @returns undefined if there are none. `error` is that of the first.
+   */
+  leftOut(map: string): { readonly count: number; readonly error: unknown } | undefined {
+    const count = this.#committed.get(leftOutName(map))?.size;
+    if (count === undefined) return undefined;
+    const state = this.#readers.committed;
+    const [[key] = []] = state.entries(leftOutName(map), { limit: 1 });
+    return { count, error: key && this.#indexes.errorOf(map, key, state.get(map, key)) };
   }
 
   /**

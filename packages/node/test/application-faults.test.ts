@@ -2,7 +2,7 @@
 import { map, u64, utf8Text } from "@sealane/kv";
 import { fromUtf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
-import { defineApp, everyone, read, type Scheduled, write } from "../src/index.js";
+import { any, defineApp, everyone, read, type Scheduled, write } from "../src/index.js";
 import { LoneCore } from "./lone-core.js";
 
 const hits = map("hits", { key: utf8Text, value: u64 });
@@ -83,4 +83,20 @@ test("a scheduled transaction that is async changes nothing, and the operator le
   const failed = { type: "application-failed", what: 'scheduled "count"', why: expect.stringMatching(/a promise/) };
   expect(node.settle()).toContainEqual({ type: "event", event: { ...failed, atMs: 1_000 } });
   expect(ask(node, "GET", "/hits").answer).toBe(0);
+});
+
+test("a rule inside `any` that returns a promise lets nobody in", () => {
+  const rule = any((async () => false) as never);
+  expect(() => rule(undefined as never, { caller: { id: "ada", roles: [] }, params: {} })).toThrow(TypeError);
+});
+
+test.each([
+  ["rule", { inspect: () => JSON.parse("{"), authenticate: [{ identify: () => ({ id: "ada", roles: [] }) }] }],
+  ["authenticator", { authenticate: [{ identify: () => JSON.parse("{") }] }],
+])("the operator learns why the %s for inspectors has failed", (_what, rights) => {
+  const node = new LoneCore({}, undefined, undefined, { app: defineApp({ name: "closed", ...rights }), observe: true });
+  node.settle();
+  const { answer, failures } = ask(node, "GET", "/tx");
+  expect(answer).toMatchObject({ error: { code: "internal" } });
+  expect(failures).toMatchObject([{ why: expect.stringMatching(/^SyntaxError/) }]);
 });

@@ -10,11 +10,27 @@ const get = (cluster: Cluster, node: SimulatedNode, query = "") => ask(cluster, 
 it("a watch ends at a node that is cut off, because it would miss everything", () => {
   const { cluster, nodes } = startCluster(6);
   const [first, second, third] = nodes;
-  const watch = () => ask(cluster, third, "GET", "/records/k/history?watch=true&from=1000");
-  expect(watch()).toMatchObject({ status: 200, body: { changes: [], next: 1000 } });
+  const next = third.committed + 1;
+  const watch = () => ask(cluster, third, "GET", `/records/k/history?watch=true&from=${next}`);
+  expect(watch()).toMatchObject({ status: 200, body: { changes: [], next } });
   for (const other of [first, second]) cluster.network.cut(third.id, other.id, "both");
   cluster.until(() => third.state(cluster.nowMs)?.primary === null);
   expect(watch()).toMatchObject({ status: 503, body: { error: { code: "no-quorum", retryable: true } } });
+});
+
+it("a node that is behind refuses no position that the service has", () => {
+  const { cluster, nodes } = startCluster(6);
+  const [first, , third] = nodes;
+  cluster.network.cut(first.id, third.id, "both");
+  const [seen, later] = [1, 2].map((value) => ask(cluster, first, "PUT", "/records/k", { value }).body?.txId);
+  const starts = [`after=${seen}`, `from=${first.committed - 1}`];
+  const watch = (start: string) => ask(cluster, third, "GET", `/records/k/history?watch=true&${start}`).body;
+  for (const start of starts) expect(watch(start)).toMatchObject({ error: { retryable: true } });
+  cluster.network.heal();
+  cluster.until(() => third.committed === first.committed && third.state(cluster.nowMs)?.primary !== null);
+  for (const start of starts) expect(watch(start)).toMatchObject({ changes: [{ txId: later }] });
+  for (const start of ["after=2.1000", "from=1000"])
+    expect(watch(start)).toMatchObject({ error: { code: "conflict" } });
 });
 
 describe("a read", () => {

@@ -105,6 +105,7 @@ export { memberPass, memberPassBytes } from "./api/member-pass.js";
 export { callerText, migrationCaller, migrationOf } from "./api/migration-caller.js";
 export { isName, isRecordKey, isStoredKey, KEY_CHARS_MAX, KEY_RULE, nameRule, USER_ID_CHARS_MAX } from "./api/names.js";
 export { firstHeld, type Holding, heldOnlyBy, type PastState, parseHolding, parsePastState } from "./api/past.js";
+export { formatPosition, type Position, parsePosition, READ_AFTER } from "./api/position.js";
 export { applySchema, type Schema, schemaResult } from "./api/schema.js";
 export {
   countsForMajorities,

@@ -15,6 +15,7 @@ import type { RunningConsole } from "@sealane/console";
 import { errorCode, shellWord } from "@sealane/wire";
 import type { Command } from "commander";
 import { importLike, readApp } from "../app.js";
+import { failureLog } from "../failure-log.js";
 import type { Io } from "../io.js";
 import { clauseOf } from "../sentence.js";
 import { wholeNumber } from "../values.js";
@@ -106,6 +107,9 @@ async function runNodes(io: Io, file: string, options: DevOptions): Promise<void
     app,
     nodes,
     development: true,
+    ...failureLog((text) => {
+      for (const line of text.split("\n")) io.warnLine(line);
+    }),
     ...(dir !== undefined && { dir }),
     ...(curve && { curve }),
   });

@@ -4,6 +4,7 @@ import { safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
+import { formText } from "../history/change-line.js";
 import type { Io } from "../io.js";
 import { momentText } from "../times.js";
 import { addCommand } from "./command.js";
@@ -37,6 +38,8 @@ export function addGet(program: Command, io: Io): void {
     const subject = subjectOf(key, options);
     const record = await (options.at === undefined ? current(subject, options) : past(subject, options.at, options));
     await io.printLine(safeText(writeJson(options.json === true ? record : record.value)));
+    const form = "at" in record ? formText(record) : undefined;
+    if (form !== undefined && options.json !== true) io.warnLine(`sealane: this value is ${form}.`);
     if (options.at instanceof Date && options.json !== true && io.stderrIsTerminal)
       io.warnLine(`at ${momentText(options.at)}, written in ${record.txId}`);
   });
@@ -50,9 +53,15 @@ function current(subject: Subject, options: GetOptions) {
 }
 
 async function past(subject: Subject, at: Date | string, options: GetOptions) {
-  const change = await withProofs(options, (proofs) => proofs.at(subject, at)).catch(explainFuture(at));
+  let why = "";
+  const onMigration = (name: string): void => {
+    why = `. The migration ${JSON.stringify(name)} came later, so the value may have had another key or map`;
+  };
+  const change = await withProofs(options, (proofs) => proofs.at(subject, at, { onMigration })).catch(
+    explainFuture(at),
+  );
   if (change !== undefined && "value" in change)
     return { ...(typeof subject === "string" && { key: subject }), ...change, at };
-  const why = change === undefined ? "" : `. Transaction ${change.txId} had removed it`;
+  if (change !== undefined) why = `. Transaction ${change.txId} had removed it`;
   throw new CliError(`${subjectText(subject)} had no value at ${momentText(at)}${why}`);
 }

@@ -1,11 +1,13 @@
 /** `sealane history`: asks a service for committed changes. */
 import type { RangeOptions } from "@sealane/client";
 import type { TimedChange } from "@sealane/client/proofs";
-import { formatTxId, safeText, type TxId } from "@sealane/wire";
-import { writeJson } from "@sealane/wire/api";
-import { type Command, Option } from "commander";
+import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
+import { parsePosition, writeJson } from "@sealane/wire/api";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
+import { changeLine } from "../history/change-line.js";
 import type { Io } from "../io.js";
+import { sentenceOf } from "../sentence.js";
 import { txId, wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, addUserOptions, type ServiceOptions, withService } from "./service-options.js";
@@ -13,6 +15,8 @@ import { addSubject, type SubjectFlags, subjectOf, subjectText, withProofs } fro
 
 interface RangeFlags extends ServiceOptions {
   readonly from?: number;
+  readonly after?: string;
+  readonly positions?: boolean;
   readonly to?: number;
   readonly newestFirst?: boolean;
   readonly serializable?: boolean;
@@ -43,17 +47,17 @@ export function addHistory(program: Command, io: Io): void {
     .option("--times", "also print the time and the caller of each change (default: in a terminal)")
     .action(async (key: string | undefined, flags: RangeFlags & SubjectFlags & { readonly times?: boolean }) => {
       const subject = subjectOf(key, flags);
-      const range = rangeOf(flags);
+      const range = rangeOf(io, flags);
       // Scripts rely on the columns that they have always got.
       const hasTimes = flags.times ?? io.stdoutIsTerminal;
       const print = (changes: AsyncIterable<TimedChange>) =>
-        printEach(changes, flags, (change) =>
+        printEach(io, changes, flags, (change) =>
           io.printLine(safeText(flags.json === true ? writeJson(change) : changeLine(change, hasTimes))),
         );
       const count = await (typeof subject === "string" && !hasTimes
         ? withService(flags, (client) => print(client.history(subject, range)))
         : withProofs(flags, (proofs) => print(proofs.history(subject, range))));
-      if (count === 0 && flags.from === undefined && flags.to === undefined)
+      if (count === 0 && (flags.from ?? flags.after ?? flags.to) === undefined)
         throw new CliError(`no record ever had ${subjectText(subject)}`);
     });
 
@@ -81,23 +85,23 @@ export function addHistory(program: Command, io: Io): void {
     example: "history entries --from 10 --to 12 --service-cert service.pem",
   });
   addServiceOptions(addRangeOptions(entries)).action(async (flags: RangeFlags) => {
-    const range = rangeOf(flags);
+    const range = rangeOf(io, flags);
     const { printEntry } = await import("../history/print-entry.js");
     await withService(flags, (client) =>
-      printEach(client.entries(range), flags, (entry) => printEntry(io, entry, flags.json === true)),
+      printEach(io, client.entries(range), flags, (entry) => printEntry(io, entry, flags.json === true)),
     );
   });
-}
-
-function changeLine(change: TimedChange, hasTimes: boolean): string {
-  const { txId, time = "no time", caller } = change;
-  const about = hasTimes ? [time, ...(caller === undefined ? [] : [`by ${JSON.stringify(caller)}`])] : [];
-  return [txId, ...about, "removed" in change ? "removed" : writeJson(change.value)].join("  ");
 }
 
 function addRangeOptions(command: Command): Command {
   return command
     .option("--from <seqno>", "the first entry (default: 1)", seqno)
+    .addOption(
+      new Option("--after <position>", "continue after a position or transaction; it fails if a restore has lost that")
+        .argParser(position)
+        .conflicts("from"),
+    )
+    .option("--positions", "print positions for --after, which no later transaction can have")
     .option("--to <seqno>", "the last entry; the command waits for it (default: the last committed one)", seqno)
     .option("--newest-first", "start with the newest")
     .option("--serializable", "ask one node, even without a quorum; the newest changes may be missing")
@@ -108,26 +112,55 @@ function addRangeOptions(command: Command): Command {
     .option("--json", "print each one as a JSON line");
 }
 
-function rangeOf({ from, to, newestFirst, serializable, watch, limit = PAGE_ITEMS_MAX }: RangeFlags): RangeOptions {
+function position(text: string): string {
+  try {
+    parsePosition(text);
+    return text;
+  } catch {
+    throw new InvalidArgumentError("Expected a position that --positions has printed, or a transaction such as 2.17.");
+  }
+}
+
+function rangeOf(io: Io, flags: RangeFlags): RangeOptions {
+  const { from, after, to, newestFirst, serializable, watch, limit = PAGE_ITEMS_MAX } = flags;
   if (from !== undefined && to !== undefined && from > to)
     throw usageError(`--from ${from} is greater than --to ${to}`);
+  if (after !== undefined && to !== undefined && parsePosition(after).txId.seqno >= to)
+    throw usageError(`--after ${after} is not before --to ${to}`);
   const consistency = serializable === true ? "serializable" : "linearizable";
-  return { from, to, newestFirst, consistency, watch, pageSize: Math.min(limit, PAGE_ITEMS_MAX) };
+  const onRecovery = (txId: string): void => {
+    const risk = `If you have ${from} from before that, this skips changes`;
+    const advice = "Give --after the last transaction that you have read, and the service checks it";
+    if (to === undefined)
+      io.warnLine(`sealane: the service was restored or recovered after ${txId}. ${risk}. ${advice}.`);
+  };
+  const pageSize = Math.min(limit, PAGE_ITEMS_MAX);
+  return { from, after, to, newestFirst, consistency, watch, pageSize, positions: true, onRecovery };
 }
 
 /**
  * Prints items until there are `limit` of them, or until nobody reads the output.
  * @returns how many items there were.
  */
-async function printEach<T>(
+async function printEach<T extends { readonly position?: string }>(
+  io: Io,
   items: AsyncIterable<T>,
-  { limit = Number.POSITIVE_INFINITY }: RangeFlags,
+  { limit = Number.POSITIVE_INFINITY, positions, watch }: RangeFlags,
   print: (item: T) => Promise<boolean>,
 ): Promise<number> {
   let count = 0;
-  for await (const item of items) {
-    count += 1;
-    if (!(await print(item)) || count >= limit) break;
+  let last: string | undefined;
+  try {
+    for await (const item of items) {
+      count += 1;
+      if (!(await print(positions === true ? item : { ...item, position: undefined })) || count >= limit) break;
+      last = item.position;
+    }
+  } catch (cause) {
+    if (errorCode(cause) === "conflict")
+      throw new CliError(`${sentenceOf(cause)} The flag for a position is --after`, { cause });
+    if (watch === true && last !== undefined) io.warnLine(`sealane: to continue this watch, give --after ${last}`);
+    throw cause;
   }
   return count;
 }

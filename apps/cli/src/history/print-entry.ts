@@ -16,9 +16,10 @@ function entryJson({ publicMaps, privateMaps, ...rest }: HistoricalEntry): objec
   return { ...rest, public: shownMaps(publicMaps), private: shownMaps(privateMaps) };
 }
 
-function entryLines({ txId, bytes, signature, publicMaps, privateMaps, privateBytes }: HistoricalEntry): string[] {
+function entryLines(entry: HistoricalEntry): string[] {
+  const { txId, position = txId, bytes, signature, publicMaps, privateMaps, privateBytes } = entry;
   const kind = signature === null ? "" : `, signed by ${signature.node}`;
   const isSealed = privateBytes > 0 && privateMaps.length === 0;
   const sealed = isSealed ? [`  ${privateBytes} private bytes that the application does not show to clients`] : [];
-  return [`${txId}  ${bytes} bytes${kind}`, ...mapLines(publicMaps), ...mapLines(privateMaps), ...sealed];
+  return [`${position}  ${bytes} bytes${kind}`, ...mapLines(publicMaps), ...mapLines(privateMaps), ...sealed];
 }

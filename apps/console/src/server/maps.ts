@@ -1,7 +1,7 @@
 /** Lists maps, their keys and their changes for the page. */
 import type { CallRequest, Client } from "@sealane/client";
 import { errorCode } from "@sealane/wire";
-import type { MapChanges } from "@sealane/wire/api";
+import { callerText, type MapChanges } from "@sealane/wire/api";
 import type * as views from "../views.js";
 import { ConsoleError, isRefusal } from "./problems.js";
 import type { Question } from "./server.js";
@@ -131,6 +131,6 @@ function stampOf({ txId, time, caller }: Stamped): views.Stamp {
   return {
     txId,
     time: time === undefined ? null : Date.parse(time),
-    caller: caller === undefined ? null : shownName(caller),
+    caller: caller === undefined ? null : shownName(callerText(caller)),
   };
 }

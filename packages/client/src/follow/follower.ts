@@ -11,6 +11,7 @@ import { backoffMs, fieldsOf, parseTxId } from "@sealane/wire";
 import { Auditor } from "../auditor.js";
 import { type Clock, systemClock, systemRandom } from "../clock.js";
 import { ClientError, malformed } from "../errors.js";
+import { txIdAfter } from "../history.js";
 import type { Client } from "../interface.js";
 import { Chance, Waits } from "../waits.js";
 import { type FollowedTransaction, Source, type SourcePage } from "./source.js";
@@ -33,6 +34,8 @@ export interface FollowOptions {
   readonly prefix?: string | undefined;
   /** The first seqno, if there is no cursor yet. Default 1. */
   readonly from?: number | undefined;
+  /** Like `from`, but it is the position or transaction before that, and the service checks it. */
+  readonly after?: string | undefined;
   /** With false, the follower returns when it has all that was committed at its start. */
   readonly watch?: boolean | undefined;
   /** Ends the follower. It then returns without an error. */
@@ -54,6 +57,8 @@ export class Follower {
   readonly #client: AnyClient;
   readonly #options: FollowOptions;
   readonly #source: Source;
+  /** The first seqno without a cursor. */
+  readonly #first: number;
   readonly #clock: Clock;
   readonly #waits: Waits;
   /** The failures since the last progress. */
@@ -66,6 +71,7 @@ export class Follower {
     if (!Number.isSafeInteger(from) || from < 1) throw malformed('"from" must be a whole number of at least 1');
     if (!(timeoutMs > 0 && timeoutMs <= TIMER_MS_MAX)) throw malformed(`"timeoutMs" must be 1 to ${TIMER_MS_MAX}`);
     if (!(retryForMs >= 0)) throw malformed('"retryForMs" must be at least 0');
+    this.#first = (txIdAfter(options)?.seqno ?? from - 1) + 1;
     this.#client = client;
     this.#options = options;
     this.#source = new Source(client as Client, options); // a typed client has `call` too
@@ -97,20 +103,23 @@ export class Follower {
     } catch (error) {
       if (signal?.aborted === true && error instanceof ClientError && error.code === "aborted") return;
       if (!(error instanceof ContradictionError)) throw error;
-      const advice = "The target may have changes that the service has lost. Compare them, and begin with a new cursor";
+      const advice =
+        "The target may have changes that the service has lost. Compare them, and begin with a new cursor. " +
+        'Give "after" the last transaction that the target has. If that was lost, the error names the last one that was kept';
       throw new ContradictionError(error.code, `${error.message}. ${advice}`);
     }
   }
 
   /** @returns false if another follower has moved the cursor. */
   async #follow(target: Target): Promise<boolean> {
-    const { serviceCertificate, from = 1, watch = true, signal } = this.#options;
+    const { serviceCertificate, after, watch = true, signal } = this.#options;
     const saved = await target.open();
     const cursor = saved === undefined ? undefined : this.#read(saved);
     const auditor = new Auditor(this.#client, { serviceCertificate, saved: cursor?.root });
     const lastCommitted = async (): Promise<number> => (await auditor.check({ signal })).txId.seqno;
-    let next = cursor?.next ?? from;
+    let next = cursor?.next ?? this.#first;
     let end = await lastCommitted();
+    if (cursor === undefined && after !== undefined) await this.#source.require(after);
     for (const last = watch ? Number.POSITIVE_INFINITY : end; next <= last; this.#failing = undefined) {
       const page = next <= end ? await this.#source.page(next, Math.min(end, last)) : undefined;
       if (page === undefined) await this.#source.waitFor(next);
@@ -144,7 +153,7 @@ export class Follower {
     const hasNext = typeof next === "number" && Number.isSafeInteger(next) && next >= 1;
     const hasRoot = typeof root === "string" && isConsistencyReceipt(root);
     if (format !== CURSOR_FORMAT || !hasNext || !hasRoot)
-      throw bad('is damaged, or from a later release. Restore it, or remove it and give "from"');
+      throw bad('is damaged, or from a later release. Restore it, or remove it and give "after"');
     if (source !== this.#source.path) throw bad("is for another endpoint or prefix. Give each its own table or cursor");
     return { next, root };
   }

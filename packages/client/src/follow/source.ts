@@ -1,9 +1,10 @@
 /** Reads pages of a `changes` endpoint. */
-import { fieldsOf, parseTxId, WireError } from "@sealane/wire";
+import { fieldsOf, formatTxId, parseTxId, WireError } from "@sealane/wire";
+import { parsePosition, READ_AFTER } from "@sealane/wire/api";
 import type { CallOptions } from "../call-options.js";
 import { endpointPath } from "../endpoint-path.js";
 import { ClientError, malformed } from "../errors.js";
-import { requireInOrder } from "../history.js";
+import { neverHad, requireInOrder } from "../history.js";
 import type { Client } from "../interface.js";
 import { withQuery } from "../requests.js";
 
@@ -13,6 +14,10 @@ export interface FollowedTransaction {
   /** ISO 8601 in UTC. Entries that a release before 0.3.0 has written have none. */
   readonly time?: string;
   readonly caller?: string;
+  /** The migration that has changed the map since. Keys and values have the form from before it. */
+  readonly before?: string;
+  /** No codec is known to fit. So each value is `{ stored: content }`, and each key is content. */
+  readonly stored?: true;
   readonly writes: readonly (readonly [key: unknown, value: unknown])[];
   readonly removes: readonly unknown[];
 }
@@ -26,12 +31,12 @@ export interface SourcePage {
 export class Source {
   /** Says which changes these are, in a cursor. */
   readonly path: string;
-  readonly #client: Pick<Client, "call">;
+  readonly #client: Pick<Client, "call" | "status">;
   readonly #options: CallOptions;
 
   /** @throws {ClientError} `malformed`. */
   constructor(
-    client: Pick<Client, "call">,
+    client: Pick<Client, "call" | "status">,
     {
       endpoint,
       prefix,
@@ -62,6 +67,20 @@ export class Source {
   /** Waits until this entry is committed, but for a few seconds at most. */
   async waitFor(seqno: number): Promise<void> {
     await this.#get({ from: `${seqno}`, watch: "true", limit: "1" });
+  }
+
+  /** @throws {ClientError} `conflict` unless the ledger has this position. */
+  async require(position: string): Promise<void> {
+    const { txId } = parsePosition(position);
+    const request = {
+      ...this.#options,
+      query: { from: `${txId.seqno + 1}`, limit: "1" },
+      headers: { [READ_AFTER]: position },
+    };
+    const page = await this.#client.call(`GET ${this.path}`, request);
+    // A node of 0.3.0 ignores the header.
+    if (fieldsOf(page).position !== undefined) return;
+    if ((await this.#client.status(formatTxId(txId), this.#options)) !== "committed") throw neverHad(formatTxId(txId));
   }
 
   #get(query: Readonly<Record<string, string>>): Promise<unknown> {

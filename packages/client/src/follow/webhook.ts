@@ -71,10 +71,15 @@ class Webhook implements Target {
     return true;
   }
 
-  async #post({ txId, time, caller, writes, removes }: FollowedTransaction, signal: AbortSignal): Promise<void> {
-    const body = writeJson({ type: "sealane.changes", timestamp: time, data: { txId, caller, writes, removes } });
-    // A transaction's id alone could repeat: in another service, or with another endpoint.
-    const id = `msg_${createHash("sha256").update(body).digest("hex").slice(0, 32)}`;
+  async #post(transaction: FollowedTransaction, signal: AbortSignal): Promise<void> {
+    const { txId, time, caller, writes, removes, before, stored } = transaction;
+    const bodyWith = (mark: object): string =>
+      writeJson({ type: "sealane.changes", timestamp: time, data: { txId, caller, writes, removes, stored, ...mark } });
+    const unmarked = bodyWith({});
+    const body = before === undefined ? unmarked : bodyWith({ before });
+    // A transaction's id alone could repeat: in another service, or with another endpoint. A
+    // migration between two attempts adds `before`, which must not change the id.
+    const id = `msg_${createHash("sha256").update(unmarked).digest("hex").slice(0, 32)}`;
     const timestamp = `${Math.floor(Date.now() / 1_000)}`;
     const signed = `${id}.${timestamp}.${body}`;
     const headers = {

@@ -3,7 +3,7 @@
  * are. Only the primary runs writes. The backups receive the changes.
  */
 import type { IndexedMap } from "@sealane/kv";
-import type { ApplicationTypes } from "@sealane/wire/api";
+import { type ApplicationTypes, READ_AFTER } from "@sealane/wire/api";
 import { CALL_ID, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/session";
 import { CONDITIONS } from "../base/http.js";
 import { ENDPOINTS, HOST_ROUTES, type Right, SERVICE_ROUTES } from "../base/rights.js";
@@ -149,6 +149,7 @@ export function defineApp<
       CALL_ID,
       WRITE_AFTER,
       WRITE_SINCE,
+      READ_AFTER,
       ...TRACE_CONTEXT,
       ...CONDITIONS,
       MEMBER_PASS,

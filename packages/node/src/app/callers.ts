@@ -6,6 +6,7 @@
  */
 import type { CryptoSuite, TokenSignatures } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
+import { migrationOf } from "@sealane/wire/api";
 import type { Headers } from "@sealane/wire/session";
 import { RequestError } from "../base/errors.js";
 import { atOnce } from "./at-once.js";
@@ -97,7 +98,7 @@ export function role(...names: readonly string[]) {
 
 /** Allows callers whom at least one of the rules allows. */
 export function any<Params>(...rules: readonly Rule<Params>[]): Rule<Params> {
-  return (state, request) => rules.some((rule) => rule(state, request));
+  return (state, request) => rules.some((rule) => atOnce(rule(state, request)));
 }
 
 /**
@@ -113,7 +114,9 @@ export function identify(
   for (const authenticator of authenticators) {
     try {
       const caller = atOnce(authenticator.identify(credentials, context));
-      if (caller !== undefined) return caller;
+      if (caller === undefined) continue;
+      if (typeof caller.id !== "string" || migrationOf(caller.id) === undefined) return caller;
+      throw new RequestError("unauthenticated", "The ledger keeps this caller's id for migrations. Use another id.");
     } catch (error) {
       if (!(error instanceof NotMine)) throw error;
       refusal ??= error;

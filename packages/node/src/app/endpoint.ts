@@ -134,6 +134,8 @@ export interface KeyHistory {
   readonly key: Uint8Array;
   /** Turns a past value into JSON. */
   show(value: Uint8Array): unknown;
+  /** Turns a key into JSON. */
+  showKey?(key: Uint8Array): unknown;
   /** Whether pages leave out who made each change. */
   readonly hidesCallers?: boolean;
 }
@@ -249,6 +251,9 @@ export function write<
  *
  * With `?at=`, a time or a transaction, the answer is the last `change` until then. With
  * `?proof=true` it is a proof of that change. A proof shows the value as the map stores it.
+ *
+ * A value from before a migration of the map has the form of its time, and not today's type. Its
+ * change then names that migration in `before`.
  * @example
  * "GET /accounts/:id/history": history({
  *   allow: role("auditor"),
@@ -282,6 +287,7 @@ export function history<Path, K, V, Nobody = never, Params extends Optional<AnyS
     run: (state, request, circumstances) => ({
       map: name,
       key: keyCodec.encode(key(accept(state, request, circumstances))),
+      showKey: (bytes) => keyCodec.decode(bytes),
       show: (value) => valueCodec.decode(value),
     }),
   };

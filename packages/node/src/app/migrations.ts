@@ -7,7 +7,7 @@
  */
 
 import { type MapHandle, type Reader, type Transaction, u64 } from "@sealane/kv";
-import { base64, fromBase64 } from "@sealane/wire";
+import { base64, fromBase64, type WriteSet } from "@sealane/wire";
 import { z } from "zod";
 import { jsonTable, SINGLE } from "../base/tables.js";
 import { atOnce } from "./at-once.js";
@@ -29,6 +29,8 @@ export interface MigrationContext {
 /** `migration` makes one. */
 export interface Migration {
   readonly name: string;
+  /** A map as it is before the migration. Its codecs read the map's past. */
+  readonly before?: MapHandle<unknown, unknown>;
   /**
    * Runs one transaction.
    * @param after - Where the one before it ended; undefined for the first.
@@ -39,7 +41,7 @@ export interface Migration {
 
 /** Changes each entry of a map. */
 export interface EntryMigration<K, V> {
-  /** The map as the data is before the migration. */
+  /** The map as the data is before the migration. Its codecs also read the past before it. */
   readonly map: MapHandle<K, V>;
   /** Changes the entry. If it adds keys to the same map, it may get these entries too. */
   readonly each: (tx: Transaction, key: K, value: V, context: MigrationContext) => void;
@@ -73,7 +75,7 @@ export function migration<K, V>(
       },
     };
   }
-  return { name, step: (tx, context, after) => changeEntries(tx, change, context, after) };
+  return { name, before: change.map, step: (tx, context, after) => changeEntries(tx, change, context, after) };
 }
 
 function changeEntries<K, V>(
@@ -118,6 +120,20 @@ const progress = jsonTable("sealane.migrations", u64, Progress);
 
 export function migrationProgress(state: Reader): Progress {
   return state.map(progress).get(SINGLE) ?? { done: [] };
+}
+
+/** The last entry of any migration; 0 if there is none. */
+export function lastMigratedAt(state: Reader): number {
+  return state.map(progress).versionOf(SINGLE)?.seqno ?? 0;
+}
+
+/** The migration that wrote an entry, and its index in the list. Every release records this. */
+export function migrationIn(writeSet: WriteSet): { readonly index: number; readonly name: string } | undefined {
+  const bytes = writeSet.find(({ name }) => name === progress.name)?.writes[0]?.[1];
+  if (bytes === undefined) return undefined;
+  const { done, current } = progress.value.decode(bytes);
+  if (current !== undefined) return { index: done.length, name: current.name };
+  return { index: done.length - 1, name: done.at(-1) ?? "" };
 }
 
 /**

@@ -32,7 +32,19 @@ const ERROR = {
   },
   required: ["error"],
 };
-const RANGE = ["from", "to", "limit", "order", "consistency", "times", "proof", "proofVersion"];
+const RANGE = [
+  "from",
+  "to",
+  "limit",
+  "order",
+  "consistency",
+  "times",
+  "after",
+  "positions",
+  "migrations",
+  "proof",
+  "proofVersion",
+];
 const PAGE = {
   type: "object",
   properties: {
@@ -41,6 +53,7 @@ const PAGE = {
     from: { type: "integer" },
     to: { type: "integer" },
     next: { type: ["integer", "null"] },
+    position: { type: "string", description: "With `positions=true`: pass it as `after` to continue." },
   },
   required: ["from", "to", "next"],
 };

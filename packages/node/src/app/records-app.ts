@@ -29,7 +29,7 @@ const VALUE_BYTES_MAX = 1_048_576;
 /** The keys that nodes of 0.2.0 can read and remove. */
 const ASCII_KEY = /^[A-Za-z0-9._~-]+$/;
 
-const RANGE = ["from", "to", "limit", "order", "watch", "times"];
+const RANGE = ["from", "to", "limit", "order", "watch", "times", "after", "positions", "migrations"];
 /** The parameters after `?`. Others are refused, so no mistyped condition is ignored. */
 const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   "GET /records": ["prefix", "after", "limit", "order"],

@@ -13,6 +13,7 @@ import { changesQuery } from "../../src/core/features/history/history-query.js";
 import { EntryReads, type ReadOutput } from "../../src/core/log/entry-reads.js";
 import { KnownTrails } from "../../src/core/past/landmarks.js";
 import type { Past } from "../../src/core/past/past.js";
+import { Positions } from "../../src/core/past/positions.js";
 import { type Question, Searches } from "../../src/core/past/searches.js";
 import { outputsOf } from "../outputs-of.js";
 
@@ -122,7 +123,8 @@ export class HistoryWorld {
       this.counts.opened += 1;
       return decodeEntry(suite, SECRETS, bytes);
     };
-    this.past = { replica, state: this.#setting.state, trails: new KnownTrails() };
+    const positions = new Positions({ state, viewAt: () => V2, serviceId: () => "5e".repeat(32) });
+    this.past = { replica, state: this.#setting.state, trails: new KnownTrails(), positions };
     this.histories = new Searches("histories", { replica, state: { entryAt, secrets: { decode } } }, this.entryReads);
   }
 

@@ -46,16 +46,55 @@ export interface HistoryRange {
   readonly consistency?: "linearizable" | "serializable" | undefined;
   /** With `true`, each item has its `time`, unless its entry is from before formats 3. */
   readonly times?: "true" | "false" | undefined;
+  /** A position, or the id of a transaction. The page begins after it, if the ledger has it. */
+  readonly after?: string | undefined;
+  /** With `true`, the page and each item have their `position`. */
+  readonly positions?: "true" | "false" | undefined;
+  /** With `true`, a change of a key has `before` even if today's codec accepts its value. */
+  readonly migrations?: "true" | "false" | undefined;
 }
 
-/** A committed change of a key. A time is in ISO 8601 (UTC). */
-type KeyChange<Value> =
-  | { readonly txId: string; readonly time?: string; readonly value: Value; readonly caller?: string }
-  | { readonly txId: string; readonly time?: string; readonly removed: true; readonly caller?: string };
+/** What each item of a page says besides its keys and values. */
+interface Item {
+  readonly txId: string;
+  readonly position?: string;
+  /** In ISO 8601 (UTC). */
+  readonly time?: string;
+  /** `migrationOf` tells whether this is a migration. */
+  readonly caller?: string;
+  /**
+   * The migration that has changed the map since. Keys and values then have the form from before
+   * that migration, and not today's type.
+   */
+  readonly before?: string;
+  /** No codec is known to fit. So each value is `{ stored: content }`, and each key is content. */
+  readonly stored?: true;
+}
+
+interface KeyWrite<Value> extends Item {
+  readonly value: Value;
+}
+
+interface KeyRemoval extends Item {
+  readonly removed: true;
+}
+
+/** A committed change of a key. */
+type KeyChange<Value> = KeyWrite<Value> | KeyRemoval;
+
+interface MapChange<Key, Value> extends Item {
+  readonly writes: readonly (readonly [key: Key, value: Value])[];
+  readonly removes: readonly Key[];
+}
 
 /** The answer to `?at=`: the last change until then, or null if the key had none. */
 export interface KeyChangeAt<Value> {
   readonly change: KeyChange<Value> | null;
+  /**
+   * Comes without a change, if this migration has changed the map later. The value may have had
+   * another key, or have been in another map.
+   */
+  readonly before?: string;
 }
 
 /** A page of the history of a key whose values have the type `Value`. */
@@ -65,21 +104,17 @@ export interface KeyChanges<Value> {
   readonly to: number;
   /** Where the next page starts. Null after the last page. */
   readonly next: number | null;
+  readonly position?: string;
 }
 
 /** A page of the history of all keys that begin alike. It has one item for each transaction. */
 export interface MapChanges<Key, Value> {
-  readonly transactions: readonly {
-    readonly txId: string;
-    readonly time?: string;
-    readonly writes: readonly (readonly [key: Key, value: Value])[];
-    readonly removes: readonly Key[];
-    readonly caller?: string;
-  }[];
+  readonly transactions: readonly MapChange<Key, Value>[];
   readonly from: number;
   readonly to: number;
   /** Where the next page starts. Null after the last page. */
   readonly next: number | null;
+  readonly position?: string;
 }
 
 /** What is left of a value after `JSON.stringify` and `JSON.parse`. */

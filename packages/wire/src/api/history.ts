@@ -17,6 +17,8 @@ const CALLER_CHARS_MAX = 1_024;
 export const SHOWN_ENTRY_BYTES_MAX = 4 * 1_048_576;
 
 const NO_BYTES = new Uint8Array();
+/** A later request can continue after it. A node sends it only if it is asked for `positions`. */
+const position = optional(text(64));
 const Count = integer();
 const Bytes = base64Bytes(SHOWN_ENTRY_BYTES_MAX);
 
@@ -37,6 +39,7 @@ const Maps = list(
 
 const HistoricalEntry = object({
   txId: TxIdText,
+  position,
   /** Length of the stored entry. */
   bytes: Count,
   /** SHA-256 of the stored entry. A receipt proves this hash. */
@@ -65,6 +68,10 @@ const range = {
   to: SeqnoNumber,
   /** Where the next page starts. Null after the last page. */
   next: nullable(SeqnoNumber),
+  /** The newest entry that the page covers. */
+  position,
+  /** Comes with `position`, if a recovery may have replaced the entries before a bare `from`. */
+  recoveredAfter: optional(TxIdText),
 };
 
 const EntriesPage = object({ entries: list(HistoricalEntry, HISTORY_PAGE_ITEMS_MAX), ...range });
@@ -74,8 +81,14 @@ export type EntriesPage = TypeOf<typeof EntriesPage>;
 const caller = optional(text(CALLER_CHARS_MAX));
 /** ISO 8601 in UTC. A node sends it only if it is asked for `times`. */
 const time = optional(text(40, (given) => /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/.test(given)));
-const Put = object({ txId: TxIdText, time, value: json, caller });
-const Removal = object({ txId: TxIdText, time, removed: oneOf(true), caller });
+const form = {
+  /** The migration that has changed the map since. The change has the form from before it. */
+  before: optional(text(NAME_CHARS_MAX)),
+  /** No codec is known to fit. So each value is `{ stored: content }`, and each key is content. */
+  stored: optional(oneOf(true)),
+};
+const Put = object({ txId: TxIdText, position, time, value: json, caller, ...form });
+const Removal = object({ txId: TxIdText, position, time, removed: oneOf(true), caller, ...form });
 const KeyChange: Shape<TypeOf<typeof Put> | TypeOf<typeof Removal>> = (value) =>
   typeof value === "object" && value !== null && "removed" in value ? Removal(value) : Put(value);
 
@@ -94,6 +107,8 @@ const RecordsChange = object({
   writes: list(RecordWrite, CHANGES_MAX),
   removes: list(KeyText, CHANGES_MAX),
   caller,
+  position,
+  ...form,
 });
 const RecordsHistoryPage = object({ transactions: list(RecordsChange, HISTORY_PAGE_ITEMS_MAX), ...range });
 export type RecordsHistoryPage = TypeOf<typeof RecordsHistoryPage>;

@@ -1,7 +1,7 @@
 /** Reads the parameters of questions about the past (docs/api.md#the-past). */
 
 import { fromBase64, parseTxId, utf8, WireError } from "@sealane/wire";
-import { HISTORY_PAGE_ITEMS_MAX } from "@sealane/wire/api";
+import { HISTORY_PAGE_ITEMS_MAX, type Position, parsePosition, READ_AFTER } from "@sealane/wire/api";
 import { malformed } from "../../base/errors.js";
 import { isDescending, numberIn } from "../../base/query.js";
 import type { Moment } from "./key-history.js";
@@ -22,9 +22,9 @@ export interface Range {
   readonly isWatch: boolean;
 }
 
-/** @throws RequestError `malformed`. */
-export function rangeIn(query: Query): Range {
-  const from = numberIn(query, "from", Number.MAX_SAFE_INTEGER) ?? 1;
+/** @param first - The default of `from`. @throws RequestError `malformed`. */
+export function rangeIn(query: Query, first = 1): Range {
+  const from = numberIn(query, "from", Number.MAX_SAFE_INTEGER) ?? first;
   const to = numberIn(query, "to", Number.MAX_SAFE_INTEGER);
   const itemsMax = numberIn(query, "limit", HISTORY_PAGE_ITEMS_MAX) ?? PAGE_ITEMS_DEFAULT;
   const newestFirst = isDescending(query.order);
@@ -34,6 +34,25 @@ export function rangeIn(query: Query): Range {
   if (to !== undefined && from > to)
     throw malformed(`The parameter "from" (${from}) must not be greater than "to" (${to}).`);
   return { from, to, newestFirst, itemsMax, isWatch };
+}
+
+/** Reads the parameter `after` of a page, and the header. @throws RequestError `malformed`. */
+export function positionsIn(
+  { after }: Query,
+  header: string | undefined,
+): Readonly<Record<"after" | "seen", Position | undefined>> {
+  const read = (text: string | undefined, what: string): Position | undefined => {
+    try {
+      return text === undefined ? undefined : parsePosition(text);
+    } catch (error) {
+      if (!(error instanceof WireError)) throw error;
+      throw malformed(`${what} must be the position of an item, or a transaction such as 2.17.`);
+    }
+  };
+  return {
+    after: read(after, 'The parameter "after"'),
+    seen: read(header === "none" ? undefined : header, `The header "${READ_AFTER}"`),
+  };
 }
 
 /** Reads the parameter `at`. @throws RequestError `malformed`. */

@@ -6,6 +6,7 @@ import { malformed, RequestError } from "../../base/errors.js";
 import type { Answer } from "../../base/request.js";
 import type { NodeParts } from "../requests/node-parts.js";
 import type { Moment } from "./key-history.js";
+import type { Positions } from "./positions.js";
 import type { CommitState } from "./searches.js";
 import type { Committed, Key } from "./trail.js";
 import { Trail } from "./trail.js";
@@ -13,6 +14,14 @@ import { Trail } from "./trail.js";
 /** The committed part of a node's log, as it is at each moment. */
 export interface Past extends Omit<Committed, "seqno"> {
   readonly replica: CommitState;
+  readonly positions: Positions;
+  /**
+   * The last entry, committed or not. It is known only if the node has made sure for this request
+   * that no other node has committed more.
+   */
+  readonly lastSeqno?: number | undefined;
+  /** The header `read-after` of this request. */
+  readonly readAfter?: string | undefined;
 }
 
 /** The past as one request meets it. */

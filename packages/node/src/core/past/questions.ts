@@ -3,18 +3,20 @@
  * until this node is current, and then joins the queue of histories or that of proofs.
  */
 
+import { READ_AFTER } from "@sealane/wire/api";
 import type { RoutedRequest } from "../../app/accept.js";
 import { refuseBody } from "../../app/accept.js";
 import { RequestError } from "../../base/errors.js";
 import { isSerializable } from "../../base/query.js";
 import type { Answering } from "../../base/request.js";
 import { guard, refusal } from "../../base/request.js";
+import { takesAnyData } from "../../base/tables.js";
 import type { Feature, Listeners, Waiting, WaitingClient } from "../feature.js";
 import type { NodeParts } from "../requests/node-parts.js";
 import { KnownTrails } from "./landmarks.js";
-import type { Query } from "./parameters.js";
 import { momentIn } from "./parameters.js";
 import type { Asking, Past } from "./past.js";
+import { Positions } from "./positions.js";
 import { type CommitState, type Question, Searches } from "./searches.js";
 
 /** Without this, a client could wait for ever at a node that is cut off. */
@@ -33,7 +35,13 @@ export class Questions implements Feature {
   constructor(parts: NodeParts) {
     const { log, entryReads } = parts;
     this.#parts = parts;
-    this.#past = { replica: log.replica, state: log.store.read("committed"), trails: new KnownTrails() };
+    const state = log.store.read("committed");
+    const positions = new Positions({
+      state,
+      viewAt: (at) => log.replica.viewAt(at),
+      serviceId: () => log.committedService.id,
+    });
+    this.#past = { replica: log.replica, state, trails: new KnownTrails(), positions };
     this.#histories = new Searches("histories", log, entryReads);
     this.proofs = new Searches("proofs", log, entryReads);
     this.waiting = [this.#histories, this.proofs];
@@ -56,14 +64,19 @@ export class Questions implements Feature {
     client: WaitingClient,
     nowMs: number,
     questionOf: (asking: Asking) => Question,
-    end = endOf(request.query, this.#past.replica),
+    end = endOf(request, this.#past.replica),
   ): void {
     const { config, log, machine } = this.#parts;
     const { query } = request;
     const { answer, requireRight } = client;
-    const asking = { past: this.#past, parts: this.#parts, nowMs, timeOfDay: machine.agreedTime(nowMs) };
+    const timeOfDay = machine.agreedTime(nowMs);
     this.whenCurrent(request, end, answer, nowMs, () => {
-      const question = questionOf(asking);
+      // A primary from before formats 3 may not tell its backups how far it has committed.
+      const hasHeard = () => log.standing.role === "primary" || takesAnyData(log.store.read("committed"));
+      const isCurrent = end === "now" && !isSerializable(query) && hasHeard();
+      const lastSeqno = isCurrent ? log.lastTxId.seqno : undefined;
+      const past = { ...this.#past, lastSeqno, readAfter: request.headers[READ_AFTER] };
+      const question = questionOf({ past, parts: this.#parts, nowMs, timeOfDay });
       if (query.watch === "true" && log.replica.primary === undefined)
         throw new RequestError("no-quorum", HEARS_NO_NEWS);
       const askedAt = log.replica.commitSeqno;
@@ -90,8 +103,12 @@ export class Questions implements Feature {
   }
 }
 
-function endOf(query: Query, replica: CommitState): End {
+function endOf({ query, headers }: RoutedRequest, replica: CommitState): End {
   if (query.proof === "true") return "now"; // it also says whether a later change exists
+  // Only the primary can tell a position that never was from one that this node has not got yet.
+  const read = [query.after, headers[READ_AFTER]].map((position) => Number.parseInt(position?.split(".")[1] ?? "", 10));
+  if (query.to === undefined) read.push(Number(query.from) - 1);
+  if (read.some((at) => at > replica.commitSeqno)) return "now";
   if (query.to !== undefined || query.watch === "true") return "own-end";
   const moment = /^[1-9]\d{0,8}\.[1-9]\d{0,14}$/.test(query.at ?? "") ? momentIn(query) : undefined;
   return moment !== undefined && "txId" in moment && replica.status(moment.txId) === "committed" ? "own-end" : "now";

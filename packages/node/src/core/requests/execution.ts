@@ -96,7 +96,9 @@ export class Execution {
   /** @throws RequestError `unauthenticated`, `forbidden`. */
   requireCaller(rule: Rule, request: RoutedRequest, nowMs: number): void {
     const state = this.#parts.log.store.read("latest");
-    requireAllowed(rule, state, this.identify(state, request, false, nowMs), request.params);
+    this.orExplain("the check of who may inspect", () =>
+      requireAllowed(rule, state, this.identify(state, request, false, nowMs), request.params),
+    );
   }
 
   /**
@@ -117,17 +119,24 @@ export class Execution {
    * Tells the operator why the application failed. In production, clients see nothing of it, but in
    * development they do.
    */
-  orExplain<T>(route: RoutePattern, run: () => T): T {
+  orExplain<T>(route: RoutePattern | string, run: () => T): T {
     try {
       return run();
     } catch (error) {
-      if (toRequestError(error).code !== "internal") throw error;
-      const what = nameOf(route);
-      const why = failureText(error);
-      this.#parts.outputs.observe?.({ type: "application-failed", what, why });
-      if (!this.#parts.config.development) throw error;
-      throw new RequestError("internal", `${what} failed. ${why}`.slice(0, ERROR_MESSAGE_CHARS_MAX));
+      const refused = toRequestError(error);
+      if (refused.code !== "internal" || error instanceof Explained) throw error;
+      const what = typeof route === "string" ? route : nameOf(route);
+      const why = this.report(what, error);
+      const message = this.#parts.config.development ? `${what} failed. ${why}` : refused.message;
+      throw new Explained("internal", message.slice(0, ERROR_MESSAGE_CHARS_MAX));
     }
+  }
+
+  /** Writes a failure of the application into the log. @returns the reason. */
+  report(what: string, error: unknown): string {
+    const why = failureText(error);
+    this.#parts.outputs.observe?.({ type: "application-failed", what, why });
+    return why;
   }
 
   /**
@@ -159,6 +168,9 @@ export class Execution {
     });
   }
 }
+
+/** The log already has this failure. */
+class Explained extends RequestError {}
 
 function unfit(fit: Fit): RequestError {
   const what =

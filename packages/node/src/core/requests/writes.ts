@@ -87,7 +87,7 @@ export class Writes {
     const tx = beginWithEnds(log.store);
     let circumstances: Circumstances;
     try {
-      circumstances = this.#execution.circumstances(route, tx, request, nowMs);
+      circumstances = this.#execution.orExplain(route, () => this.#execution.circumstances(route, tx, request, nowMs));
     } catch (error) {
       // Credentials can expire between two attempts.
       throw write !== undefined && log.state.writeIds.find(write, undefined) === "unknown" ? CANNOT_TELL : error;

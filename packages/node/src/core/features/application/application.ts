@@ -2,6 +2,7 @@
 import { openApiOf } from "../../../app/openapi.js";
 import type { Feature } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
+import { indexWatch } from "./index-watch.js";
 import type { Issuers } from "./issuer-keys.js";
 import { schedule } from "./schedule.js";
 
@@ -15,7 +16,7 @@ export function application(parts: NodeParts, issuers: Issuers): Feature {
       "GET /openapi.json": {
         type: "local",
         run() {
-          description ??= openApiOf(app);
+          description ??= parts.execution.orExplain("GET /openapi.json", () => openApiOf(app));
           return description;
         },
       },
@@ -24,6 +25,7 @@ export function application(parts: NodeParts, issuers: Issuers): Feature {
     on: {
       "issuer-keys": ({ issuer, keys }) => issuers.handleKeys(issuer, keys),
       "issuer-fetched": ({ issuer, problem }) => issuers.handleFetched(issuer, problem),
+      flush: indexWatch(parts),
       role: () => issuers.handleRole(),
     },
   };

@@ -13,12 +13,15 @@ import type { Question } from "../../past/searches.js";
 import { hasLinks } from "../../past/trail.js";
 import { proofQuestion } from "../proofs/proof-question.js";
 import { changesQuery, momentQuery } from "./history-query.js";
+import { type Application, PastForms } from "./past-forms.js";
 
-const PAGE = ["from", "to", "limit", "order", "watch", "times"];
+const PAGE = ["from", "to", "limit", "order", "watch", "times", "after", "positions"];
+const YIELDING = ["after", "positions", "migrations"];
 const PERIOD = ["since", "until", "cursor"];
 
 /**
  * @param used - The parameters that the endpoint has read itself.
+ * @param application - Given if `history` has the codecs of an application.
  * @throws RequestError `malformed`, `not-found`.
  */
 export function endpointQuestion(
@@ -26,6 +29,7 @@ export function endpointQuestion(
   history: KeyHistory | MapHistory,
   query: Query,
   used: ReadonlySet<string | symbol> = new Set(),
+  application?: Application,
 ): Question {
   const refuse = (names: readonly string[], why: string): void => {
     const name = names.find((each) => query[each] !== undefined && !used.has(each));
@@ -42,8 +46,13 @@ export function endpointQuestion(
   if (wantsProof) return proofQuestion(asking, history, query);
   if (isMap) refuse(PERIOD, 'belongs to an export, which needs "proof=true"');
   const moment = used.has("at") ? undefined : momentIn(query);
-  if (isMap || moment === undefined) return changesQuery(asking.past, history, query);
+  // An application may have used these names before the node did.
+  const own = Object.fromEntries(
+    Object.entries(query).filter(([name]) => !(YIELDING.includes(name) && used.has(name))),
+  );
+  const forms = new PastForms(history, application, isTrue(own, "migrations"));
+  if (isMap || moment === undefined) return changesQuery(asking.past, history, own, forms);
   requirePassed(asking, moment);
   refuse(PAGE, 'does not go with "at"');
-  return momentQuery(asking.past, history, moment);
+  return momentQuery(asking.past, history, moment, forms);
 }

@@ -138,7 +138,7 @@ describe("the history of a key", () => {
     expect([world.answerOf(id), world.answers.size, world.histories.waitUntilMs]).toEqual(["timeout", 1, 900]);
   });
 
-  it("is an internal error if the application cannot show a value, and the answer does not reveal it", () => {
+  it("has a value as stored if the application cannot show it, and does not reveal the reason", () => {
     const broken = {
       map: "records",
       key: utf8("k1"),
@@ -149,7 +149,8 @@ describe("the history of a key", () => {
     const world = new HistoryWorld();
     const id = world.ask((past) => queries.changesQuery(past, broken, {}));
     world.run();
-    expect(world.answerOf(id)).toBe("internal");
+    const [first] = parseKeyHistoryPage(world.answerOf(id)).changes;
+    expect(first).toEqual({ txId: "2.1", value: { stored: "1" }, stored: true });
     expect(fromUtf8(world.answers.get(id)?.body ?? utf8(""))).not.toContain("secret");
   });
 });

@@ -7,19 +7,21 @@
 import type { DecodedEntry } from "@sealane/ledger";
 import { timeOf } from "@sealane/ledger/append";
 import { base64, equalBytes, formatTxId, hex, seqno, type TxId, type WriteSet } from "@sealane/wire";
-import { SHOWN_ENTRY_BYTES_MAX } from "@sealane/wire/api";
+import { migrationCaller, type Position, SHOWN_ENTRY_BYTES_MAX } from "@sealane/wire/api";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
+import { migrationIn } from "../../../app/migrations.js";
 import { RequestError } from "../../../base/errors.js";
 import { type Answer, answerText } from "../../../base/request.js";
 import { callerOfEntry } from "../../../base/tables.js";
 import { around, fillFrom, type Moment } from "../../past/key-history.js";
 import { Page, type PageOrder, scan } from "../../past/page.js";
-import { isTrue, type Query, rangeIn } from "../../past/parameters.js";
+import { isTrue, positionsIn, type Query, rangeIn } from "../../past/parameters.js";
 import type { Past } from "../../past/past.js";
 import { textAnswer, trailIn } from "../../past/past.js";
 import { needed, type Question, type Search } from "../../past/searches.js";
 import { changeIn, type Trail } from "../../past/trail.js";
 import { singleIn } from "../../state/tables.js";
+import { PastForms } from "./past-forms.js";
 
 /** The longest JSON text of one item. An entry of `SHOWN_ENTRY_BYTES_MAX` fits, in base64. */
 const ITEM_CHARS_MAX = 6 * 1_048_576;
@@ -46,46 +48,77 @@ export function entriesQuery(past: Past, query: Query, shown: ReadonlySet<string
 }
 
 /** @throws RequestError `malformed`. */
-export function changesQuery(past: Past, history: KeyHistory | MapHistory, query: Query): Question {
+export function changesQuery(
+  past: Past,
+  history: KeyHistory | MapHistory,
+  query: Query,
+  forms = new PastForms(history),
+): Question {
   const withTime = isTrue(query, "times");
   if ("prefix" in history)
-    return pageQuery(past, query, "transactions", (entry) => changesText(entry, history, withTime), scan);
+    return pageQuery(past, query, "transactions", (entry) => changesText(entry, history, withTime, forms), scan);
   const fill = (page: Page) => fillFrom(trailIn(past, history), page);
-  return pageQuery(past, query, "changes", (entry) => changeText(entry, history, withTime), fill);
+  return pageQuery(past, query, "changes", (entry) => changeText(entry, history, withTime, forms), fill);
 }
 
 /** Asks for the last change of a key at or before a moment that is committed. */
-export function momentQuery(past: Past, history: KeyHistory, moment: Moment): Question {
+export function momentQuery(past: Past, history: KeyHistory, moment: Moment, forms = new PastForms(history)): Question {
   function* search(trail: Trail): Search {
     const { change } = yield* around(trail, moment, false);
-    return textAnswer(`{"change":${(change && changeText(change, history, true)) ?? "null"}}`);
+    const text = change && changeText(change, history, true, forms);
+    return textAnswer(text ? `{"change":${text}}` : answerText({ change: null, before: forms.migrationAfter(moment) }));
   }
   return { what: "the entries of this key", begin: () => search(trailIn(past, history)) };
 }
 
-/** @param name - The field that has the items. */
+/**
+ * @param name - The field that has the items.
+ * @param itemOf - Returns the text of a JSON object.
+ */
 export function pageQuery(
-  { replica }: Past,
+  { replica, positions, lastSeqno = Number.POSITIVE_INFINITY, readAfter }: Past,
   query: Query,
   name: string,
-  item: PageOrder["item"],
+  itemOf: PageOrder["item"],
   fill: (page: Page) => Search<void>,
 ): Question {
-  const { from, to, newestFirst, itemsMax, isWatch } = rangeIn(query);
+  const { after, seen } = positionsIn(query, readAfter);
+  const { from, to, newestFirst, itemsMax, isWatch } = rangeIn(query, (after?.txId.seqno ?? 0) + 1);
+  const hasPositions = isTrue(query, "positions") || readAfter !== undefined;
   let begun: Page | undefined;
+  const positionText = (at: number): string =>
+    hasPositions && at >= 1 && at <= replica.commitSeqno ? `,"position":"${positions.of(at)}"` : "";
+  const item: PageOrder["item"] = (entry) => {
+    const text = itemOf(entry);
+    return text !== undefined && hasPositions ? `${text.slice(0, -1)}${positionText(entry.seqno)}}` : text;
+  };
   const answerOf = (items: readonly string[], last: number, next: number | null): Answer => {
     const end = isWatch && next !== null ? next - 1 : last;
-    const answer = textAnswer(`{"${name}":[${items.join(",")}],"from":${from},"to":${end},"next":${next}}`);
+    const position = positionText(newestFirst || next === null ? end : next - 1);
+    // Nothing tells whether a bare seqno is from before a recovery, but its reader may know.
+    const recovered = hasPositions && (after ?? seen) === undefined ? positions.recoveredBefore(from) : undefined;
+    const more = recovered === undefined ? position : `${position},"recoveredAfter":"${recovered}"`;
+    const answer = textAnswer(`{"${name}":[${items.join(",")}],"from":${from},"to":${end},"next":${next}${more}}`);
     return isWatch && next !== null ? { ...answer, watch: { next: seqno(next), isEmpty: items.length === 0 } } : answer;
   };
   function* search(page: Page, filling: Search<void>): Search {
     yield* filling;
     return answerOf(page.items, page.order.to, page.next);
   }
+  /** @returns false while this node cannot tell. @throws RequestError `conflict`. */
+  function has(position: Position | undefined): boolean {
+    if (position === undefined) return true;
+    const isCommitted = position.txId.seqno <= replica.commitSeqno;
+    if (isCommitted && positions.has(position)) return true;
+    if (isCommitted || position.txId.seqno > lastSeqno) throw positions.unknown(position);
+    return false;
+  }
   return {
     what: to === undefined ? `entry ${from}` : `entries ${from} to ${to}`,
     begin() {
       const { commitSeqno } = replica;
+      if (!has(after) || !has(seen)) return undefined;
+      if (to === undefined && from > lastSeqno + 1) throw positions.beyond(from, lastSeqno);
       // Without `to`, the range ends at the last committed entry. Otherwise the request waits until
       // the first entry of its page is committed.
       const last = isWatch ? Number.MAX_SAFE_INTEGER : to;
@@ -94,54 +127,47 @@ export function pageQuery(
       return search(begun, fill(begun));
     },
     partial() {
-      if (begun === undefined) return isWatch ? answerOf([], from, from) : undefined;
-      return begun.hasMoved ? answerOf(begun.items, begun.order.to, begun.next) : undefined;
+      if (begun !== undefined) return begun.hasMoved ? answerOf(begun.items, begun.order.to, begun.next) : undefined;
+      // An empty page would say that the reader's position is true.
+      const isChecked = [after, seen].every((each) => (each?.txId.seqno ?? 0) <= replica.commitSeqno);
+      return isWatch && isChecked ? answerOf([], from, from) : undefined;
     },
   };
 }
 
-export function changesText(entry: DecodedEntry, history: MapHistory, withTime: boolean): string | undefined {
-  const { map, prefix, showKey, show } = history;
+export function changesText(
+  entry: DecodedEntry,
+  history: MapHistory,
+  withTime: boolean,
+  forms = new PastForms(history),
+): string | undefined {
+  const { map, prefix } = history;
   const isWanted = (key: Uint8Array): boolean => equalBytes(key.subarray(0, prefix.length), prefix);
   const found = entry.writeSet.find(({ name }) => name === map);
   const writes = found?.writes.filter(([key]) => isWanted(key)) ?? [];
   const removes = found?.removes.filter(isWanted) ?? [];
   if (writes.length + removes.length === 0) return undefined;
-  return itemText(entry, history, withTime, () => ({
-    writes: writes.map(([key, value]) => [showKey(key), show(value) ?? null]),
-    removes: removes.map(showKey),
-  }));
+  return itemText(entry, history, withTime, forms.ofMap(entry, { writes, removes }));
 }
 
-function changeText(entry: DecodedEntry, history: KeyHistory, withTime: boolean): string | undefined {
+function changeText(entry: DecodedEntry, history: KeyHistory, withTime: boolean, forms: PastForms): string | undefined {
   const change = changeIn(entry, history);
-  if (change === undefined) return undefined;
-  const { value } = change;
-  return itemText(entry, history, withTime, () => (value ? { value: history.show(value) ?? null } : { removed: true }));
+  return change && itemText(entry, history, withTime, forms.ofKey(entry, history.key, change.value));
 }
 
-/** @param shown - Runs the application's own code on stored values. */
-function itemText(
-  entry: DecodedEntry,
-  history: KeyHistory | MapHistory,
-  withTime: boolean,
-  shown: () => object,
-): string {
+function itemText(entry: DecodedEntry, history: KeyHistory | MapHistory, withTime: boolean, shown: object): string {
   const txId = formatTxId(entry);
   const ms = withTime ? timeOf(entry.writeSet) : undefined;
   const time = ms === undefined ? {} : { time: new Date(ms).toISOString() };
-  try {
-    return bounded(answerText({ txId, ...time, ...shown(), ...(!history.hidesCallers && callerIn(entry)) }), txId);
-  } catch (error) {
-    if (error instanceof RequestError) throw error;
-    // The client learns nothing about the value on which the application has failed.
-    throw new RequestError("internal", "The application cannot show this history. Tell the application's operator.");
-  }
+  return bounded(answerText({ txId, ...time, ...shown, ...(!history.hidesCallers && callerIn(entry)) }), txId);
 }
 
+/** Releases up to 0.3.0 gave the entries of a migration no caller. */
 export function callerIn({ writeSet }: DecodedEntry): { readonly caller?: string } {
   const caller = singleIn(writeSet, callerOfEntry);
-  return caller === undefined ? {} : { caller };
+  if (caller !== undefined) return { caller };
+  const migration = migrationIn(writeSet);
+  return migration === undefined ? {} : { caller: migrationCaller(migration.name) };
 }
 
 function entryText(entry: DecodedEntry, shown: ReadonlySet<string>): string {

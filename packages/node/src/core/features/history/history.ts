@@ -3,6 +3,7 @@
 import { parseTxId } from "@sealane/wire";
 import type { TxStatusResponse } from "@sealane/wire/api";
 import type { HistoryRoute } from "../../../app/app.js";
+import { nameOf } from "../../../base/routing.js";
 import type { Feature, Route } from "../../feature.js";
 import type { Query } from "../../past/parameters.js";
 import type { Questions } from "../../past/questions.js";
@@ -11,7 +12,7 @@ import { endpointQuestion } from "./endpoint-question.js";
 import { entriesQuery, entryQuery } from "./history-query.js";
 
 export function history({ config, log, execution }: NodeParts, questions: Questions): Feature {
-  const { shownMaps, routes } = config.app;
+  const { shownMaps, routes, migrations } = config.app;
 
   const historyEndpoint = (route: HistoryRoute): Route => ({
     ...route,
@@ -20,8 +21,10 @@ export function history({ config, log, execution }: NodeParts, questions: Questi
       const used = new Set<string | symbol>();
       const watched = { ...request, query: watchedQuery(request.query, used) };
       const wanted = () => execution.historyOf(route, watched, nowMs);
+      const failed = (error: Error): void => void execution.report(nameOf(route), error);
+      const application = { migrations, state: log.store.read("committed"), failed };
       questions.ask(request, { ...client, requireRight: wanted }, nowMs, (asking) =>
-        endpointQuestion(asking, wanted(), request.query, used),
+        endpointQuestion(asking, wanted(), request.query, used, application),
       );
     },
   });
@@ -31,7 +34,7 @@ export function history({ config, log, execution }: NodeParts, questions: Questi
     routes: {
       "GET /tx": {
         type: "later",
-        parameters: ["from", "to", "limit", "order", "watch"],
+        parameters: ["from", "to", "limit", "order", "watch", "after", "positions"],
         run: (request, client, nowMs) =>
           questions.ask(request, client, nowMs, ({ past }) => entriesQuery(past, request.query, shownMaps)),
       },

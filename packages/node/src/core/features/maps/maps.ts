@@ -5,9 +5,9 @@ import { contentOf, isProvable, REMOVED_TABLE } from "@sealane/ledger/append";
 import { fromUtf8 } from "@sealane/wire";
 import { type RoutedRequest, refuseBody } from "../../../app/accept.js";
 import type { KeyHistory } from "../../../app/endpoint.js";
+import { hasHadCallers } from "../../../app/migration-runs.js";
 import { malformed } from "../../../base/errors.js";
 import { jsonAnswer } from "../../../base/request.js";
-import { callerOfEntry } from "../../../base/tables.js";
 import type { Feature, Handler } from "../../feature.js";
 import { bytesIn, isTrue, type Query } from "../../past/parameters.js";
 import type { Asking } from "../../past/past.js";
@@ -19,7 +19,19 @@ import { filteredChanges } from "./map-changes.js";
 import { keysQuestion } from "./map-keys.js";
 import { mapRights } from "./map-rights.js";
 
-const HISTORY = ["from", "to", "limit", "order", "watch", "times", "proof", "proofVersion"];
+const HISTORY = [
+  "from",
+  "to",
+  "limit",
+  "order",
+  "watch",
+  "times",
+  "after",
+  "positions",
+  "migrations",
+  "proof",
+  "proofVersion",
+];
 
 type ShownMap = Omit<KeyHistory, "key">;
 
@@ -35,7 +47,7 @@ export function maps(parts: NodeParts, questions: Questions): Feature {
     if (ofData !== undefined) throw ofData;
     const ofCallers = rights.refusalOfCallers(map);
     // A proof shows callers. That reveals nothing in a ledger that has never had one.
-    const provesCallers = isTrue(query, "proof") && state.size(callerOfEntry.name) > 0;
+    const provesCallers = isTrue(query, "proof") && hasHadCallers(state);
     if (ofCallers !== undefined && (namesCallers || provesCallers || query.caller !== undefined)) throw ofCallers;
     return { map, show: contentOf, hidesCallers: ofCallers !== undefined };
   };

@@ -4,8 +4,10 @@
  */
 
 import type { Reader, Store } from "@sealane/kv";
+import { lastTime } from "@sealane/ledger/append";
 import type { WriteSet } from "@sealane/wire";
 import { beginWithEnds } from "../../../app/expiry.js";
+import { recordRun } from "../../../app/migration-runs.js";
 import { ApplicationFit, migrateOn, migrationProgress } from "../../../app/migrations.js";
 import { Random } from "../../../app/random.js";
 import { failureText } from "../../../base/errors.js";
@@ -43,6 +45,8 @@ export function migratorOf({ config: { app, suite }, outputs }: NodeParts) {
     const tx = beginWithEnds(store);
     try {
       migrateOn(tx, next, { now, random });
+      const time = Math.max(Math.floor(now), lastTime(latest) ?? 0);
+      recordRun(tx, latest, { name: next.name, first: store.lastSeqno + 1, time });
       const writeSet = tx.writeSet();
       if (migrationProgress(tx).current === undefined) outputs.observe?.({ type: "migration", name: next.name });
       return writeSet;

@@ -1,0 +1,63 @@
+/**
+ * Records where each migration stands in the ledger, and what it has changed. A reader of the past
+ * needs that to choose a codec. Releases up to 0.3.0 have recorded only the names.
+ */
+import { integer, type Reader, type Transaction } from "@sealane/kv";
+import { migrationCaller, migrationOf } from "@sealane/wire/api";
+import { z } from "zod";
+import { callerOfEntry, jsonTable, SINGLE } from "../base/tables.js";
+import { lastMigratedAt, migrationProgress } from "./migrations.js";
+
+const Run = z.object({
+  /** The seqno of its first entry. */
+  first: z.int(),
+  /** The time of that entry, in ms since 1970. */
+  time: z.number(),
+  /** The last entry of the migration before it, or 0. */
+  previous: z.int(),
+  /** The maps that it has begun, or in which it has replaced or removed a key. */
+  begun: z.array(z.string()),
+  rewritten: z.array(z.string()),
+  /** Whether an entry before it has a caller that is not a migration. */
+  followsCaller: z.boolean(),
+});
+export type MigrationRun = z.infer<typeof Run>;
+
+/** By the migration's index in the list. */
+export const migrationRuns = jsonTable("sealane.migrations.runs", integer, Run);
+
+/**
+ * Adds to a transaction of a migration its name, and what it has changed.
+ * @param before - The state without the transaction.
+ */
+export function recordRun(
+  tx: Transaction,
+  before: Reader,
+  { name, first, time }: { readonly name: string } & Pick<MigrationRun, "first" | "time">,
+): void {
+  const { done, current } = migrationProgress(before);
+  const fresh = { first, time, previous: lastMigratedAt(before), followsCaller: hasHadCallers(before) };
+  // Nothing tells where a migration began that a node of 0.3.0 has left unfinished.
+  const run =
+    current === undefined ? { ...fresh, begun: [], rewritten: [] } : before.map(migrationRuns).get(done.length);
+  if (run !== undefined) {
+    const begun = new Set<string>(run.begun);
+    const rewritten = new Set<string>(run.rewritten);
+    for (const { name: map, writes, removes } of tx.writeSet()) {
+      if (map.startsWith("sealane.")) continue;
+      if (before.size(map) === 0) begun.add(map);
+      else if (removes.length > 0 || writes.some(([key]) => before.has(map, key))) rewritten.add(map);
+    }
+    tx.map(migrationRuns).put(done.length, { ...run, begun: [...begun], rewritten: [...rewritten] });
+  }
+  tx.map(callerOfEntry).put(SINGLE, migrationCaller(name));
+}
+
+/** Whether any entry names a caller that is not a migration. */
+export function hasHadCallers(state: Reader): boolean {
+  const last = state.map(callerOfEntry).get(SINGLE);
+  if (last === undefined || migrationOf(last) === undefined) return last !== undefined;
+  const { done, current } = migrationProgress(state);
+  const index = current === undefined ? done.length - 1 : done.length;
+  return state.map(migrationRuns).get(index)?.followsCaller ?? true;
+}
