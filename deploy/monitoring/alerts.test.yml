@@ -168,3 +168,77 @@ tests:
           - { labels: '{alertname="SealaneLedgerContradictsLog", instance="a"}', value: 1 }
           - { labels: '{alertname="SealaneNoCheckpoints", instance="a"}', value: 1 }
           - { labels: '{alertname="SealaneNoCheckpoints", instance="b"}', value: 1 }
+  - name: the node that is backed up and published is dead, and the others commit
+    interval: 1m
+    input_series:
+      - { series: 'sealane_committed_seqno{job="sealane", instance="a"}', values: 100x10 stale }
+      - { series: 'sealane_committed_seqno{job="sealane", instance="b"}', values: 100x10 110+10x120 }
+      - { series: 'sealane_backup_seqno{job="sealane", instance="a"}', values: 100x10 stale }
+      - { series: 'sealane_checkpoint_witnessed_size{job="sealane-checkpoints", instance="p"}', values: 100x130 }
+    promql_expr_test:
+      - expr: &lagging count by (alertname) (ALERTS{alertstate="firing", alertname=~".*(Behind|Unwitnessed|Past).*"})
+        eval_time: 20m
+        exp_samples: []
+      - expr: *lagging
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{alertname="SealaneEntriesUnwitnessed"}', value: 1 }
+      - expr: *lagging
+        eval_time: 90m
+        exp_samples:
+          - { labels: '{alertname="SealaneEntriesUnwitnessed"}', value: 1 }
+          - { labels: '{alertname="SealaneBackupBehind"}', value: 1 }
+  - name: that node is dead, and the service is idle
+    interval: 1m
+    input_series:
+      - { series: 'sealane_committed_seqno{job="sealane", instance="a"}', values: 100x10 stale }
+      - { series: 'sealane_committed_seqno{job="sealane", instance="b"}', values: 100x130 }
+      - { series: 'sealane_backup_seqno{job="sealane", instance="a"}', values: 100x10 stale }
+      - { series: 'sealane_checkpoint_witnessed_size{job="sealane-checkpoints", instance="p"}', values: 100x130 }
+    promql_expr_test:
+      - { expr: *lagging, eval_time: 120m, exp_samples: [] }
+  - name: backup and witnesses follow a busy service, and it is then restored
+    interval: 1m
+    input_series:
+      - { series: 'sealane_committed_seqno{job="sealane", instance="a"}', values: 10000+10x70 500+10x60 }
+      - { series: 'sealane_backup_seqno{job="sealane", instance="a"}', values: 9700+10x70 500x30 800x30 }
+      - {
+          series: 'sealane_checkpoint_witnessed_size{job="sealane-checkpoints", instance="p"}',
+          values: 9950+10x70 450+10x60,
+        }
+    promql_expr_test:
+      - { expr: *lagging, eval_time: 70m, exp_samples: [] }
+      - { expr: *lagging, eval_time: 82m, exp_samples: [] }
+      - { expr: *lagging, eval_time: 130m, exp_samples: [] }
+  - name: the first backup of a new service is half an hour old
+    interval: 1m
+    input_series:
+      - { series: 'sealane_committed_seqno{job="sealane", instance="a"}', values: 10+10x50 }
+      - { series: 'sealane_backup_seqno{job="sealane", instance="a"}', values: 5x50 }
+    promql_expr_test:
+      - { expr: *lagging, eval_time: 40m, exp_samples: [] }
+  - name: one node fetches the past, and another gets nothing
+    interval: 1m
+    input_series:
+      - { series: 'sealane_first_seqno{job="sealane", instance="a"}', values: 9000-100x60 }
+      - { series: 'sealane_first_seqno{job="sealane", instance="b"}', values: 9000x60 }
+      - { series: 'sealane_service_first_seqno{job="sealane", instance="a"}', values: 1x60 }
+      - { series: 'sealane_service_first_seqno{job="sealane", instance="b"}', values: 1x60 }
+    promql_expr_test:
+      - { expr: *lagging, eval_time: 10m, exp_samples: [] }
+      - expr: *lagging
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{alertname="SealanePastFetchStuck"}', value: 1 }
+  - name: the last node with the whole past is gone, after another was cut off from it
+    interval: 1m
+    input_series:
+      - { series: 'sealane_first_seqno{job="sealane", instance="a"}', values: 500x60 }
+      - { series: 'sealane_service_first_seqno{job="sealane", instance="a"}', values: 500x60 }
+      - { series: 'sealane_service_first_seqno{job="sealane", instance="b"}', values: 1x20 stale }
+    promql_expr_test:
+      - { expr: *lagging, eval_time: 20m, exp_samples: [] }
+      - expr: *lagging
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{alertname="SealanePastMissing"}', value: 1 }

@@ -122,6 +122,40 @@ groups:
           action: >-
             Run `sealane backup PLACE --data-dir DATA_DIR` by hand. It says what is wrong. If you back up
             less often than every hour, change this rule.
+      - alert: SealaneBackupBehind
+        # A backup of a node that is dead or cut off succeeds, and copies nothing. The metric of a
+        # dead node is gone, so its last value counts. The minimum allows for a restore.
+        expr: |
+          max by (job) (last_over_time(sealane_backup_seqno[1d]))
+            < min_over_time((max by (job) (sealane_committed_seqno))[1h:1m])
+          and on (job) sealane_committed_seqno offset 1h
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Entries after {{ $value }} were committed an hour ago, and no backup has them.
+          action: >-
+            Check with `sealane status` that the node which you back up runs and follows the primary. If it
+            does not, back up another node to the same place. If you back up less often than every hour,
+            change this rule.
+      - alert: SealanePastMissing
+        expr: min by (job) (sealane_service_first_seqno) > 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: No node that answers has the entries before {{ $value }}.
+          action: >-
+            Their values have no history and no proof. `sealane status` shows which node holds what. Start
+            a node that has them, or give one node a backup or an archive with --archive. Remove no disk
+            and no backup until then.
+      - alert: SealanePastFetchStuck
+        expr: sealane_first_seqno > sealane_service_first_seqno and changes(sealane_first_seqno[15m]) == 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Node {{ $labels.instance }} lacks the entries before {{ $value }}, and gets none of them.
+          action: >-
+            The log of the node has the reason. Check the room on its disk, and that it reaches the other
+            nodes' addresses for clients. Until it has them, remove no node that has the whole past.
       - alert: SealaneSlowDisk
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(sealane_disk_sync_seconds_bucket[5m]))) > 0.1
         for: 10m
@@ -194,3 +228,17 @@ groups:
           summary: The publisher {{ $labels.instance }} makes no checkpoints.
           action: >-
             Its log has the reason. No witness protects what is written meanwhile.
+      - alert: SealaneEntriesUnwitnessed
+        # A publisher whose node is dead or cut off has the old checkpoint cosigned again and again.
+        expr: |
+          max by (service) (last_over_time(sealane_checkpoint_witnessed_size[1d]))
+            < min_over_time((max by (service) (sealane_committed_seqno))[15m:1m])
+          and on (service) sealane_committed_seqno offset 15m
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Entries from {{ $value }} on were committed 15 minutes ago, and no quorum of witnesses has them.
+          action: >-
+            Check with `sealane status` that the node which the publisher reads runs and follows the primary.
+            If it does not, give --ledger another node. Otherwise the publisher's log names the witnesses
+            that are missing. If you publish less often than every 15 minutes, change this rule.

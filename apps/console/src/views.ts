@@ -58,6 +58,8 @@ export interface Node {
   readonly role: string;
   readonly note: string | null;
   readonly committed: string | null;
+  /** The node has every entry from this one on. Null if it has not said so. */
+  readonly firstSeqno: number | null;
   readonly release: string | null;
   readonly uptimeMs: number | null;
 }

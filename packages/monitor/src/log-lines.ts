@@ -34,11 +34,20 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       return info(`The attempt to make ${to} the primary has ended: ${outcome}.`, { event: "transfer", to, outcome });
     }
     case "replaced": {
-      const { node, by, silentMs } = event;
+      const { node, by, silentMs, heldOnly } = event;
+      const lastCopy =
+        heldOnly === undefined
+          ? ""
+          : `No other node has the entries ${heldOnly.first} to ${heldOnly.last}. Keep the disk of the silent node. `;
       const message =
         `Node ${node} was silent for ${Math.floor(silentMs / 1_000)} s, so the spare ${by} has taken its place. ` +
+        lastCopy +
         `Start ${node} again, and it is the next spare. If it is lost for good, run: sealane remove ${node}`;
-      return { level: "warn", message, fields: { event: "replaced", node, by, silentMs } };
+      return {
+        level: "warn",
+        message,
+        fields: { event: "replaced", node, by, silentMs, ...(heldOnly && { heldOnly }) },
+      };
     }
     case "removal-unconfirmed": {
       const { type, by } = event;

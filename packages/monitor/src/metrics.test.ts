@@ -8,7 +8,7 @@ const MONITORING = new URL("../../../deploy/monitoring/", import.meta.url);
 /** Has everything that a primary can show. The other fields of the states have no influence. */
 const READING = {
   state: {
-    ...{ role: "primary", view: 2, lastSeqno: 3, committed: "2.3", nodes: [] },
+    ...{ nodeId: "a", role: "primary", view: 2, lastSeqno: 3, committed: "2.3", nodes: [] },
     snapshots: { last: 1, problem: null },
     channels: [{ peer: "b", open: true, silentMs: 10, exchanges: 1 }],
   },
@@ -16,11 +16,29 @@ const READING = {
     ...{ formats: 2, next: null, application: { migrations: 0, failure: null } },
     nodes: [{ id: "a", release: { release: "1.0.0", formats: 2 } }],
   },
-  vitals: { queues: [{ name: "writes", length: 1, limit: 2 }], behind: new Map([["b", 1]]), clockAheadMs: 0 },
+  vitals: {
+    ...{ queues: [{ name: "writes", length: 1, limit: 2 }], behind: new Map([["b", 1]]), clockAheadMs: 0 },
+    past: {
+      nodes: [
+        { id: "a", holds: { first: 40, firstOnDisk: 90 }, answers: true },
+        { id: "b", holds: { first: 20, firstOnDisk: 20 }, answers: true },
+        { id: "c", holds: { first: 1, firstOnDisk: 1 }, answers: false },
+      ],
+    },
+  },
+  backedUpSeqno: 3,
   disk: { freeBytes: 1, sizeBytes: 2 },
   backedUp: new Date(0),
   certificateEnds: new Map([["web", 0]]),
 } as unknown as Reading;
+
+test("the metrics say which entries the node has, and which the nodes that answer have", async () => {
+  expect((await new Metrics().text(READING)).match(/^sealane_\w*first\w* \d+$/gm)).toEqual([
+    "sealane_first_seqno 40",
+    "sealane_first_on_disk_seqno 90",
+    "sealane_service_first_seqno 20",
+  ]);
+});
 
 test.each(["alerts.yml", "grafana-dashboard.json"])("%s uses only metrics that exist", async (name) => {
   const publisher = await startPublisherMonitor({

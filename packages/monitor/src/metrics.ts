@@ -3,7 +3,14 @@
  * other values are read when somebody asks.
  */
 import type { CertificateName, DiskSpace, NodeEvent, Vitals } from "@sealane/node";
-import { countsForMajorities, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
+import {
+  countsForMajorities,
+  firstHeld,
+  type NodeState,
+  type PastState,
+  standingOf,
+  type UpgradeState,
+} from "@sealane/wire/api";
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import type { AnsweredRequest } from "./requests.js";
 
@@ -17,6 +24,8 @@ export interface Reading {
   readonly disk: DiskSpace | undefined;
   /** When the node was last backed up, as far as it knows. */
   readonly backedUp: Date | undefined;
+  /** The last entry that this backup has. */
+  readonly backedUpSeqno?: number | undefined;
   /** In ms since 1970. */
   readonly certificateEnds: ReadonlyMap<CertificateName, number>;
 }
@@ -133,8 +142,11 @@ export class Metrics {
 
 type GaugeValue = readonly [name: string, help: string, value: number, labels?: Readonly<Record<string, string>>];
 
-function gaugesOf({ state, upgrade, vitals, disk, backedUp, certificateEnds }: Reading): readonly GaugeValue[] {
+function gaugesOf(reading: Reading): readonly GaugeValue[] {
+  const { state, upgrade, vitals, disk, backedUp, backedUpSeqno, certificateEnds } = reading;
   return [
+    ...gaugeIf("backup_seqno", "The last entry of this node's newest backup.", backedUpSeqno),
+    ...(vitals?.past === undefined ? [] : pastGauges(vitals.past, state?.nodeId)),
     ...(disk === undefined ? [] : diskGauges(disk)),
     ...(backedUp === undefined ? [] : [backupGauge(backedUp)]),
     ...(state === undefined ? [] : stateGauges(state)),
@@ -149,6 +161,20 @@ function gaugesOf({ state, upgrade, vitals, disk, backedUp, certificateEnds }: R
       ];
     }),
   ];
+}
+
+function pastGauges(past: PastState, nodeId: string | undefined): readonly GaugeValue[] {
+  const own = past.nodes.find(({ id }) => id === nodeId)?.holds;
+  const first = firstHeld(past);
+  return [
+    ...gaugeIf("first_seqno", "The first entry on this node's disk or in its archives.", own?.first),
+    ...gaugeIf("first_on_disk_seqno", "The first entry on this node's disk.", own?.firstOnDisk),
+    ...gaugeIf("service_first_seqno", "The first entry that any node which answers has. 1 is the whole past.", first),
+  ];
+}
+
+function gaugeIf(name: string, help: string, value: number | undefined): readonly GaugeValue[] {
+  return value === undefined ? [] : [[name, help, value]];
 }
 
 function vitalGauges({ queues, behind, clockAheadMs = 0 }: Vitals): readonly GaugeValue[] {

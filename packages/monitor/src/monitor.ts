@@ -28,6 +28,7 @@ import {
   standingLine,
 } from "./log-lines.js";
 import { Metrics } from "./metrics.js";
+import { PastLines } from "./past.js";
 import { type Answer, openPort } from "./port.js";
 import { isTraced, Requests } from "./requests.js";
 
@@ -55,6 +56,8 @@ export interface Monitor {
 const LOOK_MS = 1_000;
 /** Each start and each new primary takes a moment. Only what lasts longer is worth a line. */
 const LOOKS_MIN = 5;
+/** Nodes report what they hold only every few seconds. */
+const PAST_LOOKS_MIN = 15;
 /** A warning is due when less is free. A busy node writes a few GiB in an hour. */
 const DISK_FREE_BYTES_MIN = 2 ** 30;
 
@@ -92,6 +95,7 @@ class NodeMonitor implements Monitor {
   #diskIsLow = false;
   readonly #certificates = new Map<CertificateName, string | undefined>();
   readonly #laggards = new Laggards(LOOKS_MIN);
+  readonly #past = new PastLines(PAST_LOOKS_MIN);
   readonly #failures = new Failures();
   readonly #issuers = new Issuers();
 
@@ -166,6 +170,8 @@ class NodeMonitor implements Monitor {
     if (state.phase !== "active" && state.phase !== "spare") return;
     const standing = standingOf(state);
     for (const line of this.#laggards.look(state, standing, this.#node?.vitals?.behind ?? new Map())) this.#log(line);
+    const past = this.#node?.vitals?.past;
+    if (past !== undefined) for (const line of this.#past.look(past, state.nodeId)) this.#log(line);
     this.#looksWithout = standing.canCommit ? 0 : this.#looksWithout + 1;
     if (standing.canCommit === this.#canCommit || (!standing.canCommit && this.#looksWithout < LOOKS_MIN)) return;
     this.#log(standingLine(standing));

@@ -20,5 +20,10 @@ test("a refusal or a contradiction stays until the next success, whatever else f
   monitor.handleRun("done");
   monitor.handleCheckpoint(7);
   monitor.handleWitness("a", { type: "cosigned", size: 7 });
-  expect(await raised()).toEqual(["sealane_checkpoint_size 7", 'sealane_witness_size{witness="a"} 7']);
+  monitor.handleCheckpoint(9, false);
+  expect(await raised()).toEqual([
+    "sealane_checkpoint_size 9",
+    "sealane_checkpoint_witnessed_size 7",
+    'sealane_witness_size{witness="a"} 7',
+  ]);
 });

@@ -16,8 +16,11 @@ export interface PublisherMonitor {
   readonly url: string;
   /** Call this after each run. `contradicted` means that the ledger does not fit the log. */
   handleRun(outcome: "done" | "failed" | "contradicted"): void;
-  /** Call this with the size of each checkpoint that the log has signed. */
-  handleCheckpoint(size: number): void;
+  /**
+   * Call this with the size of each checkpoint that the log has signed.
+   * @param hasQuorum - Whether enough witnesses have cosigned it. Default: true.
+   */
+  handleCheckpoint(size: number, hasQuorum?: boolean): void;
   handleWitness(witness: string, outcome: WitnessOutcome): void;
   stop(): void;
 }
@@ -35,6 +38,7 @@ export async function startPublisherMonitor(options: PublisherMonitorOptions): P
   const gauge = (name: string, help: string, ...labelNames: string[]) =>
     new Gauge({ name: `sealane_${name}`, help, labelNames, registers: [registry] });
   const size = gauge("checkpoint_size", "Entries in the newest checkpoint.");
+  const witnessed = gauge("checkpoint_witnessed_size", "Entries in the newest checkpoint that has a quorum.");
   const failing = gauge("checkpoint_failing", "1 if the last run made no checkpoint.");
   const contradicted = gauge("checkpoint_contradicted", "1 if the ledger lacks or changes published entries.");
   const witnessSize = gauge("witness_size", "Entries that the witness has cosigned to this process.", "witness");
@@ -54,7 +58,10 @@ export async function startPublisherMonitor(options: PublisherMonitorOptions): P
       failing.set(Number(outcome !== "done"));
       if (outcome !== "failed") contradicted.set(Number(outcome === "contradicted"));
     },
-    handleCheckpoint: (entries) => size.set(entries),
+    handleCheckpoint(entries, hasQuorum = true) {
+      size.set(entries);
+      if (hasQuorum) witnessed.set(entries);
+    },
     handleWitness(witness, outcome) {
       lagging.set({ witness }, Number(outcome.type !== "cosigned"));
       if (outcome.type !== "unreachable") refusing.set({ witness }, Number(outcome.type === "refused"));

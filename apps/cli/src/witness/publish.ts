@@ -86,7 +86,7 @@ function reporter(io: Io, key: string, { json }: PublishFlags, monitor: Publishe
   let heading = `The log's line in a policy:\nlog ${key}\n${monitor === undefined ? "" : `monitoring: ${monitor.url}\n`}`;
   return async (round: Round | undefined): Promise<void> => {
     const { size = 0, answers = [] } = round ?? {};
-    monitor?.handleCheckpoint(size);
+    monitor?.handleCheckpoint(size, round?.hasQuorum);
     for (const [name, asked] of answers) {
       monitor?.handleWitness(name, { type: asked.type, size });
       const said = repeats.get(name) ?? new Repeats(io);

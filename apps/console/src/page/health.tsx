@@ -35,7 +35,7 @@ export function Health({ health }: { readonly health: HealthView | undefined }) 
         <SafeguardCard title="Witnesses" name="witnesses" />
       </div>
       <h2>Nodes</h2>
-      <Table name="Nodes" heads={["State", "Address", "Id", "Committed", "Release", "Up for"]}>
+      <Table name="Nodes" heads={["State", "Address", "Id", "Committed", "Holds", "Release", "Up for"]}>
         {health?.nodes.map((node) => (
           <NodeRow key={node.id} node={node} />
         ))}
@@ -77,7 +77,7 @@ function Card(props: Omit<Safeguard, "facts"> & { readonly title: string; readon
 }
 
 function NodeRow({ node }: { readonly node: Node }) {
-  const { id, address, state, role, note, committed, release, uptimeMs } = node;
+  const { id, address, state, role, note, committed, firstSeqno, release, uptimeMs } = node;
   return (
     <tr data-state={state}>
       <td>
@@ -98,10 +98,16 @@ function NodeRow({ node }: { readonly node: Node }) {
       <td class="mono" data-head="Committed">
         {committed ?? "–"}
       </td>
+      <td data-head="Holds">{holdsText(firstSeqno)}</td>
       <td data-head="Release">{release ?? "–"}</td>
       <td data-head="Up for">{uptimeMs === null ? "–" : span(uptimeMs)}</td>
     </tr>
   );
+}
+
+function holdsText(firstSeqno: number | null): string {
+  if (firstSeqno === null) return "–";
+  return firstSeqno === 1 ? "all entries" : `from entry ${firstSeqno}`;
 }
 
 function span(ms: number): string {

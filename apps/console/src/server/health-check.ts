@@ -1,7 +1,7 @@
 /** Asks all nodes how they are. It writes nothing. */
 import type { Client } from "@sealane/client";
 import { fieldsOf, parseTxId } from "@sealane/wire";
-import { type NodeState, parseUpgradeState } from "@sealane/wire/api";
+import { type NodeState, parsePastState, parseUpgradeState } from "@sealane/wire/api";
 import type * as views from "../views.js";
 import { endingCertificate, isCurrentService, NEW_SERVICE_KEY } from "../wording.js";
 import { bestOf, healthOf } from "./health.js";
@@ -42,19 +42,24 @@ export class HealthCheck {
     const states = [first, ...others] as const;
     const best = bestOf(states);
     const client = answers.find(({ state }) => state === best)?.client ?? link.client;
-    const [committed, upgrade, network] = await Promise.all([
+    const [committed, upgrade, network, past] = await Promise.all([
       lastCommitted(client, SOON),
       client
         .call("GET /node/upgrade", SOON)
         .then(parseUpgradeState)
         .catch(() => undefined),
       client.network(SOON).catch(() => undefined),
+      client
+        .call("GET /node/past", SOON)
+        .then(parsePastState)
+        .catch(() => undefined),
     ]);
     link.learn(best.nodes);
     const health = healthOf({
       states,
       isConfirmed: committed !== undefined,
       upgrade,
+      past,
       stalledMs: this.#stalledMs(best),
     });
     this.#nodes = health.nodes;

@@ -45,3 +45,14 @@ test.each<[string, Seen["states"], Partial<Seen>, string, string]>([
   expect([health.state, health.nodes.map(({ role }) => role).join(" ")]).toEqual([expected, roles]);
   expect(health.text).toBe(expected === "bad" ? "Writes do not commit" : "Writes commit");
 });
+
+test.each([
+  [[1, 1, 40], []],
+  [[1, 20, 40], [/^Only the node at a has the entries 1 to 19/]],
+  [[20, 20, 40], [/^No node that answers has the entries before 20/]],
+])("nodes that hold the entries from %j on", (firsts, warnings) => {
+  const nodes = firsts.map((first, at) => ({ id: IDS[at], holds: { first, firstOnDisk: first }, answers: true }));
+  const health = healthOf({ states: [a, b, c], isConfirmed: true, stalledMs: 0, upgrade: undefined, past: { nodes } });
+  expect(health.nodes.map(({ firstSeqno }) => firstSeqno)).toEqual(firsts);
+  expect(health.warnings).toEqual(warnings.map((warning) => expect.stringMatching(warning)));
+});

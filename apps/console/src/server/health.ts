@@ -2,9 +2,12 @@
 import { parseTxId } from "@sealane/wire";
 import {
   countsForMajorities,
+  firstHeld,
+  heldOnlyBy,
   moreThanHalf,
   type NetworkNode,
   type NodeState,
+  type PastState,
   SILENT_MS_MAX,
   standingOf,
   type UpgradeState,
@@ -23,6 +26,8 @@ export interface Seen {
   /** For how long the primary has had entries without committing any. */
   readonly stalledMs: number;
   readonly upgrade: UpgradeState | undefined;
+  /** Nodes of 0.3.0 do not say which entries they hold. */
+  readonly past?: PastState | undefined;
 }
 
 /** The node that knows most: the primary of the latest view, if it answers. */
@@ -47,7 +52,29 @@ export function healthOf(seen: Seen): views.Health {
   const voters = nodes.filter((_, at) => listed[at] !== undefined && countsForMajorities(listed[at]));
   const { current = null, failure = null } = seen.upgrade?.application ?? {};
   const warnings = failure === null ? [] : [`The migration ${JSON.stringify(current)} has failed: ${failure}`];
-  return { ...verdictOf(best, voters, seen), nodes, committed: best.committed, warnings };
+  return {
+    ...verdictOf(best, voters, seen),
+    nodes,
+    committed: best.committed,
+    warnings: [...warnings, ...pastWarnings(seen.past, nodes)],
+  };
+}
+
+function pastWarnings(past: PastState | undefined, nodes: readonly views.Node[]): readonly string[] {
+  const first = past && firstHeld(past);
+  if (past === undefined || first === undefined) return [];
+  if (first > 1) {
+    const advice = "Start a node that has them, or give one node a backup or an archive with `--archive`.";
+    return [
+      `No node that answers has the entries before ${first}, so their values have no history and no proof. ${advice}`,
+    ];
+  }
+  return nodes.flatMap(({ id, address, firstSeqno }) => {
+    const only = firstSeqno === null ? undefined : heldOnlyBy(past, id);
+    return only === undefined
+      ? []
+      : `Only the node at ${address} has the entries ${only.first} to ${only.last}. Keep it until another node has fetched them.`;
+  });
 }
 
 function verdictOf(
@@ -83,13 +110,14 @@ function verdictOf(
   return { state: count("good") < voters.length ? "warn" : "good", text: "Writes commit", detail };
 }
 
-function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade }: Seen): views.Node {
+function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past }: Seen): views.Node {
   const own = states.find(({ nodeId }) => nodeId === node.id);
   return {
     id: node.id,
     address: node.apiAddress,
     ...conditionOf(node, own, best),
     committed: own?.committed ?? null,
+    firstSeqno: past?.nodes.find(({ id }) => id === node.id)?.holds?.first ?? null,
     uptimeMs: own?.uptimeMs ?? null,
     release: upgrade?.nodes.find(({ id }) => id === node.id)?.release?.release ?? null,
   };

@@ -6,7 +6,7 @@
  * The follower reads a page only up to that root, and delivers it only when a later root has proven
  * that the ledger is still the same.
  */
-import { ContradictionError, isConsistencyReceipt } from "@sealane/verify/parts";
+import { ContradictionError, isConsistencyReceipt, type ReceiptCrypto } from "@sealane/verify/parts";
 import { backoffMs, fieldsOf, parseTxId } from "@sealane/wire";
 import { Auditor } from "../auditor.js";
 import { type Clock, systemClock, systemRandom } from "../clock.js";
@@ -28,6 +28,8 @@ const TIMER_MS_MAX = 2 ** 31 - 1;
 export interface FollowOptions {
   /** The current certificate of the service, in PEM. */
   readonly serviceCertificate: string;
+  /** Checks the signed roots. Default: Web Crypto. */
+  readonly crypto?: ReceiptCrypto | undefined;
   /** The path of an application's `changes` endpoint, with its parameters. Default: the records. */
   readonly endpoint?: string | undefined;
   /** Only records whose keys begin with this text. */
@@ -112,10 +114,10 @@ export class Follower {
 
   /** @returns false if another follower has moved the cursor. */
   async #follow(target: Target): Promise<boolean> {
-    const { serviceCertificate, after, watch = true, signal } = this.#options;
+    const { serviceCertificate, crypto, after, watch = true, signal } = this.#options;
     const saved = await target.open();
     const cursor = saved === undefined ? undefined : this.#read(saved);
-    const auditor = new Auditor(this.#client, { serviceCertificate, saved: cursor?.root });
+    const auditor = new Auditor(this.#client, { serviceCertificate, crypto, saved: cursor?.root });
     const lastCommitted = async (): Promise<number> => (await auditor.check({ signal })).txId.seqno;
     let next = cursor?.next ?? this.#first;
     let end = await lastCommitted();
