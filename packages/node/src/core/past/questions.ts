@@ -35,13 +35,13 @@ export class Questions implements Feature {
   constructor(parts: NodeParts) {
     const { log, entryReads } = parts;
     this.#parts = parts;
-    const state = log.store.read("committed");
+    const committed = { replica: log.replica, state: log.store.read("committed") };
     const positions = new Positions({
-      state,
+      state: committed.state,
       viewAt: (at) => log.replica.viewAt(at),
       serviceId: () => log.committedService.id,
     });
-    this.#past = { replica: log.replica, state, trails: new KnownTrails(), positions };
+    this.#past = { ...committed, trails: new KnownTrails(), positions };
     this.#histories = new Searches("histories", log, entryReads);
     this.proofs = new Searches("proofs", log, entryReads);
     this.waiting = [this.#histories, this.proofs];
