@@ -1,4 +1,5 @@
 /** Entry point `@sealane/sim/cluster`: a simulated cluster that a test drives step by step. */
+export { backupSourceOf, memoryPlace } from "./cluster/backups.js";
 export { Cluster, type Rotation } from "./cluster/cluster.js";
 export type { ClusterOptions, NodeSettings } from "./cluster/cluster-options.js";
 export type { NodeObserver, ObservedHost } from "./cluster/node-observer.js";

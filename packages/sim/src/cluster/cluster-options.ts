@@ -13,6 +13,13 @@ export interface ClusterOptions {
   readonly seed: number;
   /** Default: a fast suite that protects nothing. */
   readonly suite?: CryptoSuite;
+  /** The member has a share of the ledger secrets, so that it can open a backup. Default: false. */
+  readonly shares?: boolean;
+  /**
+   * Nodes fetch the entries before their snapshots, and read from their archives and from each
+   * other, as real nodes do. Default: each node reads only its own disk.
+   */
+  readonly wholePast?: boolean;
   readonly app?: App;
   /** The number of entries from one snapshot to the next. Default: nodes take no snapshots. */
   readonly snapshotEvery?: number;

@@ -2,17 +2,19 @@
  * A whole service in one process, in virtual time. The nodes are real `NodeCore`s. The network, the
  * disks and the clocks are simulated, and one seed decides everything.
  */
-import { type CryptoSuite, withRandom } from "@sealane/crypto";
+import { type CryptoSuite, pemEncode, withRandom } from "@sealane/crypto";
 import { simulatedSuite } from "@sealane/crypto/simulated";
+import type { BackupPlace } from "@sealane/ledger/backup";
 import { recordsApp, SIGNING_DEFAULTS, type TestUser, THIS_RELEASE, userWithKey } from "@sealane/node/core";
 import { type InMemoryNetwork, inMemoryNetwork, NO_FAULTS } from "@sealane/transport";
-import { fromUtf8, type NodeId, parseAddress, type Seqno, View } from "@sealane/wire";
+import { fromUtf8, type NodeId, parseAddress, type Seqno, type TxId, View } from "@sealane/wire";
 import { type GovernanceAction, type NetworkState, parseNetworkState } from "@sealane/wire/api";
 import type { Fault, FaultKind, TimedFault } from "../faults/fault.js";
 import { FaultInjector } from "../faults/injector.js";
 import { Timeline } from "../faults/timeline.js";
 import { SeededRandom } from "../random.js";
 import { attestedOn, chipAt } from "./attested.js";
+import { readBackup } from "./backups.js";
 import { checkAgreement } from "./check-agreement.js";
 import type { ClusterOptions } from "./cluster-options.js";
 import { Consortium, type OwnConfig } from "./consortium.js";
@@ -66,6 +68,10 @@ export class Cluster {
   readonly #agenda = new Timeline();
   readonly #faults: FaultInjector;
   readonly #disks: SeededRandom;
+  /** What `install` has put in the place of the program in the options. */
+  #installed: Program = {};
+  /** The nodes of the service since its last recovery or restore begin at this index. */
+  #firstOfService = 0;
   #nextNumber = 0;
   /** The number of commits that all nodes had reported at the last check. */
   #checkedCommits = 0;
@@ -80,7 +86,7 @@ export class Cluster {
     const network = inMemoryNetwork({ random: () => this.random.float() });
     this.network = network;
     this.network.advance(this.#nowMs);
-    this.#consortium = new Consortium(this.#suite);
+    this.#consortium = new Consortium(this.#suite, options.shares);
     const cluster = this;
     this.#faults = new FaultInjector({
       network,
@@ -110,7 +116,7 @@ export class Cluster {
     return Math.max(this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS, ...own);
   }
 
-  /** All nodes that were ever created, in order. */
+  /** All nodes that were ever created, in order. A node that was recovered counts as new. */
   get nodes(): readonly SimulatedNode[] {
     return this.#nodes;
   }
@@ -156,6 +162,18 @@ export class Cluster {
     for (const node of this.#places)
       if (this.#isOld(node)) this.inject({ kind: "restart", node: this.#places.indexOf(node) });
     for (const node of this.#places) node.install(this.#current);
+  }
+
+  /** New nodes run this program from now on, and each other node after its next start. */
+  install(program: Program): void {
+    this.#installed = { ...this.#installed, ...program };
+    for (const node of this.#places) node.install(this.#current);
+  }
+
+  /** Sets the calendar of all nodes and of the member forward. No timer notices it. */
+  skip(durationMs: number): void {
+    this.#consortium.skippedMs += durationMs;
+    for (const { clock } of this.#nodes) clock.wrongByMs += durationMs;
   }
 
   /** Whether the service uses the newest formats, and the data has been through all migrations. */
@@ -212,6 +230,55 @@ export class Cluster {
   rotate(via: SimulatedNode, what: Rotation = "rotate-ledger-secret"): void {
     this.#decide(via, this.rotationOf(this.#networkOf(via), what));
     this.#consortium.follow(this.#networkOf(via).serviceCertificate);
+  }
+
+  /**
+   * Replaces the member by one with new keys, and runs until the change is committed.
+   * @throws {Error} when that takes too long.
+   */
+  replaceMember(via: SimulatedNode): void {
+    const next = this.#consortium.newMember();
+    for (const ballot of this.#consortium.replacementBy(next, this.#nowMs)) this.#decide(via, ballot);
+    this.#consortium.handOver(next);
+  }
+
+  /**
+   * Continues the service with this node alone, under a new identity. All other nodes are lost.
+   * @throws {Error} when the node cannot start from its disk.
+   */
+  recover(node: SimulatedNode): void {
+    this.#continueWith(node);
+  }
+
+  /**
+   * Loses all nodes, and continues the service with a new one from a backup. The member opens the
+   * backup, so the cluster needs the option `shares`.
+   * @param serviceCertificate - The one that the service had when it was backed up last, in PEM.
+   * @param to - Nothing after this transaction is kept. Default: the end of the backup.
+   * @throws {LedgerError} when the backup cannot be used.
+   */
+  async restore(backup: BackupPlace, serviceCertificate: string, to?: TxId): Promise<SimulatedNode> {
+    const found = await readBackup(backup, this.#consortium, { suite: this.#suite, serviceCertificate, to });
+    const node = this.#add({ ...this.#consortium.founderConfig(this.#ownConfig()), ledgerSecrets: found.secrets }, 0);
+    node.disk.fill(found.first, found.entries, found.view);
+    for (const snapshot of found.snapshots) node.snapshots.keep(snapshot);
+    this.#continueWith(node, true);
+    return node;
+  }
+
+  #continueWith(node: SimulatedNode, fromBackup?: true): void {
+    for (const each of this.#nodes) each.kill();
+    // The lost nodes may have committed other entries than the service will.
+    this.#nodes.push(...this.#nodes.splice(this.#nodes.indexOf(node), 1));
+    this.#firstOfService = this.#nodes.length - 1;
+    this.#places.splice(0, this.#places.length, node);
+    this.#roster.startOver(node);
+    const outcome = node.recover(this.#nowMs, {
+      former: this.#consortium.identities,
+      ...(fromBackup && { fromBackup }),
+    });
+    if (outcome !== "up") throw new Error(`the node cannot continue the service, because its disk is ${outcome}`);
+    this.#consortium.follow(pemEncode("CERTIFICATE", node.config.service.certificate));
   }
 
   /** @deprecated Use `rotate`. */
@@ -310,7 +377,7 @@ export class Cluster {
   }
 
   get #current(): Required<Program> {
-    return { app: this.#options.app ?? recordsApp, release: THIS_RELEASE };
+    return { app: this.#options.app ?? recordsApp, release: THIS_RELEASE, ...this.#installed };
   }
 
   #isOld({ config: { app, release } }: SimulatedNode): boolean {
@@ -362,7 +429,7 @@ export class Cluster {
     for (const node of this.#nodes) commits += node.commits;
     if (commits === this.#checkedCommits) return;
     this.#checkedCommits = commits;
-    checkAgreement(this.#nodes, this.#options.seed);
+    checkAgreement(this.#nodes.slice(this.#firstOfService), this.#options.seed);
   }
 
   /**
@@ -475,6 +542,10 @@ export class Cluster {
     };
   }
 
+  #nodeAt(apiAddress: string): SimulatedNode | undefined {
+    return this.#nodes.find(({ config, isUp, isPaused }) => config.apiAddress === apiAddress && isUp && !isPaused);
+  }
+
   #networkAt(apiAddress: string): NetworkAnswer | undefined {
     const node = this.#nodes.findLast(({ config }) => config.apiAddress === apiAddress);
     if (node === undefined || node.isPaused) return undefined;
@@ -489,12 +560,14 @@ export class Cluster {
       random: this.#disks,
       observer: this.#options.observer,
       networkAt: (apiAddress) => this.#networkAt(apiAddress),
+      ...(this.#options.wholePast === true && { nodeAt: (apiAddress: string) => this.#nodeAt(apiAddress) }),
       timesOfOthers: (self) =>
         this.#roster.live
           .filter(({ id }) => id !== self)
           .map(({ isUp, isPaused, clock }) => (isUp && !isPaused ? clock.timeOfDay(this.#nowMs) : undefined)),
     };
     const node = new SimulatedNode(config, world, old);
+    node.clock.wrongByMs = this.#consortium.skippedMs;
     this.#nodes.push(node);
     this.#places[place] = node;
     return node;

@@ -10,6 +10,8 @@ import {
   spkiHash,
 } from "@sealane/crypto";
 import { simulatedKeyWrapping } from "@sealane/crypto/simulated";
+import type { LedgerSecret } from "@sealane/ledger";
+import { type RecoveryRecords, recoverSecrets } from "@sealane/ledger/recovery";
 import {
   ALWAYS,
   type EncryptionKey,
@@ -35,30 +37,79 @@ export interface NodeIdentity {
 /** The part of a node's configuration that does not come from the service. */
 export type OwnConfig = Omit<SimulatedConfig, "certificate" | "ledgerSecrets" | "service">;
 
+/** A member with its private keys. */
+export interface MemberKeys extends Member {
+  readonly keyPair: KeyPair;
+  /** Opens the member's share, if it has one. */
+  readonly decrypting?: Uint8Array;
+}
+
 export class Consortium {
   readonly #suite: CryptoSuite;
-  readonly #member: KeyPair;
-  readonly #memberCertificate: string;
+  readonly #hasShares: boolean;
+  #member: MemberKeys;
   /** The identity with which the service is founded. */
   readonly #service: ServiceKeys;
   /** The id of the identity that the service has now. Ballots name it. */
   #serviceId: string;
+  readonly #laterIds = new Set<string>();
   readonly #wrapping: KeyWrapping;
+  /** How far the calendar is ahead of the simulation's time. */
+  skippedMs = 0;
 
-  constructor(suite: CryptoSuite) {
+  constructor(suite: CryptoSuite, hasShares = false) {
     this.#suite = suite;
+    this.#hasShares = hasShares;
     this.#wrapping = simulatedKeyWrapping((length) => suite.randomBytes(length));
-    this.#member = suite.generateKeyPair("P-384");
-    const der = createSelfSigned(suite, this.#member, { name: "member0", hosts: [], ...ALWAYS });
-    this.#memberCertificate = pemEncode("CERTIFICATE", der);
+    this.#member = this.newMember();
     this.#service = newServiceKeys(suite);
     this.#serviceId = this.#service.id;
+  }
+
+  newMember(): MemberKeys {
+    const keyPair = this.#suite.generateKeyPair("P-384");
+    const der = createSelfSigned(this.#suite, keyPair, { name: "member0", hosts: [], ...ALWAYS });
+    const member = { ...readMember(this.#suite, pemEncode("CERTIFICATE", der)), keyPair };
+    if (!this.#hasShares) return member;
+    const { publicKey: encryptionKey, privateKey: decrypting } = this.#wrapping.generateKeyPair();
+    return { ...member, encryptionKey, decrypting };
+  }
+
+  /** The ballots of the member and of its successor. The service needs both. */
+  replacementBy(next: MemberKeys, nowMs: number): readonly SimulatedRequest[] {
+    const { keyPair, encryptionKey } = next;
+    const action = {
+      type: "add-member",
+      publicKey: base64(keyPair.publicKey.spki),
+      ...(encryptionKey !== undefined && { encryptionKey: base64(pemDecode("PUBLIC KEY", encryptionKey)) }),
+      replaces: this.#member.id,
+    } as const;
+    return [this.#member, next].map((member) => this.ballot(action, nowMs, member));
+  }
+
+  handOver(next: MemberKeys): void {
+    this.#member = next;
+  }
+
+  /** @throws {Error} when the records have no share that the member can open. */
+  secretsIn(records: RecoveryRecords): readonly LedgerSecret[] {
+    const { id, decrypting } = this.#member;
+    const encrypted = records.shares.encryptedShares.get(id);
+    const share = decrypting && encrypted && this.#wrapping.unwrap(decrypting, encrypted);
+    if (share === undefined) throw new Error("the ledger has no share that the member can open");
+    return recoverSecrets(this.#suite, records, [share]).secrets;
   }
 
   /** Follows a change of the service key. @param serviceCertificate - PEM. */
   follow(serviceCertificate: string): void {
     const { publicKey } = parseCertificate(this.#suite, pemDecode("CERTIFICATE", serviceCertificate));
     this.#serviceId = spkiHash(this.#suite, publicKey.spki);
+    this.#laterIds.add(this.#serviceId);
+  }
+
+  /** How many identities the service has had. */
+  get identities(): number {
+    return new Set([this.#service.id, ...this.#laterIds]).size;
   }
 
   /** The member's ballot for a new service key. It replaces the one that the service has now. */
@@ -67,7 +118,8 @@ export class Consortium {
   }
 
   get members(): readonly Member[] {
-    return [readMember(this.#suite, this.#memberCertificate)];
+    const { id, certificate, encryptionKey } = this.#member;
+    return [{ id, certificate, ...(encryptionKey !== undefined && { encryptionKey }) }];
   }
 
   newIdentity(): NodeIdentity {
@@ -109,11 +161,10 @@ export class Consortium {
   }
 
   /** The member's ballot, which decides alone. @param nowMs - When the member signs it. */
-  ballot(action: GovernanceAction, nowMs: number): SimulatedRequest {
-    const vote = { action, signedAtMs: trueTimeOfDay(nowMs) };
-    const signature = this.#suite.sign(this.#member.privateKey, ballotBytes(this.#serviceId, vote));
-    const [member] = this.members;
-    const body = utf8(JSON.stringify({ ...vote, memberId: member?.id, signature: base64(signature) }));
+  ballot(action: GovernanceAction, nowMs: number, member = this.#member): SimulatedRequest {
+    const vote = { action, signedAtMs: trueTimeOfDay(nowMs) + this.skippedMs };
+    const signature = this.#suite.sign(member.keyPair.privateKey, ballotBytes(this.#serviceId, vote));
+    const body = utf8(JSON.stringify({ ...vote, memberId: member.id, signature: base64(signature) }));
     return { method: "POST", path: "/governance/ballots", body };
   }
 }

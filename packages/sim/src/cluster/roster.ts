@@ -38,6 +38,12 @@ export class Roster {
     this.#live.add(node);
   }
 
+  /** A recovery or a restore leaves only this node. */
+  startOver(node: SimulatedNode): void {
+    for (const nodes of [this.#live, this.#lost, this.#joining, this.#leaving, this.#damaged]) nodes.clear();
+    this.#live.add(node);
+  }
+
   addJoining(joining: Joining): void {
     this.#joining.add(joining);
     joining.whenActive((node) => {

@@ -145,16 +145,8 @@ export class SimulatedDisk {
   }
 
   /** @returns as many entries as fit in `bytesMax`, but at least one; none when reads fail. */
-  read({ from, through, bytesMax }: Extract<Output, { type: "read" }>): readonly Uint8Array[] {
-    const { firstSeqno } = this.ledger;
-    if (this.failsToRead || from < firstSeqno) return [];
-    let bytes = 0;
-    const entries = this.ledger.entries.slice(from - firstSeqno, through - firstSeqno + 1);
-    const end = entries.findIndex((entry, index) => {
-      bytes += entry.length;
-      return index > 0 && bytes > bytesMax;
-    });
-    return end < 0 ? entries : entries.slice(0, end);
+  read(range: Extract<Output, { type: "read" }>): readonly Uint8Array[] {
+    return this.failsToRead ? [] : entriesIn(this.ledger.firstSeqno, this.ledger.entries, range);
   }
 
   /** Ends a sync that is due, or starts the next batch. Call it until it returns `idle`. */
@@ -198,6 +190,15 @@ export class SimulatedDisk {
     this.ledger.startOver(snapshotSeqno);
   }
 
+  /** Fills an empty disk with a ledger that is committed up to its end. */
+  fill(first: Seqno, entries: readonly Uint8Array[], lastView: View): void {
+    this.ledger.startAfter(seqno(first - 1));
+    this.ledger.append(entries.map((bytes, index) => ({ seqno: seqno(first + index), bytes })));
+    this.ledger.markSynced(1);
+    this.#commitSeqno = this.ledger.lastSeqno;
+    this.#hardState = { view: lastView, votedFor: undefined, commitSeqno: this.#commitSeqno };
+  }
+
   /** Keeps the ledger for a new node, which believes nothing else that the disk says. */
   passOn(current: View): void {
     const later = view(Math.max(current, this.#hardState.view));
@@ -239,4 +240,19 @@ export class SimulatedDisk {
     const isStored = next?.view === this.#hardState.view && next.votedFor === this.#hardState.votedFor;
     return isStored ? undefined : next?.votedFor;
   }
+}
+
+export type WantedRange = Pick<Extract<Output, { type: "read" }>, "from" | "through" | "bytesMax">;
+
+/** @param first - The seqno of the first of the entries. */
+export function entriesIn(first: number, held: readonly Uint8Array[], range: WantedRange): readonly Uint8Array[] {
+  const { from, through, bytesMax } = range;
+  if (from < first) return [];
+  let bytes = 0;
+  const entries = held.slice(from - first, through - first + 1);
+  const end = entries.findIndex((entry, index) => {
+    bytes += entry.length;
+    return index > 0 && bytes > bytesMax;
+  });
+  return end < 0 ? entries : entries.slice(0, end);
 }

@@ -15,11 +15,13 @@ import type { InMemoryNetwork, Transport } from "@sealane/transport";
 import { type NodeId, type Seqno, seqno, type View } from "@sealane/wire";
 import type { DiskState, IssuerKeys, NetworkNode, NodeState, UpgradeState } from "@sealane/wire/api";
 import type { SeededRandom } from "../random.js";
+import type { Chunk } from "./chunk-files.js";
 import { NodeClock } from "./node-clock.js";
 import type { NodeObserver } from "./node-observer.js";
 import { type ReadBack, readBack } from "./read-back.js";
 import type { RunTrace } from "./run-trace.js";
 import { SimulatedDisk } from "./simulated-disk.js";
+import { SimulatedPast } from "./simulated-past.js";
 import { SimulatedSnapshots, type SnapshotFile } from "./simulated-snapshots.js";
 import type { PowerLoss } from "./stored-ledger.js";
 
@@ -73,6 +75,8 @@ export interface SimulatedWorld {
   networkAt(apiAddress: string): NetworkAnswer | undefined;
   /** The time of day of each other voter; undefined for those that do not answer. */
   timesOfOthers?(self: NodeId): readonly (number | undefined)[];
+  /** The node that answers at this API address. Without this, a node reads only its own disk. */
+  nodeAt?(apiAddress: string): SimulatedNode | undefined;
 }
 
 /**
@@ -90,6 +94,8 @@ const TURNS_MAX = 1_000;
 const CLOCK_STEP_MS = 1_000;
 /** How long other nodes need to tell their time of day. */
 const COMPARISON_MS = 20;
+/** How long one chunk of the past is on its way. */
+const FETCH_MS = 20;
 
 export class SimulatedNode {
   readonly snapshots: SimulatedSnapshots;
@@ -116,6 +122,9 @@ export class SimulatedNode {
   #isPaused = false;
   /** The service's nodes when this node joined. A real node keeps them in a file. */
   #knownNodes: readonly NetworkNode[] = [];
+  readonly #past: SimulatedPast;
+  /** The chunk that is on its way from another node, and when it arrives. */
+  #fetching: (Extract<Output, { type: "fetch-past" }> & { readonly dueMs: number }) | undefined;
   #committed = seqno(0);
   #commits = 0;
   #startsFromSnapshot = 0;
@@ -132,6 +141,7 @@ export class SimulatedNode {
     this.#world = world;
     this.disk = old?.disk ?? new SimulatedDisk(world.random);
     this.snapshots = old?.snapshots ?? new SimulatedSnapshots();
+    this.#past = old === undefined ? new SimulatedPast(this.disk.ledger) : old.#past;
   }
 
   get config(): SimulatedConfig {
@@ -187,7 +197,19 @@ export class SimulatedNode {
   get wakeMs(): number {
     if (this.#core === undefined || this.#isPaused) return Number.POSITIVE_INFINITY;
     if (this.#turnIsDue) return 0;
-    return Math.min(this.clock.timeOf(this.#untilMs), this.disk.dueMs, this.#compareMs);
+    const fetchedMs = this.#fetching?.dueMs ?? Number.POSITIVE_INFINITY;
+    return Math.min(this.clock.timeOf(this.#untilMs), this.disk.dueMs, this.#compareMs, fetchedMs);
+  }
+
+  /** The node's ledger as a real node stores it, with the chunks in its archive. */
+  get chunks(): readonly Chunk[] {
+    return this.#past.chunks(this.#committed);
+  }
+
+  /** Moves the chunks that the oldest snapshot covers to the node's archive. */
+  archive(nowMs: number): void {
+    this.#past.archive(this.snapshots.oldest?.seqno ?? 0, this.#committed);
+    this.#tellHeld(nowMs);
   }
 
   /** The node runs this program from its next start on. */
@@ -216,6 +238,7 @@ export class SimulatedNode {
     });
     this.#turnIsDue = true;
     this.#world.observer?.handleStart(this, core, this.clock.read(nowMs));
+    this.#tellHeld(nowMs);
   }
 
   /** Starts again with the data on its disk. */
@@ -230,16 +253,17 @@ export class SimulatedNode {
   /**
    * Continues the service alone, under a new identity. All other nodes must stay down, and the
    * cluster must cause no further faults.
+   * @param options.former - How many identities the service has had so far.
    */
-  recover(nowMs: number): RestartOutcome {
+  recover(nowMs: number, { former = 0, fromBackup }: { former?: number; fromBackup?: true } = {}): RestartOutcome {
     const { suite, id, keyPair } = this.config;
     const found = readBack(this.config, this.disk, this.snapshots, "recover");
     if (found.type !== "read") return found.type;
-    const service = newServiceKeys(suite);
+    const service = newServiceKeys(suite, { former });
     const certificate = endorseNode(suite, service, { id, publicKey: keyPair.publicKey, hosts: [] });
     this.#config = { ...this.config, service, certificate };
     this.#knownNodes = [];
-    this.start({ type: "recover", replay: found.replay }, nowMs);
+    this.start({ type: "recover", replay: found.replay, ...(fromBackup && { fromBackup }) }, nowMs);
     return "up";
   }
 
@@ -252,6 +276,7 @@ export class SimulatedNode {
     this.#knownNodes = info.nodes;
     this.snapshots.keep(snapshot);
     this.disk.startOver(snapshot.seqno, info.view);
+    this.#past.clear();
     const found = readBack(this.config, this.disk, this.snapshots);
     if (found.type !== "read") throw new Error(`a valid snapshot cannot be used: ${found.type}`);
     this.#begin(found, nowMs);
@@ -268,6 +293,7 @@ export class SimulatedNode {
     }
     this.snapshots.committed.clear();
     this.disk.startOver(seqno(0), info.view);
+    this.#past.clear();
     this.start({ type: "join", ...info }, nowMs);
   }
 
@@ -286,6 +312,7 @@ export class SimulatedNode {
     this.#world.network.crash(this.id);
     this.#core = undefined;
     this.#transport = undefined;
+    this.#fetching = undefined;
     this.#answers.clear();
     for (const client of this.#sessions.values()) client.handleEnd();
     this.#sessions.clear();
@@ -399,6 +426,7 @@ export class SimulatedNode {
       const localMs = this.#readClock(nowMs);
       this.#turnIsDue = false;
       if (this.#compareMs <= nowMs) this.#compareClocks(nowMs, localMs);
+      this.#takeFetched(nowMs);
       if (this.#untilMs <= localMs) this.#core?.handle({ type: "tick" }, localMs);
       this.#core?.handle({ type: "flush" }, localMs);
       this.#carryOut(nowMs, localMs);
@@ -430,6 +458,30 @@ export class SimulatedNode {
     const { aheadMs, againInMs } = this.#comparisons.handleAnswers(answers, this.replication?.primary !== undefined);
     this.#compareMs = nowMs + againInMs;
     if (aheadMs !== undefined) this.#core?.handle({ type: "clock-compared", aheadMs }, localMs);
+  }
+
+  #tellHeld(nowMs: number): void {
+    if (this.#world.nodeAt !== undefined) this.#handle(this.#past.held, nowMs);
+  }
+
+  #takeFetched(nowMs: number): void {
+    if (this.#fetching === undefined || this.#fetching.dueMs > nowMs) return;
+    const { apiAddress, last } = this.#fetching;
+    this.#fetching = undefined;
+    const chunk = this.#world.nodeAt?.(apiAddress)?.chunks.find((each) => each.isCommitted && each.last === last);
+    const hasWorked = chunk !== undefined && this.#past.prepend(this.config.suite, chunk);
+    this.#tellHeld(nowMs);
+    this.#handle({ type: "past-fetched", hasWorked }, nowMs);
+  }
+
+  #read(output: Extract<Output, { type: "read" }>): { entries: readonly Uint8Array[]; problem?: string } {
+    const { source } = output;
+    if (source === undefined) return { entries: this.disk.read(output) };
+    if ("archive" in source) return { entries: this.#past.read(output) };
+    const other = this.#world.nodeAt?.(source.apiAddress);
+    if (other === undefined) return { entries: [], problem: "it does not answer" };
+    const range = { ...output, through: seqno(Math.min(output.through, other.#committed)) };
+    return { entries: output.from < other.disk.ledger.firstSeqno ? other.#past.read(range) : other.disk.read(range) };
   }
 
   #carryOut(nowMs: number, localMs: number): void {
@@ -466,7 +518,10 @@ export class SimulatedNode {
           this.#transport?.setPeer(output.id, output.address);
           break;
         case "read":
-          core.handle({ type: "entries", id: output.id, entries: this.disk.read(output) }, localMs);
+          core.handle({ type: "entries", id: output.id, ...this.#read(output) }, localMs);
+          break;
+        case "fetch-past":
+          this.#fetching = { ...output, dueMs: nowMs + FETCH_MS };
           break;
         case "inquire":
           for (const address of output.addresses) {
@@ -497,7 +552,6 @@ export class SimulatedNode {
         case "left":
         case "retired":
         case "fetch-keys":
-        case "fetch-past":
           break;
         case "wait":
           this.#untilMs = output.untilMs;

@@ -18,6 +18,8 @@ export interface SnapshotFile {
   readonly seqno: Seqno;
   readonly bytes: Uint8Array;
   readonly receipt: Uint8Array;
+  /** The seqno of the entry that proves it. The name of a real file has that too. */
+  readonly evidence?: Seqno;
 }
 
 const KEPT = 2;
@@ -39,7 +41,8 @@ export class SimulatedSnapshots {
     const growing = this.#growing;
     if (growing?.seqno !== seqno) throw new Error(`the node is not writing a snapshot at ${seqno}`);
     this.#growing = undefined;
-    if (output.type === "snapshot-committed") this.keep({ ...growing, receipt: output.receipt });
+    if (output.type === "snapshot-committed")
+      this.keep({ ...growing, receipt: output.receipt, evidence: output.evidence });
   }
 
   /** Keeps this snapshot and the newest other one. */

@@ -118,6 +118,12 @@ export class StoredLedger {
     return true;
   }
 
+  /** Adds durable entries before the first one. */
+  prepend(entries: readonly Uint8Array[]): void {
+    this.#entries.unshift(...entries);
+    this.#firstSeqno = seqno(this.#firstSeqno - entries.length);
+  }
+
   /**
    * Power fails. All synced changes survive.
    * @param writing - The number of changes that the disk was writing. `how` says what is left of

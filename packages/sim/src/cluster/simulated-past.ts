@@ -1,0 +1,71 @@
+/**
+ * The old entries of a simulated node: its archive, and the chunks that it fetches from other nodes
+ * (docs/spec/node.md §8). The core decides, and this carries the bytes as a real host does.
+ */
+import type { CryptoSuite } from "@sealane/crypto";
+import { LedgerError } from "@sealane/ledger";
+import { EarlierChunk, leafBefore } from "@sealane/ledger/backup";
+import type { Input } from "@sealane/node/core";
+import { seqno } from "@sealane/wire";
+import { type Chunk, chunksOf } from "./chunk-files.js";
+import { entriesIn, type WantedRange } from "./simulated-disk.js";
+import type { StoredLedger } from "./stored-ledger.js";
+
+const ARCHIVE = "archive";
+
+export class SimulatedPast {
+  readonly #ledger: StoredLedger;
+  /** Oldest first. The ledger on the disk continues them without a gap. */
+  readonly #archived: Chunk[] = [];
+
+  constructor(ledger: StoredLedger) {
+    this.#ledger = ledger;
+  }
+
+  get held(): Extract<Input, { type: "held" }> {
+    const firstOnDisk = this.#ledger.firstSeqno;
+    const first = this.#archived[0]?.first ?? firstOnDisk;
+    const archives = this.#archived.length === 0 ? [] : [ARCHIVE];
+    return { type: "held", first, firstOnDisk, archives, wants: first > 1 ? first - 1 : undefined };
+  }
+
+  /** All chunks in the archive and on the disk, oldest first. */
+  chunks(committed: number): readonly Chunk[] {
+    return [...this.#archived, ...chunksOf(this.#ledger.firstSeqno, this.#ledger.entries, committed)];
+  }
+
+  /** Moves the chunks up to an entry to the archive. The last chunk always stays. */
+  archive(to: number, committed: number): void {
+    for (const chunk of this.chunks(committed).slice(this.#archived.length, -1))
+      if (chunk.last <= to && this.#ledger.archive(seqno(chunk.last))) this.#archived.push(chunk);
+  }
+
+  /** A node that starts over from a snapshot has no use for chunks that do not reach it. */
+  clear(): void {
+    this.#archived.length = 0;
+  }
+
+  /** @returns entries of one archived chunk, or none. */
+  read(range: WantedRange): readonly Uint8Array[] {
+    const chunk = this.#archived.findLast(({ first }) => first <= range.from);
+    return chunk === undefined ? [] : entriesIn(chunk.first, chunk.entries, range);
+  }
+
+  /** @returns false unless the chunk belongs to this ledger, just before its first entry. */
+  prepend(suite: CryptoSuite, chunk: Chunk): boolean {
+    const [oldest] = this.#archived;
+    try {
+      const leaf = leafBefore(suite, this.held.first, oldest?.entries ?? this.#ledger.entries);
+      if (leaf === undefined) return false;
+      const check = new EarlierChunk(suite, chunk.first, leaf);
+      for (const bytes of chunk.entries) check.add(bytes);
+      check.end();
+    } catch (error) {
+      if (error instanceof LedgerError) return false;
+      throw error;
+    }
+    if (oldest === undefined) this.#ledger.prepend(chunk.entries);
+    else this.#archived.unshift(chunk);
+    return true;
+  }
+}
