@@ -34,8 +34,8 @@ export const PROOF_FAULTS: readonly Fault[] = [
     "dirty trails",
     "a trail begins at a write that is not committed",
     `${PAST}/questions`,
-    'const state = log.store.read("committed")',
-    'const state = log.store.read("latest")',
+    'state: log.store.read("committed")',
+    'state: log.store.read("latest")',
   ),
   fault(
     "stale proofs",
