@@ -46,13 +46,30 @@ export function fromUtf8(bytes: Uint8Array): string {
   }
 }
 
+/**
+ * Text that is joined from single characters takes about 32 bytes of memory for each. So longer
+ * text is built as bytes.
+ */
+const JOINED_BYTES_MAX = 1_024;
+const HEX_CODES = utf8("0123456789abcdef");
 const HEX_OF_BYTE: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 
 /** Encodes bytes as lower-case hex. */
 export function hex(bytes: Uint8Array): string {
+  if (bytes.length > JOINED_BYTES_MAX) return longHex(bytes);
   let text = "";
   for (const byte of bytes) text += HEX_OF_BYTE[byte];
   return text;
+}
+
+function longHex(bytes: Uint8Array): string {
+  const codes = new Uint8Array(2 * bytes.length);
+  for (let index = 0; index < bytes.length; index++) {
+    const byte = bytes[index] ?? 0;
+    codes[2 * index] = HEX_CODES[byte >> 4] ?? 0;
+    codes[2 * index + 1] = HEX_CODES[byte & 15] ?? 0;
+  }
+  return decoder.decode(codes);
 }
 
 /**
@@ -83,6 +100,7 @@ for (let value = 0; value < 64; value++) BASE64_VALUE_OF_CHAR[BASE64_DIGITS.char
 
 /** Encodes bytes as base64 with padding (RFC 4648 §4), in one line. */
 export function base64(bytes: Uint8Array): string {
+  if (bytes.length > JOINED_BYTES_MAX) return longBase64(bytes);
   let text = "";
   for (let index = 0; index < bytes.length; index += 3) {
     const left = bytes.length - index;
@@ -93,6 +111,17 @@ export function base64(bytes: Uint8Array): string {
     text += left > 2 ? BASE64_DIGITS.charAt(group & 63) : "=";
   }
   return text;
+}
+
+function longBase64(bytes: Uint8Array): string {
+  const whole = bytes.length - (bytes.length % 3);
+  const codes = new Uint8Array(4 * Math.ceil(bytes.length / 3));
+  for (let index = 0, at = 0; index < whole; index += 3) {
+    const group = ((bytes[index] ?? 0) << 16) | ((bytes[index + 1] ?? 0) << 8) | (bytes[index + 2] ?? 0);
+    for (let shift = 18; shift >= 0; shift -= 6) codes[at++] = BASE64_DIGITS.charCodeAt((group >> shift) & 63);
+  }
+  codes.set(utf8(base64(bytes.subarray(whole))), (whole / 3) * 4);
+  return decoder.decode(codes);
 }
 
 /**
