@@ -24,6 +24,8 @@ export interface Answers {
   readonly proof: Evidence;
   /** Takes `map`, and optionally `prefix`, `since` and `until`. */
   readonly audit: Evidence;
+  /** Takes `file`, a proof or an auditor's file in base64. */
+  readonly kept: Omit<Evidence, "fileName" | "content">;
   readonly governance: Governance;
   /** Optionally takes `next`. */
   readonly users: Page<User>;

@@ -8,7 +8,7 @@ import { writeJson } from "@sealane/wire/api";
 import { ClientError, malformed } from "./errors.js";
 import type { ProofRequest, ReceiptChecks, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
 import type { Client } from "./interface.js";
-import { askPast, historyPath, isRecords, momentText, otherQuestion, textOf, trustOf } from "./past.js";
+import { askProof, historyPath, isRecords, momentText, otherQuestion, textOf, trustOf } from "./past.js";
 
 /**
  * @throws {ClientError} `bad-receipt` when it is invalid, or belongs to another transaction.
@@ -34,8 +34,8 @@ export async function getProof(client: Client, subject: Subject, request: ProofR
   if (typeof request !== "object" || request instanceof Date) throw malformed("give the moment as { at }");
   const { at, signal, timeoutMs } = request;
   const trust = trustOf(client, request);
-  const query = { proof: "true", at: at === undefined ? undefined : momentText(at) };
-  const proof = writeJson(await askPast(client, historyPath(subject), { signal, timeoutMs, query }));
+  const query = { at: at === undefined ? undefined : momentText(at) };
+  const proof = writeJson(await askProof(client, historyPath(subject), { signal, timeoutMs, query }));
   const verdict = await verify(proof, { ...trust, kinds: ["proof"] });
   if (verdict.error !== undefined) throw refusal("a node's proof", verdict.error);
   const { facts } = verdict;

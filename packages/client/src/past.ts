@@ -1,6 +1,6 @@
 /** What the questions about the past and its proofs have in common. */
 import { type Moment, type ReceiptCrypto, webCrypto } from "@sealane/verify/parts";
-import { equalBytes, fieldsOf, formatTxId, parseTxId, utf8 } from "@sealane/wire";
+import { equalBytes, errorCode, fieldsOf, formatTxId, parseTxId, utf8 } from "@sealane/wire";
 import { endpointPath } from "./endpoint-path.js";
 import { ClientError, malformed } from "./errors.js";
 import type { At, Subject, TrustOptions } from "./evidence-types.js";
@@ -28,6 +28,16 @@ export async function askPast(client: Client, path: string, request: CallRequest
   const { from, changes, transactions } = fieldsOf(answer);
   if (from === undefined || (changes ?? transactions) === undefined) return answer;
   throw badAnswer("this node has no proofs and no times. Upgrade the service");
+}
+
+/** Asks for the current format of proofs. A node of 0.3.0 refuses that, and gives its own. */
+export function askProof(client: Client, path: string, request: CallRequest): Promise<unknown> {
+  const ask = (proofVersion?: string) =>
+    askPast(client, path, { ...request, query: { ...request.query, proof: "true", proofVersion } });
+  return ask("2").catch((error: unknown) => {
+    if (errorCode(error) === "malformed") return ask();
+    throw error;
+  });
 }
 
 export function isRecords(map: string, key: Uint8Array, asked: string): boolean {

@@ -2,8 +2,22 @@
  * Reads the past, and gets the proofs of whole periods (docs/auditor.md).
  * It works in Node and in browsers, with any client.
  */
-import { ContradictionError, type ProofFacts, type ProvenChange, ReceiptError } from "@sealane/verify";
-import { anchorOf, ExportCheck, type ExportFacts, type ProofOptions } from "@sealane/verify/parts";
+import {
+  anchoredPart,
+  ContradictionError,
+  type ProofFacts,
+  type ProvenChange,
+  ReceiptError,
+  type Verdict,
+  verify,
+} from "@sealane/verify";
+import {
+  anchorOf,
+  ExportCheck,
+  type ExportFacts,
+  isConsistencyReceipt,
+  type ProofOptions,
+} from "@sealane/verify/parts";
 import { errorCode, fieldsOf, WireError } from "@sealane/wire";
 import { type KeyHistoryPage, parseKeyHistoryPage, writeJson } from "@sealane/wire/api";
 import { Auditor } from "./auditor.js";
@@ -17,6 +31,7 @@ import { type Book, pages, type RangeOptions, type RecordChange } from "./histor
 import type { Client } from "./interface.js";
 import {
   askPast,
+  askProof,
   badAnswer,
   historyPath,
   isRecords,
@@ -26,6 +41,7 @@ import {
   timeOf,
   trustOf,
 } from "./past.js";
+import { serviceReference } from "./reference.js";
 import { Waits } from "./waits.js";
 
 export type { At, ExportFacts, ProofFacts, ProvenChange, Subject, VerifiedProof };
@@ -51,6 +67,11 @@ export interface ExportOptions extends CallOptions {
   /** Only records whose keys begin with this text. An endpoint gets it as a parameter. */
   readonly prefix?: string | undefined;
   /** The path of an application's `changes` endpoint. Default: that of the records. */
+  readonly endpoint?: string | undefined;
+}
+
+export interface ConfirmOptions extends CallOptions {
+  /** The `history` or `changes` endpoint that the file came from. */
   readonly endpoint?: string | undefined;
 }
 
@@ -133,10 +154,10 @@ export class Proofs {
     const untilMs = timeOf(until);
     if (sinceMs >= untilMs) throw malformed('"since" must be before "until"');
     const path = endpointPath(endpoint ?? "/changes");
-    const query = { proof: "true", since: since.toISOString(), until: until.toISOString(), prefix };
+    const query = { since: since.toISOString(), until: until.toISOString(), prefix };
     const check = new ExportCheck(this.#trust);
     for (let cursor: string | undefined; ; ) {
-      const page = writeJson(await askPast(this.#client, path, { ...options, query: { ...query, cursor } }));
+      const page = writeJson(await askProof(this.#client, path, { ...options, query: { ...query, cursor } }));
       const changes = await check.add(page).catch(refuse);
       if (check.cursor === null) {
         const facts = await check.end().catch(refuse);
@@ -153,9 +174,39 @@ export class Proofs {
   }
 
   /**
-   * Checks that today's ledger contains what an old proof shows, whichever key has signed it.
-   * @param proof - A proof, or the last page of an export.
-   * @param verify - Checks the proof or all pages with these options, and throws if they are false.
+   * Verifies a kept proof or auditor's file, whichever key has signed it, with the help of the
+   * service. `confirm` says how, and which right that needs.
+   * @returns `refused` also if the service contradicts the file.
+   * @example
+   * const verdict = await proofs.verify(await readFile("audit.html"));
+   */
+  async verify(file: Uint8Array | string, options: ConfirmOptions = {}): Promise<Verdict<"proof" | "audit-file">> {
+    const kinds = ["proof", "audit-file"] as const;
+    const part = await anchoredPart(file).catch(unlessRefusal);
+    if (part === undefined || anchorOf(part) === undefined) return verify(file, { ...this.#trust, kinds });
+    let verdict: Verdict<"proof" | "audit-file"> | undefined;
+    const check = async (history: ProofOptions) => {
+      verdict = await verify(file, { ...history, kinds });
+      return verdict;
+    };
+    return this.confirm(part, check, options).catch((error: unknown) => {
+      if (verdict?.error !== undefined) return verdict;
+      if (!(error instanceof ContradictionError)) throw error;
+      const title = "The history of the service contradicts this";
+      return { result: "refused", kind: verdict?.kind, title, reason: error.message, error };
+    });
+  }
+
+  /**
+   * Checks that today's ledger contains what an old proof shows, whichever key has signed it. It also
+   * asks the service the same question again, and compares the answers. That confirms what only the
+   * signer has stated, and names the recoveries that a file of 0.3.0 spans.
+   *
+   * For that, the client needs the right to make such a proof: at `endpoint`, or else under
+   * `/node/maps`. Without the right, the facts say why in `unconfirmed`.
+   * @param proof - A proof, or the last page of an export. For an auditor's file, give `await
+   * anchoredPart(file)` of `@sealane/verify`.
+   * @param check - Checks the proof or all pages with these options, and throws if they are false.
    * @throws {ContradictionError} if the service signed the proof, and the ledger lacks it.
    * @example
    * const verdict = await proofs.confirm(proof, async (options) => {
@@ -166,8 +217,8 @@ export class Proofs {
    */
   async confirm<Facts>(
     proof: Uint8Array | string,
-    verify: (options: ProofOptions) => Promise<Facts>,
-    options: CallOptions = {},
+    check: (options: ProofOptions) => Promise<Facts>,
+    { endpoint, ...options }: ConfirmOptions = {},
   ): Promise<Facts> {
     const identities = writeJson(await this.#client.call("GET /node/identities", options));
     const trust = { ...this.#trust, identities };
@@ -175,15 +226,20 @@ export class Proofs {
     try {
       const saved = anchorOf(proof)?.receipt;
       if (saved === undefined) throw malformed("this is neither a proof nor the last page of an export");
-      const auditor = new Auditor(this.#client, { ...this.#trust, saved });
-      await auditor.check(options);
-      consistency = auditor.save();
+      if (isConsistencyReceipt(saved)) {
+        const auditor = new Auditor(this.#client, { ...this.#trust, saved });
+        consistency = await auditor.check(options).then(() => auditor.save());
+      } else ({ consistency } = await new Auditor(this.#client, this.#trust).confirm(saved, options));
     } catch (error) {
       // Anyone can make up a proof. This throws unless the service has signed it.
-      if (error instanceof ContradictionError || errorCode(error) === "malformed") await verify(trust);
+      if (error instanceof ContradictionError || errorCode(error) === "malformed") await check(trust);
       throw error;
     }
-    return verify({ ...trust, consistency });
+    const reference = serviceReference(endpoint, {
+      proof: (subject, at) => getProof(this.#client, subject, { ...options, ...this.#trust, at }),
+      pages: (period) => this.pages({ ...options, ...period }),
+    });
+    return check({ ...trust, consistency, reference });
   }
 }
 
@@ -198,6 +254,11 @@ function readPage(answer: unknown): KeyHistoryPage {
   } catch (cause) {
     throw cause instanceof WireError ? badAnswer(`a node's answer is invalid: ${cause.message}`, cause) : cause;
   }
+}
+
+function unlessRefusal(cause: unknown): undefined {
+  if (cause instanceof ReceiptError) return undefined;
+  throw cause;
 }
 
 function refuse(cause: unknown): never {

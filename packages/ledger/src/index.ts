@@ -29,6 +29,7 @@ export {
   receiptOf,
   type SourceReceiptOptions,
 } from "./prove/build-receipt.js";
+export { type FromLedger, type LedgerProverOptions, proveKey, provePeriod } from "./prove/ledger-prover.js";
 export { parseLedgerSecrets } from "./recovery/secrets-file.js";
 export { type ContainsResult, type ReceiptFinding, verifyLedgerContains } from "./verify/contains.js";
 export type {

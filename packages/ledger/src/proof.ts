@@ -15,6 +15,8 @@ export {
   type ProofFacts,
   type ProofOptions,
   type ProvenChange,
+  type Recovery,
+  type Reference,
   type Shown,
   shownBytes,
   verifyProof,

@@ -2,7 +2,7 @@
 
 import type { Moment, ProofOptions, ProvenChange } from "@sealane/verify/parts";
 import { compareBytes, ExportCheck, statementOf, suiteCrypto } from "@sealane/verify/parts";
-import { base64, fromBase64, fromUtf8, seqno, utf8, view, type WriteSet } from "@sealane/wire";
+import { base64, fromBase64, fromUtf8, seqno, type TxId, utf8, view, type WriteSet } from "@sealane/wire";
 import { decodeConsistency } from "../../verify/src/cose/cose-sign1.js";
 import { encodeConsistencyReceipt } from "../src/cose/encode-cose.js";
 import { signCose } from "../src/cose/sign-cose.js";
@@ -65,6 +65,9 @@ export class StampedLedger {
   now = 1_000;
   /** How many entries the provers have asked for. */
   reads = 0;
+  /** With a list, pages have version 2. */
+  recoveries: TxId[] | undefined;
+  view = 2;
   /** Entries before this one are archived. */
   firstHeld = 1;
 
@@ -79,7 +82,7 @@ export class StampedLedger {
       const sorted = Object.entries(keys).map(([key, value]) => [utf8(key), value] as const);
       sorted.sort(([a], [b]) => compareBytes(a, b));
       const real = sorted.filter(([key, value]) => value !== null || this.state.get(name, key) !== undefined);
-      const txId = { view: view(2), seqno: seqno(this.entries.length + 1) };
+      const txId = { view: view(this.view), seqno: seqno(this.entries.length + 1) };
       for (const [key, value] of real)
         this.changes.push({
           txId,
@@ -100,7 +103,7 @@ export class StampedLedger {
   }
 
   append(given: WriteSet, state: StampedState = this.state): this {
-    const txId = { view: view(2), seqno: seqno(this.entries.length + 1) };
+    const txId = { view: view(this.view), seqno: seqno(this.entries.length + 1) };
     const writeSet = this.hasStamps
       ? addStamp(suite, secrets, state, { ...txId, writeSet: given }, this.now).writeSet
       : given;
@@ -111,9 +114,19 @@ export class StampedLedger {
 
   sign(): this {
     if (this.entries.at(-1)?.isSignature === true) return this;
-    this.entries.push(decode(sign(this.ledger)));
+    this.entries.push(decode(sign(this.ledger, undefined, view(this.view))));
     this.ledger.compact(this.ledger.lastSeqno);
     return this;
+  }
+
+  /** Writes the first entry of a recovered service, or with `false` that of a new key. */
+  recover(isRecovery = true): this {
+    this.sign();
+    this.view += 1;
+    const until = this.entries.length;
+    if (isRecovery) this.recoveries = [...(this.recoveries ?? []), { view: view(this.view), seqno: seqno(until + 1) }];
+    const record = JSON.stringify({ until, cert: isRecovery ? "PEM" : undefined });
+    return this.write({ "public:sealane.service.former": { [until]: record } });
   }
 
   tick(ms = 1_000): this {
@@ -123,7 +136,7 @@ export class StampedLedger {
 
   get prover(): Prover {
     this.sign();
-    const committed = { view: view(2), seqno: this.ledger.lastSeqno };
+    const committed = { view: view(this.view), seqno: this.ledger.lastSeqno };
     return { suite, secrets, service: serviceSigner(this.signer), committed, now: this.now };
   }
 
@@ -147,12 +160,12 @@ export class StampedLedger {
 
   proof(map: string, key: string, at?: Moment, around = this.around(map, key, at)): string {
     const [change, next] = [around.change, around.next].map((each) => each && this.entries[each.txId.seqno - 1]);
-    return this.run(makeKeyProof(this.prover, { map, key: utf8(key), at, change, next }));
+    return this.run(makeKeyProof(this.prover, { map, key: utf8(key), at, change, next, recoveries: this.recoveries }));
   }
 
   pages(map: string, since: number, until: number, prefix = ""): string[] {
     const { prover, state } = this;
-    const question = { map, prefix: utf8(prefix), since, until };
+    const question = { map, prefix: utf8(prefix), since, until, recoveries: this.recoveries };
     const known = { lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state) };
     const pages: string[] = [];
     let cursor: string | undefined;

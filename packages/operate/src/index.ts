@@ -4,6 +4,16 @@ export { prepareRestore, type RestoreRequest } from "./backup/prepare-restore.js
 export type { CertificateSource } from "./certificate.js";
 export { OperateError, type OperateErrorCode } from "./errors.js";
 export { type CheckedLedger, type CheckLedgerOptions, checkLedger } from "./ledger/check-ledger.js";
+export { type ConfirmWithLedgerOptions, confirmWithLedger } from "./ledger/confirm-with-ledger.js";
+export {
+  exportFromLedger,
+  type LedgerEnd,
+  type LedgerExportOptions,
+  type LedgerExportPage,
+  type LedgerProof,
+  type LedgerProofOptions,
+  proveFromLedger,
+} from "./ledger/prove-from-ledger.js";
 export type { QuoteFindings } from "./ledger/quotes.js";
 export type { WitnessAnswer } from "./publisher/ask-witness.js";
 export { openPublisher, type Publisher, type PublisherOptions } from "./publisher/open-publisher.js";

@@ -1,11 +1,12 @@
 /** Puts the facts of a file into words, for the command and for the pages alike. */
 
-import { formatTxId, safeText } from "@sealane/wire";
+import { sha256 } from "@noble/hashes/sha2.js";
+import { formatTxId, hex, migrationOf, safeText } from "@sealane/wire";
 import type { AuditFacts } from "./audit-file/events.js";
 import type { Finding } from "./kinds.js";
 import { shownBytes } from "./proof/bytes.js";
-import type { Anchor, Basis } from "./proof/page-check.js";
-import type { ProofFacts } from "./proof/verify-proof.js";
+import { TEXT_BYTES_MAX } from "./proof/document.js";
+import type { Anchor, Basis, Confirmation, ProofFacts, Recoveries, Recovery } from "./proof/facts.js";
 import type { CheckedReceipt } from "./receipt/confirm-receipt.js";
 import type { WitnessedCheckpoint } from "./witness/proof.js";
 
@@ -29,10 +30,14 @@ interface Part {
   readonly text: string;
 }
 
+/** What proofs and exports have in common. */
+type Shared = Anchor & Recoveries & Confirmation & { readonly basis: Basis };
+
 const ONE_HISTORY = limit(
   "Operators can sign a second history. Only a witness, or a proof that you kept from earlier, rules that out.",
 );
 const FORMER_KEY = limit("A former key of the service signed this. Anyone who has that key can make it today.");
+const UNSIGNED = limit("This file was made from a ledger. A node has signed its root, and nobody has signed the rest.");
 
 /** `isWhole` decides whether a verdict is `proven` or `limited`. */
 export function describeFinding(finding: Finding, witnessed: WitnessedCheckpoint | undefined): Description {
@@ -87,7 +92,7 @@ function describeReceipt({ facts: { transactionId, standing }, signed }: Checked
 
 /** Says what was written, by whom and when, and who vouches that no other change came between. */
 export function describeProof(facts: ProofFacts): Description {
-  const { change, older, next, at, basis } = facts;
+  const { change, older, next, at } = facts;
   const moment = at === undefined ? iso(facts.issuedAt) : "time" in at ? iso(at.time) : formatTxId(at.txId);
   const then = at !== undefined && "txId" in at ? `transaction ${moment}` : moment;
   const fields = [bytesField("Key", facts.key), field("Map", facts.map)];
@@ -107,7 +112,10 @@ export function describeProof(facts: ProofFacts): Description {
   const last = change?.txId ?? older;
   // Nothing can come between a transaction and itself.
   const isAtChange = at !== undefined && "txId" in at && at.txId.seqno === change?.txId.seqno;
-  if (!isAtChange) parts.push(vouching(basis, `the key had no ${last ? "later " : ""}change until ${then}`));
+  if (!isAtChange) parts.push(vouching(facts, `the key had no ${last ? "later " : ""}change until ${then}`));
+  if (facts.recoveries?.length) title += `, but a recovery may have lost ${last ? "a later change" : "one"}`;
+  else if (facts.isUnsigned && !last && !isSound(facts))
+    title = `Nothing shows that the key had no change until ${then}`;
   return ended(isAtChange ? { ...facts, basis: "ledger" } : facts, {
     title,
     isWhole: older === undefined,
@@ -118,7 +126,7 @@ export function describeProof(facts: ProofFacts): Description {
 
 /** Says whether the period is complete, and who vouches for that. */
 export function describeExport(facts: AuditFacts): Description {
-  const { changes, basis, isOver, hasOlder, prefix, events } = facts;
+  const { changes, isOver, hasOlder, prefix, events } = facts;
   const { erased = 0, missing = 0 } = events ?? {};
   const count = [
     events === undefined ? counted(changes, "change") : counted(events.count, "event"),
@@ -132,11 +140,11 @@ export function describeExport(facts: AuditFacts): Description {
     events === undefined
       ? [
           holds("The signed ledger commits to each change, its caller and its time by the primary's clock."),
-          vouching(basis, `no change${prefix.length > 0 ? " of a key with this prefix" : ""} is left out`),
+          vouching(facts, `no change${prefix.length > 0 ? " of a key with this prefix" : ""} is left out`),
         ]
       : [
           holds("The signed ledger commits to the text of each event, and to the time when it arrived there."),
-          vouching(basis, "it has no other event of this log in the period"),
+          vouching(facts, "it has no other event of this log in the period"),
           limit("An event says what the database said, also about who made the change."),
         ];
   if (erased > 0) parts.push(holds("The ledger has a record of each erasure."));
@@ -144,7 +152,10 @@ export function describeExport(facts: AuditFacts): Description {
   if (!isOver) parts.push(limit(`The period had not ended at ${iso(facts.issuedAt)}. More changes can follow.`));
   if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
   const isVouched = !hasOlder && isSound(facts);
-  const state = isVouched ? (isOver ? "is complete" : "is complete so far") : "may not be complete";
+  let state = isOver ? "is complete" : "is complete so far";
+  if (!isVouched) state = "may not be complete";
+  else if (facts.recoveries?.length) state = "may lack changes that a recovery has lost";
+  else if (mayHideRecovery(facts)) state = "may lack changes, if a recovery has lost some";
   const title = `The period ${missing > 0 ? "is not complete" : state}: ${count}`;
   return ended(facts, { title, isWhole: isOver && !hasOlder && missing === 0, fields, parts });
 }
@@ -160,25 +171,64 @@ export function iso(timeMs: number): string {
 }
 
 /** Adds what proofs and exports share. */
-function ended(facts: Anchor & { readonly basis: Basis }, { title, isWhole, fields, parts }: Description): Description {
+function ended(facts: Shared, { title, isWhole, fields, parts }: Description): Description {
+  const { recoveries = [], unconfirmed, standing, isUnsigned, issuedAt } = facts;
+  const isSettled = isSound(facts) && (facts.recoveriesBasis === "ledger" || facts.recoveriesBasis === "service");
   return {
     title,
-    isWhole: isWhole && isSound(facts),
-    fields: [...fields, field("Proof issued", iso(facts.issuedAt))],
-    parts: [...parts, facts.standing === "former" ? FORMER_KEY : ONE_HISTORY],
+    isWhole: isWhole && isSound(facts) && recoveries.length === 0 && !mayHideRecovery(facts),
+    fields: [...fields, field(isUnsigned ? "End of the ledger (not signed)" : "Proof issued", iso(issuedAt))],
+    parts: [
+      ...parts,
+      ...recoveryParts(facts),
+      ...(isUnsigned ? [UNSIGNED] : []),
+      ...(unconfirmed === undefined || isSettled ? [] : [limit(`It was not confirmed: ${safeText(unconfirmed)}.`)]),
+      standing === "former" ? FORMER_KEY : ONE_HISTORY,
+    ],
   };
 }
 
-function isSound({ basis, standing }: Anchor & { readonly basis: Basis }): boolean {
+function isSound({ basis, standing }: Shared): boolean {
   return (basis === "ledger" || basis === "service") && standing !== "former";
 }
 
-function vouching(basis: Basis, claim: string): Part {
+/** Anyone can remove a recovery from a file that nobody has signed. */
+function mayHideRecovery({ isUnsigned, recoveriesBasis = "none" }: Shared): boolean {
+  return isUnsigned === true && recoveriesBasis === "none";
+}
+
+function recoveryParts(facts: Shared): Part[] {
+  const { recoveries, recoveriesBasis: basis = "none", laterRecoveries = [] } = facts;
+  if (recoveries === undefined)
+    return [limit("This file has an earlier format. It does not say whether a recovery or a restore has lost writes.")];
+  const named = recoveries.map((each) => {
+    const what = `the service was recovered or restored in transaction ${formatTxId(each.txId)}`;
+    const who = each.basis === "ledger" ? "The ledger shows" : "The file states, without a proof,";
+    return limit(`${who} that ${what}. ${lostTime(each)} may be missing.`);
+  });
+  const later = laterRecoveries.map((each) => {
+    const what = `After this file was made, the service was recovered or restored in transaction ${formatTxId(each.txId)}`;
+    return limit(`${what}. ${lostTime(each)} may be missing from its ledger. Only the file says that it lacks none.`);
+  });
+  const claim = `no ${named.length > 0 ? "other " : ""}recovery or restore lies in this time`;
+  const isDoubtful = basis === "former-key" || basis === "none";
+  return [...named, ...later, ...(isDoubtful ? [vouching({ basis }, claim)] : [])];
+}
+
+function lostTime({ from, to }: Recovery): string {
+  if (to === undefined) return "Writes before it, at an unknown time,";
+  return from === undefined ? `Writes until ${iso(to)}` : `Writes from ${iso(from)} to ${iso(to)}`;
+}
+
+function vouching({ basis, confirmedBy }: Pick<Shared, "basis" | "confirmedBy">, claim: string): Part {
   switch (basis) {
     case "ledger":
+      if (confirmedBy === "ledger") return holds(`The ledger that you have given confirms that ${claim}.`);
       return holds(`The links between the ledger's entries prove that ${claim}.`);
-    case "service":
-      return holds(`The service states with its signature that ${claim}. For this, you rely on its operators.`);
+    case "service": {
+      const states = confirmedBy === undefined ? "states with its signature" : "has confirmed with its current key";
+      return holds(`The service ${states} that ${claim}. For this, you rely on its operators.`);
+    }
     case "former-key":
       return limit(`Only a former key of the service states that ${claim}.`);
     case "none":
@@ -188,11 +238,15 @@ function vouching(basis: Basis, claim: string): Part {
 
 /** What is no plain text shows in the label, because any text could be the user's own. */
 function bytesField(label: string, bytes: Uint8Array): Field {
+  if (bytes.length > TEXT_BYTES_MAX)
+    return field(`${label} (SHA-256 of its ${counted(bytes.length, "byte")})`, hex(sha256(bytes)));
   const shown = shownBytes(bytes);
   return typeof shown === "string" ? field(label, shown) : field(`${label} (hex)`, shown.hex);
 }
 
 function callerField(caller: string | undefined): Field {
+  const migration = migrationOf(caller);
+  if (migration !== undefined) return field("Changed by the migration", migration);
   return caller === undefined ? field("No caller", "the service recorded none") : field("Caller", caller);
 }
 

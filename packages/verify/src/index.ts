@@ -1,8 +1,9 @@
 /** Entry point `@sealane/verify`: says what a file proves. It runs in Node.js and in browsers. */
+
+export { anchoredPart } from "./anchored-part.js";
 export type { AuditFacts, AuditRow } from "./audit-file/events.js";
 export type { FileContent, Kind } from "./kinds.js";
-export type { ProvenChange } from "./proof/page-check.js";
-export type { ProofFacts } from "./proof/verify-proof.js";
+export type { ProofFacts, ProvenChange, Recovery, Reference } from "./proof/facts.js";
 export { ContradictionError } from "./receipt/contradiction.js";
 export { ReceiptError } from "./receipt/errors.js";
 export { type ReceiptCrypto, suiteCrypto } from "./receipt/receipt-crypto.js";

@@ -1,10 +1,11 @@
 /** Finds out which kind of evidence a file is, from its form alone. It verifies nothing. */
+
 import { decodeAscii, decodeText, InputError } from "@sealane/crypto/input";
 import { concatBytes, fromHex, utf8 } from "@sealane/wire";
 import type { AuditFacts } from "./audit-file/events.js";
 import { HEAD_BYTES, isAuditFile } from "./audit-file/lines.js";
 import { membersIn, PROOF_BYTES_MAX } from "./proof/document.js";
-import type { ProofFacts } from "./proof/verify-proof.js";
+import type { ProofFacts } from "./proof/facts.js";
 import { unwrapReceipt } from "./receipt/as-given.js";
 import type { CheckedReceipt } from "./receipt/confirm-receipt.js";
 import { type ConsistencyFacts, isConsistencyReceipt } from "./receipt/consistency-receipt.js";

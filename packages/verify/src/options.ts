@@ -24,6 +24,7 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   consistency: ["text or bytes", isContent, WITH_ROOT],
   identities: ["text or bytes", isContent, WITH_ROOT],
   ledger: ["{ root, serviceIds }", isLedger, WITH_ROOT],
+  reference: ["what `Proofs.confirm` or `confirmWithLedger` passes", isReference, ["proof", "audit-file"]],
   onRows: ["a function", isFunction],
   crypto: ["the result of suiteCrypto", (value) => isFunction(fieldsOf(value).sha256)],
 };
@@ -65,6 +66,11 @@ function isFunction(value: unknown): boolean {
 function isLedger(value: unknown): boolean {
   const { root, serviceIds } = fieldsOf(value);
   return ArrayBuffer.isView(root) && Array.isArray(serviceIds);
+}
+
+function isReference(value: unknown): boolean {
+  const { type, key, period } = fieldsOf(value);
+  return (type === "service" || type === "ledger") && isFunction(key) && isFunction(period);
 }
 
 function isWitnesses(value: unknown): boolean {

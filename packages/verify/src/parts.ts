@@ -2,6 +2,7 @@
  * Entry point `@sealane/verify/parts`: the formats and single steps behind `verify`. They are for
  * programs that make evidence, such as a node or a witness, or that check it page by page.
  */
+
 export {
   type AuditFacts,
   AuditFileCheck,
@@ -49,22 +50,39 @@ export { compareBytes, type Shown, shownBytes } from "./proof/bytes.js";
 export {
   contentOf,
   EXPORT_FORMAT,
+  EXPORT_FORMAT_2,
   type ExportPage,
   type HiddenContent,
   type KeyProof,
   type Moment,
   membersIn,
+  type OpenedRecovery,
   type OpenedStamp,
   type OpenedTransaction,
   type Page,
   PROOF_BYTES_MAX,
   PROOF_FORMAT,
+  PROOF_FORMAT_2,
+  type TimedTransaction,
+  unsignedText,
   writePage,
 } from "./proof/document.js";
-export { ExportCheck, type ExportFacts } from "./proof/export-check.js";
-export type { Anchor, Basis, ProofOptions, ProvenChange } from "./proof/page-check.js";
+export { ExportCheck } from "./proof/export-check.js";
+export type {
+  Anchor,
+  Basis,
+  ExportFacts,
+  KeyAnswer,
+  NoAnswer,
+  PeriodAnswer,
+  ProofFacts,
+  ProvenChange,
+  Recovery,
+  Reference,
+} from "./proof/facts.js";
+export type { ProofOptions } from "./proof/page-check.js";
 export { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "./proof/preimages.js";
-export { anchorOf, isProof, type ProofFacts, verifyProof } from "./proof/verify-proof.js";
+export { anchorOf, isProof, verifyProof } from "./proof/verify-proof.js";
 export { type ConfirmedReceipt, type ConfirmReceiptOptions, confirmReceipt } from "./receipt/confirm-receipt.js";
 export {
   type ConsistencyFacts,

@@ -1,7 +1,9 @@
 /** What `verify` takes, and what it returns. */
+
 import type { AuditRow } from "./audit-file/events.js";
 import type { Description } from "./describe.js";
 import type { Finding, Kind } from "./kinds.js";
+import type { Reference } from "./proof/facts.js";
 import type { ContradictionError } from "./receipt/contradiction.js";
 import type { ReceiptError } from "./receipt/errors.js";
 import type { ReceiptCrypto } from "./receipt/receipt-crypto.js";
@@ -21,6 +23,8 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
   readonly kinds?: readonly K[] | undefined;
   /** Demands a quorum of witnesses. A proof and an auditor's file need the published `log` too. */
   readonly witnesses?: (QuorumOptions & { readonly log?: LogSource | undefined }) | undefined;
+  /** Answers the file's question again. It confirms or refutes what the root does not show. */
+  readonly reference?: Reference | undefined;
   /** Demands that the application attached these claims to the transaction of a receipt. */
   readonly claims?: Uint8Array | undefined;
   /**

@@ -5,13 +5,20 @@ import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import type { ExportFlags } from "../proof/export.js";
 import type { GetProofFlags } from "../proof/get.js";
+import { addLedgerOptions, ledgerFlagsOf } from "../proof/ledger-options.js";
 import type { VerifyProofFlags } from "../proof/verify.js";
 import { since, until } from "../times.js";
 import { recordKey } from "../values.js";
 import { AGE_S_MAX } from "./checkpoint.js";
 import { addCommand, onDemand } from "./command.js";
 import { addressIn } from "./receipt.js";
-import { addUserOptions, attestedOption, serviceCertOption, timeoutOption } from "./service-options.js";
+import {
+  addCredentialOptions,
+  addUserOptions,
+  attestedOption,
+  serviceCertOption,
+  timeoutOption,
+} from "./service-options.js";
 import { addSubject, atOption, endpointPath, subjectOf } from "./subject.js";
 
 const FORCE = "replace the file of --out if it exists";
@@ -29,17 +36,21 @@ export function addProof(program: Command, io: Io): void {
     summary: "get the proof of a value",
     description:
       "Get and check the proof of what a key said, who wrote it and when. It shows no other key. Prints one line of JSON.",
-    example: example("get ship-1 --at 2025-12-31 --out proof.json"),
+    example: example(
+      "get ship-1 --at 2025-12-31 --out proof.json",
+      "get ship-1 --ledger ./backup --secrets secrets.json",
+    ),
   });
   addSubject(get)
     .addOption(atOption("prove the value that it had then (default: now)"))
     .option("--out <file>", "write the proof to this new file, and print what it shows")
     .option("--force", FORCE);
-  addUserOptions(get).action(async (key: string | undefined, flags: GetProofFlags) => {
+  addLedgerOptions(addUserOptions(get)).action(async (key: string | undefined, flags: GetProofFlags) => {
+    const ledger = ledgerFlagsOf(get);
     const subject = subjectOf(key, flags);
     if (flags.force === true && flags.out === undefined) throw usageError("--force needs --out");
     const { getProof } = await import("../proof/get.js");
-    await getProof(io, subject, flags);
+    await getProof(io, subject, flags, ledger);
   });
 
   const exported = addCommand(proof, "export", {
@@ -56,10 +67,11 @@ export function addProof(program: Command, io: Io): void {
     .requiredOption("--out <file>", "a new file, such as audit.html")
     .option("--force", FORCE)
     .option("--json", "print the result as one JSON line");
-  addUserOptions(exported).action(async (flags: ExportFlags) => {
+  addLedgerOptions(addUserOptions(exported)).action(async (flags: ExportFlags) => {
+    const ledger = ledgerFlagsOf(exported);
     if (flags.to !== undefined && flags.to <= flags.from) throw usageError("--from must be before --to");
     const { exportPeriod } = await import("../proof/export.js");
-    await exportPeriod(io, flags);
+    await exportPeriod(io, flags, ledger);
   });
 
   const file = addCommand(proof, "file", {
@@ -74,7 +86,7 @@ export function addProof(program: Command, io: Io): void {
     .option("--out <file>", 'a new file for the proof (default: the name of the file and ".proof.json")');
   addUserOptions(file).action(onDemand(io, async () => (await import("../proof/file.js")).proveFile));
 
-  addCommand(proof, "verify", {
+  const verify = addCommand(proof, "verify", {
     summary: "verify a proof or an auditor's file",
     description:
       "Verify a proof or an auditor's file without a node, and print what it shows. The exit code is 0 only if the current key of " +
@@ -89,6 +101,9 @@ export function addProof(program: Command, io: Io): void {
       "--with <source>",
       "check a proof of any age with the current certificate, using a node's https address, a ledger directory, a consistency receipt or a chain of identities",
     )
+    .option("--secrets <file>", "with a ledger: its secrets, to confirm that no change is missing")
+    .option("--endpoint <path>", "with a node: the endpoint of your application that gave the file", endpointPath);
+  addCredentialOptions(verify)
     .addOption(attestedOption())
     .addOption(timeoutOption("with a node: give up after this time"))
     .option("--policy <file>", "demand that a quorum of these witnesses has seen the history")
@@ -103,7 +118,13 @@ export function addProof(program: Command, io: Io): void {
       if ((flags.policy === undefined) !== (flags.checkpoints === undefined))
         throw usageError("--policy and --checkpoints need each other");
       if (flags.maxAge !== undefined && flags.policy === undefined) throw usageError("--max-age needs --policy");
+      const url = flags.with === undefined ? undefined : addressIn(flags.with);
+      const isTyped = (name: string): boolean => verify.getOptionValueSource(name) === "cli";
+      if (isTyped("secrets") && (flags.with === undefined || url !== undefined))
+        throw usageError("--secrets needs --with and a ledger");
+      if (url === undefined && ["endpoint", "clientCert", "clientKey", "userApiKey", "userToken"].some(isTyped))
+        throw usageError("--endpoint and the credentials of a user need --with and a node's address");
       const { verifyProofFile } = await import("../proof/verify.js");
-      await verifyProofFile(io, path, flags.with === undefined ? flags : { ...flags, url: addressIn(flags.with) });
+      await verifyProofFile(io, path, flags.with === undefined ? flags : { ...flags, url });
     });
 }

@@ -15,7 +15,7 @@ const TIMEOUT_MS_MAX = 3_600_000;
 
 /** Adds the flags of a command that uses the application. */
 export function addUserOptions(command: Command): Command {
-  return command
+  command
     .addOption(
       new Option("--url <url>", `a node's address; repeat it to use several nodes (default: "${URL_DEFAULT}")`)
         .argParser(collect(nodeUrl))
@@ -24,12 +24,19 @@ export function addUserOptions(command: Command): Command {
     .addOption(
       serviceCertOption("the service certificate in PEM; the command trusts only its nodes").makeOptionMandatory(),
     )
-    .addOption(attestedOption())
+    .addOption(attestedOption());
+  return addCredentialOptions(command).addOption(
+    timeoutOption("give up on a request after this time, including all retries"),
+  );
+}
+
+/** Adds the flags with which a user proves who they are. */
+export function addCredentialOptions(command: Command): Command {
+  return command
     .option("--client-cert <file>", "a certificate that proves who you are")
     .option("--client-key <file>", "the private key of that certificate")
     .option("--user-api-key <file>", "a file with the API key that proves who you are")
-    .option("--user-token <file>", "a file with a token of your identity provider")
-    .addOption(timeoutOption("give up on a request after this time, including all retries"));
+    .option("--user-token <file>", "a file with a token of your identity provider");
 }
 
 /** Adds the flags of a command that looks into the service, as members may always do. */

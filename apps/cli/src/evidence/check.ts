@@ -1,5 +1,6 @@
 /** Gives a file to the verifier, with the current certificate and with what `--with` names. */
 import {
+  anchoredPart,
   ContradictionError,
   type Invalid,
   type KeyHistory,
@@ -15,7 +16,7 @@ import { anchorOf, isOtherSigner } from "@sealane/verify/parts";
 import { formatTxId, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
-import { anchoredPart, type EvidenceFile } from "./evidence-file.js";
+import type { EvidenceFile } from "./evidence-file.js";
 import type { WithFlags } from "./key-history.js";
 
 export type CheckFlags = WithFlags | { readonly serviceCert: string; readonly with?: undefined };
@@ -76,7 +77,7 @@ function refusalText({ kind }: EvidenceFile, error: Invalid["error"], reason: st
 
 async function adviceForOldKey(file: EvidenceFile): Promise<string> {
   if (file.kind === "witness-proof") return ". If the service had another key then, give the certificate of that time";
-  const anchor = await anchoredPart(file).then(anchorOf, () => undefined);
+  const anchor = await anchoredPart(file.content()).then(anchorOf, () => undefined);
   if (anchor === undefined && file.kind !== "receipt") return "";
   return `. If the service had another key then, ${howToConfirm(anchor?.rootTxId)}`;
 }

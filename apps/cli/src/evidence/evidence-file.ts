@@ -2,16 +2,8 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
-import { type FileContent, type Kind, ReceiptError } from "@sealane/verify";
-import {
-  anchorOf,
-  HEAD_BYTES,
-  identify,
-  isAuditFile,
-  KIND_NAMES,
-  PROOF_BYTES_MAX,
-  readAuditLines,
-} from "@sealane/verify/parts";
+import { anchoredPart, type FileContent, type Kind, ReceiptError } from "@sealane/verify";
+import { anchorOf, HEAD_BYTES, identify, isAuditFile, KIND_NAMES, PROOF_BYTES_MAX } from "@sealane/verify/parts";
 import { utf8 } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { readInput } from "../inputs.js";
@@ -58,22 +50,11 @@ export async function openReceipt(path: string, instead = "Use `sealane proof ve
   throw new CliError(`"${path}" is ${KIND_NAMES[file.kind]}, not a receipt. ${instead}`);
 }
 
-/** The proof itself, or the last page of an export. @throws {ReceiptError} */
-export async function anchoredPart(file: EvidenceFile): Promise<Uint8Array | string> {
-  const content = file.content();
-  const evidence = content instanceof Uint8Array ? identify(content) : { kind: "audit-file" as const, content };
-  if (evidence?.kind !== "audit-file") return evidence?.content ?? "";
-  let last = "";
-  // The events of an audit log follow their page.
-  for await (const line of readAuditLines(evidence.content)) if (anchorOf(line) !== undefined) last = line;
-  return last;
-}
-
 /** A receipt itself, or the one for the root on which a proof rests. @throws {ReceiptError} */
 export async function receiptIn(file: EvidenceFile): Promise<Uint8Array> {
   const content = isProofOfValues(file) ? undefined : file.content();
   if (content instanceof Uint8Array) return content;
-  const anchor = anchorOf(await anchoredPart(file));
+  const anchor = anchorOf(await anchoredPart(file.content()));
   if (anchor === undefined) throw new ReceiptError("malformed", "it names no root of the ledger");
   return utf8(anchor.receipt);
 }

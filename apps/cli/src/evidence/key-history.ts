@@ -1,22 +1,28 @@
 /** Gets what ties a file of a former key to the current one, from the source in `--with`. */
 import { stat } from "node:fs/promises";
 import { Auditor, Proofs } from "@sealane/client";
-import { verifyLedgerContains } from "@sealane/ledger";
+import { LedgerError, verifyLedgerContains } from "@sealane/ledger";
+import { confirmWithLedger } from "@sealane/operate";
 import { openLedgerFiles } from "@sealane/operate/store";
-import { type KeyHistory, type ReceiptCrypto, ReceiptError } from "@sealane/verify";
+import { anchoredPart, type KeyHistory, type ReceiptCrypto, ReceiptError } from "@sealane/verify";
 import { isConsistencyReceipt, statementOf, verifyConsistencyReceipt, verifyIdentities } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import { withService } from "../commands/service-options.js";
 import type { ServiceOptions } from "../connection.js";
 import { nativeSuite, readInput } from "../inputs.js";
 import { findingText } from "../ledger/contains.js";
+import { readLedgerSecrets } from "../ledger/secrets.js";
 import { refusal, serviceIdOf } from "../ledger/verify.js";
-import { anchoredPart, type EvidenceFile, isProofOfValues, receiptIn } from "./evidence-file.js";
+import { explainLedger } from "../proof/from-ledger.js";
+import { type EvidenceFile, isProofOfValues, receiptIn } from "./evidence-file.js";
 
 const FILE = "a consistency receipt or a chain of identities";
 
-export interface WithFlags extends Pick<ServiceOptions, "serviceCert" | "timeout" | "demand"> {
+export interface WithFlags extends Omit<ServiceOptions, "url"> {
   readonly with: string;
+  /** These let a ledger or a node answer the question of a proof again. */
+  readonly secrets?: string | undefined;
+  readonly endpoint?: string | undefined;
   /** The address in `--with`, if that names a node. */
   readonly url?: string | undefined;
 }
@@ -30,19 +36,34 @@ interface Trust {
 /** @param check - Verifies the file, and throws if it is not valid. */
 export async function checkWith<T>(
   file: EvidenceFile,
-  { with: source, url, serviceCert, timeout, demand }: WithFlags,
+  { with: source, url, secrets, endpoint, ...connection }: WithFlags,
   trust: Trust,
   check: (history: KeyHistory) => Promise<T>,
 ): Promise<T> {
   if (url !== undefined) {
-    return withService({ url: [url], serviceCert, timeout, demand }, async (client) => {
-      if (isProofOfValues(file)) return new Proofs(client, trust).confirm(await anchoredPart(file), check);
+    return withService({ ...connection, url: [url] }, async (client) => {
+      if (isProofOfValues(file))
+        return new Proofs(client, trust).confirm(await anchoredPart(file.content()), check, { endpoint });
       const { consistency } = await new Auditor(client, trust).confirm(await receiptIn(file), { claims: trust.claims });
       return check({ consistency });
     });
   }
   const isLedger = (await stat(source).catch(() => undefined))?.isDirectory() ?? source.includes("://");
-  return check(isLedger ? await searchLedger(source, file, trust) : await readHistory(source, trust));
+  if (!isLedger) return check(await readHistory(source, trust));
+  if (!isProofOfValues(file)) return check(await searchLedger(source, file, trust));
+  const options = {
+    ledger: source,
+    serviceCertificate: trust.serviceCertificate,
+    secrets: await readLedgerSecrets(secrets),
+  };
+  const history = await confirmWithLedger(await anchoredPart(file.content()), options).catch(async (error: unknown) => {
+    await searchLedger(source, file, trust); // its errors name the file, and say what to do
+    throw error;
+  });
+  return check(history).catch((error: unknown) => {
+    if (error instanceof LedgerError) explainLedger(error);
+    throw error;
+  });
 }
 
 /** @throws {CliError} unless the service has signed this ledger, and it has the file's history. */

@@ -1,8 +1,9 @@
 /** Formats what a proof shows: as lines for people, or as one JSON object. */
 
 import type { AuditFacts, AuditRow, Description } from "@sealane/verify/parts";
-import { type Anchor, iso, type ProofFacts, shownBytes } from "@sealane/verify/parts";
+import { iso, type ProofFacts, type Recovery, shownBytes } from "@sealane/verify/parts";
 import { formatTxId, hex, safeText } from "@sealane/wire";
+import { callerText, migrationOf } from "@sealane/wire/api";
 
 export function descriptionLines({ title, fields, parts }: Omit<Description, "isWhole">): string[] {
   return [title, ...fields.map(({ label, text }) => `${label}: ${text}`), ...parts.map(({ text }) => text)];
@@ -43,19 +44,51 @@ export function exportJson(facts: AuditFacts): object {
 /** A key or a value is the text that the ledger has, or `{ hex }` if it is no text. */
 export function changeJson({ txId, time, caller, key, value, absent }: AuditRow): object {
   const what = value === undefined ? { [absent ?? "removed"]: true } : { value: shownBytes(value) };
-  return { txId: formatTxId(txId), time: iso(time), caller: caller ?? null, key: shownBytes(key), ...what };
+  return {
+    txId: formatTxId(txId),
+    time: iso(time),
+    caller: caller ?? null,
+    migration: migrationOf(caller),
+    key: shownBytes(key),
+    ...what,
+  };
 }
 
 /** Keys and callers are in quotes, so that none can look like another column. */
 export function changeLine({ txId, time, caller, key, value, absent }: AuditRow): string {
-  const by = caller === undefined ? [] : [`by ${JSON.stringify(caller)}`];
+  const by =
+    caller === undefined
+      ? []
+      : [`by ${migrationOf(caller) === undefined ? JSON.stringify(caller) : callerText(caller)}`];
   const what = value === undefined ? (absent ?? "removed") : `= ${bytesText(value, (text) => text)}`;
   return safeText([formatTxId(txId), iso(time), ...by, `${bytesText(key, JSON.stringify)} ${what}`].join("  "));
 }
 
-function anchorJson({ standing, serviceId, root, rootTxId, issuedAt, last }: Anchor): object {
+/** Continues a sentence that begins with "…, but". */
+export function whyNotComplete({ recoveries = [] }: AuditFacts, otherwise: string): string {
+  if (recoveries.length === 0) return otherwise;
+  return "a recovery or a restore may have lost changes of this period. Look for them in other records";
+}
+
+function anchorJson(facts: ProofFacts | AuditFacts): object {
+  const { standing, serviceId, root, rootTxId, issuedAt, last, isUnsigned, confirmedBy, unconfirmed } = facts;
   const ids = { rootTxId: formatTxId(rootTxId), last: formatTxId(last) };
-  return { standing, serviceId, root: hex(root), ...ids, issuedAt: iso(issuedAt) };
+  const recoveries = {
+    recoveries: facts.recoveries?.map(recoveryJson) ?? null,
+    recoveriesBasis: facts.recoveriesBasis ?? null,
+    laterRecoveries: facts.laterRecoveries?.map(recoveryJson),
+  };
+  const doubts = { isUnsigned, confirmedBy, unconfirmed };
+  return { ...recoveries, standing, serviceId, root: hex(root), ...ids, issuedAt: iso(issuedAt), ...doubts };
+}
+
+function recoveryJson({ txId, from, to, basis }: Recovery): object {
+  return {
+    txId: formatTxId(txId),
+    from: from === undefined ? null : iso(from),
+    to: to === undefined ? null : iso(to),
+    basis,
+  };
 }
 
 function bytesText(bytes: Uint8Array, quote: (text: string) => string): string {

@@ -7,7 +7,7 @@ import { type CheckFlags, checkFile, howToConfirm } from "../evidence/check.js";
 import { type EvidenceFile, isProofOfValues, openEvidence } from "../evidence/evidence-file.js";
 import type { Io } from "../io.js";
 import { progress } from "./progress.js";
-import { changeJson, changeLine, descriptionLines, exportJson, proofJson } from "./render.js";
+import { changeJson, changeLine, descriptionLines, exportJson, proofJson, whyNotComplete } from "./render.js";
 import { saltedDigest } from "./salt.js";
 
 export type VerifyProofFlags = CheckFlags & {
@@ -77,7 +77,9 @@ export async function verifyProofFile(io: Io, path: string, flags: VerifyProofFl
       options,
       flags.json === true ? (row) => safeText(JSON.stringify(changeJson(row))) : changeLine,
     );
-  if (lack !== undefined) throw new CliError(lack);
+  const advice = adviceFor(verdict);
+  if (lack !== undefined) throw new CliError(advice === undefined ? lack : `${lack}. ${advice}`);
+  if (advice !== undefined) io.warnLine(`sealane: a part of this file is not confirmed. ${advice}.`);
 }
 
 /** Why the exit code is not 0, although the file is valid. */
@@ -88,7 +90,16 @@ function lackOf(verdict: Valid<"proof" | "audit-file">): string | undefined {
   if (verdict.kind === "proof" || verdict.result === "proven") return undefined;
   return verdict.facts.events?.missing
     ? "events were changed or removed. --list shows which ones are missing"
-    : "the changes are proven, but the file cannot show that none is missing";
+    : `the changes are proven, but ${whyNotComplete(verdict.facts, "the file cannot show that none is missing")}`;
+}
+
+/** Says how to settle what only a former key states, or nobody. */
+function adviceFor({ result, facts }: Valid<"proof" | "audit-file">): string | undefined {
+  const isOpen = [facts.basis, facts.recoveriesBasis].some((basis) => basis === "former-key" || basis === "none");
+  if (result === "proven" || facts.standing === "former" || !isOpen) return undefined;
+  const ledger = "a ledger directory and --secrets";
+  if (facts.unconfirmed === undefined) return `To confirm it, use --with and a node's address, or ${ledger}`;
+  return `--with needs a node and a user who may read this history (--user-api-key, --endpoint), or ${ledger}`;
 }
 
 /** No change is proven before the last page, so this reads the file once more. */
@@ -102,7 +113,9 @@ async function list(
   async function onRows(rows: readonly AuditRow[]): Promise<void> {
     if (rows.length > 0 && !(await io.printLine(rows.map(lineOf).join("\n")))) throw closed;
   }
-  await verify(file.content(), { ...options, witnesses: undefined, onRows }).catch((error: unknown) => {
-    if (error !== closed) throw error;
-  });
+  await verify(file.content(), { ...options, witnesses: undefined, reference: undefined, onRows }).catch(
+    (error: unknown) => {
+      if (error !== closed) throw error;
+    },
+  );
 }

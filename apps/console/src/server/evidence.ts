@@ -1,8 +1,9 @@
 /** Gets proofs and auditor's files. The page gets them only after they are verified. */
 import { Proofs } from "@sealane/client";
+import type { VerifiedProof } from "@sealane/client/proofs";
 import { nativeSuite } from "@sealane/crypto/native";
 import { suiteCrypto } from "@sealane/ledger/receipt";
-import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
+import { auditFileEnd, auditFilePage, auditFileStart, describeExport, isOwnViewer } from "@sealane/receipt/audit";
 import { base64, equalBytes, safeText, shellWord, utf8 } from "@sealane/wire";
 import type * as views from "../views.js";
 import type { Link } from "./link.js";
@@ -14,6 +15,10 @@ import type { Question } from "./server.js";
 const FILE_MIB_MAX = 64;
 const FIELD_CHARS_MAX = 300;
 const OTHER_QUESTION = "a node sent the proof for another map or key. Tell the operators of the service";
+const OTHER_VIEWER = {
+  isLimit: true,
+  text: "The page in this file is from no known release. Do not trust what a browser shows of it.",
+};
 
 export async function proofFile(link: Link, question: Question): Promise<views.Evidence> {
   const { fields, signal } = question;
@@ -23,6 +28,21 @@ export async function proofFile(link: Link, question: Question): Promise<views.E
     .proof({ endpoint }, { at, signal, serviceCertificate: link.pem })
     .catch(explainRefusal);
   if (facts.map !== map || base64(facts.key) !== key) throw new ConsoleError("wrong-answer", OTHER_QUESTION);
+  return { ...shown(verdict), fileName: `proof-${at ?? "now"}.json`, content: `${safeText(proof)}\n` };
+}
+
+/** Checks a file of any age against the service, with the rights of the console's user. */
+export async function keptFile(link: Link, { fields, signal }: Question): Promise<views.Answers["kept"]> {
+  const verdict = await proofsOf(link).verify(Buffer.from(fields.file ?? "", "base64"), { signal });
+  if (verdict.error !== undefined) throw new ConsoleError("bad-question", `${verdict.title}: ${verdict.reason}`);
+  const { parts, ...rest } = shown(verdict);
+  const isOwn = verdict.kind === "proof" || isOwnViewer(verdict.viewer);
+  return { ...rest, isWhole: rest.isWhole && isOwn, parts: isOwn ? parts : [...parts, OTHER_VIEWER] };
+}
+
+function shown(
+  verdict: Pick<VerifiedProof["verdict"], "title" | "result" | "parts" | "fields">,
+): views.Answers["kept"] {
   return {
     title: verdict.title,
     isWhole: verdict.result === "proven",
@@ -31,8 +51,6 @@ export async function proofFile(link: Link, question: Question): Promise<views.E
       label,
       text: text.length > FIELD_CHARS_MAX ? `${text.slice(0, FIELD_CHARS_MAX)}…` : text,
     })),
-    fileName: `proof-${at ?? "now"}.json`,
-    content: `${safeText(proof)}\n`,
   };
 }
 

@@ -23,6 +23,8 @@ const HOST = "127.0.0.1";
 const OWN_HOST = /^(127\.0\.0\.1|localhost)(:\d{1,5})?$/;
 /** A node takes a body of 1 MiB, and escapes can make it longer here. */
 const BODY_BYTES_MAX = 4 * 1024 * 1024;
+/** A file to check has up to 64 MiB, and comes in base64. */
+const FILE_BODY_BYTES_MAX = 86 * 1024 * 1024;
 /** In base64, these hold 144 random bits. */
 const SECRET_CHARS = 24;
 const REQUEST_MS_MAX = 10_000;
@@ -126,7 +128,7 @@ async function respond(
   }
   const name = url.slice("/api/".length);
   if (!Object.hasOwn(api.handlers, name)) throw new Refusal(404, "The console has no such question.");
-  const fields = await readFields(request);
+  const fields = await readFields(request, name === "kept" ? FILE_BODY_BYTES_MAX : BODY_BYTES_MAX);
   let reply: views.Reply<unknown>;
   try {
     await api.before();
@@ -137,8 +139,8 @@ async function respond(
   return { type: "application/json", bytes: JSON.stringify(reply) };
 }
 
-async function readFields(request: IncomingMessage): Promise<views.Fields> {
-  if (!(Number(request.headers["content-length"]) <= BODY_BYTES_MAX)) {
+async function readFields(request: IncomingMessage, bytesMax: number): Promise<views.Fields> {
+  if (!(Number(request.headers["content-length"]) <= bytesMax)) {
     throw new Refusal(413, "The request is too long, or does not say its length.");
   }
   const chunks: Uint8Array[] = [];

@@ -1,6 +1,6 @@
 /** Puts the console together: the link to a service, the answers, and the server of the page. */
 import { callEndpoint, listEndpoints } from "./endpoints.js";
-import { auditFile, proofFile } from "./evidence.js";
+import { auditFile, keptFile, proofFile } from "./evidence.js";
 import { listUsers, showGovernance } from "./governance.js";
 import { HealthCheck } from "./health-check.js";
 import { Link, type LinkOptions } from "./link.js";
@@ -32,6 +32,7 @@ export async function startConsole(options: ConsoleOptions): Promise<RunningCons
     changes: (question) => listChanges(link.client, question),
     proof: (question) => proofFile(link, question),
     audit: (question) => auditFile(link, question),
+    kept: (question) => keptFile(link, question),
     governance: ({ signal }) => showGovernance(link.client, signal),
     users: (question) => listUsers(link.client, question),
     endpoints: ({ signal }) => listEndpoints(link.client, signal),

@@ -4,10 +4,11 @@
  * a page that follows no other.
  */
 
-import { EXPORT_FORMAT } from "@sealane/verify/parts";
-import { equalBytes } from "@sealane/wire";
+import { EXPORT_FORMAT, EXPORT_FORMAT_2 } from "@sealane/verify/parts";
+import { equalBytes, type TxId } from "@sealane/wire";
 import { type Change, readStamp, type Stamped, type StampedMap, timeOf } from "../entry/stamp.js";
-import { type Making, notHeld, PageMaker, type Prover } from "./page-maker.js";
+import { type KeylessProver, type Making, notHeld, PageMaker, type Prover } from "./page-maker.js";
+import { endOf, type FoundRecovery, readRecovery } from "./recoveries.js";
 
 /** A page ends once it has about this many bytes of JSON, or has looked at this much. */
 const PAGE_BYTES = 1_048_576;
@@ -29,6 +30,8 @@ export interface ExportQuestion {
   /** What `lastChangeOf` and `firstStamp` return for the committed state. */
   readonly lastChange: number;
   readonly firstStamp: { readonly seqno: number; readonly time: number } | undefined;
+  /** The first transaction of each recovery, ascending. Without them, the page has version 1. */
+  readonly recoveries?: readonly TxId[] | undefined;
 }
 
 /** The next entry to look at, and the first of its changes that no earlier page has. */
@@ -42,8 +45,8 @@ interface ExportPosition {
  * @throws {LedgerError} `not-found` if an entry cannot be read, `too-large`.
  * @throws {RangeError} for an invalid cursor.
  */
-export function* makeExportPage(prover: Prover, question: ExportQuestion): Making<string> {
-  const { map, prefix, since, until, cursor, firstStamp } = question;
+export function* makeExportPage(prover: Prover | KeylessProver, question: ExportQuestion): Making<string> {
+  const { map, prefix, since, until, cursor, recoveries } = question;
   const [covered = 0, at = 0, index = 0] =
     CURSOR.exec(cursor ?? "")
       ?.slice(1)
@@ -54,33 +57,71 @@ export function* makeExportPage(prover: Prover, question: ExportQuestion): Makin
   const page = new PageMaker(prover, covered);
   const start = cursor === undefined ? { at: yield* startOf(question), index: 0 } : { at, index };
   const end = yield* fill(page, question, start);
-  return page.sign({
-    format: EXPORT_FORMAT,
+  return page.write({
+    format: recoveries === undefined ? EXPORT_FORMAT : EXPORT_FORMAT_2,
     map,
     prefix,
     since,
     until,
-    hasOlder: firstStamp === undefined || (firstStamp.seqno > 1 && since <= firstStamp.time) || undefined,
+    hasOlder: hasOlder(question) || undefined,
     cursor,
-    ...(end === undefined ? { root: yield* page.root() } : { next: `${page.covered}-${end.at}-${end.index}` }),
+    ...(end === undefined
+      ? yield* endOf(prover, page, recoveries && (yield* spanned(recoveries, question, prover.committed)))
+      : { next: `${page.covered}-${end.at}-${end.index}` }),
   });
 }
 
-/** Finds the first entry from `since` on by bisection. The oldest entries may be archived. */
+function hasOlder({ since, firstStamp }: ExportQuestion): boolean {
+  return firstStamp === undefined || (firstStamp.seqno > 1 && since <= firstStamp.time);
+}
+
+/** The recoveries whose lost time overlaps the period. */
+function* spanned(recoveries: readonly TxId[], question: ExportQuestion, committed: TxId): Making<FoundRecovery[]> {
+  const { since, until, firstStamp } = question;
+  const found: FoundRecovery[] = [];
+  for (const txId of recoveries.toReversed()) {
+    const recovery = yield* readRecovery(txId);
+    const { from = 0, to } = recovery;
+    if (firstStamp === undefined || txId.seqno < firstStamp.seqno) {
+      if (!hasOlder(question)) break;
+    } else if (to === undefined) {
+      // Other entries may still show that it lies outside the period.
+      const start = yield* firstFrom(since, firstStamp, committed.seqno);
+      if (start.isBeforeKnown && start.at > txId.seqno) break;
+      if ((yield* firstFrom(until, firstStamp, committed.seqno)).at < txId.seqno) continue;
+    } else if (to < since) break;
+    if (from < until) found.push(recovery);
+  }
+  return found.reverse();
+}
+
 function* startOf({ since, lastChange, firstStamp }: ExportQuestion): Making<number> {
   if (firstStamp === undefined) return lastChange + 1;
+  const { at, isBeforeKnown } = yield* firstFrom(since, firstStamp, lastChange);
+  return isBeforeKnown ? at : notHeld(at - 1);
+}
+
+/**
+ * Finds the first entry from `time` on by bisection, or else the one after `last`. An entry that
+ * cannot be read counts as earlier, because the oldest ones may be archived.
+ */
+function* firstFrom(
+  time: number,
+  firstStamp: NonNullable<ExportQuestion["firstStamp"]>,
+  last: number,
+): Making<{ readonly at: number; readonly isBeforeKnown: boolean }> {
   let low = firstStamp.seqno;
-  let high = lastChange + 1;
+  let high = last + 1;
   let isBeforeKnown = true;
-  while (low < high && since > firstStamp.time) {
+  while (low < high && time > firstStamp.time) {
     const middle = Math.floor((low + high) / 2);
     let at = middle;
     let entry = yield { type: "entry", at };
     while (entry?.isSignature === true && at + 1 < high) entry = yield { type: "entry", at: ++at };
-    if (entry !== undefined && (timeOf(entry.writeSet) ?? since) >= since) high = middle;
+    if (entry !== undefined && (timeOf(entry.writeSet) ?? time) >= time) high = middle;
     else [low, isBeforeKnown] = [at + 1, entry !== undefined];
   }
-  return isBeforeKnown ? low : notHeld(low - 1);
+  return { at: low, isBeforeKnown };
 }
 
 /** @returns Where the next page begins; undefined after the last one. */
@@ -113,7 +154,7 @@ function* fill(page: PageMaker, question: ExportQuestion, start: ExportPosition)
     for (let change = own.changes[end]; isWanted(change) && room > 0; change = own.changes[++end])
       room -= CHANGE_BYTES + change.key.length + (change.value?.length ?? 0);
     if (end === first) continue;
-    room -= TRANSACTION_BYTES;
+    room -= TRANSACTION_BYTES + (stamped?.caller?.length ?? 0);
     yield* page.add(entry, stamped, { map, first, end, content: true });
     if (isWanted(own.changes[end])) return { at, index: end };
   }

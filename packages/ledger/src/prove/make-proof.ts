@@ -1,11 +1,12 @@
 /** Makes the proof of what a key held at some moment (docs/spec/proofs.md §5.1). */
 
-import { type Moment, PROOF_FORMAT } from "@sealane/verify/parts";
-import { equalBytes } from "@sealane/wire";
+import { type Moment, PROOF_FORMAT, PROOF_FORMAT_2 } from "@sealane/verify/parts";
+import { equalBytes, type TxId } from "@sealane/wire";
 import type { DecodedEntry } from "../entry/decode-entry.js";
 import { readStamp } from "../entry/stamp.js";
 import { LedgerError } from "../errors.js";
-import { type Making, PageMaker, type Prover } from "./page-maker.js";
+import { type KeylessProver, type Making, PageMaker, type Prover } from "./page-maker.js";
+import { endOf, type FoundRecovery, readRecovery } from "./recoveries.js";
 
 export interface KeyQuestion {
   readonly map: string;
@@ -16,13 +17,16 @@ export interface KeyQuestion {
   readonly change: DecodedEntry | undefined;
   /** The first one after it. */
   readonly next: DecodedEntry | undefined;
+  /** The first transaction of each recovery, ascending. Without them, the proof has version 1. */
+  readonly recoveries?: readonly TxId[] | undefined;
 }
 
 /**
  * @returns JSON for `verifyProof`.
  * @throws {LedgerError} `not-found` if an entry cannot be read, `too-large`.
  */
-export function* makeKeyProof(prover: Prover, { map, key, at, change, next }: KeyQuestion): Making<string> {
+export function* makeKeyProof(prover: Prover | KeylessProver, question: KeyQuestion): Making<string> {
+  const { map, key, at, change, next, recoveries } = question;
   const page = new PageMaker(prover, 0);
   for (const entry of [change, next]) {
     if (entry === undefined) continue;
@@ -34,5 +38,19 @@ export function* makeKeyProof(prover: Prover, { map, key, at, change, next }: Ke
       throw new LedgerError("not-found", `entry ${entry.seqno} does not commit to a change of this key`);
     yield* page.add(entry, stamped, { map, first, end: first + 1, content: entry === change });
   }
-  return page.sign({ format: PROOF_FORMAT, map, key, at, root: yield* page.root() });
+  const end = yield* endOf(prover, page, recoveries && (yield* spanned(recoveries, question)));
+  return page.write({ format: recoveries === undefined ? PROOF_FORMAT : PROOF_FORMAT_2, map, key, at, ...end });
+}
+
+/** The recoveries after the change whose lost time begins at or before the moment. */
+function* spanned(recoveries: readonly TxId[], { at, change, next }: KeyQuestion): Making<FoundRecovery[]> {
+  const last = (at !== undefined && "txId" in at ? at.txId : next)?.seqno ?? Number.POSITIVE_INFINITY;
+  const found: FoundRecovery[] = [];
+  for (const txId of recoveries) {
+    if (txId.seqno <= (change?.seqno ?? 0) || txId.seqno > last) continue;
+    const recovery = yield* readRecovery(txId);
+    if (at !== undefined && "time" in at && (recovery.from ?? 0) > at.time) break;
+    found.push(recovery);
+  }
+  return found;
 }

@@ -13,6 +13,8 @@ import {
   type Page,
   rootOf,
   subtreesOf,
+  type TimedTransaction,
+  unsignedText,
   writePage,
 } from "@sealane/verify/parts";
 import { base64, fromHex, type TxId } from "@sealane/wire";
@@ -25,10 +27,11 @@ import type { Stamped } from "../entry/stamp.js";
 import { assert, LedgerError } from "../errors.js";
 import { DIGEST_BYTES } from "../limits.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
+import { receiptOf } from "./build-receipt.js";
 import { makeConsistencyReceipt } from "./vouch.js";
 
-/** The longest proof or page that a node makes. It fits into one message of a session. */
-const PAGE_CHARS_MAX = 6 * 1_048_576;
+/** The longest page of version 1. The clients that ask for one take answers of up to 8 MiB. */
+const VERSION_1_CHARS_MAX = 6 * 1_048_576;
 
 export interface Prover {
   readonly suite: CryptoSuite;
@@ -38,6 +41,13 @@ export interface Prover {
   readonly committed: TxId;
   /** In ms since 1970. */
   readonly now: number;
+}
+
+/** Makes pages from a ledger alone. They are unsigned, and rest on the receipt of a node. */
+export interface KeylessProver extends Omit<Prover, "service"> {
+  readonly service?: undefined;
+  /** The first and the last transaction whose receipts the last key of the service endorses. */
+  readonly endorsed: { readonly first: number; readonly last: number };
 }
 
 /** The entry at a seqno, or the first signature from there on. */
@@ -62,13 +72,13 @@ export interface Selection {
 type Common = "transactions" | "issuedAt" | "last" | "service";
 
 export class PageMaker {
-  readonly #prover: Prover;
+  readonly #prover: Prover | KeylessProver;
   readonly #transactions: OpenedTransaction[] = [];
   #tree: MerkleTree | undefined;
   #covered: number;
 
   /** @param covered - Earlier pages cover the leaves before this index. */
-  constructor(prover: Prover, covered: number) {
+  constructor(prover: Prover | KeylessProver, covered: number) {
     this.#prover = prover;
     this.#covered = covered;
   }
@@ -84,41 +94,66 @@ export class PageMaker {
 
   /** Adds a transaction that is not earlier than the last one. @param stamped - Its stamp. */
   *add(entry: DecodedEntry, stamped: Stamped | undefined, selection: Selection): Making<void> {
+    this.#transactions.push(yield* this.opened(entry, stamped, selection));
+  }
+
+  /** Like `add`, but returns the transaction instead of listing it. */
+  *opened(entry: DecodedEntry, stamped: Stamped | undefined, selection: Selection): Making<OpenedTransaction> {
     const { suite, secrets } = this.#prover;
+    return {
+      ...(yield* this.#place(entry)),
+      ...(stamped === undefined
+        ? { nonce: fromHex(commitEvidence(suite, secrets, entry).slice(-2 * DIGEST_BYTES)) }
+        : { stamp: this.#open(entry, stamped, selection) }),
+    };
+  }
+
+  /** Like `opened`, but shows only the time. */
+  *timed(entry: DecodedEntry, stamped: Stamped): Making<TimedTransaction> {
+    const { suite, secrets } = this.#prover;
+    const { caller, maps } = secrets.keysFor(suite, entry.seqno).committer.open(entry, stamped);
+    const leaves = maps.map(({ leaf }) => leaf);
+    const mapsRoot = leaves.length === 0 ? new Uint8Array(DIGEST_BYTES) : rootOf(ledgerJoin(suite), leaves);
+    const head = { time: stamped.time, callerDigest: caller.digest, mapCount: leaves.length, mapsRoot };
+    return { ...(yield* this.#place(entry)), ...head };
+  }
+
+  /**
+   * The earliest root that covers all transactions. Witnesses have it sooner than a later one.
+   * @param others - A second list of transactions, which the root must cover too.
+   * @returns Also the hashes that complete the second list.
+   */
+  *root(others?: PageMaker): Making<{ root: NonNullable<Page["root"]>; otherHashes: Uint8Array[] }> {
+    const prover = this.#prover;
+    const covered = Math.max(this.#covered, others?.covered ?? 0);
+    const { signature, ...signed } = yield* prover.service === undefined
+      ? nodeReceipt(prover, covered)
+      : serviceReceipt(prover, covered);
+    const tree = MerkleTree.deserialise(prover.suite, signature.tree);
+    const hashes = yield* this.#hashesUpTo(signature.seqno, tree);
+    const otherHashes = others?.covered ? yield* others.#hashesUpTo(signature.seqno, tree) : [];
+    return { root: { hashes, ...signed }, otherHashes };
+  }
+
+  /** @throws {LedgerError} `too-large`, only for version 1. */
+  write(own: Omit<KeyProof, Common> | Omit<ExportPage, Common>): string {
+    const { suite, service, committed, now } = this.#prover;
+    const page = { ...own, transactions: this.#transactions, issuedAt: Math.floor(now), last: committed };
+    if (service === undefined) return unsignedText(page);
+    const { publicKey, privateKey } = service.keyPair;
+    const text = writePage({ ...page, service: publicKey.spki }, (bytes) => suite.sign(privateKey, bytes));
+    if (own.format.endsWith("/1") && text.length > VERSION_1_CHARS_MAX)
+      throw new LedgerError("too-large", "a value is too large for a proof");
+    return text;
+  }
+
+  *#place(entry: DecodedEntry): Making<Omit<OpenedTransaction, "nonce" | "stamp">> {
     const { view, seqno, writeSetDigest, claimsDigest } = entry;
     if (entry.entryType !== 4) throw new LedgerError("not-found", `entry ${seqno} has no commit evidence`);
     const hashes = yield* this.#hashesUpTo(seqno);
     this.#covered = seqno + 1;
-    this.#transactions.push({
-      txId: { view, seqno },
-      hashes,
-      writeSetDigest,
-      claimsDigest: claimsDigest?.some((byte) => byte !== 0) ? claimsDigest : undefined,
-      ...(stamped === undefined
-        ? { nonce: fromHex(commitEvidence(suite, secrets, entry).slice(-2 * DIGEST_BYTES)) }
-        : { stamp: this.#open(entry, stamped, selection) }),
-    });
-  }
-
-  /** The earliest root that covers all transactions. Witnesses have it sooner than a later one. */
-  *root(): Making<Page["root"]> {
-    const { suite, service, committed } = this.#prover;
-    const signature = yield* signatureFrom(this.#covered === 0 ? committed.seqno : this.#covered);
-    const hashes = yield* this.#hashesUpTo(signature.seqno, MerkleTree.deserialise(suite, signature.tree));
-    const steps = makeConsistencyReceipt(suite, service, signature.seqno, signature.seqno);
-    let step = steps.next();
-    while (step.done !== true) step = steps.next(signature);
-    return { hashes, receipt: base64(step.value) };
-  }
-
-  /** @throws {LedgerError} `too-large`. */
-  sign(own: Omit<KeyProof, Common> | Omit<ExportPage, Common>): string {
-    const { suite, service, committed, now } = this.#prover;
-    const { publicKey, privateKey } = service.keyPair;
-    const rest = { transactions: this.#transactions, issuedAt: Math.floor(now), last: committed };
-    const text = writePage({ ...own, ...rest, service: publicKey.spki }, (bytes) => suite.sign(privateKey, bytes));
-    if (text.length > PAGE_CHARS_MAX) throw new LedgerError("too-large", "a value is too large for a proof");
-    return text;
+    const claims = claimsDigest?.some((byte) => byte !== 0) ? claimsDigest : undefined;
+    return { txId: { view, seqno }, hashes, writeSetDigest, claimsDigest: claims };
   }
 
   #open(txId: TxId, stamped: Stamped, { map, first, end, content }: Selection): OpenedStamp {
@@ -175,6 +210,28 @@ export class PageMaker {
   *#treeFrom(at: number): Making<MerkleTree> {
     return MerkleTree.deserialise(this.#prover.suite, (yield* signatureFrom(at)).tree);
   }
+}
+
+interface SignedRoot {
+  readonly signature: SignatureRecord;
+  readonly receipt: string;
+  readonly txId?: TxId;
+}
+
+function* serviceReceipt({ suite, service, committed }: Prover, covered: number): Making<SignedRoot> {
+  const signature = yield* signatureFrom(covered === 0 ? committed.seqno : covered);
+  const steps = makeConsistencyReceipt(suite, service, signature.seqno, signature.seqno);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next(signature);
+  return { signature, receipt: base64(step.value) };
+}
+
+function* nodeReceipt({ suite, secrets, endorsed }: KeylessProver, covered: number): Making<SignedRoot> {
+  const at = covered === 0 ? endorsed.last : Math.max(covered - 1, endorsed.first);
+  const entry = (yield { type: "entry", at }) ?? notHeld(at);
+  const signing = (yield { type: "signature", at }) ?? notHeld(at);
+  const { json, signatureTxId } = receiptOf(entry, signing, { suite, secrets });
+  return { signature: signing.signature ?? notHeld(at), receipt: JSON.stringify(json), txId: signatureTxId };
 }
 
 function* signatureFrom(at: number): Making<SignatureRecord> {

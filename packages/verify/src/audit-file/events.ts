@@ -20,8 +20,9 @@ import {
   utf8,
 } from "@sealane/wire";
 import { membersIn } from "../proof/document.js";
-import { ExportCheck, type ExportFacts } from "../proof/export-check.js";
-import type { ProofOptions, ProvenChange } from "../proof/page-check.js";
+import { ExportCheck } from "../proof/export-check.js";
+import type { ExportFacts, ProvenChange } from "../proof/facts.js";
+import type { ProofOptions } from "../proof/page-check.js";
 import { ReceiptError } from "../receipt/errors.js";
 
 export const EVENTS_FORMAT = "sealane/events/1";
@@ -48,7 +49,7 @@ export class AuditFileCheck {
   readonly #pages: ExportCheck;
   #events: { log: string; count: number; erased: number; missing: number } | undefined;
   #erasures: ExportCheck | undefined;
-  #erasedBy: string | undefined;
+  #erasedBy: ExportFacts | undefined;
   readonly #erased = new Set<number>();
   /** The events whose lines must follow, the last one first. */
   #awaited: { readonly number: number; readonly digest: string; readonly batch: ProvenChange }[] = [];
@@ -84,9 +85,29 @@ export class AuditFileCheck {
     const facts = await this.#pages.end();
     if (this.#events === undefined) return facts;
     if (this.#awaited.length > 0) throw falseFile("an event is left out");
-    const isLog = facts.map === BATCHES && facts.prefix.length === 0 && facts.serviceId === this.#erasedBy;
+    const isLog =
+      facts.map === BATCHES &&
+      facts.prefix.length === 0 &&
+      !facts.isUnsigned &&
+      facts.serviceId === this.#erasedBy?.serviceId;
     if (!isLog) throw falseFile("its parts are not from one audit log");
+    await this.#confirmErasures(facts);
     return { ...facts, events: this.#events };
+  }
+
+  /** Nothing has confirmed the root of those pages, so a thief of their key could invent them. */
+  async #confirmErasures({ confirmedBy }: ExportFacts): Promise<void> {
+    const { reference } = this.#options;
+    if (confirmedBy === undefined || reference === undefined || this.#erasedBy === undefined) return;
+    if (this.#erased.size === 0) return;
+    const { map, prefix, since, until } = this.#erasedBy;
+    const unseen = new Set(this.#erased);
+    const answer = await reference.period({ map, prefix, since, until }, (changes) => {
+      for (const { value } of this.#own(changes)) for (const number of readErased(value)) unseen.delete(number);
+    });
+    if ("reason" in answer) throw new ReceiptError("cannot-check", `its erasures were not confirmed: ${answer.reason}`);
+    if (unseen.size > 0)
+      throw falseFile(`the ${reference.type} has no record of the erasure of event ${[...unseen][0]}`);
   }
 
   /** These pages have a root of their own. They count if the key of the other pages signed them. */
@@ -100,9 +121,8 @@ export class AuditFileCheck {
     });
     for (const { value } of this.#own(changes)) for (const number of readErased(value)) this.#erased.add(number);
     if (this.#erasures.cursor !== null) return;
-    const { map, serviceId } = await this.#erasures.end();
-    if (map !== ERASURES) throw falseFile("its erasures are left out");
-    this.#erasedBy = serviceId;
+    this.#erasedBy = await this.#erasures.end();
+    if (this.#erasedBy.map !== ERASURES || this.#erasedBy.isUnsigned) throw falseFile("its erasures are left out");
   }
 
   async #addBatches(line: string): Promise<void> {

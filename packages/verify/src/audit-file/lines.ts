@@ -19,7 +19,7 @@ import { ReceiptError } from "../receipt/errors.js";
 export const DATA_START = "<div hidden><plaintext>";
 const DATA_END = "end";
 const VERSION = 1;
-/** A page has at most 32 MiB, and an escape has six characters. */
+/** A page has about 24 MiB at most, and an escape has six characters. */
 const LINE_CHARS_MAX = 200 * 1024 * 1024;
 /** Ours has about 100 kB. */
 const VIEWER_CHARS_MAX = 4 * 1024 * 1024;

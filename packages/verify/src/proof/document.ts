@@ -12,10 +12,15 @@ import { shownBytes } from "./bytes.js";
 import { malformed } from "./errors.js";
 import { SALT_BYTES } from "./preimages.js";
 
+/** Version 1 names no recovery, and is always signed. */
 export const PROOF_FORMAT = "sealane/proof/1";
 export const EXPORT_FORMAT = "sealane/export/1";
+export const PROOF_FORMAT_2 = "sealane/proof/2";
+export const EXPORT_FORMAT_2 = "sealane/export/2";
 /** The longest proof or page. It leaves room for indentation, and for UTF-16. */
-export const PROOF_BYTES_MAX = 32 * 1_048_576;
+export const PROOF_BYTES_MAX = 64 * 1_048_576;
+/** Version 2 writes a longer value in base64. With escapes, text can get three times as long. */
+export const TEXT_BYTES_MAX = 1_048_576;
 
 /** Changes up to and including this transaction or time count. Times are in ms since 1970. */
 export type Moment = { readonly txId: TxId } | { readonly time: number };
@@ -57,43 +62,63 @@ export function contentOf(value: Uint8Array): string | { readonly base64: string
   return typeof shown === "string" ? shown : { base64: base64(value) };
 }
 
-/** A caller or a value. It has a salt if it is shown, and a digest otherwise. */
-const hidden = object({ salt: optional(salt), is: optional(content), digest: optional(digest) });
-const change = object({ key: content, value: hidden, previous: number });
+const anyContent: Field<Uint8Array> = {
+  read: content.read,
+  write: (value) => (value.length > TEXT_BYTES_MAX ? { base64: base64(value) } : contentOf(value)),
+};
+
 /** Consecutive leaves of a tree with `count` leaves, from index `first` on. */
 const range = { count, first: count, before: hashes, after: hashes };
-
-const transaction = object({
+const entry = {
   txId,
   /** These cover the entries since the previous transaction in the list. */
   hashes,
   writeSetDigest: digest,
   claimsDigest: optional(digest),
-  /** The digits of the commit evidence, in an entry without a stamp. */
-  nonce: optional(digest),
-  stamp: optional(
-    object({
-      time,
-      caller: hidden,
-      maps: object(range),
-      previous: number,
-      changes: object({ ...range, shown: list(change) }),
-    }),
-  ),
-});
+};
 
-const common = {
-  transactions: list(transaction),
-  /** The receipt signs the root. The hashes cover the entries after the last transaction. */
+function transactionWith(is: Field<Uint8Array>) {
+  /** A caller or a value. It has a salt if it is shown, and a digest otherwise. */
+  const hidden = object({ salt: optional(salt), is: optional(is), digest: optional(digest) });
+  const changes = object({ ...range, shown: list(object({ key: content, value: hidden, previous: number })) });
+  return object({
+    ...entry,
+    /** The digits of the commit evidence, in an entry without a stamp. */
+    nonce: optional(digest),
+    stamp: optional(object({ time, caller: hidden, maps: object(range), previous: number, changes })),
+  });
+}
+
+const transaction = transactionWith(anyContent);
+/** A transaction of which only the time is shown. */
+const timed = object({ ...entry, time, callerDigest: digest, mapCount: count, mapsRoot: digest });
+const recovery = object({ txId, before: optional(timed), entry: optional(transaction) });
+
+const common1 = {
+  transactions: list(transactionWith(content)),
   root: optional(object({ hashes, receipt: text })),
   issuedAt: time,
   last: txId,
   service: bytes,
   signature: optional(bytes),
 };
+const common = {
+  transactions: list(transaction),
+  /**
+   * The receipt signs the root. The hashes cover the entries after the last transaction. Only an
+   * unsigned page has `txId`, because the receipt of a node does not name its signature entry.
+   */
+  root: optional(object({ hashes, receipt: text, txId: optional(txId) })),
+  /** Their entries are a second list of leaves under the same root. */
+  recoveries: optional(object({ shown: list(recovery), hashes })),
+  issuedAt: time,
+  last: txId,
+  service: optional(bytes),
+  signature: optional(bytes),
+};
 
-export const keyProof = object({ format: text, map: text, key: content, at: optional(moment), ...common });
-export const exportPage = object({
+const ofKey = { format: text, map: text, key: content, at: optional(moment) };
+const ofPeriod = {
   format: text,
   map: text,
   prefix: content,
@@ -102,16 +127,30 @@ export const exportPage = object({
   hasOlder: optional(yes),
   cursor: optional(text),
   next: optional(text),
-  ...common,
-});
+};
+const keyProof = object({ ...ofKey, ...common });
+const exportPage = object({ ...ofPeriod, ...common });
 
+/** A page of version 1 has a part of the members of version 2. */
+export const KEY_PROOFS: Formats<KeyProof> = new Map([
+  [PROOF_FORMAT, object({ ...ofKey, ...common1 })],
+  [PROOF_FORMAT_2, keyProof],
+]);
+export const EXPORT_PAGES: Formats<ExportPage> = new Map([
+  [EXPORT_FORMAT, object({ ...ofPeriod, ...common1 })],
+  [EXPORT_FORMAT_2, exportPage],
+]);
+
+type Formats<P> = ReadonlyMap<unknown, Field<P>>;
 export type KeyProof = TypeOf<typeof keyProof>;
 export type ExportPage = TypeOf<typeof exportPage>;
 export type Page = KeyProof | ExportPage;
 export type OpenedTransaction = TypeOf<typeof transaction>;
 export type OpenedStamp = NonNullable<OpenedTransaction["stamp"]>;
-export type OpenedChange = TypeOf<typeof change>;
-export type HiddenContent = TypeOf<typeof hidden>;
+export type OpenedChange = OpenedStamp["changes"]["shown"][number];
+export type HiddenContent = OpenedStamp["caller"];
+export type TimedTransaction = TypeOf<typeof timed>;
+export type OpenedRecovery = TypeOf<typeof recovery>;
 
 /** The bytes that the service signs. No certificate and no COSE structure begins like them. */
 export function signedBytes(page: Page): Uint8Array {
@@ -123,17 +162,23 @@ export function writePage(page: Page, sign: (bytes: Uint8Array) => Uint8Array): 
   return `${unsigned.slice(0, -1)},"signature":"${base64(sign(utf8(unsigned)))}"}`;
 }
 
-function unsignedText(page: Page): string {
+export function unsignedText(page: Page): string {
   const unsigned = { ...page, signature: undefined };
-  return JSON.stringify("key" in unsigned ? keyProof.write(unsigned) : exportPage.write(unsigned));
+  const { format } = page;
+  const json = "key" in unsigned ? KEY_PROOFS.get(format)?.write(unsigned) : EXPORT_PAGES.get(format)?.write(unsigned);
+  return JSON.stringify(json ?? invalid());
 }
 
 /** @throws {ReceiptError} `too-large`, `malformed`. */
-export function readPage<P extends Page>(field: Field<P>, format: string, given: Uint8Array | string): P {
+export function readPage<P extends Page>(formats: Formats<P>, given: Uint8Array | string): P {
   const json = readJson(given);
-  if (json.format !== format) {
-    const isOther = json.format === PROOF_FORMAT || json.format === EXPORT_FORMAT;
-    throw malformed(isOther ? `it has the format ${String(json.format)}` : `it does not have the format ${format}`);
+  const { format } = json;
+  const field = formats.get(format);
+  if (field === undefined) {
+    if (KEY_PROOFS.has(format) || EXPORT_PAGES.has(format)) throw malformed(`it has the format ${String(format)}`);
+    const isLater = typeof format === "string" && /^sealane\/(proof|export)\/[1-9]\d{0,3}$/.test(format);
+    const advice = isLater ? ". Use a newer release of Sealane" : "";
+    throw malformed(`it does not have the format ${[...formats.keys()].join(" or ")}${advice}`);
   }
   try {
     return field.read(json);

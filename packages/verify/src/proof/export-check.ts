@@ -1,43 +1,13 @@
 /** Verifies the changes of a map in a period, page by page (docs/spec/proofs.md §5.2). */
+
 import { equalBytes, formatTxId, type TxId } from "@sealane/wire";
 import { compareBytes } from "./bytes.js";
-import {
-  EXPORT_FORMAT,
-  type ExportPage,
-  exportPage,
-  type OpenedStamp,
-  type OpenedTransaction,
-  readPage,
-} from "./document.js";
+import { confirmExport } from "./confirm.js";
+import { EXPORT_PAGES, type ExportPage, type OpenedStamp, type OpenedTransaction, readPage } from "./document.js";
 import { falseProof } from "./errors.js";
-import {
-  type Anchor,
-  type Basis,
-  PageCheck,
-  type ProofOptions,
-  type ProvenChange,
-  provenChange,
-} from "./page-check.js";
-
-export interface ExportFacts extends Anchor {
-  readonly map: string;
-  /** The export has the keys that begin so. Empty for the whole map. */
-  readonly prefix: Uint8Array;
-  /** The period, in ms since 1970. It ends before `until`. */
-  readonly since: number;
-  readonly until: number;
-  readonly changes: number;
-  /**
-   * Who vouches that no change of the period is missing. The ledger can do so only for a whole map
-   * that has changed again after the period. For a whole map, it always shows that none is missing
-   * between the first and the last.
-   */
-  readonly basis: Basis;
-  /** False if the period had not ended at `issuedAt`. More changes may have followed. */
-  readonly isOver: boolean;
-  /** Whether the period may hold entries without a stamp. The export cannot show their changes. */
-  readonly hasOlder: boolean;
-}
+import type { ExportFacts, ProvenChange } from "./facts.js";
+import { PageCheck, type ProofOptions, provenChange } from "./page-check.js";
+import { checkRecoveries } from "./recoveries.js";
 
 /** The last transaction so far. */
 interface Listed {
@@ -58,15 +28,19 @@ interface Listed {
  * const { changes, basis } = await check.end(); // only now are the rows proven
  */
 export class ExportCheck {
+  readonly #options: ProofOptions;
   readonly #pages: PageCheck;
   #page: ExportPage | undefined;
   #listed: Listed | undefined;
   #changes = 0;
   #hasStart = false;
+  /** The view of the last transaction before the period. */
+  #viewBefore: number | undefined;
   /** Stays set if a page fails. */
   #isAdding = false;
 
   constructor(options: ProofOptions) {
+    this.#options = options;
     this.#pages = new PageCheck(options);
   }
 
@@ -84,7 +58,7 @@ export class ExportCheck {
   async add(json: Uint8Array | string): Promise<readonly ProvenChange[]> {
     this.#requireSound();
     this.#isAdding = true;
-    const page = readPage(exportPage, EXPORT_FORMAT, json);
+    const page = readPage(EXPORT_PAGES, json);
     if (page.cursor !== this.cursor) throw falseProof("a page is missing, repeated or out of order");
     if (!isSameExport(this.#page ?? page, page)) throw falseProof("a page belongs to another export");
     await this.#pages.add(page);
@@ -100,13 +74,15 @@ export class ExportCheck {
     const page = this.#page;
     if (page === undefined || page.next !== undefined) throw falseProof("its last pages are missing");
     this.#requireWhole(page);
-    const { anchor, word } = await this.#pages.end(page);
+    const rooted = await this.#pages.end(page);
     const { map, prefix, since, until, issuedAt } = page;
     const hasEnd = this.#listed !== undefined && this.#listed.time >= until;
-    const basis = prefix.length === 0 && this.#hasStart && hasEnd ? "ledger" : word;
+    const basis = prefix.length === 0 && this.#hasStart && hasEnd ? "ledger" : rooted.word;
     const isOver = hasEnd || until <= issuedAt;
-    return {
-      ...anchor,
+    const views = { first: this.#viewBefore, last: hasEnd ? this.#listed?.txId.view : undefined };
+    const facts: ExportFacts = {
+      ...rooted.anchor,
+      ...(await checkRecoveries(this.#options.crypto, page, rooted, views)),
       map,
       prefix,
       since,
@@ -116,6 +92,7 @@ export class ExportCheck {
       isOver,
       hasOlder: page.hasOlder === true,
     };
+    return confirmExport(facts, this.#options.reference);
   }
 
   #follow(page: ExportPage, { txId, stamp }: OpenedTransaction): ProvenChange[] {
@@ -126,6 +103,7 @@ export class ExportCheck {
     const before = this.#listed;
     const continues = before?.txId.seqno === txId.seqno;
     if (!continues) this.#begin(page, stamp);
+    if (time < since) this.#viewBefore = txId.view;
     const isInside = since <= time && time < until;
     if (isInside ? shown.length === 0 : shown.length > 0) throw falseProof("it lists changes of another period");
     const expected = continues ? before.end : 0;

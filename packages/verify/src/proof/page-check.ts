@@ -6,77 +6,39 @@
  * an operator cannot change it once somebody else has that root. All else is the word of the key
  * that signed the page.
  */
-import { concatBytes, equalBytes, formatTxId, fromUtf8, hex, type TxId, utf8, WireError } from "@sealane/wire";
-import { type LateHash, lateLedgerJoin } from "../merkle/hash-rules.js";
-import { DIGEST_BYTES, Frontier } from "../merkle/tree.js";
+
+import { equalBytes, fromUtf8, hex, type TxId, WireError } from "@sealane/wire";
 import { readKey } from "../receipt/certificates.js";
+import { checkReceipt } from "../receipt/confirm-receipt.js";
 import { consistencyIn, type Trust, trustedKey, verifyConsistencyReceipt } from "../receipt/consistency-receipt.js";
 import { ReceiptError } from "../receipt/errors.js";
-import { leafOf } from "../receipt/fold.js";
-import { decideStanding, type KeyHistory, knownKeys, type Standing } from "../standing.js";
-import {
-  type HiddenContent,
-  type OpenedChange,
-  type OpenedStamp,
-  type OpenedTransaction,
-  type Page,
-  signedBytes,
-} from "./document.js";
+import { decideStanding, type KeyHistory, knownKeys } from "../standing.js";
+import { type OpenedChange, type OpenedStamp, type Page, signedBytes } from "./document.js";
 import { falseProof, malformed } from "./errors.js";
-import { changeBytes, headBytes, hiddenBytes, mapBytes } from "./preimages.js";
-
-const NO_CLAIMS = new Uint8Array(DIGEST_BYTES);
+import type { Anchor, Basis, ProvenChange, Reference } from "./facts.js";
+import { Leaves } from "./leaves.js";
 
 /** For a proof of a former key, `consistency` is the consistency receipt of its `rootTxId`. */
-export interface ProofOptions extends Trust, KeyHistory {}
-
-/**
- * Who vouches that no change is missing:
- * - `ledger`: links in the ledger. They were fixed when the changes were written.
- * - `service`: the current key of the service, when it made the proof.
- * - `former-key`: a key that the service has given up. Somebody else may have it.
- * - `none`: a key that you do not know.
- */
-export type Basis = "ledger" | "service" | "former-key" | "none";
-
-export interface ProvenChange {
-  readonly txId: TxId;
-  /** When the primary wrote it, in ms since 1970. */
-  readonly time: number;
-  /** Undefined if the application knew no caller, or the service made the change itself. */
-  readonly caller: string | undefined;
-  readonly map: string;
-  readonly key: Uint8Array;
-  /** Undefined if the change removed the key. */
-  readonly value: Uint8Array | undefined;
+export interface ProofOptions extends Trust, KeyHistory {
+  /** Answers the file's question again. It confirms or refutes what the root does not show. */
+  readonly reference?: Reference | undefined;
 }
 
-/** The root on which a proof rests, and who signed it. */
-export interface Anchor {
-  /** With `former`, **a thief of that key could have made the proof.** */
-  readonly standing: Standing;
-  /** The hex SHA-256 of the key that signed the proof. */
-  readonly serviceId: string;
-  readonly root: Uint8Array;
-  /** The signature transaction that has this root. */
-  readonly rootTxId: TxId;
-  /** A consistency receipt for that root, in base64. */
-  readonly receipt: string;
-  /** When the proof was made, in ms since 1970. */
-  readonly issuedAt: number;
-  /** The newest committed transaction at that moment. */
-  readonly last: TxId;
+/** What the word of the key that signed the pages is worth, and their root. */
+interface Rooted {
+  readonly anchor: Anchor;
+  readonly word: Basis;
 }
 
 export class PageCheck {
   readonly #options: ProofOptions;
-  readonly #ledger: Frontier<LateHash>;
+  readonly #leaves: Leaves;
+  /** The key that has signed the pages so far. It is empty if they are unsigned. */
   #service: Uint8Array | undefined;
-  #previous: { readonly txId: TxId; readonly leaf: Uint8Array } | undefined;
 
   constructor(options: ProofOptions) {
     this.#options = options;
-    this.#ledger = new Frontier(lateLedgerJoin(options.crypto));
+    this.#leaves = new Leaves(options.crypto);
   }
 
   /**
@@ -84,45 +46,25 @@ export class PageCheck {
    * they belong there.
    */
   async add(page: Page): Promise<void> {
-    const { crypto, consistency, identities, ledger } = this.#options;
-    const { service, signature } = page;
-    const key = readKey(service);
-    if (key === undefined || signature?.length !== 2 * key.fieldBytes) throw malformed("it has no valid signature");
-    if (!(await crypto.verify(key, key.hash, signedBytes(page), signature)))
-      throw new ReceiptError("bad-signature", "the proof was changed after the service signed it");
-    if (this.#service === undefined) {
-      const isTrusted = (await trustedKey(this.#options, hex(await crypto.sha256(service)))) !== undefined;
-      if (!isTrusted && (consistency ?? identities ?? ledger) === undefined) throw otherService();
-    } else if (!equalBytes(this.#service, service)) throw falseProof("different keys signed its pages");
+    if (page.service !== undefined || page.signature !== undefined) await this.#checkSignature(page);
+    const { service = new Uint8Array() } = page;
+    if (!equalBytes(this.#service ?? service, service)) throw falseProof("different keys signed its pages");
     this.#service = service;
-
-    for (const transaction of page.transactions) {
-      const { txId, hashes } = transaction;
-      const leaf = await this.#leafOf(transaction, utf8(page.map));
-      // A long transaction continues on the next page.
-      if (this.#previous?.txId.seqno === txId.seqno && hashes.length === 0) {
-        if (!equalBytes(this.#previous.leaf, leaf)) throw falseProof(`it has ${formatTxId(txId)} in two forms`);
-        continue;
-      }
-      if (!this.#ledger.skipTo(txId.seqno, hashes)) throw misplaced();
-      this.#ledger.push(leaf);
-      this.#previous = { txId, leaf };
-    }
+    if (page.recoveries !== undefined && page.root === undefined) throw malformed("it has recoveries without a root");
+    for (const transaction of page.transactions) await this.#leaves.add(transaction, page.map);
   }
 
-  /**
-   * @param page - The last one.
-   * @returns The root, and what the word of the key that signed the pages is worth.
-   */
-  async end({ root: given, service, issuedAt, last }: Page): Promise<{ anchor: Anchor; word: Basis }> {
+  /** @param page - The last one. */
+  async end(page: Page): Promise<Rooted> {
+    const { root: given, service, issuedAt, last } = page;
+    if (given === undefined) throw noRoot();
+    if (service === undefined) return this.#endUnsigned(page, given);
+    const { receipt, hashes, txId } = given;
+    if (txId !== undefined || consistencyIn(receipt) === undefined) throw noRoot();
     const { crypto } = this.#options;
-    if (given === undefined || consistencyIn(given.receipt) === undefined) throw malformed("it has no signed root");
-    const { receipt, hashes } = given;
     const signed = await verifyConsistencyReceipt(receipt, { crypto, serviceCertificate: service });
     const { root, txId: rootTxId, serviceId } = signed;
-    if (!equalBytes(await rootAt(this.#ledger, rootTxId.seqno, hashes), root))
-      throw falseProof("its changes are not those of the signed ledger");
-    if (last.seqno < rootTxId.seqno) throw falseProof("its root is newer than the last commit");
+    await this.#requireRoot(root, rootTxId, hashes, last);
 
     const keys = await knownKeys(root, this.#options);
     const standing = decideStanding([serviceId], rootTxId, keys)?.standing;
@@ -132,40 +74,33 @@ export class PageCheck {
     return { anchor, word: keys.formerIds === undefined ? "none" : "former-key" };
   }
 
-  async #leafOf(transaction: OpenedTransaction, map: Uint8Array): Promise<Uint8Array> {
-    const { txId, writeSetDigest, claimsDigest = NO_CLAIMS, nonce, stamp } = transaction;
-    const digits = stamp === undefined ? nonce : await this.#commitmentOf(stamp, map);
-    if (digits === undefined || (stamp && nonce)) throw malformed("a transaction needs a stamp or a nonce");
-    const commitEvidence = `ce:${formatTxId(txId)}:${hex(digits)}`;
-    return leafOf(this.#options.crypto, { writeSetDigest, commitEvidence, claimsDigest });
+  /** docs/spec/proofs.md §5.4. */
+  async #endUnsigned({ issuedAt, last }: Page, given: NonNullable<Page["root"]>): Promise<Rooted> {
+    const { receipt, hashes, txId: rootTxId } = given;
+    if (rootTxId === undefined) throw noRoot();
+    const { facts, signed } = await checkReceipt(receipt, this.#options);
+    const { root, standing, transactionId } = facts;
+    // Anyone can make a signature that fits some digest. A transaction's receipt shows its preimage.
+    if (transactionId === undefined || transactionId.seqno >= rootTxId.seqno) throw noRoot();
+    await this.#requireRoot(root, rootTxId, hashes, last);
+    const [serviceId = ""] = signed ? [signed.serviceId] : (await knownKeys(root, this.#options)).currentIds;
+    return { anchor: { standing, serviceId, root, rootTxId, receipt, issuedAt, last, isUnsigned: true }, word: "none" };
   }
 
-  async #commitmentOf({ time, caller, maps, previous, changes }: OpenedStamp, map: Uint8Array): Promise<Uint8Array> {
-    const leaves: Uint8Array[] = [];
-    for (const { key, value, previous: link } of changes.shown)
-      leaves.push(await this.#hash(changeBytes(link, await this.#digestOf(value), key)));
-    const mapLeaf = await this.#hash(mapBytes(previous, changes.count, await this.#rootOf(changes, leaves), map));
-    const callerDigest = await this.#digestOf(caller);
-    const mapsRoot = await this.#rootOf(maps, [mapLeaf]);
-    return this.#hash(headBytes(time, maps.count, callerDigest, mapsRoot));
+  async #requireRoot(root: Uint8Array, rootTxId: TxId, hashes: readonly Uint8Array[], last: TxId): Promise<void> {
+    await this.#leaves.requireRoot(root, rootTxId.seqno, hashes);
+    if (last.seqno < rootTxId.seqno) throw falseProof("its root is newer than the last commit");
   }
 
-  #rootOf({ count, first, before, after }: OpenedStamp["maps"], leaves: Uint8Array[]): LateHash {
-    const tree = new Frontier(lateLedgerJoin(this.#options.crypto));
-    if (!tree.skipTo(first, before)) throw misplaced();
-    for (const leaf of leaves) tree.push(leaf);
-    return rootAt(tree, count, after);
-  }
-
-  #digestOf({ salt, is, digest }: HiddenContent): LateHash {
-    if (salt !== undefined && digest === undefined) return this.#hash(hiddenBytes(salt, is));
-    if (salt === undefined && is === undefined && digest !== undefined) return digest;
-    throw malformed("a value needs a salt or a digest");
-  }
-
-  /** Copies the bytes, because another verification may overwrite them before they are hashed. */
-  #hash(shared: Uint8Array): LateHash {
-    return this.#options.crypto.sha256(concatBytes(shared));
+  async #checkSignature(page: Page): Promise<void> {
+    const { crypto, consistency, identities, ledger } = this.#options;
+    const { service = new Uint8Array(), signature } = page;
+    const key = readKey(service);
+    if (key === undefined || signature?.length !== 2 * key.fieldBytes) throw malformed("it has no valid signature");
+    if (!(await crypto.verify(key, key.hash, signedBytes(page), signature)))
+      throw new ReceiptError("bad-signature", "the proof was changed after the service signed it");
+    if (this.#service !== undefined || (consistency ?? identities ?? ledger) !== undefined) return;
+    if ((await trustedKey(this.#options, hex(await crypto.sha256(service)))) === undefined) throw otherService();
   }
 }
 
@@ -180,16 +115,8 @@ export function provenChange(map: string, txId: TxId, stamp: OpenedStamp, { key,
   }
 }
 
-/** Completes a tree to `size` leaves with these hashes. */
-function rootAt(tree: Frontier<LateHash>, size: number, hashes: readonly Uint8Array[]): LateHash {
-  if (!tree.skipTo(size, hashes)) throw misplaced();
-  const root = tree.root();
-  if (root === undefined) throw falseProof("it has an empty tree");
-  return root;
-}
-
-function misplaced(): ReceiptError {
-  return falseProof("its hashes do not fit their places");
+function noRoot(): ReceiptError {
+  return malformed("it has no signed root");
 }
 
 function otherService(): ReceiptError {

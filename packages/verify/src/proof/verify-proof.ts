@@ -1,43 +1,22 @@
 /** Verifies the proof of what a key held at some moment (docs/spec/proofs.md §5.1). */
-import { equalBytes, fieldsOf, type TxId } from "@sealane/wire";
+
+import { equalBytes, fieldsOf } from "@sealane/wire";
+import { readTxId } from "../cose/tx-id-text.js";
 import { consistencyIn } from "../receipt/consistency-receipt.js";
+import { confirmProof } from "./confirm.js";
 import {
-  keyProof,
+  KEY_PROOFS,
   type Moment,
   membersIn,
   type OpenedChange,
   type OpenedStamp,
   type OpenedTransaction,
-  PROOF_FORMAT,
   readPage,
 } from "./document.js";
 import { falseProof } from "./errors.js";
-import {
-  type Anchor,
-  type Basis,
-  PageCheck,
-  type ProofOptions,
-  type ProvenChange,
-  provenChange,
-} from "./page-check.js";
-
-export interface ProofFacts extends Anchor {
-  readonly map: string;
-  readonly key: Uint8Array;
-  /** The moment that the proof is about. Undefined means `last`. */
-  readonly at: Moment | undefined;
-  /** The last change until then. Undefined if there was none, or if `older` is set. */
-  readonly change: ProvenChange | undefined;
-  /**
-   * The service says that this transaction has the last change. Its entry has no stamp, so the
-   * proof shows only that it is committed, and no key, value, caller or time.
-   */
-  readonly older: TxId | undefined;
-  /** The first change after that moment. The proof hides its value and its caller. */
-  readonly next: { readonly txId: TxId; readonly time: number } | undefined;
-  /** Who vouches that the key had no other change between `change` and `at`. */
-  readonly basis: Basis;
-}
+import type { Anchor, ProofFacts } from "./facts.js";
+import { PageCheck, type ProofOptions, provenChange } from "./page-check.js";
+import { checkRecoveries } from "./recoveries.js";
 
 /**
  * Verifies a proof without a node and without a clock. Compare `map`, `key` and `at` in the result
@@ -49,10 +28,10 @@ export interface ProofFacts extends Anchor {
  * const { change } = await verifyProof(text, { crypto: webCrypto(crypto.subtle), serviceCertificate });
  */
 export async function verifyProof(proof: Uint8Array | string, options: ProofOptions): Promise<ProofFacts> {
-  const page = readPage(keyProof, PROOF_FORMAT, proof);
+  const page = readPage(KEY_PROOFS, proof);
   const check = new PageCheck(options);
   await check.add(page);
-  const { anchor, word } = await check.end(page);
+  const rooted = await check.end(page);
 
   const { map, key, at, transactions } = page;
   const until = transactions.filter((each) => !isAfter(each, at));
@@ -69,12 +48,16 @@ export async function verifyProof(proof: Uint8Array | string, options: ProofOpti
   const isGap = link !== undefined && change?.value !== undefined && link !== change.txId.seqno;
   if (isGap) throw falseProof("another change of the key came between");
   const isLinked = link === (last?.txId.seqno ?? 0);
-  return { ...anchor, map, key, at, change, older, next, basis: isLinked ? "ledger" : word };
+  const isAtChange = at !== undefined && "txId" in at && at.txId.seqno === last?.txId.seqno;
+  const views = { first: last?.txId.view, last: (isAtChange ? last : following)?.txId.view };
+  const recoveries = await checkRecoveries(options.crypto, page, rooted, views);
+  const basis = isLinked ? "ledger" : rooted.word;
+  return confirmProof({ ...rooted.anchor, map, key, at, change, older, next, basis, ...recoveries }, options.reference);
 }
 
 /** Whether a file has the form of a proof. It may still be false. */
 export function isProof(given: Uint8Array | string): boolean {
-  return membersIn(given).format === PROOF_FORMAT;
+  return KEY_PROOFS.has(membersIn(given).format);
 }
 
 /**
@@ -82,10 +65,10 @@ export function isProof(given: Uint8Array | string): boolean {
  * it to fetch the consistency receipt, or to look for the root in a ledger or a witnessed log.
  */
 export function anchorOf(given: Uint8Array | string): Pick<Anchor, "receipt" | "rootTxId"> | undefined {
-  const { receipt } = fieldsOf(membersIn(given).root);
+  const { receipt, txId } = fieldsOf(membersIn(given).root);
   if (typeof receipt !== "string") return undefined;
-  const cose = consistencyIn(receipt);
-  return cose && { receipt, rootTxId: cose.header.txId };
+  const rootTxId = typeof txId === "string" ? readTxId(txId) : consistencyIn(receipt)?.header.txId;
+  return rootTxId && { receipt, rootTxId };
 }
 
 function isAfter({ txId, stamp }: OpenedTransaction, at: Moment | undefined): boolean {

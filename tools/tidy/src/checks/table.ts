@@ -248,6 +248,8 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/crypto/input",
         "@sealane/crypto/native",
         "@sealane/ledger/append",
+        "@sealane/ledger/proof",
+        "@sealane/ledger/receipt",
         "@sealane/node",
         "@sealane/node/lock",
       ],

@@ -8,6 +8,7 @@ import { Progress } from "../parts.js";
 import { linkTo } from "../route.js";
 import { Changes } from "./changes.js";
 import { History } from "./history.js";
+import { KeptFile } from "./kept-file.js";
 import { Keys } from "./keys.js";
 
 const EVERY_MS = 5_000;
@@ -56,6 +57,7 @@ export function Data({ name }: { readonly name: string | undefined }) {
             see them with <code>browse</code> in <code>defineApp</code>, and start the console as such a user.
           </p>
         )}
+        <KeptFile />
       </div>
     </div>
   );

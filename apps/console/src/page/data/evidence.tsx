@@ -1,5 +1,5 @@
 /** Saves a proof or an auditor's file, and says what it shows. */
-import type { Evidence, Fields } from "../../views.js";
+import type { Answers, Evidence, Fields } from "../../views.js";
 import { type Loaded, useAction } from "../ask.js";
 import { Problem } from "../parts.js";
 
@@ -12,7 +12,11 @@ export function useEvidence(name: "proof" | "audit") {
   return { ...loaded, isBusy, save };
 }
 
-export function EvidenceView({ of: { answer, problem } }: { readonly of: Loaded<Evidence> }) {
+export function EvidenceView({
+  of: { answer, problem },
+}: {
+  readonly of: Loaded<Answers["kept"] & Partial<Evidence>>;
+}) {
   return (
     <>
       <Problem text={problem} />
@@ -40,10 +44,12 @@ export function EvidenceView({ of: { answer, problem } }: { readonly of: Loaded<
                 {text}
               </p>
             ))}
-            <p class="muted">
-              Anyone with the service certificate can check the download:{" "}
-              <code>sealane proof verify {answer.fileName}</code>
-            </p>
+            {answer.fileName !== undefined && (
+              <p class="muted">
+                Anyone with the service certificate can check the download:{" "}
+                <code>sealane proof verify {answer.fileName}</code>
+              </p>
+            )}
           </div>
         )}
       </div>

@@ -2,7 +2,7 @@
 
 import type { AuditRow } from "@sealane/verify/parts";
 import { iso, shownBytes } from "@sealane/verify/parts";
-import { formatTxId } from "@sealane/wire";
+import { formatTxId, migrationOf } from "@sealane/wire";
 
 /** Plain text of a user, or a word of ours with the text that it explains. */
 export type Cell = string | { readonly mark: string; readonly text: string };
@@ -13,7 +13,7 @@ const EMPTY: Cell = { mark: "empty", text: "" };
 
 export function rowOf({ time, caller, key, value, txId, absent }: AuditRow): Row {
   const content = value === undefined ? { mark: absent ?? "removed", text: "" } : cellOf(value);
-  return [iso(time), caller ?? NO_CALLER, cellOf(key), content, formatTxId(txId)];
+  return [iso(time), callerCell(caller), cellOf(key), content, formatTxId(txId)];
 }
 
 /** The rows that contain every word of the query, in upper or lower case. */
@@ -21,6 +21,11 @@ export function search(rows: readonly Row[], query: string): readonly Row[] {
   const words = (query.match(/\S+/g) ?? []).map((word) => new RegExp(word.replace(/[$(-+.?[-^{-}]/g, "\\$&"), "iu"));
   const has = (cell: Cell, word: RegExp) => word.test(typeof cell === "string" ? cell : `${cell.mark} ${cell.text}`);
   return rows.filter((row) => words.every((word) => row.some((cell) => has(cell, word))));
+}
+
+function callerCell(caller: string | undefined): Cell {
+  const migration = migrationOf(caller);
+  return migration === undefined ? (caller ?? NO_CALLER) : { mark: "migration", text: migration };
 }
 
 function cellOf(bytes: Uint8Array): Cell {

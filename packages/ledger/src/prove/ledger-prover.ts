@@ -1,0 +1,249 @@
+/**
+ * Makes proofs and exports from the files of a ledger, when no service is left
+ * (docs/spec/proofs.md §5.4). It verifies the whole ledger first, and keeps only a few numbers.
+ */
+import type { CryptoSuite } from "@sealane/crypto";
+import { isOtherSigner, type Moment, membersIn, suiteCrypto, verifyReceipt } from "@sealane/verify/parts";
+import { equalBytes, formatTxId, type TxId } from "@sealane/wire";
+import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
+import type { LedgerSource } from "../chunks/ledger-source.js";
+import { type DecodedEntry, decodeEntry } from "../entry/decode-entry.js";
+import { isSignatureEntry } from "../entry/is-signature-entry.js";
+import type { LedgerSecrets } from "../entry/ledger-secrets.js";
+import { writesOf } from "../entry/order.js";
+import { FORMER_SERVICES_TABLE } from "../entry/service-tables.js";
+import { timeOf } from "../entry/stamp.js";
+import { LedgerError } from "../errors.js";
+import { verifiedEntries } from "../verify/verify-ledger.js";
+import { receiptOf } from "./build-receipt.js";
+import { type ExportQuestion, makeExportPage } from "./make-export.js";
+import { makeKeyProof } from "./make-proof.js";
+import type { KeylessProver, Making } from "./page-maker.js";
+
+/** A page reads in order, and looks at one signature for each level of the tree. */
+const WINDOWS_MAX = 8;
+const WINDOW_BYTES = 1_048_576;
+
+export interface LedgerProverOptions {
+  readonly suite: CryptoSuite;
+  readonly secrets: LedgerSecrets;
+  /** The service (PEM) that must have signed last. */
+  readonly serviceCertificate: string;
+  /** Entries up to this seqno are committed, besides those in committed chunks. */
+  readonly committed: number;
+}
+
+/** A proof or an export, with the part of the ledger that it is about. */
+export interface FromLedger<T> {
+  readonly made: T;
+  /** The last signature that is known to be committed, and the time of the last entry before it. */
+  readonly last: TxId;
+  readonly time: number;
+  /** How many later transactions are signed, but not known to be committed. */
+  readonly undecided: number;
+  readonly hasMap: boolean;
+}
+
+/** What a walk knows after some entry. */
+interface Survey {
+  firstStamp?: { readonly seqno: number; readonly time: number };
+  time: number;
+  recoveries: readonly TxId[];
+  /** The seqnos of the last transaction, of the map's last change, and of two changes of the key. */
+  transaction: number;
+  lastChange: number;
+  change: number;
+  next: number;
+  /** The first transaction whose receipt the given certificate endorses, or 0. */
+  endorsed: number;
+}
+
+/**
+ * A moment after the ledger's end gives the proof for its end, which has no `at`.
+ * @throws {LedgerError} `not-found`, `not-committed`, or the code of what is wrong with the ledger.
+ */
+export async function proveKey(
+  source: LedgerSource,
+  { map, key, at }: { readonly map: string; readonly key: Uint8Array; readonly at: Moment | undefined },
+  options: LedgerProverOptions,
+): Promise<FromLedger<string>> {
+  const { survey, prover, reader, ...found } = await surveyOf(source, { map, key, at }, options);
+  const { firstStamp, recoveries } = survey;
+  if (at !== undefined && "txId" in at) {
+    const entry = at.txId.seqno > found.last.seqno ? undefined : await reader.entry(at.txId.seqno);
+    if (entry?.view !== at.txId.view)
+      throw new LedgerError("not-found", `the ledger has no committed transaction ${formatTxId(at.txId)}`);
+  } else if (at !== undefined && (firstStamp === undefined || (firstStamp.seqno > 1 && at.time < firstStamp.time)))
+    throw new LedgerError("not-found", "the entries of that time are from a release that kept no times");
+  const isLate = at !== undefined && "time" in at && at.time > found.time;
+  const [change, next] = [await reader.entry(survey.change), await reader.entry(survey.next)];
+  const question = { map, key, at: isLate ? undefined : at, change, next, recoveries };
+  return { ...found, made: await reader.run(makeKeyProof(prover, question)) };
+}
+
+/**
+ * @param period - Without `until`, it ends with the ledger.
+ * @throws As `proveKey` does.
+ */
+export async function provePeriod(
+  source: LedgerSource,
+  period: Pick<ExportQuestion, "map" | "prefix" | "since"> & { readonly until: number | undefined },
+  options: LedgerProverOptions,
+): Promise<FromLedger<AsyncGenerator<string, void>>> {
+  const { survey, prover, reader, ...found } = await surveyOf(source, period, options);
+  const { lastChange, firstStamp, recoveries } = survey;
+  const question = { ...period, until: period.until ?? found.time + 1, lastChange, firstStamp, recoveries };
+  async function* pages(): AsyncGenerator<string, void> {
+    for (let cursor: unknown; ; ) {
+      const page = await reader.run(makeExportPage(prover, { ...question, cursor: cursor?.toString() }));
+      yield page;
+      cursor = membersIn(page).next;
+      if (cursor === undefined) return;
+    }
+  }
+  return { ...found, made: pages() };
+}
+
+async function surveyOf(
+  source: LedgerSource,
+  question: { readonly map: string; readonly key?: Uint8Array; readonly at?: Moment | undefined },
+  options: LedgerProverOptions,
+) {
+  const { suite, secrets, serviceCertificate } = options;
+  const files = await source.files();
+  const fixed = { files: async () => files };
+  const chunks = orderChunks(files);
+  const first = chunks[0]?.first ?? 1;
+  if (first > 1) throw new LedgerError("gap", `the ledger starts with entry ${first}, and a proof needs its beginning`);
+  const committed = Math.max(options.committed, chunks.findLast((chunk) => chunk.committed)?.last ?? 0);
+
+  const now: Survey = { time: 0, recoveries: [], transaction: 0, lastChange: 0, change: 0, next: 0, endorsed: 0 };
+  let known: { readonly survey: Survey; readonly last: TxId } | undefined;
+  let unsigned: DecodedEntry | undefined;
+  let strange: string | undefined;
+  const counts = { later: 0, undecided: 0 };
+  const walk = verifiedEntries(fixed, { suite, secrets, serviceCertificate });
+  let step = await walk.next();
+  for (; step.done !== true; step = await walk.next()) {
+    const { entry } = step.value;
+    if (!entry.isSignature) {
+      note(now, entry, question);
+      counts.later += 1;
+      // The walk uses the memory of an entry again.
+      if (now.endorsed === 0) unsigned ??= decodeEntry(suite, secrets, entry.bytes.slice());
+      continue;
+    }
+    const certificate = entry.signature?.cert;
+    if (unsigned !== undefined && certificate !== strange) {
+      if (await isEndorsed(unsigned, entry, options)) now.endorsed = unsigned.seqno;
+      else strange = certificate;
+    }
+    unsigned = undefined;
+    if (entry.seqno <= committed) {
+      known = { survey: { ...now }, last: { view: entry.view, seqno: entry.seqno } };
+      counts.later = 0;
+    }
+    counts.undecided = counts.later;
+  }
+  const result = step.value;
+  if (!result.ok) throw new LedgerError(result.code, `entry ${result.at.seqno} (${result.at.file}): ${result.message}`);
+  if (known === undefined || known.survey.endorsed === 0)
+    throw new LedgerError("not-committed", "no transaction under the last key of the service is known to be committed");
+  const { survey, last } = known;
+  const endorsed = { first: survey.endorsed, last: survey.transaction };
+  const prover: KeylessProver = { suite, secrets, committed: last, now: survey.time, endorsed };
+  const reader = new Reader(fixed, options);
+  return {
+    survey,
+    prover,
+    reader,
+    last,
+    time: survey.time,
+    undecided: counts.undecided,
+    hasMap: survey.lastChange > 0,
+  };
+}
+
+function note(survey: Survey, entry: DecodedEntry, { map, key, at }: Parameters<typeof surveyOf>[1]): void {
+  const { view, seqno, writeSet } = entry;
+  const time = timeOf(writeSet);
+  if (time !== undefined) {
+    survey.firstStamp ??= { seqno, time };
+    survey.time = time;
+  }
+  survey.transaction = seqno;
+  if (writesOf(writeSet, FORMER_SERVICES_TABLE)?.some(([, record]) => membersIn(record).cert !== undefined))
+    survey.recoveries = [...survey.recoveries, { view, seqno }];
+  const changes = writeSet.find(({ name }) => name === map);
+  if (changes === undefined) return;
+  survey.lastChange = seqno;
+  if (key === undefined || survey.next > 0) return;
+  const isKey = (other: Uint8Array): boolean => equalBytes(other, key);
+  if (!changes.writes.some(([written]) => isKey(written)) && !changes.removes.some(isKey)) return;
+  const isLater = at !== undefined && ("txId" in at ? seqno > at.txId.seqno : (time ?? 0) > at.time);
+  survey[isLater ? "next" : "change"] = seqno;
+}
+
+async function isEndorsed(
+  entry: DecodedEntry,
+  signature: DecodedEntry,
+  options: LedgerProverOptions,
+): Promise<boolean> {
+  const { suite, secrets, serviceCertificate } = options;
+  const { json } = receiptOf(entry, signature, { suite, secrets });
+  try {
+    await verifyReceipt(JSON.stringify(json), { crypto: suiteCrypto(suite), serviceCertificate });
+    return true;
+  } catch (error) {
+    if (isOtherSigner(error)) return false;
+    throw error;
+  }
+}
+
+/** Gives a maker the entries that it asks for. */
+class Reader {
+  readonly #source: LedgerSource;
+  readonly #options: LedgerProverOptions;
+  /** Runs of entries. The one that was used last comes first. */
+  #windows: { readonly first: number; readonly entries: readonly Uint8Array[] }[] = [];
+
+  constructor(source: LedgerSource, options: LedgerProverOptions) {
+    this.#source = source;
+    this.#options = options;
+  }
+
+  async run<T>(making: Making<T>): Promise<T> {
+    let step = making.next();
+    while (step.done !== true) step = making.next(await this.entry(step.value.at, step.value.type === "signature"));
+    return step.value;
+  }
+
+  async entry(from: number, isSignature = false): Promise<DecodedEntry | undefined> {
+    if (from === 0) return undefined;
+    for (let at = from; ; at++) {
+      const bytes = await this.#bytesAt(at);
+      if (bytes === undefined) return undefined;
+      if (!isSignature || isSignatureEntry(bytes))
+        return decodeEntry(this.#options.suite, this.#options.secrets, bytes);
+    }
+  }
+
+  async #bytesAt(at: number): Promise<Uint8Array | undefined> {
+    const kept = this.#windows.find(({ first, entries }) => first <= at && at < first + entries.length);
+    const window = kept ?? { first: at, entries: await this.#read(at) };
+    if (window !== this.#windows[0])
+      this.#windows = [window, ...this.#windows.filter((other) => other !== window)].slice(0, WINDOWS_MAX);
+    return window.entries[at - window.first];
+  }
+
+  async #read(from: number): Promise<Uint8Array[]> {
+    const entries: Uint8Array[] = [];
+    let room = WINDOW_BYTES;
+    for await (const { bytes } of entriesFrom(this.#source, from)) {
+      entries.push(bytes);
+      room -= bytes.length;
+      if (room <= 0) break;
+    }
+    return entries;
+  }
+}

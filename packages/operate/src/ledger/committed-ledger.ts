@@ -1,0 +1,31 @@
+/** Opens a ledger without its service, and finds out how far it is committed. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { LedgerSource } from "@sealane/ledger";
+import { errorCode, fieldsOf } from "@sealane/wire";
+import { OperateError } from "../errors.js";
+import { stoppable } from "../stoppable.js";
+import { backupIn, openLedgerFiles } from "../store/ledger-files.js";
+import { openOwnStore } from "../store/open-store.js";
+
+/** @returns `committed` is a seqno. Committed chunks count too, even if they end later. */
+export async function openCommitted(
+  location: string,
+  signal: AbortSignal | undefined,
+): Promise<{ readonly source: LedgerSource; readonly committed: number }> {
+  const source = stoppable((await openLedgerFiles(location)).ledger, signal);
+  const isBackup = (await backupIn(await openOwnStore(location))) !== undefined;
+  return { source, committed: isBackup ? Number.MAX_SAFE_INTEGER : await notedByNode(location) };
+}
+
+async function notedByNode(directory: string): Promise<number> {
+  const path = join(directory, "state.json");
+  try {
+    const { commitSeqno } = fieldsOf(JSON.parse(await readFile(path, "utf8")));
+    return typeof commitSeqno === "number" ? commitSeqno : 0;
+  } catch (cause) {
+    if (errorCode(cause) === "ENOENT") return 0; // not the directory of a node
+    const advice = `Name the folder "${join(directory, "ledger")}" instead`;
+    throw new OperateError("bad-state", `"${path}" cannot be read. ${advice}`, { cause });
+  }
+}

@@ -1,0 +1,20 @@
+/** Finds the part of a file that has its root. It verifies nothing. */
+import { readAuditLines } from "./audit-file/lines.js";
+import { type FileContent, identify, identifyChunks } from "./kinds.js";
+import { isContent } from "./options.js";
+import { anchorOf } from "./proof/verify-proof.js";
+
+/**
+ * Returns a proof itself, or the last page of an auditor's file. `Proofs.confirm` of the client and
+ * `confirmWithLedger` of `@sealane/operate` take that.
+ * @returns Empty text for a file that has no such part.
+ * @throws {ReceiptError} `malformed`, `too-large`.
+ */
+export async function anchoredPart(file: FileContent): Promise<Uint8Array | string> {
+  const evidence = isContent(file) ? identify(file) : await identifyChunks(file[Symbol.asyncIterator]());
+  if (evidence?.kind !== "audit-file") return evidence?.content ?? "";
+  let last = "";
+  // The events of an audit log follow their page.
+  for await (const line of readAuditLines(evidence.content)) if (anchorOf(line) !== undefined) last = line;
+  return last;
+}

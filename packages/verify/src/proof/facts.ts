@@ -1,0 +1,145 @@
+/** What a proof or an export shows, and who vouches for each part (docs/spec/proofs.md §5). */
+import type { TxId } from "@sealane/wire";
+import type { Standing } from "../standing.js";
+import type { Moment } from "./document.js";
+
+export interface ProofFacts extends Anchor, Recoveries, Confirmation {
+  readonly map: string;
+  readonly key: Uint8Array;
+  /** The moment that the proof is about. Undefined means `last`. */
+  readonly at: Moment | undefined;
+  /** The last change until then. Undefined if there was none, or if `older` is set. */
+  readonly change: ProvenChange | undefined;
+  /**
+   * The service says that this transaction has the last change. Its entry has no stamp, so the
+   * proof shows only that it is committed, and no key, value, caller or time.
+   */
+  readonly older: TxId | undefined;
+  /** The first change after that moment. The proof hides its value and its caller. */
+  readonly next: { readonly txId: TxId; readonly time: number } | undefined;
+  /** Who vouches that the key had no other change between `change` and `at`. */
+  readonly basis: Basis;
+}
+
+export interface ExportFacts extends Anchor, Recoveries, Confirmation {
+  readonly map: string;
+  /** The export has the keys that begin so. Empty for the whole map. */
+  readonly prefix: Uint8Array;
+  /** The period, in ms since 1970. It ends before `until`. */
+  readonly since: number;
+  readonly until: number;
+  readonly changes: number;
+  /**
+   * Who vouches that no change of the period is missing. The ledger can do so only for a whole map
+   * that has changed again after the period. For a whole map, it always shows that none is missing
+   * between the first and the last.
+   */
+  readonly basis: Basis;
+  /** False if the period had not ended at `issuedAt`. More changes may have followed. */
+  readonly isOver: boolean;
+  /** Whether the period may hold entries without a stamp. The export cannot show their changes. */
+  readonly hasOlder: boolean;
+}
+
+/**
+ * Who vouches that no change is missing:
+ * - `ledger`: links in the ledger. They were fixed when the changes were written.
+ * - `service`: the current key of the service, when it made the proof.
+ * - `former-key`: a key that the service has given up. Somebody else may have it.
+ * - `none`: a key that you do not know, or nobody.
+ */
+export type Basis = "ledger" | "service" | "former-key" | "none";
+
+export interface ProvenChange {
+  readonly txId: TxId;
+  /** When the primary wrote it, in ms since 1970. */
+  readonly time: number;
+  /** Undefined if the application knew no caller, or the service made the change itself. */
+  readonly caller: string | undefined;
+  readonly map: string;
+  readonly key: Uint8Array;
+  /** Undefined if the change removed the key. */
+  readonly value: Uint8Array | undefined;
+}
+
+/** The root on which a proof rests, and who signed it. */
+export interface Anchor {
+  /** With `former`, **a thief of that key could have made the proof.** */
+  readonly standing: Standing;
+  /** The hex SHA-256 of the key that signed the proof. */
+  readonly serviceId: string;
+  readonly root: Uint8Array;
+  /** The signature transaction that has this root. */
+  readonly rootTxId: TxId;
+  /** A consistency receipt for that root, in base64. An unsigned file has a node's receipt. */
+  readonly receipt: string;
+  /** When the proof was made, in ms since 1970. */
+  readonly issuedAt: number;
+  /** The newest committed transaction at that moment. */
+  readonly last: TxId;
+  /**
+   * The file was made from a ledger, without a service. A node has signed its root, but **anyone
+   * can have written `rootTxId`, `issuedAt` and `last`.** `serviceId` is the key that you trust.
+   */
+  readonly isUnsigned?: true;
+}
+
+export interface Recovery {
+  /** The first transaction of the recovered service. */
+  readonly txId: TxId;
+  /**
+   * Writes from `from` to `to`, both included, may be missing. The ledger proves both times, in ms
+   * since 1970. A time is undefined if its entry has no stamp, or could not be read.
+   */
+  readonly from: number | undefined;
+  readonly to: number | undefined;
+  /** Who vouches that it happened. With `ledger`, its entry lies under the file's root. */
+  readonly basis: Basis;
+}
+
+export interface Recoveries {
+  /**
+   * The recoveries that may have lost a change which the file would show, the oldest first. It is
+   * undefined if the file cannot say that, because it has version 1.
+   */
+  readonly recoveries?: readonly Recovery[] | undefined;
+  /** Who vouches that no other recovery belongs into that list. */
+  readonly recoveriesBasis?: Basis | undefined;
+}
+
+/** What a `reference` has added to the facts of a file. */
+export interface Confirmation {
+  /** It has the same changes as the file, and no other. */
+  readonly confirmedBy?: Reference["type"];
+  /** Why it could not say that. */
+  readonly unconfirmed?: string;
+  /**
+   * Recoveries after the file was made. The ledger has no entry between the last one that they kept
+   * and the end of the file's time. Only the file's signer states that there was none.
+   */
+  readonly laterRecoveries?: readonly Recovery[];
+}
+
+/**
+ * A service or a ledger that you trust. `Proofs.confirm` of the client and `confirmWithLedger` of
+ * `@sealane/operate` make one. Its answers are taken on your word.
+ */
+export interface Reference {
+  readonly type: "service" | "ledger";
+  /** For a time that has not come yet, it answers for now. */
+  key(question: { map: string; key: Uint8Array; at: Moment }): Promise<KeyAnswer | NoAnswer>;
+  /** Gives all changes of the period to `onChanges`. */
+  period(
+    question: Pick<ExportFacts, "map" | "prefix" | "since" | "until">,
+    onChanges: (changes: readonly ProvenChange[]) => void,
+  ): Promise<PeriodAnswer | NoAnswer>;
+}
+
+export type KeyAnswer = Pick<ProofFacts, "change" | "older" | "next" | "issuedAt" | "recoveries">;
+
+export type PeriodAnswer = Pick<ExportFacts, "isOver" | "hasOlder" | "issuedAt" | "recoveries">;
+
+export interface NoAnswer {
+  /** Continues the sentence "It was not confirmed: …", and says what to do. */
+  readonly reason: string;
+}
