@@ -291,10 +291,12 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
         const confirmed = await json("proof", "verify", at(name), ...trust, "--with", source);
         expect(confirmed).toMatchObject([{ ok: true, standing: "confirmed", basis: "ledger" }]);
       }
-      // No later change shows that this period is complete.
+      // No later change shows that this period is complete. A node says so, and a ledger needs its
+      // secrets for that.
       const { code, out } = await verify("open.html", "--with", source, "--json");
-      const basis = source === link ? "none" : "former-key";
-      expect([code, JSON.parse(out.join())]).toMatchObject([1, { standing: "confirmed", basis }]);
+      const basis = { [link]: "none", [dataDir]: "former-key", [apiUrl]: "service" }[source];
+      const expected = [source === apiUrl ? 0 : 1, { standing: "confirmed", basis }];
+      expect([code, JSON.parse(out.join())]).toMatchObject(expected);
     }
     const client = connect({ urls: [apiUrl], serviceCertificate: await readFile(trust[1] ?? "", "utf8") });
     await writeFile(

@@ -204,8 +204,7 @@ export class Proofs {
    *
    * For that, the client needs the right to make such a proof: at `endpoint`, or else under
    * `/node/maps`. Without the right, the facts say why in `unconfirmed`.
-   * @param proof - A proof, or the last page of an export. For an auditor's file, give `await
-   * anchoredPart(file)` of `@sealane/verify`.
+   * @param proof - What `anchoredPart` of `@sealane/verify` returns for the file.
    * @param check - Checks the proof or all pages with these options, and throws if they are false.
    * @throws {ContradictionError} if the service signed the proof, and the ledger lacks it.
    * @example

@@ -49,7 +49,7 @@ interface Survey {
   firstStamp?: { readonly seqno: number; readonly time: number };
   time: number;
   recoveries: readonly TxId[];
-  /** The seqnos of the last transaction, of the map's last change, and of two changes of the key. */
+  /** The seqnos of the last transaction, the map's last change, and two changes of the key. */
   transaction: number;
   lastChange: number;
   change: number;

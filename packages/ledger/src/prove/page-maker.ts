@@ -69,6 +69,7 @@ export interface Selection {
   readonly content: boolean;
 }
 
+type Opening = Making<OpenedTransaction>;
 type Common = "transactions" | "issuedAt" | "last" | "service";
 
 export class PageMaker {
@@ -98,7 +99,7 @@ export class PageMaker {
   }
 
   /** Like `add`, but returns the transaction instead of listing it. */
-  *opened(entry: DecodedEntry, stamped: Stamped | undefined, selection: Selection): Making<OpenedTransaction> {
+  *opened(entry: DecodedEntry, stamped: Stamped | undefined, selection: Selection): Opening {
     const { suite, secrets } = this.#prover;
     return {
       ...(yield* this.#place(entry)),
@@ -123,7 +124,7 @@ export class PageMaker {
    * @param others - A second list of transactions, which the root must cover too.
    * @returns Also the hashes that complete the second list.
    */
-  *root(others?: PageMaker): Making<{ root: NonNullable<Page["root"]>; otherHashes: Uint8Array[] }> {
+  *root(others?: PageMaker): Making<{ root: Page["root"]; otherHashes: Uint8Array[] }> {
     const prover = this.#prover;
     const covered = Math.max(this.#covered, others?.covered ?? 0);
     const { signature, ...signed } = yield* prover.service === undefined

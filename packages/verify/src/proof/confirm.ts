@@ -91,7 +91,7 @@ function confirmed<F extends Facts>(facts: F, { type }: Reference, { recoveries 
 function endsEarly<F extends Facts>(facts: F, { type }: Reference, answer: KeyAnswer | PeriodAnswer): F {
   const end = new Date(answer.issuedAt).toISOString();
   const unconfirmed = `the ${type} reaches only to ${end}, which is before the end of the file's time`;
-  // Each recovery brings a new key. So none lies between that end and a signature of the current key.
+  // Each recovery brings a new key, so none lies between that end and a file of the current key.
   const { recoveries } = answer;
   const isKnown = facts.basis === "service" && facts.recoveries === undefined && recoveries !== undefined;
   return { ...facts, unconfirmed, ...(isKnown && { recoveries, recoveriesBasis: type }) };

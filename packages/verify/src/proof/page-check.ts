@@ -80,7 +80,7 @@ export class PageCheck {
     if (rootTxId === undefined) throw noRoot();
     const { facts, signed } = await checkReceipt(receipt, this.#options);
     const { root, standing, transactionId } = facts;
-    // Anyone can make a signature that fits some digest. A transaction's receipt shows its preimage.
+    // Anyone can make a signature that fits some digest, so the receipt must show its preimage.
     if (transactionId === undefined || transactionId.seqno >= rootTxId.seqno) throw noRoot();
     await this.#requireRoot(root, rootTxId, hashes, last);
     const [serviceId = ""] = signed ? [signed.serviceId] : (await knownKeys(root, this.#options)).currentIds;
