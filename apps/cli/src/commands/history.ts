@@ -7,6 +7,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import { changeLine } from "../history/change-line.js";
 import type { Io } from "../io.js";
+import { addLedgerOptions, ledgerFlagsOf } from "../proof/ledger-options.js";
 import { sentenceOf } from "../sentence.js";
 import { txId, wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
@@ -40,26 +41,47 @@ export function addHistory(program: Command, io: Io): void {
   const key = addCommand(history, "key", {
     isDefault: true,
     summary: "print the changes of a record",
-    description: "Print every committed change of one record: the transaction and the value as JSON.",
-    example: "history key ship-1 --newest-first --limit 3 --service-cert service.pem",
+    description:
+      "Print every committed change of one record: the transaction and the value as JSON. With --ledger it needs no service, and verifies the whole ledger first.",
+    example: [
+      "history key ship-1 --newest-first --limit 3 --service-cert service.pem",
+      "history key ship-1 --ledger ./backup --secrets secrets.json --service-cert service.pem",
+    ],
   });
-  addUserOptions(addRangeOptions(addSubject(key)))
+  addLedgerOptions(addUserOptions(addRangeOptions(addSubject(key))))
     .option("--times", "also print the time and the caller of each change (default: in a terminal)")
-    .action(async (key: string | undefined, flags: RangeFlags & SubjectFlags & { readonly times?: boolean }) => {
-      const subject = subjectOf(key, flags);
-      const range = rangeOf(io, flags);
-      // Scripts rely on the columns that they have always got.
-      const hasTimes = flags.times ?? io.stdoutIsTerminal;
-      const print = (changes: AsyncIterable<TimedChange>) =>
-        printEach(io, changes, flags, (change) =>
-          io.printLine(safeText(flags.json === true ? writeJson(change) : changeLine(change, hasTimes))),
+    .action(
+      async (
+        key: string | undefined,
+        flags: RangeFlags & SubjectFlags & { readonly times?: boolean },
+        command: Command,
+      ) => {
+        const ledger = ledgerFlagsOf(command);
+        if (ledger !== undefined && (flags.watch ?? flags.serializable) === true)
+          throw usageError("--watch and --serializable are for a node, and do not go with --ledger");
+        const subject = subjectOf(key, flags);
+        const range = rangeOf(io, flags);
+        // Scripts rely on the columns that they have always got.
+        const hasTimes = flags.times ?? io.stdoutIsTerminal;
+        const print = (changes: AsyncIterable<TimedChange>) =>
+          printEach(io, changes, flags, (change) => {
+            const shown = ledger === undefined || hasTimes ? change : { ...change, time: undefined };
+            return io.printLine(safeText(flags.json === true ? writeJson(shown) : changeLine(change, hasTimes)));
+          });
+        const read = async (): Promise<number> => {
+          if (typeof subject !== "string" || (ledger === undefined && hasTimes))
+            return withProofs(flags, (proofs) => print(proofs.history(subject, range)));
+          if (ledger === undefined) return withService(flags, (client) => print(client.history(subject, range)));
+          const { changesFromLedger } = await import("../history/from-ledger.js");
+          return print(changesFromLedger(io, ledger, subject, range));
+        };
+        if ((await read()) > 0 || (flags.from ?? flags.after ?? flags.to) !== undefined) return;
+        const what = subjectText(subject);
+        throw new CliError(
+          ledger === undefined ? `no record ever had ${what}` : `this ledger has no change of ${what}`,
         );
-      const count = await (typeof subject === "string" && !hasTimes
-        ? withService(flags, (client) => print(client.history(subject, range)))
-        : withProofs(flags, (proofs) => print(proofs.history(subject, range))));
-      if (count === 0 && (flags.from ?? flags.after ?? flags.to) === undefined)
-        throw new CliError(`no record ever had ${subjectText(subject)}`);
-    });
+      },
+    );
 
   const entry = addCommand(history, "entry", {
     summary: "print one transaction",
@@ -81,7 +103,7 @@ export function addHistory(program: Command, io: Io): void {
   const entries = addCommand(history, "entries", {
     summary: "print a range of transactions",
     description:
-      "Print a range of committed transactions: their public maps, and the private maps that the application shows to clients.",
+      "Print a range of committed transactions: their public maps, and the private maps that the application shows to clients. Without a service, use `sealane ledger show`.",
     example: "history entries --from 10 --to 12 --service-cert service.pem",
   });
   addServiceOptions(addRangeOptions(entries)).action(async (flags: RangeFlags) => {

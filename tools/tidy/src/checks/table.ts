@@ -244,6 +244,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         ...store.workspace,
         "@sealane/attestation",
         "@sealane/attestation/policy",
+        "@sealane/crypto",
         "@sealane/crypto/files",
         "@sealane/crypto/input",
         "@sealane/crypto/native",
