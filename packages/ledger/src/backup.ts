@@ -9,3 +9,9 @@ export { type BackupContents, type BackupPlace, backupContents } from "./backup/
 export { planRestore, type RestoreOptions, type RestorePlan, restoreLedger } from "./backup/restore.js";
 export { restoreSource } from "./backup/restore-source.js";
 export { EarlierChunk, type Leaf, leafBefore } from "./chunks/earlier-chunk.js";
+export {
+  checkEarlierChunk,
+  type FinishedChunk,
+  finishedChunk,
+  readChunk,
+} from "./chunks/finished-chunk.js";

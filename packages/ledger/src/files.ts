@@ -6,10 +6,11 @@
 export type { StorageStats, StoredEntry } from "./chunks/ledger-storage.js";
 export * from "./deprecated/files.js";
 export { type Archived, type ArchiveOptions, archiveBelow } from "./files/archive.js";
+export { type ArchiveNote, ledgerWithArchives, readArchiveNote } from "./files/archive-note.js";
 export { backupDirectory, directoryStore, isListed } from "./files/directory-store.js";
 export { type Disk, type DiskFile, unlessMissing } from "./files/disk.js";
 export { FileLedger } from "./files/file-ledger.js";
-export { ledgerDirectory, snapshotDirectory } from "./files/ledger-directory.js";
+export { ledgerDirectory, ledgerFile, snapshotDirectory } from "./files/ledger-directory.js";
 export { isDirectory, nodeDisk } from "./files/node-disk.js";
 export { openLedger } from "./files/node-ledger.js";
 export { type FoundLedger, inspectLedger, type OpenedLedger, type OpenLedgerOptions } from "./files/open-ledger.js";

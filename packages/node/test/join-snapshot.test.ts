@@ -1,13 +1,11 @@
 /** A node that joins from a snapshot. `joining.long.test.ts` has more. */
-import { readdir } from "node:fs/promises";
-import { join } from "node:path";
 import { expect, it } from "vitest";
 import { recordsApp } from "../src/index.js";
 import { call, found, get, joined, put, verifyDirectory } from "./support.js";
 
 const OPTIONS = { snapshotEvery: 5 };
 
-it("a node that joins from a snapshot has all the state, and only the ledger after the snapshot", async () => {
+it("a node that joins from a snapshot has all the state, and answers for the entries before it", async () => {
   const first = await found(OPTIONS);
   for (let index = 0; index < 12; index++) await put(first, `k${index}`);
   const early = await put(first, "k1", "changed");
@@ -20,12 +18,8 @@ it("a node that joins from a snapshot has all the state, and only the ledger aft
   const late = await put(second, "late");
   expect((await call(second.node, "GET", `/tx/${late}/receipt`)).status).toBe(200);
   expect((await call(second.node, "GET", `/tx/${early}`)).body).toMatchObject({ status: "committed" });
-  expect(await call(second.node, "GET", "/tx/2.1/receipt")).toMatchObject({
-    status: 404,
-    body: { error: { code: "not-held", retryable: true } },
-  });
+  expect((await call(second.node, "GET", "/tx/2.1/receipt")).status).toBe(200);
   await second.node.stop();
-  expect(await readdir(join(second.dir, "ledger"))).not.toContain("ledger_1");
   expect(await verifyDirectory(second.dir)).toMatchObject({ ok: true });
 });
 

@@ -36,6 +36,8 @@ const SERVICE_REQUESTS: Requests<keyof typeof SERVICE_ROUTES> = {
   "PUT /node/addresses": ["/node/addresses", addresses],
   "POST /node/moved": ["/node/moved", addresses],
   "PUT /node/release": ["/node/release", { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 }],
+  "GET /node/past": ["/node/past"],
+  "PUT /node/past": ["/node/past", { first: 1, firstOnDisk: 1 }],
   "PUT /node/promise": ["/node/promise", { view: 2, round: 1, forMs: 1_000 }],
   "PUT /node/issuer": ["/node/issuer", { issuer: "https://login.example.com" }],
   "GET /node/commit": ["/node/commit"],

@@ -43,11 +43,19 @@ export function addBallot(program: Command, io: Io): void {
     if (options.digest === true) return castVote(io, options, openBallot(id));
     const { ballotText, findBallot } = await import("../governance/lists.js");
     const { attestationEffects } = await import("../attestation/rules.js");
+    const { pastWarning } = await import("../past.js");
     const lines = await withService(options, async (client, service) => {
       const state = await client.governance();
       const open = findBallot(state, id, Date.now());
       if (options.json === true) return [JSON.stringify(open)];
-      return ballotText(open, state, Date.now(), await attestationEffects(client, service, open.action));
+      const effects = await attestationEffects(client, service, open.action);
+      const warning = await pastWarning(client, service, open.action);
+      return ballotText(
+        open,
+        state,
+        Date.now(),
+        warning === undefined ? effects : [...effects, `warning:   ${warning}`],
+      );
     });
     for (const line of lines) await io.printLine(line);
   });

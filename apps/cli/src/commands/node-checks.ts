@@ -20,6 +20,7 @@ export interface NodeFlags {
   readonly snapshotEvery?: number;
   readonly upgradeAfter?: number;
   readonly replaceAfter?: number;
+  readonly archive?: readonly string[];
   readonly oldClients?: boolean;
   readonly json?: boolean;
   readonly web?: ListenAddress;

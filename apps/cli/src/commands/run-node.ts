@@ -6,7 +6,7 @@ import { errorCode, parseAddress } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { announce, shareCommand, trustCommand } from "../announce.js";
 import { importLike, readApp } from "../app.js";
-import { CliError } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import { duration, durationText } from "../durations.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
 import { LOG_LEVELS, makeLogger } from "../log.js";
@@ -76,6 +76,11 @@ export function addNodeOptions(command: Command): Command {
       `let a spare take the place of a node that has been silent for this time (default: ${durationText(replaceAfterMs)})`,
       duration(1, YEAR_MS),
     )
+    .option(
+      "--archive <dir>",
+      "a folder of old ledger files, a backup, or s3://BUCKET/PREFIX, where the node reads what its disk lacks; repeat it for each place",
+      paths,
+    )
     .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")
     .option(
       "--app <file>",
@@ -126,6 +131,14 @@ export function addNodeOptions(command: Command): Command {
     .option("--json", "print the node's addresses and files as one JSON line");
 }
 
+/** Opening reads nothing. So a node starts without an archive that is missing, and logs that. */
+async function openArchives(places: readonly string[]): Promise<NodeOptions["archives"]> {
+  const { openStore } = await import("@sealane/operate/store");
+  const web = places.find((place) => /^https?:/.test(place));
+  if (web !== undefined) throw usageError(`--archive takes a folder or s3://BUCKET/PREFIX, and not ${web}`);
+  return Promise.all(places.map(openStore));
+}
+
 /**
  * Runs a node until a signal stops it. A second signal ends the process at once.
  * @param service - Returns how the node begins. `isHeld` says that the directory already holds one.
@@ -157,6 +170,7 @@ export async function runNode(
     const resumed = await holdsNode(flags.dataDir);
     const logger = await makeLogger(io, flags.logLevel ?? "warn", flags.logJson === true);
     const app = flags.app === undefined ? undefined : await readApp(flags.app);
+    const archives = flags.archive && (await openArchives(flags.archive));
     const monitor = await openMonitor(flags, logger);
     stopping.signal.addEventListener("abort", () => monitor.stop());
     const beginning = await service(resumed);
@@ -166,6 +180,7 @@ export async function runNode(
       signal: stopping.signal,
       observer: monitor.observer,
       observeTraffic: monitor.observeTraffic ?? true,
+      ...(archives && { archives }),
       ...(app && { app }),
       ...(web && { web }),
       ...(attestation && { attestation }),

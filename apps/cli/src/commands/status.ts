@@ -5,12 +5,14 @@ import {
   type NetworkNode,
   type NetworkState,
   type NodeState,
+  type PastState,
   parseUpgradeState,
   standingOf,
   type UpgradeState,
 } from "@sealane/wire/api";
 import type { Command } from "commander";
 import type { Io } from "../io.js";
+import { askPast, holdingText, pastText } from "../past.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
@@ -24,19 +26,20 @@ export function addStatus(program: Command, io: Io): void {
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
       "nodes that ask to join.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
-  }).option("--json", 'print {"node": …, "network": …, "upgrade": …} as one JSON line');
+  }).option("--json", 'print {"node": …, "network": …, "upgrade": …, "past": …} as one JSON line');
   addServiceOptions(command).action(async (options: ServiceOptions) => {
     const { networkWithJoiners } = await import("../joining-nodes.js");
-    const { node, network, upgrade, pem } = await withService(options, async (client, service) => {
+    const { node, network, upgrade, past, pem } = await withService(options, async (client, service) => {
       const { pem } = service;
       const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
-      return { node, network, upgrade: standingOf(node).canCommit ? await upgradeOf(client) : undefined, pem };
+      const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
+      return { node, network, upgrade, past: await askPast(client, service, node), pem };
     });
     const { endingCertificate, isCurrentService, NEW_SERVICE_KEY } = await import("@sealane/console/wording");
     const warning = isCurrentService(pem, network) ? endingCertificate(pem, Date.now()) : NEW_SERVICE_KEY;
     if (warning !== undefined) io.warnLine(`sealane: ${warning}.`);
-    if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade }));
-    else for (const line of statusLines(node, network, upgrade)) await io.printLine(line);
+    if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade, past }));
+    else for (const line of statusLines(node, network, upgrade, past)) await io.printLine(line);
   });
 }
 
@@ -55,7 +58,12 @@ async function upgradeOf(client: Client): Promise<UpgradeState | undefined> {
  * The text that people read. Programs use `--json`.
  * @param upgrade - Undefined when the primary does not say it.
  */
-export function statusLines(node: NodeState, network: NetworkState, upgrade: UpgradeState | undefined): string[] {
+export function statusLines(
+  node: NodeState,
+  network: NetworkState,
+  upgrade: UpgradeState | undefined,
+  past?: PastState,
+): string[] {
   const { reason, missing } = standingOf(node);
   const rows: [label: string, text: string | undefined][] = [
     ["service", reason],
@@ -68,6 +76,7 @@ export function statusLines(node: NodeState, network: NetworkState, upgrade: Upg
     ["primary", network.primary ?? "unknown"],
     ["primary api", network.primaryApi ?? "unknown"],
     ["snapshot", snapshotText(node.snapshots)],
+    ["past", pastText(past)],
     ["disk", DISK_TEXTS[node.disk ?? "ok"]],
     ["formats", formatsText(upgrade)],
     ["migrations", migrationsText(upgrade)],
@@ -78,7 +87,9 @@ export function statusLines(node: NodeState, network: NetworkState, upgrade: Upg
   const nodes = network.nodes.map((node) => {
     const release = releases.get(node.id);
     const where = `node ${node.nodeAddress}  api ${node.apiAddress}`;
-    return `  ${node.id}  ${statusText(node).padEnd(8)} ${where}${release === undefined ? "" : `  release ${release}`}`;
+    const holds = past?.nodes.find(({ id }) => id === node.id)?.holds ?? undefined;
+    const more = [release && `release ${release}`, holds && holdingText(holds)].filter((part) => part !== undefined);
+    return `  ${node.id}  ${statusText(node).padEnd(8)} ${[where, ...more].join("  ")}`;
   });
   const silent = new Set(missing.map(({ id }) => id));
   const channels = node.channels.map((channel) => `  ${channel.peer}  ${channelText(channel, silent)}`);

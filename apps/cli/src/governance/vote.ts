@@ -9,13 +9,14 @@ import {
   moreMembers,
   NEW_SERVICE_KEY,
 } from "@sealane/console/wording";
-import { actionName, type Ballot, type GovernanceAction } from "@sealane/wire/api";
+import { actionName, type Ballot, type GovernanceAction, type PastState } from "@sealane/wire/api";
 import { attestationEffects } from "../attestation/rules.js";
 import { CliError } from "../cli-error.js";
 import type { Service } from "../connection.js";
 import type { CertificateFile } from "../inputs.js";
 import type { Io } from "../io.js";
 import { untilFound } from "../joining-nodes.js";
+import { askPast, pastWarning } from "../past.js";
 import { majorityWarning } from "./majority-warning.js";
 import { printDigest } from "./print-digest.js";
 import { digestOf, type Signer, withSigner } from "./signer.js";
@@ -35,15 +36,20 @@ export async function vote(
     else await printPreview(io, service, client, action);
     return;
   }
+  let before: PastState | undefined;
   const [answer, action] = await withSigner(signerIn(options), service.certificate, async (signer) => {
     await requireCurrentCertificate(client, service);
     const sign = once(signer, options.withdraw);
     return untilFound(async () => {
       const action = await actionNow(client, service);
+      // Afterwards the service no longer says what the node held.
+      if (action.type === "remove-node") before ??= await askPast(client, service);
       return [await client.ballot(await sign(action)), action] as const;
     });
   });
   const { txId, status } = answer;
+  const warning = status === "withdrawn" ? undefined : await pastWarning(client, service, action, before);
+  if (warning !== undefined) io.warnLine(`sealane: ${warning}.`);
   if (options.json === true) await io.printLine(JSON.stringify(answer));
   else if (status === "accepted") await io.printLine(`accepted in ${txId}: ${outcome(action)}`);
   else if (status === "withdrawn") await io.printLine(`withdrawn in ${txId}: this member's vote no longer counts`);
@@ -78,8 +84,8 @@ async function printPreview(io: Io, service: Service, client: Client, action: Go
   const effects = [...effectLines(action, state), ...(await attestationEffects(client, service, action))];
   await io.printLine(`this vote is to ${changeText(action, state)}`);
   for (const line of effects) await io.printLine(`  ${line}`);
-  const warning = await majorityWarning(client, service, action);
-  if (warning !== undefined) await io.printLine(`  warning:   ${warning}`);
+  for (const warning of [await majorityWarning(client, service, action), await pastWarning(client, service, action)])
+    if (warning !== undefined) await io.printLine(`  warning:   ${warning}`);
 }
 
 async function printBallotDigest(

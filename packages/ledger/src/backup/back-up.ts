@@ -11,6 +11,7 @@ import type { LedgerVerified } from "../verify/verification.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { checkOwner, checkpointFile, firstCheckpoint, newestCheckpoint } from "./checkpoint-file.js";
 import { accepted, againIfGone, committedPart, type FixedPart } from "./committed-part.js";
+import { copyEarlierChunks } from "./earlier-chunks.js";
 import {
   type BackupPlace,
   backupContents,
@@ -109,6 +110,7 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
     "the backup is damaged. Remove the file that this names, and run the backup again",
   );
   if (checkpoint !== undefined) await place.write(checkpointFile(checkpoint));
+  written.push(...(await copyEarlierChunks(suite, chunks, place, names)));
   const now = readNames((await place.files()).map(({ name }) => name));
   for (const name of planRemoval(now, snapshotsKept)) await place.remove(name);
   const writtenBytes = written.reduce((bytes, { size }) => bytes + size, 0);

@@ -6,16 +6,19 @@
  * the old one. So a crash loses nothing, and the ledger that stays has no gap. Call the function
  * again to continue.
  *
- * A node may run at the same time. It answers `not-found` for entries that have moved.
+ * A node may run at the same time. A note in its directory says where the chunks are, and it reads
+ * them there.
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Seqno } from "@sealane/wire";
+import { againIfGone } from "../backup/committed-part.js";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
 import { entriesFrom } from "../chunks/chunk-walk.js";
 import { checkEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { SnapshotAudit } from "../verify/snapshot-audit.js";
+import { noteArchive } from "./archive-note.js";
 import { checkTarget } from "./archive-target.js";
 import type { Disk } from "./disk.js";
 import { guarded, unless } from "./disk.js";
@@ -68,18 +71,37 @@ export interface Archived {
 export async function archiveBelow(directory: string, target: string, options: ArchiveOptions): Promise<Archived> {
   const { disk = nodeDisk } = options;
   return guarded("archive", async () => {
+    orderNames(await disk.list(directory));
+    // A node that runs removes its oldest snapshot when it has made a new one.
+    const snapshot = await againIfGone(() => oldestSnapshot(directory, options, disk));
     const chunks = orderNames(await disk.list(directory));
-    const snapshot = await oldestSnapshot(directory, options, disk);
     const last = chunks.at(-1);
     if (last === undefined || (last.last ?? last.first) < snapshot.seqno)
       throw new LedgerError("gap", `the ledger ends before ${snapshot.name}, so nothing can be archived`);
     const end = Math.min(snapshot.seqno, (options.below ?? Number.POSITIVE_INFINITY) - 1);
+    const paths = { ledger: directory, snapshots: options.snapshots, target };
     // The last chunk always stays, because it shows where the ledger ends.
-    const old = chunks.slice(0, -1).filter(({ committed, last: to }) => committed && to !== undefined && to <= end);
-    const first = chunks[old.length]?.first ?? last.first;
-    await checkTarget(disk, { ledger: directory, snapshots: options.snapshots, target }, old);
+    const isOld = ({ committed, last: to = end }: ChunkName): boolean => committed && to <= end;
+    const first = chunks.slice(0, -1).find((chunk) => !isOld(chunk))?.first ?? last.first;
+    const listOld = async (): Promise<ChunkName[]> => {
+      const old = orderNames(await disk.list(directory)).filter((chunk) => chunk.first < first);
+      await checkTarget(disk, paths, old);
+      return old;
+    };
+    const isEmpty = (await listOld()).length === 0;
     await disk.makeDirectory(target);
-    for (const { name } of old) await move(disk, directory, target, name);
+    if (isEmpty) return { moved: [], firstSeqno: first, snapshot };
+    // A full disk has room for the note only after the first chunk has left.
+    const note = () => noteArchive(disk, directory, target, first - 1).then(() => true);
+    const noteIfRoom = () => note().catch(unless("ENOSPC", false)).catch(unless("EDQUOT", false));
+    let isNoted = await noteIfRoom();
+    // The node may have fetched an earlier chunk meanwhile. After the note it adds no more.
+    const old = await listOld();
+    for (const { name } of old) {
+      await move(disk, directory, target, name);
+      isNoted ||= await noteIfRoom();
+    }
+    if (!isNoted) await note();
     return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot };
   });
 }

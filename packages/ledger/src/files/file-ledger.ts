@@ -11,12 +11,13 @@
  * pages were lost. So trying again would not be safe.
  */
 import { errorCode, type Seqno, seqno } from "@sealane/wire";
+import type { FinishedChunk } from "../chunks/finished-chunk.js";
 import type { LedgerStorage, StorageStats, StoredEntry } from "../chunks/ledger-storage.js";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
-import { FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE, IV_OFFSET } from "../limits.js";
+import { FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE, IV_OFFSET, POSITION_BYTES } from "../limits.js";
 import { Chunk, type ChunkContext } from "./chunk.js";
-import { storageError } from "./disk.js";
+import { storageError, withFile } from "./disk.js";
 import { TailCache } from "./tail-cache.js";
 
 /**
@@ -114,6 +115,35 @@ export class FileLedger implements LedgerStorage {
     this.#committedSeqno = snapshot;
   }
 
+  /** Takes in a chunk that is already in the directory, and ends just before the first entry. */
+  prepend({ name, first, last, file }: FinishedChunk): void {
+    this.#checkUsable();
+    if (last + 1 !== this.#firstSeqno) throw new RangeError(`${name} does not end before entry ${this.#firstSeqno}`);
+    const end = file.size - (last - first + 1) * POSITION_BYTES;
+    this.#chunks.unshift(new Chunk(this.#context, { name, first, last, end, committed: true }));
+    this.#firstSeqno = first;
+  }
+
+  /** The name of the file with this entry, if that file is committed. */
+  committedChunkName(at: number): string | undefined {
+    const chunk = this.#chunkOf(at);
+    return chunk?.committed === true ? chunk.name : undefined;
+  }
+
+  /** Notices the chunks that `archiveBelow` has moved, so that `firstSeqno` is true again. */
+  async forgetArchived(): Promise<void> {
+    for (let [chunk] = this.#chunks; chunk?.committed === true; [chunk] = this.#chunks) {
+      const { first, path } = chunk;
+      try {
+        return await withFile(this.#context.disk, path, async () => {});
+      } catch (cause) {
+        if (errorCode(cause) !== "ENOENT") throw cause;
+        // A read may have noticed it meanwhile.
+        if (chunk === this.#chunks[0] && !this.#wasArchived(first, cause)) return;
+      }
+    }
+  }
+
   append(entries: readonly StoredEntry[]): void {
     this.#checkUsable();
     let bytes = 0;
@@ -193,7 +223,7 @@ export class FileLedger implements LedgerStorage {
         // A file was cut or renamed during the read, so read again.
         if (changes !== this.#changes) continue;
         if (cause instanceof LedgerError) throw cause;
-        if (this.#wasArchived(from, cause)) continue;
+        if (from < this.#firstSeqno || this.#wasArchived(from, cause)) continue;
         this.#fault ??= storageError("the storage failed", cause);
         throw this.#fault;
       }

@@ -65,6 +65,9 @@ export const HOST_ROUTES = {
   "GET /node/session": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
   "GET /node/snapshot": { sender: "recorded", ways: ["client"], cost: "files" },
   "GET /node/snapshot/:name": { sender: "recorded", ways: ["client"], cost: "files" },
+  /** A node that lacks old entries reads them at another one, and fetches their chunks. */
+  "GET /node/entries/:seqno": { sender: "node", ways: ["client"], cost: "memory" },
+  "GET /node/chunk/:seqno": { sender: "node", ways: ["client"], cost: "memory" },
   /** An attested node that recovers its service shows its quote, and takes the members' shares. */
   "GET /node/recovery": { sender: "anybody", ways: ["client"], cost: "memory" },
   "POST /node/recovery/shares": { sender: "member", ways: ["client"], cost: "signature" },

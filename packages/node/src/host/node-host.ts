@@ -6,7 +6,6 @@
 
 import { pemEncode } from "@sealane/crypto";
 import type { Frame, FrameVerdict } from "@sealane/transport";
-import { errorCode } from "@sealane/wire";
 import type { NodeState } from "@sealane/wire/api";
 import { SESSION_END } from "@sealane/wire/session";
 import { stopping } from "../base/errors.js";
@@ -16,6 +15,7 @@ import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
 import { NOTHING_YET } from "../core/state/restart.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
+import { pastEndpoint } from "./api/past-endpoint.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { snapshotEndpoint } from "./api/snapshot-endpoint.js";
 import { clockWatch } from "./clock-watch.js";
@@ -24,6 +24,7 @@ import { type Storage, storageOf } from "./directory/storage.js";
 import { issuerFollower } from "./issuer-keys.js";
 import { askNetwork, otherUrls } from "./joining/ask-network.js";
 import type { Asker } from "./joining/node-client.js";
+import { PastHost } from "./past/past-host.js";
 import type { Ports } from "./ports.js";
 import { nowMs } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
@@ -43,13 +44,15 @@ export class NodeHost {
   readonly retired = new Deferred<void>();
   readonly #site: Site;
   readonly #ports: Ports;
-  readonly #files: Pick<Beginning, "ledger" | "snapshots">;
+  readonly #snapshotFiles: Beginning["snapshots"];
   readonly #onFailed: (error: unknown) => void;
   readonly #stopping = new AbortController();
   readonly #issuers: ReadonlyMap<string, ReturnType<typeof issuerFollower>>;
   #keyring: Keyring;
   readonly #storage: Storage;
   readonly #snapshots: ReturnType<typeof snapshotEndpoint>;
+  readonly #past: PastHost;
+  readonly #pastEndpoint: ReturnType<typeof pastEndpoint>;
   readonly #answers = new Map<number, (answer: Answer) => void>();
   #nextRequestId = 0;
   readonly #sessions = new Map<number, SessionLink>();
@@ -80,7 +83,7 @@ export class NodeHost {
     this.core = core;
     this.#site = site;
     this.#ports = ports;
-    this.#files = { ledger, snapshots };
+    this.#snapshotFiles = snapshots;
     this.#onFailed = onFailed;
     this.#keyring = keyring;
     ports.setCertificate(keyring);
@@ -96,6 +99,8 @@ export class NodeHost {
       this.handle({ type: "disk", state });
     });
     this.handle({ type: "clock-compared", aheadMs: undefined });
+    this.#past = new PastHost(site, ledger, this);
+    this.#pastEndpoint = pastEndpoint(this.#past.files, core, site.problems);
     this.#issuers = new Map(app.issuers.map((issuer) => [issuer, issuerFollower(issuer, this, observer)]));
     for (const follower of this.#issuers.values()) follower.follow(this.#stopping.signal).catch(this.#fail);
   }
@@ -149,6 +154,11 @@ export class NodeHost {
   /** @throws RequestError if the snapshot does not exist, or cannot be sent now. */
   handleSnapshotRequest(request: ApiRequest): Promise<Answer | FileAnswer> {
     return this.#stopped ? Promise.resolve(refusal(stopping())) : this.#snapshots.handle(request);
+  }
+
+  /** @throws RequestError unless a trusted node asks for entries that this one has. */
+  handlePastRequest(request: ApiRequest): Promise<Answer | FileAnswer> {
+    return this.#stopped ? Promise.resolve(refusal(stopping())) : this.#pastEndpoint.handle(request);
   }
 
   /**
@@ -214,7 +224,8 @@ export class NodeHost {
       for (const link of this.#sessions.values()) link.end(SESSION_END.stopping, "This node is stopping.");
     }
     this.#site.dataDir.room.end();
-    await this.#files.snapshots.close();
+    await this.#past.stop();
+    await this.#snapshotFiles.close();
     await this.#storage.close();
   }
 
@@ -331,6 +342,7 @@ export class NodeHost {
       case "certificate":
         this.#keyring = renewedKeyring(this.#site.settings.suite, this.#keyring, output);
         this.#ports.setCertificate(this.#keyring);
+        this.#past.client.renew();
         this.noteKeyring().catch(this.#fail);
         break;
       case "transmit":
@@ -341,9 +353,10 @@ export class NodeHost {
         this.#noteNodes();
         break;
       case "read":
-        void this.#read(output);
+        void this.#past.read(output);
         break;
       case "fetch-past":
+        this.#past.fetch(output);
         break;
       case "inquire":
         for (const address of output.addresses) void this.#inquire(address);
@@ -381,22 +394,11 @@ export class NodeHost {
     }
   }
 
-  async #read({ id, from, through, bytesMax }: Extract<Output, { type: "read" }>): Promise<void> {
-    const { ledger } = this.#files;
-    // If reading fails, the core gets no entries, as if they were lost.
-    const reading = ledger.read(from, through, bytesMax).catch((cause: unknown) => {
-      if (errorCode(cause) === "not-found") return []; // They were rolled back or archived.
-      throw cause;
-    });
-    const entries = (await this.#site.problems.watch("read its ledger", reading)) ?? [];
-    this.handle({ type: "entries", id, entries, firstHeld: ledger.firstSeqno });
-  }
-
   async #keepSnapshot(output: SnapshotFileOutput): Promise<void> {
     const { seqno } = output;
     // What is left belongs to the ledger.
     const isRefused = output.type === "snapshot-piece" && this.#site.dataDir.room.state !== "ok";
-    const problem = await this.#files.snapshots.handle(isRefused ? { type: "snapshot-dropped", seqno } : output);
+    const problem = await this.#snapshotFiles.handle(isRefused ? { type: "snapshot-dropped", seqno } : output);
     if (output.type === "snapshot-dropped") return;
     const failure = isRefused ? "the disk is nearly full" : problem;
     this.handle({ type: "snapshot-stored", seqno, ...(failure === undefined ? {} : { failure }) });

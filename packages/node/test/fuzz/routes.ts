@@ -10,6 +10,7 @@ import type { Output } from "../../src/core/output.js";
 import { SIGNING_DEFAULTS } from "../../src/core/state/config.js";
 import { nodeIdOf } from "../../src/core/state/identity.js";
 import { hostRouteOf } from "../../src/host/api/host-routes.js";
+import { pastEndpoint } from "../../src/host/api/past-endpoint.js";
 import { snapshotEndpoint } from "../../src/host/api/snapshot-endpoint.js";
 import { LoneCore } from "../lone-core.js";
 import type { Target } from "./decoders.js";
@@ -64,6 +65,8 @@ const SERVICE_REQUESTS = {
   "PUT /node/addresses": ["/node/addresses", { nodeAddress: "a:1", apiAddress: "b:2" }],
   "POST /node/moved": ["/node/moved", { nodeAddress: "a:1", apiAddress: "b:2" }],
   "PUT /node/release": ["/node/release", { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 }],
+  "GET /node/past": ["/node/past"],
+  "PUT /node/past": ["/node/past", { first: 1, firstOnDisk: 1 }],
   "PUT /node/promise": ["/node/promise", { view: 2, round: 1, forMs: 1_000 }],
   "PUT /node/issuer": ["/node/issuer", { issuer: "https://login.example.com" }],
   "GET /node/commit": ["/node/commit"],
@@ -157,6 +160,8 @@ const HOST_REQUESTS = {
   "GET /node/session": ["/node/session"],
   "GET /node/snapshot": ["/node/snapshot?since=5"],
   "GET /node/snapshot/:name": [`/node/snapshot/${SNAPSHOT}`],
+  "GET /node/entries/:seqno": ["/node/entries/5?through=9&bytes=100"],
+  "GET /node/chunk/:seqno": ["/node/chunk/5"],
 } satisfies Record<keyof typeof HOST_ROUTES, readonly [path: string]>;
 
 /** What the host answers without the core: one target for the address, and one for the range. */
@@ -167,11 +172,17 @@ export function hostRoutes(): Target[] {
     pieces: async function* () {},
   };
   const endpoint = snapshotEndpoint(store, { serviceSince: 1, snapshotSender: () => "anybody" });
+  const files = { read: async () => [utf8("entry")], chunkWith: async () => undefined };
+  const past = pastEndpoint(files, { isTrustedNode: () => true }, { failed() {}, worked() {} });
   const send = async (path: string, range: string): Promise<void> => {
     const route = hostRouteOf(path);
-    if (!route?.startsWith("GET /node/snapshot")) return; // These do not get to the endpoint.
+    if (route === undefined || !/snapshot|:seqno/.test(route)) return; // These get to no endpoint.
     try {
-      const answer = await endpoint.handle({ method: "GET", path, headers: { range } });
+      const answer = await (route.endsWith(":seqno") ? past : endpoint).handle({
+        method: "GET",
+        path,
+        headers: { range },
+      });
       if ("done" in answer) answer.done();
     } catch (error) {
       // The host would answer any other error with status 500.

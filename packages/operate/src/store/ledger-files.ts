@@ -1,8 +1,8 @@
 /** Finds the ledger and the snapshots in a location (docs/spec/ledger.md §1). */
-import { join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import type { LedgerSource } from "@sealane/ledger";
 import { type BackupContents, backupContents, backupPlace, type FileStore } from "@sealane/ledger/backup";
-import { isDirectory, ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
+import { isDirectory, ledgerDirectory, ledgerWithArchives, snapshotDirectory } from "@sealane/ledger/files";
 import { OperateError } from "../errors.js";
 import { openOwnStore } from "./open-store.js";
 
@@ -17,7 +17,8 @@ export interface LedgerFiles {
 }
 
 /**
- * Opens a backup, the directory of a node, or a directory of chunks, to read it.
+ * Opens a backup, the directory of a node, or a directory of chunks, to read it. The ledger of a
+ * node includes the chunks that were archived from it.
  * @throws {OperateError} `no-ledger`, and the errors of `openStore`.
  */
 export async function openLedgerFiles(location: string): Promise<LedgerFiles> {
@@ -32,7 +33,7 @@ export async function openLedgerFiles(location: string): Promise<LedgerFiles> {
   if (!(await hasChunks(ledger)))
     throw new OperateError("no-ledger", `"${location}" does not hold a ledger: it has no file ledger_…`);
   return {
-    ledger: ledgerDirectory(ledger),
+    ledger: basename(resolve(ledger)) === "ledger" ? ledgerWithArchives(ledger) : ledgerDirectory(ledger),
     ...(snapshots && { snapshots: snapshotDirectory(snapshots) }),
     directories,
   };

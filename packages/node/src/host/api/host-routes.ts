@@ -33,6 +33,7 @@ const NOT_TRUSTED = refusal(
 interface Host extends Pick<ApiHandlers, "openSession"> {
   handleRequest(request: Omit<ClientRequest, "id">, gone?: AbortSignal): Promise<Answer>;
   readonly handleSnapshotRequest: ApiHandler;
+  readonly handlePastRequest: ApiHandler;
 }
 
 /** @param hostOf - Returns undefined while the node does not take part in its service. */
@@ -56,6 +57,9 @@ export function apiHandlers(
       case "GET /node/snapshot":
       case "GET /node/snapshot/:name":
         return request.way === "web" ? NOT_FOR_PAGES : (host?.handleSnapshotRequest(request) ?? NOT_TRUSTED);
+      case "GET /node/entries/:seqno":
+      case "GET /node/chunk/:seqno":
+        return request.way === "web" ? NOT_FOR_PAGES : (host?.handlePastRequest(request) ?? NOT_TRUSTED);
       case "GET /node/recovery":
         return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "GET", () => desk.state());
       case "POST /node/recovery/shares":

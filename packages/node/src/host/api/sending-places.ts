@@ -16,6 +16,15 @@ export const SENDING_OF_SENDER_MAX = 4;
  */
 export const PLACE_MS_MIN = 2_000;
 
+/** A client must read at least this fast. It gets the grace period, in ms, on top. */
+const RATE_BYTES_PER_MS = 128;
+const SENDING_GRACE_MS = 30_000;
+
+/** How long a file of this size may take. */
+export function sendingTimeoutMs(bytes: number): number {
+  return SENDING_GRACE_MS + Math.ceil(bytes / RATE_BYTES_PER_MS);
+}
+
 export class SendingPlaces {
   readonly #places = new Set<SendingPlace>();
 

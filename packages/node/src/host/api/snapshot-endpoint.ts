@@ -12,12 +12,9 @@ import type { NodeCore } from "../../core/node-core.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
 import type { ApiRequest, FileAnswer } from "./api-server.js";
-import { SendingPlaces } from "./sending-places.js";
+import { SendingPlaces, sendingTimeoutMs } from "./sending-places.js";
 
 const PATH = "/node/snapshot";
-/** A client must read at least this fast. It gets the grace period, in ms, on top. */
-const RATE_BYTES_PER_MS = 128;
-const SENDING_GRACE_MS = 30_000;
 const Seqno = /^[0-9]{1,15}$/;
 const Range = /^bytes=([0-9]{1,15})-([0-9]{1,15})?$/;
 
@@ -74,7 +71,7 @@ export function snapshotEndpoint(store: Store, core: Core) {
         part === undefined ? headers : { ...headers, "content-range": `bytes ${from}-${from + bytes - 1}/${size}` },
       bytes,
       pieces: method === "HEAD" ? nothing() : place.count(store.pieces(name, from, bytes)),
-      timeoutMs: SENDING_GRACE_MS + Math.ceil(bytes / RATE_BYTES_PER_MS),
+      timeoutMs: sendingTimeoutMs(bytes),
       givesWay: place.lost,
       done: () => place.free(),
     };

@@ -3,7 +3,7 @@ import { readdir, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { type BackupSource, lastWritten } from "@sealane/ledger/backup";
-import { ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
+import { ledgerDirectory, ledgerWithArchives, snapshotDirectory } from "@sealane/ledger/files";
 import { errorCode, type Seqno } from "@sealane/wire";
 import { DataDir } from "./data-dir.js";
 
@@ -25,7 +25,7 @@ const LOOK_EVERY_MS = 50;
 export function backupSource(path: string, onLeftOut?: (first: number, last: number) => void): BackupSource {
   const dataDir = new DataDir(path);
   return {
-    ledger: ledgerDirectory(dataDir.ledgerPath),
+    ledger: ledgerWithArchives(dataDir.ledgerPath),
     snapshots: snapshotDirectory(dataDir.snapshotsPath),
     async committedSeqno() {
       const written = await lastWritten(ledgerDirectory(dataDir.ledgerPath));

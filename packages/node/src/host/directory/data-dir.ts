@@ -9,6 +9,7 @@
  *     lease.json          how long the node promises to refuse votes, if it has ever used a lease
  *     service.pem         the service certificate, for clients and for nodes that join
  *     ledger/             the ledger
+ *     archives.json       where `sealane ledger archive` has moved old chunks
  *     snapshots/          encrypted snapshots, so that a restart reads less of the ledger
  *     member0.pem, member0.private.pem, member0.encryption.pem, member0.encryption.private.pem
  *                         the keys of the first member, if the service was founded without members

@@ -23,6 +23,8 @@ const RESERVE_FRACTION = 0.05;
  * The disk is no longer low when this many times the reserve is free. So the state never flickers.
  */
 const ENOUGH = 1.25;
+/** Old entries are fetched only while this many times the reserve stays free. */
+const SPARE = 4;
 /** How often to look how much is free, and how often to try again without room. */
 const LOOK_MS = 1_000;
 
@@ -105,7 +107,7 @@ export class Room {
   async #look(): Promise<void> {
     const found = await this.#measure();
     if (found === undefined) return;
-    const reserve = Math.min(RESERVE_BYTES_MAX, RESERVE_FRACTION * found.sizeBytes);
+    const reserve = reserveOf(found);
     this.#freeBytes = found.freeBytes;
     this.#isLow = this.#freeBytes < (this.#isLow ? ENOUGH * reserve : reserve);
     this.#tell();
@@ -117,6 +119,16 @@ export class Room {
     this.#told = state;
     this.#watching.handler(state, this.#freeBytes, state === "full" && this.#lacksDescriptors);
   }
+}
+
+/** Whether the disk can take this many bytes that nobody needs now, and is still far from low. */
+export async function hasRoomToSpare(path: string, bytes: number): Promise<boolean> {
+  const found = await diskMeter(path)();
+  return found === undefined || found.freeBytes - bytes >= SPARE * reserveOf(found);
+}
+
+function reserveOf({ sizeBytes }: DiskSpace): number {
+  return Math.min(RESERVE_BYTES_MAX, RESERVE_FRACTION * sizeBytes);
 }
 
 /** The local disk. Whatever may need room waits for it. */

@@ -22,12 +22,12 @@ import { type Beginning, beginEmpty, type Site, type Untrusted } from "./beginni
 import type { JoinService } from "./options.js";
 import { resume } from "./resume.js";
 
-/** The node gives up after this many snapshots that were too old or did not open. */
+/** The node gives up after this many snapshots that did not open. */
 const TRIES_MAX = 5;
-/**
- * After a snapshot that was too old, the node waits this many ms for the service to take another.
- */
+/** After a snapshot that was too old, the node waits for the service to take another, in ms. */
 const RETRY_MS = 500;
+const RETRY_MS_MAX = 5_000;
+const START = "start from a snapshot of the service";
 /**
  * The members may take days to vote. If the node fetched its snapshot longer ago than this, in ms,
  * it looks for a newer one.
@@ -64,13 +64,14 @@ export async function join(site: Site, service: JoinService, isNew: boolean): Pr
 
 /**
  * Asks until members trust the node, and stores its keyring.
- * @throws NodeError `snapshot-too-old`, `bad-snapshot`, and those of `joinService`,
+ * @throws NodeError `bad-snapshot`, and those of `joinService`,
  *   `fetchSnapshot`, `acceptKeyring` and `resume`.
  */
 export async function becomeTrusted(site: Site, target: JoinTarget): Promise<Beginning> {
   const { keys, dataDir, record, signal } = site;
-  const snapshots = target.from === "beginning" ? undefined : await SnapshotStore.open(dataDir.snapshotsPath);
-  const keyring = await obtainKeyring(site, target, snapshots);
+  let keyring = target.from === "beginning" ? await obtainKeyring(site, target).catch(unlessTooOld(site)) : undefined;
+  const snapshots = keyring === undefined ? await SnapshotStore.open(dataDir.snapshotsPath) : undefined;
+  keyring ??= await obtainKeyring(site, target, snapshots);
   const { nodes, view } = keyring;
   if (view !== undefined) await dataDir.noteView(view);
   // After a crash between these two writes, the node asks again and gets the same answer.
@@ -81,6 +82,19 @@ export async function becomeTrusted(site: Site, target: JoinTarget): Promise<Beg
   // A node that has a snapshot starts as it does after a restart.
   if ((await snapshots?.newestName()) !== undefined) return resume(site, keyring);
   return beginEmpty(site, keyring, { type: "join", nodes, ...(view !== undefined && { view }) });
+}
+
+/** A node that cannot get the first entry starts from a snapshot, and fetches what it can later. */
+function unlessTooOld({ problems }: Joiner): (cause: unknown) => undefined {
+  return (cause) => {
+    if (!isTooOld(cause)) throw cause;
+    problems.failed("replay the whole ledger, so it starts from a snapshot", cause);
+    return undefined;
+  };
+}
+
+function isTooOld(cause: unknown): boolean {
+  return cause instanceof NodeError && cause.code === "snapshot-too-old";
 }
 
 interface AskAgainOptions {
@@ -131,7 +145,7 @@ export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: 
   const { serviceCertificate, url, others = [], isBack = false } = target;
   const asker = askerOf(site, serviceCertificate);
   let oldest = target.since ?? seqno(0);
-  for (let tries = 1; ; tries++) {
+  for (let tries = 1, retryMs = RETRY_MS; ; tries++) {
     const snapshot = snapshots && (await obtainSnapshot(asker, target, snapshots, oldest));
     const obtainedMs = nowMs();
     const startupSeqno = isBack ? BEYOND_ANY_LEDGER : snapshot && seqno(snapshot.seqno);
@@ -139,21 +153,26 @@ export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: 
     oldest = seqno((snapshot?.seqno ?? 0) + 1);
     try {
       const network = await joinService({ ...asker, url, others, request });
+      site.problems.worked(START);
       const pinned = isBack ? network.serviceCertificate : serviceCertificate;
       const keyring = acceptKeyring(suite, site.keys, pemDecode("CERTIFICATE", pinned), network);
-      if (snapshots === undefined || snapshot === undefined) return keyring;
-      const isStale = nowMs() - obtainedMs > STALE_MS && tries < TRIES_MAX;
+      if (snapshots === undefined) return keyring;
+      // A service with users shows its snapshots only now that members have signed for this node.
+      const isStale = (snapshot === undefined || nowMs() - obtainedMs > STALE_MS) && tries < TRIES_MAX;
       // Ask again with a newer snapshot, because it may need a secret that this answer lacks.
       if (isStale && (await obtainSnapshot(asker, target, snapshots, oldest)) !== undefined) continue;
+      if (snapshot === undefined) return keyring;
       // The receipt alone does not prove that a node of the service made the snapshot.
       const only = { from: snapshot.seqno, to: snapshot.seqno };
       if (await snapshots.newest(only, serviceCertificate, keyring.ledgerSecrets)) return keyring;
       await snapshots.remove(snapshot);
       if (tries >= TRIES_MAX) throw doesNotOpen(snapshot);
     } catch (cause) {
-      const isTooOld = cause instanceof NodeError && cause.code === "snapshot-too-old";
-      if (!isTooOld || snapshots === undefined || tries >= TRIES_MAX) throw cause;
-      await delay(RETRY_MS, undefined, { signal: site.signal });
+      if (!isTooOld(cause) || snapshots === undefined) throw cause;
+      site.problems.missed(START, cause);
+      await delay(retryMs, undefined, { signal: site.signal });
+      retryMs = Math.min(2 * retryMs, RETRY_MS_MAX);
+      tries -= 1; // The service will take another snapshot, so this was no failure.
     }
   }
 }

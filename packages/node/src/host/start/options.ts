@@ -9,6 +9,7 @@ import { defaultTimeouts, NODE_DEFAULTS } from "../../base/defaults.js";
 import type { NodeEvent } from "../../base/events.js";
 import type { CoreConfig } from "../../core/config.js";
 import { SIGNING_DEFAULTS, type SigningLimits, type Voting } from "../../core/state/config.js";
+import type { ArchiveStore } from "../past/archive.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import type { StandIns } from "../shared/stand-ins.js";
@@ -49,8 +50,8 @@ export interface JoinService {
    */
   readonly serviceCertificate: string;
   /**
-   * Start from the newest snapshot of the service, if there is one, or replay the whole ledger. The
-   * latter takes longer, but the node then holds the whole ledger. Default `"snapshot"`.
+   * Start from the newest snapshot of the service, if there is one, and fetch the older entries
+   * later. Or replay the whole ledger first, if the service can send it. Default `"snapshot"`.
    */
   readonly from?: "snapshot" | "beginning";
 }
@@ -134,6 +135,12 @@ export interface NodeOptions extends Voting {
    * writes no key to a file. So it comes back as a new node. Give it at each start.
    */
   readonly attestation?: AttestationOptions;
+  /**
+   * Where the node reads old entries that its disk lacks: folders of chunks or backups, or stores
+   * from `openStore` of `@sealane/operate`. It only reads there, and does not fetch what they have.
+   * Give them at each start. The node knows by itself where its own chunks were archived.
+   */
+  readonly archives?: readonly (string | ArchiveStore)[];
   /** Where other nodes connect. Default: a free port of 127.0.0.1. */
   readonly node?: ListenOptions;
   /** Where clients connect, over HTTPS. Default: a free port of 127.0.0.1. */
@@ -198,7 +205,7 @@ export interface NodeOptions extends Voting {
 /** The options with their defaults. The core gets this value as it is. */
 export interface Settings
   extends Omit<CoreConfig, keyof NodeKeys | keyof Keyring | "nodeAddress" | "apiAddress" | "start">,
-    Pick<NodeOptions, "node" | "api" | "web" | "oldClients" | "observer" | "signal" | "standIns"> {
+    Pick<NodeOptions, "archives" | "node" | "api" | "web" | "oldClients" | "observer" | "signal" | "standIns"> {
   /** Where another node is. A node that has moved needs it if the others have moved too. */
   readonly otherUrl: string | undefined;
 }

@@ -1,0 +1,86 @@
+/** Says which node holds which entries, for `status` and for the vote to remove a node. */
+import type { Client } from "@sealane/client";
+import {
+  firstHeld,
+  type GovernanceAction,
+  type Holding,
+  heldOnlyBy,
+  type NodeState,
+  type PastState,
+  parsePastState,
+} from "@sealane/wire/api";
+import type { Service } from "./connection.js";
+
+/** A node answers this question from its memory. */
+const TIMEOUT_MS = 3_000;
+
+/**
+ * Asks the primary, which hears from all nodes. A backup knows what it was told a moment ago.
+ * @returns undefined if the node runs a release before 0.4.0.
+ */
+export async function askPast(client: Client, service: Service, own?: NodeState): Promise<PastState | undefined> {
+  const { role, primary, nodes } = own ?? (await client.state());
+  const address = role === "primary" ? undefined : nodes.find(({ id }) => id === primary)?.apiAddress;
+  return (address === undefined ? undefined : await service.askPrimary(address, pastAt)) ?? pastAt(client);
+}
+
+async function pastAt(client: Client): Promise<PastState | undefined> {
+  const { ClientError } = await import("@sealane/client");
+  try {
+    return parsePastState(await client.call("GET /node/past", { timeoutMs: TIMEOUT_MS }));
+  } catch (error) {
+    if (error instanceof ClientError) return undefined;
+    throw error;
+  }
+}
+
+/** The line `past` of `sealane status`. */
+export function pastText(past: PastState | undefined): string {
+  const first = past && firstHeld(past);
+  if (past === undefined || first === undefined) return "unknown";
+  const whole = past.nodes.filter(({ holds, answers }) => answers && holds?.first === 1).length;
+  if (first === 1) return `whole on ${whole} of ${past.nodes.length} ${past.nodes.length === 1 ? "node" : "nodes"}`;
+  const lacking = `the entries 1 to ${first - 1}`;
+  if (past.nodes.some(({ holds }) => holds === null))
+    return `UNCLEAR: only a node that has not said what it holds can have ${lacking}`;
+  const advice = past.nodes.some(({ holds }) => holds?.first === 1)
+    ? "Start the node that has them"
+    : "Start a node with --archive and a backup";
+  return `NOT WHOLE: no node that answers has ${lacking}, so they have no history and no proofs. ${advice}`;
+}
+
+export function holdingText({ first, firstOnDisk }: Holding): string {
+  return `entries from ${first}${first < firstOnDisk ? ` (on its disk from ${firstOnDisk})` : ""}`;
+}
+
+/**
+ * Warns of the removal of the last node with some entries.
+ * @param before - What the nodes held before a vote, which may have removed the node.
+ */
+export async function pastWarning(
+  client: Client,
+  service: Service,
+  action: GovernanceAction,
+  before?: PastState,
+): Promise<string | undefined> {
+  if (action.type !== "remove-node") return undefined;
+  const own = before?.nodes.find(({ id }) => id === action.nodeId);
+  if (before !== undefined && firstHeld(before, action.nodeId) === 1) return undefined;
+  const now = (await askPast(client, service)) ?? before;
+  const isRemoved = now !== undefined && own !== undefined && !now.nodes.some(({ id }) => id === own.id);
+  return lastHolderWarning(isRemoved ? { nodes: [...now.nodes, { ...own, answers: false }] } : now, action.nodeId);
+}
+
+/** @returns undefined if the service loses no entries with this node. */
+export function lastHolderWarning(past: PastState | undefined, nodeId: string): string | undefined {
+  const node = past?.nodes.find(({ id }) => id === nodeId);
+  const only = past && heldOnlyBy(past, nodeId);
+  if (past === undefined || node === undefined || only === undefined) return undefined;
+  const entries = `the entries ${only.first} to ${only.last}`;
+  const isCertain = past.nodes.every(({ holds }) => holds !== null);
+  const what = isCertain
+    ? `no other node that answers holds ${entries}`
+    : `this node may be the last one that holds ${entries}`;
+  if (node.answers && isCertain) return `${what}. The service refuses to remove it until another node has fetched them`;
+  return `${what}. Without them, their values have no history and no proofs. Keep its directory or a backup, and give that to a node with --archive`;
+}

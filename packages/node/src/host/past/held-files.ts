@@ -1,0 +1,196 @@
+/**
+ * All entries that a node can read by itself: its ledger, and before that its archives. It follows
+ * what `sealane ledger archive` moves while the node runs.
+ */
+import { join } from "node:path";
+import { nativeSuite as suite } from "@sealane/crypto/native";
+import { decodeEntry, LedgerError } from "@sealane/ledger";
+import { type FinishedChunk, finishedChunk, type Leaf, leafBefore, readChunk } from "@sealane/ledger/backup";
+import {
+  type ArchiveNote,
+  directoryStore,
+  type FileLedger,
+  ledgerFile,
+  nodeDisk,
+  readArchiveNote,
+} from "@sealane/ledger/files";
+import { equalBytes, errorCode, seqno } from "@sealane/wire";
+import type { Held } from "../../core/log/holdings.js";
+import type { DataDir } from "../directory/data-dir.js";
+import { nowMs } from "../shared/clock.js";
+import type { Problems } from "../shared/problems.js";
+import { Archive, type ArchiveStore, inTime } from "./archive.js";
+
+/** The archives are listed again after this many ms, so that a file which is gone is noticed. */
+const LIST_EVERY_MS = 60_000;
+/** The size of one read in the search for a signature. */
+const READ_BYTES_MAX = 256 * 1024;
+
+export class HeldFiles {
+  readonly #ledger: FileLedger;
+  readonly #dataDir: DataDir;
+  readonly #problems: Problems;
+  readonly #given: readonly Archive[];
+  #noted: readonly Archive[] = [];
+  /** Undefined while it cannot be read. The node then fetches nothing. */
+  #note: ArchiveNote | undefined;
+  /** When this last noticed that chunks were moved into an archive. */
+  #movedMs = Number.NEGATIVE_INFINITY;
+  #firstOnDisk: number;
+  /** What `look` has found, and from what. */
+  #reach: { readonly first: number; readonly basis: readonly unknown[] } | undefined;
+
+  constructor(ledger: FileLedger, dataDir: DataDir, given: readonly (string | ArchiveStore)[], problems: Problems) {
+    this.#ledger = ledger;
+    this.#dataDir = dataDir;
+    this.#problems = problems;
+    this.#given = given.map(
+      (store) => new Archive(typeof store === "string" ? directoryStore(store) : store, problems),
+    );
+    this.#firstOnDisk = ledger.firstSeqno;
+  }
+
+  get held(): Held {
+    const firstOnDisk = this.#ledger.firstSeqno;
+    const first = Math.min(firstOnDisk, this.#reach?.first ?? firstOnDisk);
+    const archives = this.#archives.map(({ name }) => name);
+    return { first, firstOnDisk, archives, wants: this.#reach && this.#wanted(first)?.last };
+  }
+
+  /** The chunk that the node would take next, and the folder for it. */
+  get wanted(): { readonly last: number; readonly folder: string } | undefined {
+    return this.#wanted(this.held.first);
+  }
+
+  /** Notices chunks that were moved. This touches only the node's own directory. */
+  async follow(): Promise<void> {
+    const note = await this.#problems.watch("find its archives", readArchiveNote(this.#dataDir.ledgerPath));
+    this.#note = note;
+    // The host of an attested node must not choose which folders of the machine it uses.
+    const folders = this.#dataDir.attestation === undefined ? (note?.folders ?? []) : [];
+    const known = [...this.#given, ...this.#noted];
+    this.#noted = folders.map(
+      (folder) => known.find(({ name }) => name === folder) ?? new Archive(directoryStore(folder), this.#problems),
+    );
+    await this.#problems.watch("read its ledger", this.#ledger.forgetArchived());
+    if (this.#ledger.firstSeqno > this.#firstOnDisk) this.handleMoved();
+    this.#firstOnDisk = this.#ledger.firstSeqno;
+  }
+
+  handleMoved(): void {
+    this.#movedMs = nowMs();
+  }
+
+  /** Finds out how far back the archives reach. */
+  async look(): Promise<void> {
+    const firstOnDisk = this.#ledger.firstSeqno;
+    const archives = firstOnDisk === 1 ? [] : this.#archives;
+    await Promise.all(archives.map((archive) => archive.list(Math.max(this.#movedMs, nowMs() - LIST_EVERY_MS))));
+    const basis = [firstOnDisk, ...archives.map(({ chunks }) => chunks)];
+    const before = this.#reach?.basis;
+    if (before?.length === basis.length && basis.every((part, index) => part === before[index])) return;
+    // A joiner has no signature yet with which it could check an archive.
+    if (archives.length > 0 && !(await this.#hasSignature())) return;
+    this.#reach = { first: await this.#firstIn(archives, firstOnDisk), basis };
+  }
+
+  /** @returns no entries if the ledger lacks the first one. @throws the error of the disk. */
+  readOwn(from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
+    return this.#ledger.read(seqno(from), seqno(through), bytesMax).catch((cause: unknown) => {
+      if (errorCode(cause) === "not-found") return []; // They were rolled back or archived.
+      throw cause;
+    });
+  }
+
+  /** @returns no entries if the archive lacks the first one. @throws why it cannot be read. */
+  async readArchive(name: string, from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
+    const archive = this.#archives.find((each) => each.name === name);
+    const chunk = await archive?.chunkWith(from, this.#movedMs);
+    if (chunk === undefined) return [];
+    return inTime(readChunk(chunk, from, through, bytesMax)).catch(async (cause: unknown) => {
+      // The file is gone, or another one has its name now.
+      await archive?.list(nowMs());
+      const now = await archive?.chunkWith(from, this.#movedMs);
+      if (now === undefined) return [];
+      if (now.file.size === chunk.file.size) throw cause;
+      return inTime(readChunk(now, from, through, bytesMax));
+    });
+  }
+
+  /** Reads from the first place that has the entry. */
+  async read(from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
+    const own = await this.readOwn(from, Math.min(through, this.#ledger.lastSeqno), bytesMax);
+    if (own.length > 0 || from >= this.#ledger.firstSeqno) return own;
+    const chunk = await this.chunkWith(from);
+    return chunk === undefined ? [] : inTime(readChunk(chunk, from, through, bytesMax));
+  }
+
+  async chunkWith(at: number): Promise<FinishedChunk | undefined> {
+    await this.follow();
+    const name = this.#ledger.committedChunkName(at);
+    if (name !== undefined)
+      return finishedChunk(await ledgerFile(nodeDisk, join(this.#dataDir.ledgerPath, name), name));
+    for (const archive of this.#archives) {
+      const chunk = await archive.chunkWith(at, this.#movedMs);
+      if (chunk !== undefined) return chunk;
+    }
+    return undefined;
+  }
+
+  /** The leaf of the entry before this one, as the first signature from there on lists it. */
+  async leafBefore(first: number): Promise<Leaf> {
+    for (let from = first; ; ) {
+      const entries = await this.read(from, this.#ledger.lastSeqno, READ_BYTES_MAX);
+      if (entries.length === 0) throw new LedgerError("not-found", `this node cannot read entry ${from}`);
+      const leaf = leafBefore(suite, first, entries);
+      if (leaf !== undefined) return leaf;
+      from += entries.length;
+    }
+  }
+
+  #hasSignature(): Promise<boolean> {
+    const isThere = (cause: unknown): boolean => errorCode(cause) !== "not-found"; // `#fits` tells of damage.
+    return this.leafBefore(this.#ledger.firstSeqno).then(() => true, isThere);
+  }
+
+  get #archives(): readonly Archive[] {
+    return [...new Set([...this.#given, ...this.#noted])];
+  }
+
+  /** What was archived from the disk never returns to it. A gap before that is filled in the archive. */
+  #wanted(first: number): HeldFiles["wanted"] {
+    const firstOnDisk = this.#ledger.firstSeqno;
+    if (first === 1 || this.#note === undefined) return undefined;
+    if (firstOnDisk - 1 > this.#note.last) return { last: firstOnDisk - 1, folder: this.#dataDir.ledgerPath };
+    // A folder without the next chunk may be a mount point whose disk is missing.
+    const archive = this.#noted.find(({ chunks }) => chunks.some((chunk) => chunk.first === first));
+    return archive && { last: first - 1, folder: archive.name };
+  }
+
+  /**
+   * Follows the names of the chunks backwards. Where an archive takes over, its last entry must be
+   * the one of this ledger. Other entries are checked when they are read.
+   */
+  async #firstIn(archives: readonly Archive[], firstOnDisk: number): Promise<number> {
+    const shelves = archives.map(({ name, chunks }) => ({ name, byLast: new Map(chunks.map((c) => [c.last, c])) }));
+    let first = firstOnDisk;
+    for (let isLonger = true; isLonger; ) {
+      isLonger = false;
+      for (const { name, byLast } of shelves) {
+        let chunk = byLast.get(first - 1);
+        if (chunk === undefined || !(await this.#problems.watch(`rely on the archive ${name}`, this.#fits(chunk))))
+          continue;
+        for (; chunk !== undefined; chunk = byLast.get(first - 1)) first = chunk.first;
+        isLonger = true;
+      }
+    }
+    return first;
+  }
+
+  async #fits(chunk: FinishedChunk): Promise<true> {
+    const { hash } = await this.leafBefore(chunk.last + 1);
+    const [entry = new Uint8Array()] = await inTime(readChunk(chunk, chunk.last, chunk.last, 1));
+    if (equalBytes(decodeEntry(suite, undefined, entry).leaf, hash)) return true;
+    throw new LedgerError("other-service", `${chunk.name} is damaged, or belongs to another ledger`);
+  }
+}

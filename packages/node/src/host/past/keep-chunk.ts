@@ -1,0 +1,62 @@
+/** Stores a chunk from another node, once it is proven to come before the entries of this one. */
+import { join } from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { nativeSuite as suite } from "@sealane/crypto/native";
+import { checkEarlierChunk, type FinishedChunk, finishedChunk, type Leaf } from "@sealane/ledger/backup";
+import { ledgerFile, nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { hasRoomToSpare } from "../directory/room.js";
+import type { Download } from "./past-client.js";
+
+/** A write to the disk has at least this many bytes. TLS hands on far smaller pieces. */
+const WRITE_BYTES = 1024 * 1024;
+
+export interface Draft {
+  readonly chunk: FinishedChunk;
+  /** Gives the file its name. */
+  keep(): Promise<void>;
+  discard(): Promise<void>;
+}
+
+/**
+ * Writes the chunk under a name that no reader takes, and checks it there. The next draft of this
+ * node replaces one that a crash has left.
+ * @param owner - Tells this draft from those of other nodes that share the folder.
+ * @throws why the chunk is refused. Nothing of it stays then.
+ */
+export async function draftChunk(folder: string, owner: string, download: Download, last: Leaf): Promise<Draft> {
+  const { name, size, pieces } = download;
+  if (!(await hasRoomToSpare(folder, size)))
+    throw new Error(`the disk of ${folder} has too little room. Make room, or start the node with --archive`);
+  const path = join(folder, `fetched-${owner}.ignored`);
+  const discard = (): Promise<void> => nodeDisk.remove(path).catch(unlessMissing);
+  try {
+    await writeAtomically(path, gathered(pieces));
+    const chunk = finishedChunk(await ledgerFile(nodeDisk, path, name));
+    if (chunk === undefined) throw new Error("the answer is not a committed chunk");
+    await checkEarlierChunk(suite, chunk, last, nextTurn);
+    const keep = async (): Promise<void> => {
+      await nodeDisk.rename(path, join(folder, chunk.name));
+      await nodeDisk.syncDirectory(folder);
+    };
+    return { chunk, keep, discard };
+  } catch (error) {
+    await discard();
+    throw error;
+  }
+}
+
+async function* gathered(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+  const memory = new Uint8Array(WRITE_BYTES);
+  let used = 0;
+  for await (let piece of pieces) {
+    while (used + piece.length >= WRITE_BYTES) {
+      memory.set(piece.subarray(0, WRITE_BYTES - used), used);
+      piece = piece.subarray(WRITE_BYTES - used);
+      used = 0;
+      yield memory; // It is written before the next piece is asked for.
+    }
+    memory.set(piece, used);
+    used += piece.length;
+  }
+  yield memory.subarray(0, used);
+}

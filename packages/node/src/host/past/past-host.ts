@@ -1,0 +1,137 @@
+/** Carries out the core's outputs `read` and `fetch-past`, and tells it what the node holds. */
+import { join } from "node:path";
+import { type FileLedger, nodeDisk, unlessMissing } from "@sealane/ledger/files";
+import { errorMessage } from "@sealane/wire";
+import type { FetchPastOutput } from "../../core/features/holdings/backfill.js";
+import type { Input } from "../../core/input.js";
+import type { ReadOutput } from "../../core/log/entry-reads.js";
+import type { Asker } from "../joining/node-client.js";
+import type { Site } from "../start/beginning.js";
+import { HeldFiles } from "./held-files.js";
+import { draftChunk } from "./keep-chunk.js";
+import { PastClient } from "./past-client.js";
+
+/** How often the node looks whether chunks were archived, in ms. */
+const LOOK_MS = 1_000;
+const FETCH = "fetch the entries before its first one";
+
+interface Host {
+  readonly asker: Asker;
+  handle(input: Input): void;
+}
+
+export class PastHost {
+  readonly files: HeldFiles;
+  readonly client: PastClient;
+  readonly #site: Site;
+  readonly #ledger: FileLedger;
+  readonly #host: Host;
+  readonly #timer: NodeJS.Timeout;
+  #told = "";
+  #looking: Promise<void> | undefined;
+  /** Ends when no fetch writes to the directory. */
+  #fetching: Promise<unknown> = Promise.resolve();
+  #isStopped = false;
+
+  constructor(site: Site, ledger: FileLedger, host: Host) {
+    this.#site = site;
+    this.#ledger = ledger;
+    this.#host = host;
+    this.files = new HeldFiles(ledger, site.dataDir, site.settings.archives ?? [], site.problems);
+    this.client = new PastClient(() => host.asker);
+    this.#timer = setInterval(() => void this.look(), LOOK_MS).unref();
+    this.#tell();
+    void this.look();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    clearInterval(this.#timer);
+    await this.client.close();
+    await this.#fetching;
+  }
+
+  look(): Promise<void> {
+    this.#looking ??= (async () => {
+      await this.files.follow();
+      await this.files.look();
+      this.#looking = undefined;
+      this.#tell();
+    })();
+    return this.#looking;
+  }
+
+  async read(output: ReadOutput): Promise<void> {
+    const { id, from, through, bytesMax, source } = output;
+    if (source === undefined) {
+      // If reading fails, the core gets no entries, as if they were lost.
+      const entries = await this.#site.problems.watch("read its ledger", this.files.readOwn(from, through, bytesMax));
+      // The core must know the archive before it chooses the next source.
+      if (entries?.length === 0) await this.files.follow().then(() => this.#tellArchives());
+      this.#host.handle({ type: "entries", id, entries: entries ?? [], firstHeld: this.#ledger.firstSeqno });
+      return;
+    }
+    const reading =
+      "archive" in source
+        ? this.files.readArchive(source.archive, from, through, bytesMax)
+        : this.client.entries(source.apiAddress, output);
+    const result = await reading.then(
+      (entries) => ({ entries }),
+      (cause: unknown) => ({ entries: [], problem: errorMessage(cause) }),
+    );
+    this.#host.handle({ type: "entries", id, ...result });
+  }
+
+  fetch(output: FetchPastOutput): void {
+    const { problems } = this.#site;
+    this.#fetching = this.#fetch(output).then(
+      () => {
+        problems.worked(FETCH);
+        return true;
+      },
+      (cause: unknown) => {
+        if (!this.#isStopped) problems.missed(FETCH, cause);
+        return false;
+      },
+    );
+    void this.#fetching.then(async (hasWorked) => {
+      await this.#looking;
+      if (!this.#isStopped) await this.look();
+      this.#host.handle({ type: "past-fetched", hasWorked: hasWorked === true });
+    });
+  }
+
+  async #fetch({ apiAddress, last }: FetchPastOutput): Promise<void> {
+    const { dataDir, keys } = this.#site;
+    const { files } = this;
+    const folder = files.wanted?.last === last ? files.wanted.folder : undefined;
+    if (folder === undefined) return;
+    const isStillWanted = async (): Promise<boolean> => {
+      await files.follow();
+      return files.wanted?.last === last && files.wanted.folder === folder;
+    };
+    const leaf = await files.leafBefore(last + 1);
+    const draft = await this.client.chunk(apiAddress, last, (download) => draftChunk(folder, keys.id, download, leaf));
+    if (!(await isStillWanted())) return draft.discard();
+    await dataDir.checkLately();
+    await draft.keep();
+    if (folder !== dataDir.ledgerPath) return files.handleMoved();
+    // `ledger archive` writes its note and then lists the chunks. So either it moves this one too,
+    // or its note is here by now. Otherwise the chunk could stay behind, and leave a gap.
+    if (await isStillWanted()) this.#ledger.prepend(draft.chunk);
+    else await nodeDisk.remove(join(folder, draft.chunk.name)).catch(unlessMissing);
+  }
+
+  /** How far the archives reach is known only after the next look. */
+  #tellArchives(): void {
+    if (this.files.held.archives.some((name) => !this.#told.includes(JSON.stringify(name)))) this.#tell();
+  }
+
+  #tell(): void {
+    const { held } = this.files;
+    const text = JSON.stringify(held);
+    if (text === this.#told) return;
+    this.#told = text;
+    this.#host.handle({ type: "held", ...held });
+  }
+}
