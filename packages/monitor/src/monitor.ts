@@ -2,6 +2,7 @@
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import {
+  backedUpSeqno,
   type CertificateName,
   CLOCKS_DIFFER_MS_MAX,
   type DiskSpace,
@@ -129,6 +130,7 @@ class NodeMonitor implements Monitor {
           vitals: this.#node?.vitals,
           disk: this.#disk,
           backedUp: await lastBackup(this.#options.dataDir),
+          backedUpSeqno: await backedUpSeqno(this.#options.dataDir),
           certificateEnds: this.#node?.certificateEnds ?? new Map(),
         }),
       }),

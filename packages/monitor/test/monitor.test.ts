@@ -57,7 +57,8 @@ test("a node that has not started yet lives, but is not ready", async () => {
   expect(await ask(monitor, "/live")).toEqual({ status: 200, text: "This process runs.\n" });
   expect(await ask(monitor, "/ready")).toEqual({ status: 503, text: "not ready: this node is starting\n" });
   expect((await ask(monitor, "/metrics")).text).not.toMatch(/sealane_(can_commit|backup_timestamp_seconds) /);
-  await noteBackup(dataDir);
+  await noteBackup(dataDir, 2);
+  expect(await (await fetch(`${monitor.url}/metrics`)).text()).toMatch(/^sealane_backup_seqno 2$/m);
   expect((await ask(monitor, "/metrics")).text).toMatch(/^sealane_backup_timestamp_seconds \d/m);
   expect((await ask(monitor, "/__proto__")).status).toBe(404);
 });

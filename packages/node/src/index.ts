@@ -1,7 +1,7 @@
 /** Entry point `@sealane/node`: runs a whole node in this process. */
 export * from "./app/index.js";
 export { CLOCKS_DIFFER_MS_MAX, type NodeEvent, type QueueState, type Vitals, type Voting } from "./core/index.js";
-export { backupSource, lastBackup, noteBackup } from "./host/directory/backup-source.js";
+export { backedUpSeqno, backupSource, lastBackup, noteBackup } from "./host/directory/backup-source.js";
 export { type DiskSpace, diskMeter } from "./host/directory/disk-space.js";
 export { makeDirectory } from "./host/directory/make-directory.js";
 export { type Founding, foundNodes, type PlannedNode } from "./host/found-nodes.js";

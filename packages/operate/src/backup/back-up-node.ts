@@ -47,6 +47,6 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   const done = await withCertificate(serviceCertificate, (pem) =>
     backUp(source, place, { ...settings, serviceCertificate: pem }),
   );
-  await noteBackup(dataDir);
+  await noteBackup(dataDir, done.last?.seqno);
   return { ...done, leftOut };
 }

@@ -1,5 +1,5 @@
 /** The files in a node's directory that a backup copies, and the one that it leaves there. */
-import { readdir, stat, writeFile } from "node:fs/promises";
+import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { type BackupSource, lastWritten } from "@sealane/ledger/backup";
@@ -60,9 +60,10 @@ const BACKED_UP = "backed-up";
 /**
  * Notes that the node was backed up now, so that its metrics can say when. A backup that may only
  * read the directory leaves no note.
+ * @param lastSeqno - The last entry that the backup has.
  */
-export async function noteBackup(path: string): Promise<void> {
-  await writeFile(join(path, BACKED_UP), "").catch((error: unknown) => {
+export async function noteBackup(path: string, lastSeqno?: number): Promise<void> {
+  await writeFile(join(path, BACKED_UP), `${lastSeqno ?? ""}`).catch((error: unknown) => {
     if (!["EACCES", "EPERM", "EROFS"].includes(errorCode(error) ?? "")) throw error;
   });
 }
@@ -70,4 +71,10 @@ export async function noteBackup(path: string): Promise<void> {
 /** @returns when the node was last backed up. Undefined if no backup left a note. */
 export async function lastBackup(path: string): Promise<Date | undefined> {
   return (await stat(join(path, BACKED_UP)).catch(() => undefined))?.mtime;
+}
+
+/** @returns the last entry of the node's newest backup. The note of release 0.3.0 lacks it. */
+export async function backedUpSeqno(path: string): Promise<number | undefined> {
+  const note = await readFile(join(path, BACKED_UP), "utf8").catch(() => "");
+  return /^\d{1,15}$/.test(note) ? Number(note) : undefined;
 }
