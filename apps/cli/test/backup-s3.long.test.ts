@@ -53,6 +53,17 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
     expect(await verify("s3://backups/services/first")).toEqual(await command(["ledger", "verify", data]));
   });
 
+  test("proves a value from a bucket, without a service", async () => {
+    const place = "s3://backups/proofs";
+    const secrets = join(dir, "proof-secrets.json");
+    await backUp(place);
+    const key = ["--encryption-key", join(data, "member0.encryption.private.pem")];
+    await command(["ledger", "recover-secrets", place, ...key, "--out", secrets]);
+    const from = ["--ledger", place, "--secrets", secrets, "--service-cert", join(data, "service.pem")];
+    const { code, out } = await command(["proof", "get", "first-3", ...from, "--out", join(dir, "proof.json")]);
+    expect([code, out[2]]).toEqual([0, "Value: 3"]);
+  });
+
   test("backs up again and again to a bucket with Object Lock", async () => {
     const Bucket = "locked";
     await weed.admin.send(new CreateBucketCommand({ Bucket, ObjectLockEnabledForBucket: true }));

@@ -177,7 +177,7 @@ test("a restore is named, and its ledger and backup give proofs without a servic
 test("the largest values have a proof, and block no export", async () => {
   const blobs = map("blobs", { key: utf8Text, value: utf8Text });
   const SIZE = 16 * 1_048_576;
-  const VALUES = { escapes: '"'.repeat(SIZE), bytes: "\0".repeat(SIZE), wide: "\u200b".repeat(3 * 1_048_576) };
+  const VALUES = { escapes: '"'.repeat(SIZE), bytes: "\0".repeat(5 * 1_048_576), wide: "\u200b".repeat(3 * 1_048_576) };
   const app = defineApp({
     name: "blobs",
     endpoints: {

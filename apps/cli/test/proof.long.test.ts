@@ -328,7 +328,8 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
   // The restored ledger will end before these, so it is cut off and not forked.
   for (let count = 0; count < 5; count++) await recovered.client.put("k", `lost ${count}`);
   await ok("proof", "get", "k", "--out", at("lost.json"), ...recovered.service);
-  await ok("proof", "export", ...EVER, "--out", at("lost.html"), ...recovered.service);
+  const spanning = await command(["proof", "export", ...EVER, "--out", at("lost.html"), ...recovered.service]);
+  expect(spanning).toMatchObject({ code: 1, err: expect.stringMatching(/the file is written, but a recovery/) });
   await recovered.stop();
 
   const member = ["--encryption-key", at("node0/member0.encryption.private.pem")];

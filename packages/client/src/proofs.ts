@@ -198,9 +198,9 @@ export class Proofs {
   }
 
   /**
-   * Checks that today's ledger contains what an old proof shows, whichever key has signed it. It also
-   * asks the service the same question again, and compares the answers. That confirms what only the
-   * signer has stated, and names the recoveries that a file of 0.3.0 spans.
+   * Checks that today's ledger contains what an old proof shows, whichever key has signed it. It
+   * also asks the service the same question again, and compares the answers. That confirms what
+   * only the signer has stated, and names the recoveries that a file of 0.3.0 spans.
    *
    * For that, the client needs the right to make such a proof: at `endpoint`, or else under
    * `/node/maps`. Without the right, the facts say why in `unconfirmed`.

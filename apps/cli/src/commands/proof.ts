@@ -1,4 +1,5 @@
 /** `sealane proof`: proves what was written, by whom and when. */
+import { existsSync, statSync } from "node:fs";
 import { type Command, Option } from "commander";
 import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
@@ -120,7 +121,8 @@ export function addProof(program: Command, io: Io): void {
       if (flags.maxAge !== undefined && flags.policy === undefined) throw usageError("--max-age needs --policy");
       const url = flags.with === undefined ? undefined : addressIn(flags.with);
       const isTyped = (name: string): boolean => verify.getOptionValueSource(name) === "cli";
-      if (isTyped("secrets") && (flags.with === undefined || url !== undefined))
+      const isFile = (name: string): boolean => existsSync(name) && statSync(name).isFile();
+      if (isTyped("secrets") && (flags.with === undefined || url !== undefined || isFile(flags.with)))
         throw usageError("--secrets needs --with and a ledger");
       if (url === undefined && ["endpoint", "clientCert", "clientKey", "userApiKey", "userToken"].some(isTyped))
         throw usageError("--endpoint and the credentials of a user need --with and a node's address");

@@ -1,7 +1,7 @@
 /** A program in Python follows the specification alone, and must find the same changes and root. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import type { Anchor, ProvenChange } from "@sealane/verify/parts";
+import type { ProvenChange } from "@sealane/verify/parts";
 import { verifyProof } from "@sealane/verify/parts";
 import { formatTxId, fromUtf8, hex, seqno, utf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
@@ -14,7 +14,7 @@ const SCRIPT = fileURLToPath(new URL("../../test/reference/verify_proof.py", imp
 
 const lacks = (program: string) => spawnSync(program, ["--help"]).error !== undefined;
 
-function expectSame(pages: readonly string[], { root, rootTxId }: Anchor, changes: readonly ProvenChange[]) {
+function expectSame(pages: readonly string[], { root, rootTxId, recoveries }, changes: readonly ProvenChange[]) {
   const printed = execFileSync("python3", ["-B", SCRIPT, `${rootTxId.seqno}`], {
     input: pages.join("\n"),
     maxBuffer: 1e8,
@@ -22,7 +22,8 @@ function expectSame(pages: readonly string[], { root, rootTxId }: Anchor, change
   const rows = changes.map(({ txId, caller = null, key, value }) => {
     return [formatTxId(txId), caller, fromUtf8(key), value === undefined ? null : fromUtf8(value)];
   });
-  expect(JSON.parse(printed.toString())).toEqual({ root: hex(root), rows });
+  const lost = recoveries?.length ? recoveries.map(({ from, to }) => [from, to]) : undefined;
+  expect(JSON.parse(printed.toString())).toEqual({ root: hex(root), rows, lost });
 }
 
 test.skipIf(lacks("python3") || lacks("openssl"))("Python and OpenSSL verify proofs and exports", async () => {
@@ -35,10 +36,12 @@ test.skipIf(lacks("python3") || lacks("openssl"))("Python and OpenSSL verify pro
     });
     ledger.tick().write({ a: { x: "1" }, m: Object.fromEntries(keys), z: { x: "1" } }, step % 2 ? "ada" : undefined);
     if (step % 3 === 0) ledger.sign();
+    if (step === 8 || step === 9) ledger.tick(500).recover();
   }
   for (const prefix of ["", "Zoë 1"]) {
     const pages = ledger.pages("m", since, since + 30_000, prefix);
     const { rows, facts } = await checkExport(pages);
+    expect(facts.recoveries).toHaveLength(2);
     expect(rows.length).toBeGreaterThan(20);
     expectSame(pages, facts, rows);
   }

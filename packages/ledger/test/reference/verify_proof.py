@@ -51,6 +51,11 @@ def range_root(given, leaves):
     return root(known, 0, given["count"])
 
 
+def ms(time):
+    since = datetime.fromisoformat(time.replace("Z", "+00:00")) - datetime.fromtimestamp(0, timezone.utc)
+    return since // timedelta(milliseconds=1)
+
+
 def commitment(stamp, name):
     changes, maps = stamp["changes"], stamp["maps"]
     leaves = [
@@ -58,8 +63,7 @@ def commitment(stamp, name):
         for each in changes["shown"]
     ]
     own = node(3, stamp["previous"], changes["count"], range_root(changes, leaves), name.encode())
-    since = datetime.fromisoformat(stamp["time"].replace("Z", "+00:00")) - datetime.fromtimestamp(0, timezone.utc)
-    return node(4, since // timedelta(milliseconds=1), maps["count"], hidden(stamp["caller"]), range_root(maps, [own]))
+    return node(4, ms(stamp["time"]), maps["count"], hidden(stamp["caller"]), range_root(maps, [own]))
 
 
 def der(tag, body):
@@ -79,22 +83,45 @@ def check_signature(page):
         subprocess.run([*command, "-signature", file.name], input=signed, check=True, capture_output=True)
 
 
+def add_leaf(known, covered, each, digits):
+    seqno = int(each["txId"].split(".")[1])
+    evidence = f"ce:{each['txId']}:{digits.hex()}".encode()
+    claims = base64.b64decode(each["claimsDigest"]) if "claimsDigest" in each else bytes(32)
+    leaf = sha(base64.b64decode(each["writeSetDigest"]), sha(evidence), claims)
+    cover(known, min(covered, seqno), seqno, each["hashes"])
+    assert known.setdefault((seqno, seqno + 1), leaf) == leaf
+    return seqno + 1
+
+
+def lost_times(recoveries, size, expected):
+    known, covered, times = {}, 0, []
+    for each in recoveries["shown"]:
+        before, entry = each["before"], each["entry"]
+        digests = map(base64.b64decode, (before["callerDigest"], before["mapsRoot"]))
+        covered = add_leaf(known, covered, before, node(4, ms(before["time"]), before["mapCount"], *digests))
+        covered = add_leaf(known, covered, entry, commitment(entry["stamp"], "public:sealane.service.former"))
+        record = json.loads(content(entry["stamp"]["changes"]["shown"][0]["value"]["is"]))
+        assert "cert" in record and record["until"] == covered - 2
+        times.append([ms(before["time"]), ms(entry["stamp"]["time"])])
+    cover(known, covered, size, recoveries["hashes"])
+    assert root(known, 0, size) == expected
+    return times
+
+
 def main(size):
     known, covered, rows = {}, 0, []
     for page in map(json.loads, sys.stdin.buffer):
         check_signature(page)
         for each in page["transactions"]:
-            seqno, stamp = int(each["txId"].split(".")[1]), each["stamp"]
-            evidence = f"ce:{each['txId']}:{commitment(stamp, page['map']).hex()}".encode()
-            claims = base64.b64decode(each["claimsDigest"]) if "claimsDigest" in each else bytes(32)
-            leaf = sha(base64.b64decode(each["writeSetDigest"]), sha(evidence), claims)
-            cover(known, min(covered, seqno), seqno, each["hashes"])
-            assert known.setdefault((seqno, seqno + 1), leaf) == leaf
-            covered = seqno + 1
+            stamp = each["stamp"]
+            covered = add_leaf(known, covered, each, commitment(stamp, page["map"]))
             shown = [change for change in stamp["changes"]["shown"] if "salt" in change["value"]]
             rows += [[each["txId"], stamp["caller"].get("is"), one["key"], one["value"].get("is")] for one in shown]
     cover(known, covered, size, page["root"]["hashes"])
-    print(json.dumps({"root": root(known, 0, size).hex(), "rows": rows}))
+    found = {"root": root(known, 0, size).hex(), "rows": rows}
+    if page.get("recoveries", {}).get("shown"):
+        found["lost"] = lost_times(page["recoveries"], size, root(known, 0, size))
+    print(json.dumps(found))
 
 
 main(int(sys.argv[1]))

@@ -1,6 +1,7 @@
 import { fromUtf8, parseTxId, utf8 } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
 import { checkExport, resigned, StampedLedger, trust } from "../../../ledger/test/stamped.js";
+import { AuditFileCheck } from "../audit-file/events.js";
 import { describeExport, describeProof } from "../describe.js";
 import { verifyProof } from "./verify-proof.js";
 
@@ -150,6 +151,21 @@ describe("a reference", () => {
       asking(own),
     );
     expect([facts.confirmedBy, facts.unconfirmed]).toEqual([undefined, expect.stringMatching(/reaches only to/)]);
+  });
+
+  test("refuses an erasure that only the signer of an audit log's file has seen", async () => {
+    const batch = { audit: { shop: JSON.stringify({ first: 1, digests: ["AA=="] }) } };
+    const own = new StampedLedger().write(batch).tick();
+    const invented = new StampedLedger().write({ ...batch, "audit.erased": { shop: "[1]" } }).tick();
+    const erased = async (batches, erasures) => {
+      const check = new AuditFileCheck(asking(batches));
+      const head = JSON.stringify({ format: "sealane/events/1", log: "shop" });
+      for (const line of [head, ...erasures.pages("audit.erased", 0, 2_000), ...batches.pages("audit", 0, 2_000), "{}"])
+        await check.add(line);
+      return (await check.end()).events.erased;
+    };
+    expect(await erased(invented, invented)).toBe(1);
+    await expect(erased(own, invented)).rejects.toMatchObject(FALSE);
   });
 
   test("names a recovery that a file hides, and keeps a later one apart", async () => {

@@ -80,7 +80,7 @@ function showFacts({ result, title, fields, parts, facts }: Valid<"audit-file">,
   showSigner(
     own === undefined
       ? "The file brought its own certificate, and anybody can make one. The result counts only if this is the fingerprint of your service. Compare it, or choose your own certificate."
-      : `The service of your certificate ${safeText(own.name)} signed it. This is the fingerprint of its key:`,
+      : `The service of your certificate ${safeText(own.name)} ${facts.isUnsigned ? "vouches for its root" : "signed it"}. This is the fingerprint of its key:`,
     facts.serviceId,
   );
 }
@@ -89,8 +89,14 @@ function showFailure(error: unknown, own: File | undefined): void {
   const message = safeText(errorMessage(error));
   const details = [part("✗", `${message.replace(/^./, (first) => first.toUpperCase())}.`)];
   const code = own && errorCode(error);
-  if (code === "other-service")
-    details.push(create("p", "", "If the service has changed its key, choose the certificate that it had then."));
+  if (code === "other-service" || code === "not-endorsed")
+    details.push(
+      create(
+        "p",
+        "",
+        "If the service has changed its key, choose the certificate that it had then, or check the file with `sealane proof verify --with`.",
+      ),
+    );
   showVerdict(
     "bad",
     code === "bad-service-certificate" ? "The file was not checked" : "This file proves nothing",

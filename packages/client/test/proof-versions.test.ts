@@ -1,0 +1,16 @@
+import { expect, test } from "vitest";
+import { StampedLedger, trust } from "../../ledger/test/stamped.js";
+import { malformed } from "../src/errors.js";
+import { getProof } from "../src/evidence.js";
+
+test("a node that refuses version 2 is asked for its own format", async () => {
+  const proof = new StampedLedger().write({ records: { k: "1" } }).proof("records", "k");
+  const asked = [];
+  async function call(_, { query }) {
+    asked.push(query.proofVersion);
+    if (query.proofVersion !== undefined) throw malformed('This path has no parameter "proofVersion".');
+    return JSON.parse(proof);
+  }
+  const { verdict, facts } = await getProof({ call }, "k", trust);
+  expect([asked, verdict.result, facts.recoveries]).toEqual([["2", undefined], "proven", undefined]);
+});
