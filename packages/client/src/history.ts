@@ -107,14 +107,15 @@ class Bookmark {
     items: readonly T[],
     book: Book<unknown>,
   ): AsyncGenerator<T, void, undefined> {
-    const { newestFirst, positions, onRecovery, signal } = this.#options;
+    const { newestFirst, positions, watch, onRecovery, signal } = this.#options;
     if (page.recoveredAfter !== undefined && this.#position === undefined) onRecovery?.(page.recoveredAfter);
     // A node of 0.3.0 ignores the header.
     if (page.position === undefined && this.#unchecked !== undefined) {
       const txId = formatTxId(this.#unchecked);
       const status = await book.status(txId);
-      if (status === "invalid" || (status !== "committed" && items.length > 0)) throw neverHad(txId);
-      if (status !== "committed") return;
+      // The node of a watch may be behind.
+      if (watch === true && items.length === 0 && (status === "unknown" || status === "pending")) return;
+      if (status !== "committed") throw neverHad(txId);
     }
     if (!newestFirst || this.#position === this.#options.after) this.#position = page.position ?? this.#position;
     this.#unchecked = undefined;

@@ -242,7 +242,7 @@ export class Proofs {
   }
 }
 
-/** Asks for the mark `before`. Nodes of 0.3.0 refuse that on their own routes, which need none. */
+/** Asks for `before`. Nodes of 0.3.0 refuse that on their own routes, which need no mark. */
 function marksOf(subject: Subject): { readonly migrations?: "true" } {
   return typeof subject === "string" || /^\/(node|records)\//.test(subject.endpoint) ? {} : { migrations: "true" };
 }

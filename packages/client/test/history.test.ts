@@ -62,6 +62,27 @@ describe("client.history", () => {
     ]);
   });
 
+  test("names the position that it has reached in each request", async () => {
+    const position = `2.9-${"ab".repeat(8)}`;
+    const first = { status: 200, json: { changes: [], from: 4, to: 50, next: 10, position } };
+    const { fetch, clock } = new Script(first, refusal("conflict", 409, false, "2.5"));
+    const sent: unknown[] = [];
+    const noting = (url, init) => sent.push(init.headers["read-after"]) && fetch(url, init);
+    const client = connect({ urls: URLS, fetch: noting, clock, follow: false });
+    const reading = clock.run(client.history("ship", { after: "2.3" }).next());
+    await expect(reading).rejects.toMatchObject({ code: "conflict", txId: "2.5" });
+    expect(sent).toEqual(["2.3", position]);
+  });
+
+  test.each([
+    ["committed", [9], "done"],
+    ["invalid", [], "conflict"],
+    ["unknown", [], "conflict"],
+  ])("asks a node of 0.3.0 for the status of its position, which is %s", async (status, seqnos, end) => {
+    const steps = [page(4, 50, null, 9), { status: 200, json: { txId: "2.3", status } }];
+    expect(await taken(steps, { after: "2.3" })).toMatchObject({ seqnos, end });
+  });
+
   test("starts with the newest item on request", async () => {
     const steps = [page(5, 50, 20, 40, 21), page(5, 20, null, 6)];
     const { seqnos, end, paths } = await taken(steps, { from: 5, newestFirst: true, pageSize: 2 });

@@ -54,6 +54,13 @@ describe("a watch", () => {
     expect(world.answers.get(id)?.watch).toEqual({ next: 101, isEmpty: true });
   });
 
+  it.each(["2.101", "3.50"])("gets no empty page at its deadline after %s, which is not checked", (after) => {
+    const world = new HistoryWorld({ commitSeqno: 100 });
+    const id = world.ask(historyOf(1, { watch: "true", after }));
+    world.histories.handleTick(1_000);
+    expect(world.answerOf(id)).toBe("timeout");
+  });
+
   it.each([{ to: "9" }, { order: "descending" }, { watch: "1" }])("cannot have %j", (query) => {
     expect(() => new HistoryWorld().ask(historyOf(1, { watch: "true", ...query }))).toThrow(
       expect.objectContaining({ code: "malformed" }),

@@ -105,12 +105,12 @@ export function pageQuery(
     yield* filling;
     return answerOf(page.items, page.order.to, page.next);
   }
+  const isKept = (position: Position): boolean => position.txId.seqno <= replica.commitSeqno && positions.has(position);
   /** @returns false while this node cannot tell. @throws RequestError `conflict`. */
   function has(position: Position | undefined): boolean {
-    if (position === undefined) return true;
-    const isCommitted = position.txId.seqno <= replica.commitSeqno;
-    if (isCommitted && positions.has(position)) return true;
-    if (isCommitted || position.txId.seqno > lastSeqno) throw positions.unknown(position);
+    if (position === undefined || isKept(position)) return true;
+    if (position.txId.seqno <= replica.commitSeqno || position.txId.seqno > lastSeqno)
+      throw positions.unknown(position);
     return false;
   }
   return {
@@ -129,7 +129,7 @@ export function pageQuery(
     partial() {
       if (begun !== undefined) return begun.hasMoved ? answerOf(begun.items, begun.order.to, begun.next) : undefined;
       // An empty page would say that the reader's position is true.
-      const isChecked = [after, seen].every((each) => (each?.txId.seqno ?? 0) <= replica.commitSeqno);
+      const isChecked = [after, seen].every((each) => each === undefined || isKept(each));
       return isWatch && isChecked ? answerOf([], from, from) : undefined;
     },
   };
