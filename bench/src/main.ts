@@ -7,6 +7,7 @@ import { benchLedger } from "./ledger/index.js";
 import { buildEtcdGenerator } from "./load/etcd-generator.js";
 import { formatSection, type Section } from "./measure/report.js";
 import { type MillionOptions, runMillion } from "./million/index.js";
+import { benchPast } from "./past/index.js";
 import { benchProofs } from "./proofs/index.js";
 import { etcdVersion } from "./servers/etcd.js";
 import { runSteady, type SteadyOptions } from "./steady/index.js";
@@ -45,6 +46,9 @@ bench("ledger", "entries beside their cryptographic calls").action((options: Opt
 );
 bench("proofs", "what stamps cost, and histories and proofs in a short and a long ledger").action((options: Options) =>
   print(benchProofs(options.quick), options),
+);
+bench("past", "a new node that fetches 2 GB of older entries, and proofs from an archive").action((options: Options) =>
+  print(benchPast(options.quick), options),
 );
 
 program
