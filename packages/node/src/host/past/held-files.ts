@@ -162,8 +162,8 @@ export class HeldFiles {
     const firstOnDisk = this.#ledger.firstSeqno;
     if (first === 1 || this.#note === undefined) return undefined;
     if (firstOnDisk - 1 > this.#note.last) return { last: firstOnDisk - 1, folder: this.#dataDir.ledgerPath };
-    // A folder without the next chunk may be a mount point whose disk is missing.
-    const archive = this.#noted.find(({ chunks }) => chunks.some((chunk) => chunk.first === first));
+    // A folder without any chunk may be a mount point whose disk is missing.
+    const archive = this.#noted.every(({ chunks }) => chunks.length > 0) ? this.#noted.at(-1) : undefined;
     return archive && { last: first - 1, folder: archive.name };
   }
 
