@@ -19,7 +19,7 @@ const NOTE = "archives.json";
 const NOTE_BYTES_MAX = 64 * 1024;
 
 export interface ArchiveNote {
-  /** The entries up to this one were moved away on purpose, so the node does not fetch them back. */
+  /** The entries up to this one were moved on purpose, so the node does not fetch them back. */
   readonly last: number;
   /** The one that was used last comes last. */
   readonly folders: readonly string[];

@@ -123,7 +123,7 @@ export type Happening =
       readonly node: NodeId;
       readonly by: NodeId;
       readonly silentMs: number;
-      /** The entries that no other node holds. The disk of the silent node may be their last copy. */
+      /** The entries that no other node holds. The silent node's disk may be their last copy. */
       readonly heldOnly?: { readonly first: number; readonly last: number };
     }
   /**

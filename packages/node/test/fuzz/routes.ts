@@ -10,8 +10,8 @@ import type { Output } from "../../src/core/output.js";
 import { SIGNING_DEFAULTS } from "../../src/core/state/config.js";
 import { nodeIdOf } from "../../src/core/state/identity.js";
 import { hostRouteOf } from "../../src/host/api/host-routes.js";
-import { pastEndpoint } from "../../src/host/api/past-endpoint.js";
 import { snapshotEndpoint } from "../../src/host/api/snapshot-endpoint.js";
+import { pastEndpoint } from "../../src/host/past/past-endpoint.js";
 import { LoneCore } from "../lone-core.js";
 import type { Target } from "./decoders.js";
 

@@ -131,7 +131,7 @@ export class EntryReads {
     this.#outputs.push({ type: "read", id, ...range, ...(source && { source }) });
   }
 
-  /** A node that has said nothing of the entry may have it all the same, so it comes after those. */
+  /** The known holders come first. Another node may have the entry all the same. */
   #sourcesOf(seqno: number, holdings: Holdings, nowMs: number): ReadSource[] {
     const nodes = new Set([...holdings.holdersOf(seqno, nowMs), ...holdings.others].map((node) => node.apiAddress));
     const sources = [

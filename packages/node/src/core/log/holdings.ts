@@ -52,7 +52,7 @@ export class Holdings {
     for (const known of this.#known.keys()) if (!others.some((node) => node.id === known)) this.#known.delete(known);
   }
 
-  /** On a backup: the primary's list. A new primary may know less of a silent node than this one. */
+  /** On a backup: the primary's list. A new primary may know nothing of a silent node. */
   handleList({ nodes }: PastState, nowMs: number): void {
     const before = new Map(this.#known);
     this.#known.clear();

@@ -157,7 +157,7 @@ export class HeldFiles {
     return [...new Set([...this.#given, ...this.#noted])];
   }
 
-  /** What was archived from the disk never returns to it. A gap before that is filled in the archive. */
+  /** What was archived from the disk never returns to it. A gap there is filled in the archive. */
   #wanted(first: number): HeldFiles["wanted"] {
     const firstOnDisk = this.#ledger.firstSeqno;
     if (first === 1 || this.#note === undefined) return undefined;

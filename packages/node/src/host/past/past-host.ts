@@ -5,8 +5,10 @@ import { errorMessage } from "@sealane/wire";
 import type { FetchPastOutput } from "../../core/features/holdings/backfill.js";
 import type { Input } from "../../core/input.js";
 import type { ReadOutput } from "../../core/log/entry-reads.js";
+import type { DataDir } from "../directory/data-dir.js";
 import type { Asker } from "../joining/node-client.js";
-import type { Site } from "../start/beginning.js";
+import type { Problems } from "../shared/problems.js";
+import type { ArchiveStore } from "./archive.js";
 import { HeldFiles } from "./held-files.js";
 import { draftChunk } from "./keep-chunk.js";
 import { PastClient } from "./past-client.js";
@@ -14,6 +16,13 @@ import { PastClient } from "./past-client.js";
 /** How often the node looks whether chunks were archived, in ms. */
 const LOOK_MS = 1_000;
 const FETCH = "fetch the entries before its first one";
+
+interface Site {
+  readonly dataDir: DataDir;
+  readonly problems: Problems;
+  readonly keys: { readonly id: string };
+  readonly settings: { readonly archives?: readonly (string | ArchiveStore)[] };
+}
 
 interface Host {
   readonly asker: Asker;

@@ -6,12 +6,12 @@ import { methodNotAllowed } from "../../base/http.js";
 import type { Answer } from "../../base/request.js";
 import { parseTarget } from "../../base/routing.js";
 import type { NodeCore } from "../../core/node-core.js";
-import type { HeldFiles } from "../past/held-files.js";
-import { CHUNK_HEADER } from "../past/past-client.js";
+import type { ApiRequest, FileAnswer } from "../api/api-server.js";
+import { SendingPlaces, sendingTimeoutMs } from "../api/sending-places.js";
 import { nowMs } from "../shared/clock.js";
 import type { Problems } from "../shared/problems.js";
-import type { ApiRequest, FileAnswer } from "./api-server.js";
-import { SendingPlaces, sendingTimeoutMs } from "./sending-places.js";
+import type { HeldFiles } from "./held-files.js";
+import { CHUNK_HEADER } from "./past-client.js";
 
 const BYTES = "application/octet-stream";
 /** The most bytes in one answer, unless a single entry is longer. */
@@ -24,7 +24,7 @@ export function pastEndpoint(
 ) {
   const places = new SendingPlaces();
 
-  /** @throws RequestError `forbidden`, `method-not-allowed`, `malformed`, `not-held`, `overloaded`. */
+  /** @throws RequestError, such as `forbidden` and `not-held`. */
   async function handle(request: Omit<ApiRequest, "body">): Promise<Answer | FileAnswer> {
     if (!core.isTrustedNode(request.callerCertificate))
       throw new RequestError("forbidden", "Only a trusted node of the service gets entries as they are stored.");
