@@ -202,6 +202,10 @@ test.skipIf(browserFlags === undefined)(
     await see("Empty the field Caller");
     await page.getByLabel("Caller").clear();
     expect(await save(button("Get an auditor's file"))).toContain("The period is complete: 61 changes");
+    await press(page, page.getByText("Check a kept file"));
+    const kept = (await readdir(at("."))).find((name) => name.startsWith("audit-")) ?? "";
+    await page.getByLabel("of any age").setInputFiles(at(kept));
+    await see("has confirmed with its current key");
     await look("changes");
     await page.getByLabel(/^Before/).fill("2020-01-01T00:00");
     await press(page, button("Search"));

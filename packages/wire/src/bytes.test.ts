@@ -33,6 +33,11 @@ test("hex, base64 and UTF-8 agree with the platform's own", () => {
   }
 });
 
+test.each([1_025, 1_026, 1_027])("hex and base64 of %i bytes, which take another way, agree too", (length) => {
+  const bytes = Buffer.from(Array.from({ length }, (_, index) => index * 37));
+  expect([hex(bytes), base64(bytes)]).toEqual([bytes.toString("hex"), bytes.toString("base64")]);
+});
+
 test("decode ∘ encode is the identity for hex, base64 and UTF-8", () => {
   fc.assert(
     fc.property(anyBytes, (bytes) => {

@@ -95,6 +95,7 @@ function hexDigit(charCode: number): number {
 }
 
 const BASE64_DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+const BASE64_CODES = utf8(BASE64_DIGITS);
 const BASE64_VALUE_OF_CHAR = new Int8Array(128).fill(-1);
 for (let value = 0; value < 64; value++) BASE64_VALUE_OF_CHAR[BASE64_DIGITS.charCodeAt(value)] = value;
 
@@ -118,7 +119,10 @@ function longBase64(bytes: Uint8Array): string {
   const codes = new Uint8Array(4 * Math.ceil(bytes.length / 3));
   for (let index = 0, at = 0; index < whole; index += 3) {
     const group = ((bytes[index] ?? 0) << 16) | ((bytes[index + 1] ?? 0) << 8) | (bytes[index + 2] ?? 0);
-    for (let shift = 18; shift >= 0; shift -= 6) codes[at++] = BASE64_DIGITS.charCodeAt((group >> shift) & 63);
+    codes[at++] = BASE64_CODES[group >> 18] ?? 0;
+    codes[at++] = BASE64_CODES[(group >> 12) & 63] ?? 0;
+    codes[at++] = BASE64_CODES[(group >> 6) & 63] ?? 0;
+    codes[at++] = BASE64_CODES[group & 63] ?? 0;
   }
   codes.set(utf8(base64(bytes.subarray(whole))), (whole / 3) * 4);
   return decoder.decode(codes);
