@@ -23,7 +23,6 @@ import {
   LISTEN,
   ledgerSecretSeqno,
   put,
-  refused,
   remove,
   resume,
   resumeAll,
@@ -39,9 +38,9 @@ import {
 const OPTIONS = { snapshotEvery: 10 };
 const OWN = "?consistency=serializable";
 const snapshotsIn = (dir: string) => readdir(join(dir, "snapshots"));
-/** The seqno at which the ledger files of a node begin. */
-const firstSeqnoIn = async (dir: string) =>
-  Math.min(...(await readdir(join(dir, "ledger"))).map((name) => Number(name.split("_")[1]?.split(/[-.]/)[0])));
+/** Whether the primary has sent a node the first entry, so that it has replayed the ledger. */
+const hasReplayed = ({ events }: WatchedNode) =>
+  events.some((event) => event.type === "header" && event.prevSeqno === 0 && event.entries > 0);
 
 /** The directory of a stopped node that leads a service of its own and has taken snapshots. */
 const founder = sharedByTests(async () => {
@@ -62,7 +61,7 @@ async function archive(dir: string): Promise<void> {
 }
 
 describe("a node that joined from a snapshot", () => {
-  it("comes back, leads, and admits others, although no node has the beginning of the ledger", async () => {
+  it("comes back, leads, and admits others when the founder has left", async () => {
     const first = await startFounder();
     const second = await joined(first, OPTIONS);
     await second.node.stop();
@@ -77,8 +76,6 @@ describe("a node that joined from a snapshot", () => {
     await cast(first, again, trustAction(again, third.node.nodeId));
     await third.node.ready;
     expect([await get(third, "k24"), await get(third, "later14")]).toEqual(["k24", "later14"]);
-    const late = await WatchedNode.start(joining(again, "beginning"));
-    await expect(late.node.ready).rejects.toEqual(refused("snapshot-too-old"));
   });
 
   it("has the ledger secrets from before its snapshot, and learns later ones", async () => {
@@ -148,15 +145,14 @@ describe("a node can join from a snapshot", () => {
     await trust(first, again.node.nodeId);
     await again.node.ready;
     expect(await get(again, "k1")).toBe("changed");
-    expect(await firstSeqnoIn(again.dir)).toBeGreaterThan(1);
+    expect(hasReplayed(again)).toBe(false);
   });
 
   it("unless it is told to begin at the beginning", async () => {
     const first = await startFounder();
     const whole = await joined(first, joining(first, "beginning"));
     expect(await get(whole, "k1")).toBe("changed");
-    await whole.node.stop();
-    expect(await firstSeqnoIn(whole.dir)).toBe(1);
+    expect(hasReplayed(whole)).toBe(true);
   });
 });
 

@@ -183,6 +183,7 @@ function damageOf(source: ReadSource | undefined, seqno: number): string | undef
 
 function whyNot(seqno: number, damage: string | undefined, { own }: Holdings): string {
   const place = own !== undefined && own.archives.length > 0 ? "its disk and its archives" : "its disk";
-  const what = damage ?? ` Entry ${seqno} is missing from ${place}.`;
+  const from = own !== undefined && own.first > seqno ? ` It holds entries from ${own.first} on.` : "";
+  const what = damage ?? `${from} Entry ${seqno} is missing from ${place}.`;
   return `${what} No other node that answers has it. An operator can start a node with --archive and a backup that has it.`;
 }
