@@ -273,6 +273,8 @@ export class Cluster {
     this.#firstOfService = this.#nodes.length - 1;
     this.#places.splice(0, this.#places.length, node);
     this.#roster.startOver(node);
+    // The core stamps the recovery at once. In a real process, timers begin with the time of day.
+    node.clock.jump(node.clock.timeOfDay(this.#nowMs) - node.clock.read(this.#nowMs));
     const outcome = node.recover(this.#nowMs, {
       former: this.#consortium.identities,
       ...(fromBackup && { fromBackup }),

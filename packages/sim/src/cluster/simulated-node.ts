@@ -212,6 +212,14 @@ export class SimulatedNode {
     this.#tellHeld(nowMs);
   }
 
+  /**
+   * Gives a node that is down another archive, such as a backup.
+   * @param entries - A ledger from entry 1 on. With none, the node has lost its archive.
+   */
+  replaceArchive(entries: readonly Uint8Array[]): void {
+    this.#past.replaceArchive(entries);
+  }
+
   /** The node runs this program from its next start on. */
   install(program: Required<Program>): void {
     this.#config = { ...this.#config, ...program };
@@ -276,7 +284,7 @@ export class SimulatedNode {
     this.#knownNodes = info.nodes;
     this.snapshots.keep(snapshot);
     this.disk.startOver(snapshot.seqno, info.view);
-    this.#past.clear();
+    this.#past.replaceArchive([]);
     const found = readBack(this.config, this.disk, this.snapshots);
     if (found.type !== "read") throw new Error(`a valid snapshot cannot be used: ${found.type}`);
     this.#begin(found, nowMs);
@@ -293,7 +301,7 @@ export class SimulatedNode {
     }
     this.snapshots.committed.clear();
     this.disk.startOver(seqno(0), info.view);
-    this.#past.clear();
+    this.#past.replaceArchive([]);
     this.start({ type: "join", ...info }, nowMs);
   }
 

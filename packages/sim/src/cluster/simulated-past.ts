@@ -40,9 +40,10 @@ export class SimulatedPast {
       if (chunk.last <= to && this.#ledger.archive(seqno(chunk.last))) this.#archived.push(chunk);
   }
 
-  /** A node that starts over from a snapshot has no use for chunks that do not reach it. */
-  clear(): void {
-    this.#archived.length = 0;
+  /** @param entries - From entry 1 on. The archive gets only those that the disk lacks. */
+  replaceArchive(entries: readonly Uint8Array[]): void {
+    const lacking = entries.slice(0, this.#ledger.firstSeqno - 1);
+    this.#archived.splice(0, this.#archived.length, ...chunksOf(1, lacking, lacking.length));
   }
 
   /** @returns entries of one archived chunk, or none. */
