@@ -1462,6 +1462,55 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
 
+  tools/life:
+    dependencies:
+      '@sealane/cli':
+        specifier: workspace:*
+        version: link:../../apps/cli
+      '@sealane/client':
+        specifier: workspace:*
+        version: link:../../packages/client
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../../packages/crypto
+      '@sealane/kv':
+        specifier: workspace:*
+        version: link:../../packages/kv
+      '@sealane/ledger':
+        specifier: workspace:*
+        version: link:../../packages/ledger
+      '@sealane/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@sealane/operate':
+        specifier: workspace:*
+        version: link:../../packages/operate
+      '@sealane/receipt':
+        specifier: workspace:*
+        version: link:../../packages/receipt
+      '@sealane/release-data':
+        specifier: workspace:*
+        version: link:../release-data
+      '@sealane/sim':
+        specifier: workspace:*
+        version: link:../../packages/sim
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../../packages/verify
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../../packages/wire
+    devDependencies:
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../tidy
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
   tools/pack:
     devDependencies:
       '@sealane/tidy':

@@ -4,6 +4,7 @@ import { defineConfig } from "vitest/config";
 import { CLIENT_FAULTS } from "./test/mutants/client-faults.js";
 import { CRASH_FAULTS } from "./test/mutants/crash-faults.js";
 import { FAULTS } from "./test/mutants/faults.js";
+import { LIFE_FAULTS } from "./test/mutants/life-faults.js";
 import { NODE_FAULTS } from "./test/mutants/node-faults.js";
 import { type Fault, plant } from "./test/mutants/plant.js";
 import { PROOF_FAULTS } from "./test/mutants/proof-faults.js";
@@ -13,15 +14,20 @@ const CRASH_TESTS = ["test/crash.test.ts", "../consensus/test/crash.test.ts"];
 const CLUSTER_TESTS = ["test/mutants/simulation.mutant.ts"];
 const CLIENT_TESTS = ["test/mutants/client.mutant.ts"];
 const PROOF_TESTS = ["test/mutants/proofs.mutant.ts"];
+const LIFE_TESTS = ["../../tools/life/test/life.mutant.ts"];
 const NONE: Fault = { name: "none", what: "the core as it is", edits: [] };
 /** Each fault runs against the tests that can find it. */
 const GROUPS = [
-  { faults: [NONE], tests: [...CORE_TESTS, ...CRASH_TESTS, ...CLUSTER_TESTS, ...CLIENT_TESTS, ...PROOF_TESTS] },
+  {
+    faults: [NONE],
+    tests: [...CORE_TESTS, ...CRASH_TESTS, ...CLUSTER_TESTS, ...CLIENT_TESTS, ...PROOF_TESTS, ...LIFE_TESTS],
+  },
   { faults: FAULTS, tests: CORE_TESTS },
   { faults: CRASH_FAULTS, tests: CRASH_TESTS },
   { faults: NODE_FAULTS, tests: CLUSTER_TESTS },
   { faults: CLIENT_FAULTS, tests: CLIENT_TESTS },
   { faults: PROOF_FAULTS, tests: PROOF_TESTS },
+  { faults: LIFE_FAULTS, tests: LIFE_TESTS },
 ];
 /** Names of faults, or their first words, such as "client:". Default: all faults. */
 const only = process.env.FAULTS?.split(",");

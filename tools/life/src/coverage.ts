@@ -1,0 +1,83 @@
+/**
+ * Finds what the manual describes or promises, and the test of a life leaves out. Each exception
+ * has its reason here.
+ */
+import { OPERATIONS } from "./operations.js";
+import { PROMISES } from "./promises/promises.js";
+import { readTable } from "./table.js";
+
+/** The headings of docs/operations.md that have no row in the table. */
+const OTHER_TASKS: Readonly<Record<string, string>> = {
+  "Found a service with three members": "Every life begins with it.",
+  "Watch it": "It changes nothing.",
+  "See who decides": "It changes nothing.",
+  "Change your mind": "A ballot that is taken back has no effect.",
+  "Sign with a key that is not in a file": "The service gets the same ballot as with a key in a file.",
+  "When a command refuses a directory": "Such a command changes no file.",
+};
+
+/** The columns that check each promise in docs/guarantees.md, or why none does. */
+const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
+  "Committed writes stay": ["reads", "history"],
+  "Reads are up to date": ["reads", "history"],
+  "The past stays readable": ["history", "copies"],
+  "A reader that resumes misses nothing": ["readers"],
+  "Changes can be proven": ["proofs", "exports"],
+  "Kept files stay valid": ["kept files", "witnesses"],
+  "Members can open the ledger": ["backup"],
+  "The client reports every doubt": "It is about faults during one call. The simulations of the client cause those.",
+  "The client's retries execute a write once": "It is about faults during one call, too.",
+  "Untrusted nodes get no secrets": "It needs an attacker. The threat model names its tests.",
+  "Nodes come back by themselves": "The operations wait for it, so they fail without it.",
+  "Damage is found": "No operation damages a file. The tests of the ledger change every byte.",
+  "Private maps are encrypted once": "It is about bytes, which no operation changes.",
+  "A start destroys nothing": "It needs damaged directories, which the tests of the node make.",
+  "Secrets stay in private files": "The output of every test is searched for keys.",
+};
+
+export interface Pages {
+  readonly guarantees: string;
+  readonly operations: string;
+}
+
+/** @returns one sentence for each thing that is missing. */
+export function gapsIn({ guarantees, operations }: Pages): string[] {
+  const table = readTable(guarantees);
+  const rows = [...table.keys()];
+  const columns = [...(table.values().next().value?.cells.keys() ?? [])];
+  const tasks = [...operations.matchAll(/^## (.+)$/gm)].map(([, heading = ""]) => heading);
+  const links = [...table.values()].map(({ link }) => link);
+  const unlinked = tasks.filter((task) => !links.includes(`operations.md#${anchorOf(task)}`));
+  const promised = promisesIn(guarantees);
+  const checking = Object.values(PROMISED).flatMap((each) => (typeof each === "string" ? [] : each));
+  return [
+    ...without(unlinked, Object.keys(OTHER_TASKS)).map((task) => `The task "${task}" needs a row, or an exception.`),
+    ...without(Object.keys(OTHER_TASKS), unlinked).map((task) => `The task "${task}" needs no exception.`),
+    ...without(rows, Object.keys(OPERATIONS)).map((row) => `The row "${row}" needs an operation.`),
+    ...without(Object.keys(OPERATIONS), rows).map((name) => `The operation "${name}" needs a row.`),
+    ...without(columns, Object.keys(PROMISES)).map((column) => `The column "${column}" needs a check.`),
+    ...without(Object.keys(PROMISES), columns).map((name) => `The check "${name}" needs a column.`),
+    ...without(promised, Object.keys(PROMISED)).map((text) => `The promise "${text}" needs a column, or an exception.`),
+    ...without(Object.keys(PROMISED), promised).map((text) => `The page does not promise "${text}".`),
+    ...without(checking, columns).map((column) => `The table has no column "${column}".`),
+  ];
+}
+
+/** Each item of the list below "Promises" begins with its promise in bold. */
+function promisesIn(guarantees: string): string[] {
+  const section = guarantees.split(/^## /m).find((each) => each.startsWith("Promises\n")) ?? "";
+  return [...section.matchAll(/^- (?:\*\*(.+?)[.,]?\*\*|(.+))/gm)].map(([, bold, plain]) =>
+    (bold ?? plain ?? "").replace(/\[(.+?)\]\(.+?\)/g, "$1"),
+  );
+}
+
+function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^a-z0-9 -]/g, "")
+    .replaceAll(" ", "-");
+}
+
+function without(some: readonly string[], others: readonly string[]): string[] {
+  return some.filter((each) => !others.includes(each));
+}

@@ -1,0 +1,115 @@
+/** The service of one life, as its operator and its users know it. */
+import { Auditor, type ProvingClient } from "@sealane/client";
+import type { SeededRandom } from "@sealane/sim";
+import { type ReceiptCrypto, suiteCrypto } from "@sealane/verify";
+import { fieldsOf, formatTxId } from "@sealane/wire";
+import { type Holding, parsePastState } from "@sealane/wire/api";
+import type { Model } from "./model.js";
+import type { NodeNumber, User, World } from "./world.js";
+
+/** Users write this key once, at the founding. */
+export const DEED = "deed";
+export const KEYS = ["a", "b", "c", "d"] as const;
+/** A wait ends after this many pauses. That is two minutes, in real or virtual time. */
+const PAUSES_MAX = 2_400;
+
+export class Service {
+  readonly world: World;
+  readonly model: Model;
+  readonly random: SeededRandom;
+  /** Verifiers need the cryptography of the nodes. */
+  readonly crypto: ReceiptCrypto;
+  /** The nodes that take part, oldest first. */
+  nodes: NodeNumber[] = [];
+  readonly users: User[] = [];
+  /** The version of the application. */
+  version = 0;
+  #amounts = 0;
+
+  constructor(world: World, model: Model, random: SeededRandom) {
+    this.world = world;
+    this.model = model;
+    this.random = random;
+    this.crypto = suiteCrypto(world.suite);
+  }
+
+  anyNode(except?: NodeNumber): NodeNumber {
+    return this.random.pick(this.nodes.filter((node) => node !== except));
+  }
+
+  /** No two writes have the same amount. */
+  newAmount(): number {
+    return ++this.#amounts;
+  }
+
+  /** Asks a node as the first user, or as another one. */
+  async ask<T>(node: NodeNumber, use: (client: ProvingClient) => Promise<T>, user = this.users[0]): Promise<T> {
+    const client = this.world.connect(node, user);
+    try {
+      return await use(client);
+    } finally {
+      client.close();
+    }
+  }
+
+  /** Some user writes or removes an account. */
+  async write(node: NodeNumber = this.anyNode()): Promise<void> {
+    const user = this.random.pick(this.users);
+    const key = this.random.pick(KEYS);
+    const removes = this.model.accounts.has(key) && this.random.chance(0.25);
+    const value = removes ? undefined : { amount: this.newAmount(), form: this.version };
+    const endpoint = value === undefined ? `DELETE /accounts/${key}` : `PUT /accounts/${key}/${value.amount}`;
+    const { txId, now } = fieldsOf(await this.ask(node, (client) => client.call(endpoint), user));
+    const time = Math.floor(Number(now));
+    this.model.add({ txId: String(txId), time, caller: user.id, values: new Map([[key, value]]) });
+  }
+
+  /** Starts nodes again, and waits until they take part. */
+  async start(nodes: readonly NodeNumber[]): Promise<void> {
+    await this.world.start(nodes);
+    for (const node of nodes) await this.untilActive(node);
+  }
+
+  /** A node keeps recent entries in memory. After a restart it must find them in its files. */
+  async restart(node: NodeNumber, how: "in order" | "killed" = "in order"): Promise<void> {
+    await this.world.stop(node, how);
+    await this.start([node]);
+  }
+
+  untilActive(node: NodeNumber): Promise<void> {
+    return this.until(`node ${node} takes part`, async () => {
+      const { phase, primary } = await this.get(node, "/node/state");
+      return phase === "active" && primary !== null;
+    });
+  }
+
+  untilWhole(node: NodeNumber): Promise<void> {
+    return this.until(`node ${node} holds the whole ledger`, async () => (await this.holdingOf(node))?.first === 1);
+  }
+
+  async holdingOf(node: NodeNumber): Promise<Holding | undefined> {
+    const { nodes } = parsePastState(await this.get(node, "/node/past"));
+    return nodes.find(({ id }) => id === this.world.idOf(node))?.holds ?? undefined;
+  }
+
+  /**
+   * Waits until a node has every write that was answered.
+   * @returns the id of a signature that covers them.
+   */
+  async catchUp(node: NodeNumber): Promise<string> {
+    const { txId } = await this.ask(node, (client) => new Auditor(client, { crypto: this.crypto }).check());
+    return formatTxId(txId);
+  }
+
+  async get(node: NodeNumber, path: string): Promise<Readonly<Record<string, unknown>>> {
+    return fieldsOf(await this.ask(node, (client) => client.call(`GET ${path}`)));
+  }
+
+  /** @throws {Error} when the condition does not hold in time. */
+  async until(what: string, holds: () => Promise<boolean>): Promise<void> {
+    for (let pauses = 0; !(await holds()); pauses++) {
+      if (pauses === PAUSES_MAX) throw new Error(`this never came true: ${what}`);
+      await this.world.pause();
+    }
+  }
+}

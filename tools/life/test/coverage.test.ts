@@ -1,0 +1,38 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { gapsIn } from "../src/coverage.js";
+import { guarantees, readTable } from "../src/table.js";
+
+const pages = {
+  guarantees: guarantees(),
+  operations: readFileSync(new URL("../../../docs/operations.md", import.meta.url), "utf8"),
+};
+const edited = (find, replace) => ({ ...pages, guarantees: pages.guarantees.replace(find, replace) });
+
+test("every task of the manual and every promise is in the table and in the test, or has an exception", () => {
+  expect(gapsIn(pages)).toEqual([]);
+});
+
+test("a new task of the manual is noticed", () => {
+  expect(gapsIn({ ...pages, operations: `${pages.operations}\n## Erase a key\n` })).toEqual([
+    'The task "Erase a key" needs a row, or an exception.',
+  ]);
+});
+
+test("a new promise is noticed", () => {
+  expect(gapsIn(edited("- **Damage is", "- **Writes are fast.** They are.\n- **Damage is"))).toEqual([
+    'The promise "Writes are fast" needs a column, or an exception.',
+  ]);
+});
+
+test("a row or a column that the test does not know is noticed", () => {
+  expect(gapsIn(edited("| [spare]", "| [standby]"))).toEqual([
+    'The row "standby" needs an operation.',
+    'The operation "spare" needs a row.',
+  ]);
+  expect(gapsIn(edited("| witnesses |", "| notaries |"))).toContain('The column "notaries" needs a check.');
+});
+
+test("a cell with an unknown word is refused", () => {
+  expect(() => readTable(edited("| holds |", "| mostly |").guarantees)).toThrow('a cell says "mostly"');
+});
