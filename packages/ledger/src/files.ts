@@ -6,7 +6,7 @@
 export type { StorageStats, StoredEntry } from "./chunks/ledger-storage.js";
 export * from "./deprecated/files.js";
 export { type Archived, type ArchiveOptions, archiveBelow } from "./files/archive.js";
-export { type ArchiveNote, ledgerWithArchives, readArchiveNote } from "./files/archive-note.js";
+export { type ArchiveNote, ledgerWithArchives, missingFromArchives, readArchiveNote } from "./files/archive-note.js";
 export { backupDirectory, directoryStore, isListed } from "./files/directory-store.js";
 export { type Disk, type DiskFile, unlessMissing } from "./files/disk.js";
 export { FileLedger } from "./files/file-ledger.js";

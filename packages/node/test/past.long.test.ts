@@ -1,5 +1,5 @@
 /** Entries that a node's disk lacks: it fetches them, or reads them in an archive or at a node. */
-import { cp, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { verifyLedger } from "@sealane/ledger";
@@ -102,9 +102,10 @@ describe("a node that joins from a snapshot", () => {
     const place = backupDirectory(await temporaryDir());
     const options = { suite, serviceCertificate: first.node.serviceCertificate };
     const firstInBackup = async () => {
-      await backUp(backupSource(second.dir), place, options);
+      const { startsAt = 1 } = await backUp(backupSource(second.dir), place, options);
       const { ledger, snapshots } = backupContents(place);
-      return (await verifyLedger(ledger, { ...options, snapshots })).firstSeqno;
+      expect(await verifyLedger(ledger, { ...options, snapshots })).toMatchObject({ ok: true, firstSeqno: startsAt });
+      return startsAt;
     };
     expect(await firstInBackup()).toBe(last + 1);
     await second.node.stop();
@@ -140,6 +141,25 @@ describe("an archive", () => {
     await rm(join(folder, names[0]));
     expect((await call(first.node, "GET", "/tx/2.1/receipt")).status).toBe(200);
     await until(async () => (await chunksIn(folder)).length === names.length);
+  });
+
+  it("counts only while it is there, and a damaged file is set aside and fetched again", async () => {
+    const first = await started(await copyOf(stopped().dir));
+    const second = await joined(first, OPTIONS);
+    await until(() => holdingOf(second)?.first === 1);
+    const folder = await archive(first);
+    await until(() => holdingOf(first).first === 1 && holdingOf(first).firstOnDisk > 1);
+    await rename(folder, `${folder}.away`);
+    await until(() => holdingOf(first).first > 1);
+    await rename(`${folder}.away`, folder);
+    await until(() => holdingOf(first).first === 1);
+
+    const path = join(folder, await chunkOf(folder, stopped().deed));
+    const good = await readFile(path);
+    await flipEntry(path, stopped().deed);
+    await expectProven(first, "deed");
+    await until(async () => good.equals(await readFile(path).catch(() => Buffer.alloc(0))));
+    expect((await readdir(folder)).filter((name) => name.endsWith(".ignored"))).toHaveLength(1);
   });
 
   it("gives the past back to all nodes of a service that has lost it", async () => {
@@ -179,6 +199,7 @@ describe("an archive", () => {
     }
     if (message === DAMAGED) expect(problemsOf(node).join()).toContain(`the archive ${folder}`);
     await expectProven(node, "lease");
+    await until(() => holdingOf(node).first > 1 && holdingOf(node).first < holdingOf(node).firstOnDisk);
     await write(node);
   });
 

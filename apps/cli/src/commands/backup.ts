@@ -3,7 +3,7 @@ import type { NodeBackedUp } from "@sealane/operate";
 import { formatTxId } from "@sealane/wire";
 import type { Command } from "commander";
 import type { Io } from "../io.js";
-import { everyOption, repeatEvery } from "../repeats.js";
+import { everyOption, Repeats, repeatEvery } from "../repeats.js";
 import { wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
 import { serviceCertOption } from "./service-options.js";
@@ -41,7 +41,12 @@ export function addBackup(program: Command, io: Io): void {
       const { readServicePem } = await import("../inputs.js");
       const serviceCertificate = serviceCert === undefined ? undefined : () => readServicePem(serviceCert);
       const options = { dataDir, to: await openStore(place), serviceCertificate, snapshotsKept };
-      const runOnce = async () => report(io, await backUpNode(options), json === true);
+      const repeats = new Repeats(io);
+      const runOnce = async (): Promise<void> => {
+        const done = await backUpNode(options);
+        await report(io, done, json === true);
+        if (done.startsAt !== undefined) repeats.warn(lackOf(done.startsAt));
+      };
       // Only the first run ends the command if it fails.
       await runOnce();
       if (every !== undefined) await repeatEvery(io, every, runOnce);
@@ -49,14 +54,19 @@ export function addBackup(program: Command, io: Io): void {
 }
 
 async function report(io: Io, done: NodeBackedUp, isJson: boolean): Promise<void> {
-  const { written, writtenBytes, last, leftOut } = done;
-  const json = { written, writtenBytes, last: last === undefined ? null : formatTxId(last) };
+  const { written, writtenBytes, last, leftOut, startsAt } = done;
+  const json = { written, writtenBytes, last: last === undefined ? null : formatTxId(last), startsAt };
   await io.printLine(isJson ? JSON.stringify(json) : lineOf(done));
   if (leftOut === undefined) return;
   const what =
     leftOut.first === leftOut.last ? `entry ${leftOut.first}` : `the entries ${leftOut.first} to ${leftOut.last}`;
   const advice = "Back up again when the node is running and has a quorum.";
   io.warnLine(`sealane: this run left out ${what}, whose commit the node has not noted. ${advice}`);
+}
+
+function lackOf(startsAt: number): string {
+  const what = `the backup lacks the entries 1 to ${startsAt - 1}, which the node has neither on its disk nor in the folders of archives.json`;
+  return `${what}. It can be restored, but gives no proofs. A later run adds them once the node has them.`;
 }
 
 function lineOf({ written, writtenBytes, last }: NodeBackedUp): string {

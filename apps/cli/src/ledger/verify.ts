@@ -32,7 +32,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
     if (json === true) await io.printLine(JSON.stringify(checked));
     throw new CliError(refusal(checked));
   }
-  const { findings: found, quotes, ...valid } = checked;
+  const { findings: found, quotes, missing, ...valid } = checked;
   const result = { ...valid, ok: true } as const; // The findings follow, and can still change `ok`.
   const findings = found.map((finding, index) => {
     const file = contains[index] ?? "";
@@ -40,8 +40,14 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
     return { file, result: finding.type, txId: finding.txId === undefined ? null : formatTxId(finding.txId), message };
   });
   const failures = findings.filter((finding) => finding.result !== "contained").map(({ message }) => message);
+  if (missing !== undefined) {
+    const what = `the entries ${missing.from} to ${result.firstSeqno - 1} are in none of the node's archives (${missing.folders.join(", ")})`;
+    const text = `${what}, so nothing before entry ${result.firstSeqno} was checked. Put their files back, or mend the paths in archives.json`;
+    if (missing.isGap) failures.push(text);
+    else io.warnLine(`sealane: ${text}.`);
+  }
   if (json === true) {
-    const about = findings.length === 0 ? {} : { ok: failures.length === 0, contains: findings };
+    const about = { ok: failures.length === 0, ...(findings.length > 0 && { contains: findings }), missing };
     await io.printLine(JSON.stringify({ ...resultJson(result), ...(quotes && { quotes }), ...about }));
   }
   for (const failure of failures.slice(0, -1)) io.warnLine(`sealane: ${failure}.`);

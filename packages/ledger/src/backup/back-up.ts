@@ -15,6 +15,7 @@ import { copyEarlierChunks } from "./earlier-chunks.js";
 import {
   type BackupPlace,
   backupContents,
+  currentTail,
   LEDGER_FOLDER,
   readNames,
   renamed,
@@ -47,6 +48,8 @@ export interface BackedUp {
   readonly writtenBytes: number;
   /** The backup has everything up to this transaction. `undefined` while nothing is committed. */
   readonly last: TxId | undefined;
+  /** Set if the backup lacks the entries before this one, because the node lacks them too. */
+  readonly startsAt?: number;
 }
 
 /**
@@ -114,7 +117,13 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
   const now = readNames((await place.files()).map(({ name }) => name));
   for (const name of planRemoval(now, snapshotsKept)) await place.remove(name);
   const writtenBytes = written.reduce((bytes, { size }) => bytes + size, 0);
-  return { written: written.map(({ name }) => name), writtenBytes, last: lastSigned };
+  const startsAt = (now.chunks[0] ?? currentTail(now))?.first ?? 1;
+  return {
+    written: written.map(({ name }) => name),
+    writtenBytes,
+    last: lastSigned,
+    ...(startsAt > 1 && { startsAt }),
+  };
 }
 
 /**

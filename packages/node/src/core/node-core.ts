@@ -75,7 +75,7 @@ export class NodeCore {
     const tell = (event: LogEvent): void => outputs.later((atMs) => this.#features.tell(event, atMs));
     const log = new ReplicatedLog(config, { machine, outputs, tell }, nowMs);
     const held = new Holdings(config.id, config.timing.heartbeatMs, () => log.state.nodes);
-    const isCommitted = (bytes: Uint8Array, at: number) => openCommitted(log, bytes, at) !== undefined;
+    const isCommitted = (bytes: Uint8Array, at: number): boolean => this.isCommittedEntry(bytes, at);
     const entryReads = new EntryReads(outputs, { holdings: held, isCommitted });
     const peers = new Peers(config, log, outputs, (...sealed) => sender.sendSealed(...sealed));
     const payloads = payloadsOf(config.suite, log.state.ledger);
@@ -222,6 +222,11 @@ export class NodeCore {
   isTrustedNode(certificate: Uint8Array | undefined): boolean {
     const id = this.#parts.callers.idOf(certificate);
     return id !== undefined && this.#log.store.read("latest").map(nodeInfos).get(id)?.status === "Trusted";
+  }
+
+  /** Whether these bytes open with the ledger secret, and are the entry committed at this seqno. */
+  isCommittedEntry(bytes: Uint8Array, at: number): boolean {
+    return openCommitted(this.#log, bytes, at) !== undefined;
   }
 
   /** Whether this node was removed from its service. It can never take part again. */

@@ -10,6 +10,7 @@ import {
   verifyLedger,
   verifyLedgerContains,
 } from "@sealane/ledger";
+import { missingFromArchives } from "@sealane/ledger/files";
 import { requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { openLedgerFiles } from "../store/ledger-files.js";
@@ -33,10 +34,15 @@ export interface CheckLedgerOptions {
 export type CheckedLedger =
   | LedgerRefused
   | (Omit<LedgerVerified, "ok"> & {
-      /** False if the ledger lacks the history of a receipt, as a forked or cut-off one does. */
+      /**
+       * False if the ledger lacks the history of a receipt, as a forked or cut-off one does, or if
+       * its archives have a gap.
+       */
       readonly ok: boolean;
       readonly findings: readonly ReceiptFinding[];
       readonly quotes?: QuoteFindings;
+      /** The entries from `from` to before `firstSeqno` are in none of the node's archives. */
+      readonly missing?: { readonly from: number; readonly isGap: boolean; readonly folders: readonly string[] };
     });
 
 /**
@@ -49,7 +55,7 @@ export type CheckedLedger =
 export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedLedger> {
   requireOptions(options, ["ledger"], ["serviceCertificate", "secrets", "receipts", "verifyQuote", "signal"]);
   const { serviceCertificate, secrets, receipts = [], signal } = options;
-  const { ledger, snapshots } = await openLedgerFiles(options.ledger);
+  const { ledger, snapshots, directories } = await openLedgerFiles(options.ledger);
   const source = stoppable(ledger, signal);
   const checks = {
     suite: nativeSuite,
@@ -64,5 +70,8 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   if (!result.ok) return result;
   const quotes = checks.watcher.findings;
   const { findings = [] } = result;
-  return { ...result, ok: findings.every(({ type }) => type === "contained"), findings, ...(quotes && { quotes }) };
+  const { ledger: directory } = directories;
+  const missing = directory === undefined ? undefined : await missingFromArchives(directory, result.firstSeqno);
+  const ok = missing?.isGap !== true && findings.every(({ type }) => type === "contained");
+  return { ...result, ok, findings, ...(quotes && { quotes }), ...(missing && { missing }) };
 }

@@ -19,17 +19,24 @@ import type { Held } from "../../core/log/holdings.js";
 import type { DataDir } from "../directory/data-dir.js";
 import { nowMs } from "../shared/clock.js";
 import type { Problems } from "../shared/problems.js";
-import { Archive, type ArchiveStore, inTime } from "./archive.js";
+import { Archive, type ArchiveStore, type EntryCheck } from "./archive.js";
 
-/** The archives are listed again after this many ms, so that a file which is gone is noticed. */
-const LIST_EVERY_MS = 60_000;
 /** The size of one read in the search for a signature. */
 const READ_BYTES_MAX = 256 * 1024;
+
+/** What the past needs of a node's site. */
+export interface PastSite {
+  readonly dataDir: DataDir;
+  readonly problems: Problems;
+  readonly keys: { readonly id: string };
+  readonly settings: { readonly archives?: readonly (string | ArchiveStore)[] };
+}
 
 export class HeldFiles {
   readonly #ledger: FileLedger;
   readonly #dataDir: DataDir;
   readonly #problems: Problems;
+  readonly #open: (store: string | ArchiveStore) => Archive;
   readonly #given: readonly Archive[];
   #noted: readonly Archive[] = [];
   /** Undefined while it cannot be read. The node then fetches nothing. */
@@ -40,13 +47,13 @@ export class HeldFiles {
   /** What `look` has found, and from what. */
   #reach: { readonly first: number; readonly basis: readonly unknown[] } | undefined;
 
-  constructor(ledger: FileLedger, dataDir: DataDir, given: readonly (string | ArchiveStore)[], problems: Problems) {
+  constructor(ledger: FileLedger, { dataDir, problems, settings }: PastSite, isCommitted: EntryCheck) {
     this.#ledger = ledger;
     this.#dataDir = dataDir;
     this.#problems = problems;
-    this.#given = given.map(
-      (store) => new Archive(typeof store === "string" ? directoryStore(store) : store, problems),
-    );
+    this.#open = (store) =>
+      new Archive(typeof store === "string" ? directoryStore(store) : store, problems, isCommitted);
+    this.#given = (settings.archives ?? []).map(this.#open);
     this.#firstOnDisk = ledger.firstSeqno;
   }
 
@@ -69,9 +76,7 @@ export class HeldFiles {
     // The host of an attested node must not choose which folders of the machine it uses.
     const folders = this.#dataDir.attestation === undefined ? (note?.folders ?? []) : [];
     const known = [...this.#given, ...this.#noted];
-    this.#noted = folders.map(
-      (folder) => known.find(({ name }) => name === folder) ?? new Archive(directoryStore(folder), this.#problems),
-    );
+    this.#noted = folders.map((folder) => known.find(({ name }) => name === folder) ?? this.#open(folder));
     await this.#problems.watch("read its ledger", this.#ledger.forgetArchived());
     if (this.#ledger.firstSeqno > this.#firstOnDisk) this.handleMoved();
     this.#firstOnDisk = this.#ledger.firstSeqno;
@@ -85,8 +90,8 @@ export class HeldFiles {
   async look(): Promise<void> {
     const firstOnDisk = this.#ledger.firstSeqno;
     const archives = firstOnDisk === 1 ? [] : this.#archives;
-    await Promise.all(archives.map((archive) => archive.list(Math.max(this.#movedMs, nowMs() - LIST_EVERY_MS))));
-    const basis = [firstOnDisk, ...archives.map(({ chunks }) => chunks)];
+    await Promise.all(archives.map((archive) => archive.look(this.#movedMs)));
+    const basis = [firstOnDisk, ...archives.map(({ sound }) => sound)];
     const before = this.#reach?.basis;
     if (before?.length === basis.length && basis.every((part, index) => part === before[index])) return;
     // A joiner has no signature yet with which it could check an archive.
@@ -105,16 +110,7 @@ export class HeldFiles {
   /** @returns no entries if the archive lacks the first one. @throws why it cannot be read. */
   async readArchive(name: string, from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
     const archive = this.#archives.find((each) => each.name === name);
-    const chunk = await archive?.chunkWith(from, this.#movedMs);
-    if (chunk === undefined) return [];
-    return inTime(readChunk(chunk, from, through, bytesMax)).catch(async (cause: unknown) => {
-      // The file is gone, or another one has its name now.
-      await archive?.list(nowMs());
-      const now = await archive?.chunkWith(from, this.#movedMs);
-      if (now === undefined) return [];
-      if (now.file.size === chunk.file.size) throw cause;
-      return inTime(readChunk(now, from, through, bytesMax));
-    });
+    return archive?.read(from, through, bytesMax, this.#movedMs) ?? [];
   }
 
   /** Reads from the first place that has the entry. */
@@ -122,7 +118,7 @@ export class HeldFiles {
     const own = await this.readOwn(from, Math.min(through, this.#ledger.lastSeqno), bytesMax);
     if (own.length > 0 || from >= this.#ledger.firstSeqno) return own;
     const chunk = await this.chunkWith(from);
-    return chunk === undefined ? [] : inTime(readChunk(chunk, from, through, bytesMax));
+    return chunk === undefined ? [] : readChunk(chunk, from, through, bytesMax);
   }
 
   async chunkWith(at: number): Promise<FinishedChunk | undefined> {
@@ -163,16 +159,17 @@ export class HeldFiles {
     if (first === 1 || this.#note === undefined) return undefined;
     if (firstOnDisk - 1 > this.#note.last) return { last: firstOnDisk - 1, folder: this.#dataDir.ledgerPath };
     // A folder without any chunk may be a mount point whose disk is missing.
-    const archive = this.#noted.every(({ chunks }) => chunks.length > 0) ? this.#noted.at(-1) : undefined;
+    const archive = this.#noted.every(({ isEmpty }) => !isEmpty) ? this.#noted.at(-1) : undefined;
     return archive && { last: first - 1, folder: archive.name };
   }
 
   /**
    * Follows the names of the chunks backwards. Where an archive takes over, its last entry must be
-   * the one of this ledger. Other entries are checked when they are read.
+   * the one of this ledger. Other entries are checked when they are read, and then a damaged
+   * chunk no longer counts.
    */
   async #firstIn(archives: readonly Archive[], firstOnDisk: number): Promise<number> {
-    const shelves = archives.map(({ name, chunks }) => ({ name, byLast: new Map(chunks.map((c) => [c.last, c])) }));
+    const shelves = archives.map(({ name, sound }) => ({ name, byLast: new Map(sound.map((c) => [c.last, c])) }));
     let first = firstOnDisk;
     for (let isLonger = true; isLonger; ) {
       isLonger = false;
@@ -189,7 +186,7 @@ export class HeldFiles {
 
   async #fits(chunk: FinishedChunk): Promise<true> {
     const { hash } = await this.leafBefore(chunk.last + 1);
-    const [entry = new Uint8Array()] = await inTime(readChunk(chunk, chunk.last, chunk.last, 1));
+    const [entry = new Uint8Array()] = await readChunk(chunk, chunk.last, chunk.last, 1);
     if (equalBytes(decodeEntry(suite, undefined, entry).leaf, hash)) return true;
     throw new LedgerError("other-service", `${chunk.name} is damaged, or belongs to another ledger`);
   }

@@ -35,7 +35,10 @@ export async function draftChunk(folder: string, owner: string, download: Downlo
     if (chunk === undefined) throw new Error("the answer is not a committed chunk");
     await checkEarlierChunk(suite, chunk, last, nextTurn);
     const keep = async (): Promise<void> => {
-      await nodeDisk.rename(path, join(folder, chunk.name));
+      const target = join(folder, chunk.name);
+      // A damaged file, or one of another ledger, may have this name. Nothing is destroyed.
+      await nodeDisk.rename(target, `${target}.${Date.now()}.ignored`).catch(unlessMissing);
+      await nodeDisk.rename(path, target);
       await nodeDisk.syncDirectory(folder);
     };
     return { chunk, keep, discard };

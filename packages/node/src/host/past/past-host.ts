@@ -5,11 +5,9 @@ import { errorMessage } from "@sealane/wire";
 import type { FetchPastOutput } from "../../core/features/holdings/backfill.js";
 import type { Input } from "../../core/input.js";
 import type { ReadOutput } from "../../core/log/entry-reads.js";
-import type { DataDir } from "../directory/data-dir.js";
+import type { NodeCore } from "../../core/node-core.js";
 import type { Asker } from "../joining/node-client.js";
-import type { Problems } from "../shared/problems.js";
-import type { ArchiveStore } from "./archive.js";
-import { HeldFiles } from "./held-files.js";
+import { HeldFiles, type PastSite } from "./held-files.js";
 import { draftChunk } from "./keep-chunk.js";
 import { PastClient } from "./past-client.js";
 
@@ -17,22 +15,16 @@ import { PastClient } from "./past-client.js";
 const LOOK_MS = 1_000;
 const FETCH = "fetch the entries before its first one";
 
-interface Site {
-  readonly dataDir: DataDir;
-  readonly problems: Problems;
-  readonly keys: { readonly id: string };
-  readonly settings: { readonly archives?: readonly (string | ArchiveStore)[] };
-}
-
 interface Host {
   readonly asker: Asker;
+  readonly core: Pick<NodeCore, "isCommittedEntry">;
   handle(input: Input): void;
 }
 
 export class PastHost {
   readonly files: HeldFiles;
   readonly client: PastClient;
-  readonly #site: Site;
+  readonly #site: PastSite;
   readonly #ledger: FileLedger;
   readonly #host: Host;
   readonly #timer: NodeJS.Timeout;
@@ -42,11 +34,11 @@ export class PastHost {
   #fetching: Promise<unknown> = Promise.resolve();
   #isStopped = false;
 
-  constructor(site: Site, ledger: FileLedger, host: Host) {
+  constructor(site: PastSite, ledger: FileLedger, host: Host) {
     this.#site = site;
     this.#ledger = ledger;
     this.#host = host;
-    this.files = new HeldFiles(ledger, site.dataDir, site.settings.archives ?? [], site.problems);
+    this.files = new HeldFiles(ledger, site, (bytes, at) => host.core.isCommittedEntry(bytes, at));
     this.client = new PastClient(() => host.asker);
     this.#timer = setInterval(() => void this.look(), LOOK_MS).unref();
     this.#tell();

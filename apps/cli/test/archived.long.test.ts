@@ -1,0 +1,44 @@
+/** What `ledger verify` and `backup` say when archived files are gone. */
+import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { connect } from "@sealane/client";
+import { startNode } from "@sealane/node";
+import { expect, onTestFinished, test } from "vitest";
+import { run } from "../src/cli.js";
+import { FakeIo } from "./fake-io.js";
+
+async function command(...argv: string[]) {
+  const io = new FakeIo();
+  return { code: await run(argv, io), out: io.out.join("\n"), err: io.err.join("\n") };
+}
+
+test("archived entries are checked and backed up, and those that are gone are named", async () => {
+  const dir = await mkdtemp(join(tmpdir(), "sealane-archived-"));
+  onTestFinished(() => rm(dir, { recursive: true, force: true }));
+  const [dataDir, folder] = [join(dir, "node"), join(dir, "archive")];
+  const node = await startNode({ dataDir, service: { type: "new" }, snapshotEvery: 6 });
+  const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
+  for (let value = 0; node.state().snapshots.last < 50; value++) await client.put("key", value);
+  client.close();
+  await node.stop();
+  await command("ledger", "archive", dataDir, folder);
+  const verified = async () => command("ledger", "verify", dataDir, "--json");
+  expect(JSON.parse((await verified()).out)).toMatchObject({ ok: true, firstSeqno: 1 });
+  expect(await command("backup", join(dir, "whole"), "--data-dir", dataDir)).toMatchObject({ code: 0, err: "" });
+
+  const [, second] = (await readdir(folder)).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  const [first, last] = second.match(/\d+/g);
+  await rm(join(folder, second));
+  expect(await verified()).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('"ok":false'),
+    err: expect.stringContaining(`the entries ${first} to ${last} are in none of the node's archives (${folder})`),
+  });
+  const { err } = await command("backup", join(dir, "part"), "--data-dir", dataDir);
+  expect(err).toContain(`the backup lacks the entries 1 to ${last}`);
+
+  // The archive may be on a disk that is kept elsewhere.
+  await rm(folder, { recursive: true });
+  expect(await verified()).toMatchObject({ code: 0, err: expect.stringContaining("nothing before entry") });
+});
