@@ -1,9 +1,10 @@
-/** What `ledger verify` and `backup` say when archived files are gone. */
-import { mkdtemp, readdir, rm } from "node:fs/promises";
+/** What commands make of the files that were archived from the directory of a node. */
+import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
 import { startNode } from "@sealane/node";
+import { prepareRestore } from "@sealane/operate";
 import { expect, onTestFinished, test } from "vitest";
 import { run } from "../src/cli.js";
 import { FakeIo } from "./fake-io.js";
@@ -13,7 +14,7 @@ async function command(...argv: string[]) {
   return { code: await run(argv, io), out: io.out.join("\n"), err: io.err.join("\n") };
 }
 
-test("archived entries are checked and backed up, and those that are gone are named", async () => {
+test("archived entries are checked, backed up and restored, and those that are gone are named", async () => {
   const dir = await mkdtemp(join(tmpdir(), "sealane-archived-"));
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
   const [dataDir, folder] = [join(dir, "node"), join(dir, "archive")];
@@ -26,6 +27,18 @@ test("archived entries are checked and backed up, and those that are gone are na
   const verified = async () => command("ledger", "verify", dataDir, "--json");
   expect(JSON.parse((await verified()).out)).toMatchObject({ ok: true, firstSeqno: 1 });
   expect(await command("backup", join(dir, "whole"), "--data-dir", dataDir)).toMatchObject({ code: 0, err: "" });
+
+  const secrets = join(dir, "secrets.json");
+  const share = ["--encryption-key", join(dataDir, "member0.encryption.private.pem")];
+  await command("ledger", "recover-secrets", dataDir, ...share, "--out", secrets);
+  const { serviceCertificate } = node;
+  const service = await prepareRestore({
+    from: dataDir,
+    serviceCertificate,
+    ledgerSecrets: await readFile(secrets, "utf8"),
+  });
+  await (await startNode({ dataDir: join(dir, "restored"), service })).stop();
+  expect(JSON.parse((await command("ledger", "verify", join(dir, "restored"), "--json")).out).firstSeqno).toBe(1);
 
   const [, second] = (await readdir(folder)).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
   const [first, last] = second.match(/\d+/g);

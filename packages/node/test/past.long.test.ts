@@ -203,15 +203,20 @@ describe("an archive", () => {
     await write(node);
   });
 
-  it("of another service does not count as the past", async () => {
+  it("of another service does not count as the past, and hides no archive of this one", async () => {
     const { dir, folder } = await withoutPast();
+    const newest = await temporaryDir();
+    const seam = (await chunksIn(folder)).at(-1);
+    await cp(join(folder, seam), join(newest, seam));
     const foreign = await temporaryDir();
     const theirs = await chunksIn(stopped().foreign);
     for (const [index, name] of (await chunksIn(folder)).entries())
       await cp(join(stopped().foreign, theirs[index] ?? theirs[0]), join(foreign, name));
-    const node = await started(dir, { archives: [foreign, join(dir, "misspelt")] });
+    const node = await started(dir, { archives: [foreign, newest, join(dir, "misspelt")] });
     await node.until(() => problemsOf(node).length >= 2);
-    expect(problemsOf(node).join("\n")).toMatch(/misspelt: it has no files[\s\S]*rely on the archive/);
-    expect(holdingOf(node).first).toBeGreaterThan(1);
+    expect(problemsOf(node).join("\n")).toContain("misspelt: it has no files");
+    expect(problemsOf(node).join("\n")).toContain(`rely on the archive ${foreign}`);
+    await until(() => holdingOf(node).first < holdingOf(node).firstOnDisk);
+    expect(holdingOf(node).first).toBe(Number.parseInt(seam.slice(7), 10));
   });
 });

@@ -1,7 +1,9 @@
 /** Finds out what a restore will keep, before a node starts from the backup. */
 
+import { join } from "node:path";
 import { parseLedgerSecrets } from "@sealane/ledger";
-import { backupPlace, planRestore } from "@sealane/ledger/backup";
+import { type BackupPlace, backupPlace, planRestore } from "@sealane/ledger/backup";
+import { ledgerWithArchives, readArchiveNote } from "@sealane/ledger/files";
 import type { RestoreService } from "@sealane/node";
 import { parseTxId, type TxId } from "@sealane/wire";
 import { OperateError, requireOptions } from "../errors.js";
@@ -30,7 +32,24 @@ export async function prepareRestore(request: RestoreRequest): Promise<RestoreSe
   const ledgerSecrets = typeof given === "string" ? parseLedgerSecrets(given) : given;
   if (!ledgerSecrets?.every(({ key }) => ArrayBuffer.isView(key)))
     throw new OperateError("bad-option", "expected the text of a file of ledger secrets", { option: "ledgerSecrets" });
-  const backup = backupPlace(await openOwnStore(from));
+  const place = backupPlace(await openOwnStore(from));
+  const backup = typeof from === "string" && !from.startsWith("s3:") ? withArchives(place, from) : place;
   const plan = await planRestore(backup, typeof upTo === "string" ? parseTxId(upTo) : upTo);
   return { type: "restore", serviceCertificate, ledgerSecrets, backup, plan };
+}
+
+/** The directory of a node includes the chunks that were archived from it. */
+function withArchives(place: BackupPlace, directory: string): Pick<BackupPlace, "files"> {
+  const ledger = join(directory, "ledger");
+  return {
+    async files() {
+      const files = await place.files();
+      if ((await readArchiveNote(ledger)).folders.length === 0) return files;
+      const whole = (await ledgerWithArchives(ledger).files()).map((file) => ({
+        ...file,
+        name: `ledger/${file.name}`,
+      }));
+      return [...whole, ...files.filter(({ name }) => !name.startsWith("ledger/ledger_"))];
+    },
+  };
 }

@@ -4,8 +4,8 @@
  */
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { decodeEntry, LedgerError } from "@sealane/ledger";
-import { type FinishedChunk, finishedChunk, type Leaf, leafBefore, readChunk } from "@sealane/ledger/backup";
+import { LedgerError } from "@sealane/ledger";
+import { type FinishedChunk, finishedChunk, type Leaf, leafBefore } from "@sealane/ledger/backup";
 import {
   type ArchiveNote,
   directoryStore,
@@ -14,7 +14,7 @@ import {
   nodeDisk,
   readArchiveNote,
 } from "@sealane/ledger/files";
-import { equalBytes, errorCode, seqno } from "@sealane/wire";
+import { errorCode, seqno } from "@sealane/wire";
 import type { Held } from "../../core/log/holdings.js";
 import type { DataDir } from "../directory/data-dir.js";
 import { nowMs } from "../shared/clock.js";
@@ -94,8 +94,6 @@ export class HeldFiles {
     const basis = [firstOnDisk, ...archives.map(({ sound }) => sound)];
     const before = this.#reach?.basis;
     if (before?.length === basis.length && basis.every((part, index) => part === before[index])) return;
-    // A joiner has no signature yet with which it could check an archive.
-    if (archives.length > 0 && !(await this.#hasSignature())) return;
     this.#reach = { first: await this.#firstIn(archives, firstOnDisk), basis };
   }
 
@@ -117,20 +115,15 @@ export class HeldFiles {
   async read(from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
     const own = await this.readOwn(from, Math.min(through, this.#ledger.lastSeqno), bytesMax);
     if (own.length > 0 || from >= this.#ledger.firstSeqno) return own;
-    const chunk = await this.chunkWith(from);
-    return chunk === undefined ? [] : readChunk(chunk, from, through, bytesMax);
+    await this.follow();
+    return (await this.#firstGood(from, through, bytesMax))?.entries ?? [];
   }
 
   async chunkWith(at: number): Promise<FinishedChunk | undefined> {
     await this.follow();
     const name = this.#ledger.committedChunkName(at);
-    if (name !== undefined)
-      return finishedChunk(await ledgerFile(nodeDisk, join(this.#dataDir.ledgerPath, name), name));
-    for (const archive of this.#archives) {
-      const chunk = await archive.chunkWith(at, this.#movedMs);
-      if (chunk !== undefined) return chunk;
-    }
-    return undefined;
+    if (name === undefined) return (await this.#firstGood(at, at, 1))?.archive.chunkWith(at, this.#movedMs);
+    return finishedChunk(await ledgerFile(nodeDisk, join(this.#dataDir.ledgerPath, name), name));
   }
 
   /** The leaf of the entry before this one, as the first signature from there on lists it. */
@@ -142,11 +135,6 @@ export class HeldFiles {
       if (leaf !== undefined) return leaf;
       from += entries.length;
     }
-  }
-
-  #hasSignature(): Promise<boolean> {
-    const isThere = (cause: unknown): boolean => errorCode(cause) !== "not-found"; // `#fits` tells of damage.
-    return this.leafBefore(this.#ledger.firstSeqno).then(() => true, isThere);
   }
 
   get #archives(): readonly Archive[] {
@@ -163,31 +151,38 @@ export class HeldFiles {
     return archive && { last: first - 1, folder: archive.name };
   }
 
+  /** @throws why an archive could not be read, if no other has the entry. */
+  async #firstGood(from: number, through: number, bytesMax: number) {
+    const failures: unknown[] = [];
+    for (const archive of this.#archives) {
+      const entries = await archive
+        .read(from, through, bytesMax, this.#movedMs)
+        .catch((cause: unknown) => void failures.push(cause));
+      if (entries?.[0] !== undefined) return { archive, entries };
+    }
+    if (failures.length > 0) throw failures[0];
+    return undefined;
+  }
+
   /**
    * Follows the names of the chunks backwards. Where an archive takes over, its last entry must be
-   * the one of this ledger. Other entries are checked when they are read, and then a damaged
-   * chunk no longer counts.
+   * the one of this ledger. Other entries are checked when they are read, and then a damaged chunk
+   * no longer counts.
    */
   async #firstIn(archives: readonly Archive[], firstOnDisk: number): Promise<number> {
-    const shelves = archives.map(({ name, sound }) => ({ name, byLast: new Map(sound.map((c) => [c.last, c])) }));
+    const shelves = archives.map((archive) => ({ archive, byLast: new Map(archive.sound.map((c) => [c.last, c])) }));
     let first = firstOnDisk;
     for (let isLonger = true; isLonger; ) {
       isLonger = false;
-      for (const { name, byLast } of shelves) {
-        let chunk = byLast.get(first - 1);
-        if (chunk === undefined || !(await this.#problems.watch(`rely on the archive ${name}`, this.#fits(chunk))))
-          continue;
-        for (; chunk !== undefined; chunk = byLast.get(first - 1)) first = chunk.first;
+      for (const { archive, byLast } of shelves) {
+        if (!byLast.has(first - 1)) continue;
+        const reading = archive.read(first - 1, first - 1, 1, this.#movedMs);
+        const [entry] = (await this.#problems.watch(`rely on the archive ${archive.name}`, reading)) ?? [];
+        if (entry === undefined) continue;
+        for (let chunk = byLast.get(first - 1); chunk !== undefined; chunk = byLast.get(first - 1)) first = chunk.first;
         isLonger = true;
       }
     }
     return first;
-  }
-
-  async #fits(chunk: FinishedChunk): Promise<true> {
-    const { hash } = await this.leafBefore(chunk.last + 1);
-    const [entry = new Uint8Array()] = await readChunk(chunk, chunk.last, chunk.last, 1);
-    if (equalBytes(decodeEntry(suite, undefined, entry).leaf, hash)) return true;
-    throw new LedgerError("other-service", `${chunk.name} is damaged, or belongs to another ledger`);
   }
 }
