@@ -50,6 +50,14 @@ test("archived entries are checked, backed up and restored, and those that are g
   });
   const { err } = await command("backup", join(dir, "part"), "--data-dir", dataDir);
   expect(err).toContain(`the backup lacks the entries 1 to ${last}`);
+  const restore = ["--secrets", secrets, "--service-cert", join(dataDir, "service.pem"), "--preview"];
+  const preview = (name: string) => command("restore", join(dir, name), "--data-dir", join(dir, "new"), ...restore);
+  expect((await preview("part")).out).toContain(`missing: the entries 1 to ${last}.`);
+  await rm(join(dir, "whole", "ledger", second));
+  expect(await preview("whole")).toMatchObject({
+    code: 1,
+    err: expect.stringContaining(`entries ${first} to ${last}`),
+  });
 
   // The archive may be on a disk that is kept elsewhere.
   await rm(folder, { recursive: true });

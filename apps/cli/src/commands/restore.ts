@@ -63,7 +63,7 @@ export function addRestore(program: Command, io: Io): void {
     });
 }
 
-function lines({ last, backedUp, keeps }: RestorePlan, to: TxId | undefined): string[] {
+function lines({ last, backedUp, keeps, startsAt }: RestorePlan, to: TxId | undefined): string[] {
   const count = backedUp.seqno - last.seqno;
   const what = count === 1 ? "1 entry" : `${count} entries`;
   return [
@@ -72,6 +72,11 @@ function lines({ last, backedUp, keeps }: RestorePlan, to: TxId | undefined): st
     ...(keeps === undefined || to === undefined
       ? []
       : [`lost too: ${formatTxId(to)}, because a ledger ends with a signature. "--to ${formatTxId(keeps)}" keeps it`]),
+    ...(startsAt === undefined
+      ? []
+      : [
+          `missing: the entries 1 to ${startsAt - 1}. Their values stay, but have no history and no proofs without --archive`,
+        ]),
     "lost: everything that was written after the last backup",
     `back again: every user and member that was removed after ${formatTxId(last)}. Remove them once more`,
   ];

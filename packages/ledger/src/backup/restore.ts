@@ -34,6 +34,8 @@ export interface RestorePlan {
   readonly backedUp: TxId;
   /** If the chosen transaction is lost too: the first signature that keeps it. */
   readonly keeps?: TxId;
+  /** Set if the backup lacks the entries before this one. A snapshot has their result. */
+  readonly startsAt?: number;
 }
 
 /**
@@ -41,7 +43,7 @@ export interface RestorePlan {
  * follows directly.
  * @param to - Default: the end of the backup.
  * @throws {LedgerError} `not-found` if the backup is empty, or if `to` is not in it; `no-snapshot`
- * if the backup does not start with entry 1, and has no state from before `to`.
+ * if the backup does not start with entry 1, and has no state from before `to`; `gap`.
  * @example
  * const { last, backedUp } = await planRestore(place, parseTxId("2.57"));
  */
@@ -52,7 +54,13 @@ export async function planRestore(place: Pick<BackupPlace, "files">, to?: TxId):
   const start = chunks[0]?.first ?? 1;
   const isBase = ({ seqno, evidenceSeqno }: SnapshotName): boolean =>
     seqno >= start - 1 && evidenceSeqno <= plan.last.seqno;
-  if (start === 1 || names.snapshots.some(isBase)) return plan;
+  for (const [index, { name, first }] of chunks.entries()) {
+    const before = chunks[index - 1]?.last ?? first - 1;
+    if (before < first - 1 && first <= plan.last.seqno)
+      throw new LedgerError("gap", `the backup lacks the entries ${before + 1} to ${first - 1}, before ${name}`);
+  }
+  if (start === 1) return plan;
+  if (names.snapshots.some(isBase)) return { ...plan, startsAt: start };
   throw new LedgerError(
     "no-snapshot",
     `the backup starts with entry ${start}, and no snapshot has the state up to ${formatTxId(plan.last)}. Choose a later transaction`,
