@@ -159,8 +159,10 @@ export class ProcessWorld implements World {
     await this.#today.run("ledger", "archive", process.dir, archive);
   }
 
-  loseArchive(node: NodeNumber): Promise<void> {
-    return rm(this.#machine(node).archive, { recursive: true, force: true });
+  /** With its note, the node would wait for the folder, as for a disk that is not mounted. */
+  async loseArchive(node: NodeNumber): Promise<void> {
+    const { archive, process } = this.#machine(node);
+    for (const path of [archive, join(process.dir, "archives.json")]) await rm(path, { recursive: true, force: true });
   }
 
   async lendBackup(node: NodeNumber, isLent: boolean): Promise<void> {
