@@ -124,7 +124,7 @@ export class World {
     const livenessOf = (id: NodeId) => this.liveness.get(id) ?? "answers";
     const actions = {
       ...governanceActions(suite, () => ({ service, secrets, lastSeqno })),
-      ...nodeActions((timeOfDay) => ({ suite, service, timeOfDay, ...primary, livenessOf })),
+      ...nodeActions((timeOfDay) => ({ suite, service, timeOfDay, ...primary, livenessOf, assertMayLeave() {} })),
       ...RULE_ACTIONS,
     };
     return { suite, service, timeOfDay: this.nowMs, actions };

@@ -16,6 +16,8 @@ class Bench {
   readonly matchSeqno = [LAST, LAST, LAST, LAST];
   readonly replacements: ReturnType<typeof replacementsOf>;
   readonly outputs = new OutputQueue<never>(true);
+  /** The first entry that each node holds. */
+  firsts = [1, 1, 1, 1];
   removedNodes: readonly NodeId[] = [];
   commitSeqno = 0;
   nowMs = 0;
@@ -56,7 +58,9 @@ class Bench {
     };
     // Only these parts of the log are used.
     const config = { id: this.world.first.id, timing, replaceAfterMs };
-    this.replacements = replacementsOf({ config, log, outputs: this.outputs } as unknown as NodeParts);
+    const nodes = () => this.ids.map((id, at) => ({ id, holds: { first: this.firsts[at] }, answers: at !== 2 }));
+    const holdings = { state: () => ({ nodes: nodes() }) };
+    this.replacements = replacementsOf({ config, log, outputs: this.outputs } as unknown as NodeParts, holdings);
   }
 
   /** Runs for some time, in which only these nodes answer. @returns who was replaced by whom. */
@@ -71,6 +75,7 @@ class Bench {
       const event = this.outputs.pollOutput()?.event;
       if (event?.type === "replaced")
         replaced.push([event.node, event.by].map((id) => "abcs"[this.ids.indexOf(id)]).join());
+      if (event?.heldOnly) replaced.push(`only it has ${event.heldOnly.first} to ${event.heldOnly.last}`);
     }
     return replaced;
   }
@@ -86,6 +91,14 @@ describe("Replacements", () => {
     bench.commitSeqno = LAST + 1;
     expect(bench.run(100, 0, 1, 3)).toEqual(["c,s"]);
     expect(bench.run(60_000, 0, 1, 3)).toEqual([]);
+  });
+
+  it("says which entries only the silent node has", () => {
+    const bench = new Bench();
+    bench.firsts = [40, 60, 1, 80];
+    bench.run(11_500, 0, 1, 3);
+    bench.commitSeqno = LAST + 1;
+    expect(bench.run(100, 0, 1, 3)).toEqual(["c,s", "only it has 1 to 39"]);
   });
 
   it.each<[string, (bench: Bench) => void]>([
