@@ -210,7 +210,7 @@ async function askForThePast(
   expect(new Set(shown).size).toBe(1);
   const [at = []] = nodes;
   const later = await command(["history", "key", key, "--from", `${Number(seqno) + 100_000}`, ...at]);
-  expect(later).toMatchObject({ code: 0, stdout: "", stderr: "" });
+  expect(later).toMatchObject({ code: 1, stdout: "", stderr: expect.stringContaining("nobody can continue") });
   expect(await sealane(["history", "entries", ...at], { closeStdout: true })).toMatchObject({ code: 0, stderr: "" });
   const other = await command(["history", "entry", "1.1", ...at]);
   expect(other).toMatchObject({ code: 1, stderr: expect.stringMatching(ONE_LINE) });
