@@ -19,6 +19,8 @@ const WAIT = { timeout: 300_000 };
 const ANY_PORT = "--node 127.0.0.1:0 --api 127.0.0.1:0";
 const { version, exports = {}, bin = {} } = readManifest(ROOT);
 const launch = chromiumLaunch();
+/** Each installation from git builds the package again. CI has time only for that of the README. */
+const isCi = process.env.CI !== undefined;
 
 describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry)", { timeout: TIMEOUT_MS }, () => {
   let dir = "";
@@ -211,7 +213,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
     });
   });
 
-  test("a project installs it from a git URL", async () => {
+  test.skipIf(isCi)("a project installs it from a git URL", async () => {
     const user = await newUser("project", compiled);
     await sh(`npm init -y && npm install ${gitUrl}`, user);
     expect(await sh("node_modules/.bin/sealane --version", user)).toBe(`${version}\n`);
@@ -220,7 +222,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
     );
   });
 
-  test("npx runs it from a git URL", async () => {
+  test.skipIf(isCi)("npx runs it from a git URL", async () => {
     expect(await sh(`npx ${gitUrl} --version`, await newUser("npx", compiled))).toBe(`${version}\n`);
   });
 
