@@ -132,11 +132,11 @@ const keyProof = object({ ...ofKey, ...common });
 const exportPage = object({ ...ofPeriod, ...common });
 
 /** A page of version 1 has a part of the members of version 2. */
-export const KEY_PROOFS: Formats<KeyProof> = new Map([
+export const KEY_PROOFS: Formats<KeyProof> = new Map<unknown, Field<KeyProof>>([
   [PROOF_FORMAT, object({ ...ofKey, ...common1 })],
   [PROOF_FORMAT_2, keyProof],
 ]);
-export const EXPORT_PAGES: Formats<ExportPage> = new Map([
+export const EXPORT_PAGES: Formats<ExportPage> = new Map<unknown, Field<ExportPage>>([
   [EXPORT_FORMAT, object({ ...ofPeriod, ...common1 })],
   [EXPORT_FORMAT_2, exportPage],
 ]);
