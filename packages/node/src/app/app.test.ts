@@ -271,8 +271,24 @@ describe("defineApp", () => {
       readonly status: "committed" | "pending";
     }>();
     expectTypeOf<Types["GET /things/:id/history"]["reply"]["changes"][0]>().toEqualTypeOf<
-      | { readonly txId: string; readonly time?: string; readonly value: string; readonly caller?: string }
-      | { readonly txId: string; readonly time?: string; readonly removed: true; readonly caller?: string }
+      | Readonly<{
+          txId: string;
+          time?: string;
+          value: string;
+          caller?: string;
+          before?: string;
+          stored?: true;
+          position?: string;
+        }>
+      | Readonly<{
+          txId: string;
+          time?: string;
+          removed: true;
+          caller?: string;
+          before?: string;
+          stored?: true;
+          position?: string;
+        }>
     >();
     expectTypeOf<Types["GET /things/:id/history"]["at"]["change"]>().toEqualTypeOf<
       Types["GET /things/:id/history"]["reply"]["changes"][0] | null

@@ -5,14 +5,17 @@
 import { expect, test } from "vitest";
 import { LoneCore } from "../lone-core.js";
 import { decoders, type Target } from "./decoders.js";
-import { BODY_BYTES_MAX, fuzz, type Report, type Worst } from "./fuzz.js";
+import { BODY_BYTES_MAX, fuzz, quickest, type Report, type Worst } from "./fuzz.js";
 import { frames, hostRoutes, receiptsUnderLargeSignature, routes } from "./routes.js";
 import { sessions } from "./sessions.js";
 
 const INPUTS = process.env.SEALANE_LONG === "all" ? 10_000_000 : 20_000;
 const timeout = 3_600_000;
-/** One input may keep a processor busy for this long, in ms. */
-const BUSY_MS_MAX = 200;
+/**
+ * One input may keep a processor busy for this many times as long as `JSON.parse` needs for a body
+ * of long numbers. A time would fail on a slow machine.
+ */
+const BUSY_RATIO_MAX = 20;
 /** One input may make a node use this much more memory for a moment, in bytes. */
 const MEMORY_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -31,7 +34,11 @@ const targets = [
 
 test("no input from a stranger makes a node fail, stall, or use much memory", { timeout }, async () => {
   const { slowest, largest } = await report("anybody");
-  expect(slowest.value).toBeLessThan(BUSY_MS_MAX);
+  const numbers = `[${"9007199254740993,".repeat(BODY_BYTES_MAX / 17)}0]`;
+  const ratio =
+    slowest.value / (await quickest({ name: "JSON.parse", run: () => JSON.parse(numbers) }, new Uint8Array()));
+  process.stdout.write(`the slowest took ${ratio.toFixed(1)} times as long as JSON.parse\n`);
+  expect(ratio).toBeLessThan(BUSY_RATIO_MAX);
   expect(largest.value).toBeLessThan(MEMORY_BYTES_MAX);
 });
 

@@ -72,7 +72,7 @@ function* hostileInputs(
   }
 }
 
-async function quickest(target: Target, input: Uint8Array): Promise<number> {
+export async function quickest(target: Target, input: Uint8Array): Promise<number> {
   let least = Number.POSITIVE_INFINITY;
   for (let again = 0; again < 4; again++) least = Math.min(least, (await measure(target, input)).ms);
   return least;
