@@ -61,11 +61,13 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const etcd = await Promise.all(["etcd-node20", "etcd-node24"].map(read<TableFigures & Conditions>));
   const channel = await read<Report>("channel");
   const proofs = await read<Report>("proofs");
+  const past = await read<Report>("past");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [conditionsOf(etcd), ...comparisonTable(etcd)]],
     ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
     ["proofs", [proofs.conditions, ...verdictTable(verdictsOf(proofs))]],
+    ["past", [past.conditions, ...verdictTable(verdictsOf(past))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);
