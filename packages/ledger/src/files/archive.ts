@@ -95,7 +95,8 @@ export async function archiveBelow(directory: string, target: string, options: A
     const note = () => noteArchive(disk, directory, target, first - 1).then(() => true);
     const noteIfRoom = () => note().catch(unless("ENOSPC", false)).catch(unless("EDQUOT", false));
     let isNoted = await noteIfRoom();
-    // The node may have fetched an earlier chunk meanwhile. After the note it adds no more.
+    // The node may have fetched an earlier chunk meanwhile. Once the note exists, the node adds no
+    // further chunk to this directory.
     const old = await listOld();
     for (const { name } of old) {
       await move(disk, directory, target, name);

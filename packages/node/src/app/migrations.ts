@@ -122,7 +122,7 @@ export function migrationProgress(state: Reader): Progress {
   return state.map(progress).get(SINGLE) ?? { done: [] };
 }
 
-/** The last entry of any migration; 0 if there is none. */
+/** Returns the seqno of the last entry that a migration wrote, or 0 if no migration has run. */
 export function lastMigratedAt(state: Reader): number {
   return state.map(progress).versionOf(SINGLE)?.seqno ?? 0;
 }

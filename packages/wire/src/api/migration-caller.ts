@@ -10,7 +10,7 @@ export function migrationCaller(name: string): string {
 }
 
 /**
- * Returns the name of the migration that made a change, or undefined if the caller is none.
+ * Returns the name of the migration that made a change, or undefined if no migration made it.
  * @example
  * migrationOf("migration\tgive accounts a currency"); // => "give accounts a currency"
  */
