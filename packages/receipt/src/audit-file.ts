@@ -1,7 +1,7 @@
 /** The auditor's file with its viewer. `@sealane/verify` describes and checks the data in it. */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { DATA_START, firstLine, readAuditLines } from "@sealane/verify/parts";
+import { auditFilePage, DATA_START, readAuditLines } from "@sealane/verify/parts";
 
 /** The build creates it. This relative path works from `src` and from `dist`. */
 const VIEWER = new URL("../dist/audit.html", import.meta.url);
@@ -22,11 +22,12 @@ export interface AuditFileStart {
 /**
  * The text before the first page.
  * @param serviceCertificate - In PEM. The page checks with it until the reader chooses another.
+ * @param options - A file with callers or a state needs `version` 2. Release 0.3.0 reads only 1.
  * @example
  * const html = auditFileStart(pem) + pages.map(auditFilePage).join("") + auditFileEnd();
  */
-export function auditFileStart(serviceCertificate: string): string {
-  return `${ownViewer()}\n${DATA_START}\n${firstLine(serviceCertificate)}`;
+export function auditFileStart(serviceCertificate: string, { version = 1 }: { readonly version?: 1 | 2 } = {}): string {
+  return `${ownViewer()}\n${DATA_START}\n${auditFilePage(JSON.stringify({ version, serviceCertificate }))}`;
 }
 
 /** Whether this release, or an earlier one, writes exactly this viewer. */
