@@ -47,6 +47,7 @@ export {
   subtreesOf,
 } from "./merkle/tree.js";
 export { compareBytes, type Shown, shownBytes } from "./proof/bytes.js";
+export { canonicalJson } from "./proof/canonical-json.js";
 export {
   contentOf,
   EXPORT_FORMAT,
@@ -58,11 +59,14 @@ export {
   membersIn,
   type OpenedRecovery,
   type OpenedStamp,
+  type OpenedStatement,
   type OpenedTransaction,
   type Page,
   PROOF_BYTES_MAX,
   PROOF_FORMAT,
   PROOF_FORMAT_2,
+  STATE_FORMAT,
+  type StatePage,
   type TimedTransaction,
   unsignedText,
   writePage,
@@ -82,6 +86,14 @@ export type {
 } from "./proof/facts.js";
 export type { ProofOptions } from "./proof/page-check.js";
 export { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "./proof/preimages.js";
+export {
+  type Claim,
+  parseStatement,
+  type Statement,
+  stateDigestBytes,
+  statementCaller,
+  statementText,
+} from "./proof/statement.js";
 export { anchorOf, isProof, verifyProof } from "./proof/verify-proof.js";
 export { type ConfirmedReceipt, type ConfirmReceiptOptions, confirmReceipt } from "./receipt/confirm-receipt.js";
 export {

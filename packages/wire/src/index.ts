@@ -22,5 +22,6 @@ export {
 } from "./ids.js";
 export { remoteNetwork } from "./remote-network.js";
 export { safeLines, safeText, shellWord } from "./safe-text.js";
+export { isStatementCaller, STATEMENT_PREFIX } from "./statement-caller.js";
 export { errorCode, errorMessage, fieldsOf } from "./unknown.js";
 export { type MapWrites, PUBLIC_PREFIX, type WriteSet } from "./write-set.js";

@@ -1,22 +1,40 @@
 /**
- * The JSON of a proof and of a page of an export (docs/spec/proofs.md §4). Each field has one
- * definition, which both writes and reads it. The reader is strict: it refuses unknown members,
- * and each value has one spelling. Only white space and the order of members may vary.
+ * The JSON of a proof, and of a page of an export or a state (docs/spec/proofs.md §4). The reader is
+ * strict: it refuses unknown members. Only white space and the order of members may vary.
  */
 import { decodeText, InputError } from "@sealane/crypto/input";
-import { base64, fieldsOf, formatTxId, fromBase64, type TxId, utf8, WireError } from "@sealane/wire";
-import { readTxId } from "../cose/tx-id-text.js";
-import { DIGEST_BYTES } from "../merkle/tree.js";
+import { base64, fieldsOf, type TxId, utf8, WireError } from "@sealane/wire";
 import { ReceiptError } from "../receipt/errors.js";
 import { shownBytes } from "./bytes.js";
+import { canonicalJson } from "./canonical-json.js";
 import { malformed } from "./errors.js";
-import { SALT_BYTES } from "./preimages.js";
+import {
+  bytes,
+  count,
+  digest,
+  type Field,
+  hashes,
+  invalid,
+  list,
+  number,
+  object,
+  objectInOrder,
+  optional,
+  salt,
+  type TypeOf,
+  text,
+  textField,
+  time,
+  txId,
+  yes,
+} from "./fields.js";
 
 /** Version 1 names no recovery, and is always signed. */
 export const PROOF_FORMAT = "sealane/proof/1";
 export const EXPORT_FORMAT = "sealane/export/1";
 export const PROOF_FORMAT_2 = "sealane/proof/2";
 export const EXPORT_FORMAT_2 = "sealane/export/2";
+export const STATE_FORMAT = "sealane/state/1";
 /** The longest proof or page. It leaves room for indentation, and for UTF-16. */
 export const PROOF_BYTES_MAX = 64 * 1_048_576;
 /** Version 2 writes a longer value in base64. With escapes, text can get three times as long. */
@@ -25,30 +43,10 @@ export const TEXT_BYTES_MAX = 1_048_576;
 /** Changes up to and including this transaction or time count. Times are in ms since 1970. */
 export type Moment = { readonly txId: TxId } | { readonly time: number };
 
-interface Field<T> {
-  /** @throws {TypeError} or {WireError} for an invalid value. */
-  read(json: unknown): T;
-  write(value: T): unknown;
-}
-type TypeOf<F> = F extends Field<infer T> ? T : never;
-
-const text = textField((given) => given, String);
-const txId = textField(readTxId, formatTxId);
-const time = textField(
-  (given) => (Date.parse(given) >= 0 ? Date.parse(given) : undefined),
-  (ms) => new Date(ms).toISOString(),
-);
 const moment = textField<Moment>(
   (given) => (given.includes("T") ? { time: time.read(given) } : { txId: txId.read(given) }),
   (at) => String("time" in at ? time.write(at.time) : txId.write(at.txId)),
 );
-const bytes = textField(fromBase64, base64);
-const digest = bytesField(DIGEST_BYTES);
-const salt = bytesField(SALT_BYTES);
-const hashes = list(digest);
-const number = numberField(Number.MAX_SAFE_INTEGER);
-const count = numberField(0xffff_ffff);
-const yes: Field<true> = { read: (json) => json === true || invalid(), write: () => true };
 const binary = object({ base64: bytes });
 /** People can read a key or value that is text. */
 const content: Field<Uint8Array> = {
@@ -77,26 +75,38 @@ const entry = {
   claimsDigest: optional(digest),
 };
 
-function transactionWith(is: Field<Uint8Array>) {
-  /** A caller or a value. It has a salt if it is shown, and a digest otherwise. */
-  const hidden = object({ salt: optional(salt), is: optional(is), digest: optional(digest) });
-  const changes = object({ ...range, shown: list(object({ key: content, value: hidden, previous: number })) });
-  return object({
+function transactionWith<Change extends { readonly key: Uint8Array }>(
+  struct: typeof object,
+  hidden: Field<HiddenContent>,
+  change: Field<Change>,
+) {
+  const changes = struct({ ...range, shown: list(change) });
+  return struct({
     ...entry,
     /** The digits of the commit evidence, in an entry without a stamp. */
     nonce: optional(digest),
-    stamp: optional(object({ time, caller: hidden, maps: object(range), previous: number, changes })),
+    stamp: optional(struct({ time, caller: hidden, maps: struct(range), previous: number, changes })),
   });
 }
 
-const transaction = transactionWith(anyContent);
+const hidden1 = objectInOrder({ salt: optional(salt), is: optional(content), digest: optional(digest) });
+const change1 = objectInOrder({ key: content, value: hidden1, previous: number });
+/** A caller or a value. It has a salt if it is shown, and a digest otherwise. */
+const hidden = object({ salt: optional(salt), is: optional(anyContent), digest: optional(digest) });
+const change = { key: content, value: hidden, previous: number };
+/** In a state, these hidden changes lie between a shown change and the one before it. */
+const gap = optional(object({ count, hashes }));
+const transaction = transactionWith(object, hidden, object(change));
+const stateTransaction = transactionWith(object, hidden, object({ ...change, gap }));
+/** The entry that records a statement. `salt` is that of its caller. */
+const statement = object({ ...entry, time, salt, text });
 /** A transaction of which only the time is shown. */
 const timed = object({ ...entry, time, callerDigest: digest, mapCount: count, mapsRoot: digest });
 const recovery = object({ txId, before: optional(timed), entry: optional(transaction) });
 
 const common1 = {
-  transactions: list(transactionWith(content)),
-  root: optional(object({ hashes, receipt: text })),
+  transactions: list(transactionWith(objectInOrder, hidden1, change1)),
+  root: optional(objectInOrder({ hashes, receipt: text })),
   issuedAt: time,
   last: txId,
   service: bytes,
@@ -104,6 +114,8 @@ const common1 = {
 };
 const common = {
   transactions: list(transaction),
+  /** It is the last leaf of the list of transactions. */
+  statement: optional(statement),
   /**
    * The receipt signs the root. The hashes cover the entries after the last transaction. Only an
    * unsigned page has `txId`, because the receipt of a node does not name its signature entry.
@@ -130,31 +142,38 @@ const ofPeriod = {
 };
 const keyProof = object({ ...ofKey, ...common });
 const exportPage = object({ ...ofPeriod, ...common });
+const ofState = { format: text, map: text, prefix: content, at: time, cursor: optional(text), next: optional(text) };
+const statePage = object({ ...ofState, ...common, transactions: list(stateTransaction) });
 
 /** A page of version 1 has a part of the members of version 2. */
 export const KEY_PROOFS: Formats<KeyProof> = new Map<unknown, Field<KeyProof>>([
-  [PROOF_FORMAT, object({ ...ofKey, ...common1 })],
+  [PROOF_FORMAT, objectInOrder({ ...ofKey, ...common1 })],
   [PROOF_FORMAT_2, keyProof],
 ]);
 export const EXPORT_PAGES: Formats<ExportPage> = new Map<unknown, Field<ExportPage>>([
-  [EXPORT_FORMAT, object({ ...ofPeriod, ...common1 })],
+  [EXPORT_FORMAT, objectInOrder({ ...ofPeriod, ...common1 })],
   [EXPORT_FORMAT_2, exportPage],
 ]);
+export const STATE_PAGES: Formats<StatePage> = new Map([[STATE_FORMAT, statePage]]);
+const PAGES = new Map<unknown, Field<Page>>([...KEY_PROOFS, ...EXPORT_PAGES, ...STATE_PAGES]);
 
 type Formats<P> = ReadonlyMap<unknown, Field<P>>;
 export type KeyProof = TypeOf<typeof keyProof>;
 export type ExportPage = TypeOf<typeof exportPage>;
-export type Page = KeyProof | ExportPage;
-export type OpenedTransaction = TypeOf<typeof transaction>;
+export type StatePage = TypeOf<typeof statePage>;
+export type Page = KeyProof | ExportPage | StatePage;
+export type OpenedStatement = TypeOf<typeof statement>;
+export type OpenedTransaction = TypeOf<typeof stateTransaction>;
 export type OpenedStamp = NonNullable<OpenedTransaction["stamp"]>;
 export type OpenedChange = OpenedStamp["changes"]["shown"][number];
-export type HiddenContent = OpenedStamp["caller"];
+export type HiddenContent = TypeOf<typeof hidden>;
 export type TimedTransaction = TypeOf<typeof timed>;
 export type OpenedRecovery = TypeOf<typeof recovery>;
 
-/** The bytes that the service signs. No certificate and no COSE structure begins like them. */
-export function signedBytes(page: Page): Uint8Array {
-  return utf8(unsignedText(page));
+export interface ReadPage<P extends Page> {
+  readonly page: P;
+  /** What the service signs. No certificate and no COSE structure begins like these bytes. */
+  readonly signed: Uint8Array;
 }
 
 export function writePage(page: Page, sign: (bytes: Uint8Array) => Uint8Array): string {
@@ -163,25 +182,24 @@ export function writePage(page: Page, sign: (bytes: Uint8Array) => Uint8Array): 
 }
 
 export function unsignedText(page: Page): string {
-  const unsigned = { ...page, signature: undefined };
-  const { format } = page;
-  const json = "key" in unsigned ? KEY_PROOFS.get(format)?.write(unsigned) : EXPORT_PAGES.get(format)?.write(unsigned);
-  return JSON.stringify(json ?? invalid());
+  return JSON.stringify(PAGES.get(page.format)?.write({ ...page, signature: undefined }) ?? invalid());
 }
 
 /** @throws {ReceiptError} `too-large`, `malformed`. */
-export function readPage<P extends Page>(formats: Formats<P>, given: Uint8Array | string): P {
+export function readPage<P extends Page>(formats: Formats<P>, given: Uint8Array | string): ReadPage<P> {
   const json = readJson(given);
   const { format } = json;
   const field = formats.get(format);
   if (field === undefined) {
-    if (KEY_PROOFS.has(format) || EXPORT_PAGES.has(format)) throw malformed(`it has the format ${String(format)}`);
-    const isLater = typeof format === "string" && /^sealane\/(proof|export)\/[1-9]\d{0,3}$/.test(format);
+    if (PAGES.has(format)) throw malformed(`it has the format ${String(format)}`);
+    const isLater = typeof format === "string" && /^sealane\/(proof|export|state)\/[1-9]\d{0,3}$/.test(format);
     const advice = isLater ? ". Use a newer release of Sealane" : "";
     throw malformed(`it does not have the format ${[...formats.keys()].join(" or ")}${advice}`);
   }
   try {
-    return field.read(json);
+    const page = field.read(json);
+    const isVersion1 = format === PROOF_FORMAT || format === EXPORT_FORMAT;
+    return { page, signed: utf8(isVersion1 ? unsignedText(page) : canonicalJson({ ...json, signature: undefined })) };
   } catch (error) {
     if (!(error instanceof TypeError || error instanceof WireError)) throw error;
     throw malformed("a member is missing, unknown or invalid");
@@ -207,68 +225,4 @@ export function membersIn(given: Uint8Array | string): Readonly<Record<string, u
     if (error instanceof ReceiptError) return {};
     throw error;
   }
-}
-
-function invalid(): never {
-  throw new TypeError("invalid value");
-}
-
-function textField<T>(read: (given: string) => T | undefined, write: (value: T) => string): Field<T> {
-  return {
-    read(json) {
-      const value = typeof json === "string" ? read(json) : undefined;
-      return value !== undefined && write(value) === json ? value : invalid();
-    },
-    write,
-  };
-}
-
-function bytesField(length: number): Field<Uint8Array> {
-  return {
-    read(json) {
-      const value = typeof json === "string" ? fromBase64(json) : undefined;
-      return value?.length === length ? value : invalid();
-    },
-    write: base64,
-  };
-}
-
-function numberField(max: number): Field<number> {
-  const fits = (json: unknown): json is number => Number.isInteger(json) && Number(json) >= 0 && Number(json) <= max;
-  return { read: (json) => (fits(json) ? json : invalid()), write: (value) => value };
-}
-
-function optional<T>(field: Field<T>): Field<T | undefined> {
-  return {
-    read: (json) => (json === undefined ? undefined : field.read(json)),
-    write: (value) => (value === undefined ? undefined : field.write(value)),
-  };
-}
-
-function list<T>(item: Field<T>): Field<readonly T[]> {
-  return {
-    read: (json) => (Array.isArray(json) ? json.map((each) => item.read(each)) : invalid()),
-    write: (values) => values.map((each) => item.write(each)),
-  };
-}
-
-type Members<Fields> = { readonly [Name in keyof Fields]: TypeOf<Fields[Name]> };
-type Required<T> = { [Name in keyof T]: undefined extends T[Name] ? never : Name }[keyof T];
-type Struct<T> = Pick<T, Required<T>> & Partial<T>;
-
-function object<Fields extends Record<string, Field<unknown>>>(fields: Fields): Field<Struct<Members<Fields>>> {
-  const entries = Object.entries(fields);
-  const convert = (from: Readonly<Record<string, unknown>>, way: "read" | "write"): Record<string, unknown> => {
-    const to: Record<string, unknown> = {};
-    for (const [name, field] of entries) to[name] = field[way](from[name]);
-    return to;
-  };
-  return {
-    read(json) {
-      if (typeof json !== "object" || json === null || Array.isArray(json)) return invalid();
-      if (Object.keys(json).some((name) => !Object.hasOwn(fields, name))) return invalid();
-      return convert(fieldsOf(json), "read") as Struct<Members<Fields>>; // each field has checked its member
-    },
-    write: (value) => convert(fieldsOf(value), "write"),
-  };
 }

@@ -58,10 +58,11 @@ export class ExportCheck {
   async add(json: Uint8Array | string): Promise<readonly ProvenChange[]> {
     this.#requireSound();
     this.#isAdding = true;
-    const page = readPage(EXPORT_PAGES, json);
+    const read = readPage(EXPORT_PAGES, json);
+    const { page } = read;
     if (page.cursor !== this.cursor) throw falseProof("a page is missing, repeated or out of order");
     if (!isSameExport(this.#page ?? page, page)) throw falseProof("a page belongs to another export");
-    await this.#pages.add(page);
+    await this.#pages.add(read);
     const changes = page.transactions.flatMap((transaction) => this.#follow(page, transaction));
     this.#changes += changes.length;
     this.#page = { ...page, transactions: [] };

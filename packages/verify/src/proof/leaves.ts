@@ -5,11 +5,16 @@ import { DIGEST_BYTES, Frontier } from "../merkle/tree.js";
 import type { ReceiptError } from "../receipt/errors.js";
 import { leafOf } from "../receipt/fold.js";
 import type { ReceiptCrypto } from "../receipt/receipt-crypto.js";
-import type { HiddenContent, OpenedStamp, OpenedTransaction, TimedTransaction } from "./document.js";
+import type { HiddenContent, OpenedStamp, OpenedStatement, OpenedTransaction, TimedTransaction } from "./document.js";
 import { falseProof, malformed } from "./errors.js";
 import { changeBytes, headBytes, hiddenBytes, mapBytes } from "./preimages.js";
+import { statementCaller } from "./statement.js";
 
-const NO_CLAIMS = new Uint8Array(DIGEST_BYTES);
+const ZEROS = new Uint8Array(DIGEST_BYTES);
+
+/** Gets each leaf of the ledger that a page opens. */
+export type OnLeaf = (seqno: number, leaf: Uint8Array) => void;
+type Entry = Pick<OpenedTransaction, "txId" | "hashes" | "writeSetDigest" | "claimsDigest">;
 
 /** Takes transactions in ascending order. Only `requireRoot` shows that they are in the ledger. */
 export class Leaves {
@@ -17,7 +22,10 @@ export class Leaves {
   readonly #ledger: Frontier<LateHash>;
   #previous: { readonly seqno: number; readonly leaf: Uint8Array } | undefined;
 
-  constructor(crypto: ReceiptCrypto) {
+  readonly #onLeaf: OnLeaf | undefined;
+
+  constructor(crypto: ReceiptCrypto, onLeaf?: OnLeaf) {
+    this.#onLeaf = onLeaf;
     this.#crypto = crypto;
     this.#ledger = new Frontier(lateLedgerJoin(crypto));
   }
@@ -34,16 +42,23 @@ export class Leaves {
     await this.#push(transaction, await this.#hash(headBytes(time, mapCount, callerDigest, mapsRoot)));
   }
 
+  /** Such an entry changes no map that a proof can show. */
+  async addStatement(statement: OpenedStatement): Promise<void> {
+    const callerDigest = await this.#digestOf({ salt: statement.salt, is: utf8(statementCaller(statement.text)) });
+    await this.addTimed({ ...statement, callerDigest, mapCount: 0, mapsRoot: ZEROS });
+  }
+
   /** @param hashes - They complete the tree to `size` leaves. */
   async requireRoot(root: Uint8Array, size: number, hashes: readonly Uint8Array[]): Promise<void> {
     if (!equalBytes(await rootAt(this.#ledger, size, hashes), root))
       throw falseProof("its changes are not those of the signed ledger");
   }
 
-  async #push(transaction: OpenedTransaction | TimedTransaction, digits: Uint8Array): Promise<void> {
-    const { txId, hashes, writeSetDigest, claimsDigest = NO_CLAIMS } = transaction;
+  async #push(transaction: Entry, digits: Uint8Array): Promise<void> {
+    const { txId, hashes, writeSetDigest, claimsDigest = ZEROS } = transaction;
     const commitEvidence = `ce:${formatTxId(txId)}:${hex(digits)}`;
     const leaf = await leafOf(this.#crypto, { writeSetDigest, commitEvidence, claimsDigest });
+    this.#onLeaf?.(txId.seqno, leaf);
     // A long transaction continues on the next page.
     if (this.#previous?.seqno === txId.seqno && hashes.length === 0) {
       if (!equalBytes(this.#previous.leaf, leaf)) throw falseProof(`it has ${formatTxId(txId)} in two forms`);
@@ -55,20 +70,22 @@ export class Leaves {
   }
 
   async #commitmentOf({ time, caller, maps, previous, changes }: OpenedStamp, map: Uint8Array): Promise<Uint8Array> {
-    const leaves: Uint8Array[] = [];
-    for (const { key, value, previous: link } of changes.shown)
-      leaves.push(await this.#hash(changeBytes(link, await this.#digestOf(value), key)));
-    const mapLeaf = await this.#hash(mapBytes(previous, changes.count, await this.#rootOf(changes, leaves), map));
+    const own = this.#treeFrom(changes);
+    for (const { key, value, previous: link, gap } of changes.shown) {
+      if (gap !== undefined && !own.skipTo(own.size + gap.count, gap.hashes)) throw misplaced();
+      own.push(await this.#hash(changeBytes(link, await this.#digestOf(value), key)));
+    }
+    const changesRoot = await rootAt(own, changes.count, changes.after);
+    const all = this.#treeFrom(maps);
+    all.push(await this.#hash(mapBytes(previous, changes.count, changesRoot, map)));
     const callerDigest = await this.#digestOf(caller);
-    const mapsRoot = await this.#rootOf(maps, [mapLeaf]);
-    return this.#hash(headBytes(time, maps.count, callerDigest, mapsRoot));
+    return this.#hash(headBytes(time, maps.count, callerDigest, await rootAt(all, maps.count, maps.after)));
   }
 
-  #rootOf({ count, first, before, after }: OpenedStamp["maps"], leaves: Uint8Array[]): LateHash {
+  #treeFrom({ first, before }: OpenedStamp["maps"]): Frontier<LateHash> {
     const tree = new Frontier(lateLedgerJoin(this.#crypto));
     if (!tree.skipTo(first, before)) throw misplaced();
-    for (const leaf of leaves) tree.push(leaf);
-    return rootAt(tree, count, after);
+    return tree;
   }
 
   #digestOf({ salt, is, digest }: HiddenContent): LateHash {

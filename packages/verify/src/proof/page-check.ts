@@ -13,15 +13,17 @@ import { checkReceipt } from "../receipt/confirm-receipt.js";
 import { consistencyIn, type Trust, trustedKey, verifyConsistencyReceipt } from "../receipt/consistency-receipt.js";
 import { ReceiptError } from "../receipt/errors.js";
 import { decideStanding, type KeyHistory, knownKeys } from "../standing.js";
-import { type OpenedChange, type OpenedStamp, type Page, signedBytes } from "./document.js";
+import type { OpenedChange, OpenedStamp, Page, ReadPage } from "./document.js";
 import { falseProof, malformed } from "./errors.js";
 import type { Anchor, Basis, ProvenChange, Reference } from "./facts.js";
-import { Leaves } from "./leaves.js";
+import { Leaves, type OnLeaf } from "./leaves.js";
 
 /** For a proof of a former key, `consistency` is the consistency receipt of its `rootTxId`. */
 export interface ProofOptions extends Trust, KeyHistory {
   /** Answers the file's question again. It confirms or refutes what the root does not show. */
   readonly reference?: Reference | undefined;
+  /** Gets the leaves that the pages open, to look for them in a witnessed log. */
+  readonly onLeaf?: OnLeaf | undefined;
 }
 
 /** What the word of the key that signed the pages is worth, and their root. */
@@ -38,20 +40,23 @@ export class PageCheck {
 
   constructor(options: ProofOptions) {
     this.#options = options;
-    this.#leaves = new Leaves(options.crypto);
+    this.#leaves = new Leaves(options.crypto, options.onLeaf);
   }
 
   /**
    * Checks the signature of a page, and puts its transactions into the tree. Only `end` shows that
    * they belong there.
    */
-  async add(page: Page): Promise<void> {
-    if (page.service !== undefined || page.signature !== undefined) await this.#checkSignature(page);
+  async add({ page, signed }: ReadPage<Page>): Promise<void> {
+    if (page.service !== undefined || page.signature !== undefined) await this.#checkSignature(page, signed);
     const { service = new Uint8Array() } = page;
     if (!equalBytes(this.#service ?? service, service)) throw falseProof("different keys signed its pages");
     this.#service = service;
     if (page.recoveries !== undefined && page.root === undefined) throw malformed("it has recoveries without a root");
     for (const transaction of page.transactions) await this.#leaves.add(transaction, page.map);
+    if (page.statement === undefined) return;
+    if (page.root === undefined) throw malformed("it has a statement without a root");
+    await this.#leaves.addStatement(page.statement);
   }
 
   /** @param page - The last one. */
@@ -92,12 +97,12 @@ export class PageCheck {
     if (last.seqno < rootTxId.seqno) throw falseProof("its root is newer than the last commit");
   }
 
-  async #checkSignature(page: Page): Promise<void> {
+  async #checkSignature(page: Page, signed: Uint8Array): Promise<void> {
     const { crypto, consistency, identities, ledger } = this.#options;
     const { service = new Uint8Array(), signature } = page;
     const key = readKey(service);
     if (key === undefined || signature?.length !== 2 * key.fieldBytes) throw malformed("it has no valid signature");
-    if (!(await crypto.verify(key, key.hash, signedBytes(page), signature)))
+    if (!(await crypto.verify(key, key.hash, signed, signature)))
       throw new ReceiptError("bad-signature", "the proof was changed after the service signed it");
     if (this.#service !== undefined || (consistency ?? identities ?? ledger) !== undefined) return;
     if ((await trustedKey(this.#options, hex(await crypto.sha256(service)))) === undefined) throw otherService();

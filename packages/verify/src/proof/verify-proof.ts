@@ -28,9 +28,10 @@ import { checkRecoveries } from "./recoveries.js";
  * const { change } = await verifyProof(text, { crypto: webCrypto(crypto.subtle), serviceCertificate });
  */
 export async function verifyProof(proof: Uint8Array | string, options: ProofOptions): Promise<ProofFacts> {
-  const page = readPage(KEY_PROOFS, proof);
+  const read = readPage(KEY_PROOFS, proof);
+  const { page } = read;
   const check = new PageCheck(options);
-  await check.add(page);
+  await check.add(read);
   const rooted = await check.end(page);
 
   const { map, key, at, transactions } = page;
