@@ -3,7 +3,15 @@
  * exports the layout of an entry, for programs that read its fields themselves.
  */
 
-export { contentOf, type FormerIdentity, type Moment } from "@sealane/verify/parts";
+export {
+  type Claim,
+  contentOf,
+  type FormerIdentity,
+  type Moment,
+  parseStatement,
+  SALT_BYTES,
+  statementText,
+} from "@sealane/verify/parts";
 export type { LedgerStorage, StorageStats, StoredEntry } from "./chunks/ledger-storage.js";
 export type { ServiceSigner } from "./cose/sign-cose.js";
 export { addStamp, firstStamp, lastChangeOf, lastTime, type StampedState, trailHead } from "./entry/add-stamp.js";
@@ -19,6 +27,7 @@ export {
 } from "./entry/service-tables.js";
 export { SINGLE_KEY } from "./entry/signature-record.js";
 export { CALLER_TABLE, isProvable, REMOVED_TABLE, STAMP_TABLE, timeOf, trailBefore } from "./entry/stamp.js";
+export { STATEMENT_TABLE, statementWrites } from "./entry/statement-entry.js";
 export {
   CHUNK_BYTES_DEFAULT,
   ENTRY_BYTES_MAX,
@@ -29,8 +38,11 @@ export {
   TAG_OFFSET,
 } from "./limits.js";
 export { Ledger, type LedgerEntry, type LedgerOptions, type SignatureEntry } from "./log/ledger.js";
-export { type ExportQuestion, makeExportPage } from "./prove/make-export.js";
-export { type KeyQuestion, makeKeyProof } from "./prove/make-proof.js";
+export { LaterLinks } from "./prove/later-links.js";
+export { type ExportQuestion, makeExportPage, makeRecordedExportPage } from "./prove/make-export.js";
+export { draftKeyProof, type KeyQuestion, makeKeyProof } from "./prove/make-proof.js";
+export { makeStatePage, type StateQuestion } from "./prove/make-state.js";
 export type { Making, Prover, WantedEntry } from "./prove/page-maker.js";
+export type { Draft } from "./prove/recoveries.js";
 export { makeConsistencyReceipt, signIdentities } from "./prove/vouch.js";
 export { MerkleTree } from "./tree/merkle-tree.js";

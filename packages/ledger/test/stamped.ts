@@ -1,17 +1,28 @@
 /** A ledger with stamps, and a plain list of its changes to compare proofs with. */
 
-import type { Moment, ProofOptions, ProvenChange } from "@sealane/verify/parts";
-import { compareBytes, ExportCheck, statementOf, suiteCrypto } from "@sealane/verify/parts";
+import type { Claim, Moment, ProofOptions, ProvenChange } from "@sealane/verify/parts";
+import {
+  canonicalJson,
+  compareBytes,
+  ExportCheck,
+  statementOf,
+  statementText,
+  suiteCrypto,
+} from "@sealane/verify/parts";
 import { base64, fromBase64, fromUtf8, seqno, type TxId, utf8, view, type WriteSet } from "@sealane/wire";
 import { decodeConsistency } from "../../verify/src/cose/cose-sign1.js";
 import { encodeConsistencyReceipt } from "../src/cose/encode-cose.js";
 import { signCose } from "../src/cose/sign-cose.js";
-import { addStamp, firstStamp, lastChangeOf, type StampedState } from "../src/entry/add-stamp.js";
+import { addStamp, firstStamp, lastChangeOf, lastTime, type StampedState } from "../src/entry/add-stamp.js";
 import type { DecodedEntry } from "../src/entry/decode-entry.js";
 import { CALLER_TABLE } from "../src/entry/stamp.js";
-import { makeExportPage } from "../src/prove/make-export.js";
-import { makeKeyProof } from "../src/prove/make-proof.js";
+import { statementWrites } from "../src/entry/statement-entry.js";
+import { LaterLinks } from "../src/prove/later-links.js";
+import { makeExportPage, makeRecordedExportPage } from "../src/prove/make-export.js";
+import { draftKeyProof, makeKeyProof } from "../src/prove/make-proof.js";
+import { makeStatePage } from "../src/prove/make-state.js";
 import type { Making, Prover } from "../src/prove/page-maker.js";
+import type { Draft } from "../src/prove/recoveries.js";
 import {
   createLedger,
   createService,
@@ -70,6 +81,8 @@ export class StampedLedger {
   view = 2;
   /** Entries before this one are archived. */
   firstHeld = 1;
+  /** Changes what the primary records, as a dishonest one can. */
+  lie: (claim: Claim) => Claim = (claim) => claim;
 
   constructor(hasStamps = true) {
     this.hasStamps = hasStamps;
@@ -176,6 +189,50 @@ export class StampedLedger {
     } while (cursor !== undefined);
     return pages;
   }
+
+  /** Appends the entry of a statement, whether it is true or not. */
+  record(claim: Claim): DecodedEntry {
+    const text = statementText({ ...claim, salt: suite.randomBytes(16) });
+    return this.append(statementWrites(text)).entries.at(-1);
+  }
+
+  /** This and the next two move the clock to the end of the time that they ask about. */
+  recordedProof(map: string, key: string, at?: Moment, around = this.around(map, key, at)): string {
+    if (at !== undefined && "time" in at) this.now = Math.max(this.now, at.time + 1);
+    const [change, next] = [around.change, around.next].map((each) => each && this.entries[each.txId.seqno - 1]);
+    const question = { map, key: utf8(key), at, change, next, recoveries: this.recoveries ?? [] };
+    return this.finish(this.run(draftKeyProof(this.prover, question)));
+  }
+
+  recordedPages(map: string, since: number, until: number, prefix = ""): string[] {
+    this.now = Math.max(this.now, until);
+    const question = { map, prefix: utf8(prefix), since, until, recoveries: this.recoveries ?? [] };
+    const known = { lastChange: lastChangeOf(this.state, map), firstStamp: firstStamp(this.state) };
+    return [...this.#follow((cursor) => makeRecordedExportPage(this.prover, { ...question, ...known, cursor }))];
+  }
+
+  statePages(map: string, at: number, prefix = ""): string[] {
+    return [...this.eachStatePage(map, at, prefix)];
+  }
+
+  /** The ledger may grow between two pages. */
+  eachStatePage(map: string, at: number, prefix = "", links = new LaterLinks()): Generator<string> {
+    this.now = Math.max(this.now, at + 1);
+    if ((lastTime(this.state) ?? 0) <= at) this.append([]);
+    const question = { map, prefix: utf8(prefix), at, state: this.state, recoveries: this.recoveries ?? [] };
+    return this.#follow((cursor) => makeStatePage(this.prover, { ...question, cursor, linksFor: () => links }));
+  }
+
+  finish(draft: Draft): string {
+    const entry = this.record(this.lie(draft.claim));
+    return this.sign().run(draft.finish(entry));
+  }
+
+  *#follow(make: (cursor: string | undefined) => Making<string | Draft>): Generator<string> {
+    let page = this.run(make(undefined));
+    for (; typeof page === "string"; page = this.run(make(JSON.parse(page).next))) yield page;
+    yield this.finish(page);
+  }
 }
 
 export async function checkExport(pages: readonly string[], options: ProofOptions = trust) {
@@ -190,7 +247,9 @@ export async function checkExport(pages: readonly string[], options: ProofOption
 export function resigned(text: string, change: (page: any) => unknown, { keyPair } = service): string {
   const { signature: _, ...page } = JSON.parse(text);
   change(page);
-  const signature = Buffer.from(suite.sign(keyPair.privateKey, utf8(JSON.stringify(page)))).toString("base64");
+  const isVersion1 = ["sealane/proof/1", "sealane/export/1"].includes(page.format);
+  const signed = isVersion1 ? JSON.stringify(page) : canonicalJson(page);
+  const signature = Buffer.from(suite.sign(keyPair.privateKey, utf8(signed))).toString("base64");
   return JSON.stringify({ ...page, signature });
 }
 

@@ -26,7 +26,7 @@ export const memberCertificate = createSelfSigned(suite, suite.generateKeyPair("
 });
 const member = readMember(suite, pemEncode("CERTIFICATE", memberCertificate));
 
-export function appWith(rights: Omit<Parameters<typeof defineApp>[0], "name" | "endpoints"> = {}): App {
+export function appWith(rights: Partial<Parameters<typeof defineApp>[0]> = {}): App {
   return defineApp({
     name: "office",
     inspect: everyone,

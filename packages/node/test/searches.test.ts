@@ -49,7 +49,7 @@ function world(isInMemory: boolean, status: "committed" | "invalid" = "committed
     searches.handleRequest({ what: "it", begin: () => signatureAfter(at) }, { id: id++, remoteAddress, answer }, 1_000);
   /** Ends a turn, and answers its reads. @returns how many there were. */
   const turn = (read: (from: number) => Uint8Array[]): number => {
-    searches.handleFlush();
+    searches.handleFlush(0);
     const asked = [...outputsOf(reads)];
     for (const { id, from } of asked) entryReads.handleEntries(id, read(from), 0);
     return asked.length;

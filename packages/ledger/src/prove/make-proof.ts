@@ -6,7 +6,7 @@ import type { DecodedEntry } from "../entry/decode-entry.js";
 import { readStamp } from "../entry/stamp.js";
 import { LedgerError } from "../errors.js";
 import { type KeylessProver, type Making, PageMaker, type Prover } from "./page-maker.js";
-import { endOf, type FoundRecovery, readRecovery } from "./recoveries.js";
+import { type Draft, endOf, type FoundRecovery, readRecovery, seqnosOf } from "./recoveries.js";
 
 export interface KeyQuestion {
   readonly map: string;
@@ -26,7 +26,31 @@ export interface KeyQuestion {
  * @throws {LedgerError} `not-found` if an entry cannot be read, `too-large`.
  */
 export function* makeKeyProof(prover: Prover | KeylessProver, question: KeyQuestion): Making<string> {
-  const { map, key, at, change, next, recoveries } = question;
+  const { map, key, at, recoveries } = question;
+  const page = yield* filled(prover, question);
+  const end = yield* endOf(prover, page, recoveries && (yield* spanned(recoveries, question)));
+  return page.write({ format: recoveries === undefined ? PROOF_FORMAT : PROOF_FORMAT_2, map, key, at, ...end });
+}
+
+/** Like `makeKeyProof`, but the proof will have a statement. */
+export function* draftKeyProof(
+  prover: Prover,
+  question: KeyQuestion & { readonly recoveries: readonly TxId[] },
+): Making<Draft> {
+  const { map, key, at, change, recoveries } = question;
+  const page = yield* filled(prover, question);
+  const found = yield* spanned(recoveries, question);
+  const end =
+    at === undefined ? { until: Math.floor(prover.now) } : "time" in at ? { until: at.time + 1 } : { at: at.txId };
+  return {
+    claim: { type: "key", map, key, change: change?.seqno ?? 0, ...end, recoveries: seqnosOf(found) },
+    *finish(statement) {
+      return page.write({ format: PROOF_FORMAT_2, map, key, at, ...(yield* endOf(prover, page, found, statement)) });
+    },
+  };
+}
+
+function* filled(prover: Prover | KeylessProver, { map, key, change, next }: KeyQuestion): Making<PageMaker> {
   const page = new PageMaker(prover, 0);
   for (const entry of [change, next]) {
     if (entry === undefined) continue;
@@ -36,10 +60,9 @@ export function* makeKeyProof(prover: Prover | KeylessProver, question: KeyQuest
     const first = changes.findIndex((each) => equalBytes(each.key, key));
     if (stamped !== undefined && first < 0)
       throw new LedgerError("not-found", `entry ${entry.seqno} does not commit to a change of this key`);
-    yield* page.add(entry, stamped, { map, first, end: first + 1, content: entry === change });
+    yield* page.add(entry, stamped, { map, shown: [first], content: entry === change });
   }
-  const end = yield* endOf(prover, page, recoveries && (yield* spanned(recoveries, question)));
-  return page.write({ format: recoveries === undefined ? PROOF_FORMAT : PROOF_FORMAT_2, map, key, at, ...end });
+  return page;
 }
 
 /** The recoveries after the change whose lost time begins at or before the moment. */

@@ -4,14 +4,18 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import {
+  EXPORT_FORMAT,
   type ExportPage,
   type HiddenContent,
   type KeyProof,
   ledgerJoin,
   type OpenedStamp,
+  type OpenedStatement,
   type OpenedTransaction,
   type Page,
+  PROOF_FORMAT,
   rootOf,
+  type StatePage,
   subtreesOf,
   type TimedTransaction,
   unsignedText,
@@ -23,7 +27,8 @@ import type { Hidden } from "../entry/committer.js";
 import type { DecodedEntry } from "../entry/decode-entry.js";
 import { commitEvidence, type LedgerSecrets } from "../entry/ledger-secrets.js";
 import type { SignatureRecord } from "../entry/signature-record.js";
-import type { Stamped } from "../entry/stamp.js";
+import { readStamp, type Stamped } from "../entry/stamp.js";
+import { statementIn } from "../entry/statement-entry.js";
 import { assert, LedgerError } from "../errors.js";
 import { DIGEST_BYTES } from "../limits.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
@@ -64,8 +69,8 @@ export type Making<T> = Generator<WantedEntry, T, DecodedEntry | undefined>;
 /** Which changes of one map to show. Without `content`, values and the caller stay hidden. */
 export interface Selection {
   readonly map: string;
-  readonly first: number;
-  readonly end: number;
+  /** Their indices, ascending. Only a state may skip some. */
+  readonly shown: readonly number[];
   readonly content: boolean;
 }
 
@@ -77,15 +82,22 @@ export class PageMaker {
   readonly #transactions: OpenedTransaction[] = [];
   #tree: MerkleTree | undefined;
   #covered: number;
+  /** The root of a statement is newer than the commit that the prover names. */
+  #last: TxId;
 
   /** @param covered - Earlier pages cover the leaves before this index. */
   constructor(prover: Prover | KeylessProver, covered: number) {
     this.#prover = prover;
     this.#covered = covered;
+    this.#last = prover.committed;
   }
 
   get covered(): number {
     return this.#covered;
+  }
+
+  get shownChanges(): number {
+    return this.#transactions.reduce((sum, { stamp }) => sum + (stamp?.changes.shown.length ?? 0), 0);
   }
 
   /** Takes note of an entry that was read anyway, which saves reading a signature. */
@@ -119,6 +131,15 @@ export class PageMaker {
     return { ...(yield* this.#place(entry)), ...head };
   }
 
+  /** Opens the entry that records a statement. It must come after all transactions. */
+  *statement(entry: DecodedEntry): Making<OpenedStatement> {
+    const { suite, secrets } = this.#prover;
+    const [stamped, text] = [readStamp(entry), statementIn(entry.writeSet)];
+    assert(stamped !== undefined && text !== undefined, "the entry records a statement");
+    const { salt } = secrets.keysFor(suite, entry.seqno).committer.open(entry, stamped).caller;
+    return { ...(yield* this.#place(entry)), time: stamped.time, salt, text };
+  }
+
   /**
    * The earliest root that covers all transactions. Witnesses have it sooner than a later one.
    * @param others - A second list of transactions, which the root must cover too.
@@ -130,6 +151,7 @@ export class PageMaker {
     const { signature, ...signed } = yield* prover.service === undefined
       ? nodeReceipt(prover, covered)
       : serviceReceipt(prover, covered);
+    if (signature.seqno > this.#last.seqno) this.#last = { view: signature.view, seqno: signature.seqno };
     const tree = MerkleTree.deserialise(prover.suite, signature.tree);
     const hashes = yield* this.#hashesUpTo(signature.seqno, tree);
     const otherHashes = others?.covered ? yield* others.#hashesUpTo(signature.seqno, tree) : [];
@@ -137,13 +159,13 @@ export class PageMaker {
   }
 
   /** @throws {LedgerError} `too-large`, only for version 1. */
-  write(own: Omit<KeyProof, Common> | Omit<ExportPage, Common>): string {
-    const { suite, service, committed, now } = this.#prover;
-    const page = { ...own, transactions: this.#transactions, issuedAt: Math.floor(now), last: committed };
+  write(own: Omit<KeyProof, Common> | Omit<ExportPage, Common> | Omit<StatePage, Common>): string {
+    const { suite, service, now } = this.#prover;
+    const page = { ...own, transactions: this.#transactions, issuedAt: Math.floor(now), last: this.#last };
     if (service === undefined) return unsignedText(page);
     const { publicKey, privateKey } = service.keyPair;
     const text = writePage({ ...page, service: publicKey.spki }, (bytes) => suite.sign(privateKey, bytes));
-    if (own.format.endsWith("/1") && text.length > VERSION_1_CHARS_MAX)
+    if ([PROOF_FORMAT, EXPORT_FORMAT].includes(own.format) && text.length > VERSION_1_CHARS_MAX)
       throw new LedgerError("too-large", "a value is too large for a proof");
     return text;
   }
@@ -157,7 +179,7 @@ export class PageMaker {
     return { txId: { view, seqno }, hashes, writeSetDigest, claimsDigest: claims };
   }
 
-  #open(txId: TxId, stamped: Stamped, { map, first, end, content }: Selection): OpenedStamp {
+  #open(txId: TxId, stamped: Stamped, { map, shown: indices, content }: Selection): OpenedStamp {
     const { suite, secrets } = this.#prover;
     const commitment = secrets.keysFor(suite, txId.seqno).committer.open(txId, stamped);
     const index = stamped.maps.findIndex(({ name }) => name === map);
@@ -166,16 +188,25 @@ export class PageMaker {
     assert(own !== undefined && committed !== undefined, "the entry changes the map");
     const reveal = ({ salt, digest }: Hidden, is: Uint8Array | undefined): HiddenContent =>
       content ? { salt, is } : { digest };
-    const around = (nodes: readonly { readonly leaf: Uint8Array }[], from: number, to: number) => {
-      const leaves = nodes.map(({ leaf }) => leaf);
-      const cover = (start: number, stop: number): Uint8Array[] =>
-        subtreesOf(start, stop).map((part) => rootOf(ledgerJoin(suite), leaves, part.start, part.end));
-      return { count: leaves.length, first: from, before: cover(0, from), after: cover(to, leaves.length) };
+    const cover = (nodes: readonly { readonly leaf: Uint8Array }[], from: number, to: number): Uint8Array[] =>
+      subtreesOf(from, to).map(({ start, end }) =>
+        rootOf(
+          ledgerJoin(suite),
+          nodes.slice(start, end).map(({ leaf }) => leaf),
+        ),
+      );
+    const around = (nodes: readonly { readonly leaf: Uint8Array }[], first: number, end: number) => {
+      const count = nodes.length;
+      return { count, first, before: cover(nodes, 0, first), after: cover(nodes, end, count) };
     };
-    const shown = own.changes.slice(first, end).map(({ key, value, previous }, offset) => {
-      const change = committed.changes[first + offset];
-      assert(change !== undefined, "each change has a commitment");
-      return { key, value: reveal(change.value, value), previous };
+    const first = indices[0] ?? 0;
+    let end = first;
+    const shown = indices.map((at) => {
+      const [change, hidden] = [own.changes[at], committed.changes[at]?.value];
+      assert(change !== undefined && hidden !== undefined, "each change has a commitment");
+      const gap = at > end ? { count: at - end, hashes: cover(committed.changes, end, at) } : undefined;
+      end = at + 1;
+      return { key: change.key, value: reveal(hidden, change.value), previous: change.previous, gap };
     });
     return {
       time: stamped.time,
@@ -237,6 +268,12 @@ function* nodeReceipt({ suite, secrets, endorsed }: KeylessProver, covered: numb
 
 function* signatureFrom(at: number): Making<SignatureRecord> {
   return (yield { type: "signature", at })?.signature ?? notHeld(at);
+}
+
+export function indicesFrom(first: number, end: number): number[] {
+  const indices: number[] = [];
+  for (let index = first; index < end; index++) indices.push(index);
+  return indices;
 }
 
 export function notHeld(at: number): never {

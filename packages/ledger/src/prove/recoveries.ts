@@ -1,5 +1,5 @@
 /** Finds the recoveries that a page must name, and opens them (docs/spec/proofs.md §5.3). */
-import type { OpenedRecovery, Page } from "@sealane/verify/parts";
+import type { Claim, OpenedRecovery, Page } from "@sealane/verify/parts";
 import type { TxId } from "@sealane/wire";
 import type { DecodedEntry } from "../entry/decode-entry.js";
 import { FORMER_SERVICES_TABLE } from "../entry/service-tables.js";
@@ -19,6 +19,18 @@ export interface FoundRecovery {
   readonly to: number | undefined;
 }
 
+/** A last page that waits for its statement. */
+export interface Draft {
+  /** It is true of the entries that were committed when the page was begun. */
+  readonly claim: Claim;
+  /** @param statement - The committed entry that records the claim. @returns The page. */
+  finish(statement: DecodedEntry): Making<string>;
+}
+
+export function seqnosOf(recoveries: readonly FoundRecovery[]): number[] {
+  return recoveries.map(({ txId }) => txId.seqno);
+}
+
 export function* readRecovery(txId: TxId): Making<FoundRecovery> {
   const entry = yield { type: "entry", at: txId.seqno };
   const to = entry && timeOf(entry.writeSet);
@@ -36,12 +48,14 @@ export function* endOf(
   prover: Prover | KeylessProver,
   page: PageMaker,
   recoveries: readonly FoundRecovery[] | undefined,
-): Making<Pick<Page, "root" | "recoveries">> {
+  recorded?: DecodedEntry,
+): Making<Pick<Page, "statement" | "root" | "recoveries">> {
+  const statement = recorded && (yield* page.statement(recorded));
   const others = new PageMaker(prover, 0);
   const shown: OpenedRecovery[] = [];
   for (const recovery of recoveries ?? []) shown.push(yield* opened(others, recovery));
   const { root, otherHashes: hashes } = yield* page.root(others);
-  return { root, recoveries: recoveries && { shown, hashes } };
+  return { statement, root, recoveries: recoveries && { shown, hashes } };
 }
 
 function* opened(list: PageMaker, { txId, entry, before }: FoundRecovery): Making<OpenedRecovery> {
@@ -51,6 +65,6 @@ function* opened(list: PageMaker, { txId, entry, before }: FoundRecovery): Makin
   return {
     txId,
     before: before && earlier && (yield* list.timed(before, earlier)),
-    entry: yield* list.opened(entry, stamped, { map: FORMER_SERVICES_TABLE, first: 0, end: 1, content: true }),
+    entry: yield* list.opened(entry, stamped, { map: FORMER_SERVICES_TABLE, shown: [0], content: true }),
   };
 }

@@ -6,6 +6,7 @@
  */
 import type { CryptoSuite, TokenSignatures } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
+import { isStatementCaller } from "@sealane/wire";
 import { migrationOf } from "@sealane/wire/api";
 import type { Headers } from "@sealane/wire/session";
 import { RequestError } from "../base/errors.js";
@@ -115,8 +116,10 @@ export function identify(
     try {
       const caller = atOnce(authenticator.identify(credentials, context));
       if (caller === undefined) continue;
-      if (typeof caller.id !== "string" || migrationOf(caller.id) === undefined) return caller;
-      throw new RequestError("unauthenticated", "The ledger keeps this caller's id for migrations. Use another id.");
+      const id = String(caller.id);
+      if (migrationOf(id) === undefined && !isStatementCaller(id)) return caller;
+      const use = isStatementCaller(id) ? "statements" : "migrations";
+      throw new RequestError("unauthenticated", `The ledger keeps this caller's id for ${use}. Use another id.`);
     } catch (error) {
       if (!(error instanceof NotMine)) throw error;
       refusal ??= error;

@@ -3,6 +3,8 @@
  * needs that to choose a codec. Releases up to 0.3.0 have recorded only the names.
  */
 import { integer, type Reader, type Transaction } from "@sealane/kv";
+import { STATEMENT_TABLE } from "@sealane/ledger/append";
+import { isStatementCaller, type WriteSet } from "@sealane/wire";
 import { migrationCaller, migrationOf } from "@sealane/wire/api";
 import { z } from "zod";
 import { callerOfEntry, jsonTable, SINGLE } from "../base/tables.js";
@@ -53,9 +55,19 @@ export function recordRun(
   tx.map(callerOfEntry).put(SINGLE, migrationCaller(name));
 }
 
-/** Whether any entry names a caller that is not a migration. */
+/** A statement replaces the last caller. So it notes here that there has been a real one. */
+const CALLERS_NOTE_TABLE = `${STATEMENT_TABLE}.after-caller`;
+
+/** What the entry of a statement must add, so that `hasHadCallers` does not change. */
+export function callersNote(before: Reader): WriteSet {
+  if (before.size(CALLERS_NOTE_TABLE) > 0 || !hasHadCallers(before)) return [];
+  return [{ name: CALLERS_NOTE_TABLE, writes: [[Uint8Array.of(0), Uint8Array.of(1)]], removes: [] }];
+}
+
+/** Whether any entry names a caller that is neither a migration nor a statement. */
 export function hasHadCallers(state: Reader): boolean {
   const last = state.map(callerOfEntry).get(SINGLE);
+  if (last !== undefined && isStatementCaller(last)) return state.size(CALLERS_NOTE_TABLE) > 0;
   if (last === undefined || migrationOf(last) === undefined) return last !== undefined;
   const { done, current } = migrationProgress(state);
   const index = current === undefined ? done.length - 1 : done.length;

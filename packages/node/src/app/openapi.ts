@@ -44,6 +44,7 @@ const RANGE = [
   "migrations",
   "proof",
   "proofVersion",
+  "record",
 ];
 const PAGE = {
   type: "object",
@@ -65,12 +66,12 @@ const CHANGE_AT = {
 };
 const PROOF = {
   type: "object",
-  description: "With `proof=true`: a proof, or a page of an export. `sealane proof verify` checks it.",
+  description: "With `proof=true`: a proof, or a page of an export or a state. `sealane proof verify` checks it.",
   properties: { format: { type: "string" } },
   required: ["format"],
 };
 const OF_KEY = { parameters: [...RANGE, "at"], reply: { anyOf: [PAGE, CHANGE_AT, PROOF] } };
-const OF_MAP = { parameters: [...RANGE, "since", "until", "cursor"], reply: { anyOf: [PAGE, PROOF] } };
+const OF_MAP = { parameters: [...RANGE, "since", "until", "at", "cursor"], reply: { anyOf: [PAGE, PROOF] } };
 
 export function openApiOf({ name, routes, authenticate }: App): Json {
   const components = new Components({ Error: ERROR });

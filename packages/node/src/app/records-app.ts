@@ -33,8 +33,8 @@ const RANGE = ["from", "to", "limit", "order", "watch", "times", "after", "posit
 /** The parameters after `?`. Others are refused, so no mistyped condition is ignored. */
 const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   "GET /records": ["prefix", "after", "limit", "order"],
-  "GET /changes": ["prefix", ...RANGE, "proof", "proofVersion", "since", "until", "cursor"],
-  "GET /records/:key/history": [...RANGE, "at", "proof", "proofVersion"],
+  "GET /changes": ["prefix", ...RANGE, "proof", "proofVersion", "record", "since", "until", "at", "cursor"],
+  "GET /records/:key/history": [...RANGE, "at", "proof", "proofVersion", "record"],
   "PUT /records/:key": ["if"],
   "DELETE /records/:key": ["if"],
   "POST /records": ["if"],

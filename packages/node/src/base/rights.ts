@@ -102,6 +102,8 @@ export const SERVICE_ROUTES = {
   "PUT /node/release": { sender: "node", ways: ["forwarded"], cost: "memory" },
   /** Every node tells the primary which entries it holds, and learns what the others hold. */
   "PUT /node/past": { sender: "node", ways: ["forwarded"], cost: "memory" },
+  /** A node asks the primary to record the statement of a proof, an export or a state. */
+  "PUT /node/statement": { sender: "node", ways: ["forwarded"], cost: "memory" },
   /** A backup tells the primary for how long it refuses votes, so that a lease can rest on that. */
   "PUT /node/promise": { sender: "node", ways: ["forwarded"], cost: "memory" },
   /** A backup has met a token with an unknown key, and asks the primary to fetch the keys. */

@@ -148,7 +148,7 @@ export class HistoryWorld {
    */
   run(readMax = 1_000): number {
     for (let turns = 1; ; turns++) {
-      this.histories.handleFlush();
+      this.histories.handleFlush(0);
       this.#readFiles(readMax);
       if (this.histories.waitUntilMs > 0) return turns;
       if (turns > 10_000) throw new Error("it never ends");

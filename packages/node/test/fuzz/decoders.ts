@@ -9,7 +9,7 @@ import * as crypto from "@sealane/crypto";
 import * as supplied from "@sealane/crypto/input";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import * as ledger from "@sealane/ledger";
-import { parseEntryHeader, splitEntries } from "@sealane/ledger/append";
+import { parseEntryHeader, parseStatement, splitEntries, statementText } from "@sealane/ledger/append";
 import {
   ReceiptError,
   suiteCrypto,
@@ -153,7 +153,12 @@ export function decoders(world: LoneCore): Target[] {
   const results = [{ result: "written" }, { result: "unchanged", txId }, { result: "conflict" }];
   const anchor = { crypto: suiteCrypto(suite), serviceCertificate };
 
+  const claim = { type: "key", map: "m", key: some(3), change: 2, until: 1_000, recoveries: [7] } as const;
+
   return [
+    bytes("parseStatement", [utf8(statementText({ ...claim, salt: some(16) }))], (input) =>
+      parseStatement(wire.fromUtf8(input)),
+    ),
     bytes("parseFrameHead", [wire.encodeFrameHeader(1, ID, 90)], (input) =>
       wire.parseFrameHead(input, 0, input.length, 1 << 20),
     ),

@@ -5,6 +5,7 @@ import { formatTxId, utf8 } from "@sealane/wire";
 import { malformed, RequestError } from "../../base/errors.js";
 import type { Answer } from "../../base/request.js";
 import type { NodeParts } from "../requests/node-parts.js";
+import type { KeptLinks } from "./kept-links.js";
 import type { Moment } from "./key-history.js";
 import type { Positions } from "./positions.js";
 import type { CommitState } from "./searches.js";
@@ -28,6 +29,7 @@ export interface Past extends Omit<Committed, "seqno"> {
 export interface Asking {
   readonly past: Past;
   readonly parts: NodeParts;
+  readonly keptLinks: KeptLinks;
   /** When the request came, by the timers' clock. */
   readonly nowMs: number;
   /** The same moment in ms since 1970, by the clocks of most nodes. */

@@ -13,6 +13,7 @@ import { guard, refusal } from "../../base/request.js";
 import { takesAnyData } from "../../base/tables.js";
 import type { Feature, Listeners, Waiting, WaitingClient } from "../feature.js";
 import type { NodeParts } from "../requests/node-parts.js";
+import { KeptLinks } from "./kept-links.js";
 import { KnownTrails } from "./landmarks.js";
 import { momentIn } from "./parameters.js";
 import type { Asking, Past } from "./past.js";
@@ -31,6 +32,7 @@ export class Questions implements Feature {
   readonly #histories: Searches;
   readonly #parts: NodeParts;
   readonly #past: Past;
+  readonly #keptLinks = new KeptLinks();
 
   constructor(parts: NodeParts) {
     const { log, entryReads } = parts;
@@ -48,9 +50,9 @@ export class Questions implements Feature {
   }
 
   readonly on: Listeners = {
-    flush: () => {
-      this.#histories.handleFlush();
-      this.proofs.handleFlush();
+    flush: (_, nowMs) => {
+      this.#histories.handleFlush(nowMs);
+      this.proofs.handleFlush(nowMs);
     },
     commit: () => {
       this.#histories.handleCommit();
@@ -76,7 +78,7 @@ export class Questions implements Feature {
       const isCurrent = end === "now" && !isSerializable(query) && hasHeard();
       const lastSeqno = isCurrent ? log.lastTxId.seqno : undefined;
       const past = { ...this.#past, lastSeqno, readAfter: request.headers[READ_AFTER] };
-      const question = questionOf({ past, parts: this.#parts, nowMs, timeOfDay });
+      const question = questionOf({ past, parts: this.#parts, keptLinks: this.#keptLinks, nowMs, timeOfDay });
       if (query.watch === "true" && log.replica.primary === undefined)
         throw new RequestError("no-quorum", HEARS_NO_NEWS);
       const askedAt = log.replica.commitSeqno;

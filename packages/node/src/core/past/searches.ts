@@ -63,8 +63,18 @@ export interface Wanted {
   readonly towards?: number;
 }
 
+/** A search waits for something else than an entry. It keeps its place meanwhile. */
+interface Pause {
+  readonly type: "pause";
+  /**
+   * It is called again after each commit, and after `wake`.
+   * @returns When the pause ends, by the timers' clock. `Infinity` if that is not known yet.
+   */
+  poll(nowMs: number, wake: () => void): number;
+}
+
 /** It gets undefined for an entry that this node cannot read, and may then throw `LedgerError`. */
-export type Search<Result = Answer> = Generator<Wanted, Result, DecodedEntry | undefined>;
+export type Search<Result = Answer> = Generator<Wanted | Pause, Result, DecodedEntry | undefined>;
 
 export interface Question {
   /** Names the entries in messages to the client. */
@@ -99,7 +109,7 @@ interface Running {
   readonly search: Search;
   readonly window: EntryWindow;
   /** Undefined before the first step. */
-  wanted: Wanted | undefined;
+  wanted: Wanted | Pause | undefined;
   /** How the read of the wanted entry stands. */
   read: "open" | "failed" | undefined;
   /** Why the last read has failed, for the client. */
@@ -145,6 +155,8 @@ export class Searches {
   readonly #kept = new BoundedMap<number, DecodedEntry>(KEPT_MAX);
   /** Invariant: no deadline in `#pending` is earlier. */
   #dueMs = Number.POSITIVE_INFINITY;
+  /** When the first pause ends. */
+  #resumeMs = Number.POSITIVE_INFINITY;
   #reads = 0;
   #hasWork = false;
 
@@ -160,7 +172,7 @@ export class Searches {
 
   get waitUntilMs(): number {
     if (this.#pending.size === 0) return Number.POSITIVE_INFINITY;
-    return this.#hasWork ? 0 : this.#dueMs;
+    return this.#hasWork ? 0 : Math.min(this.#dueMs, this.#resumeMs);
   }
 
   handleRequest(question: Question, { id, remoteAddress, answer }: Asker, deadlineMs: number): void {
@@ -192,7 +204,8 @@ export class Searches {
         this.#dueMs = Math.min(this.#dueMs, pending.deadlineMs);
         continue;
       }
-      const why = pending.awaitsCommit ? "did not see the commit of" : "could not read";
+      const isWaiting = pending.awaitsCommit || this.#running.get(pending)?.wanted?.type === "pause";
+      const why = isWaiting ? "did not see the commit of" : "could not read";
       this.#settle(
         pending,
         new RequestError("timeout", `This node ${why} ${pending.question.what} in time. Ask again.`),
@@ -201,14 +214,18 @@ export class Searches {
   }
 
   /** Does the work of one turn. */
-  handleFlush(): void {
+  handleFlush(nowMs: number): void {
+    if (nowMs >= this.#resumeMs) {
+      this.#resumeMs = Number.POSITIVE_INFINITY;
+      this.#hasWork = true;
+    }
     const budget = new Effort(ENTRIES_PER_TURN_MAX, QUEUES[this.#name].bytesPerTurn);
     // A search that ends lets another one begin.
     while (this.#hasWork && this.#pending.size > 0) {
       this.#hasWork = false;
       this.#beginAll();
       for (const [pending, running] of [...this.#running]) {
-        this.#advance(pending, running, budget);
+        this.#advance(pending, running, budget, nowMs);
         if (!budget.isSpent) continue;
         if (this.#running.delete(pending)) this.#running.set(pending, running);
         this.#hasWork = true;
@@ -240,11 +257,11 @@ export class Searches {
   }
 
   /** Continues a search until it ends, or needs a read, or the turn's share is used up. */
-  #advance(pending: Pending, running: Running, budget: Effort): void {
+  #advance(pending: Pending, running: Running, budget: Effort, nowMs: number): void {
     try {
       while (!budget.isSpent) {
         const { wanted } = running;
-        const entry = wanted && this.#find(running, wanted);
+        const entry = wanted?.type === "pause" ? this.#poll(wanted, nowMs) : wanted && this.#find(running, wanted);
         if (entry === "later") return;
         const cost = wanted?.type === "signature" ? SIGNATURE_COST : 1;
         budget.count(entry, wanted === undefined ? QUEUES[this.#name].startCost : cost);
@@ -258,6 +275,15 @@ export class Searches {
     } catch (error) {
       this.#settle(pending, errorOf(error, pending.question, running.why));
     }
+  }
+
+  #poll({ poll }: Pause, nowMs: number): "later" | undefined {
+    const endMs = poll(nowMs, () => {
+      this.#hasWork = true;
+    });
+    if (endMs <= nowMs) return undefined;
+    this.#resumeMs = Math.min(this.#resumeMs, endMs);
+    return "later";
   }
 
   /** @returns undefined if this node cannot read the entry. */
@@ -339,6 +365,10 @@ export function* needed(at: number, towards = at): Search<DecodedEntry> {
   const entry = yield { type: "entry", at, towards };
   if (entry === undefined) throw unreadable(at);
   return entry;
+}
+
+export function* pause(poll: Pause["poll"]): Search<void> {
+  yield { type: "pause", poll };
 }
 
 export function unreadable(at: number): LedgerError {

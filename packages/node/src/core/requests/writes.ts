@@ -17,6 +17,7 @@ import type { WriteEndpoint } from "../../app/endpoint.js";
 import { beginWithEnds } from "../../app/expiry.js";
 import type { KeyedRequest } from "../../app/first-answers.js";
 import { type FirstAnswer, firstAnswer, keyedRequest, rememberAnswer } from "../../app/first-answers.js";
+import { applicationWrites } from "../../app/own-writes.js";
 import { withDetails } from "../../app/reply.js";
 import { conflict, overloaded, RequestError, undecided } from "../../base/errors.js";
 import { allowsBody, TX_ID_HEADER, withStatus } from "../../base/http.js";
@@ -179,7 +180,7 @@ export class Writes {
 
   #append(tx: Transaction, callerId: string | undefined, nowMs: number, claimsDigest?: Uint8Array): TxId {
     if (callerId !== undefined) tx.map(callerOfEntry).put(SINGLE, callerId);
-    return this.#log.append(tx.writeSet(), nowMs, claimsDigest);
+    return this.#log.append(applicationWrites(tx), nowMs, claimsDigest);
   }
 
   #statusOf({ seqno }: TxId): "committed" | "pending" {

@@ -10,6 +10,7 @@ import type { WriteSet } from "@sealane/wire";
 import { atOnce } from "../../../app/at-once.js";
 import { beginWithEnds, nextEndMs, removeEnded } from "../../../app/expiry.js";
 import { ApplicationFit } from "../../../app/migrations.js";
+import { applicationWrites } from "../../../app/own-writes.js";
 import { Random } from "../../../app/random.js";
 import { type Scheduled, scheduledRuns } from "../../../app/schedule.js";
 import { failureText } from "../../../base/errors.js";
@@ -53,7 +54,7 @@ export function schedule({ config: { app, suite }, outputs }: NodeParts): Duty {
     try {
       if (isDue) atOnce(run(tx, { now, random }));
       tx.map(scheduledRuns).put(name, next);
-      return tx.writeSet();
+      return applicationWrites(tx);
     } catch (error) {
       const failure = failureText(error);
       outputs.observe?.({ type: "application-failed", what: `scheduled "${name}"`, why: failure });

@@ -1,7 +1,7 @@
 /**
  * Decides what a request to a `history` or `changes` endpoint asks for: a page, the change at a
- * moment, a proof, or a page of an export (docs/spec/node.md §5.3). The endpoint's rule has already
- * allowed the caller to read the key or the prefix.
+ * moment, a proof, or a page of an export or a state (docs/spec/node.md §5.3). The endpoint's rule
+ * has already allowed the caller to read the key or the prefix.
  */
 
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
@@ -37,13 +37,13 @@ export function endpointQuestion(
   };
   const wantsProof = isTrue(query, "proof");
   if (wantsProof) refuse(PAGE, 'does not go with "proof"');
-  else refuse(["proofVersion"], 'needs "proof=true"');
+  else refuse(query.record === "true" ? ["proofVersion", "record"] : ["proofVersion"], 'needs "proof=true"');
   if (wantsProof && !hasLinks(history.map))
     throw new RequestError("not-found", `Nodes keep ${history.map} for themselves, so it has no proofs.`);
   const isMap = "prefix" in history;
-  if (isMap) refuse(["at"], "belongs to the history of one key");
-  else refuse(PERIOD, "belongs to an export of the changes of a map");
-  if (wantsProof) return proofQuestion(asking, history, query);
+  if (!isMap) refuse(PERIOD, "belongs to an export of the changes of a map");
+  else if (!wantsProof) refuse(["at"], 'belongs to the history of one key, or to a state, which needs "proof=true"');
+  if (wantsProof) return proofQuestion(asking, history, proofParameters(query, used, isMap));
   if (isMap) refuse(PERIOD, 'belongs to an export, which needs "proof=true"');
   const moment = used.has("at") ? undefined : momentIn(query);
   // An application may have used these names before the node did.
@@ -55,4 +55,16 @@ export function endpointQuestion(
   requirePassed(asking, moment);
   refuse(PAGE, 'does not go with "at"');
   return momentQuery(asking.past, history, moment, forms);
+}
+
+/** An application may have used `record` and `at` before the node did. Its requests stay as they were. */
+function proofParameters(query: Query, used: ReadonlySet<string | symbol>, isMap: boolean): Query {
+  const { record, at, ...others } = query;
+  const isOwnRecord = used.has("record") && (record !== "true" || query.proofVersion !== "2");
+  const isOwnAt = used.has("at") && isMap && query.until !== undefined;
+  return {
+    ...others,
+    ...(record !== undefined && !isOwnRecord && { record }),
+    ...(at !== undefined && !isOwnAt && { at }),
+  };
 }

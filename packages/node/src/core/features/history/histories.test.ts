@@ -278,7 +278,7 @@ describe("many questions", () => {
   it("are worked on a few at a time", () => {
     const world = new HistoryWorld(NOTHING_IN_MEMORY);
     ask(world);
-    world.histories.handleFlush();
+    world.histories.handleFlush(0);
     expect(countReads(world)).toBe(4);
   });
 
@@ -294,9 +294,9 @@ describe("many questions", () => {
   it("of one sender do not hold up those of another", () => {
     const world = new HistoryWorld();
     const flood = Array.from({ length: 100 }, () => world.ask(historyOf(1, { limit: "1000" })));
-    world.histories.handleFlush();
+    world.histories.handleFlush(0);
     const other = world.ask(historyOf(2, { limit: "1000" }), 1_000, "198.51.100.1");
-    while (!world.answers.has(other)) world.histories.handleFlush();
+    while (!world.answers.has(other)) world.histories.handleFlush(0);
     expect(flood.filter((id) => world.answers.has(id)).length).toBeLessThanOrEqual(8);
   });
 
@@ -305,7 +305,7 @@ describe("many questions", () => {
     const flooder = "192.0.2.1";
     const other = "198.51.100.1";
     const begun = world.ask(historyOf(1), 1_000, flooder);
-    world.histories.handleFlush();
+    world.histories.handleFlush(0);
     const watch = historyOf(1, { watch: "true", from: "52" });
     const watches = Array.from({ length: QUESTIONS_MAX - 1 }, () => world.ask(watch, 1_000, flooder));
     expect(world.answers.size).toBe(0);
@@ -324,7 +324,7 @@ describe("many questions", () => {
     const world = new HistoryWorld(NOTHING_IN_MEMORY);
     const gone = Array.from({ length: 4 }, () => world.ask(historyOf(1)));
     const last = world.ask(historyOf(1, { limit: "1000" }));
-    world.histories.handleFlush();
+    world.histories.handleFlush(0);
     for (const id of gone) world.histories.handleGone(id);
     world.run();
     expect([...world.answers.keys()]).toEqual([last]);
@@ -336,7 +336,7 @@ describe("many questions", () => {
     const world = new HistoryWorld(NOTHING_IN_MEMORY);
     const stuck = Array.from({ length: 4 }, () => world.ask(historyOf(1), 500));
     const next = world.ask(historyOf(1), 900);
-    world.histories.handleFlush();
+    world.histories.handleFlush(0);
     expect(countReads(world)).toBe(4); // and nobody answers them
     expect(world.histories.waitUntilMs).toBe(500);
     world.histories.handleTick(500);

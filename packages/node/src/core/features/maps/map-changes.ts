@@ -14,7 +14,8 @@ import { callerIn, changesText, pageQuery } from "../history/history-query.js";
 export function filteredChanges(past: Past, history: MapHistory, query: Query): Question {
   if (query.cursor !== undefined)
     throw malformed('The parameter "cursor" belongs to an export, which needs "proof=true".');
-  if (query.proofVersion !== undefined) throw malformed('The parameter "proofVersion" needs "proof=true".');
+  const ofProofs = ["proofVersion", "record", "at"].find((name) => query[name] !== undefined);
+  if (ofProofs !== undefined) throw malformed(`The parameter "${ofProofs}" needs "proof=true".`);
   const { since, until } = openPeriodIn(query);
   for (const time of [since, until === undefined ? undefined : until - 1])
     if (time !== undefined) requireStamped(past, time, 'Give "from" and "to" instead of times.');

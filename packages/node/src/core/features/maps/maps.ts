@@ -31,6 +31,7 @@ const HISTORY = [
   "migrations",
   "proof",
   "proofVersion",
+  "record",
 ];
 
 type ShownMap = Omit<KeyHistory, "key">;
@@ -91,7 +92,7 @@ export function maps(parts: NodeParts, questions: Questions): Feature {
       return endpointQuestion(asking, { ...shown, key }, query);
     }),
     "GET /node/maps/:map/changes": route(
-      ["prefix", "prefix64", ...HISTORY, "since", "until", "cursor", "caller"],
+      ["prefix", "prefix64", ...HISTORY, "since", "until", "at", "cursor", "caller"],
       (asking, shown, query) => {
         const history = { ...shown, prefix: bytesIn(query, "prefix") ?? new Uint8Array(0), showKey: contentOf };
         if (!isTrue(query, "proof")) return filteredChanges(asking.past, history, query);

@@ -1,31 +1,42 @@
-/** Makes the proof of a key's value, or a page of an export (docs/spec/proofs.md). */
+/** Makes the proof of a key's value, or a page of an export or a state (docs/spec/proofs.md). */
 
 import { LedgerError } from "@sealane/ledger";
 import {
+  type Draft,
+  draftKeyProof,
+  type ExportQuestion,
   firstStamp,
+  type LaterLinks,
   lastChangeOf,
   lastTime,
   makeExportPage,
   makeKeyProof,
+  makeRecordedExportPage,
+  makeStatePage,
   type Prover,
   type ServiceSigner,
 } from "@sealane/ledger/append";
 import { seqno, type TxId } from "@sealane/wire";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
-import { malformed, RequestError } from "../../../base/errors.js";
+import { malformed, overloaded, RequestError } from "../../../base/errors.js";
 import { isSerializable } from "../../../base/query.js";
-import { around } from "../../past/key-history.js";
+import { formatsIn, takesAnyData } from "../../../base/tables.js";
+import { around, type Moment } from "../../past/key-history.js";
 import type { Query } from "../../past/parameters.js";
-import { momentIn, periodIn } from "../../past/parameters.js";
+import { isTrue, momentIn, periodIn } from "../../past/parameters.js";
 import type { Asking, Past } from "../../past/past.js";
 import { latestTime, notYet, requirePassed, textAnswer, trailIn } from "../../past/past.js";
 import type { Question, Search } from "../../past/searches.js";
 import type { Trail } from "../../past/trail.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { formerServices } from "../../state/tables.js";
+import { type RecordingPlan, recording, UPGRADE } from "./recording.js";
 
 /** What the service signs in a receipt in COSE form. */
 const SIGNATURE_SUBJECT = "sealane/ledger/signature";
+
+/** A client's clock may be this far ahead. The node then waits for the time that it asks about. */
+const EARLY_MS_MAX = 1_500;
 
 /** Undefined asks for version 1, which names none. */
 type Recoveries = readonly TxId[] | undefined;
@@ -39,10 +50,16 @@ interface ProofPlan {
 
 /** @throws RequestError `malformed`, `not-found`. */
 export function proofQuestion(asking: Asking, history: KeyHistory | MapHistory, query: Query): Question {
-  const { parts, past, nowMs } = asking;
-  const { config, log } = parts;
+  const { parts, past } = asking;
+  const { log } = parts;
   const { proofVersion = "1" } = query;
   if (proofVersion !== "1" && proofVersion !== "2") throw malformed('The parameter "proofVersion" must be 1 or 2.');
+  const isState = "prefix" in history && query.at !== undefined;
+  if (isTrue(query, "record") || isState) {
+    if (proofVersion !== "2")
+      throw malformed(`The parameter "${isState ? "at" : "record"}" needs "proofVersion=2" here. Add it.`);
+    return recordedQuestion(asking, history, query);
+  }
   // A node that has not asked the others may be far behind. It vouches only for what it has seen.
   const now = (isSerializable(query) ? lastTime(past.state) : undefined) ?? latestTime(asking);
   const plan = "prefix" in history ? planExport(past, history, query, now) : planKeyProof(asking, history, query, now);
@@ -55,14 +72,32 @@ export function proofQuestion(asking: Asking, history: KeyHistory | MapHistory, 
       // Writes that are under way may have an earlier time, so the proof waits for them.
       const isFresh = plan.time !== undefined && plan.time >= (lastTime(past.state) ?? 0);
       if (isFresh && log.replica.commitSeqno < Math.min(written, log.lastTxId.seqno)) return undefined;
-      const secrets = log.state.secrets.current;
-      const service = serviceSigner(parts, nowMs);
-      const prover = { suite: config.suite, secrets, service, committed: log.committedTxId, now };
+      const prover = proverOf(asking, now);
       return proofVersion === "1"
         ? explainingSize(plan.begin(prover, undefined))
         : plan.begin(prover, recoveriesOf(parts));
     },
   };
+}
+
+function recordedQuestion(asking: Asking, history: KeyHistory | MapHistory, query: Query): Question {
+  const committed = asking.parts.log.store.read("committed");
+  if (!takesAnyData(committed))
+    throw malformed(`This service uses formats ${formatsIn(committed)}, which have no statements. ${UPGRADE}`);
+  const plan =
+    "prefix" in history
+      ? (query.at === undefined ? planRecordedExport : planState)(asking, history, query)
+      : planRecordedProof(asking, history, query);
+  return {
+    what: "the entries for this proof",
+    begin: () => recording(asking, plan, (now) => proverOf(asking, now)),
+  };
+}
+
+function proverOf({ parts, nowMs }: Asking, now: number): Prover {
+  const { config, log } = parts;
+  const service = serviceSigner(parts, nowMs);
+  return { suite: config.suite, secrets: log.state.secrets.current, service, committed: log.committedTxId, now };
 }
 
 function recoveriesOf({ log }: NodeParts): TxId[] {
@@ -103,21 +138,80 @@ function planKeyProof(asking: Asking, { map, key }: KeyHistory, query: Query, no
 function planExport({ state }: Past, { map, prefix }: MapHistory, query: Query, now: number): ProofPlan {
   const period = { map, prefix, ...periodIn(query), cursor: query.cursor };
   if (period.since > now) throw notYet("since", now);
+  function* search(question: ExportQuestion, prover: Prover): Search {
+    return textAnswer(yield* explainingCursor(makeExportPage(prover, question)));
+  }
   return {
     time: period.until <= now ? period.until - 1 : undefined,
-    begin: (prover, recoveries) =>
-      exportSearch(prover, {
-        ...period,
-        recoveries,
-        lastChange: lastChangeOf(state, map),
-        firstStamp: firstStamp(state),
-      }),
+    begin(prover, recoveries) {
+      const question = { ...period, recoveries, lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state) };
+      return search(question, prover);
+    },
   };
 }
 
-function* exportSearch(...asked: Parameters<typeof makeExportPage>): Search {
+function planRecordedProof(asking: Asking, { map, key }: KeyHistory, query: Query): RecordingPlan {
+  const at = momentIn(query);
+  if (at !== undefined) requireNearlyPassed(asking, at);
+  return {
+    until: at !== undefined && "time" in at ? at.time + 1 : undefined,
+    *begin(prover) {
+      const recoveries = recoveriesOf(asking.parts);
+      const changes = yield* around(trailIn(asking.past, { map, key }), at, true);
+      return yield* draftKeyProof(prover, { map, key, at, ...changes, recoveries });
+    },
+  };
+}
+
+function planRecordedExport(asking: Asking, { map, prefix }: MapHistory, query: Query): RecordingPlan {
+  const { state } = asking.past;
+  const period = { map, prefix, ...periodIn(query), cursor: query.cursor };
+  if (period.until > latestTime(asking) + EARLY_MS_MAX) throw notYet("until", latestTime(asking));
+  return {
+    until: period.until,
+    begin(prover) {
+      const known = { lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state) };
+      return explainingCursor(
+        makeRecordedExportPage(prover, { ...period, ...known, recoveries: recoveriesOf(asking.parts) }),
+      );
+    },
+  };
+}
+
+function planState(asking: Asking, { map, prefix }: MapHistory, query: Query): RecordingPlan {
+  const { parts, past, keptLinks, nowMs } = asking;
+  const moment = momentIn(query);
+  if (moment === undefined || "txId" in moment)
+    throw malformed('A state needs a time in the parameter "at", such as 2026-03-01T12:00:00Z.');
+  const period = ["since", "until"].find((name) => query[name] !== undefined);
+  if (period !== undefined) throw malformed(`The parameter "${period}" does not go with "at". Leave it out.`);
+  if (query.record === "false") throw malformed('A state is always recorded. Leave out the parameter "record".');
+  requireNearlyPassed(asking, moment);
+  const question = { map, prefix, at: moment.time, cursor: query.cursor, state: past.state };
+
+  function* begin(prover: Prover): Search<string | Draft> {
+    const taken: { id?: string; links?: LaterLinks } = {};
+    const linksFor = (id: string): LaterLinks => Object.assign(taken, { id, links: keptLinks.take(id) }).links;
+    const page = yield* explainingCursor(
+      makeStatePage(prover, { ...question, recoveries: recoveriesOf(parts), linksFor }),
+    );
+    const { id = "", links } = taken;
+    if (typeof page === "string" && links?.hasScanned === true && !keptLinks.keep(id, links, nowMs))
+      throw overloaded("This node makes too many states at once.");
+    return page;
+  }
+  return { until: moment.time + 1, needsLaterEntry: true, begin };
+}
+
+function requireNearlyPassed(asking: Asking, moment: Moment): void {
+  const now = latestTime(asking);
+  const isSoon = "time" in moment && moment.time < now + EARLY_MS_MAX;
+  requirePassed(asking, moment, isSoon ? moment.time : now);
+}
+
+function* explainingCursor<Page>(search: Search<Page>): Search<Page> {
   try {
-    return textAnswer(yield* makeExportPage(...asked));
+    return yield* search;
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw malformed('The parameter "cursor" does not fit this export. Pass the one of its last page, or begin again.');

@@ -13,6 +13,7 @@ import type { Questions } from "../../past/questions.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { serviceSigner } from "./proof-question.js";
 import { Receipts } from "./receipts.js";
+import { statementDesk } from "./statement-desk.js";
 import { vouchingRoutes } from "./vouching.js";
 
 /**
@@ -34,6 +35,7 @@ export function proofs(parts: NodeParts<SnapshotCommittedOutput>, questions: Que
     waiting: [receipts],
     routes: {
       ...vouchingRoutes(parts, questions),
+      "PUT /node/statement": statementDesk(parts),
       "GET /tx/:txId/receipt": {
         type: "later",
         parameters: ["form"],

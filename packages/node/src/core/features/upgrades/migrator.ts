@@ -9,6 +9,7 @@ import type { WriteSet } from "@sealane/wire";
 import { beginWithEnds } from "../../../app/expiry.js";
 import { recordRun } from "../../../app/migration-runs.js";
 import { ApplicationFit, migrateOn, migrationProgress } from "../../../app/migrations.js";
+import { applicationWrites } from "../../../app/own-writes.js";
 import { Random } from "../../../app/random.js";
 import { failureText } from "../../../base/errors.js";
 import { formatsIn } from "../../../base/tables.js";
@@ -47,7 +48,7 @@ export function migratorOf({ config: { app, suite }, outputs }: NodeParts) {
       migrateOn(tx, next, { now, random });
       const time = Math.max(Math.floor(now), lastTime(latest) ?? 0);
       recordRun(tx, latest, { name: next.name, first: store.lastSeqno + 1, time });
-      const writeSet = tx.writeSet();
+      const writeSet = applicationWrites(tx);
       if (migrationProgress(tx).current === undefined) outputs.observe?.({ type: "migration", name: next.name });
       return writeSet;
     } catch (error) {

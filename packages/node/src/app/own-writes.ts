@@ -1,0 +1,20 @@
+/** Keeps the code of an application from writing what only the primary may state. */
+import type { Transaction } from "@sealane/kv";
+import { STATEMENT_TABLE } from "@sealane/ledger/append";
+import { STATEMENT_PREFIX, utf8, type WriteSet } from "@sealane/wire";
+import { callerOfEntry } from "../base/tables.js";
+
+const PREFIX = utf8(STATEMENT_PREFIX);
+
+/** @throws {TypeError} if the entry would look like a recorded statement. */
+export function applicationWrites(tx: Transaction): WriteSet {
+  const writeSet = tx.writeSet();
+  for (const { name, writes } of writeSet) {
+    const isForged =
+      name === callerOfEntry.name
+        ? writes.some(([, caller]) => PREFIX.every((byte, index) => caller[index] === byte))
+        : name.startsWith(STATEMENT_TABLE);
+    if (isForged) throw new TypeError(`only a node records statements, so leave the map ${name} to it`);
+  }
+  return writeSet;
+}

@@ -1,0 +1,26 @@
+/** Keeps the links that one page of a state has scanned, for the next page that this node makes. */
+import { LaterLinks } from "@sealane/ledger/append";
+
+/** The links of each state take up to 16 MiB. */
+export const KEPT_STATES_MAX = 4;
+/** A state whose next page nobody has asked for in this time gives way to another one. */
+const IDLE_MS = 10_000;
+
+export class KeptLinks {
+  readonly #kept = new Map<string, { readonly links: LaterLinks; readonly sinceMs: number }>();
+
+  /** Two requests for one page never share links. */
+  take(id: string): LaterLinks {
+    const kept = this.#kept.get(id);
+    this.#kept.delete(id);
+    return kept?.links ?? new LaterLinks();
+  }
+
+  /** @returns false if there is no room. Dropping other links could keep every state from ending. */
+  keep(id: string, links: LaterLinks, nowMs: number): boolean {
+    for (const [other, { sinceMs }] of this.#kept) if (nowMs - sinceMs > IDLE_MS) this.#kept.delete(other);
+    if (this.#kept.size >= KEPT_STATES_MAX) return false;
+    this.#kept.set(id, { links, sinceMs: nowMs });
+    return true;
+  }
+}
