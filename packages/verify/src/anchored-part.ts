@@ -1,7 +1,6 @@
 /** Finds the part of a file that has its root. It verifies nothing. */
 import { readAuditLines } from "./audit-file/lines.js";
-import { type FileContent, identify, identifyChunks } from "./kinds.js";
-import { isContent } from "./options.js";
+import { evidenceIn, type FileContent } from "./kinds.js";
 import { anchorOf } from "./proof/verify-proof.js";
 
 /**
@@ -11,7 +10,7 @@ import { anchorOf } from "./proof/verify-proof.js";
  * @throws {ReceiptError} `malformed`, `too-large`.
  */
 export async function anchoredPart(file: FileContent): Promise<Uint8Array | string> {
-  const evidence = isContent(file) ? identify(file) : await identifyChunks(file[Symbol.asyncIterator]());
+  const evidence = await evidenceIn(file);
   if (evidence?.kind !== "audit-file") return evidence?.content ?? "";
   let last = "";
   // The events of an audit log follow their page.

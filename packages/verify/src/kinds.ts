@@ -1,11 +1,12 @@
 /** Finds out which kind of evidence a file is, from its form alone. It verifies nothing. */
 
 import { decodeAscii, decodeText, InputError } from "@sealane/crypto/input";
-import { concatBytes, fromHex, utf8 } from "@sealane/wire";
+import { concatBytes, utf8 } from "@sealane/wire";
 import type { AuditFacts } from "./audit-file/events.js";
 import { HEAD_BYTES, isAuditFile } from "./audit-file/lines.js";
-import { membersIn, PROOF_BYTES_MAX } from "./proof/document.js";
-import type { ProofFacts } from "./proof/facts.js";
+import { type Bundle, bundleIn } from "./proof/bundle.js";
+import { PROOF_BYTES_MAX } from "./proof/document.js";
+import type { ProofFacts, StateFacts } from "./proof/facts.js";
 import { unwrapReceipt } from "./receipt/as-given.js";
 import type { CheckedReceipt } from "./receipt/confirm-receipt.js";
 import { type ConsistencyFacts, isConsistencyReceipt } from "./receipt/consistency-receipt.js";
@@ -13,10 +14,8 @@ import { ReceiptError } from "./receipt/errors.js";
 import { COSE_FIRST_BYTE } from "./receipt/read-receipt.js";
 import type { WitnessedCheckpoint, WitnessedFacts } from "./witness/proof.js";
 
-/** HMAC pads or hashes a key of another length, so two salts could give one digest. */
-const SALT = /^[0-9a-f]{64}$/;
 /** These also fit a file that is cut off, whose verifier then says so. */
-const PROOF = /^\{.*"sealane\\?\/(proof|export)\\?\//s;
+const PROOF = /^\{.*"sealane\\?\/(proof|export|state|bundle)\\?\//s;
 const WITNESS_PROOF = /^c2sp\.org\/tlog-proof@/;
 const CHECKPOINT = /^.+\r?\n\d+\r?\n[\w+/]{43}=\r?\n/;
 
@@ -26,6 +25,7 @@ export const KIND_NAMES = {
   "consistency-receipt": "a consistency receipt",
   proof: "a proof",
   "audit-file": "an auditor's file",
+  "state-file": "the file of a state",
   "witness-proof": "a witness proof",
   checkpoint: "a checkpoint",
 } as const;
@@ -37,9 +37,10 @@ export type FileContent = Uint8Array | string | AsyncIterable<Uint8Array>;
 
 export type Evidence =
   | { readonly kind: "receipt" | "consistency-receipt"; readonly content: Uint8Array | string }
-  /** The proof of a file is `{"salt": …, "proof": …}`. `content` is then the inner proof. */
-  | { readonly kind: "proof"; readonly content: Uint8Array | string; readonly salt?: Uint8Array }
+  /** For a bundle, `content` is the proof in it. */
+  | ({ readonly kind: "proof"; readonly content: Uint8Array | string } & Omit<Bundle, "proof">)
   | { readonly kind: "witness-proof" | "checkpoint"; readonly content: string }
+  /** Only its pages say whether it holds a period or a state. */
   | { readonly kind: "audit-file"; readonly content: AsyncIterable<Uint8Array> };
 
 /** What each kind of file shows. */
@@ -49,8 +50,16 @@ export type Finding =
   | { readonly kind: "proof"; readonly facts: ProofFacts }
   /** `viewer` is the page in the file. Nothing signs it, so a browser may show anything. */
   | { readonly kind: "audit-file"; readonly facts: AuditFacts; readonly viewer: string }
+  | { readonly kind: "state-file"; readonly facts: StateFacts; readonly viewer: string }
   | { readonly kind: "witness-proof"; readonly facts: WitnessedFacts }
   | { readonly kind: "checkpoint"; readonly facts: WitnessedCheckpoint };
+
+/** Like `identify`, also for a stream. @throws {ReceiptError} `too-large`. */
+export async function evidenceIn(file: FileContent): Promise<Evidence | undefined> {
+  return typeof file === "string" || ArrayBuffer.isView(file)
+    ? identify(file)
+    : identifyChunks(file[Symbol.asyncIterator]());
+}
 
 /** @returns undefined for any other file. */
 export function identify(file: Uint8Array | string): Evidence | undefined {
@@ -60,13 +69,7 @@ export function identify(file: Uint8Array | string): Evidence | undefined {
   if (unwrapReceipt(file)[0] === COSE_FIRST_BYTE)
     return { kind: isConsistencyReceipt(file) ? "consistency-receipt" : "receipt", content: file };
   const ascii = decodeAscii(file);
-  if (PROOF.test(ascii)) {
-    const { salt, proof, ...others } = membersIn(file);
-    const isSalted = typeof salt === "string" && SALT.test(salt) && Object.keys(others).length === 0;
-    return isSalted
-      ? { kind: "proof", content: JSON.stringify(proof), salt: fromHex(salt) }
-      : { kind: "proof", content: file };
-  }
+  if (PROOF.test(ascii)) return proofIn(file);
   if (ascii.startsWith("{")) return { kind: "receipt", content: file };
   if (WITNESS_PROOF.test(ascii)) return noteIn("witness-proof", file);
   return CHECKPOINT.test(ascii) ? noteIn("checkpoint", file) : undefined;
@@ -94,6 +97,12 @@ export async function identifyChunks(chunks: AsyncIterator<Uint8Array>): Promise
     whole.set(chunk, length);
   }
   return identify(whole);
+}
+
+/** A damaged bundle stays a proof, whose verifier then refuses it. */
+function proofIn(file: Uint8Array | string): Evidence {
+  const { proof: content = file, ...added } = bundleIn(file) ?? {};
+  return { kind: "proof", content, ...added };
 }
 
 async function* chunksOf(first: Uint8Array, rest?: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -1,12 +1,13 @@
 /** Makes sure that neither a typo nor the kind of a file lets a demand go unchecked. */
 import { fieldsOf } from "@sealane/wire";
 import { KIND_NAMES, type Kind } from "./kinds.js";
+import { LEVELS } from "./level.js";
 import { ReceiptError } from "./receipt/errors.js";
 import type { VerifyOptions } from "./verdict.js";
 
 /** A Unix time in seconds stays below this until the year 5138, and one in ms is far above it. */
 const SECONDS_MAX = 1e11;
-const WITH_ROOT: readonly Kind[] = ["receipt", "proof", "audit-file"];
+const WITH_ROOT: readonly Kind[] = ["receipt", "proof", "audit-file", "state-file"];
 
 type Rule = readonly [expected: string, fits: (value: unknown) => boolean, kinds?: readonly Kind[]];
 
@@ -14,17 +15,24 @@ type Rule = readonly [expected: string, fits: (value: unknown) => boolean, kinds
 const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   serviceCertificate: ["text or bytes", isContent],
   kinds: ["a list of kinds", (list) => Array.isArray(list) && list.every((kind) => Object.hasOwn(KIND_NAMES, kind))],
+  asked: ["{ map?, key?, prefix?, log?, since?, until?, at? }, with times in ms", isAsked],
+  level: [`one of ${LEVELS.join(", ")}`, (value) => LEVELS.some((level) => level === value)],
+  isKnownViewer: ["a function", isFunction],
   claims: ["bytes", ArrayBuffer.isView, ["receipt", "witness-proof"]],
   record: ["bytes or a function", (value) => ArrayBuffer.isView(value) || isFunction(value), ["receipt", "proof"]],
   witnesses: [
     "{ policy: parsePolicy(text), log?: { read }, recent?: { now, ageMax } }, with times in seconds",
     isWitnesses,
-    ["proof", "audit-file", "witness-proof", "checkpoint"],
+    [...WITH_ROOT, "witness-proof", "checkpoint"],
   ],
   consistency: ["text or bytes", isContent, WITH_ROOT],
   identities: ["text or bytes", isContent, WITH_ROOT],
   ledger: ["{ root, serviceIds }", isLedger, WITH_ROOT],
-  reference: ["what `Proofs.confirm` or `confirmWithLedger` passes", isReference, ["proof", "audit-file"]],
+  reference: [
+    "what `Proofs.confirm` or `confirmWithLedger` passes",
+    isReference,
+    ["proof", "audit-file", "state-file"],
+  ],
   onRows: ["a function", isFunction],
   crypto: ["the result of suiteCrypto", (value) => isFunction(fieldsOf(value).sha256)],
 };
@@ -35,7 +43,7 @@ export function requireValid(options: VerifyOptions): void {
   if (unknown !== undefined) throw new TypeError(`verify has no option "${unknown}"`);
   for (const [name, [expected, fits]] of Object.entries(RULES)) {
     const value = fieldsOf(options)[name];
-    if (value === undefined ? name === "serviceCertificate" : !fits(value))
+    if (value === undefined ? name === "serviceCertificate" && options.witnesses === undefined : !fits(value))
       throw new TypeError(`the option "${name}" must be ${expected}`);
   }
 }
@@ -61,6 +69,18 @@ export function isContent(value: unknown): value is Uint8Array | string {
 
 function isFunction(value: unknown): boolean {
   return typeof value === "function";
+}
+
+function isAsked(value: unknown): boolean {
+  const { map = "", key = "", prefix = "", log = "", since = 0, until = 0, at = 0, ...others } = fieldsOf(value);
+  return (
+    typeof value === "object" &&
+    Object.keys(others).length === 0 &&
+    [map, log].every((text) => typeof text === "string") &&
+    [key, prefix].every(isContent) &&
+    [since, until].every(Number.isFinite) &&
+    (typeof at === "string" || Number.isFinite(at))
+  );
 }
 
 function isLedger(value: unknown): boolean {

@@ -11,6 +11,7 @@ export {
   readBatch,
   readErased,
 } from "./audit-file/events.js";
+export { CALLERS_LINE } from "./audit-file/file-check.js";
 export {
   auditFileEnd,
   auditFilePage,
@@ -30,8 +31,10 @@ export {
   coseSignedBytes,
   decodeCoseSign1,
 } from "./cose/cose-sign1.js";
-export { type Description, describeExport, describeProof, iso } from "./describe.js";
+export { describeExport, describeProof, describeState } from "./describe/pages.js";
+export { type Description, iso, userFields } from "./describe/words.js";
 export { identify, KIND_NAMES } from "./kinds.js";
+export { LEVEL_TEXTS, LEVELS, type Level } from "./level.js";
 export { emptyLogRoot, ledgerJoin, logJoin, logLeaf } from "./merkle/hash-rules.js";
 export {
   type ConsistencyProof,
@@ -46,7 +49,9 @@ export {
   rootOf,
   subtreesOf,
 } from "./merkle/tree.js";
+export { bundleText } from "./proof/bundle.js";
 export { compareBytes, type Shown, shownBytes } from "./proof/bytes.js";
+export { USERS_MAP } from "./proof/callers.js";
 export { canonicalJson } from "./proof/canonical-json.js";
 export {
   contentOf,
@@ -83,9 +88,12 @@ export type {
   ProvenChange,
   Recovery,
   Reference,
+  StateFacts,
+  UserRecord,
 } from "./proof/facts.js";
 export type { ProofOptions } from "./proof/page-check.js";
 export { changeBytes, headBytes, hiddenBytes, mapBytes, putU32, SALT_BYTES } from "./proof/preimages.js";
+export { StateCheck } from "./proof/state-check.js";
 export {
   type Claim,
   parseStatement,
@@ -122,6 +130,8 @@ export {
 } from "./receipt/receipt-crypto.js";
 export { type ReceiptStatement, statementOf } from "./receipt/statement.js";
 export { type VerifyReceiptOptions, verifyReceipt } from "./receipt/verify-receipt.js";
+export { quoted, visibleText } from "./visible-text.js";
+export { addWitnesses, lastSeqnoOf } from "./witness/add-witnesses.js";
 export {
   type Cosignature,
   cosign,
@@ -150,7 +160,9 @@ export { type PolicyWitness, parsePolicy, quorumTime, type WitnessPolicy } from 
 export {
   buildWitnessProof,
   type QuorumOptions,
+  readNote,
   type VerifyWitnessProofOptions,
+  verifyQuorum,
   verifyWitnessProof,
   WITNESS_PROOF_BYTES_MAX,
   type WitnessedCheckpoint,

@@ -2,7 +2,7 @@
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { equalBytes, hex, utf8 } from "@sealane/wire";
-import { holds, limit } from "./describe.js";
+import { holds, limit } from "./describe/words.js";
 import { cannotCheck } from "./options.js";
 import { ReceiptError } from "./receipt/errors.js";
 import type { ReceiptCrypto } from "./receipt/receipt-crypto.js";
@@ -14,7 +14,11 @@ export async function compareRecord(
   salt: Uint8Array | undefined,
   { record, crypto }: Pick<VerifyOptions, "record"> & { readonly crypto: ReceiptCrypto },
 ): Promise<Verdict> {
-  const adding = (part: Valid["parts"][number]): Valid => ({ ...valid, parts: [...valid.parts, part] });
+  // The level stays the last part.
+  const adding = (part: Valid["parts"][number]): Valid => ({
+    ...valid,
+    parts: [...valid.parts.slice(0, -1), part, ...valid.parts.slice(-1)],
+  });
   if (record === undefined) {
     if (valid.kind === "receipt") return adding(limit("A receipt shows no key, value, caller or time. A proof does."));
     return salt === undefined ? valid : adding(limit("The proof has the salt for a file, but no file was compared."));

@@ -1,8 +1,10 @@
 /** What `verify` takes, and what it returns. */
 
+import type { Asked } from "./asked.js";
 import type { AuditRow } from "./audit-file/events.js";
-import type { Description } from "./describe.js";
+import type { Description } from "./describe/words.js";
 import type { Finding, Kind } from "./kinds.js";
+import type { Level } from "./level.js";
 import type { Reference } from "./proof/facts.js";
 import type { ContradictionError } from "./receipt/contradiction.js";
 import type { ReceiptError } from "./receipt/errors.js";
@@ -16,12 +18,18 @@ import type { LogSource } from "./witness/tiles.js";
 export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
   /**
    * The current certificate of the service in PEM or DER, or only its public key. Get it from a
-   * source that you trust, because every verdict rests on it.
+   * source that you trust, because every verdict rests on it. Only a checkpoint needs none.
    */
-  readonly serviceCertificate: string | Uint8Array;
+  readonly serviceCertificate?: string | Uint8Array | undefined;
   /** The kinds of file that you expect. Default: all. */
   readonly kinds?: readonly K[] | undefined;
-  /** Demands a quorum of witnesses. A proof and an auditor's file need the published `log` too. */
+  /** Demands that the file is about exactly this. */
+  readonly asked?: Asked | undefined;
+  /** Demands that every part of the file reaches this level. */
+  readonly level?: Level | undefined;
+  /** Demands that the page in an auditor's file is known, as by `isOwnViewer` of `@sealane/receipt`. */
+  readonly isKnownViewer?: ((viewer: string) => boolean) | undefined;
+  /** Demands the level `witnessed`. A file without a checkpoint needs the published `log` too. */
   readonly witnesses?: (QuorumOptions & { readonly log?: LogSource | undefined }) | undefined;
   /** Answers the file's question again. It confirms or refutes what the root does not show. */
   readonly reference?: Reference | undefined;
@@ -45,7 +53,9 @@ export type Verdict<K extends Kind = Kind> = Valid<K> | Invalid;
 
 /** The file is genuine. Compare its `facts` with what you wanted to know. */
 export type Valid<K extends Kind = Kind> = Extract<Finding, { readonly kind: K }> &
-  Omit<Description, "isWhole"> & {
+  Omit<Description, "isWhole" | "level"> & {
+    /** Whom you still have to trust for the weakest part of the file. */
+    readonly level: Level;
     /** A `limited` file leaves something open, such as a former key's word. A part says what. */
     readonly result: "proven" | "limited";
     /** What the witnesses have signed, if you demanded them. */
@@ -66,6 +76,6 @@ export interface Invalid {
   readonly reason: string;
   /** Its class and its `code` tell the causes apart. */
   readonly error: ReceiptError | ContradictionError | WitnessError;
-  /** With the code `other-record`, this is what the file shows without your record. */
+  /** With `other-record` and `below-level`, this is what the file shows without that demand. */
   readonly fileAlone?: Valid;
 }

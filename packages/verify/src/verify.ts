@@ -1,11 +1,16 @@
 /** The one function that says what a file proves. Start to read here. */
 import { fieldsOf } from "@sealane/wire";
-import { AuditFileCheck } from "./audit-file/events.js";
-import { readAuditLines } from "./audit-file/lines.js";
-import { describeFinding } from "./describe.js";
+import { requireAsked } from "./asked.js";
+import { checkFile } from "./audit-file/file-check.js";
+import { describeFinding } from "./describe/describe.js";
+import { iso, limit } from "./describe/words.js";
 import { type Evidence, type FileContent, type Finding, identify, identifyChunks, type Kind } from "./kinds.js";
+import { type Level, reaches, sidePartsOf } from "./level.js";
 import { cannotCheck, isContent, requireFit, requireValid } from "./options.js";
+import { withCaller } from "./proof/callers.js";
 import { ProofError } from "./proof/errors.js";
+import type { ProofFacts } from "./proof/facts.js";
+import type { ProofOptions } from "./proof/page-check.js";
 import { verifyProof } from "./proof/verify-proof.js";
 import { checkReceipt } from "./receipt/confirm-receipt.js";
 import { verifyConsistencyReceipt } from "./receipt/consistency-receipt.js";
@@ -15,10 +20,20 @@ import { type ReceiptCrypto, webCrypto } from "./receipt/receipt-crypto.js";
 import { compareRecord } from "./record.js";
 import type { Invalid, Valid, Verdict, VerifyOptions } from "./verdict.js";
 import { WitnessError } from "./witness/errors.js";
-import { verifyQuorum, verifyWitnessProof, type WitnessedCheckpoint } from "./witness/proof.js";
-import { verifyWitnessedRoot } from "./witness/witnessed-root.js";
+import { PagePaths } from "./witness/page-paths.js";
+import { verifyQuorum, verifyWitnessedLeaf, verifyWitnessProof, type WitnessedCheckpoint } from "./witness/proof.js";
+import { verifyWitnessedRoots } from "./witness/witnessed-root.js";
 
 type Checks = VerifyOptions & { readonly crypto: ReceiptCrypto };
+
+interface Found {
+  readonly finding: Finding;
+  /** The note in the file. Its root has all entries of the file, but its signers are not checked. */
+  readonly checkpoint?: string | undefined;
+}
+
+const VIEWER_UNCHECKED = limit("The page in this file was not checked, so a browser may show anything.");
+const WITNESSES_UNCHECKED = limit("The file has signatures of witnesses. They count only with a policy of your own.");
 
 /**
  * Checks a receipt, a consistency receipt, a proof, an auditor's file, a witness proof or a
@@ -41,8 +56,16 @@ export async function verify<K extends Kind = Kind>(file: FileContent, options: 
     if (evidence === undefined)
       throw new ReceiptError("malformed", "this is not a receipt, a proof, an auditor's file or a checkpoint");
     ({ kind } = evidence);
+    // Only its pages say whether an HTML file holds a state.
+    requireFit(
+      kind === "audit-file" && options.kinds?.some((each) => each === "state-file") ? "state-file" : kind,
+      options,
+    );
+    const checks = { ...options, crypto: options.crypto ?? defaultCrypto() };
+    const found = await check(evidence, checks);
+    ({ kind } = found.finding);
     requireFit(kind, options);
-    const verdict = await judge(evidence, { ...options, crypto: options.crypto ?? defaultCrypto() });
+    const verdict = await judge(found, evidence.kind === "proof" ? evidence.salt : undefined, checks);
     return verdict as Verdict<K>; // `requireFit` has compared the kind
   } catch (error) {
     if (error instanceof ReceiptError || error instanceof ContradictionError || error instanceof WitnessError)
@@ -53,47 +76,96 @@ export async function verify<K extends Kind = Kind>(file: FileContent, options: 
   }
 }
 
-async function judge(evidence: Evidence, checks: Checks): Promise<Verdict> {
-  const finding = await check(evidence, checks);
-  const witnessed = await checkWitnesses(finding, checks);
-  const { isWhole, ...description } = describeFinding(finding, witnessed);
-  const valid: Valid = { result: isWhole ? "proven" : "limited", ...description, ...finding, witnessed };
-  return compareRecord(valid, evidence.kind === "proof" ? evidence.salt : undefined, checks);
-}
-
-async function check({ kind, content }: Evidence, checks: Checks): Promise<Finding> {
-  const { claims, witnesses, onRows, ...trust } = checks;
-  const options = { ...trust, ...(claims && { claims }) };
+async function check(evidence: Evidence, checks: Checks): Promise<Found> {
+  const { claims, witnesses, onRows, serviceCertificate, ...trust } = checks;
+  const { kind, content } = evidence;
+  if (kind === "checkpoint") return { finding: { kind, facts: verifyQuorum(content, needed(witnesses, "witnesses")) } };
+  const options = {
+    ...trust,
+    ...(claims && { claims }),
+    serviceCertificate: needed(serviceCertificate, "serviceCertificate"),
+  };
   switch (kind) {
     case "receipt":
-      return { kind, ...(await checkReceipt(content, options)) };
+      return { finding: { kind, ...(await checkReceipt(content, options)) } };
     case "consistency-receipt":
-      return { kind, facts: await verifyConsistencyReceipt(content, options) };
+      return { finding: { kind, facts: await verifyConsistencyReceipt(content, options) } };
     case "proof":
-      return { kind, facts: await verifyProof(content, options) };
-    case "audit-file": {
-      const lines = new AuditFileCheck(options);
-      let viewer = "";
-      for await (const line of readAuditLines(content, (head) => ({ viewer } = head))) {
-        const rows = await lines.add(line);
-        await onRows?.(rows, lines.time);
-      }
-      return { kind, facts: await lines.end(), viewer };
-    }
+      return { finding: { kind, facts: await checkBundle(evidence, options) }, checkpoint: evidence.checkpoint };
+    case "audit-file":
+      return checkFile(content, { ...options, onRows });
     case "witness-proof":
-      return { kind, facts: await verifyWitnessProof(content, { ...options, ...needed(witnesses, "witnesses") }) };
-    case "checkpoint":
-      return { kind, facts: verifyQuorum(content, needed(witnesses, "witnesses")) };
+      return {
+        finding: { kind, facts: await verifyWitnessProof(content, { ...options, ...needed(witnesses, "witnesses") }) },
+      };
   }
 }
 
+async function checkBundle(
+  { content, callers, checkpoint, paths = [] }: Extract<Evidence, { kind: "proof" }>,
+  trust: ProofOptions,
+): Promise<ProofFacts> {
+  const inLog = checkpoint === undefined ? undefined : new PagePaths(checkpoint);
+  const options = { ...trust, onLeaf: inLog?.onLeaf };
+  inLog?.begin(paths[0] ?? []);
+  let facts = await verifyProof(content, options);
+  if (callers !== undefined) {
+    inLog?.begin(paths[1] ?? []);
+    facts = await withCaller(facts, callers, options);
+  }
+  inLog?.end();
+  return facts;
+}
+
+/** Compares a genuine file with the reader's demands. */
+async function judge(found: Found, salt: Uint8Array | undefined, checks: Checks): Promise<Verdict> {
+  const { finding, checkpoint } = found;
+  requireAsked(finding, checks.asked);
+  const witnessed = await checkWitnesses(found, checks);
+  const limits = [
+    ...("viewer" in finding && checks.isKnownViewer === undefined ? [VIEWER_UNCHECKED] : []),
+    ...(checkpoint !== undefined && witnessed === undefined ? [WITNESSES_UNCHECKED] : []),
+  ];
+  const isLogAsked = checks.asked?.log !== undefined;
+  const { isWhole, ...description } = describeFinding(finding, { witnessed, isLogAsked, limits });
+  const valid: Valid = { result: isWhole ? "proven" : "limited", ...description, ...finding, witnessed };
+  const verdict = await compareRecord(valid, salt, checks);
+  if (verdict.error !== undefined) return verdict;
+  const ofPolicy: Level | undefined = witnessed && (witnessed.quorumTime === undefined ? "recorded" : "witnessed");
+  const unmet = [ofPolicy, checks.level].find((level) => level !== undefined && !reaches(verdict.level, level));
+  return unmet === undefined ? verdict : belowLevel(verdict, unmet);
+}
+
 async function checkWitnesses(
-  { kind, facts }: Finding,
+  { finding: { kind, facts }, checkpoint }: Found,
   { witnesses, crypto }: Checks,
 ): Promise<WitnessedCheckpoint | undefined> {
   if (kind === "witness-proof" || kind === "checkpoint") return facts;
-  if (witnesses === undefined || (kind !== "proof" && kind !== "audit-file")) return undefined;
-  return verifyWitnessedRoot(facts, needed(witnesses.log, "witnesses.log"), { ...witnesses, suite: crypto });
+  if (witnesses === undefined || kind === "consistency-receipt") return undefined;
+  const { log, recent } = witnesses;
+  // A new checkpoint fits an old proof too.
+  if (kind === "proof" && facts.at === undefined && recent && facts.issuedAt < 1_000 * (recent.now - recent.ageMax))
+    throw new WitnessError(
+      "stale",
+      `it shows the value of ${iso(facts.issuedAt)}, which is more than ${recent.ageMax} s ago`,
+    );
+  if (log === undefined) {
+    if (checkpoint !== undefined) return verifyQuorum(checkpoint, witnesses);
+    throw cannotCheck('this file has no checkpoint, so it needs the published log in the option "witnesses.log"');
+  }
+  if (kind === "receipt") return verifyWitnessedLeaf(facts, log, witnesses);
+  return verifyWitnessedRoots([facts, ...sidePartsOf(facts)], log, { ...witnesses, suite: crypto });
+}
+
+function belowLevel(fileAlone: Valid, demanded: Level): Invalid {
+  const { kind, level } = fileAlone;
+  let advice = "";
+  if (level === "asserted") advice = ". Ask the operators for a file with a recorded statement";
+  else if (level === "recorded")
+    advice = fileAlone.witnessed === undefined ? ". Give a policy that names your witnesses" : "";
+  const reason = `its weakest part is only ${level}, and you demand the level ${demanded}${advice}`;
+  const error = new ReceiptError("below-level", reason);
+  return { result: "refused", kind, title: `The file does not reach the level ${demanded}`, reason, error, fileAlone };
 }
 
 function needed<T>(value: T | undefined, option: string): T {
@@ -116,5 +188,7 @@ function invalid(kind: Kind | undefined, error: Invalid["error"]): Invalid {
 
 function titleOf(error: Invalid["error"]): string {
   if (error instanceof ContradictionError) return "The history of the service contradicts this";
+  if (error.code === "other-question") return "The file is not about what you asked for";
+  if (error.code === "other-viewer") return "The page in this file is not one of Sealane's";
   return error instanceof WitnessError ? "The witnesses do not confirm this" : "This proves nothing";
 }

@@ -8,26 +8,18 @@
  *     {"salt","event"}     one line for each event of the log on it, or {} without its content
  */
 
-import {
-  base64,
-  concatBytes,
-  equalBytes,
-  errorCode,
-  fieldsOf,
-  fromBase64,
-  fromHex,
-  fromUtf8,
-  utf8,
-} from "@sealane/wire";
+import { base64, concatBytes, equalBytes, fieldsOf, fromHex, fromUtf8, utf8 } from "@sealane/wire";
 import { membersIn } from "../proof/document.js";
 import { ExportCheck } from "../proof/export-check.js";
-import type { ExportFacts, ProvenChange } from "../proof/facts.js";
+import type { ExportFacts, ProvenChange, SidePart, UserRecord } from "../proof/facts.js";
 import type { ProofOptions } from "../proof/page-check.js";
+import { blamePage, sideOptions, sidePart } from "../proof/side-part.js";
 import { ReceiptError } from "../receipt/errors.js";
 
 export const EVENTS_FORMAT = "sealane/events/1";
 const BATCHES = "audit";
 const ERASURES = "audit.erased";
+const LOG_NAME = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}$/;
 
 /**
  * For an event, `key` is its number, `value` its text, and `caller` whom that text names. The time
@@ -36,14 +28,20 @@ const ERASURES = "audit.erased";
 export interface AuditRow extends ProvenChange {
   /** Why an event has no text. */
   readonly absent?: "erased" | "missing";
+  /** Only in a file with callers. It is null if the file shows no record of this caller. */
+  readonly user?: UserRecord | null;
 }
 
 export interface AuditFacts extends ExportFacts {
   /** Only for an audit log. `missing` events are gone without a record of their erasure. */
   readonly events?: { readonly log: string; readonly count: number; readonly erased: number; readonly missing: number };
+  /** The records of the erasures, if an event is erased. */
+  readonly erasures?: SidePart;
+  /** The period has events of other logs only. So **nothing signs the name of this log.** */
+  readonly hasOtherLogsOnly?: true;
 }
 
-/** Like `ExportCheck`, for any auditor's file. It keeps the numbers of erased events. */
+/** Like `ExportCheck`, for the pages of a period or an audit log. It keeps the numbers of erased events. */
 export class AuditFileCheck {
   readonly #options: ProofOptions;
   readonly #pages: ExportCheck;
@@ -74,6 +72,7 @@ export class AuditFileCheck {
     if (this.#events === undefined) {
       const { format, log } = this.#pages.cursor === undefined ? membersIn(line) : {};
       if (format !== EVENTS_FORMAT || typeof log !== "string") return this.#pages.add(line);
+      if (!LOG_NAME.test(log)) throw falseFile("no audit log can have the name that it gives");
       this.#events = { log, count: 0, erased: 0, missing: 0 };
     } else if (this.#erasedBy === undefined) await this.#addErasures(line);
     else if (this.#awaited.length === 0) await this.#addBatches(line);
@@ -85,44 +84,40 @@ export class AuditFileCheck {
     const facts = await this.#pages.end();
     if (this.#events === undefined) return facts;
     if (this.#awaited.length > 0) throw falseFile("an event is left out");
-    const isLog =
-      facts.map === BATCHES &&
-      facts.prefix.length === 0 &&
-      !facts.isUnsigned &&
-      facts.serviceId === this.#erasedBy?.serviceId;
-    if (!isLog) throw falseFile("its parts are not from one audit log");
-    await this.#confirmErasures(facts);
-    return { ...facts, events: this.#events };
+    if (facts.map !== BATCHES || facts.prefix.length > 0 || this.#erasedBy === undefined)
+      throw falseFile("its parts are not from one audit log");
+    const erasures = await this.#confirmErasures(this.#erasedBy, facts);
+    const { erased, count } = this.#events;
+    return {
+      ...facts,
+      events: this.#events,
+      ...(erased > 0 && { erasures }),
+      ...(count === 0 && facts.changes > 0 && { hasOtherLogsOnly: true }),
+    };
   }
 
   /** Nothing has confirmed the root of those pages, so a thief of their key could invent them. */
-  async #confirmErasures({ confirmedBy }: ExportFacts): Promise<void> {
+  async #confirmErasures(erasedBy: ExportFacts, facts: ExportFacts): Promise<SidePart> {
+    const part = sidePart(erasedBy, facts, true);
     const { reference } = this.#options;
-    if (confirmedBy === undefined || reference === undefined || this.#erasedBy === undefined) return;
-    if (this.#erased.size === 0) return;
-    const { map, prefix, since, until } = this.#erasedBy;
+    if (reference === undefined || facts.standing === "former" || this.#erased.size === 0) return part;
+    const { map, prefix, since, until } = erasedBy;
     const unseen = new Set(this.#erased);
     const answer = await reference.period({ map, prefix, since, until }, (changes) => {
       for (const { value } of this.#own(changes)) for (const number of readErased(value)) unseen.delete(number);
     });
-    if ("reason" in answer) throw new ReceiptError("cannot-check", `its erasures were not confirmed: ${answer.reason}`);
-    if (unseen.size > 0)
-      throw falseFile(`the ${reference.type} has no record of the erasure of event ${[...unseen][0]}`);
+    if ("reason" in answer) return { ...part, unconfirmed: answer.reason };
+    if (unseen.size === 0) return { ...part, confirmedBy: reference.type };
+    throw falseFile(`the ${reference.type} has no record of the erasure of event ${[...unseen][0]}`);
   }
 
-  /** These pages have a root of their own. They count if the key of the other pages signed them. */
   async #addErasures(line: string): Promise<void> {
-    this.#erasures ??= new ExportCheck({
-      crypto: this.#options.crypto,
-      serviceCertificate: strictly(() => fromBase64(String(membersIn(line).service))),
-    });
-    const changes = await this.#erasures.add(line).catch((error: unknown) => {
-      throw errorCode(error) === "bad-service-certificate" ? falseFile("a page names no key") : error;
-    });
+    this.#erasures ??= new ExportCheck(sideOptions(this.#options, line));
+    const changes = await this.#erasures.add(line).catch(blamePage);
     for (const { value } of this.#own(changes)) for (const number of readErased(value)) this.#erased.add(number);
     if (this.#erasures.cursor !== null) return;
-    this.#erasedBy = await this.#erasures.end();
-    if (this.#erasedBy.map !== ERASURES || this.#erasedBy.isUnsigned) throw falseFile("its erasures are left out");
+    this.#erasedBy = await this.#erasures.end().catch(blamePage);
+    if (this.#erasedBy.map !== ERASURES) throw falseFile("its erasures are left out");
   }
 
   async #addBatches(line: string): Promise<void> {

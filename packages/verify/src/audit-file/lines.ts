@@ -18,7 +18,8 @@ import { ReceiptError } from "../receipt/errors.js";
 
 export const DATA_START = "<div hidden><plaintext>";
 const DATA_END = "end";
-const VERSION = 1;
+/** Version 2 may have a checkpoint, callers or a state. */
+const VERSION = 2;
 /** A page has about 24 MiB at most, and an escape has six characters. */
 const LINE_CHARS_MAX = 200 * 1024 * 1024;
 /** Ours has about 100 kB. */
@@ -32,6 +33,8 @@ export interface AuditFileHead {
   readonly viewer: string;
   /** In PEM. Anybody can make a file with a certificate of their own. */
   readonly serviceCertificate: string;
+  /** A note with its cosignatures. The line before each page then has the path to it. */
+  readonly checkpoint?: string | undefined;
 }
 
 /** Whether a file begins as a web page does, and so is no other kind of proof. Give 64 bytes. */
@@ -50,8 +53,8 @@ export async function* readAuditLines(
   const lines = linesOf(decodeTextStream(chunks));
   try {
     const viewer = await readViewer(lines);
-    const serviceCertificate = await readCertificate(lines);
-    onHead?.({ viewer, serviceCertificate });
+    const first = await readFirstLine(lines);
+    onHead?.({ viewer, ...first });
     yield* readPages(lines);
   } catch (error) {
     throw error instanceof InputError ? new ReceiptError("malformed", `the file is damaged: ${error.message}`) : error;
@@ -60,8 +63,11 @@ export async function* readAuditLines(
   }
 }
 
-export function firstLine(serviceCertificate: string): string {
-  return auditFilePage(JSON.stringify({ version: VERSION, serviceCertificate }));
+export function firstLine(
+  serviceCertificate: string,
+  { version = 1, checkpoint }: { readonly version?: 1 | 2 | undefined; readonly checkpoint?: string | undefined } = {},
+): string {
+  return auditFilePage(JSON.stringify({ version, serviceCertificate, checkpoint }));
 }
 
 /** @param json - One page of an export. Its spelling may change, but never its value. */
@@ -107,14 +113,21 @@ async function readViewer(lines: AsyncIterator<string>): Promise<string> {
  * @returns The certificate that the file carries. Anybody can have put it there.
  */
 export async function readCertificate(lines: AsyncIterator<string>): Promise<string> {
+  return (await readFirstLine(lines)).serviceCertificate;
+}
+
+async function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<AuditFileHead, "viewer">> {
   const line = await lines.next();
   if (line.done === true) throw cutOff();
-  const { version, serviceCertificate } = membersIn(line.value);
+  const { version, serviceCertificate, checkpoint, ...others } = membersIn(line.value);
   if (typeof version === "number" && version > VERSION)
     throw new ReceiptError("malformed", `the file has version ${version}. Use a newer release of Sealane`);
-  if (version !== VERSION || typeof serviceCertificate !== "string" || line.value.includes("<"))
-    throw new ReceiptError("malformed", "the first line of the file's data is damaged");
-  return serviceCertificate;
+  const isKnown =
+    (version === VERSION || (version === 1 && checkpoint === undefined)) && Object.keys(others).length === 0;
+  const hasText =
+    typeof serviceCertificate === "string" && (checkpoint === undefined || typeof checkpoint === "string");
+  if (isKnown && hasText && !line.value.includes("<")) return { serviceCertificate, checkpoint };
+  throw new ReceiptError("malformed", "the first line of the file's data is damaged");
 }
 
 /** Yields the pages after the first line, and throws unless the file ends as it must. */

@@ -30,10 +30,13 @@ type Facts = Anchor & Recoveries & Confirmation & { readonly basis: Basis };
 /** @throws {ReceiptError} `false-proof`. */
 export async function confirmProof(facts: ProofFacts, reference: Reference | undefined): Promise<ProofFacts> {
   if (reference === undefined || facts.standing === "former") return facts;
-  const { map, key, issuedAt, last, at = { time: issuedAt } } = facts;
+  const { map, key, issuedAt, last, statement, change } = facts;
+  // A statement about the present ends just before `issuedAt`, so it is silent about that very ms.
+  const { at = { time: statement === undefined ? issuedAt : issuedAt - 1 } } = facts;
+  if ("time" in at && (change?.time ?? 0) > at.time && statement !== undefined) return facts;
   const seqnoOf = ({ change, older }: KeyAnswer): number | undefined => (change?.txId ?? older)?.seqno;
   let answer = await reference.key({ map, key, at });
-  if (facts.at === undefined && ("reason" in answer || seqnoOf(answer) !== seqnoOf(facts))) {
+  if (facts.at === undefined && statement === undefined && ("reason" in answer || seqnoOf(answer) !== seqnoOf(facts))) {
     const exact = await reference.key({ map, key, at: { txId: last } });
     if (!("reason" in exact) && (exact.next?.time ?? issuedAt) >= issuedAt - UNDER_WAY_MS_MAX)
       answer = { ...exact, ...("reason" in answer ? {} : { recoveries: answer.recoveries }) };

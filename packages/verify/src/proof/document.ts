@@ -35,6 +35,7 @@ export const EXPORT_FORMAT = "sealane/export/1";
 export const PROOF_FORMAT_2 = "sealane/proof/2";
 export const EXPORT_FORMAT_2 = "sealane/export/2";
 export const STATE_FORMAT = "sealane/state/1";
+export const BUNDLE_FORMAT = "sealane/bundle/1";
 /** The longest proof or page. It leaves room for indentation, and for UTF-16. */
 export const PROOF_BYTES_MAX = 64 * 1_048_576;
 /** Version 2 writes a longer value in base64. With escapes, text can get three times as long. */
@@ -191,8 +192,10 @@ export function readPage<P extends Page>(formats: Formats<P>, given: Uint8Array 
   const { format } = json;
   const field = formats.get(format);
   if (field === undefined) {
+    if (format === BUNDLE_FORMAT)
+      throw malformed("it is a damaged bundle, or this function takes only the proof in it");
     if (PAGES.has(format)) throw malformed(`it has the format ${String(format)}`);
-    const isLater = typeof format === "string" && /^sealane\/(proof|export|state)\/[1-9]\d{0,3}$/.test(format);
+    const isLater = typeof format === "string" && /^sealane\/(proof|export|state|bundle)\/[1-9]\d{0,3}$/.test(format);
     const advice = isLater ? ". Use a newer release of Sealane" : "";
     throw malformed(`it does not have the format ${[...formats.keys()].join(" or ")}${advice}`);
   }

@@ -8,6 +8,7 @@ import { falseProof } from "./errors.js";
 import type { ExportFacts, ProvenChange } from "./facts.js";
 import { PageCheck, type ProofOptions, provenChange } from "./page-check.js";
 import { checkRecoveries } from "./recoveries.js";
+import { recordedFacts } from "./statement.js";
 
 /** The last transaction so far. */
 interface Listed {
@@ -33,7 +34,7 @@ export class ExportCheck {
   #page: ExportPage | undefined;
   #listed: Listed | undefined;
   #changes = 0;
-  #hasStart = false;
+  #start: "shown" | "zero" | undefined;
   /** The view of the last transaction before the period. */
   #viewBefore: number | undefined;
   /** Stays set if a page fails. */
@@ -78,22 +79,24 @@ export class ExportCheck {
     const rooted = await this.#pages.end(page);
     const { map, prefix, since, until, issuedAt } = page;
     const hasEnd = this.#listed !== undefined && this.#listed.time >= until;
-    const basis = prefix.length === 0 && this.#hasStart && hasEnd ? "ledger" : rooted.word;
+    const start = prefix.length === 0 && hasEnd ? this.#start : undefined;
+    const basis = start === "shown" ? "ledger" : rooted.word;
     const isOver = hasEnd || until <= issuedAt;
     const views = { first: this.#viewBefore, last: hasEnd ? this.#listed?.txId.view : undefined };
-    const facts: ExportFacts = {
-      ...rooted.anchor,
-      ...(await checkRecoveries(this.#options.crypto, page, rooted, views)),
-      map,
-      prefix,
-      since,
-      until,
-      changes: this.#changes,
-      basis,
-      isOver,
-      hasOlder: page.hasOlder === true,
-    };
-    return confirmExport(facts, this.#options.reference);
+    const recoveries = await checkRecoveries(this.#options, page, rooted, views);
+    const period = { map, prefix, since, until, changes: this.#changes, hasOlder: page.hasOlder === true };
+    const isSelfContained = basis === "ledger" && recoveries.recoveriesBasis === "ledger";
+    const vouched =
+      page.statement === undefined
+        ? {
+            ...recoveries,
+            basis,
+            isOver,
+            isSelfContained,
+            ...(start === "zero" && { isLinkedFromZero: true as const }),
+          }
+        : { ...recordedFacts(page.statement, { ...period, type: "period" }, recoveries), isOver: true };
+    return confirmExport({ ...rooted.anchor, ...period, ...vouched }, this.#options.reference);
   }
 
   #follow(page: ExportPage, { txId, stamp }: OpenedTransaction): ProvenChange[] {
@@ -123,7 +126,8 @@ export class ExportCheck {
   #begin(page: ExportPage, { time, previous }: OpenedStamp): void {
     const before = this.#listed;
     if (before === undefined) {
-      this.#hasStart = time < page.since || previous === 0;
+      if (time < page.since) this.#start = "shown";
+      else if (previous === 0) this.#start = "zero"; // that says nothing about entries without a stamp
       return;
     }
     this.#requireWhole(page);

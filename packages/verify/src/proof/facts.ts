@@ -3,7 +3,7 @@ import type { TxId } from "@sealane/wire";
 import type { Standing } from "../standing.js";
 import type { Moment } from "./document.js";
 
-export interface ProofFacts extends Anchor, Recoveries, Confirmation {
+export interface ProofFacts extends Anchor, Recoveries, Confirmation, Support {
   readonly map: string;
   readonly key: Uint8Array;
   /** The moment that the proof is about. Undefined means `last`. */
@@ -15,13 +15,52 @@ export interface ProofFacts extends Anchor, Recoveries, Confirmation {
    * proof shows only that it is committed, and no key, value, caller or time.
    */
   readonly older: TxId | undefined;
-  /** The first change after that moment. The proof hides its value and its caller. */
+  /** A change after that moment. The proof hides its value and its caller. */
   readonly next: { readonly txId: TxId; readonly time: number } | undefined;
   /** Who vouches that the key had no other change between `change` and `at`. */
   readonly basis: Basis;
+  /** Only with `callers`. It is null if the file shows no record of the change's caller. */
+  readonly user?: UserRecord | null;
 }
 
-export interface ExportFacts extends Anchor, Recoveries, Confirmation {
+export interface StateFacts extends Anchor, Recoveries, Confirmation, Support {
+  readonly map: string;
+  /** The state has the keys that begin so. Empty for the whole map. */
+  readonly prefix: Uint8Array;
+  /** Changes up to and including this time count. It is in ms since 1970. */
+  readonly at: number;
+  readonly keys: number;
+  /** How many further keys had a value that a release before 0.3.0 wrote. None can be shown. */
+  readonly older: number;
+  readonly basis: Basis;
+}
+
+/** What a file has besides its own changes. */
+export interface Support {
+  /** The entry in which the ledger has recorded what the file says. */
+  readonly statement?: { readonly txId: TxId; readonly time: number };
+  /** Whether the entries in the file show all that it says, so that no signer's word is needed. */
+  readonly isSelfContained?: boolean;
+  /** The records of the callers, if the file has them. */
+  readonly callers?: SidePart;
+}
+
+/** A part of a file that has a root of its own. */
+export interface SidePart extends Pick<Anchor, "root" | "rootTxId">, Pick<Confirmation, "confirmedBy" | "unconfirmed"> {
+  /** Whether its entries show all that the file takes from it. */
+  readonly isInLedger: boolean;
+}
+
+/** What the ledger knew of a user. It does not record which of the credentials a request used. */
+export interface UserRecord {
+  readonly roles: readonly string[];
+  /** `digest` is the SHA-256 of a certificate or an API key. `until` is in ms since 1970. */
+  readonly credentials: readonly { readonly type: string; readonly digest: string; readonly until?: number }[];
+  /** The transaction that wrote this record. */
+  readonly txId: TxId;
+}
+
+export interface ExportFacts extends Anchor, Recoveries, Confirmation, Support {
   readonly map: string;
   /** The export has the keys that begin so. Empty for the whole map. */
   readonly prefix: Uint8Array;
@@ -30,20 +69,21 @@ export interface ExportFacts extends Anchor, Recoveries, Confirmation {
   readonly until: number;
   readonly changes: number;
   /**
-   * Who vouches that no change of the period is missing. The ledger can do so only for a whole map
-   * that has changed again after the period. For a whole map, it always shows that none is missing
-   * between the first and the last.
+   * Who vouches that no change of the period is missing. Without a statement, the ledger can do so
+   * only for a whole map that has changed before and after the period.
    */
   readonly basis: Basis;
   /** False if the period had not ended at `issuedAt`. More changes may have followed. */
   readonly isOver: boolean;
   /** Whether the period may hold entries without a stamp. The export cannot show their changes. */
   readonly hasOlder: boolean;
+  /** Links show the whole period, if no release before 0.3.0 has written in it. */
+  readonly isLinkedFromZero?: true;
 }
 
 /**
  * Who vouches that no change is missing:
- * - `ledger`: links in the ledger. They were fixed when the changes were written.
+ * - `ledger`: links in the ledger, or a statement that it has recorded.
  * - `service`: the current key of the service, when it made the proof.
  * - `former-key`: a key that the service has given up. Somebody else may have it.
  * - `none`: a key that you do not know, or nobody.

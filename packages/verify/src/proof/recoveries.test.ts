@@ -2,7 +2,7 @@ import { fromUtf8, parseTxId, utf8 } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
 import { checkExport, resigned, StampedLedger, trust } from "../../../ledger/test/stamped.js";
 import { AuditFileCheck } from "../audit-file/events.js";
-import { describeExport, describeProof } from "../describe.js";
+import { describeExport, describeProof } from "../describe/pages.js";
 import { verifyProof } from "./verify-proof.js";
 
 const FALSE = { code: "false-proof" };

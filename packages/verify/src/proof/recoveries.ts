@@ -4,11 +4,11 @@
  */
 
 import { fieldsOf, formatTxId } from "@sealane/wire";
-import type { ReceiptCrypto } from "../receipt/receipt-crypto.js";
 import { membersIn, type OpenedRecovery, type Page } from "./document.js";
 import { falseProof } from "./errors.js";
 import type { Anchor, Basis, Recoveries, Recovery } from "./facts.js";
 import { Leaves } from "./leaves.js";
+import type { ProofOptions } from "./page-check.js";
 
 export const FORMER_SERVICES_MAP = "public:sealane.service.former";
 /** The view of a ledger's first entry. */
@@ -19,12 +19,12 @@ const FIRST_VIEW = 2;
  * @param ends - The views of proven transactions before and after all that the file is about.
  */
 export async function checkRecoveries(
-  crypto: ReceiptCrypto,
+  { crypto, onLeaf }: Pick<ProofOptions, "crypto" | "onLeaf">,
   { recoveries: given }: Page,
   { anchor, word }: { readonly anchor: Anchor; readonly word: Basis },
-  { first = FIRST_VIEW, last }: { readonly first: number | undefined; readonly last: number | undefined },
+  { first = FIRST_VIEW, last }: { readonly first?: number | undefined; readonly last?: number | undefined } = {},
 ): Promise<Recoveries> {
-  const leaves = new Leaves(crypto);
+  const leaves = new Leaves(crypto, onLeaf);
   const recoveries: Recovery[] = [];
   for (const recovery of given?.shown ?? []) {
     const { txId, before, entry } = recovery;

@@ -7,46 +7,44 @@ import { concatBytes, fieldsOf, hex, STATEMENT_PREFIX, type TxId, utf8, WireErro
 import { canonicalJson } from "./canonical-json.js";
 import type { OpenedStatement } from "./document.js";
 import { falseProof, malformed } from "./errors.js";
+import type { Recoveries, Support } from "./facts.js";
 import { bytes, digest, type Field, flag, list, number, object, optional, salt, text, time, txId } from "./fields.js";
 import { putU32 } from "./preimages.js";
 
 const FORMAT = "sealane/statement/1";
 
-interface Shared {
-  readonly map: string;
-  /** The seqnos of the recoveries that the page names. */
-  readonly recoveries: readonly number[];
-}
+/** `recoveries` has the seqnos of those that the page names. */
+export type Claim = OwnClaim & { readonly recoveries: readonly number[] };
+type RecordedFacts = Required<Recoveries & Omit<Support, "callers">> & { readonly basis: "ledger" };
 
 /** Times are in ms since 1970. Changes at `until` and later do not count. */
-export type Claim = Shared &
-  (
-    | {
-        readonly type: "key";
-        readonly key: Uint8Array;
-        /** The seqno of the key's last change up to `at` or before `until`, or 0. */
-        readonly change: number;
-        readonly at?: TxId | undefined;
-        readonly until?: number | undefined;
-      }
-    | {
-        readonly type: "period";
-        readonly prefix: Uint8Array;
-        readonly since: number;
-        readonly until: number;
-        readonly changes: number;
-        readonly hasOlder: boolean;
-      }
-    | {
-        readonly type: "state";
-        readonly prefix: Uint8Array;
-        readonly until: number;
-        readonly keys: number;
-        /** How many further keys have a value without a stamp. */
-        readonly older: number;
-        readonly digest: Uint8Array;
-      }
-  );
+type OwnClaim = { readonly map: string } & (
+  | {
+      readonly type: "key";
+      readonly key: Uint8Array;
+      /** The seqno of the key's last change up to `at` or before `until`, or 0. */
+      readonly change: number;
+      readonly at?: TxId | undefined;
+      readonly until?: number | undefined;
+    }
+  | {
+      readonly type: "period";
+      readonly prefix: Uint8Array;
+      readonly since: number;
+      readonly until: number;
+      readonly changes: number;
+      readonly hasOlder: boolean;
+    }
+  | {
+      readonly type: "state";
+      readonly prefix: Uint8Array;
+      readonly until: number;
+      readonly keys: number;
+      /** How many further keys have a value without a stamp. */
+      readonly older: number;
+      readonly digest: Uint8Array;
+    }
+);
 
 /** The salt has 16 secret bytes, so that nobody can test a guess against the digest. */
 export type Statement = Claim & { readonly salt: Uint8Array };
@@ -93,7 +91,8 @@ export function stateDigestBytes(previous: Uint8Array, seqno: number, key: Uint8
  * Checks that the ledger has recorded just what a file says. The caller has checked the leaf.
  * @throws {ReceiptError} `false-proof`, `malformed`.
  */
-export function requireRecorded(opened: OpenedStatement, claim: Claim): { txId: TxId; time: number } {
+export function recordedFacts(opened: OpenedStatement, own: OwnClaim, { recoveries = [] }: Recoveries): RecordedFacts {
+  const claim: Claim = { ...own, recoveries: recoveries.map((each) => each.txId.seqno) };
   const recorded = parseStatement(opened.text);
   if (statementText({ ...claim, salt: recorded.salt }) !== opened.text) throw falseProof(difference(recorded, claim));
   const isEarly =
@@ -101,7 +100,8 @@ export function requireRecorded(opened: OpenedStatement, claim: Claim): { txId: 
       ? opened.txId.seqno <= claim.at.seqno
       : opened.time < (claim.until ?? 0);
   if (isEarly) throw falseProof("its statement was recorded before the end of the time that it is about");
-  return { txId: opened.txId, time: opened.time };
+  const statement = { txId: opened.txId, time: opened.time };
+  return { statement, recoveries, basis: "ledger", recoveriesBasis: "ledger", isSelfContained: true };
 }
 
 function difference(recorded: Claim, claim: Claim): string {

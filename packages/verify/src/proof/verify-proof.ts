@@ -17,6 +17,7 @@ import { falseProof } from "./errors.js";
 import type { Anchor, ProofFacts } from "./facts.js";
 import { PageCheck, type ProofOptions, provenChange } from "./page-check.js";
 import { checkRecoveries } from "./recoveries.js";
+import { recordedFacts } from "./statement.js";
 
 /**
  * Verifies a proof without a node and without a clock. Compare `map`, `key` and `at` in the result
@@ -48,12 +49,22 @@ export async function verifyProof(proof: Uint8Array | string, options: ProofOpti
   // The creation of a key names an entry of its bucket, which may be later than the key's removal.
   const isGap = link !== undefined && change?.value !== undefined && link !== change.txId.seqno;
   if (isGap) throw falseProof("another change of the key came between");
-  const isLinked = link === (last?.txId.seqno ?? 0);
-  const isAtChange = at !== undefined && "txId" in at && at.txId.seqno === last?.txId.seqno;
+  // A link of 0 says nothing about the entries before the first stamp.
+  const isLinked = last !== undefined && link === last.txId.seqno;
+  const atTx = at !== undefined && "txId" in at ? at.txId : undefined;
+  const isAtChange = atTx !== undefined && atTx.seqno === last?.txId.seqno;
   const views = { first: last?.txId.view, last: (isAtChange ? last : following)?.txId.view };
-  const recoveries = await checkRecoveries(options.crypto, page, rooted, views);
-  const basis = isLinked ? "ledger" : rooted.word;
-  return confirmProof({ ...rooted.anchor, map, key, at, change, older, next, basis, ...recoveries }, options.reference);
+  if (atTx !== undefined && (atTx.view < (views.first ?? 0) || atTx.view > (views.last ?? atTx.view)))
+    throw falseProof("its moment is not a transaction of this ledger");
+  const recoveries = await checkRecoveries(options, page, rooted, views);
+  const facts = { ...rooted.anchor, map, key, at, change, older, next, ...recoveries };
+  if (page.statement === undefined) {
+    const isSelfContained = (isLinked || isAtChange) && recoveries.recoveriesBasis === "ledger";
+    return confirmProof({ ...facts, basis: isLinked ? "ledger" : rooted.word, isSelfContained }, options.reference);
+  }
+  const end = atTx ? { at: atTx } : { until: at !== undefined && "time" in at ? at.time + 1 : page.issuedAt };
+  const claim = { type: "key", map, key, change: last?.txId.seqno ?? 0, ...end } as const;
+  return confirmProof({ ...facts, ...recordedFacts(page.statement, claim, recoveries) }, options.reference);
 }
 
 /** Whether a file has the form of a proof. It may still be false. */

@@ -17,6 +17,9 @@ import type { ReceiptStep } from "./facts.js";
  * - `out-of-order`: the COSE signature is older than the transaction.
  * - `false-proof`: the parts of a proof or an export do not fit together, or one is missing.
  * - `other-record`: the file is valid, but does not prove the given record.
+ * - `other-question`: the file is valid, but about another map, key or time than you asked for.
+ * - `other-viewer`: the page in an auditor's file is not that of a known release.
+ * - `below-level`: the file is valid, but a part of it does not reach the level that you demand.
  * - `cannot-check`: the file is of another kind than the caller wants, or than an option is for.
  */
 export type ReceiptErrorCode =
@@ -33,6 +36,9 @@ export type ReceiptErrorCode =
   | "out-of-order"
   | "false-proof"
   | "other-record"
+  | "other-question"
+  | "other-viewer"
+  | "below-level"
   | "cannot-check";
 
 /** The receipt proves nothing. Fetch it again if it may have been damaged in transit. */

@@ -10,6 +10,7 @@ import { logLeaf } from "../merkle/hash-rules.js";
 import { unwrapReceipt } from "../receipt/as-given.js";
 import type { ReceiptFacts } from "../receipt/facts.js";
 import { RECEIPT_BYTES_MAX } from "../receipt/read-receipt.js";
+import type { ReceiptStatement } from "../receipt/statement.js";
 import { type VerifyReceiptOptions, verifyReceipt } from "../receipt/verify-receipt.js";
 import { type LogCheckpoint, openCheckpoint, parseCheckpoint, verifyCosignatures } from "./checkpoint.js";
 import { WitnessError } from "./errors.js";
@@ -59,14 +60,7 @@ export async function buildWitnessProof(
   const facts = await verifyReceipt(receipt, options);
   const txId = transactionOf(facts);
   const note = await readNote(log);
-  const checkpoint = parseCheckpoint(note);
-  if (txId.seqno >= checkpoint.size) {
-    const what = `the checkpoint ends with entry ${checkpoint.size - 1}, before transaction ${formatTxId(txId)}`;
-    throw new WitnessError("not-published", `${what}. Try again when the next one is published`);
-  }
-  const tiles = new TileReader(log, checkpoint);
-  if (!equalBytes(await tiles.entry(txId.seqno), facts.leaf))
-    throw new WitnessError("not-included", `the log has another entry ${txId.seqno} than the receipt. Keep both`);
+  const tiles = await tilesWith(facts, log, parseCheckpoint(note));
   const bare = unwrapReceipt(receipt);
   const extra = base64(typeof bare === "string" ? utf8(bare) : bare);
   const path = await tiles.inclusionProof(txId.seqno);
@@ -125,6 +119,36 @@ export function verifyEntry(
   return verifyQuorum(note, options);
 }
 
+/**
+ * Looks for the leaf of a receipt in the published log.
+ * @throws {WitnessError} as `buildWitnessProof` and `verifyQuorum` do.
+ */
+export async function verifyWitnessedLeaf(
+  facts: Pick<ReceiptStatement, "transactionId" | "leaf">,
+  log: LogSource,
+  options: QuorumOptions,
+): Promise<WitnessedCheckpoint> {
+  const witnessed = verifyQuorum(await readNote(log), options);
+  await tilesWith(facts, log, witnessed.checkpoint);
+  return witnessed;
+}
+
+async function tilesWith(
+  facts: Pick<ReceiptStatement, "transactionId" | "leaf">,
+  log: LogSource,
+  checkpoint: LogCheckpoint,
+): Promise<TileReader> {
+  const txId = transactionOf(facts);
+  if (txId.seqno >= checkpoint.size) {
+    const what = `the checkpoint ends with entry ${checkpoint.size - 1}, before transaction ${formatTxId(txId)}`;
+    throw new WitnessError("not-published", `${what}. Try again when the next one is published`);
+  }
+  const tiles = new TileReader(log, checkpoint);
+  if (!equalBytes(await tiles.entry(txId.seqno), facts.leaf ?? new Uint8Array()))
+    throw new WitnessError("not-included", `the log has another entry ${txId.seqno} than the receipt. Keep both`);
+  return tiles;
+}
+
 /** Checks that a log of the policy and a quorum of its witnesses have signed a checkpoint. */
 export function verifyQuorum(note: string, { policy, recent }: QuorumOptions): WitnessedCheckpoint {
   const checkpoint = parseCheckpoint(note);
@@ -156,7 +180,7 @@ export async function readNote(log: LogSource): Promise<string> {
   return fromUtf8(file);
 }
 
-function transactionOf({ transactionId }: ReceiptFacts): TxId {
+function transactionOf({ transactionId }: Pick<ReceiptStatement, "transactionId">): TxId {
   if (transactionId !== undefined) return transactionId;
   throw new WitnessError("malformed", "the receipt names no transaction. Use that of a write, not of a signature");
 }

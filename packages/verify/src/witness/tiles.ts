@@ -84,6 +84,20 @@ export class TileReader {
     return entry;
   }
 
+  /**
+   * Covers all entries but these with complete subtrees. It checks nothing against the root.
+   * @param indexes - Ascending, and below the size. @throws {WitnessError} `bad-tile`.
+   */
+  async hashesAround(indexes: readonly number[]): Promise<Uint8Array[]> {
+    const hashes: Uint8Array[] = [];
+    let start = 0;
+    for (const end of [...indexes, this.#tree.size]) {
+      for (const range of subtreesOf(start, end)) hashes.push(await this.#hash(range));
+      start = end + 1;
+    }
+    return hashes;
+  }
+
   async #climb(climb: Climb): Promise<{ first: Uint8Array; path: Uint8Array[] }> {
     const first = await this.#hash(climb.from);
     const path: Uint8Array[] = [];

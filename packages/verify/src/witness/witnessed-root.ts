@@ -24,6 +24,8 @@ export interface LedgerRoot {
   readonly rootTxId: TxId;
 }
 
+type RootOptions = QuorumOptions & { readonly suite: { sha256(...parts: readonly Uint8Array[]): LateHash } };
+
 /**
  * Reads the whole log, which has 34 bytes for each entry, in bounded memory.
  * @throws {WitnessError} `not-published`, `not-included`, `bad-tile`, `malformed`, `unknown-log`,
@@ -31,11 +33,21 @@ export interface LedgerRoot {
  * @example
  * const { quorumTime } = await verifyWitnessedRoot(facts, log, { suite, policy: parsePolicy(text) });
  */
-export async function verifyWitnessedRoot(
-  { root, rootTxId }: LedgerRoot,
+export function verifyWitnessedRoot(
+  root: LedgerRoot,
   log: LogSource,
-  options: QuorumOptions & { readonly suite: { sha256(...parts: readonly Uint8Array[]): LateHash } },
+  options: RootOptions,
 ): Promise<WitnessedCheckpoint> {
+  return verifyWitnessedRoots([root], log, options);
+}
+
+/** Like `verifyWitnessedRoot`, and reads the log only once. */
+export async function verifyWitnessedRoots(
+  roots: readonly LedgerRoot[],
+  log: LogSource,
+  options: RootOptions,
+): Promise<WitnessedCheckpoint> {
+  const { rootTxId } = roots.reduce((last, each) => (each.rootTxId.seqno > last.rootTxId.seqno ? each : last));
   const witnessed = verifyQuorum(await readNote(log), options);
   const { size } = witnessed.checkpoint;
   if (size < rootTxId.seqno) {
@@ -45,16 +57,19 @@ export async function verifyWitnessedRoot(
   const logTree = new Frontier(logJoin);
   const ledgerTree = new Frontier(lateLedgerJoin(options.suite));
   ledgerTree.push(new Uint8Array(DIGEST_BYTES)); // docs/spec/ledger.md §6.1
+  const found = new Map<number, LateHash | undefined>(roots.map((each) => [each.rootTxId.seqno, undefined]));
   for await (const leaves of entryTiles(log, size)) {
     for (const leaf of leaves) {
       if (logTree.size > 0 && logTree.size < rootTxId.seqno) ledgerTree.push(leaf);
       logTree.push(logLeaf(leaf));
+      if (found.has(logTree.size)) found.set(logTree.size, ledgerTree.root());
     }
     await ledgerTree.root(); // Hashes that are still to come would fill the memory.
   }
   if (!equalBytes(logTree.root() ?? new Uint8Array(), witnessed.checkpoint.root)) throw tilesDoNotFit();
-  if (!equalBytes((await ledgerTree.root()) ?? new Uint8Array(), root)) {
-    const what = `the witnesses have seen another history up to ${formatTxId(rootTxId)}`;
+  for (const { root, rootTxId: end } of roots) {
+    if (equalBytes((await found.get(end.seqno)) ?? new Uint8Array(), root)) continue;
+    const what = `the witnesses have seen another history up to ${formatTxId(end)}`;
     throw new WitnessError("not-included", `${what}. Keep the proof and the log`);
   }
   return witnessed;

@@ -1,0 +1,78 @@
+/** Compares what a file is about with what its reader has asked for. */
+import { equalBytes, formatTxId, utf8 } from "@sealane/wire";
+import { iso } from "./describe/words.js";
+import { type Finding, KIND_NAMES } from "./kinds.js";
+import { shownBytes } from "./proof/bytes.js";
+import type { ProofFacts } from "./proof/facts.js";
+import { ReceiptError } from "./receipt/errors.js";
+import { quoted } from "./visible-text.js";
+
+/** Keys are as the map stores them. Times are in ms since 1970. */
+export interface Asked {
+  readonly map?: string | undefined;
+  readonly key?: string | Uint8Array | undefined;
+  /** If you ask for anything, a missing prefix means the whole map. */
+  readonly prefix?: string | Uint8Array | undefined;
+  /** The name of an audit log. */
+  readonly log?: string | undefined;
+  readonly since?: number | undefined;
+  /** The first time that is not part of the period. */
+  readonly until?: number | undefined;
+  /** The moment of a proof or a state: a time, or a transaction such as "2.17". */
+  readonly at?: number | string | undefined;
+}
+
+type Value = NonNullable<Asked[keyof Asked]>;
+
+export const ASKED_NAMES: Readonly<Record<keyof Asked, string>> = {
+  map: "map",
+  key: "key",
+  prefix: "prefix",
+  log: "audit log",
+  since: "start",
+  until: "end",
+  at: "moment",
+};
+
+/** @throws {ReceiptError} `other-question`. */
+export function requireAsked(finding: Finding, given: Asked = {}): void {
+  if (Object.values(given).every((value) => value === undefined)) return;
+  const own = subjectOf(finding, given);
+  const asked = { ...given, prefix: given.prefix ?? (own.prefix && "") };
+  for (const name of Object.keys(ASKED_NAMES) as (keyof Asked)[]) {
+    const [wanted, found] = [asked[name], own[name]];
+    if (wanted === undefined || (found !== undefined && isSame(wanted, found))) continue;
+    const what = ASKED_NAMES[name];
+    const has =
+      found === undefined
+        ? `this is ${KIND_NAMES[finding.kind]} without any ${what}`
+        : `its ${what} is ${shown(found)}`;
+    throw new ReceiptError("other-question", `${has}, but you asked for ${shown(wanted)}`);
+  }
+}
+
+function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
+  if (kind === "proof") return { map: facts.map, key: facts.key, at: momentOf(facts, asked.at) };
+  if (kind === "state-file") return { map: facts.map, prefix: facts.prefix, at: facts.at };
+  if (kind !== "audit-file") return {};
+  const { map, prefix, since, until, events } = facts;
+  // The keys of that map name the logs, and the file has the events of only one.
+  return events === undefined ? { map, prefix, since, until } : { log: events.log, since, until };
+}
+
+/** The proof of a present value answers for each time since that value was written. */
+function momentOf({ at, change, issuedAt }: ProofFacts, asked: Asked["at"]): number | string {
+  if (at !== undefined) return "time" in at ? at.time : formatTxId(at.txId);
+  return typeof asked === "number" && (change?.time ?? 0) <= asked && asked < issuedAt ? asked : issuedAt - 1;
+}
+
+function isSame(a: Value, b: Value): boolean {
+  if (typeof a === "number" || typeof b === "number") return a === b;
+  return equalBytes(typeof a === "string" ? utf8(a) : a, typeof b === "string" ? utf8(b) : b);
+}
+
+function shown(value: Value): string {
+  if (typeof value === "number") return iso(value);
+  const text = typeof value === "string" ? value : shownBytes(value);
+  return typeof text === "string" ? quoted(text) : `0x${text.hex}`;
+}

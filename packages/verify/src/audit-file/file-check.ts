@@ -1,0 +1,94 @@
+/** Gives each line of an auditor's file to the check that it belongs to (docs/spec/proofs.md §7). */
+import type { Finding } from "../kinds.js";
+import { CallersCheck } from "../proof/callers.js";
+import { membersIn, STATE_FORMAT } from "../proof/document.js";
+import { falseProof, malformed } from "../proof/errors.js";
+import type { ProofOptions } from "../proof/page-check.js";
+import { StateCheck } from "../proof/state-check.js";
+import { ReceiptError } from "../receipt/errors.js";
+import type { VerifyOptions } from "../verdict.js";
+import { PagePaths, pathIn } from "../witness/page-paths.js";
+import { AuditFileCheck, type AuditRow, EVENTS_FORMAT } from "./events.js";
+import { type AuditFileHead, readAuditLines } from "./lines.js";
+
+const CALLERS_FORMAT = "sealane/callers/1";
+/** The pages of an export of all users follow this line. */
+export const CALLERS_LINE = JSON.stringify({ format: CALLERS_FORMAT });
+const OTHER_VIEWER =
+  "its page and script are not those of this release or an earlier one. Somebody has changed them, so do not open it " +
+  "in a browser. If a later release has written the file, check it with that release";
+
+/** @throws {ReceiptError}, {ContradictionError}, {WitnessError} as the single checks do. */
+export async function checkFile(
+  chunks: AsyncIterable<Uint8Array>,
+  { onRows, isKnownViewer, ...trust }: ProofOptions & Pick<VerifyOptions, "onRows" | "isKnownViewer">,
+): Promise<{ readonly finding: Finding; readonly checkpoint: string | undefined }> {
+  let file: FileCheck | undefined;
+  const lines = readAuditLines(chunks, (head) => {
+    if (isKnownViewer?.(head.viewer) === false) throw new ReceiptError("other-viewer", OTHER_VIEWER);
+    file = new FileCheck(head, trust);
+  });
+  for await (const line of lines) {
+    const rows = (await file?.add(line)) ?? [];
+    await onRows?.(rows, file?.time);
+  }
+  if (file === undefined) throw new TypeError("a file without a head has thrown before");
+  return { finding: await file.end(), checkpoint: file.head.checkpoint };
+}
+
+class FileCheck {
+  readonly head: AuditFileHead;
+  readonly #options: ProofOptions;
+  readonly #paths: PagePaths | undefined;
+  #callers: CallersCheck | undefined;
+  #own: AuditFileCheck | StateCheck | undefined;
+  /** Whether the last line was a path. */
+  #hasPath = false;
+
+  constructor(head: AuditFileHead, trust: ProofOptions) {
+    this.head = head;
+    this.#paths = head.checkpoint === undefined ? undefined : new PagePaths(head.checkpoint);
+    this.#options = { ...trust, onLeaf: this.#paths?.onLeaf };
+  }
+
+  get time(): number | undefined {
+    return this.#own?.time;
+  }
+
+  async add(line: string): Promise<readonly AuditRow[]> {
+    if (this.#own instanceof AuditFileCheck && this.#own.awaitsEvent) return this.#own.add(line);
+    const path = pathIn(line);
+    if (path !== undefined) {
+      if (this.#paths === undefined || this.#hasPath) throw malformed("a path has no page or no checkpoint");
+      this.#paths.begin(path);
+      this.#hasPath = true;
+      return [];
+    }
+    const { format } = this.#own === undefined ? membersIn(line) : {};
+    const isPage = format !== CALLERS_FORMAT && format !== EVENTS_FORMAT;
+    if (this.#paths !== undefined && this.#hasPath !== isPage) throw malformed("a page has no path");
+    this.#hasPath = false;
+
+    if (this.#callers?.hasEnded === false) await this.#callers.add(line);
+    else if (!isPage && this.#callers !== undefined) throw malformed("its callers do not belong to its pages");
+    else if (format === CALLERS_FORMAT) this.#callers = new CallersCheck(this.#options);
+    else {
+      this.#own ??= format === STATE_FORMAT ? new StateCheck(this.#options) : new AuditFileCheck(this.#options);
+      const rows = await this.#own.add(line);
+      const callers = this.#callers;
+      return callers === undefined ? rows : rows.map((row) => ({ ...row, user: callers.userOf(row) }));
+    }
+    return [];
+  }
+
+  async end(): Promise<Finding> {
+    if (this.#own === undefined || this.#hasPath) throw falseProof("its last pages are missing");
+    const { viewer } = this.head;
+    const facts = await this.#own.end();
+    this.#paths?.end();
+    const callers = await this.#callers?.end(facts, "until" in facts ? facts.until : facts.at + 1);
+    const more = callers && { callers };
+    if ("until" in facts) return { kind: "audit-file", facts: { ...facts, ...more }, viewer };
+    return { kind: "state-file", facts: { ...facts, ...more }, viewer };
+  }
+}

@@ -1,0 +1,236 @@
+/** Puts proofs, periods and states into words. Each headline ends with its level. */
+import { formatTxId } from "@sealane/wire";
+import type { AuditFacts } from "../audit-file/events.js";
+import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, sidePartsOf } from "../level.js";
+import type { ProofFacts, Recovery, SidePart, StateFacts } from "../proof/facts.js";
+import { quoted, visibleText } from "../visible-text.js";
+import {
+  bytesField,
+  callerField,
+  counted,
+  type Description,
+  field,
+  holds,
+  iso,
+  limit,
+  named,
+  type Part,
+  userFields,
+} from "./words.js";
+
+/** What the reader has brought, besides the file. */
+export interface Checked {
+  /** A quorum of witnesses has signed all entries that the file shows. */
+  readonly isWitnessed?: boolean;
+  /** The reader has asked for the audit log that the file names. */
+  readonly isLogAsked?: boolean;
+}
+
+export const FORMER_KEY = limit("A former key of the service signed this. Anyone who has that key can make it today.");
+const UNSIGNED = limit("This file was made from a ledger. A node has signed its root, and nobody has signed the rest.");
+const ENDINGS: Readonly<Record<Level, string>> = {
+  unconfirmed: "unconfirmed",
+  asserted: "asserted by the operators",
+  recorded: "recorded in the operators' ledger",
+  witnessed: "witnessed",
+};
+
+/** Says what was written, by whom and when, and who vouches that no other change came between. */
+export function describeProof(facts: ProofFacts, checked: Checked = {}): Description {
+  const { change, older, next, at } = facts;
+  const moment = at === undefined ? iso(facts.issuedAt) : "time" in at ? iso(at.time) : formatTxId(at.txId);
+  const then = at !== undefined && "txId" in at ? `transaction ${moment}` : moment;
+  const fields = [bytesField("Key", facts.key), field("Map", facts.map)];
+  const parts: Part[] = [];
+  let title = `The key had no change until ${then}`;
+  if (change !== undefined) {
+    const txId = formatTxId(change.txId);
+    title = `Transaction ${txId} ${change.value === undefined ? "removed this key" : "wrote this value"}`;
+    if (change.value !== undefined) fields.splice(1, 0, bytesField("Value", change.value));
+    fields.push(callerField(change.caller), field("Time", iso(change.time)), field("Transaction", txId));
+    if (facts.user !== undefined) fields.push(...userFields(facts.user));
+    parts.push(holds("The signed ledger commits to this change, its caller and its time by the primary's clock."));
+  } else if (older !== undefined) {
+    title = `Transaction ${formatTxId(older)} is committed, but its content cannot be shown`;
+    parts.push(limit("An earlier release wrote this entry, so no proof can show its key, value, caller or time."));
+  }
+  if (next !== undefined)
+    fields.push(
+      field(isLinked(facts) ? "Next change" : "A later change", `${iso(next.time)}, in ${formatTxId(next.txId)}`),
+    );
+  const last = change?.txId ?? older;
+  // Nothing can come between a transaction and itself.
+  const isAtChange = at !== undefined && "txId" in at && at.txId.seqno === change?.txId.seqno;
+  if (!isAtChange) parts.push(vouching(facts, `the key had no ${last ? "later " : ""}change until ${then}`));
+  if (facts.recoveries?.length) title += `, but a recovery may have lost ${last ? "a later change" : "one"}`;
+  else if (!last && !isSound(facts, checked)) title = `Nothing shows that the key had no change until ${then}`;
+  return ended(facts, checked, { title, isWhole: true, fields, parts });
+}
+
+/** Only the link to a value shows that no other change lies before the later one. */
+function isLinked({ change }: ProofFacts): boolean {
+  return change?.value !== undefined;
+}
+
+/** Says whether the period is complete, and who vouches for that. */
+export function describeExport(facts: AuditFacts, checked: Checked = {}): Description {
+  const { changes, isOver, hasOlder, prefix, events } = facts;
+  const { erased = 0, missing = 0 } = events ?? {};
+  const count = [
+    events === undefined ? counted(changes, "change") + withPrefix(prefix) : counted(events.count, "event"),
+    ...(erased > 0 ? [`${erased.toLocaleString("en-US")} erased`] : []),
+    ...(missing > 0 ? [`${missing.toLocaleString("en-US")} missing`] : []),
+  ].join(", ");
+  const source = events === undefined ? field("Map", facts.map) : field("Audit log", events.log);
+  const fields = [field("From", iso(facts.since)), field("Before", iso(facts.until)), source];
+  if (prefix.length > 0) fields.push(bytesField("Key prefix", prefix));
+  const parts =
+    events === undefined
+      ? [
+          holds("The signed ledger commits to each change, its caller and its time by the primary's clock."),
+          vouching(facts, `no change${prefix.length > 0 ? " of a key with this prefix" : ""} is left out`),
+        ]
+      : [
+          holds("The signed ledger commits to the text of each event, and to the time when it arrived there."),
+          vouching(facts, "it has no other event of this log in the period"),
+          limit("An event says what the database said, also about who made the change."),
+        ];
+  if (erased > 0) parts.push(sideWords(facts.erasures, facts, checked, "each erasure"));
+  if (missing > 0) parts.push(limit("Some events were changed or removed, and the ledger has no record of that."));
+  if (!isOver) parts.push(limit(`The period had not ended at ${iso(facts.issuedAt)}. More changes can follow.`));
+  if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
+  let state = isOver ? "is complete" : "is complete so far";
+  if (hasOlder || !isSound(facts, checked)) state = "may not be complete";
+  else if (facts.recoveries?.length) state = "may lack changes that a recovery has lost";
+  else if (mayHideRecovery(facts)) state = "may lack changes, if a recovery has lost some";
+  else if (levelOfPages(facts, checked.isWitnessed === true) === "unconfirmed") state = "may not be complete";
+  let title = `The period ${missing > 0 ? "is not complete" : state}: ${count}`;
+  const isNameOpen = facts.hasOtherLogsOnly === true && checked.isLogAsked !== true;
+  if (isNameOpen) {
+    title = `The period has events of other logs, and none of ${quoted(events?.log ?? "")}`;
+    parts.push(limit("Nothing signs that name, so anyone can have changed it. Say which log you asked for."));
+  }
+  return ended(facts, checked, { title, isWhole: isOver && !isNameOpen, fields, parts });
+}
+
+/** Says whether these are all values of the moment. */
+export function describeState(facts: StateFacts, checked: Checked = {}): Description {
+  const { map, prefix, at, keys, older } = facts;
+  const fields = [
+    field("At", iso(at)),
+    field("Map", map),
+    ...(prefix.length > 0 ? [bytesField("Key prefix", prefix)] : []),
+  ];
+  const parts = [
+    holds("The signed ledger commits to each value, its caller and its time by the primary's clock."),
+    vouching(facts, "these were the values at that moment, and that no key is left out"),
+  ];
+  if (older > 0)
+    parts.push(limit(`An earlier release wrote the values of ${counted(older, "further key")}. They cannot be shown.`));
+  let state = "is complete";
+  if (older > 0) state = "is not complete";
+  else if (!isSound(facts, checked)) state = "may not be complete";
+  else if (facts.recoveries?.length) state = "may lack changes that a recovery has lost";
+  const title = `The state at ${iso(at)} ${state}: ${counted(keys, "key")}${prefix.length > 0 ? ` with the prefix ${named(prefix)}` : ""}`;
+  return ended(facts, checked, { title, isWhole: true, fields, parts });
+}
+
+function withPrefix(prefix: Uint8Array): string {
+  return prefix.length > 0 ? ` of keys with the prefix ${named(prefix)}` : "";
+}
+
+/** Adds what all three share. The last part names the level. */
+function ended(facts: PagedFacts, checked: Checked, { title, isWhole, fields, parts }: Description): Description {
+  const { recoveries = [], standing, isUnsigned, issuedAt, callers } = facts;
+  const level = levelOfPages(facts, checked.isWitnessed === true);
+  // Somebody who names a service or a ledger wants more than the word of the file's signer.
+  const doubts = [...(facts.isSelfContained ? [] : [facts]), ...(level === "witnessed" ? [] : sidePartsOf(facts))];
+  const reasons = new Set(doubts.flatMap(({ unconfirmed }) => unconfirmed ?? []));
+  let issued = level === "witnessed" ? "Proof issued (not witnessed)" : "Proof issued";
+  if (isUnsigned) issued = "End of the ledger (not signed)";
+  return {
+    title: `${title} (${ENDINGS[level]}${reasons.size > 0 && level !== "unconfirmed" ? ", but your check of it got no answer" : ""})`,
+    isWhole: isWhole && level !== "unconfirmed" && recoveries.length === 0 && reasons.size === 0,
+    level,
+    fields: [...fields, field(issued, iso(issuedAt))],
+    parts: [
+      ...parts,
+      ...(callers === undefined
+        ? []
+        : [sideWords(callers, facts, checked, "the roles and credentials that each caller had")]),
+      ...recoveryParts(facts),
+      ...(isUnsigned ? [UNSIGNED] : []),
+      ...[...reasons].map((reason) => limit(`It was not confirmed: ${visibleText(reason)}.`)),
+      ...(standing === "former" && level !== "witnessed" ? [FORMER_KEY] : []),
+      levelPart(level),
+    ],
+  };
+}
+
+export function levelPart(level: Level): Part {
+  return level === "witnessed" ? holds(LEVEL_TEXTS[level]) : limit(LEVEL_TEXTS[level]);
+}
+
+function sideWords(side: SidePart | undefined, { standing }: PagedFacts, { isWitnessed }: Checked, what: string): Part {
+  const isInLedger = side?.isInLedger !== false;
+  if (standing !== "current" && side?.confirmedBy === undefined && !(isWitnessed && isInLedger))
+    return limit(`Only the key that signed this file vouches for ${what}. That part has a root of its own.`);
+  if (isInLedger || side?.confirmedBy === "ledger") return holds(`The ledger has a record of ${what}.`);
+  return holds(`The service states ${what}. For this, you rely on its operators.`);
+}
+
+function isSound({ basis, standing, isSelfContained }: PagedFacts, { isWitnessed }: Checked): boolean {
+  return isVouched(basis) && (standing !== "former" || (isWitnessed === true && isSelfContained === true));
+}
+
+/** Anyone can remove a recovery from a file that the current key has not signed. */
+function mayHideRecovery({ standing, isUnsigned, confirmedBy, recoveriesBasis }: PagedFacts): boolean {
+  if (recoveriesBasis !== undefined) return !isVouched(recoveriesBasis);
+  return confirmedBy === undefined && (standing !== "current" || isUnsigned === true);
+}
+
+function recoveryParts(facts: PagedFacts): Part[] {
+  const { recoveries, recoveriesBasis: basis = "none", laterRecoveries = [] } = facts;
+  if (recoveries === undefined)
+    return [limit("This file has an earlier format. It does not say whether a recovery or a restore has lost writes.")];
+  const lost = recoveries.map((each) => {
+    const what = `the service was recovered or restored in transaction ${formatTxId(each.txId)}`;
+    const who = each.basis === "ledger" ? "The ledger shows" : "The file states, without a proof,";
+    return limit(`${who} that ${what}. ${lostTime(each)} may be missing.`);
+  });
+  const later = laterRecoveries.map((each) => {
+    const what = `After this file was made, the service was recovered or restored in transaction ${formatTxId(each.txId)}`;
+    return limit(`${what}. ${lostTime(each)} may be missing from its ledger. Only the file says that it lacks none.`);
+  });
+  const claim = `no ${lost.length > 0 ? "other " : ""}recovery or restore lies in this time`;
+  const isDoubtful = basis === "former-key" || basis === "none";
+  return [...lost, ...later, ...(isDoubtful ? [vouching({ basis }, claim)] : [])];
+}
+
+function lostTime({ from, to }: Recovery): string {
+  if (to === undefined) return "Writes before it, at an unknown time,";
+  return from === undefined ? `Writes until ${iso(to)}` : `Writes from ${iso(from)} to ${iso(to)}`;
+}
+
+function vouching(
+  { basis, confirmedBy, statement }: Pick<PagedFacts, "basis" | "confirmedBy" | "statement">,
+  claim: string,
+): Part {
+  switch (basis) {
+    case "ledger":
+      if (confirmedBy === "ledger") return holds(`The ledger that you have given confirms that ${claim}.`);
+      if (statement !== undefined)
+        return holds(
+          `The ledger has recorded in ${formatTxId(statement.txId)}, at ${iso(statement.time)}, that ${claim}.`,
+        );
+      return holds(`The links between the ledger's entries prove that ${claim}.`);
+    case "service": {
+      const states = confirmedBy === undefined ? "states with its signature" : "has confirmed with its current key";
+      return holds(`The service ${states} that ${claim}. For this, you rely on its operators.`);
+    }
+    case "former-key":
+      return limit(`Only a former key of the service states that ${claim}.`);
+    case "none":
+      return limit(`Nothing shows that ${claim}.`);
+  }
+}

@@ -1,0 +1,78 @@
+/** Puts a checkpoint into a file, with the path to it from each page. It verifies nothing. */
+import { decodeText } from "@sealane/crypto/input";
+import { fieldsOf } from "@sealane/wire";
+import { auditFileEnd, auditFilePage, DATA_START, firstLine, readAuditLines } from "../audit-file/lines.js";
+import { readTxId } from "../cose/tx-id-text.js";
+import { type Evidence, evidenceIn, type FileContent } from "../kinds.js";
+import { bundleText } from "../proof/bundle.js";
+import { membersIn } from "../proof/document.js";
+import { malformed } from "../proof/errors.js";
+import { parseCheckpoint } from "./checkpoint.js";
+import { WitnessError } from "./errors.js";
+import { pathIn, pathText } from "./page-paths.js";
+import { type LogSource, TileReader } from "./tiles.js";
+
+/**
+ * Yields the new text of a proof or an auditor's file, and holds only one page at a time.
+ * @param note - The checkpoint with its cosignatures.
+ * @throws {WitnessError} `not-published`, `bad-tile`, `malformed`.
+ * @throws {ReceiptError} `malformed`, `too-large`.
+ */
+export async function* addWitnesses(file: FileContent, log: LogSource, note: string): AsyncGenerator<string, void> {
+  const checkpoint = parseCheckpoint(note);
+  const pathOf = (seqnos: readonly number[]): Promise<Uint8Array[]> => {
+    const last = seqnos.at(-1) ?? 0;
+    if (last < checkpoint.size) return new TileReader(log, checkpoint).hashesAround(seqnos);
+    const what = `the checkpoint ends with entry ${checkpoint.size - 1}, before entry ${last}`;
+    throw new WitnessError("not-published", `${what}. Try again when the next one is published`);
+  };
+  const evidence = await pagedEvidence(file);
+  if (evidence.kind === "proof") {
+    const { content, salt, callers } = evidence;
+    const proof = decodeText(content);
+    const paths: Uint8Array[][] = [];
+    for (const page of callers === undefined ? [proof] : [proof, callers])
+      paths.push(await pathOf(seqnosIn(page) ?? []));
+    yield `${bundleText({ proof, salt, callers, checkpoint: note, paths })}\n`;
+    return;
+  }
+  let start = "";
+  const lines = readAuditLines(evidence.content, ({ viewer, serviceCertificate }) => {
+    start = `${viewer}\n${DATA_START}\n${firstLine(serviceCertificate, { version: 2, checkpoint: note })}`;
+  });
+  for await (const line of lines) {
+    if (pathIn(line) !== undefined) continue;
+    const seqnos = seqnosIn(line);
+    yield start + (seqnos === undefined ? "" : auditFilePage(pathText(await pathOf(seqnos)))) + auditFilePage(line);
+    start = "";
+  }
+  yield auditFileEnd();
+}
+
+/** The last entry that a file shows, or 0. A checkpoint for it must have a greater size. */
+export async function lastSeqnoOf(file: FileContent): Promise<number> {
+  const evidence = await pagedEvidence(file);
+  const pages =
+    evidence.kind === "proof" ? [evidence.content, evidence.callers ?? ""] : readAuditLines(evidence.content);
+  let last = 0;
+  for await (const page of pages) last = Math.max(last, seqnosIn(page)?.at(-1) ?? 0);
+  return last;
+}
+
+async function pagedEvidence(file: FileContent): Promise<Extract<Evidence, { kind: "proof" | "audit-file" }>> {
+  const evidence = await evidenceIn(file);
+  if (evidence?.kind === "proof" || evidence?.kind === "audit-file") return evidence;
+  throw malformed("it is neither a proof nor an auditor's file");
+}
+
+/** @returns The seqnos of the leaves of a page, ascending. Undefined for any other line. */
+function seqnosIn(page: Uint8Array | string): number[] | undefined {
+  const { transactions, statement, recoveries } = membersIn(page);
+  if (!Array.isArray(transactions)) return undefined;
+  const { shown } = fieldsOf(recoveries);
+  const ofRecoveries = Array.isArray(shown) ? shown.map(fieldsOf).flatMap(({ before, entry }) => [before, entry]) : [];
+  const seqnos = [...transactions, statement, ...ofRecoveries].flatMap(
+    (entry) => readTxId(String(fieldsOf(entry).txId))?.seqno ?? [],
+  );
+  return [...new Set(seqnos)].sort((a, b) => a - b);
+}
