@@ -39,10 +39,20 @@ export type At = Date | string;
 export interface ProofRequest extends CallOptions, TrustOptions {
   /** Default: now. */
   readonly at?: At | undefined;
+  /**
+   * Has the service write into its ledger that the key had no other change. That takes a quorum of
+   * the nodes, and witnesses can then sign it.
+   */
+  readonly record?: boolean | undefined;
+  /**
+   * Adds the roles and credentials that the caller of the change had at that time. The client needs
+   * the right to read the users under `/node/maps`.
+   */
+  readonly callers?: boolean | undefined;
 }
 
 export interface VerifiedProof {
-  /** JSON. Anyone can check it later with `verify` or `sealane proof verify`. */
+  /** JSON. Anyone can check it later with `verify` or `sealane verify`. */
   readonly proof: string;
   readonly facts: ProofFacts;
   /** Says in words what the proof shows. Its result is `limited` if it leaves something open. */

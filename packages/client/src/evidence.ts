@@ -3,12 +3,23 @@
  * verifier with it, when it first asks for one.
  */
 import { type Invalid, verify } from "@sealane/verify";
-import { formatTxId } from "@sealane/wire";
+import { bundleText, USERS_MAP } from "@sealane/verify/parts";
+import { formatTxId, migrationOf, utf8 } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { ClientError, malformed } from "./errors.js";
 import type { ProofRequest, ReceiptChecks, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
 import type { Client } from "./interface.js";
-import { askProof, historyPath, isRecords, momentText, otherQuestion, textOf, trustOf } from "./past.js";
+import {
+  askProof,
+  historyPath,
+  isRecords,
+  mapPath,
+  momentText,
+  notRecorded,
+  otherQuestion,
+  textOf,
+  trustOf,
+} from "./past.js";
 
 /**
  * @throws {ClientError} `bad-receipt` when it is invalid, or belongs to another transaction.
@@ -32,16 +43,29 @@ export async function checkReceipt(txId: string, receipt: Uint8Array, checks: Re
 /** @throws {ClientError} `bad-receipt` when the proof is false, or answers another question. */
 export async function getProof(client: Client, subject: Subject, request: ProofRequest): Promise<VerifiedProof> {
   if (typeof request !== "object" || request instanceof Date) throw malformed("give the moment as { at }");
-  const { at, signal, timeoutMs } = request;
+  const { at, record, callers, signal, timeoutMs } = request;
   const trust = trustOf(client, request);
   const query = { at: at === undefined ? undefined : momentText(at) };
-  const proof = writeJson(await askProof(client, historyPath(subject), { signal, timeoutMs, query }));
+  const proof = writeJson(await askProof(client, historyPath(subject), { signal, timeoutMs, query }, record));
   const verdict = await verify(proof, { ...trust, kinds: ["proof"] });
   if (verdict.error !== undefined) throw refusal("a node's proof", verdict.error);
   const { facts } = verdict;
   if (typeof subject === "string" && !isRecords(facts.map, facts.key, subject)) throw otherQuestion("key");
   if ((facts.at && textOf(facts.at)) !== query.at) throw otherQuestion("time");
-  return { proof, facts, verdict };
+  if (record === true && facts.statement === undefined) throw notRecorded();
+  return callers === true ? withCaller(client, { proof, facts, verdict }, request) : { proof, facts, verdict };
+}
+
+/** Adds the proof of the caller's record as a user. A change without such a caller needs none. */
+async function withCaller(client: Client, alone: VerifiedProof, request: ProofRequest): Promise<VerifiedProof> {
+  const { change } = alone.facts;
+  if (change?.caller === undefined || migrationOf(change.caller) !== undefined) return alone;
+  const endpoint = mapPath(USERS_MAP, "history?key64", utf8(change.caller));
+  const user = await getProof(client, { endpoint }, { ...request, at: formatTxId(change.txId), callers: false });
+  const proof = bundleText({ proof: alone.proof, callers: user.proof });
+  const verdict = await verify(proof, { ...trustOf(client, request), kinds: ["proof"] });
+  if (verdict.error !== undefined) throw refusal("a node's proof of the caller", verdict.error);
+  return { proof, facts: verdict.facts, verdict };
 }
 
 export function refusal(what: string, cause: Invalid["error"], advice = ""): ClientError {

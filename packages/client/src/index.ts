@@ -60,4 +60,4 @@ export type {
   RemoveOptions,
   RequestTo,
 } from "./interface.js";
-export { type AtOptions, type ExportOptions, type ExportPage, Proofs } from "./proofs.js";
+export { type AtOptions, type ExportOptions, type ExportPage, Proofs, type StateOptions } from "./proofs.js";

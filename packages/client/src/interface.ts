@@ -221,7 +221,7 @@ export interface ProvingClient extends Client {
    * @throws {ClientError} `bad-receipt` when the proof is false, or answers another question.
    * @example
    * const { proof, facts } = await client.proof("invoice-1", { at: new Date("2025-12-31T23:59:59Z") });
-   * await client.proof({ endpoint: "/consents/ada/history" });
+   * await client.proof({ endpoint: "/consents/ada/history" }, { record: true, callers: true });
    */
   proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof>;
 }

@@ -1,6 +1,6 @@
 /** What the questions about the past and its proofs have in common. */
 import { type Moment, type ReceiptCrypto, webCrypto } from "@sealane/verify/parts";
-import { equalBytes, errorCode, fieldsOf, formatTxId, parseTxId, utf8 } from "@sealane/wire";
+import { base64, equalBytes, errorCode, fieldsOf, formatTxId, parseTxId, utf8 } from "@sealane/wire";
 import { endpointPath } from "./endpoint-path.js";
 import { ClientError, malformed } from "./errors.js";
 import type { At, Subject, TrustOptions } from "./evidence-types.js";
@@ -30,14 +30,31 @@ export async function askPast(client: Client, path: string, request: CallRequest
   throw badAnswer("this node has no proofs and no times. Upgrade the service");
 }
 
-/** Asks for the current format of proofs. A node of 0.3.0 refuses that, and gives its own. */
-export function askProof(client: Client, path: string, request: CallRequest): Promise<unknown> {
-  const ask = (proofVersion?: string) =>
-    askPast(client, path, { ...request, query: { ...request.query, proof: "true", proofVersion } });
-  return ask("2").catch((error: unknown) => {
-    if (errorCode(error) === "malformed") return ask();
-    throw error;
+/**
+ * Asks for the current format of proofs. A node of 0.3.0 refuses that, and gives its own. Such a
+ * node records nothing, so the caller must look for the statement in the answer.
+ */
+export function askProof(client: Client, path: string, request: CallRequest, record = false): Promise<unknown> {
+  const ask = (more?: CallRequest["query"]) =>
+    askPast(client, path, { ...request, query: { ...request.query, proof: "true", ...more } });
+  return ask({ proofVersion: "2", record: record ? "true" : undefined }).catch((error: unknown) => {
+    if (errorCode(error) !== "malformed") throw error;
+    if (!record) return ask();
+    // The node may have refused only to record, as for a period that is not over.
+    return ask({ proofVersion: "2" }).then(
+      () => Promise.reject(error),
+      () => ask(),
+    );
   });
+}
+
+export function notRecorded(): ClientError {
+  return badAnswer("this node has not recorded its statement in the ledger. Upgrade the service");
+}
+
+/** The route under which members, and users whom `browse` allows, read any map. */
+export function mapPath(map: string, question: "history?key64" | "changes?prefix64", bytes: Uint8Array): string {
+  return `/node/maps/${encodeURIComponent(map)}/${question}=${encodeURIComponent(base64(bytes))}`;
 }
 
 export function isRecords(map: string, key: Uint8Array, asked: string): boolean {

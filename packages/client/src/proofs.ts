@@ -9,6 +9,7 @@ import {
   type ProvenChange,
   ReceiptError,
   type Verdict,
+  type VerifyOptions,
   verify,
 } from "@sealane/verify";
 import {
@@ -17,6 +18,9 @@ import {
   type ExportFacts,
   isConsistencyReceipt,
   type ProofOptions,
+  StateCheck,
+  type StateFacts,
+  USERS_MAP,
 } from "@sealane/verify/parts";
 import { errorCode, fieldsOf, WireError } from "@sealane/wire";
 import { type KeyHistoryPage, parseKeyHistoryPage, writeJson } from "@sealane/wire/api";
@@ -35,7 +39,9 @@ import {
   badAnswer,
   historyPath,
   isRecords,
+  mapPath,
   momentText,
+  notRecorded,
   otherQuestion,
   type Trust,
   timeOf,
@@ -44,10 +50,12 @@ import {
 import { serviceReference } from "./reference.js";
 import { Waits } from "./waits.js";
 
-export type { At, ExportFacts, ProofFacts, ProvenChange, Subject, VerifiedProof };
+export type { At, ExportFacts, ProofFacts, ProvenChange, StateFacts, Subject, VerifiedProof };
 /** Its `time` is ISO 8601 in UTC. Entries that a release before 0.3.0 has written have none. */
 export type TimedChange = RecordChange;
 export type ProofsOptions = TrustOptions;
+
+type ProofKind = "proof" | "audit-file" | "state-file";
 
 /** A receipt has the time of the service in whole seconds. */
 const SECOND_MS = 1_000;
@@ -68,6 +76,13 @@ export interface ExportOptions extends CallOptions {
   readonly prefix?: string | undefined;
   /** The path of an application's `changes` endpoint. Default: that of the records. */
   readonly endpoint?: string | undefined;
+  /** Has the service write into its ledger that no change is missing. The period must be over. */
+  readonly record?: boolean | undefined;
+}
+
+export interface StateOptions extends Omit<ExportOptions, "since" | "until" | "record"> {
+  /** Changes up to and including this time count. It must be over. */
+  readonly at: Date;
 }
 
 export interface ConfirmOptions extends CallOptions {
@@ -75,7 +90,10 @@ export interface ConfirmOptions extends CallOptions {
   readonly endpoint?: string | undefined;
 }
 
-export interface ExportPage {
+/** What `verify` of `@sealane/verify` takes besides the service and its history. */
+export type Demands = Pick<VerifyOptions, "asked" | "level" | "witnesses" | "isKnownViewer">;
+
+export interface ExportPage<Facts = ExportFacts> {
   /** JSON, for `ExportCheck` or an auditor's file. */
   readonly page: string;
   /** They are proven only when the last page has arrived. */
@@ -83,7 +101,7 @@ export interface ExportPage {
   /** How far the export has come, in ms since 1970. */
   readonly time: number | undefined;
   /** Only the last page has these. */
-  readonly facts: ExportFacts | undefined;
+  readonly facts: Facts | undefined;
 }
 
 /**
@@ -149,21 +167,59 @@ export class Proofs {
    * @example
    * for await (const { page, facts } of proofs.pages({ since, until })) save(page);
    */
-  async *pages({ since, until, prefix, endpoint, ...options }: ExportOptions): AsyncGenerator<ExportPage, void> {
+  async *pages({ since, until, ...options }: ExportOptions): AsyncGenerator<ExportPage, void> {
     const sinceMs = timeOf(since);
     const untilMs = timeOf(until);
     if (sinceMs >= untilMs) throw malformed('"since" must be before "until"');
+    const query = { since: since.toISOString(), until: until.toISOString() };
+    for await (const each of this.#checked(new ExportCheck(this.#trust), query, options)) {
+      if (each.facts && (each.facts.since !== sinceMs || each.facts.until !== untilMs)) throw otherQuestion("period");
+      yield each;
+    }
+  }
+
+  /**
+   * Gets and checks the proof of all values at a time. The service records in its ledger that none
+   * is missing. The `changes` of each page are those that wrote its values.
+   * @example
+   * for await (const { page } of proofs.state({ at: new Date("2025-12-31T23:59:59.999Z") })) save(page);
+   */
+  async *state({ at, ...options }: StateOptions): AsyncGenerator<ExportPage<StateFacts>, void> {
+    const atMs = timeOf(at);
+    for await (const each of this.#checked(new StateCheck(this.#trust), { at: at.toISOString() }, options)) {
+      if (each.facts && each.facts.at !== atMs) throw otherQuestion("time");
+      yield each;
+    }
+  }
+
+  /**
+   * Gets and checks the proof of every user's roles and credentials before `until`. In an auditor's
+   * file, these pages follow the line `CALLERS_LINE`. The client needs the right to read the users
+   * under `/node/maps`.
+   */
+  async *callers(options: Omit<ExportOptions, "since" | "prefix" | "endpoint">): AsyncGenerator<ExportPage, void> {
+    const endpoint = mapPath(USERS_MAP, "changes?prefix64", new Uint8Array());
+    for await (const each of this.pages({ ...options, since: new Date(0), endpoint })) {
+      if (each.facts && (each.facts.map !== USERS_MAP || each.facts.prefix.length > 0)) throw otherQuestion("map");
+      yield each;
+    }
+  }
+
+  async *#checked<Facts extends ExportFacts | StateFacts>(
+    check: Pick<ExportCheck, "add" | "cursor" | "time"> & { end(): Promise<Facts> },
+    question: Readonly<Record<string, string>>,
+    { prefix, endpoint, record, ...options }: Omit<ExportOptions, "since" | "until">,
+  ): AsyncGenerator<ExportPage<Facts>, void> {
     const path = endpointPath(endpoint ?? "/changes");
-    const query = { since: since.toISOString(), until: until.toISOString(), prefix };
-    const check = new ExportCheck(this.#trust);
     for (let cursor: string | undefined; ; ) {
-      const page = writeJson(await askProof(this.#client, path, { ...options, query: { ...query, cursor } }));
+      const query = { ...question, prefix, cursor };
+      const page = writeJson(await askProof(this.#client, path, { ...options, query }, record));
       const changes = await check.add(page).catch(refuse);
       if (check.cursor === null) {
         const facts = await check.end().catch(refuse);
-        if (facts.since !== sinceMs || facts.until !== untilMs) throw otherQuestion("period");
         if (endpoint === undefined && !isRecords(facts.map, facts.prefix, prefix ?? "")) throw otherQuestion("prefix");
         if (prefix && facts.prefix.length === 0) throw malformed(`${endpoint} ignores the parameter "prefix"`);
+        if (record === true && facts.statement === undefined) throw notRecorded();
         yield { page, changes, time: check.time, facts };
         return;
       }
@@ -180,13 +236,17 @@ export class Proofs {
    * @example
    * const verdict = await proofs.verify(await readFile("audit.html"));
    */
-  async verify(file: Uint8Array | string, options: ConfirmOptions = {}): Promise<Verdict<"proof" | "audit-file">> {
-    const kinds = ["proof", "audit-file"] as const;
+  async verify(
+    file: Uint8Array | string,
+    { asked, level, witnesses, isKnownViewer, ...options }: ConfirmOptions & Demands = {},
+  ): Promise<Verdict<ProofKind>> {
+    const kinds = ["proof", "audit-file", "state-file"] as const;
+    const demands = { kinds, asked, level, witnesses, isKnownViewer };
     const part = await anchoredPart(file).catch(unlessRefusal);
-    if (part === undefined || anchorOf(part) === undefined) return verify(file, { ...this.#trust, kinds });
-    let verdict: Verdict<"proof" | "audit-file"> | undefined;
+    if (part === undefined || anchorOf(part) === undefined) return verify(file, { ...this.#trust, ...demands });
+    let verdict: Verdict<ProofKind> | undefined;
     const check = async (history: ProofOptions) => {
-      verdict = await verify(file, { ...history, kinds });
+      verdict = await verify(file, { ...history, ...demands });
       return verdict;
     };
     return this.confirm(part, check, options).catch((error: unknown) => {

@@ -6,10 +6,12 @@ import {
   type PeriodAnswer,
   type ProvenChange,
   type Reference,
+  USERS_MAP,
 } from "@sealane/verify/parts";
-import { base64, equalBytes, errorCode, formatTxId } from "@sealane/wire";
+import { equalBytes, errorCode, formatTxId } from "@sealane/wire";
 import { ClientError, type ClientErrorCode } from "./errors.js";
 import type { At, Subject, VerifiedProof } from "./evidence-types.js";
+import { mapPath } from "./past.js";
 
 /** The role `auditor` of an audit log may ask these, and is no inspector. */
 const AUDIT_ENDPOINTS = new Map([
@@ -35,14 +37,15 @@ interface Page {
   readonly facts: PeriodAnswer | undefined;
 }
 
-/** @param given - The endpoint that the user has named. */
-export function serviceReference(given: string | undefined, asking: Asking): Reference {
-  const otherQuestion = { reason: `the endpoint ${given} is about another map or key than the file` };
+/** @param named - The endpoint that the user has named. It is not for the callers in a file. */
+export function serviceReference(named: string | undefined, asking: Asking): Reference {
+  const endpointFor = (map: string): string | undefined => (map === USERS_MAP ? undefined : named);
+  const otherQuestion = { reason: `the endpoint ${named} is about another map or key than the file` };
   return {
     type: "service",
 
     async key({ map, key, at }) {
-      const subject = { endpoint: given ?? mapPath(map, "history?key64", key) };
+      const subject = { endpoint: endpointFor(map) ?? mapPath(map, "history?key64", key) };
       try {
         const { facts } = await asking
           .proof(subject, "time" in at ? new Date(at.time) : formatTxId(at.txId))
@@ -60,6 +63,7 @@ export function serviceReference(given: string | undefined, asking: Asking): Ref
 
     async period({ map, prefix, since, until }, onChanges) {
       const period = { since: new Date(since), until: new Date(until) };
+      const given = endpointFor(map);
       const ofAudit = prefix.length === 0 ? AUDIT_ENDPOINTS.get(map) : undefined;
       const shown = contentOf(prefix);
       const ways = [
@@ -89,10 +93,6 @@ export function serviceReference(given: string | undefined, asking: Asking): Ref
       return refusal;
     },
   };
-}
-
-function mapPath(map: string, question: string, bytes: Uint8Array): string {
-  return `/node/maps/${encodeURIComponent(map)}/${question}=${encodeURIComponent(base64(bytes))}`;
 }
 
 function noAnswer(error: unknown): NoAnswer {

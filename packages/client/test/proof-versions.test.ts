@@ -14,3 +14,9 @@ test("a node that refuses version 2 is asked for its own format", async () => {
   const { verdict, facts } = await getProof({ call }, "k", trust);
   expect([asked, verdict.result, facts.recoveries]).toEqual([["2", undefined], "proven", undefined]);
 });
+
+test("a proof without a statement is no answer to `record`", async () => {
+  const proof = new StampedLedger().write({ records: { k: "1" } }).proof("records", "k");
+  const asking = getProof({ call: async () => JSON.parse(proof) }, "k", { ...trust, record: true });
+  await expect(asking).rejects.toMatchObject({ code: "bad-answer", message: expect.stringMatching(/not recorded/) });
+});
