@@ -152,20 +152,23 @@ export class Audit {
 
   /**
    * Yields the text of an auditor's file with all events that reached the ledger in a period.
-   * @param period - It ends before `until`. Default: from the first event until now.
+   * @param period - It ends before `until`. Default: from the first event until now. With `record`,
+   * the service writes into its ledger that no event is missing, so that witnesses can sign that.
    * @example
    * await writeFile("audit.html", audit.export({ since: new Date("2026-01-01") }));
    */
-  async *export(period: { readonly since?: Date; readonly until?: Date } = {}): AsyncGenerator<string, void> {
+  async *export(
+    period: { readonly since?: Date; readonly until?: Date; readonly record?: boolean } = {},
+  ): AsyncGenerator<string, void> {
     const { name, query } = this.#log;
     const now = await this.#now();
-    const { since = new Date(0), until = now } = period;
+    const { since = new Date(0), until = now, record } = period;
     const { signal } = this.#stop;
     yield auditFileStart(this.#options.serviceCertificate);
     yield auditFilePage(JSON.stringify({ format: EVENTS_FORMAT, log: name }));
-    for await (const page of erasures(this.#proofs, name, { since, until: now, signal }, new Set()))
+    for await (const page of erasures(this.#proofs, name, { since, until: now, signal, record }, new Set()))
       yield auditFilePage(page);
-    for await (const each of compare(this.#proofs, query, name, { since, until, signal }))
+    for await (const each of compare(this.#proofs, query, name, { since, until, signal, record }))
       yield auditFilePage("page" in each ? each.page : JSON.stringify(each.found ?? {}));
     yield auditFileEnd();
   }

@@ -20,6 +20,7 @@ export interface Period {
   readonly since: Date;
   readonly until: Date;
   readonly signal: AbortSignal;
+  readonly record?: boolean | undefined;
 }
 
 interface Row {

@@ -51,7 +51,10 @@ test("the auditor's file shows each committed change and event", async () => {
   ]);
   expect(rows[5]?.caller).toBe("web");
   expect([html.includes("12345678901234567890"), html.includes('secret\\"')]).toEqual([true, false]);
-  expect(describeExport(facts)).toMatchObject({ title: "The period is complete: 7 events", isWhole: true });
+  expect(describeExport(facts)).toMatchObject({
+    title: "The period is complete: 7 events (asserted by the operators)",
+    isWhole: true,
+  });
 });
 
 test("an event that is left out, changed, added or emptied spoils the file", async () => {
@@ -111,7 +114,12 @@ test("an erased person is gone, and the file says so, also for an earlier period
   expect(JSON.stringify((await database.query("select * from sealane_audit.events")).rows)).not.toMatch(/zoë|192\.0/);
   const { events, facts } = await read(await fileOf(audit, { until }));
   expect(events.map((each) => each.what ?? each).join()).toBe("watch,erased,insert,erased,truncate,erased,start");
-  expect(describeExport(facts)).toMatchObject({ title: "The period is complete: 7 events, 3 erased", isWhole: true });
+  expect(describeExport(facts)).toMatchObject({
+    title: "The period is complete: 7 events, 3 erased (asserted by the operators)",
+    isWhole: true,
+  });
+  const recorded = await read(await fileOf(audit, { until, record: true }));
+  expect(describeExport(recorded.facts)).toMatchObject({ level: "recorded", isWhole: true });
 });
 
 test("the check finds rows that were changed, removed or added, and a trigger that is off", async () => {
