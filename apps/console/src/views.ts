@@ -128,6 +128,8 @@ export interface Evidence {
   readonly content: string;
   readonly title: string;
   readonly isWhole: boolean;
+  /** Whom the reader still has to trust (docs/auditor.md). */
+  readonly level?: "unconfirmed" | "asserted" | "recorded" | "witnessed";
   readonly fields: readonly { readonly label: string; readonly text: string }[];
   readonly parts: readonly { readonly isLimit: boolean; readonly text: string }[];
 }

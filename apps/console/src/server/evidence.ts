@@ -15,10 +15,6 @@ import type { Question } from "./server.js";
 const FILE_MIB_MAX = 64;
 const FIELD_CHARS_MAX = 300;
 const OTHER_QUESTION = "a node sent the proof for another map or key. Tell the operators of the service";
-const OTHER_VIEWER = {
-  isLimit: true,
-  text: "The page in this file is from no known release. Do not trust what a browser shows of it.",
-};
 
 export async function proofFile(link: Link, question: Question): Promise<views.Evidence> {
   const { fields, signal } = question;
@@ -33,19 +29,19 @@ export async function proofFile(link: Link, question: Question): Promise<views.E
 
 /** Checks a file of any age against the service, with the rights of the console's user. */
 export async function keptFile(link: Link, { fields, signal }: Question): Promise<views.Answers["kept"]> {
-  const verdict = await proofsOf(link).verify(Buffer.from(fields.file ?? "", "base64"), { signal });
+  const file = Buffer.from(fields.file ?? "", "base64");
+  const verdict = await proofsOf(link).verify(file, { signal, isKnownViewer: isOwnViewer });
   if (verdict.error !== undefined) throw new ConsoleError("bad-question", `${verdict.title}: ${verdict.reason}`);
-  const { parts, ...rest } = shown(verdict);
-  const isOwn = verdict.kind === "proof" || isOwnViewer(verdict.viewer);
-  return { ...rest, isWhole: rest.isWhole && isOwn, parts: isOwn ? parts : [...parts, OTHER_VIEWER] };
+  return shown(verdict);
 }
 
 function shown(
-  verdict: Pick<VerifiedProof["verdict"], "title" | "result" | "parts" | "fields">,
+  verdict: Pick<VerifiedProof["verdict"], "title" | "result" | "level" | "parts" | "fields">,
 ): views.Answers["kept"] {
   return {
     title: verdict.title,
     isWhole: verdict.result === "proven",
+    level: verdict.level,
     parts: verdict.parts,
     fields: verdict.fields.map(({ label, text }) => ({
       label,

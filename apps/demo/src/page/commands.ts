@@ -100,7 +100,7 @@ export function auditorCommands(target: CommandTarget, key: string, txId: string
       `${SEALANE} proof get --at ${txId}`,
       serviceFlags(target),
       `-- ${shellWord(key)} > /tmp/proof.json &&`,
-      `${SEALANE} proof verify /tmp/proof.json --service-cert ${certificate}`,
+      `${SEALANE} verify /tmp/proof.json --service-cert ${certificate}`,
     ),
     typescript: inClient(
       target,

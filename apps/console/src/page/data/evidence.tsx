@@ -24,9 +24,7 @@ export function EvidenceView({
         {answer !== undefined && (
           <div class="card evidence">
             <p>
-              <span class={answer.isWhole ? "tag good" : "tag warn"}>
-                {answer.isWhole ? "Verified" : "Verified, with limits"}
-              </span>
+              <Tag {...answer} />
               <strong>{answer.title}</strong>
             </p>
             <dl class="fields">
@@ -47,7 +45,7 @@ export function EvidenceView({
             {answer.fileName !== undefined && (
               <p class="muted">
                 Anyone with the service certificate can check the download:{" "}
-                <code>sealane proof verify {answer.fileName}</code>
+                <code>sealane verify {answer.fileName}</code>
               </p>
             )}
           </div>
@@ -55,6 +53,13 @@ export function EvidenceView({
       </div>
     </>
   );
+}
+
+/** Green says that the ledger has every part. The operators' word alone is not enough for that. */
+function Tag({ isWhole, level }: Answers["kept"]) {
+  if (!isWhole) return <span class="tag warn">Verified, with limits</span>;
+  if (level === "recorded" || level === "witnessed") return <span class="tag good">Verified</span>;
+  return <span class="tag warn">Verified, on the operators' word</span>;
 }
 
 function download({ fileName, content }: Evidence): void {

@@ -5,7 +5,7 @@ import { Field } from "../parts.js";
 import { EvidenceView } from "./evidence.js";
 
 const FILE_MIB_MAX = 64;
-const TOO_LARGE = `This file has over ${FILE_MIB_MAX} MiB. Check it with \`sealane proof verify --with\`.`;
+const TOO_LARGE = `This file has over ${FILE_MIB_MAX} MiB. Check it with \`sealane verify --with\`.`;
 const UNREADABLE = "The browser cannot read this file. Choose it again.";
 
 export function KeptFile() {
