@@ -37,6 +37,7 @@ import { addSim } from "./commands/sim.js";
 import { addStart } from "./commands/start.js";
 import { addStatus } from "./commands/status.js";
 import { addUser } from "./commands/user.js";
+import { addVerify } from "./commands/verify.js";
 import { addVotes } from "./commands/vote.js";
 import { addWitness } from "./commands/witness.js";
 import { addDeprecated } from "./deprecated/commands.js";
@@ -49,7 +50,7 @@ import { applySettings } from "./settings.js";
 const COMMANDS: readonly (readonly [heading: string, additions: readonly ((program: Command, io: Io) => void)[]])[] = [
   ["Run nodes:", [addFound, addStart, addJoin, addStatus, addConsole, addRecover, addConfig]],
   ["Write and read records:", [addPut, addGet, addList, addDelete, addAppend, addHistory]],
-  ["Prove what was written:", [addProof, addReceipt, addLedger, addCheckpoint, addWitness, addQuote]],
+  ["Prove what was written:", [addVerify, addProof, addReceipt, addLedger, addCheckpoint, addWitness, addQuote]],
   ["Keep a copy:", [addBackup, addRestore]],
   ["Write your own application:", [addInit, addDev, addCall, addSim]],
   ["Decide as a member:", [addVotes, addMember, addBallot, addUser, addAttestation]],

@@ -23,6 +23,11 @@ export function until(text: string): Date {
   return read(text, DAY_MS, EXPECTED);
 }
 
+/** A time, or the last millisecond of a day. */
+export function instant(text: string): Date {
+  return read(text, DAY_MS - 1, EXPECTED);
+}
+
 /** A time, the last millisecond of a day, or the id of a transaction. */
 export function moment(text: string): Date | string {
   if (/^\d+\.\d+$/.test(text)) return formatTxId(txId(text));

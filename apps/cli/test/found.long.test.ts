@@ -1,7 +1,7 @@
 /** `sealane found`, and real nodes that start from what it has made. */
 
 import type { ChildProcess } from "node:child_process";
-import { X509Certificate } from "node:crypto";
+import { createHash, X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { cp, mkdir, readdir, readFile, rm, stat } from "node:fs/promises";
 import type { AddressInfo } from "node:net";
@@ -78,6 +78,11 @@ test.runIf(process.platform === "linux")(
     expect(made).toMatchObject({ code: 0, stderr: "", stdout: await readFile(at("s/README.txt"), "utf8") });
     expect(await ports.release()).toBe(0);
     expect(await curveOf(at("s/service.pem"))).toBe("prime256v1");
+    const spki = new X509Certificate(await readFile(at("s/service.pem"))).publicKey.export({
+      type: "spki",
+      format: "der",
+    });
+    expect(made.stdout).toContain(`\nfingerprint: ${createHash("sha256").update(spki).digest("hex")}\n`);
     const key = (name: string, kind: string) => at(`s/members/${name}/${kind}.pem`);
     for (const path of [at("s"), key("bob", "signing"), key("bob", "encryption"), at("s/user.key")])
       expect((await stat(path)).mode & 0o77).toBe(0);

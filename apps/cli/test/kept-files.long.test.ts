@@ -79,7 +79,11 @@ test("after a new key, a node or a ledger confirms a true file whole, and refuse
   const { url, stop } = await startConsole({ urls: [apiUrl], credentials: () => ({ serviceCertificate }) });
   onTestFinished(stop);
   const kept = async (name) => askConsole(url, "kept", { file: await readFile(at(name), "base64") });
-  expect((await kept("prefix")).answer).toMatchObject({ isWhole: true, title: "The period is complete: 2 changes" });
+  expect((await kept("prefix")).answer).toMatchObject({
+    isWhole: true,
+    level: "asserted",
+    title: expect.stringMatching(/^The period is complete: 2 changes/),
+  });
   expect((await kept("false-prefix")).problem).toMatch(/shows 2 of the 3 changes/);
   expect((await kept("node0/service.pem")).problem).toMatch(/not a receipt, a proof/);
 
@@ -113,13 +117,14 @@ test("a restore is named, and its ledger and backup give proofs without a servic
   });
   expect(await verdictOf(at("present"), ...before)).toMatchObject({
     ...unsigned,
+    ...{ code: 1, ok: false, level: "unconfirmed" },
     err: expect.stringMatching(/--with/),
     basis: "none",
   });
   await writeFile(at("edited"), (await readFile(at("linked"), "utf8")).replace('"is":"1"', '"is":"9"'));
   expect(await command(["proof", "verify", at("edited"), ...before])).toEqual(fails(/false-proof/));
   const exported = await command(["proof", "export", ...EVER, "--out", at("all"), ...offline(at("backup"), before)]);
-  expect([exported.code, exported.out[0]]).toEqual([1, "The period may not be complete: 2 changes"]);
+  expect([exported.code, exported.out[0]]).toEqual([1, "The period may not be complete: 2 changes (unconfirmed)"]);
   const withBackup = ["--with", at("backup"), ...secrets];
   expect(await verdictOf(at("all"), ...before, ...withBackup)).toMatchObject({ confirmedBy: "ledger", changes: 2 });
 
@@ -136,7 +141,9 @@ test("a restore is named, and its ledger and backup give proofs without a servic
 
   const spanning = await command(["proof", "export", ...EVER, "--out", at("spanning"), ...service]);
   expect(spanning).toMatchObject({ code: 1, err: expect.stringMatching(/a restore may have lost changes/) });
-  expect(spanning.out[0]).toBe("The period may lack changes that a recovery has lost: 3 changes");
+  expect(spanning.out[0]).toBe(
+    "The period may lack changes that a recovery has lost: 3 changes (asserted by the operators)",
+  );
   const { recoveries } = await verdictOf(at("spanning"), ...trust);
   expect(recoveries).toMatchObject([{ basis: "ledger" }]);
   expect([new Date(recoveries[0].from) < lostAt, new Date(recoveries[0].to) > lostAt]).toEqual([true, true]);
@@ -153,7 +160,7 @@ test("a restore is named, and its ledger and backup give proofs without a servic
   await rm(at("secrets.json"));
   await secretsOf(at, at("restored"));
   await ok("proof", "get", "k", "--at", lostAt.toISOString(), "--out", at("across"), ...offline(at("restored"), trust));
-  expect(await verdictOf(at("across"), ...trust)).toMatchObject({ ...unsigned, recoveries });
+  expect(await verdictOf(at("across"), ...trust)).toMatchObject({ ...unsigned, code: 1, recoveries });
   await ok("proof", "get", "k", "--at", txId, "--out", at("early"), ...offline(at("restored"), trust));
   const hiding = { ...JSON.parse(await readFile(at("across"), "utf8")), recoveries: { shown: [], hashes: [] } };
   expect((await verify(JSON.stringify(hiding), { serviceCertificate: restored.serviceCertificate })).result).toBe(

@@ -166,7 +166,7 @@ test("an auditor's file fails if a row is left out, changed or added, and under 
   expect(await command(exporting("none.html", "--from", "9999-01-01"))).toEqual(fails(/--from is in the future/));
 
   const listed = await ok("proof", "verify", at("audit.html"), "--list", ...trust);
-  expect(listed[0]).toBe("The period is complete: 4 changes");
+  expect(listed[0]).toBe("The period is complete: 4 changes (asserted by the operators)");
   expect(listed.slice(-4).map((line) => line.split("  ").at(-1))).toEqual([
     '"a/1" = 111',
     '"b/</script>" = 222',
@@ -197,7 +197,7 @@ test("an auditor's file fails if a row is left out, changed or added, and under 
   ])
     expect(await verify(text, "--list")).toEqual(fails(/the auditor's file is not valid/));
   expect(await verify(html.replaceAll("\n", "\r\n"))).toMatchObject({ code: 0, err: "" });
-  expect((await verify(html.replace("<title>", "<script>lie()</script><title>"))).err).toMatch(/not those of this/);
+  expect(await verify(html.replace("<title>", "<script>lie()</script><title>"))).toEqual(fails(/other-viewer/));
 
   // The file has the certificate of its maker, so the command must not trust that one.
   const other = await run(at("other"), "start", ...LISTEN);
@@ -216,7 +216,10 @@ test("a long export is made and checked under a small heap, and one that ends ea
   const exporting = (name: string) => ["proof", "export", ...EVER, "--out", at(name), ...service];
   for (const args of [exporting("audit.html"), ["proof", "verify", at("audit.html"), ...trust]]) {
     const { code, stdout, stderr } = await sealane(args, { env });
-    expect([code, stdout.split("\n")[0]], stderr).toEqual([0, "The period is complete: 6,000 changes"]);
+    expect([code, stdout.split("\n")[0]], stderr).toEqual([
+      0,
+      "The period is complete: 6,000 changes (asserted by the operators)",
+    ]);
   }
 
   const names = async () => (await readdir(at("."))).sort();

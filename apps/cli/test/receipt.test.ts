@@ -103,6 +103,7 @@ test("a receipt with claims verifies in both forms", async () => {
     const json = await command("receipt", "verify", file, ...service, "--json");
     const facts = JSON.parse(json.out[0] ?? "");
     expect(facts).toMatchObject({
+      ...{ ok: true, level: "recorded" },
       transactionId: { view: 2, seqno: 2 },
       claimsDigest: hex(suite.sha256(utf8(CLAIMS))),
     });
@@ -121,7 +122,9 @@ test("the receipt of a signature transaction needs no secrets", async () => {
   expect(code).toBe(0);
   await writeFile(join(dir, "signature"), out.join("\n"));
   const verified = await command("receipt", "verify", join(dir, "signature"), ...service);
-  expect(verified.out[0]).toMatch(/^receipt ok: the service signed a ledger with this leaf or root/);
+  expect(verified).toMatchObject({ code: 0, err: expect.stringContaining("`sealane verify`") });
+  expect(verified.out[0]).toMatch(/^receipt not confirmed: it has a signature over the bare digest/);
+  expect((await command("verify", join(dir, "signature"), ...service)).code).toBe(1);
 });
 
 test("a receipt needs a committed transaction", async () => {

@@ -73,7 +73,9 @@ const COMMANDS = [
   "ledger show",
   "ledger archive",
   "ledger recover-secrets",
+  "verify",
   "proof get",
+  "proof state",
   "proof export",
   "proof file",
   "proof verify",
@@ -146,7 +148,7 @@ test.each([
   [["proof", "get", "--endpoint", "https://127.0.0.1/k/history"]],
   [["proof", "get", "k", "--force"]],
   [["proof", "export", "--from", "2025-02-01", "--to", "2025-01-31", "--out", "o"]],
-  [["proof", "verify", "p", "--policy", "policy.txt"]],
+  [["proof", "verify", "p", "--checkpoints", "log"]],
   [["proof", "verify", "p", "--max-age", "1h"]],
 ])("%j is wrong usage", async (words) => {
   const service = ["history", "member", "ballot", "get", "proof"].includes(words[0] ?? "")

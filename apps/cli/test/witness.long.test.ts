@@ -176,8 +176,8 @@ test("three copied nodes: a kept root, --contains and a witness each catch the f
     writes: number,
   ): Promise<void> {
     for (let count = 0; count < writes; count++) await client.put("k", `${name} ${count}`);
-    await ok("proof", "get", "k", "--out", at(`${name}.json`), ...service);
-    await ok("proof", "export", "--from", "2020-01-01", "--out", at(`${name}.html`), ...service);
+    await ok("proof", "get", "k", "--record", "--out", at(`${name}.json`), ...service);
+    await ok("proof", "export", "--from", "2020-01-01", "--record", "--out", at(`${name}.html`), ...service);
     const noted = async () => JSON.parse(await readFile(join(dataDir, "state.json"), "utf8")).commitSeqno;
     await expect.poll(noted).toBeGreaterThanOrEqual((await auditor().check()).txId.seqno);
   }
@@ -219,7 +219,7 @@ test("three copied nodes: a kept root, --contains and a witness each catch the f
     const { out } = await verify("paid", "real-log");
     expect(JSON.parse(out.join())).toMatchObject({ ok: true, cosignatures: [{ witness: "w" }] });
     const short = await command(["checkpoint", "prove", at("real-log"), at(`paid.${form}`), ...trust]);
-    expect(short).toEqual(fails(/proof verify --policy/));
+    expect(short).toEqual(fails(/sealane verify --policy/));
   }
 });
 
@@ -312,15 +312,15 @@ test("the commands of docs/witnesses.md work", async () => {
   const { at, save, node } = await newWorld();
   const { put, service } = await node("node0");
   await put("receipt");
-  await ok("proof", "get", "key", "--out", at("proof.json"), ...service);
   let page = await readFile(new URL("../../../docs/witnesses.md", import.meta.url), "utf8");
+  page = page.replace("--every 1m", "--every 1s");
   const block = (index: number): string => [...page.matchAll(/```\w+\n(.*?)```/gs)][index]?.[1] ?? "";
   const shell = (index: number) => {
     // With `exec`, the test can end a command that the page leaves in the background.
     const script = block(index)
       .replace(/^(.*) &\n$/, "exec $1")
       .replaceAll("sealane ", '"$0" "$1" ');
-    const env = { PATH: process.env.PATH, SEALANE_LISTEN: "127.0.0.1:0" };
+    const env = { PATH: process.env.PATH, SEALANE_LISTEN: "127.0.0.1:0", SEALANE_URL: service[1] };
     return kept(spawn("sh", ["-ec", script, process.execPath, MAIN], { cwd: at(), env }));
   };
   const printed = async ({ line }: ReturnType<typeof kept>, start: string): Promise<string[]> => {

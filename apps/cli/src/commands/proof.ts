@@ -1,26 +1,19 @@
 /** `sealane proof`: proves what was written, by whom and when. */
-import { existsSync, statSync } from "node:fs";
-import { type Command, Option } from "commander";
+import type { Command } from "commander";
 import { usageError } from "../cli-error.js";
-import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import type { ExportFlags } from "../proof/export.js";
+import type { FileFlags } from "../proof/file.js";
 import type { GetProofFlags } from "../proof/get.js";
 import { addLedgerOptions, ledgerFlagsOf } from "../proof/ledger-options.js";
-import type { VerifyProofFlags } from "../proof/verify.js";
-import { since, until } from "../times.js";
+import { addRecordOptions, recordFlagsOf } from "../proof/record-options.js";
+import type { StateFlags } from "../proof/state.js";
+import { instant, since, until } from "../times.js";
 import { recordKey } from "../values.js";
-import { AGE_S_MAX } from "./checkpoint.js";
-import { addCommand, onDemand } from "./command.js";
-import { addressIn } from "./receipt.js";
-import {
-  addCredentialOptions,
-  addUserOptions,
-  attestedOption,
-  serviceCertOption,
-  timeoutOption,
-} from "./service-options.js";
+import { addCommand } from "./command.js";
+import { addUserOptions, serviceCertOption } from "./service-options.js";
 import { addSubject, atOption, endpointPath, subjectOf } from "./subject.js";
+import { addCheckOptions, checkFlagsOf } from "./verify.js";
 
 const FORCE = "replace the file of --out if it exists";
 const example = (...lines: readonly string[]) => lines.map((line) => `proof ${line} --service-cert service.pem`);
@@ -29,7 +22,7 @@ export function addProof(program: Command, io: Io): void {
   const proof = addCommand(program, "proof", {
     summary: "prove what was written, by whom and when",
     description:
-      "Prove a value, all changes of a period, or a file. To verify a proof, you need only the service certificate.",
+      "Prove a value, all changes of a period, all values at a date, or a file. `sealane verify` checks each of them.",
     example: example("get ship-1 --out proof.json", "verify proof.json"),
   });
 
@@ -46,13 +39,16 @@ export function addProof(program: Command, io: Io): void {
     .addOption(atOption("prove the value that it had then (default: now)"))
     .option("--out <file>", "write the proof to this new file, and print what it shows")
     .option("--force", FORCE);
-  addLedgerOptions(addUserOptions(get)).action(async (key: string | undefined, flags: GetProofFlags) => {
-    const ledger = ledgerFlagsOf(get);
-    const subject = subjectOf(key, flags);
-    if (flags.force === true && flags.out === undefined) throw usageError("--force needs --out");
-    const { getProof } = await import("../proof/get.js");
-    await getProof(io, subject, flags, ledger);
-  });
+  addLedgerOptions(addUserOptions(addRecordOptions(get))).action(
+    async (key: string | undefined, flags: GetProofFlags) => {
+      const ledger = ledgerFlagsOf(get);
+      const subject = subjectOf(key, flags);
+      if (flags.force === true && flags.out === undefined) throw usageError("--force needs --out");
+      const more = recordFlagsOf(get);
+      const { getProof } = await import("../proof/get.js");
+      await getProof(io, subject, flags, more, ledger);
+    },
+  );
 
   const exported = addCommand(proof, "export", {
     summary: "write all changes of a period to one file for an auditor",
@@ -68,12 +64,38 @@ export function addProof(program: Command, io: Io): void {
     .requiredOption("--out <file>", "a new file, such as audit.html")
     .option("--force", FORCE)
     .option("--json", "print the result as one JSON line");
-  addLedgerOptions(addUserOptions(exported)).action(async (flags: ExportFlags) => {
+  addLedgerOptions(addUserOptions(addRecordOptions(exported))).action(async (flags: ExportFlags) => {
     const ledger = ledgerFlagsOf(exported);
     if (flags.to !== undefined && flags.to <= flags.from) throw usageError("--from must be before --to");
+    const more = recordFlagsOf(exported);
     const { exportPeriod } = await import("../proof/export.js");
-    await exportPeriod(io, flags, ledger);
+    await exportPeriod(io, flags, more, ledger);
   });
+
+  const state = addCommand(proof, "state", {
+    summary: "write all values at a date to one file for an auditor",
+    description:
+      "Write all values at a date, with their proofs, to one file. The service records in its ledger that none is missing. " +
+      "The file opens in a browser without a network, and checks itself.",
+    example: example("state --at 2025-12-31 --prefix balance/ --out balances.html"),
+  })
+    .option(
+      "--at <time>",
+      "a time with its zone, or the end of a day in UTC, such as 2025-12-31 (default: now)",
+      instant,
+    )
+    .option("--prefix <text>", "only keys that begin with this text")
+    .option("--endpoint <path>", "a changes endpoint of your application, such as /consents/changes", endpointPath)
+    .requiredOption("--out <file>", "a new file, such as balances.html")
+    .option("--force", FORCE)
+    .option("--json", "print the result as one JSON line");
+  addUserOptions(addRecordOptions(state, "changes nothing, because a state is always recorded")).action(
+    async (flags: StateFlags) => {
+      const more = recordFlagsOf(state);
+      const { exportState } = await import("../proof/state.js");
+      await exportState(io, flags, more);
+    },
+  );
 
   const file = addCommand(proof, "file", {
     summary: "record the digest of a file, and get its proof",
@@ -85,48 +107,24 @@ export function addProof(program: Command, io: Io): void {
     .argument("<file>", "the file; it stays on this machine")
     .option("--key <key>", 'the record to write (default: "file/" and the digest)', recordKey)
     .option("--out <file>", 'a new file for the proof (default: the name of the file and ".proof.json")');
-  addUserOptions(file).action(onDemand(io, async () => (await import("../proof/file.js")).proveFile));
+  addUserOptions(addRecordOptions(file)).action(async (path: string, flags: FileFlags) => {
+    const more = recordFlagsOf(file);
+    const { proveFile } = await import("../proof/file.js");
+    await proveFile(io, path, flags, more);
+  });
 
   const verify = addCommand(proof, "verify", {
     summary: "verify a proof or an auditor's file",
     description:
-      "Verify a proof or an auditor's file without a node, and print what it shows. The exit code is 0 only if the current key of " +
-      "the service has signed or confirmed it, and if a period is complete.",
+      "Verify a proof or an auditor's file, and print what it shows. For some files with limits, the exit code is 0 as in " +
+      "release 0.3.0. Prefer `sealane verify`, which exits with 0 only if every part is proven.",
     example: example("verify proof.json", "verify audit.html --list"),
   })
     .argument("<proof>", "the proof, or the file of `sealane proof export`")
-    .addOption(serviceCertOption("the current certificate of the service (PEM)").makeOptionMandatory())
-    .option("--file <file>", "check that this is the file that `sealane proof file` has recorded")
-    .option("--list", "also print each change in an auditor's file")
-    .option(
-      "--with <source>",
-      "check a proof of any age with the current certificate, using a node's https address, a ledger directory, a consistency receipt or a chain of identities",
-    )
-    .option("--secrets <file>", "with a ledger: its secrets, to confirm that no change is missing")
-    .option("--endpoint <path>", "with a node: the endpoint of your application that gave the file", endpointPath);
-  addCredentialOptions(verify)
-    .addOption(attestedOption())
-    .addOption(timeoutOption("with a node: give up after this time"))
-    .option("--policy <file>", "demand that a quorum of these witnesses has seen the history")
-    .option("--checkpoints <place>", "with --policy: what `sealane checkpoint publish` has written, or its web address")
-    .addOption(
-      new Option("--max-age <duration>", "with --policy: the quorum must have signed within this time").argParser(
-        duration(1, AGE_S_MAX, "s"),
-      ),
-    )
-    .option("--json", "print the result as one JSON line, and one more for each change with --list")
-    .action(async (path: string, flags: VerifyProofFlags) => {
-      if ((flags.policy === undefined) !== (flags.checkpoints === undefined))
-        throw usageError("--policy and --checkpoints need each other");
-      if (flags.maxAge !== undefined && flags.policy === undefined) throw usageError("--max-age needs --policy");
-      const url = flags.with === undefined ? undefined : addressIn(flags.with);
-      const isTyped = (name: string): boolean => verify.getOptionValueSource(name) === "cli";
-      const isFile = (name: string): boolean => existsSync(name) && statSync(name).isFile();
-      if (isTyped("secrets") && (flags.with === undefined || url !== undefined || isFile(flags.with)))
-        throw usageError("--secrets needs --with and a ledger");
-      if (url === undefined && ["endpoint", "clientCert", "clientKey", "userApiKey", "userToken"].some(isTyped))
-        throw usageError("--endpoint and the credentials of a user need --with and a node's address");
-      const { verifyProofFile } = await import("../proof/verify.js");
-      await verifyProofFile(io, path, flags.with === undefined ? flags : { ...flags, url });
-    });
+    .addOption(serviceCertOption("the current certificate of the service (PEM)").makeOptionMandatory());
+  addCheckOptions(verify).action(async (path: string) => {
+    const flags = checkFlagsOf(verify);
+    const { verifyProofFile } = await import("../proof/verify.js");
+    await verifyProofFile(io, path, flags);
+  });
 }

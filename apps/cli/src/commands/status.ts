@@ -26,7 +26,7 @@ export function addStatus(program: Command, io: Io): void {
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
       "nodes that ask to join.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
-  }).option("--json", 'print {"node": …, "network": …, "upgrade": …, "past": …} as one JSON line');
+  }).option("--json", 'print {"node": …, "network": …, "upgrade": …, "past": …, "fingerprint": …} as one JSON line');
   addServiceOptions(command).action(async (options: ServiceOptions) => {
     const { networkWithJoiners } = await import("../joining-nodes.js");
     const { node, network, upgrade, past, pem } = await withService(options, async (client, service) => {
@@ -35,11 +35,14 @@ export function addStatus(program: Command, io: Io): void {
       const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
       return { node, network, upgrade, past: await askPast(client, service, node), pem };
     });
-    const { endingCertificate, isCurrentService, NEW_SERVICE_KEY } = await import("@sealane/console/wording");
+    const { endingCertificate, isCurrentService, NEW_SERVICE_KEY, serviceIdOf } = await import(
+      "@sealane/console/wording"
+    );
     const warning = isCurrentService(pem, network) ? endingCertificate(pem, Date.now()) : NEW_SERVICE_KEY;
     if (warning !== undefined) io.warnLine(`sealane: ${warning}.`);
-    if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade, past }));
-    else for (const line of statusLines(node, network, upgrade, past)) await io.printLine(line);
+    const fingerprint = serviceIdOf(network.serviceCertificate);
+    if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade, past, fingerprint }));
+    else for (const line of statusLines(node, network, upgrade, past, fingerprint)) await io.printLine(line);
   });
 }
 
@@ -63,6 +66,7 @@ export function statusLines(
   network: NetworkState,
   upgrade: UpgradeState | undefined,
   past?: PastState,
+  fingerprint?: string,
 ): string[] {
   const { reason, missing } = standingOf(node);
   const rows: [label: string, text: string | undefined][] = [
@@ -81,6 +85,7 @@ export function statusLines(
     ["formats", formatsText(upgrade)],
     ["migrations", migrationsText(upgrade)],
     ["members", `${network.members.length}`],
+    ["fingerprint", fingerprint],
     ["up", seconds(node.uptimeMs)],
   ];
   const releases = new Map(upgrade?.nodes.map(({ id, release }) => [id, release?.release ?? "unknown"]));

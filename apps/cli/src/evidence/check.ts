@@ -1,4 +1,5 @@
 /** Gives a file to the verifier, with the current certificate and with what `--with` names. */
+import { spkiHash } from "@sealane/crypto";
 import {
   anchoredPart,
   ContradictionError,
@@ -12,46 +13,58 @@ import {
   verify,
   WitnessError,
 } from "@sealane/verify";
-import { anchorOf, isOtherSigner } from "@sealane/verify/parts";
+import { anchorOf, isOtherSigner, visibleText } from "@sealane/verify/parts";
 import { formatTxId, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { EvidenceFile } from "./evidence-file.js";
 import type { WithFlags } from "./key-history.js";
 
-export type CheckFlags = WithFlags | { readonly serviceCert: string; readonly with?: undefined };
+export type CheckFlags = WithFlags | { readonly serviceCert?: string; readonly with?: undefined };
 
 export interface Checked<K extends Kind> {
   readonly verdict: Valid<K>;
   /** With these, `verify` gives that verdict again. */
   readonly options: VerifyOptions<K>;
+  /** The SHA-256 of the key in the certificate, in hex. A checkpoint needs no certificate. */
+  readonly fingerprint: string | undefined;
 }
 
-/** @throws {CliError} unless the file is valid, {ClientError} if the node of `--with` fails. */
+/** @throws {Refusal} unless the file is valid, {ClientError} if the node of `--with` fails. */
 export async function checkFile<K extends Kind>(
   file: EvidenceFile,
   flags: CheckFlags,
   demands: Omit<VerifyOptions<K>, "serviceCertificate">,
 ): Promise<Checked<K>> {
-  const { pem } = await readCertificate(nativeSuite, flags.serviceCert, "the service certificate");
-  const trust = { crypto: suiteCrypto(nativeSuite), serviceCertificate: pem };
+  const { serviceCert } = flags;
+  const given =
+    serviceCert === undefined ? undefined : await readCertificate(nativeSuite, serviceCert, "the service certificate");
+  const fingerprint = given && spkiHash(nativeSuite, given.certificate.publicKey.spki);
+  const trust = { crypto: suiteCrypto(nativeSuite), serviceCertificate: given?.pem };
   let refused: Invalid | undefined;
   async function check(history: KeyHistory): Promise<Checked<K>> {
     const options = { ...demands, ...history, ...trust };
     const verdict = await verify(file.content(), options);
-    if (verdict.error === undefined) return { verdict, options };
+    if (verdict.error === undefined) return { verdict, options, fingerprint };
     refused = verdict;
     throw verdict.error;
   }
   try {
     if (flags.with === undefined) return await check({});
+    if (given === undefined) throw new TypeError("--with is only for files that need a certificate");
     const { checkWith } = await import("./key-history.js");
-    return await checkWith(file, flags, { ...trust, claims: demands.claims }, check);
+    return await checkWith(file, flags, { ...trust, serviceCertificate: given.pem, claims: demands.claims }, check);
   } catch (cause) {
     if (!(cause instanceof ReceiptError || cause instanceof ContradictionError || cause instanceof WitnessError))
       throw cause;
     const advice = flags.with === undefined && isOtherSigner(cause) ? await adviceForOldKey(file) : "";
-    throw new CliError(`${refusalText(file, cause, refused?.reason ?? cause.message)}${advice}`, { cause });
+    const title =
+      cause instanceof ContradictionError ? "The history of the service contradicts this" : "This proves nothing";
+    const verdict: Invalid =
+      refused?.error === cause
+        ? refused
+        : { result: "refused", kind: file.kind, title, reason: cause.message, error: cause };
+    throw new Refusal(visibleText(refusalText(file, verdict, demands) + advice), verdict);
   }
 }
 
@@ -62,8 +75,17 @@ export function howToConfirm(rootTxId?: TxId): string {
   return `add --with and a node's address, a ledger directory, or a file with the output of \`${command}\``;
 }
 
-function refusalText({ kind }: EvidenceFile, error: Invalid["error"], reason: string): string {
+function refusalText(
+  { kind, path }: EvidenceFile,
+  { error, reason }: Invalid,
+  { witnesses }: Pick<VerifyOptions, "witnesses">,
+): string {
   const why = `${reason} (${error.code})`;
+  if (error.code === "cannot-check" && witnesses !== undefined && witnesses.log === undefined)
+    return `"${path}" has no signatures of witnesses. Add --checkpoints with the place of the published log`;
+  if (error.code === "below-level") return `the file is not accepted: ${why}`;
+  if (error.code === "other-viewer") return `the auditor's file is not accepted: ${why}`;
+  if (error.code === "other-question") return `the file is not what you have asked for: ${why}`;
   if (error instanceof ContradictionError) return why;
   if (error.code === "bad-service-certificate") return `--service-cert: ${reason}`;
   if (error.code === "stale") {
@@ -72,6 +94,7 @@ function refusalText({ kind }: EvidenceFile, error: Invalid["error"], reason: st
   }
   if (error instanceof WitnessError || kind === "witness-proof") return `the proof is not accepted: ${why}`;
   if (kind === "audit-file") return `the auditor's file is not valid: ${why}`;
+  if (kind === undefined || kind === "checkpoint") return `the file is not valid: ${why}`;
   return `the ${kind === "proof" ? "proof" : "receipt"} is not valid: ${why}`;
 }
 
@@ -80,4 +103,13 @@ async function adviceForOldKey(file: EvidenceFile): Promise<string> {
   const anchor = await anchoredPart(file.content()).then(anchorOf, () => undefined);
   if (anchor === undefined && file.kind !== "receipt") return "";
   return `. If the service had another key then, ${howToConfirm(anchor?.rootTxId)}`;
+}
+
+/** The file is false, or does not meet a demand. */
+export class Refusal extends CliError {
+  readonly verdict: Invalid;
+  constructor(message: string, verdict: Invalid) {
+    super(message, { cause: verdict.error });
+    this.verdict = verdict;
+  }
 }

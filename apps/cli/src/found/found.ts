@@ -2,6 +2,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import { lstat, mkdir, mkdtemp, rename, rm, rmdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { serviceIdOf } from "@sealane/console/wording";
 import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
 import { errorCode, formatAddress } from "@sealane/wire";
@@ -59,12 +60,8 @@ export async function found(io: Io, given: string, typed: FoundFlags): Promise<v
   try {
     if (io.stderrIsTerminal) io.warnLine("Making the keys and the nodes. This takes a few seconds.");
     part = await mkdtemp(`${target}.part-`);
-    const nodeIds = await fill(
-      part,
-      { flags, places, service, names, votes: isTrusted ? majority : 0 },
-      stopping.signal,
-    );
-    const steps = nextSteps({ folder, flags, places, names, others, majority, nodeIds });
+    const made = await fill(part, { flags, places, service, names, votes: isTrusted ? majority : 0 }, stopping.signal);
+    const steps = nextSteps({ folder, flags, places, names, others, majority, ...made });
     await writeAtomically(join(part, "README.txt"), `${steps}\n`);
     stopping.signal.throwIfAborted();
     await publish(part, target, folder);
@@ -86,7 +83,7 @@ interface Plan {
   readonly votes: number;
 }
 
-/** @returns the ids of the nodes. */
+/** @returns the ids of the nodes, and the fingerprint of the service. */
 async function fill(dir: string, { flags, places, service, names, votes }: Plan, signal: AbortSignal) {
   const made = [];
   for (const name of names) {
@@ -108,7 +105,7 @@ async function fill(dir: string, { flags, places, service, names, votes }: Plan,
   });
   for (const place of places) await writeAtomically(join(dir, place.name, SETTINGS_FILE), settingsOf(place, flags.app));
   await writeAtomically(join(dir, "service.pem"), serviceCertificate);
-  return nodeIds;
+  return { nodeIds, fingerprint: serviceIdOf(serviceCertificate) };
 }
 
 async function makeMember(dir: string): Promise<{ readonly member: MemberOptions; readonly privateKey: string }> {

@@ -13,6 +13,8 @@ interface Founded {
   readonly others: number;
   readonly majority: number;
   readonly nodeIds: readonly string[];
+  /** The SHA-256 of the service's public key, in hex. */
+  readonly fingerprint: string;
 }
 
 export function nextSteps(founded: Founded): string {
@@ -46,13 +48,15 @@ function portsOf(places: readonly PlannedNode[], kind: "node" | "api"): string {
   return [...new Set(places.map((place) => place[kind].port))].join(", ");
 }
 
-function using({ folder, flags: { app }, places, names: [name] }: Founded): string[] {
+function using({ folder, flags: { app }, places, names: [name], fingerprint }: Founded): string[] {
   const url = shellWord(`https://${formatAddress(places[0].api)}`);
   const key = name === undefined ? "MEMBER_KEY.pem" : shellWord(join(folder, "members", name, "signing.pem"));
   return [
     "Give service.pem to every client and member. It holds no secret.",
     `  export SEALANE_URL=${url} SEALANE_SERVICE_CERT=${shellWord(join(folder, "service.pem"))}`,
     `  sealane status --member-key ${key}`,
+    "Tell auditors the fingerprint of the service's key. They compare it with that of their files.",
+    `fingerprint: ${fingerprint}`,
     ...(app === undefined
       ? ["Without an application, anybody who reaches a node may read and write its records."]
       : []),

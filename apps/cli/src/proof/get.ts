@@ -1,13 +1,16 @@
 /** Gets the proof of a value from a node, or from a ledger. */
 import type { Subject } from "@sealane/client";
-import type { Description } from "@sealane/verify/parts";
+import { type Description, visibleText } from "@sealane/verify/parts";
 import { safeText } from "@sealane/wire";
-import { usageError } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import { explainFuture, type SubjectFlags, withProofs } from "../commands/subject.js";
 import type { Io } from "../io.js";
+import { explainCallers } from "./callers.js";
 import type { LedgerFlags } from "./ledger-options.js";
 import { requireFree, writeNewFile } from "./new-file.js";
-import { descriptionLines } from "./render.js";
+import type { RecordFlags } from "./record-options.js";
+import { descriptionLines, descriptionOf } from "./render.js";
+import { openWitnessing, witnessFile, witnessProof } from "./witnessing.js";
 
 export interface GetProofFlags extends SubjectFlags {
   readonly at?: Date | string;
@@ -15,23 +18,45 @@ export interface GetProofFlags extends SubjectFlags {
   readonly force?: boolean;
 }
 
-export async function getProof(io: Io, subject: Subject, flags: GetProofFlags, ledger?: LedgerFlags): Promise<void> {
+/** @throws {CliError} also if the proof is written, but lacks what `more` has asked for. */
+export async function getProof(
+  io: Io,
+  subject: Subject,
+  flags: GetProofFlags,
+  more: RecordFlags,
+  ledger?: LedgerFlags,
+): Promise<void> {
   const target = flags.out === undefined ? undefined : { out: flags.out, force: flags.force ?? false };
   if (target !== undefined) await requireFree(target);
-  const { proof, description } = await ask(io, subject, flags, ledger);
+  const witnessing = await openWitnessing(more.witnesses);
+  let { proof, description } = await ask(io, subject, flags, more, ledger);
   if (target === undefined) {
-    await io.printLine(safeText(proof));
-    if (!description.isWhole) io.warnLine("sealane: this proof has limits. `sealane proof verify` names them.");
-    return;
+    try {
+      const witnessed = witnessing && (await witnessProof(io, proof, witnessing));
+      if (witnessed !== undefined) [proof, description] = [witnessed.proof, descriptionOf(witnessed.verdict)];
+    } finally {
+      await io.printLine(visibleText(proof));
+    }
+  } else {
+    await writeNewFile(target, [`${safeText(proof)}\n`]);
+    if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, target, witnessing));
+    await io.printLine([...descriptionLines(description), `written to ${visibleText(target.out)}`].join("\n"));
   }
-  await writeNewFile(target, [`${safeText(proof)}\n`]);
-  await io.printLine([...descriptionLines(description), `written to ${safeText(target.out)}`].join("\n"));
+  reportLimits(io, description, more);
+}
+
+/** Release 0.3.0 gave the exit code 0 for every proof that it wrote. It had none of these flags. */
+export function reportLimits(io: Io, { isWhole }: Description, { record, callers }: RecordFlags): void {
+  if (isWhole) return;
+  if (record || callers) throw new CliError("the proof is written, but it has limits. `sealane verify` names them");
+  io.warnLine("sealane: this proof has limits. `sealane verify` names them.");
 }
 
 async function ask(
   io: Io,
   subject: Subject,
   flags: GetProofFlags,
+  { record, callers }: RecordFlags,
   ledger: LedgerFlags | undefined,
 ): Promise<{ readonly proof: string; readonly description: Description }> {
   const { at } = flags;
@@ -40,8 +65,10 @@ async function ask(
     const { proofFromLedger } = await import("./from-ledger.js");
     return proofFromLedger(io, ledger, { key: subject, at });
   }
-  const { proof, verdict } = await withProofs(flags, (_, client) => client.proof(subject, { at })).catch(
-    explainFuture(at),
-  );
-  return { proof, description: { ...verdict, isWhole: verdict.result === "proven" } };
+  const { proof, verdict } = await withProofs(flags, (_, client) =>
+    client
+      .proof(subject, { at, record, callers })
+      .catch((error: unknown) => (callers ? explainCallers(error) : Promise.reject(error))),
+  ).catch(explainFuture(at));
+  return { proof, description: descriptionOf(verdict) };
 }

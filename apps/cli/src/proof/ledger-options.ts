@@ -18,6 +18,9 @@ const FOR_A_NODE = [
   "--client-key",
   "--user-api-key",
   "--user-token",
+  "--record",
+  "--callers",
+  "--policy",
 ];
 const FOR_A_LEDGER = ["--secrets", "--map", "--committed"];
 

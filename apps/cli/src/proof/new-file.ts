@@ -21,14 +21,24 @@ export async function requireFree(target: NewFile): Promise<void> {
   if (target.force !== true) throw taken(target);
 }
 
-/** @throws {CliError} if the name is taken, and what `parts` throws. */
-export async function writeNewFile(target: NewFile, parts: Iterable<string> | AsyncIterable<string>): Promise<void> {
+/**
+ * @param check - Gets the path of the whole draft, and throws if that must not take the name.
+ * @throws {CliError} if the name is taken, and what `parts` throws.
+ */
+export async function writeNewFile(
+  target: NewFile,
+  parts: Iterable<string> | AsyncIterable<string>,
+  check?: (draft: string) => Promise<void>,
+): Promise<void> {
   const { out, force, mode } = target;
   if (!existsSync(dirname(out))) throw new CliError(`the directory "${dirname(out)}" of --out does not exist`);
   // Another command may write other content to the same name at the same time.
   const draft = `${out}.${randomBytes(4).toString("hex")}.part`;
-  const disk = force === true ? nodeDisk : { ...nodeDisk, rename: () => takeName(draft, target) };
-  await writeAtomically(out, parts, { mode, draft, disk });
+  async function rename(): Promise<void> {
+    await check?.(draft);
+    await (force === true ? nodeDisk.rename(draft, out) : takeName(draft, target));
+  }
+  await writeAtomically(out, parts, { mode, draft, disk: { ...nodeDisk, rename } });
 }
 
 /** Unlike a rename, a link fails if somebody has taken the name meanwhile. */

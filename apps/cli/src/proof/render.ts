@@ -1,22 +1,50 @@
 /** Formats what a proof shows: as lines for people, or as one JSON object. */
 
-import type { AuditFacts, AuditRow, Description } from "@sealane/verify/parts";
-import { iso, type ProofFacts, type Recovery, shownBytes } from "@sealane/verify/parts";
-import { formatTxId, hex, safeText } from "@sealane/wire";
+import type { Valid } from "@sealane/verify";
+import type { AuditFacts, AuditRow, Description, StateFacts } from "@sealane/verify/parts";
+import { iso, type ProofFacts, type Recovery, shownBytes, visibleText } from "@sealane/verify/parts";
+import { formatTxId, hex } from "@sealane/wire";
 import { callerText, migrationOf } from "@sealane/wire/api";
 
 export function descriptionLines({ title, fields, parts }: Omit<Description, "isWhole">): string[] {
   return [title, ...fields.map(({ label, text }) => `${label}: ${text}`), ...parts.map(({ text }) => text)];
 }
 
-export function proofJson(facts: ProofFacts): object {
+export function descriptionOf(verdict: Valid): Description {
+  return { ...verdict, isWhole: verdict.result === "proven" };
+}
+
+export function factsJson({ kind, facts }: Valid): object {
+  switch (kind) {
+    case "proof":
+      return proofJson(facts);
+    case "audit-file":
+      return exportJson(facts);
+    case "state-file":
+      return stateJson(facts);
+    case "receipt": {
+      const { transactionId, leaf, root, standing } = facts;
+      const txId = transactionId === undefined ? null : formatTxId(transactionId);
+      return { txId, leaf: leaf && hex(leaf), root: hex(root), standing };
+    }
+    case "consistency-receipt":
+      return { txId: formatTxId(facts.txId), root: hex(facts.root), issuedAt: iso(facts.issuedAt * 1_000) };
+    case "witness-proof":
+      return { txId: formatTxId(facts.transactionId), leaf: hex(facts.receipt.leaf) };
+    case "checkpoint":
+      return {};
+  }
+}
+
+function proofJson(facts: ProofFacts): object {
   const { map, key, at, change, older, next, basis } = facts;
   return {
     type: "proof",
     map,
     key: shownBytes(key),
     at: at === undefined ? null : "txId" in at ? formatTxId(at.txId) : iso(at.time),
-    change: change === undefined ? null : changeJson(change),
+    change:
+      change === undefined ? null : changeJson({ ...change, ...(facts.user !== undefined && { user: facts.user }) }),
     older: older === undefined ? null : formatTxId(older),
     next: next === undefined ? null : { txId: formatTxId(next.txId), time: iso(next.time) },
     basis,
@@ -41,36 +69,45 @@ export function exportJson(facts: AuditFacts): object {
   };
 }
 
+export function stateJson(facts: StateFacts): object {
+  const { map, prefix, at, keys, older } = facts;
+  return { type: "state", map, prefix: shownBytes(prefix), at: iso(at), keys, older, ...anchorJson(facts) };
+}
+
 /** A key or a value is the text that the ledger has, or `{ hex }` if it is no text. */
-export function changeJson({ txId, time, caller, key, value, absent }: AuditRow): object {
+export function changeJson({ txId, time, caller, key, value, absent, user }: AuditRow): object {
   const what = value === undefined ? { [absent ?? "removed"]: true } : { value: shownBytes(value) };
   return {
     txId: formatTxId(txId),
     time: iso(time),
     caller: caller ?? null,
     migration: migrationOf(caller),
+    user: user && { ...user, txId: formatTxId(user.txId) },
     key: shownBytes(key),
     ...what,
   };
 }
 
 /** Keys and callers are in quotes, so that none can look like another column. */
-export function changeLine({ txId, time, caller, key, value, absent }: AuditRow): string {
+export function changeLine({ txId, time, caller, key, value, absent, user }: AuditRow): string {
   const by =
     caller === undefined
       ? []
       : [`by ${migrationOf(caller) === undefined ? JSON.stringify(caller) : callerText(caller)}`];
   const what = value === undefined ? (absent ?? "removed") : `= ${bytesText(value, (text) => text)}`;
-  return safeText([formatTxId(txId), iso(time), ...by, `${bytesText(key, JSON.stringify)} ${what}`].join("  "));
+  const as = user === undefined || caller === undefined ? [] : [userText(user)];
+  return visibleText(
+    [formatTxId(txId), iso(time), ...by, ...as, `${bytesText(key, JSON.stringify)} ${what}`].join("  "),
+  );
 }
 
-/** Continues a sentence that begins with "…, but". */
-export function whyNotComplete({ recoveries = [] }: AuditFacts, otherwise: string): string {
-  if (recoveries.length === 0) return otherwise;
-  return "a recovery or a restore may have lost changes of this period. Look for them in other records";
+function userText(user: NonNullable<AuditRow["user"]> | null): string {
+  if (user === null) return "(no record as a user)";
+  const credentials = user.credentials.map(({ type, digest }) => `${type} ${digest}`);
+  return `(roles ${JSON.stringify(user.roles)}, credentials ${JSON.stringify(credentials)})`;
 }
 
-function anchorJson(facts: ProofFacts | AuditFacts): object {
+function anchorJson(facts: ProofFacts | AuditFacts | StateFacts): object {
   const { standing, serviceId, root, rootTxId, issuedAt, last, isUnsigned, confirmedBy, unconfirmed } = facts;
   const ids = { rootTxId: formatTxId(rootTxId), last: formatTxId(last) };
   const recoveries = {
@@ -78,8 +115,9 @@ function anchorJson(facts: ProofFacts | AuditFacts): object {
     recoveriesBasis: facts.recoveriesBasis ?? null,
     laterRecoveries: facts.laterRecoveries?.map(recoveryJson),
   };
+  const statement = facts.statement && { txId: formatTxId(facts.statement.txId), time: iso(facts.statement.time) };
   const doubts = { isUnsigned, confirmedBy, unconfirmed };
-  return { ...recoveries, standing, serviceId, root: hex(root), ...ids, issuedAt: iso(issuedAt), ...doubts };
+  return { ...recoveries, standing, serviceId, root: hex(root), ...ids, issuedAt: iso(issuedAt), statement, ...doubts };
 }
 
 function recoveryJson({ txId, from, to, basis }: Recovery): object {

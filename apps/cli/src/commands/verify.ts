@@ -1,0 +1,107 @@
+/** `sealane verify`: says what a file proves. `sealane proof verify` shares most of its flags. */
+import { existsSync, statSync } from "node:fs";
+import type { Level } from "@sealane/verify";
+import { type Command, Option } from "commander";
+import { usageError } from "../cli-error.js";
+import { duration } from "../durations.js";
+import type { JudgeFlags, Question } from "../evidence/judge.js";
+import type { Io } from "../io.js";
+import { variableOf } from "../settings.js";
+import { since, until } from "../times.js";
+import { storedKey } from "../values.js";
+import { AGE_S_MAX } from "./checkpoint.js";
+import { addCommand } from "./command.js";
+import { addressIn } from "./receipt.js";
+import { addCredentialOptions, attestedOption, serviceCertOption, timeoutOption } from "./service-options.js";
+import { atOption, endpointPath } from "./subject.js";
+
+/** Every file that passes has one of these, so nobody needs to demand `unconfirmed`. */
+const DEMANDS: readonly Level[] = ["asserted", "recorded", "witnessed"];
+const QUESTION = ["--key", "--map", "--prefix", "--log", "--from", "--to", "--at"];
+
+export function addVerify(program: Command, io: Io): void {
+  const command = addCommand(program, "verify", {
+    summary: "say what a proof, a receipt, an auditor's file or a checkpoint proves",
+    description:
+      "Check a file, and print what it shows and whom you still have to trust. The exit code is 0 only if every part of it is " +
+      "proven, and if it meets all your demands. A date means that whole day in UTC. A time needs its zone.",
+    example: [
+      "verify proof.json --key ship-1 --service-cert service.pem",
+      "verify audit.html --from 2025-01-01 --to 2025-12-31 --policy policy.txt --service-cert service.pem",
+    ],
+  })
+    .argument("<file>", "a proof, a receipt, an auditor's file or a checkpoint")
+    .addOption(serviceCertOption("the current certificate of the service (PEM); a checkpoint needs none"))
+    .addOption(new Option("--level <level>", "demand at least this level").choices(DEMANDS))
+    .option("--key <key>", "demand that the proof is about this key", storedKey)
+    .option("--map <name>", "demand that the file is about this map")
+    .option("--prefix <text>", "demand that the file has the keys that begin with this text")
+    .option("--log <name>", "demand that the file is about this audit log")
+    .option("--from <time>", "demand that the period begins with this day, or at this time", since)
+    .option("--to <time>", "demand that the period ends with this day, or before this time", until)
+    .addOption(atOption("demand that the file is about this moment"))
+    .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction");
+  addCheckOptions(command).action(async (path: string) => {
+    const flags = { ...checkFlagsOf(command), question: questionOf(command, io) };
+    if (flags.level === "witnessed" && flags.policy === undefined)
+      throw usageError("--level witnessed needs --policy, which names the witnesses that you trust");
+    const { verifyFile } = await import("../evidence/verify.js");
+    await verifyFile(io, path, flags);
+  });
+}
+
+export function addCheckOptions(command: Command): Command {
+  command
+    .option("--file <file>", "check that this is the file that `sealane proof file` has recorded")
+    .option("--list", "also print each change or value in an auditor's file")
+    .option(
+      "--with <source>",
+      "check a file of any age with the current certificate, using a node's https address, a ledger directory, a consistency receipt or a chain of identities",
+    )
+    .option("--secrets <file>", "with a ledger: its secrets, to confirm that no change is missing")
+    .option("--endpoint <path>", "with a node: the endpoint of your application that gave the file", endpointPath);
+  return addCredentialOptions(command)
+    .addOption(attestedOption())
+    .addOption(timeoutOption("with a node: give up after this time"))
+    .option("--policy <file>", "demand that a quorum of these witnesses has signed every part of the file")
+    .option(
+      "--checkpoints <place>",
+      "with --policy: the published log or its web address, if the file has no checkpoint",
+    )
+    .option(
+      "--max-age <duration>",
+      "with --policy: the quorum must have signed within this time",
+      duration(1, AGE_S_MAX, "s"),
+    )
+    .option("--json", "print the result as one JSON line, and one more for each row with --list");
+}
+
+/** @throws {CliError} for flags of `addCheckOptions` that do not go together. */
+export function checkFlagsOf(command: Command): JudgeFlags {
+  const flags = command.opts<JudgeFlags>();
+  const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
+  const isFile = (name: string): boolean => existsSync(name) && statSync(name).isFile();
+  if (flags.checkpoints !== undefined && flags.policy === undefined) throw usageError("--checkpoints needs --policy");
+  if (flags.maxAge !== undefined && flags.policy === undefined) throw usageError("--max-age needs --policy");
+  const url = flags.with === undefined ? undefined : addressIn(flags.with);
+  if (isTyped("secrets") && (flags.with === undefined || url !== undefined || isFile(flags.with)))
+    throw usageError("--secrets needs --with and a ledger");
+  if (url === undefined && ["endpoint", "clientCert", "clientKey", "userApiKey", "userToken"].some(isTyped))
+    throw usageError("--endpoint and the credentials of a user need --with and a node's address");
+  return flags.with === undefined ? flags : { ...flags, url };
+}
+
+/** Only typed flags count. A forgotten `SEALANE_PREFIX` must not let a part pass for the whole. */
+function questionOf(command: Command, io: Io): Question | undefined {
+  for (const option of command.options.filter(({ long = "" }) => QUESTION.includes(long))) {
+    if (command.getOptionValueSource(option.attributeName()) !== "config") continue;
+    io.warnLine(`sealane: ${variableOf(option)} does not count here. To demand it, type ${option.long}.`);
+    command.setOptionValue(option.attributeName(), undefined);
+  }
+  type Flags = Pick<Question, "key" | "map" | "prefix" | "log"> & { from?: Date; to?: Date; at?: Date | string };
+  const { key, map, prefix, log, from, to, at } = command.opts<Flags>();
+  if (from !== undefined && to !== undefined && to <= from) throw usageError("--from must be before --to");
+  const times = { since: from?.getTime(), until: to?.getTime(), at: at instanceof Date ? at.getTime() : at };
+  const question = { key, map, prefix, log, ...times };
+  return Object.values(question).some((value) => value !== undefined) ? question : undefined;
+}

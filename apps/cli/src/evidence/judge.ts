@@ -1,0 +1,78 @@
+/** Turns the flags of a command into demands on a file. Every command that verifies calls this. */
+import { isOwnViewer } from "@sealane/receipt/audit";
+import type { Kind, Level, VerifyOptions } from "@sealane/verify";
+import { KIND_NAMES } from "@sealane/verify/parts";
+import { CliError, usageError } from "../cli-error.js";
+import { readClaims } from "../inputs.js";
+import type { Io } from "../io.js";
+import { progress } from "../proof/progress.js";
+import { saltedDigest } from "../proof/salt.js";
+import { witnessesOf } from "../witness/quorum.js";
+import { type Checked, type CheckFlags, checkFile, Refusal } from "./check.js";
+import type { EvidenceFile } from "./evidence-file.js";
+
+export type Question = NonNullable<VerifyOptions["asked"]>;
+
+export type JudgeFlags = CheckFlags & {
+  readonly level?: Level;
+  readonly question?: Question | undefined;
+  readonly policy?: string;
+  readonly checkpoints?: string;
+  readonly maxAge?: number;
+  readonly file?: string;
+  readonly claims?: string;
+  readonly list?: boolean;
+  readonly json?: boolean;
+};
+
+/** These flags mean something only for some kinds of file. */
+const FITTING: readonly (readonly [flag: "list" | "claims" | "with" | "policy", kinds: readonly Kind[]])[] = [
+  ["list", ["audit-file"]],
+  ["claims", ["receipt", "witness-proof"]],
+  ["with", ["receipt", "proof", "audit-file"]],
+  ["policy", ["receipt", "proof", "audit-file", "witness-proof", "checkpoint"]],
+];
+
+/**
+ * @param kinds - Default: all.
+ * @throws {Refusal} unless the file is valid and meets the demands, {CliError} for a wrong flag.
+ */
+export async function judgeFile<K extends Kind = Kind>(
+  io: Io,
+  file: EvidenceFile,
+  flags: JudgeFlags,
+  kinds?: readonly K[],
+): Promise<Checked<K>> {
+  requireFitting(file, flags);
+  const { file: record, policy, checkpoints, maxAge, level, question: asked } = flags;
+  const witnesses = policy === undefined ? undefined : await witnessesOf({ policy, maxAge }, checkpoints);
+  const claims = await readClaims(flags.claims);
+  const shown = file.kind === "audit-file" ? progress(io) : undefined;
+  try {
+    return await checkFile(file, flags, {
+      ...{ kinds, level, asked, witnesses, claims },
+      isKnownViewer: isOwnViewer,
+      record: record === undefined ? undefined : (salt) => saltedDigest(record, salt),
+      onRows: (rows, timeMs) => shown?.advance(rows.length, timeMs),
+    });
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.verdict.error.code !== "other-record") throw error;
+    const why = `"${record}" is not the file that the proof shows. One changed byte is enough for that`;
+    throw new Refusal(why, error.verdict);
+  } finally {
+    shown?.stop();
+  }
+}
+
+function requireFitting({ path, kind, isSalted }: EvidenceFile, flags: JudgeFlags): void {
+  if (kind === undefined) return; // The verifier refuses such a file.
+  const what = `"${path}" is ${KIND_NAMES[kind]}`;
+  const [misfit] = FITTING.find(([flag, kinds]) => flags[flag] !== undefined && !kinds.includes(kind)) ?? [];
+  if (misfit !== undefined) throw usageError(`${what}, and --${misfit} is not for such a file`);
+  if (flags.policy === undefined && (kind === "witness-proof" || kind === "checkpoint"))
+    throw usageError(`${what}. Name the witnesses that you trust with --policy`);
+  if (flags.serviceCert === undefined && kind !== "checkpoint")
+    throw usageError(`${what}. Name the certificate of the service with --service-cert`);
+  if (flags.file !== undefined && !isSalted)
+    throw new CliError(`"${path}" has no salt. --file needs what \`sealane proof file\` has written`);
+}

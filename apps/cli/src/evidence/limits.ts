@@ -1,0 +1,28 @@
+/** Says why a genuine file is not proven, and what its reader can do about that. */
+import type { Valid } from "@sealane/verify";
+import { howToConfirm } from "./check.js";
+
+export const SEE_VERIFY = "`sealane verify` names its limits, and exits with 1 for it";
+export const LOST_IN_RECOVERY =
+  "a recovery or a restore may have lost changes of this time. Look for them in other records";
+const OTHER_LIMIT = "the file is genuine, but it leaves something open. The output says what";
+const FORMER_KEY = "only a former key of the service vouches for this. To confirm it,";
+
+export function whyLimited(verdict: Valid): string {
+  if (verdict.kind === "receipt" && verdict.facts.standing === "former") return `${FORMER_KEY} ${howToConfirm()}`;
+  if (verdict.kind !== "proof" && verdict.kind !== "audit-file" && verdict.kind !== "state-file") return OTHER_LIMIT;
+  const { facts, level } = verdict;
+  if (level === "unconfirmed" && facts.standing === "former") return `${FORMER_KEY} ${howToConfirm(facts.rootTxId)}`;
+  if (verdict.kind === "audit-file" && verdict.facts.events?.missing)
+    return "events were changed or removed. --list shows which ones are missing";
+  if (facts.recoveries?.length) return `what the file shows is proven, but ${LOST_IN_RECOVERY}`;
+  const isOpen = [facts.basis, facts.recoveriesBasis].some((basis) => basis === "former-key" || basis === "none");
+  const lack = "what the file shows is proven, but it cannot show that nothing is missing";
+  const ledger = "a ledger directory and --secrets";
+  if (facts.unconfirmed !== undefined && !facts.isSelfContained)
+    return `${lack}. --with needs a node and a user who may read this history (--user-api-key, --endpoint), or ${ledger}`;
+  if (isOpen) return `${lack}. To confirm it, use --with and a node's address, or ${ledger}`;
+  if (verdict.kind === "audit-file" && verdict.facts.hasOtherLogsOnly)
+    return "nothing signs the name of an audit log without events. Say which one you want with `sealane verify --log`";
+  return OTHER_LIMIT;
+}

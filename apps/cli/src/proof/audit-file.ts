@@ -1,0 +1,98 @@
+/** Writes pages to one file for an auditor, as they arrive and pass their check. */
+import type { ExportPage } from "@sealane/client/proofs";
+import { auditFileEnd, auditFilePage, auditFileStart, isOwnViewer } from "@sealane/receipt/audit";
+import { CALLERS_LINE, type Description, visibleText } from "@sealane/verify/parts";
+import { CliError } from "../cli-error.js";
+import type { SubjectFlags } from "../commands/subject.js";
+import { checkFile } from "../evidence/check.js";
+import { openEvidence } from "../evidence/evidence-file.js";
+import { LOST_IN_RECOVERY } from "../evidence/limits.js";
+import { type Io, signalExitCode } from "../io.js";
+import { requireFree, writeNewFile } from "./new-file.js";
+import { progress } from "./progress.js";
+import type { RecordFlags } from "./record-options.js";
+import { descriptionLines, descriptionOf } from "./render.js";
+import { openWitnessing, witnessFile } from "./witnessing.js";
+
+export interface AuditFileFlags extends SubjectFlags {
+  readonly prefix?: string;
+  readonly out: string;
+  readonly force?: boolean;
+  readonly json?: boolean;
+}
+
+export interface Content<Facts> {
+  readonly pem: string;
+  /** Release 0.3.0 reads only version 1, which has neither callers nor a state. */
+  readonly version: 1 | 2;
+  readonly callers?: AsyncIterable<ExportPage> | undefined;
+  readonly pages: AsyncIterable<ExportPage<Facts>>;
+}
+
+/** How one kind of file is made and shown. */
+export interface Maker<Facts> {
+  /** Calls `write` once, while its source is open. */
+  make(write: (content: Content<Facts>) => Promise<void>, signal: AbortSignal): Promise<void>;
+  describe(facts: Facts): Description;
+  json(facts: Facts): object;
+}
+
+/** @throws {CliError} also if the file is written, but does not show that it is complete. */
+export async function writeAuditFile<Facts extends { readonly recoveries?: readonly unknown[] | undefined }>(
+  io: Io,
+  flags: AuditFileFlags,
+  { callers, witnesses }: RecordFlags,
+  maker: Maker<Facts>,
+): Promise<void> {
+  const { out, force = false, serviceCert } = flags;
+  await requireFree({ out, force });
+  const witnessing = await openWitnessing(witnesses);
+  const facts = await save(io, { out, force }, maker);
+  let description = maker.describe(facts);
+  if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, { out, force }, witnessing));
+  else if (callers) {
+    // Only the whole file shows whether its callers lower its level.
+    const file = await openEvidence(out, "the auditor's file");
+    description = descriptionOf((await checkFile(file, { serviceCert }, { isKnownViewer: isOwnViewer })).verdict);
+  }
+  const { isWhole, level } = description;
+  const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });
+  const lines = flags.json === true ? [json] : [...descriptionLines(description), `written to ${out}`];
+  await io.printLine(lines.map(visibleText).join("\n"));
+  const why = facts.recoveries?.length ? LOST_IN_RECOVERY : "it cannot show that it is complete";
+  if (!isWhole) throw new CliError(`the file is written, but ${why}`);
+}
+
+async function save<Facts>(io: Io, target: { out: string; force: boolean }, maker: Maker<Facts>): Promise<Facts> {
+  const stop = new AbortController();
+  const { signal } = stop;
+  const restoreSignals = io.onStopSignal((name) =>
+    stop.abort(new CliError("the export was stopped, and has written no file", { exitCode: signalExitCode(name) })),
+  );
+  let facts: Facts | undefined;
+  async function* parts({ pem, version, callers, pages }: Content<Facts>): AsyncGenerator<string> {
+    const shown = progress(io);
+    try {
+      yield auditFileStart(pem, { version });
+      if (callers !== undefined) yield auditFilePage(CALLERS_LINE);
+      for await (const { page } of callers ?? []) yield auditFilePage(page);
+      for await (const each of pages) {
+        yield auditFilePage(each.page);
+        shown.advance(each.changes.length, each.time);
+        facts = each.facts;
+      }
+      yield auditFileEnd();
+    } finally {
+      shown.stop();
+    }
+  }
+  try {
+    await maker.make((content) => writeNewFile(target, parts(content)), signal);
+  } catch (error) {
+    throw signal.aborted ? signal.reason : error;
+  } finally {
+    restoreSignals();
+  }
+  if (facts === undefined) throw new TypeError("the last page of a file has its facts");
+  return facts;
+}

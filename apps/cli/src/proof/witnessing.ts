@@ -1,0 +1,126 @@
+/** Waits for the witnesses, and puts their signatures into a file that a command has just made. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { isOwnViewer } from "@sealane/receipt/audit";
+import { type FileContent, type LogSource, type Valid, type VerifyOptions, WitnessError } from "@sealane/verify";
+import { addWitnesses, lastSeqnoOf, readNote, verifyQuorum, type WitnessPolicy } from "@sealane/verify/parts";
+import { errorMessage, shellWord, utf8 } from "@sealane/wire";
+import { CliError, exitCodeOf } from "../cli-error.js";
+import { durationText } from "../durations.js";
+import { checkFile } from "../evidence/check.js";
+import { type EvidenceFile, openEvidence } from "../evidence/evidence-file.js";
+import { type Io, signalExitCode } from "../io.js";
+import { openPolicy, openPublishedLog } from "../witness/quorum.js";
+import { type NewFile, writeNewFile } from "./new-file.js";
+import type { WitnessFlags } from "./record-options.js";
+
+/** The pause between two looks at the log doubles from the first value to the second. */
+const PAUSE_MS_MIN = 100;
+const PAUSE_MS_MAX = 5_000;
+
+export interface Witnessing {
+  readonly flags: WitnessFlags;
+  readonly policy: WitnessPolicy;
+  readonly log: LogSource;
+}
+
+/** A command calls this before its work, so that a wrong policy shows at once. */
+export async function openWitnessing(flags: WitnessFlags | undefined): Promise<Witnessing | undefined> {
+  return flags && { flags, policy: await openPolicy(flags.policy), log: await openPublishedLog(flags.checkpoints) };
+}
+
+/**
+ * Replaces the file only if the new one passes the policy.
+ * @param record - The file that a salted proof is about.
+ * @throws {CliError} that says how to check the file, which then stays as it was.
+ */
+export function witnessFile(
+  io: Io,
+  target: NewFile,
+  witnessing: Witnessing,
+  record?: VerifyOptions["record"],
+): Promise<Valid> {
+  return explained(io, target.out, witnessing, async (signal) => {
+    const { content } = await openEvidence(target.out, "the proof");
+    const parts = await withWitnesses(io, content, witnessing, signal);
+    let verdict: Valid | undefined;
+    await writeNewFile({ ...target, force: true }, parts, async (draft) => {
+      verdict = await verdictOf(await openEvidence(draft, "the proof"), witnessing, record);
+    });
+    if (verdict === undefined) throw new TypeError("a draft is checked before it takes the name");
+    return verdict;
+  });
+}
+
+/** Like `witnessFile`, for a proof that has no file. */
+export function witnessProof(
+  io: Io,
+  plain: string,
+  witnessing: Witnessing,
+): Promise<{ proof: string; verdict: Valid }> {
+  return explained(io, "FILE", witnessing, async (signal) => {
+    let proof = "";
+    for await (const part of await withWitnesses(io, () => plain, witnessing, signal)) proof += part;
+    const file = { path: "the proof", kind: "proof", isSalted: false, content: () => utf8(proof) } as const;
+    return { proof: proof.trimEnd(), verdict: await verdictOf(file, witnessing) };
+  });
+}
+
+async function verdictOf(
+  file: EvidenceFile,
+  { flags: { serviceCert }, policy }: Witnessing,
+  record?: VerifyOptions["record"],
+): Promise<Valid> {
+  return (await checkFile(file, { serviceCert }, { witnesses: { policy }, record, isKnownViewer: isOwnViewer }))
+    .verdict;
+}
+
+async function withWitnesses(io: Io, content: () => FileContent, witnessing: Witnessing, signal: AbortSignal) {
+  const note = await coveringNote(io, await lastSeqnoOf(content()), witnessing, signal);
+  return (async function* () {
+    for await (const part of addWitnesses(content(), witnessing.log, note)) {
+      signal.throwIfAborted();
+      yield part;
+    }
+  })();
+}
+
+/** Returns the first checkpoint that has this entry and a quorum. */
+async function coveringNote(io: Io, seqno: number, { flags, policy, log }: Witnessing, signal: AbortSignal) {
+  const deadlineMs = performance.now() + flags.waitMs;
+  for (let pauseMs = PAUSE_MS_MIN; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
+    let lack: string;
+    try {
+      const note = await readNote(log);
+      const { size } = verifyQuorum(note, { policy }).checkpoint;
+      if (size > seqno) return note;
+      lack = `the checkpoint ends with entry ${size - 1}, and the file needs entry ${seqno}`;
+    } catch (error) {
+      if (!(error instanceof WitnessError) || (error.code !== "no-quorum" && error.code !== "not-published"))
+        throw error;
+      lack = error.message;
+    }
+    const leftMs = deadlineMs - performance.now();
+    const wait = durationText(flags.waitMs);
+    if (leftMs <= 0) throw new CliError(`no quorum has signed within ${wait}: ${lack}`);
+    if (pauseMs === PAUSE_MS_MIN) io.warnLine(`sealane: waiting for the witnesses, for up to ${wait}.`);
+    await sleep(Math.min(pauseMs, leftMs), undefined, { signal });
+  }
+}
+
+async function explained<T>(io: Io, name: string, { flags }: Witnessing, work: (signal: AbortSignal) => Promise<T>) {
+  const stop = new AbortController();
+  const restoreSignals = io.onStopSignal((signal) =>
+    stop.abort(new CliError("the wait was stopped", { exitCode: signalExitCode(signal) })),
+  );
+  try {
+    return await work(stop.signal);
+  } catch (error) {
+    const cause: unknown = stop.signal.aborted ? stop.signal.reason : error;
+    const words = ["sealane verify", shellWord(name), "--policy", shellWord(flags.policy)];
+    const command = [...words, "--checkpoints", shellWord(flags.checkpoints)].join(" ");
+    const advice = `The proof is written, but without witnesses. When the log has it, check it with \`${command}\``;
+    throw new CliError(`${errorMessage(cause).replace(/\.$/, "")}. ${advice}`, { cause, exitCode: exitCodeOf(cause) });
+  } finally {
+    restoreSignals();
+  }
+}
