@@ -15,7 +15,8 @@ import { CodedError } from "@sealane/wire";
  * - `bad-map`: maps or keys are out of order or repeated, a map is in the wrong domain, or nothing
  *   changes.
  * - `bad-tag`: AES-256-GCM does not verify.
- * - `bad-evidence`: the ledger secret gives another commit evidence digest.
+ * - `bad-evidence`: the ledger secret gives another commit evidence digest. `verifyStatements` also
+ *   reports a false link or a false statement with this code.
  * - `no-secret`: no ledger secret applies at this seqno.
  * - `malformed-signature`: the tables, keys or JSON of a signature entry are invalid.
  */

@@ -43,3 +43,4 @@ export type {
   VerifyResult,
 } from "./verify/verification.js";
 export { verifiedEntries, verifyLedger } from "./verify/verify-ledger.js";
+export { type StatementFindings, verifyStatements } from "./verify/verify-statements.js";

@@ -204,11 +204,11 @@ export class StampedLedger {
     return this.finish(this.run(draftKeyProof(this.prover, question)));
   }
 
-  recordedPages(map: string, since: number, until: number, prefix = ""): string[] {
+  recordedPages(map: string, since: number, until: number, prefix = "", from?: string): string[] {
     this.now = Math.max(this.now, until);
     const question = { map, prefix: utf8(prefix), since, until, recoveries: this.recoveries ?? [] };
     const known = { lastChange: lastChangeOf(this.state, map), firstStamp: firstStamp(this.state) };
-    return [...this.#follow((cursor) => makeRecordedExportPage(this.prover, { ...question, ...known, cursor }))];
+    return [...this.#follow((cursor = from) => makeRecordedExportPage(this.prover, { ...question, ...known, cursor }))];
   }
 
   statePages(map: string, at: number, prefix = ""): string[] {

@@ -1,6 +1,6 @@
 /** Checks a whole ledger and prints what it found. */
 import { serviceIdOf as idOfService } from "@sealane/console/wording";
-import type { LedgerRefused, LedgerVerified } from "@sealane/ledger";
+import type { LedgerRefused, LedgerVerified, StatementFindings } from "@sealane/ledger";
 import { checkLedger, type QuoteFindings } from "@sealane/operate";
 import { formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
@@ -32,7 +32,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
     if (json === true) await io.printLine(JSON.stringify(checked));
     throw new CliError(refusal(checked));
   }
-  const { findings: found, quotes, missing, ...valid } = checked;
+  const { findings: found, quotes, statements, missing, ...valid } = checked;
   const result = { ...valid, ok: true } as const; // The findings follow, and can still change `ok`.
   const findings = found.map((finding, index) => {
     const file = contains[index] ?? "";
@@ -48,7 +48,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   }
   if (json === true) {
     const about = { ok: failures.length === 0, ...(findings.length > 0 && { contains: findings }), missing };
-    await io.printLine(JSON.stringify({ ...resultJson(result), ...(quotes && { quotes }), ...about }));
+    await io.printLine(JSON.stringify({ ...resultJson(result), ...(quotes && { quotes }), statements, ...about }));
   }
   for (const failure of failures.slice(0, -1)) io.warnLine(`sealane: ${failure}.`);
   const last = failures.at(-1);
@@ -56,6 +56,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   if (json === true) return;
   const lines = [
     ...resultLines(result),
+    ...(statements ? statementLines(statements, result.firstSeqno) : []),
     ...(quotes ? quoteLines(quotes) : []),
     ...findings.map(({ message }) => message),
   ];
@@ -92,6 +93,13 @@ function startLines({ firstSeqno, base }: LedgerVerified): string[] {
     `starts with entry ${firstSeqno}: earlier entries were archived and not checked`,
     `their result is in ${base.file}, which the service signed`,
   ];
+}
+
+function statementLines({ checked, unchecked }: StatementFindings, firstSeqno: number): string[] {
+  const lines = [`statements checked: ${checked}`];
+  if (unchecked > 0) lines.push(`statements not checked in full: ${unchecked}, which reach before entry ${firstSeqno}`);
+  if (firstSeqno > 1) lines.push(`links to entries before ${firstSeqno} were not checked`);
+  return lines;
 }
 
 function quoteLines({ format, checked, undated, archived, weaknesses }: QuoteFindings): string[] {

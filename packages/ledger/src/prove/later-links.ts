@@ -4,14 +4,13 @@
  * scans the entries after the moment, and keeps the links that point to the next part of the ledger.
  */
 import type { DecodedEntry } from "../entry/decode-entry.js";
+import { keyText } from "../entry/key-text.js";
 import { readStamp } from "../entry/stamp.js";
 
 /** About this much memory holds the links of one state. Then the scan is repeated for the rest. */
 const LINKS_BYTES_MAX = 16 * 1_048_576;
 /** A link takes about this much besides its key. */
 const LINK_BYTES = 56;
-/** `String.fromCharCode` takes each byte as an argument. */
-const ARGUMENTS_MAX = 4_096;
 
 export class LaterLinks {
   readonly #bytesMax: number;
@@ -54,7 +53,7 @@ export class LaterLinks {
 
   /** @returns The seqno that the key's first later change names, if that is known. */
   linkOf(key: Uint8Array): number | undefined {
-    return this.#links.size === 0 ? undefined : this.#links.get(idOf(key));
+    return this.#links.size === 0 ? undefined : this.#links.get(keyText(key));
   }
 
   /** Takes the entry `next`. */
@@ -63,7 +62,7 @@ export class LaterLinks {
     if (!entry.writeSet.some(({ name }) => name === map)) return;
     for (const { key, previous } of readStamp(entry)?.maps.find(({ name }) => name === map)?.changes ?? []) {
       if (previous < this.#low || previous >= this.#high || !isWanted(key)) continue;
-      this.#links.set(idOf(key), previous);
+      this.#links.set(keyText(key), previous);
       this.#bytes += LINK_BYTES + key.length;
     }
     while (this.#bytes > this.#bytesMax && this.#high > this.#low + 1) this.#shrink();
@@ -79,11 +78,4 @@ export class LaterLinks {
       this.#bytes -= LINK_BYTES + id.length;
     }
   }
-}
-
-function idOf(key: Uint8Array): string {
-  let id = "";
-  for (let at = 0; at < key.length; at += ARGUMENTS_MAX)
-    id += Reflect.apply(String.fromCharCode, undefined, key.subarray(at, at + ARGUMENTS_MAX));
-  return id;
 }

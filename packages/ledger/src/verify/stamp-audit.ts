@@ -1,6 +1,6 @@
 /**
  * Checks the stamps of a ledger, which takes its secrets (docs/spec/proofs.md §6). The links of
- * keys are not checked, because that would take memory for each key.
+ * keys take memory for each key, so only `verifyStatements` checks them.
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { equalBytes } from "@sealane/wire";

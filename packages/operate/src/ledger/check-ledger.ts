@@ -6,9 +6,11 @@ import {
   type LedgerSecrets,
   type LedgerVerified,
   type ReceiptFinding,
+  type StatementFindings,
   type VerifyResult,
   verifyLedger,
   verifyLedgerContains,
+  verifyStatements,
 } from "@sealane/ledger";
 import { missingFromArchives } from "@sealane/ledger/files";
 import { requireOptions } from "../errors.js";
@@ -21,7 +23,10 @@ export interface CheckLedgerOptions {
   readonly ledger: string;
   /** The service (PEM) that must have signed last. Without it, any service passes. */
   readonly serviceCertificate?: string | undefined;
-  /** With them, the check also covers what is encrypted, and the dates of AMD's certificates. */
+  /**
+   * With them, the check also covers what is encrypted, the links of keys, recorded statements, and
+   * the dates of AMD's certificates. That takes about 100 bytes of memory for each live key.
+   */
   readonly secrets?: LedgerSecrets | undefined;
   /** The ledger must contain the history of each receipt. `findings` has the result for each. */
   readonly receipts?: readonly (Uint8Array | string)[];
@@ -41,6 +46,8 @@ export type CheckedLedger =
       readonly ok: boolean;
       readonly findings: readonly ReceiptFinding[];
       readonly quotes?: QuoteFindings;
+      /** Only the secrets show the statements. */
+      readonly statements?: StatementFindings;
       /** The entries from `from` to before `firstSeqno` are in none of the node's archives. */
       readonly missing?: { readonly from: number; readonly isGap: boolean; readonly folders: readonly string[] };
     });
@@ -68,10 +75,13 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
     ? verifyLedger(source, checks)
     : verifyLedgerContains(source, checks, receipts));
   if (!result.ok) return result;
+  const audit = secrets && (await verifyStatements(source, { suite: nativeSuite, secrets }, result));
+  if (audit?.ok === false) return audit;
+  const statements = audit && { checked: audit.checked, unchecked: audit.unchecked };
   const quotes = checks.watcher.findings;
   const { findings = [] } = result;
   const { ledger: directory } = directories;
   const missing = directory === undefined ? undefined : await missingFromArchives(directory, result.firstSeqno);
   const ok = missing?.isGap !== true && findings.every(({ type }) => type === "contained");
-  return { ...result, ok, findings, ...(quotes && { quotes }), ...(missing && { missing }) };
+  return { ...result, ok, findings, ...(quotes && { quotes }), ...(statements && { statements }), ...(missing && { missing }) };
 }
