@@ -18,6 +18,8 @@ export {
   type Recovery,
   type Reference,
   type Shown,
+  StateCheck,
+  type StateFacts,
   shownBytes,
   verifyProof,
 } from "@sealane/verify/parts";

@@ -1,6 +1,6 @@
 /** Recorded proofs, exports and states, as a client gets them from a node. */
 import { map, utf8Text } from "@sealane/kv";
-import { ExportCheck, verifyProof } from "@sealane/ledger/proof";
+import { ExportCheck, StateCheck, verifyProof } from "@sealane/ledger/proof";
 import { fromUtf8, utf8 } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
@@ -149,7 +149,7 @@ describe("pages", () => {
       expect(service.get(other).body.error.message).toContain("does not fit");
   });
 
-  it("of a state have the values of its time, whatever is written between them", () => {
+  it("of a state have the values of its time, whatever is written between them", async () => {
     const service = office();
     service.write("notes", batch(40, long));
     const { time } = service.write("notes", {
@@ -163,7 +163,9 @@ describe("pages", () => {
     });
     expect(pages).toHaveLength(2);
     expect(claimOf(pages[1])).toMatchObject({ type: "state", keys: 58, older: 0 });
-    expect(shownIn(pages)).toHaveLength(58);
+    const check = new StateCheck(service.trust);
+    for (const page of pages) await check.add(JSON.stringify(page));
+    expect(await check.end()).toMatchObject({ keys: 58 });
     expect(valuesIn(pages)).toMatchObject({ s: `${long}s`, t: `${long}t` });
   });
 });

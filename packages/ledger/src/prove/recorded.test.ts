@@ -51,32 +51,37 @@ test("a state has the values of its time, and each true statement passes the aud
     recovers: fc.integer({ min: 0, max: 9 }),
   });
   const world = fc.tuple(fc.array(step, { minLength: 4, maxLength: 14 }), fc.nat(2), fc.constantFrom("", "a"));
-  const property = fc.asyncProperty(world, fc.nat(), fc.constantFrom(1, 200, 1e6), async ([steps, older, prefix], pick, room) => {
-    const ledger = new StampedLedger(older === 0);
-    let firstStamp = 0;
-    for (const [index, { map, changes, ms, recovers }] of steps.entries()) {
-      ledger.tick(ms);
-      if (index === older) {
-        ledger.hasStamps = true;
-        firstStamp = ledger.append([]).entries.length;
+  const property = fc.asyncProperty(
+    world,
+    fc.nat(),
+    fc.constantFrom(1, 200, 1e6),
+    async ([steps, older, prefix], pick, room) => {
+      const ledger = new StampedLedger(older === 0);
+      let firstStamp = 0;
+      for (const [index, { map, changes, ms, recovers }] of steps.entries()) {
+        ledger.tick(ms);
+        if (index === older) {
+          ledger.hasStamps = true;
+          firstStamp = ledger.append([]).entries.length;
+        }
+        if (recovers === 5) ledger.recover();
+        ledger.write({ [map]: changes });
       }
-      if (recovers === 5) ledger.recover();
-      ledger.write({ [map]: changes });
-    }
-    const from = 1_000 + steps.slice(0, older + 1).reduce((sum, { ms }) => sum + ms, 0);
-    const at = from + (pick % (ledger.now - from + 1));
-    const live = liveAt(ledger, at, prefix);
-    const { rows, facts } = await checkState(ledger.eachStatePage("m", at, prefix, new LaterLinks(room)));
-    expect(texts(rows)).toEqual(texts(live.filter(({ txId }) => txId.seqno > firstStamp)));
-    expect(facts.older).toBe(live.length - rows.length);
+      const from = 1_000 + steps.slice(0, older + 1).reduce((sum, { ms }) => sum + ms, 0);
+      const at = from + (pick % (ledger.now - from + 1));
+      const live = liveAt(ledger, at, prefix);
+      const { rows, facts } = await checkState(ledger.eachStatePage("m", at, prefix, new LaterLinks(room)));
+      expect(texts(rows)).toEqual(texts(live.filter(({ txId }) => txId.seqno > firstStamp)));
+      expect(facts.older).toBe(live.length - rows.length);
 
-    ledger.recordedPages("m", from + (pick % 2), at + 2, prefix);
-    ledger.recordedProof("m", "a");
-    ledger.recordedProof("m", "b", { time: at });
-    ledger.recordedProof("m", "aa", { txId: ledger.entries[pick % ledger.entries.length] });
-    expect(await audit(ledger)).toEqual({ ok: true, checked: 5, unchecked: 0 });
-    expect(await audit(ledger, 2 + (pick % firstStamp) + (pick % 3))).toHaveProperty("ok", true);
-  });
+      ledger.recordedPages("m", from + (pick % 2), at + 2, prefix);
+      ledger.recordedProof("m", "a");
+      ledger.recordedProof("m", "b", { time: at });
+      ledger.recordedProof("m", "aa", { txId: ledger.entries[pick % ledger.entries.length] });
+      expect(await audit(ledger)).toEqual({ ok: true, checked: 5, unchecked: 0 });
+      expect(await audit(ledger, 2 + (pick % firstStamp) + (pick % 3))).toHaveProperty("ok", true);
+    },
+  );
   await fc.assert(property, { seed: 38, numRuns: 25 });
 });
 
@@ -143,6 +148,7 @@ describe("the audit", () => {
     ["the recovery in entry 5", proof, { recoveries: [] }],
     ["the recovery in entry 5", period, { recoveries: [] }],
     ["the recovery in entry 5", state, { recoveries: [] }],
+    ["a transaction that the ledger does not have", absent, { at: { view: 2, seqno: 6 } }],
     ["before the end of the time", period, { until: 5_001 }],
     ["before the end of the time", absent, { at: { view: 3, seqno: 99 } }],
   ])("finds a statement with %s", async (message, ask, lie) => {

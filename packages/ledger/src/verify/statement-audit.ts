@@ -94,14 +94,16 @@ export class StatementAudit {
     this.#watches.set(claim.map, watch);
     const judging = (untruth: () => string | undefined) => (): void => {
       const why = untruth() ?? this.#missingRecovery(claim);
-      if (why !== undefined) this.failure ??= { seqno, message: `its statement about map ${claim.map} is false: ${why}` };
+      if (why !== undefined)
+        this.failure ??= { seqno, message: `its statement about map ${claim.map} is false: ${why}` };
     };
     if (claim.type === "key") {
       watch.changedAt.set(keyText(claim.key), 0);
       const run = judging(() => this.#judgeKey(claim, watch));
       if (claim.at !== undefined) this.#bySeqno.push({ at: claim.at.seqno + 1, run });
       else this.#byTime.push({ at: claim.until ?? 0, run });
-    } else if (claim.type === "state") this.#byTime.push({ at: claim.until, run: judging(() => this.#judgeState(claim)) });
+    } else if (claim.type === "state")
+      this.#byTime.push({ at: claim.until, run: judging(() => this.#judgeState(claim)) });
     else {
       const prefix = keyText(claim.prefix);
       watch.counts.set(prefix, 0);

@@ -5,11 +5,10 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { type Claim, parseStatement, ReceiptError, statementCaller } from "@sealane/verify/parts";
-import { equalBytes, STATEMENT_PREFIX, seqno, utf8, WireError } from "@sealane/wire";
+import { equalBytes, STATEMENT_PREFIX, seqno, type TxId, utf8, WireError } from "@sealane/wire";
 import { entriesFrom } from "../chunks/chunk-walk.js";
 import type { LedgerSource } from "../chunks/ledger-source.js";
 import { type DecodedEntry, decodeEntry } from "../entry/decode-entry.js";
-import { isSignatureEntry } from "../entry/is-signature-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { readStamp, type Stamped } from "../entry/stamp.js";
 import { statementIn } from "../entry/statement-entry.js";
@@ -40,12 +39,16 @@ export async function verifyStatements(
   { firstSeqno: first, entries }: Pick<LedgerVerified, "firstSeqno" | "entries">,
 ): Promise<LedgerRefused | ({ readonly ok: true } & StatementFindings)> {
   let place = { seqno: first as number, file: "", offset: 0 };
+  const viewStarts = new Map<number, number>();
+  const isInLedger = ({ view, seqno }: TxId): boolean =>
+    seqno < first || [...viewStarts].findLast(([, start]) => start <= seqno)?.[0] === view;
   async function read(take: (entry: DecodedEntry, stamped: Stamped | undefined) => void): Promise<void> {
     if (entries === 0) return;
     for await (const { bytes, ...at } of entriesFrom(source, first)) {
       place = at;
-      const entry = isSignatureEntry(bytes) ? undefined : decodeEntry(suite, secrets, bytes);
-      if (entry !== undefined) take(entry, readStamp(entry));
+      const entry = decodeEntry(suite, secrets, bytes);
+      if (!viewStarts.has(entry.view)) viewStarts.set(entry.view, entry.seqno);
+      if (!entry.isSignature) take(entry, readStamp(entry));
       if (at.seqno === first + entries - 1) return;
     }
     throw new LedgerError("gap", "the ledger became shorter while it was checked");
@@ -57,6 +60,8 @@ export async function verifyStatements(
     await read((entry, stamped) => {
       links.add(entry, stamped);
       const claim = stamped && claimIn(entry, stamped);
+      if (claim?.type === "key" && claim.at !== undefined && !isInLedger(claim.at))
+        throw new LedgerError("bad-evidence", "its statement names a transaction that the ledger does not have");
       if (claim !== undefined) statements.push({ ...place, claim });
     });
     if (statements.length === 0) return { ok: true, checked: 0, unchecked: 0 };

@@ -83,5 +83,12 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   const { ledger: directory } = directories;
   const missing = directory === undefined ? undefined : await missingFromArchives(directory, result.firstSeqno);
   const ok = missing?.isGap !== true && findings.every(({ type }) => type === "contained");
-  return { ...result, ok, findings, ...(quotes && { quotes }), ...(statements && { statements }), ...(missing && { missing }) };
+  return {
+    ...result,
+    ok,
+    findings,
+    ...(quotes && { quotes }),
+    ...(statements && { statements }),
+    ...(missing && { missing }),
+  };
 }
