@@ -54,7 +54,7 @@ describe.each(FILES)("a $kind", ({ kind, text, options }) => {
   test("is found and valid, however it was saved or is read", async () => {
     const windows = Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}\r\n`, "utf16le");
     for (const file of [text, utf8(`\ufeff${text}`), windows, inChunks(utf8(text), 7), inChunks(windows, 1)])
-      expect(await verify(file, options)).toMatchObject({ kind, result: kind === "checkpoint" ? "limited" : "proven" });
+      expect(await verify(file, options)).toMatchObject({ kind, result: "proven" });
   });
 
   test("is refused when it is cut off anywhere", async () => {
@@ -78,6 +78,7 @@ describe.each(FILES)("a $kind", ({ kind, text, options }) => {
       identities: bytes,
       ledger: { root: bytes, serviceIds: [] },
       witnesses: { policy: optionsFor("quorum b").policy },
+      asked: { map: "other" },
     };
     for (const [name, demand] of Object.entries(demands))
       expect((await verify(text, { ...options, [name]: demand })).result, name).toMatch(/^(refused|unchecked)$/);
@@ -96,6 +97,9 @@ test.each([
   { kinds: "witness-proof" },
   { kinds: ["proofs"] },
   { claims: "" },
+  { level: "high" },
+  { asked: { from: 1 } },
+  { asked: { since: new Date() } },
   { record: "1" },
   { consistency: null },
   { ledger: { serviceIds: [] } },
@@ -163,8 +167,8 @@ test("witnesses confirm the history of their log, and not a fork", async () => {
   const note = signCheckpoint(log, tree);
   place.files.set("checkpoint", utf8(note + cosign(signerOf("witness", "a"), note, 1_000)));
   const options = { ...trust, witnesses: { ...witnessed.witnesses, log: place } };
-  for (const file of [proof, auditFile(2_500)])
-    expect(await verify(file, options)).toMatchObject({ result: "proven", witnessed: { quorumTime: 1_000 } });
+  expect(await verify(proof, options)).toMatchObject({ level: "witnessed", witnessed: { quorumTime: 1_000 } });
+  expect(await verify(auditFile(2_500), options)).toMatchObject({ error: { code: "below-level" } });
   const fork = storyOf("9").proof("m", "k", { time: 2_000 });
   expect(await verify(fork, options)).toMatchObject({ result: "refused", error: { code: "not-included" } });
   expect(await verify(proof, { ...trust, witnesses: witnessed.witnesses })).toMatchObject({

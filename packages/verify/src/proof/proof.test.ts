@@ -94,7 +94,7 @@ describe("any history", () => {
       const own = ledger.changes.filter(({ map, key }) => map === "m" && fromUtf8(key).startsWith(prefix));
       const { rows, facts } = await checkExport(ledger.pages("m", since, until, prefix));
       expect(rows).toEqual(own.filter(({ time }) => since <= time && time < until));
-      const isLinked = prefix === "" && own.some(({ time }) => time >= until);
+      const isLinked = prefix === "" && own.some(({ time }) => time < since) && own.some(({ time }) => time >= until);
       expect(facts).toMatchObject({ changes: rows.length, basis: isLinked ? "ledger" : "service", hasOlder: false });
     });
     await fc.assert(property, { seed: 2, numRuns: 40 });
@@ -214,7 +214,7 @@ describe("an export", () => {
 
   test("continues a long transaction on the next page, and needs each page once", async () => {
     expect(pages).toHaveLength(3);
-    expect((await checkExport(pages)).facts).toMatchObject({ changes: 9, basis: "ledger", isOver: true });
+    expect((await checkExport(pages)).facts).toMatchObject({ changes: 9, isLinkedFromZero: true, isOver: true });
     for (const order of [[], [0, 1], [1, 2], [0, 2], [0, 1, 1, 2], [0, 1, 2, 2]])
       await expect(checkExport(order.map((index) => pages[index] ?? ""))).rejects.toMatchObject(FALSE);
   });
@@ -235,9 +235,9 @@ describe("an export", () => {
       const entries = ledger.entries.map((entry) => (entry.seqno === seqno ? { ...entry, writeSet: [] } : entry));
       return checkExport([Object.assign(new StampedLedger(), { entries }).run(making)]);
     };
-    expect((await hides(0)).facts).toMatchObject({ changes: 5, basis: "ledger" });
+    expect((await hides(0)).facts).toMatchObject({ changes: 5, isLinkedFromZero: true });
     await expect(hides(4)).rejects.toThrow("a transaction after 2.2 is missing");
-    expect((await hides(7)).facts.basis).toBe("service");
+    expect((await hides(7)).facts.isLinkedFromZero).toBeUndefined();
     const [prefixed = ""] = ledger.pages("m", 0, 4_500, "k");
     await expect(checkExport([resigned(prefixed, (page) => (page.prefix = ""))])).rejects.toThrow("is missing");
     const longer = resigned(page, (page) => (page.until = new Date(9_000).toISOString()));
