@@ -38,7 +38,14 @@ export async function confirmProof(facts: ProofFacts, reference: Reference | und
   let answer = await reference.key({ map, key, at });
   if (facts.at === undefined && statement === undefined && ("reason" in answer || seqnoOf(answer) !== seqnoOf(facts))) {
     const exact = await reference.key({ map, key, at: { txId: last } });
-    if (!("reason" in exact) && (exact.next?.time ?? issuedAt) >= issuedAt - UNDER_WAY_MS_MAX)
+    const later = "reason" in exact ? undefined : exact.next;
+    const isSame = !("reason" in exact) && seqnoOf(exact) === seqnoOf(facts);
+    // Nothing tells a write that was under way from one that an old disk lacks.
+    if (isSame && later !== undefined && later.time < issuedAt && later.time >= issuedAt - UNDER_WAY_MS_MAX) {
+      const what = `the ${reference.type} has a later change, ${formatTxId(later.txId)}, from before this proof was issued`;
+      return { ...facts, unconfirmed: `${what}. It was under way, or the proof is from an old disk. Get a new proof` };
+    }
+    if (!("reason" in exact) && (later?.time ?? issuedAt) >= issuedAt)
       answer = { ...exact, ...("reason" in answer ? {} : { recoveries: answer.recoveries }) };
   }
   if ("reason" in answer) return { ...facts, unconfirmed: answer.reason };
