@@ -7,6 +7,7 @@ const consents = map("consents", { key: utf8Text, value: utf8Text });
 export default defineApp({
   name: "consents",
   authenticate: [apiKey()],
+  inspect: role("inspector"),
   browse: role("inspector"),
   endpoints: {
     "PUT /consents/:who/:what": write({

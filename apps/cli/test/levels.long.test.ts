@@ -25,7 +25,10 @@ async function startWitness(directory, name, logKey) {
   const flags = ["--state-dir", directory, "--name", name, "--log", logKey, "--listen", "127.0.0.1:0", "--json"];
   const child = launch(["witness", ...flags]);
   const end = finished(child);
-  onTestFinished(async () => void (child.kill("SIGKILL"), await end));
+  onTestFinished(async () => {
+    child.kill("SIGKILL");
+    await end;
+  });
   const { value } = await createInterface({ input: child.stdout })[Symbol.asyncIterator]().next();
   const { key, url } = JSON.parse(value ?? expect.fail((await end).stderr));
   return `witness ${name} ${key} ${url}\n`;
@@ -81,7 +84,7 @@ test("no file from old disks passes two witnesses or the true service, and each 
   const askAll = (copy, name, ...flags) =>
     Promise.all(
       Object.entries(questions).map(async ([kind, args], index) => {
-        const file = at(`${name}-${kind}`);
+        const file = at(`${name}.${kind}`);
         await ok("proof", ...args, ...flags, "--out", file, ...copy[index % 3].service);
         return file;
       }),
@@ -90,7 +93,7 @@ test("no file from old disks passes two witnesses or the true service, and each 
   const stale = [];
   await withCopy("old", async (copy) => {
     stale.push(...(await askAll(copy, "old")), ...(await askAll(copy, "old-recorded", "--record")));
-    expect(await verdictOf(at("old-recorded-present"), ...trust)).toMatchObject({ change: { value: "1" } });
+    expect(await verdictOf(at("old-recorded.present"), ...trust)).toMatchObject({ change: { value: "1" } });
     expect(await command(publishing("old", ...policy))).toMatchObject({ code: 1 });
     const waiting = ["proof", "get", "a/1", ...withLog("old"), "--wait", "0", "--out", at("waited")];
     expect(await command([...waiting, ...copy[0].service])).toEqual(fails(/no quorum has signed.*is written/));
@@ -101,7 +104,11 @@ test("no file from old disks passes two witnesses or the true service, and each 
     const node = ["--with", copy[0].apiUrl];
     const publisher = new FakeIo();
     const published = runCommand(publishing("real", ...policy, "--every", "1s"), publisher);
-    onTestFinished(async () => void (publisher.signal("SIGTERM"), await published));
+    const stopPublisher = async () => {
+      publisher.signal("SIGTERM");
+      await published;
+    };
+    onTestFinished(stopPublisher);
     const plain = await askAll(copy, "plain");
     const recorded = await askAll(copy, "recorded", "--record");
     await writeFile(at("deed"), "%PDF");
@@ -135,6 +142,7 @@ test("no file from old disks passes two witnesses or the true service, and each 
     }
     await ok("proof", "file", at("deed"), ...withLog("real"), ...copy[2].service);
     await passes(at("deed.proof.json"), "witnessed", ...policy, "--file", at("deed"));
+    await stopPublisher();
   });
   expect((await readdir(at("."))).filter((name) => name.endsWith(".part"))).toEqual([]);
 });

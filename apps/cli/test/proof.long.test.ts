@@ -136,10 +136,13 @@ test("three nodes with users: only auditors get proofs, from every node, and the
   const olga = [...nodes[2].service, "--user-api-key", at("olga")];
   await ok(...exporting, ...olga);
   expect(await json("proof", "verify", at("audit.html"), "--list", "--with", apiUrl, ...trust)).toMatchObject([
-    { ok: true, changes: 2 },
+    { ok: false, changes: 2, unconfirmed: expect.stringMatching(/does not let this caller/) },
     { txId: yes, caller: "ada", value: "yes" },
     { txId: no, caller: "ada", value: "no" },
   ]);
+  const asking = ["verify", at("audit.html"), "--with", apiUrl, ...trust];
+  expect(await command(asking)).toMatchObject({ code: 1, err: expect.stringMatching(/--user-api-key/) });
+  await ok(...asking, "--user-api-key", at("olga"), "--endpoint", "/consents");
   expect(await command([...exporting, "--prefix", "x", ...olga])).toEqual(fails(/"prefix"/));
 });
 
@@ -290,16 +293,17 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
     const { err } = await verify("kept.html");
     await save(link, /receipt get URL (\S+) --consistency/.exec(err)?.[1] ?? err, "--consistency");
     for (const source of [apiUrl, dataDir, link]) {
-      for (const name of ["kept.json", "kept.html"]) {
-        const confirmed = await json("proof", "verify", at(name), ...trust, "--with", source);
-        expect(confirmed).toMatchObject([{ ok: true, standing: "confirmed", basis: "ledger" }]);
-      }
-      // No later change shows that this period is complete. A node says so, and a ledger needs its
-      // secrets for that.
-      const { code, out } = await verify("open.html", "--with", source, "--json");
+      const confirmed = await json("proof", "verify", at("kept.json"), ...trust, "--with", source);
+      expect(confirmed).toMatchObject([{ ok: true, standing: "confirmed", basis: "ledger" }]);
+      // No earlier change shows where these periods begin. A node says that they are complete, and
+      // a ledger needs its secrets for that. Release 0.3.0 let the one with a later change pass.
       const basis = { [link]: "none", [dataDir]: "former-key", [apiUrl]: "service" }[source];
-      const expected = [source === apiUrl ? 0 : 1, { standing: "confirmed", basis }];
-      expect([code, JSON.parse(out.join())]).toMatchObject(expected);
+      const passing = { "kept.html": [apiUrl, dataDir], "open.html": [apiUrl] };
+      for (const [name, sources] of Object.entries(passing)) {
+        const { code, out } = await verify(name, "--with", source, "--json");
+        const expected = [sources.includes(source) ? 0 : 1, { ok: source === apiUrl, standing: "confirmed", basis }];
+        expect([code, JSON.parse(out.join())]).toMatchObject(expected);
+      }
     }
     const client = connect({ urls: [apiUrl], serviceCertificate: await readFile(trust[1] ?? "", "utf8") });
     await writeFile(

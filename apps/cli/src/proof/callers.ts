@@ -18,6 +18,6 @@ export async function* callerPages(
 /** For `catch`. The node's own message does not say which flag has asked for the users. */
 export function explainCallers(cause: unknown): never {
   if (errorCode(cause) !== "forbidden" && errorCode(cause) !== "unauthenticated") throw cause;
-  const advice = "--callers reads the users of the service, which needs a user whom `browse` allows";
+  const advice = "--callers reads the users of the service, which needs a user whom `inspect` and `browse` allow";
   throw new CliError(`${sentenceOf(cause)} ${advice}`, { cause });
 }
