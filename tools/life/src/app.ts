@@ -32,6 +32,7 @@ export function accountsApp({ kv, node }: Pick<Library, "kv" | "node">, version:
     name: MAP,
     authenticate: [node.apiKey()],
     inspect: node.everyone,
+    browse: allow,
     migrations,
     endpoints: {
       "GET /accounts": node.read({ allow, handler: (state) => ({ accounts: [...state.map(accounts).entries()] }) }),

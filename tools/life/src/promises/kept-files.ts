@@ -67,14 +67,17 @@ export function keptFiles(service: Service): Check {
     return judge(content, { consistency });
   }
 
+  /** A proof of a current value also says that the key had no change in the time that is lost. */
+  function isInDoubt({ kind, mark }: KeptFile): boolean {
+    return kind === "proof" && model.isRefused(PROMISE, mark);
+  }
+
   async function checkWithNode(client: ProvingClient, file: KeptFile): Promise<void> {
-    const { kind, about, mark, rooted, said } = file;
+    const { about, mark, rooted, said } = file;
     if (model.isRefused(PROMISE, rooted))
       return rejects(confirm(client, file), { name: "ContradictionError" }, `${about} shows what is lost`);
     const verdict = await confirm(client, file);
-    // A proof of a current value also says that the key had no change in the time that is lost.
-    const isInDoubt = kind === "proof" && model.isRefused(PROMISE, mark);
-    same(about, summaryOf(verdict), isInDoubt ? { ...said, result: "limited" } : said);
+    same(about, summaryOf(verdict), isInDoubt(file) ? { ...said, result: "limited" } : said);
     if (verdict.kind === "receipt") return;
     const hasFormerKey = model.events(PROMISE, "confirmed", mark).length > 0;
     same(`the standing of ${about}`, verdict.facts.standing, hasFormerKey ? "confirmed" : "current");
@@ -84,9 +87,8 @@ export function keptFiles(service: Service): Check {
   async function checkWithCommand(shell: Shell, file: KeptFile, source: readonly string[]): Promise<void> {
     const { kind, content, about, rooted, said } = file;
     const path = await shell.save(content);
-    const args =
-      kind === "receipt" ? ["receipt", "verify", path, ...source.slice(0, 2)] : ["proof", "verify", path, ...source];
-    const fails = model.isRefused(PROMISE, rooted) || (kind === "audit-file" && said.result !== "proven");
+    const args = ["verify", path, ...(kind === "receipt" ? source.slice(0, 2) : source)];
+    const fails = model.isRefused(PROMISE, rooted) || said.result !== "proven" || isInDoubt(file);
     same(`the exit code for ${about}`, (await shell.verdict(...args)).exitCode, fails ? 1 : 0);
   }
 
