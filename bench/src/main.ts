@@ -3,6 +3,7 @@
 import { Command, InvalidArgumentError } from "commander";
 import { benchChannel } from "./channel/index.js";
 import { conditionsNow, publish, writeFigures } from "./figures.js";
+import { benchFiles } from "./files/index.js";
 import { benchLedger } from "./ledger/index.js";
 import { buildEtcdGenerator } from "./load/etcd-generator.js";
 import { formatSection, type Section } from "./measure/report.js";
@@ -47,6 +48,11 @@ bench("ledger", "entries beside their cryptographic calls").action((options: Opt
 bench("proofs", "what stamps cost, and histories and proofs in a short and a long ledger").action((options: Options) =>
   print(benchProofs(options.quick), options),
 );
+bench("files", "auditors' files beside those of an earlier release, and a state of a million keys")
+  .requiredOption("--release <dir>", "a built checkout of the earlier release")
+  .action((options: Options & { readonly release: string }) =>
+    print(benchFiles(options.quick, options.release), options),
+  );
 bench("past", "a new node that fetches 2 GB of older entries, and proofs from an archive").action((options: Options) =>
   print(benchPast(options.quick), options),
 );

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { connect } from "@sealane/client";
+import { connect, type ProvingClient } from "@sealane/client";
 import { withDirectory } from "../measure/directory.js";
 import { type Measure, type Section, type Verdict, verdict } from "../measure/report.js";
 import { Rounds } from "../measure/rounds.js";
@@ -29,7 +29,7 @@ interface Usage {
 }
 
 interface Service {
-  readonly client: ReturnType<typeof connect>;
+  readonly client: ProvingClient;
   /** Runs the command of the service's release, and throws unless it ends with 0. */
   run(...args: string[]): Promise<Usage>;
   stop(): Promise<void>;
