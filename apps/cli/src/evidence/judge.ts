@@ -43,7 +43,8 @@ export async function judgeFile<K extends Kind = Kind>(
   flags: JudgeFlags,
   kinds?: readonly K[],
 ): Promise<Checked<K>> {
-  requireFitting(file, flags);
+  // The verifier refuses a file of another kind, and says which it is.
+  if (kinds?.some((kind) => kind === file.kind) ?? true) requireFitting(file, flags);
   const { file: record, policy, checkpoints, maxAge, level, question: asked } = flags;
   const witnesses = policy === undefined ? undefined : await witnessesOf({ policy, maxAge }, checkpoints);
   const claims = await readClaims(flags.claims);
@@ -65,7 +66,7 @@ export async function judgeFile<K extends Kind = Kind>(
 }
 
 function requireFitting({ path, kind, isSalted }: EvidenceFile, flags: JudgeFlags): void {
-  if (kind === undefined) return; // The verifier refuses such a file.
+  if (kind === undefined) return;
   const what = `"${path}" is ${KIND_NAMES[kind]}`;
   const [misfit] = FITTING.find(([flag, kinds]) => flags[flag] !== undefined && !kinds.includes(kind)) ?? [];
   if (misfit !== undefined) throw usageError(`${what}, and --${misfit} is not for such a file`);

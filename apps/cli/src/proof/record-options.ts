@@ -1,4 +1,4 @@
-/** The flags with which a command that makes a proof asks for a higher level, or for its callers. */
+/** The flags that ask for a proof of a higher level, or for its callers. */
 import { type Command, Option } from "commander";
 import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";

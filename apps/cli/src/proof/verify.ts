@@ -43,7 +43,7 @@ export async function verifyProofFile(io: Io, path: string, flags: JudgeFlags): 
   io.warnLine(`sealane: ${whyLimited(verdict)}. ${SEE_VERIFY}.`);
 }
 
-/** Whether release 0.3.0 gave the exit code 0 for such a file, and a key of the service signed it. */
+/** Whether release 0.3.0 let such a file pass, and a key of the service signed it. */
 function hasPassedBefore(verdict: Valid<(typeof KINDS)[number]>): boolean {
   const { standing, basis, isUnsigned, callers } = verdict.facts;
   if (verdict.kind === "state-file" || isUnsigned || callers !== undefined) return false;
