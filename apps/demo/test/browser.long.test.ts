@@ -148,7 +148,7 @@ if (launch === undefined) {
     await page.keyboard.press("Enter");
     const receipt = await opened;
     receipt.on("console", (message) => complaints.push(message.text()));
-    await receipt.locator("sealane-receipt .title.good").waitFor();
+    await receipt.locator("sealane-receipt .title.open").waitFor();
     await receipt.close();
 
     // The proof shows the content. The auditor's file has it too, and opens from disk.
@@ -164,7 +164,7 @@ if (launch === undefined) {
     await download.saveAs(saved);
     const file = await browser.newPage({ offline: true });
     await file.goto(pathToFileURL(saved).href);
-    await file.locator("#verdict.good").waitFor();
+    await file.locator("#verdict.open").waitFor();
     expect(await file.locator("tbody tr").last().textContent()).toContain(`${time}none${key}${value}`);
     await file.close();
 

@@ -1,7 +1,7 @@
 /** The auditor's file with its viewer. `@sealane/verify` describes and checks the data in it. */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { auditFilePage, DATA_START, readAuditLines } from "@sealane/verify/parts";
+import { DATA_START, firstLine, readAuditLines } from "@sealane/verify/parts";
 
 /** The build creates it. This relative path works from `src` and from `dist`. */
 const VIEWER = new URL("../dist/audit.html", import.meta.url);
@@ -27,7 +27,7 @@ export interface AuditFileStart {
  * const html = auditFileStart(pem) + pages.map(auditFilePage).join("") + auditFileEnd();
  */
 export function auditFileStart(serviceCertificate: string, { version = 1 }: { readonly version?: 1 | 2 } = {}): string {
-  return `${ownViewer()}\n${DATA_START}\n${auditFilePage(JSON.stringify({ version, serviceCertificate }))}`;
+  return `${ownViewer()}\n${DATA_START}\n${firstLine(serviceCertificate, { version })}`;
 }
 
 /** Whether this release, or an earlier one, writes exactly this viewer. */

@@ -1,5 +1,6 @@
 /** The element `<sealane-receipt>`. Importing this file registers it. */
 import { ReceiptError } from "@sealane/verify";
+import { visibleText } from "@sealane/verify/parts";
 import { create } from "./create.js";
 import { judge } from "./judge.js";
 import { openLink, type Proof } from "./link.js";
@@ -10,6 +11,7 @@ const STYLE = `:host{display:block;overflow-wrap:anywhere}
 *+*{margin-top:.7em}
 .title{font-size:1.5em;font-weight:600}
 .good{color:light-dark(#0b6b6b,#56c5be)}
+.asserted{color:light-dark(#3d5280,#a9bce6)}
 .open{color:light-dark(#7d5200,#e6b455)}
 .bad{color:light-dark(#a52f27,#f08a7e)}
 dl{display:grid;grid-template-columns:fit-content(35%) minmax(0,1fr);gap:.2em 1em;align-items:baseline}
@@ -24,12 +26,13 @@ dd,pre{font-family:ui-monospace,monospace;white-space:pre-wrap}`;
  *
  * - `src`: a link with the proof or receipt in its fragment, or the address of its file.
  * - `service`: the certificate (PEM) of the service that the page trusts. Without it, the element
- *   uses the key in the link, and asks the reader to compare its fingerprint.
+ *   uses the key in the link, and says that anybody could have made it.
+ * - `policy`: the text of a policy. Its witnesses must have signed the checkpoint in the proof.
  * @example
  * <sealane-receipt src="receipt.json" service="-----BEGIN CERTIFICATE-----…"></sealane-receipt>
  */
 export class ReceiptElement extends HTMLElement {
-  static readonly observedAttributes = ["src", "service"];
+  static readonly observedAttributes = ["src", "service", "policy"];
   readonly #root = this.attachShadow({ mode: "open" });
   #find: (() => Proof | Promise<Proof>) | undefined;
   /** Counts the checks, because an older one can end later. */
@@ -52,25 +55,26 @@ export class ReceiptElement extends HTMLElement {
     this.#find = find;
     const check = ++this.#checks;
     const trusted = this.getAttribute("service") ?? undefined;
-    const verdict = await judge(find, trusted);
+    const verdict = await judge(find, trusted, this.getAttribute("policy") ?? undefined);
     if (check === this.#checks) this.#render(verdict, trusted !== undefined);
     return verdict;
   }
 
-  #render({ holds, isWhole, title, fields, parts, facts, proof, claims }: Verdict, isTrusted: boolean): void {
-    const tone = isWhole === false ? "open" : "good";
-    const shown: HTMLElement[] = [create("p", `title ${holds ? tone : "bad"}`, title)];
+  #render({ tone, title, fields, parts, facts, proof, claims }: Verdict, isTrusted: boolean): void {
+    const shown: HTMLElement[] = [create("p", `title ${tone}`, title)];
     const list = fields?.flatMap(({ label, text }) => [create("dt", "", label), create("dd", "", text)]);
     if (list !== undefined) shown.push(create("dl", "", ...list));
-    if (claims !== undefined) shown.push(create("pre", "", claims));
+    if (claims !== undefined) shown.push(create("pre", "", claims.split("\n").map(visibleText).join("\n")));
     for (const { holds: isTrue, isLimit, text } of parts) {
       const sign = isLimit === true ? "!" : "✓";
       shown.push(isTrue ? create("p", "", `${sign} ${text}`) : create("p", "bad", `✗ ${text}`));
     }
     const serviceId = (facts ?? proof)?.serviceId;
     if (serviceId !== undefined) {
-      const question = isTrusted ? "This page trusts this service:" : "Is this your service? Compare its fingerprint:";
-      shown.push(create("p", "", question), create("pre", "", serviceId.replace(/.{8}/g, "$& ")));
+      const question = isTrusted
+        ? "This page trusts this service. This is the fingerprint of the service's key:"
+        : "Is this your service? Compare the fingerprint of the service's key:";
+      shown.push(create("p", "", question), create("pre", "", serviceId));
     }
     this.#root.replaceChildren(...shown);
     // A strict Content-Security-Policy forbids a style element. Older browsers have nothing else.

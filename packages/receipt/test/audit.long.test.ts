@@ -11,10 +11,15 @@ import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { createService, service, servicePem, suite } from "../../ledger/test/fixture.js";
 import { checkExport, resigned } from "../../ledger/test/stamped.js";
+import { policyText } from "../../ledger/test/witness-proof.js";
 import { auditFileStart, readAuditFile } from "../src/audit.js";
 import { APRIL, fileOf, HOSTILE, invoices, MARCH, writeHostile } from "./exports.js";
+import { packed } from "./forge.js";
+import { history } from "./history.js";
 
 const launch = chromiumLaunch();
+const ANYBODY = "Anybody could have made this. It says:";
+const RECORDED = "(recorded in the operators' ledger)";
 
 describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
   const [only = ""] = invoices().pages("records", MARCH, APRIL);
@@ -47,8 +52,14 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
     return { page, complaints, verdict: await verdictOf(page) };
   }
   async function verdictOf(page: Page) {
-    const tone = await page.locator("#verdict:is(.good, .open, .bad)").getAttribute("class");
+    const tone = await page.locator("#verdict:is(.good, .asserted, .open, .bad)").getAttribute("class");
     return [tone, await page.locator("#title").textContent()];
+  }
+  /** The handler of the choice removes the old verdict before this call returns. */
+  async function choose(page: Page, what: "certificate" | "policy", content: string | Buffer) {
+    const name = what === "policy" ? "policy.txt" : "service.pem";
+    await page.locator(`input#${what}`).setInputFiles({ name, mimeType: "", buffer: Buffer.from(content) });
+    return verdictOf(page);
   }
   const rowsOf = (page: Page) =>
     page
@@ -69,7 +80,7 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
 
   test.each(["\n", "\r\n", "\r"])("it shows the period, its changes and its signer, with line ends %j", async (end) => {
     const { page, complaints, verdict } = await open(honest.replaceAll("\n", end));
-    expect(verdict).toEqual(["good", "The period is complete: 4 changes"]);
+    expect(verdict).toEqual(["open", `${ANYBODY} The period is complete: 4 changes ${RECORDED}`]);
     expect(await rowsOf(page)).toEqual([
       ["2026-03-01T00:00:00.999Z", "ada", "invoice-1", '{"eur":100}', "2.3"],
       ["2026-03-01T00:00:00.999Z", "ada", "invoice-2", '{"eur":250}', "2.3"],
@@ -77,8 +88,8 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
       ["2026-03-01T02:00:00.999Z", "none", "invoice-2", "removed", "2.5"],
     ]);
     const fingerprint = await page.locator("#fingerprint").textContent();
-    expect(fingerprint?.replaceAll(" ", "")).toBe(spkiHash(suite, service.keyPair.publicKey.spki));
-    expect(await page.locator("main").textContent()).toMatch(/Compare it.*sealane proof verify/s);
+    expect(fingerprint).toBe(spkiHash(suite, service.keyPair.publicKey.spki));
+    expect(await page.locator("main").textContent()).toMatch(/fingerprint of the service's key.*sealane verify/s);
     await page.getByRole("searchbox").fill('ADA {"eur":1');
     expect((await rowsOf(page)).map((row) => row[3])).toEqual(['{"eur":100}']);
     expect(complaints).toEqual([]);
@@ -113,30 +124,52 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
   });
 
   test("a period that is not over is not green", async () => {
-    const { verdict } = await open(fileOf(invoices().pages("records", APRIL, 2 * APRIL)));
-    expect(verdict).toEqual(["open", "The period is complete so far: 1 change"]);
+    const { page } = await open(fileOf(invoices().pages("records", APRIL, 2 * APRIL)));
+    const title = "The period is complete so far: 1 change (asserted by the operators)";
+    expect(await choose(page, "certificate", servicePem)).toEqual(["open", title]);
   });
 
   test("the reader's own certificate replaces that in the file", async () => {
     const { page } = await open(honest);
-    const choose = async (buffer: Buffer, title: string) => {
-      await page.locator("input[type=file]").setInputFiles({ name: "service.pem", mimeType: "", buffer });
-      await page.getByRole("heading", { name: title }).waitFor();
-      return (await rowsOf(page)).length;
-    };
+    const shown = async (content: string | Buffer) => [
+      ...(await choose(page, "certificate", content)),
+      (await rowsOf(page)).length,
+    ];
     const other = pemEncode("CERTIFICATE", createService().certificate);
-    expect(await choose(Buffer.from(other), "This file proves nothing")).toBe(0);
-    expect(await choose(Buffer.from("notes"), "The file was not checked")).toBe(0);
-    expect(await choose(Buffer.from(`\uFEFF${servicePem}`, "utf16le"), "The period is complete")).toBe(4);
+    expect(await shown(other)).toEqual(["bad", "This file proves nothing", 0]);
+    expect(await shown("notes")).toEqual(["bad", "The file was not checked", 0]);
+    const title = `The period is complete: 4 changes ${RECORDED}`;
+    expect(await shown(Buffer.from(`\uFEFF${servicePem}`, "utf16le"))).toEqual(["good", title, 4]);
     await page.getByText("The service of your certificate service.pem signed it").waitFor();
+  });
+
+  test("a state shows its values and their callers, and the reader's policy makes it witnessed", async () => {
+    const { honest: all, logs } = await history();
+    const state = all.find(({ name }) => name.startsWith("a state with a prefix and callers"));
+    const { page, complaints } = await open(await packed(state, service, logs.true));
+    const title = 'The state at 2026-03-01T07:00:00.000Z is complete: 3 keys with the prefix "a"';
+    expect(await choose(page, "certificate", servicePem)).toEqual(["good", `${title} ${RECORDED}`]);
+    expect(await choose(page, "policy", policyText("quorum a"))).toEqual(["good", `${title} (witnessed)`]);
+    await page.getByRole("heading", { name: "Values" }).waitFor();
+    const user = `roles "clerk", "admin"; api-key ${"ab".repeat(32)}`;
+    expect((await rowsOf(page)).map(([, ...cells]) => cells.toSpliced(3, 1))).toEqual([
+      ["none", "a0", "0", "no record"],
+      ["ada", "a3", "5", user],
+      ["ada", "a1", "7", user],
+    ]);
+    expect(await choose(page, "policy", policyText("quorum c"))).toEqual(["bad", "The witnesses do not confirm this"]);
+    await page.getByRole("button", { name: "Check without it" }).click();
+    expect(await verdictOf(page)).toEqual(["good", `${title} ${RECORDED}`]);
+    expect(complaints).toEqual([]);
   });
 
   test("hostile keys, values and callers stay text, and the page can ask nobody", async () => {
     const { page, complaints, verdict } = await open(hostile);
-    expect(verdict[0]).toBe("good");
+    expect(verdict[0]).toBe("open");
     const rows = (await rowsOf(page)).slice(4);
     expect(rows[0]?.slice(1, 4)).toEqual([HOSTILE[0], HOSTILE[0], HOSTILE[0]]);
     expect(rows[1]?.[2]).toBe("pay U+202Egnp.exeU+202C U+200Bnow");
+    expect(rows[4]?.[2]).toBe(HOSTILE[4]?.replace("\u2028", "U+2028"));
     expect(rows[2]?.[3]).toBe("hex00011b5b33316d");
     expect(await page.locator("tbody").textContent()).not.toMatch(/[\p{Cc}\p{Cf}]/u);
     expect(await page.locator("tbody :not(tr, td, .mark)").count()).toBe(0);
@@ -175,7 +208,7 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
     });
     const pages = ledger.pages("records", MARCH, APRIL);
     const { page, complaints, verdict } = await open(fileOf(pages));
-    expect(verdict).toEqual(["good", "The period is complete: 100,005 changes"]);
+    expect(verdict).toEqual(["open", `${ANYBODY} The period is complete: 100,005 changes ${RECORDED}`]);
     expect(await page.locator("tbody tr").count()).toBe(100);
     await page.getByRole("button", { name: "Last" }).click();
     expect(await page.getByRole("status").textContent()).toBe("100,001 to 100,005 of 100,005");

@@ -8,9 +8,12 @@ import { utf8 } from "@sealane/wire";
 import { type Browser, chromium, type Page } from "playwright-core";
 import decodeCode from "qr/decode.js";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { servicePem as stampedPem } from "../../ledger/test/fixture.js";
+import { service, servicePem as stampedPem } from "../../ledger/test/fixture.js";
 import { receiptWorld } from "../../ledger/test/receipts.js";
+import { policyText } from "../../ledger/test/witness-proof.js";
 import { invoices, MARCH } from "./exports.js";
+import { packed } from "./forge.js";
+import { history } from "./history.js";
 
 const launch = chromiumLaunch();
 const PAGE = new URL("../dist/receipt.html", import.meta.url);
@@ -118,13 +121,28 @@ if (launch === undefined) {
     await page.getByRole("button", { name: "Copied" }).waitFor();
     const other = await open(await page.evaluate(() => navigator.clipboard.readText()));
     expect((await shown(other.page)).slice(0, 6)).toEqual(content);
-    await other.page.getByText("Compare its fingerprint").waitFor();
+    await other.page.getByText("Anybody could have made this").waitFor();
     await page.getByLabel("Paste a proof").fill(proof.replace('"ada"', '"eve"'));
     await page.getByText("This proves nothing").waitFor();
     expect(await page.locator("sealane-receipt dd").count()).toBe(0);
     expect([...complaints, ...other.complaints]).toEqual([]);
     await page.close();
     await other.page.close();
+  });
+
+  test("a policy among the files is checked against the checkpoint in the proof", async () => {
+    const { page } = await open(address);
+    const { honest, logs } = await history();
+    const evidence = honest.find(({ name }) => name === "a change and its caller, recorded");
+    const file = (name: string, content: string) => ({ name, mimeType: "", buffer: Buffer.from(content) });
+    const proof = file("a.json", await packed(evidence, service, logs.true));
+    const input = page.locator("input[type=file]");
+    await input.setInputFiles([file("policy.txt", policyText("quorum b")), proof, file("service.pem", stampedPem)]);
+    await page.locator(".title.good", { hasText: "(witnessed)" }).waitFor();
+    expect(await page.locator("sealane-receipt dd").allTextContents()).toContain('"clerk", "admin"');
+    await input.setInputFiles([file("other.txt", policyText("quorum c"))]);
+    await page.locator(".title.bad", { hasText: "The witnesses do not confirm this" }).waitFor();
+    await page.close();
   });
 
   test("files as Windows PowerShell writes them", async () => {

@@ -9,6 +9,8 @@ import { checkExport, resigned, StampedLedger, trust } from "../../ledger/test/s
 import { judge } from "../src/judge.js";
 import { APRIL, HOSTILE, invoices, MARCH, writeHostile } from "./exports.js";
 
+const RECORDED = "(recorded in the operators' ledger)";
+const ASSERTED = "(asserted by the operators)";
 const ledger = invoices(writeHostile);
 const fieldsOf = ({ fields = [] }: Partial<Pick<Description, "fields">>) =>
   Object.fromEntries(fields.map(({ label, text }) => [label, text]));
@@ -18,7 +20,7 @@ const proven = async (key: string, time?: number) =>
 
 test("a proof says what, who and when, and who vouches that nothing came between", async () => {
   const then = await proven("invoice-1", MARCH + 60_000);
-  expect(then).toMatchObject({ title: "Transaction 2.3 wrote this value", isWhole: true });
+  expect(then).toMatchObject({ title: `Transaction 2.3 wrote this value ${RECORDED}`, isWhole: true });
   expect(fieldsOf(then)).toMatchObject({
     Key: "invoice-1",
     Value: '{"eur":100}',
@@ -30,8 +32,10 @@ test("a proof says what, who and when, and who vouches that nothing came between
   expect(wordsOf(await proven("invoice-1"))).toContain("you rely on its operators");
   const itself = await verifyProof(ledger.proof("records", "invoice-1", { txId: parseTxId("2.4") }), trust);
   expect(wordsOf(describeProof(itself))).not.toContain("later change");
-  expect((await proven("invoice-2")).title).toBe("Transaction 2.5 removed this key");
-  expect((await proven("invoice-1", MARCH)).title).toBe("The key had no change until 2026-03-01T00:00:00.000Z");
+  expect((await proven("invoice-2")).title).toBe(`Transaction 2.5 removed this key ${ASSERTED}`);
+  expect((await proven("invoice-1", MARCH)).title).toBe(
+    `The key had no change until 2026-03-01T00:00:00.000Z ${ASSERTED}`,
+  );
 });
 
 test("no key, value or caller can forge a line or pass for another one", async () => {
@@ -40,7 +44,7 @@ test("no key, value or caller can forge a line or pass for another one", async (
     expect(label + text).not.toMatch(/[\p{Cc}\p{Bidi_Control}\u2028]/u);
   expect(shown.map(fieldsOf)).toMatchObject([
     { Key: HOSTILE[0] },
-    { "Key (JSON string)": '"pay \\u202egnp.exe\\u202c \u200bnow"' },
+    { "Key (JSON string)": '"pay \\u202egnp.exe\\u202c \\u200bnow"' },
     { "Value (hex)": "00011b5b33316d" },
     {},
     {},
@@ -52,17 +56,20 @@ test("no key, value or caller can forge a line or pass for another one", async (
 test("an export is complete only if it is over, has no older entries, and somebody vouches", async () => {
   const { facts } = await checkExport(invoices().pages("records", MARCH, APRIL));
   const said = (change: Partial<typeof facts>) => describeExport({ ...facts, ...change });
-  expect(said({})).toMatchObject({ title: "The period is complete: 4 changes", isWhole: true });
+  expect(said({})).toMatchObject({ title: `The period is complete: 4 changes ${RECORDED}`, isWhole: true });
   expect(wordsOf(said({}))).toContain("entries prove that no change is left out");
   expect(wordsOf(said({ basis: "service" }))).toContain("you rely on its operators");
   expect(said({ isOver: false })).toMatchObject({ title: expect.stringContaining("so far"), isWhole: false });
   for (const change of [
     { hasOlder: true },
-    { basis: "none" },
-    { basis: "former-key" },
+    { basis: "none", isSelfContained: false },
+    { basis: "former-key", isSelfContained: false },
     { standing: "former" },
   ] as const)
-    expect(said(change)).toMatchObject({ title: "The period may not be complete: 4 changes", isWhole: false });
+    expect(said(change)).toMatchObject({
+      title: "The period may not be complete: 4 changes (unconfirmed)",
+      isWhole: false,
+    });
 });
 
 test("the element's verdict shows a proof only if it holds", async () => {
@@ -98,7 +105,7 @@ test("a file is compared with the value of a proof, or with its salted digest", 
       () => ({ receipt, record: record === undefined ? record : utf8(record) }),
       servicePem,
     );
-    return [holds, parts.at(-1)?.text];
+    return [holds, parts.at(holds ? -2 : -1)?.text];
   };
   expect(await last(salted)).toEqual([true, expect.stringContaining("no file was compared")]);
   expect(await last(salted, "the contract")).toEqual([true, "Your file is exactly what this proof shows."]);

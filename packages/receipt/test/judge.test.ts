@@ -21,7 +21,11 @@ const falsePart = async (proof: Proof, trusted?: string): Promise<string> => {
 
 test("names the transaction, who signed it, and the claims", async () => {
   const verdict = await judge(() => openLink(EXAMPLE));
-  expect(verdict).toMatchObject({ holds: true, title: "Transaction 2.17 is committed" });
+  expect(verdict).toMatchObject({
+    holds: true,
+    tone: "open",
+    title: "Anybody could have made this. It says: Transaction 2.17 is committed",
+  });
   expect(JSON.parse(verdict.claims ?? "")).toMatchObject({ ship: "Vega" });
   expect(verdict.parts[1]?.text).toMatch(
     /^The service itself signed.* issued this receipt at \d{4}-\d\d-\d\dT.*not the time of/,
@@ -32,7 +36,7 @@ test("names the transaction, who signed it, and the claims", async () => {
 
 test("takes a receipt whose header has sorted keys", async () => {
   const verdict = await judge(() => ({ receipt: new CoseOnlyLedger().receipt(2) }), coseOnlyPem);
-  expect(verdict).toMatchObject({ holds: true, title: "Transaction 2.2 is committed" });
+  expect(verdict).toMatchObject({ holds: true, tone: "good", title: "Transaction 2.2 is committed" });
 });
 
 test("says which part is false", async () => {
@@ -50,7 +54,7 @@ test("says which part is false", async () => {
 test("recognises the ledger entry of the transaction", async () => {
   const [entry] = ledger.range(seqno(3), seqno(3)) ?? [];
   const { parts } = await judge(() => ({ receipt: cose, record: entry }), servicePem);
-  expect(parts.at(-1)).toMatchObject({ holds: true, text: "The record is exactly what was committed." });
+  expect(parts.at(-2)).toMatchObject({ holds: true, text: "The record is exactly what was committed." });
 });
 
 test.each(LINKS)(

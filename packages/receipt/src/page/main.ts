@@ -1,7 +1,7 @@
 /** The page that checks proofs and receipts from files, links and pasted text. */
 import { decodeText, readBase64, readCertificates } from "@sealane/crypto/input";
 import { ReceiptError } from "@sealane/verify";
-import { identify, RECEIPT_BYTES_MAX } from "@sealane/verify/parts";
+import { bundleText, identify, RECEIPT_BYTES_MAX } from "@sealane/verify/parts";
 import { base64, fromBase64 } from "@sealane/wire";
 import { ReceiptElement } from "../element.js";
 import { linkTo, openLink, type Proof } from "../link.js";
@@ -12,6 +12,9 @@ import { drawCode } from "./qr-code.js";
 const COSE_FIRST_BYTE = 0xd2;
 /** The command takes claims up to the same size. */
 const FILE_BYTES_MAX = 64 * 1024 * 1024;
+
+/** A policy names a log by its key, and has a quorum. */
+const POLICY_LINES = [/^[ \t]*log[ \t]+[^\s+]+\+[\da-f]{8}\+/m, /^[ \t]*quorum[ \t]/m];
 
 const text = find("#text", HTMLTextAreaElement);
 const receipt = find("sealane-receipt", ReceiptElement);
@@ -29,15 +32,19 @@ async function update(isExample = false): Promise<void> {
   if (!isExample) find("#try", HTMLElement).hidden = true;
   const { holds, facts, proof } = await receipt.show(() => proofOf(given));
   if (given !== text.value.trim()) return; // the text has changed in the meantime
-  // A link to a file opens on this device only.
-  share.hidden = !holds || location.protocol === "file:";
+  // A link to a file opens on this device only. An unsigned proof names no key for a link.
+  share.hidden = !holds || proof?.isUnsigned === true || location.protocol === "file:";
   if (share.hidden) return;
   if (facts !== undefined) offer({ ...proofOf(given), service: facts.serviceKey });
   if (proof !== undefined) {
     // The link leaves out a proven file and its salt. A valid proof names the key that signed it.
     const file = identify(proofOf(given).receipt);
-    const json = file?.kind === "proof" ? decodeText(file.content) : "{}";
-    offer({ receipt: json, service: fromBase64(JSON.parse(json).service) });
+    if (file?.kind !== "proof") return;
+    const { callers, checkpoint, paths } = file;
+    const json = decodeText(file.content);
+    const whole =
+      (callers ?? checkpoint) === undefined ? json : bundleText({ proof: json, callers, checkpoint, paths });
+    offer({ receipt: whole, service: fromBase64(JSON.parse(json).service) });
   }
 }
 
@@ -65,7 +72,7 @@ function offer(whole: Proof & { readonly service: Uint8Array }): void {
   find("#large", HTMLElement).hidden = !code.hidden;
 }
 
-/** Files can be a proof or a receipt, the service's certificate and the record, in any order. */
+/** Takes a proof or a receipt, the service's certificate, a policy and the record, in any order. */
 async function take(list: Iterable<File>): Promise<void> {
   record = undefined;
   let hasService = false;
@@ -77,6 +84,7 @@ async function take(list: Iterable<File>): Promise<void> {
       bytes.length > RECEIPT_BYTES_MAX && !isProof ? "" : (orUndefined(() => decodeText(bytes).trim()) ?? "");
     if (bytes[0] === COSE_FIRST_BYTE) text.value = base64(bytes);
     else if (isProof || /^\{.*"proof"/s.test(content) || coseOf(content)) text.value = content;
+    else if (POLICY_LINES.every((line) => line.test(content))) receipt.setAttribute("policy", content);
     else {
       // A record in JSON may quote a certificate, and that must not become the trusted one.
       const certificates = /^[{["]/.test(content) ? undefined : orUndefined(() => readCertificates(bytes));
@@ -120,6 +128,7 @@ files.addEventListener("change", () => void take(files.files ?? []));
 find("#example", HTMLButtonElement).addEventListener("click", () => {
   record = undefined;
   receipt.removeAttribute("service");
+  receipt.removeAttribute("policy");
   text.value = EXAMPLE;
   find("#try", HTMLElement).hidden = false;
   void update(true);

@@ -1,16 +1,16 @@
 /** Shows the changes. Only one page of rows is in the document, so any number stays quick. */
 
+import { visibleText } from "@sealane/verify/parts";
 import { create } from "../../create.js";
 import { find } from "../find.js";
+import type { Decision } from "./decide.js";
 import { type Cell, type Row, search } from "./rows.js";
 
 const PAGE_ROWS = 100;
-const LABELS = ["Time (UTC)", "Caller", "Key", "Value", "Transaction"];
+const LABELS = ["Time (UTC)", "Caller", "Key", "Value", "Transaction", "Caller had"];
 /** A cell shows this much at first, and each press of its button shows `MORE_CHARS` more. */
 const FIRST_CHARS = 300;
 const MORE_CHARS = 20_000;
-/** These cannot be seen, or change how their neighbours look. */
-const HIDDEN = /([\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}])/u;
 
 const section = find("#changes", HTMLElement);
 const query = find("#search", HTMLInputElement);
@@ -27,10 +27,12 @@ let all: readonly Row[] = [];
 let found: readonly Row[] = [];
 let page = 0;
 
-/** @param rows - Proven rows. Without them, the table is hidden. */
-export function showRows(rows: readonly Row[] | undefined): void {
-  section.hidden = rows === undefined;
-  all = rows ?? [];
+/** @param table - Proven rows. Without them, the table is hidden. */
+export function showRows(table: Decision["table"]): void {
+  section.hidden = table === undefined;
+  all = table?.rows ?? [];
+  find("#changes-title", HTMLElement).textContent = table?.name ?? "Changes";
+  find("#users", HTMLElement).hidden = all[0]?.length !== LABELS.length;
   filter();
 }
 
@@ -70,10 +72,19 @@ function cellOf(cell: Cell, column: number): HTMLElement {
   return element;
 }
 
-/** Names each hidden character instead of obeying it. */
+/** Names each character that the verifier would escape, instead of obeying it. */
 function visible(text: string): readonly (string | Node)[] {
+  // The pieces have no backslash, so every escape in them is the verifier's.
+  const pieces = text.split("\\").map((piece) => visibleText(piece).split(/((?:\\u[\da-f]{4})+)/));
+  return pieces.flatMap((parts, at) => [
+    ...(at > 0 ? ["\\"] : []),
+    ...parts.flatMap<string | Node>((part, index) => (index % 2 === 0 ? part : marksOf(JSON.parse(`"${part}"`)))),
+  ]);
+}
+
+function marksOf(hidden: string): Node[] {
   const nameOf = (character: string) => `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0")}`;
-  return text.split(HIDDEN).map((piece, index) => (index % 2 === 0 ? piece : create("span", "mark", nameOf(piece))));
+  return [...hidden].map((character) => create("span", "mark", nameOf(character)));
 }
 
 function count(number: number): string {

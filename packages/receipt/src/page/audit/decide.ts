@@ -1,0 +1,93 @@
+/** Decides all that the auditor's page says about a file. It needs no browser. */
+import { nobleVerifier } from "@sealane/crypto/verifier";
+import {
+  type FileContent,
+  type Level,
+  ReceiptError,
+  suiteCrypto,
+  type Valid,
+  type Verdict,
+  verify,
+} from "@sealane/verify";
+import { isOtherSigner, visibleText } from "@sealane/verify/parts";
+import { type Headline, headlineOf } from "../../headline.js";
+import { reasonOf, sentenceOf, witnessesOf } from "../../reader.js";
+import { type Row, rowOf } from "./rows.js";
+
+/** Web Crypto needs a promise for each hash, which takes longer than the hash. */
+const crypto = suiteCrypto(nobleVerifier);
+const KINDS = ["audit-file", "state-file"] as const;
+const OTHER_KEY =
+  ". If the service has changed its key, choose the certificate that it had then, or check the file with `sealane verify --with`";
+export const NO_SIGNER = "Anybody can start a service and make such a file.";
+
+/** A file that the reader has chosen. */
+export interface Chosen {
+  readonly name: string;
+  readonly content: Uint8Array | string;
+}
+
+export interface Trusted {
+  /** The certificate that the file has brought. It counts only if the reader has chosen none. */
+  readonly carried: string;
+  readonly certificate?: Chosen | undefined;
+  readonly policy?: Chosen | undefined;
+}
+
+export interface Decision extends Headline {
+  readonly result: Verdict["result"];
+  readonly fields: Valid["fields"];
+  readonly parts: readonly { readonly sign: "✓" | "!" | "✗"; readonly text: string }[];
+  /** Says whose certificate was used. */
+  readonly signer: string;
+  /** Only a genuine file has these. */
+  readonly level?: Level;
+  readonly serviceId?: string;
+  readonly table?: { readonly name: "Changes" | "Events" | "Values"; readonly rows: readonly Row[] };
+}
+
+export async function decide(file: FileContent, trusted: Trusted): Promise<Decision> {
+  const { carried, certificate, policy } = trusted;
+  const rows: Row[] = [];
+  try {
+    const verdict = await verify(file, {
+      crypto,
+      serviceCertificate: certificate?.content ?? carried,
+      witnesses: witnessesOf(policy?.content),
+      kinds: KINDS,
+      isKnownViewer: () => true, // no script can vouch for itself, and the page says so
+      onRows: (changes) => {
+        for (const change of changes) rows.push(rowOf(change));
+      },
+    });
+    if (verdict.error === undefined) return accepted(verdict, rows, certificate);
+    const { result, error, title } = verdict;
+    // A damaged certificate in the file is the file's fault.
+    if (error.code === "bad-service-certificate" && certificate === undefined) return failure(error.message);
+    const advice = certificate !== undefined && isOtherSigner(error) ? OTHER_KEY : "";
+    const refusal = failure(reasonOf(verdict, KINDS, policy !== undefined) + advice, result);
+    return error.code === "below-level" || error.name === "WitnessError" ? { ...refusal, title } : refusal;
+  } catch (error) {
+    if (error instanceof ReceiptError) return failure(error.message, "unchecked");
+    throw error;
+  }
+}
+
+export function failure(reason: string, result: "refused" | "unchecked" = "refused"): Decision {
+  const title = result === "refused" ? "This file proves nothing" : "The file was not checked";
+  const parts = [{ sign: "✗", text: sentenceOf(reason) }] as const;
+  return { result, tone: "bad", title, fields: [], parts, signer: NO_SIGNER };
+}
+
+function accepted(verdict: Valid<(typeof KINDS)[number]>, rows: readonly Row[], own: Chosen | undefined): Decision {
+  const { result, level, fields, facts } = verdict;
+  const parts = verdict.parts.map(({ isLimit, text }) => ({ sign: isLimit ? "!" : "✓", text }) as const);
+  const signer =
+    own === undefined
+      ? "The file brought its own certificate, and anybody can make one. Choose your own, or compare the fingerprint of the service's key:"
+      : `The service of your certificate ${visibleText(own.name)} ${facts.isUnsigned ? "vouches for its root" : "signed it"}. This is the fingerprint of the service's key:`;
+  const ofPeriod = "events" in facts ? "Events" : "Changes";
+  const table = { name: verdict.kind === "state-file" ? "Values" : ofPeriod, rows } as const;
+  const { serviceId } = facts;
+  return { ...headlineOf(verdict, own !== undefined), result, level, fields, parts, signer, serviceId, table };
+}
