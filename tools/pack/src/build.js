@@ -78,6 +78,8 @@ function addPart({ source, target, manifest }, parts, from, to) {
       fs.writeFileSync(join(to, file), isCode ? withRelativeImports(String(bytes), file, parts) : bytes);
     }
   }
+  for (const file of files.filter((each) => each.endsWith(".py")))
+    fs.copyFileSync(join(from, source, file), join(to, target, file));
   for (const file of Object.values(bin)) fs.chmodSync(join(to, target, file), 0o755);
   // The code reads its version here, and bundlers read what they may leave out.
   const text = JSON.stringify({ name, version, type: "module", sideEffects }, undefined, 2);

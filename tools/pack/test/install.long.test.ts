@@ -76,7 +76,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
 
     test("every entry point and program loads", async () => {
       // These need a page or a running test, and their files are enough.
-      const onlyFound = /\.(html|js|json)$|^\.\/(receipt|sim\/vitest|(crypto|transport)\/testing)$/;
+      const onlyFound = /\.(html|js|json|py)$|^\.\/(receipt|sim\/vitest|(crypto|transport)\/testing)$/;
       const lines = Object.keys(exports).map((path) =>
         onlyFound.test(path)
           ? `fs.statSync(new URL(import.meta.resolve("sealane${path.slice(1)}")));`

@@ -1,0 +1,82 @@
+/** The examples of the specification are true, and have the levels that their text names. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { parsePolicy, verify } from "../src/index.js";
+import { auditFileEnd, auditFilePage, DATA_START, firstLine, parseStatement } from "../src/parts.js";
+import { python, verifyInPython } from "./python.js";
+
+const text = readFileSync(new URL("../../../docs/spec/proof-examples.md", import.meta.url), "utf8");
+const sections = [...text.matchAll(/^## (.*)\n([^#]*?)```\w+\n([^`]*)```/gm)].map(([, name, words, block]) => ({
+  name,
+  block,
+  level: /level is `(\w+)`/.exec(words)?.[1],
+}));
+const blockOf = (wanted: string) => sections.find(({ name }) => name === wanted).block;
+const [serviceCertificate, policy] = [blockOf("The certificate"), blockOf("The policy")];
+
+/** A page of an export or a state is checked inside an auditor's file. */
+function fileOf(block: string): string {
+  if (block.startsWith("{") && /"format": "sealane\/(export|state)/.test(block))
+    return fileOf(`${DATA_START}\n${firstLine(serviceCertificate)}${auditFilePage(block)}${auditFileEnd()}`);
+  return block.startsWith(DATA_START) ? `<!doctype html>\n${block}` : block;
+}
+
+const examples = sections.flatMap(({ name, block, level }) => (level ? [{ name, level, file: fileOf(block) }] : []));
+
+test("the text has an example of each format", () => {
+  expect(examples).toHaveLength(6);
+  const statement = blockOf("A statement").trim();
+  expect(JSON.parse(blockOf("A proof of version 2")).statement.text).toBe(statement);
+  expect(parseStatement(statement)).toMatchObject({ type: "key", change: 2 });
+});
+
+test.each(examples)("$name is $level", async ({ file, level }) => {
+  const witnesses = level === "witnessed" ? { policy: parsePolicy(policy) } : undefined;
+  expect(await verify(file, { serviceCertificate, witnesses })).toMatchObject({ result: "proven", level });
+});
+
+/** Saves the files, and checks each with these arguments. */
+function inPython(cases: readonly (readonly [file: string | Buffer, ...flags: string[]])[]) {
+  const folder = mkdtempSync(join(tmpdir(), "sealane-examples-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "service.pem"), serviceCertificate);
+  writeFileSync(join(folder, "policy.txt"), policy);
+  for (const [index, [file]] of cases.entries()) writeFileSync(join(folder, `${index}`), file);
+  const all = cases.map(([, ...flags], index) => [`${index}`, "--service-cert", "service.pem", ...flags]);
+  return verifyInPython(all, folder);
+}
+
+test.skipIf(python === undefined)(
+  "Python gives the same levels, however a file was saved, until a value changes",
+  () => {
+    const cases = examples.flatMap(({ file, level }) => {
+      const flags = level === "witnessed" ? ["--policy", "policy.txt"] : [];
+      const forms = [
+        file,
+        Buffer.from(`\uFEFF${file.replaceAll("\n", "\r\n")}`, "utf16le"),
+        file.replace('"100"', '"900"'),
+      ];
+      return forms.map((form) => [form, ...flags] as const);
+    });
+    const outcomes = examples.flatMap(({ level }) => [`proven ${level} 0`, `proven ${level} 0`, "refused undefined 1"]);
+    expect(inPython(cases).map(({ result, level, exitCode }) => `${result} ${level} ${exitCode}`)).toEqual(outcomes);
+  },
+);
+
+test.skipIf(python === undefined)("Python reads a day as the command does, and refuses another question", () => {
+  const [, proof, period, state] = examples.map(({ file }) => file);
+  const found = inPython([
+    [period, "--map", "records", "--from", "2026-03-01", "--to", "2026-03-31", "--list"],
+    [state, "--at", "2026-03-31"],
+    [proof, "--key", "invoice-1", "--at", "2026-04-01T01:59:59.999+02:00"],
+    [period, "--to", "2026-04-01"],
+    [period, "--prefix", "invoice"],
+    [proof, "--key", "invoice-1\u200b"],
+    [proof, "--level", "witnessed"],
+  ]);
+  expect(found.map(({ ok }) => ok)).toEqual([true, true, true, false, false, false, false]);
+  const row = { time: "2026-03-01T09:30:00.000Z", txId: "2.2", caller: "ada", key: "invoice-1", value: "100" };
+  expect([found[0].rows, found[2].change]).toEqual([[row], row]);
+});

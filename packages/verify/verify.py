@@ -1,0 +1,1375 @@
+#!/usr/bin/env python3
+"""Checks a proof, an auditor's file, a receipt or a checkpoint of a Sealane service, offline.
+
+    python3 verify.py FILE --service-cert service.pem [--policy witnesses.txt] [--list]
+
+This is a second verifier. It shares no code with `sealane verify`, and gives the same result, level
+and exit code. It needs Python 3.9 and the package `cryptography`. It opens no connection, and runs
+nothing that a file contains. `--help` lists the options.
+
+The comments cite the specifications in docs/spec: P is proofs.md, L is ledger.md, and W is
+witnesses.md. The file goes from the small to the large: formats, trees, signatures, witnesses,
+pages, kinds of file, and the command. Every check that fails raises `Refused`.
+"""
+import argparse
+import base64
+import codecs
+import hashlib
+import io
+import json
+import re
+import struct
+import sys
+import tempfile
+import unicodedata
+from bisect import bisect_left
+from datetime import datetime, timedelta, timezone
+from types import SimpleNamespace as Record
+
+from cryptography import x509
+from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec, ed25519, utils
+
+# The levels say whom the reader still has to trust. The weakest comes first.
+LEVELS = {
+    "unconfirmed": "Nobody whom you trust vouches for some part of this file.",
+    "asserted": "The operators' current key states this. Any copy of their disks can state it too.",
+    "recorded": "Every part is in the operators' ledger. They could still keep two ledgers.",
+    "witnessed": "Every part is in the one ledger that the witnesses of your policy have signed.",
+}
+ZEROS = bytes(32)
+EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+DAY_MS = 86_400_000
+LINE_CHARS_MAX = 2**26  # The longest page has about 24 MiB (P 4).
+DATA_START = "<div hidden><plaintext>"
+RECOVERIES_MAP = "public:sealane.service.former"
+FACT_NAMES = """map key prefix log since until at change changes keys events txId origin size root standing
+issuedAt viewer"""
+ROW_NAMES = "time txId caller user key value number state event"
+OTHER_KEY = "another key has signed it. If the service has changed its key, add --with"
+USERS_MAP = "public:sealane.gov.users"
+
+
+class Refused(Exception):
+    """The file is false or damaged, or it does not meet a demand."""
+
+
+class Unchecked(Exception):
+    """Nothing is known about the file, because an option is wrong or missing."""
+
+
+def need(condition, reason):
+    if not condition:
+        raise Refused(reason)
+
+
+def rank(level):
+    return list(LEVELS).index(level)
+
+
+# Formats
+
+
+def sha(*parts):
+    return hashlib.sha256(b"".join(parts)).digest()
+
+
+def to_base64(data):
+    return base64.b64encode(data).decode()
+
+
+def from_base64(text, size=None):
+    data = base64.b64decode(text, validate=True)
+    need(to_base64(data) == text and size in (None, len(data)), "a text in base64 is malformed")
+    return data
+
+
+def from_hex(text):
+    need(re.fullmatch("[0-9a-fA-F]{64}", text), "a digest in hex is malformed")
+    return bytes.fromhex(text)
+
+
+def iso(ms):
+    return (EPOCH + timedelta(milliseconds=ms)).isoformat(timespec="milliseconds")[:-6] + "Z"
+
+
+def encoding_of(start):
+    """Windows may have saved a text as UTF-16."""
+    if start[:2] in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE):
+        return "utf-16"
+    return "utf-16-be" if start[:1] == b"\0" else "utf-16-le" if start[1:2] == b"\0" else "utf-8-sig"
+
+
+def unwrap(data):
+    """Returns a receipt in COSE as bytes, also if it was saved in base64, and any other file as text."""
+    if data[:1] == b"\xd2":
+        return data
+    given = data.decode(encoding_of(data)).replace("\r\n", "\n").strip()
+    is_cose = re.fullmatch(r"0[g-v][A-Za-z0-9+/=\s]+", given)
+    return from_base64("".join(given.split())) if is_cose else given + "\n"
+
+
+def canonical(value, sort_keys=True):
+    """This is RFC 8785 for our JSON, whose names are ASCII and whose numbers are whole."""
+    return json.dumps(value, sort_keys=sort_keys, separators=(",", ":"), ensure_ascii=False).encode()
+
+
+# Each of the next functions reads one kind of member, and refuses every other form.
+
+
+def text(value):
+    need(isinstance(value, str), "a member is not a text")
+    return value
+
+
+def number(value):
+    need(type(value) is int and 0 <= value < 2**53, "a member is not a whole number")
+    return value
+
+
+def true(value):
+    need(value is True, "a flag is not true")
+    return value
+
+
+def digest(value):
+    return from_base64(value, 32)
+
+
+def salt(value):
+    return from_base64(value, 16)
+
+
+def content(value):
+    return value.encode() if isinstance(value, str) else read(value, {"base64": from_base64}).base64
+
+
+def time(value):
+    """Returns ms since 1970."""
+    ms = (datetime.fromisoformat(value[:-1] + "+00:00") - EPOCH) // timedelta(milliseconds=1)
+    need(ms >= 0 and iso(ms) == value, "a time is malformed")
+    return ms
+
+
+def tx_id(value):
+    found = re.fullmatch(r"(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)", value)
+    need(found, "a transaction id is malformed")
+    return Record(view=number(int(found[1])), seqno=number(int(found[2])), text=value)
+
+
+def moment(value):
+    return time(value) if value.endswith("Z") else tx_id(value)
+
+
+def read(value, shape):
+    """Reads JSON by one of the shapes below. A member with "?" is None if it is missing."""
+    if isinstance(shape, list):
+        need(isinstance(value, list), "a member is not a list")
+        return [read(each, shape[0]) for each in value]
+    if not isinstance(shape, dict):
+        return shape(value)
+    need(isinstance(value, dict), "a member is not an object")
+    members, found = {}, 0
+    for name, inner in shape.items():
+        key = name.rstrip("?")
+        if key in value:
+            members[key], found = read(value[key], inner), found + 1
+        else:
+            need(key != name, f"the member {key} is missing")
+            members[key] = None
+    need(found == len(value), "an object has an unknown member")
+    return Record(**members)
+
+
+def in_order(value, shape):
+    """Puts the members into the order of their shape, in which version 1 signs them (P 4)."""
+    if isinstance(shape, list):
+        return [in_order(each, shape[0]) for each in value]
+    if not isinstance(shape, dict):
+        return value
+    shape = {name.rstrip("?"): inner for name, inner in shape.items()}
+    return {key: in_order(value[key], inner) for key, inner in shape.items() if key in value}
+
+
+def parse_json(line):
+    def whole(digits):  # JSON may spell 1 as 1.0.
+        return int(float(digits)) if float(digits).is_integer() else float(digits)
+
+    return json.loads(line, parse_float=whole)
+
+
+# These are the shapes of P 4.
+HIDDEN = {"salt?": salt, "is?": content, "digest?": digest}
+RANGE = {"count": number, "first": number, "before": [digest], "after": [digest]}
+GAP = {"count": number, "hashes": [digest]}
+CHANGE = {"key": content, "value": HIDDEN, "previous": number, "gap?": GAP}
+STAMP = {"time": time, "caller": HIDDEN, "maps": RANGE, "previous": number,
+         "changes": {**RANGE, "shown": [CHANGE]}}
+ENTRY = {"txId": tx_id, "hashes": [digest], "writeSetDigest": digest, "claimsDigest?": digest}
+TRANSACTION = {**ENTRY, "nonce?": digest, "stamp?": STAMP}
+BEFORE = {**ENTRY, "time": time, "callerDigest": digest, "mapCount": number, "mapsRoot": digest}
+RECOVERY = {"txId": tx_id, "before?": BEFORE, "entry?": TRANSACTION}
+COMMON = {
+    "transactions": [TRANSACTION],
+    "statement?": {**ENTRY, "time": time, "salt": salt, "text": text},
+    "root?": {"hashes": [digest], "receipt": text, "txId?": tx_id},
+    "recoveries?": {"shown": [RECOVERY], "hashes": [digest]},
+    "issuedAt": time, "last": tx_id, "service?": from_base64, "signature?": from_base64,
+}
+PAGING = {"cursor?": text, "next?": text}
+PAGES = {
+    "proof": {"format": text, "map": text, "key": content, "at?": moment, **COMMON},
+    "export": {"format": text, "map": text, "prefix": content, "since": time, "until": time,
+               "hasOlder?": true, **PAGING, **COMMON},
+    "state": {"format": text, "map": text, "prefix": content, "at": time, **PAGING, **COMMON},
+}
+VERSIONS = {"sealane/proof/1": 1, "sealane/proof/2": 2, "sealane/export/1": 1,
+            "sealane/export/2": 2, "sealane/state/1": 2}
+
+
+def parse_cbor(data):
+    """Reads the part of CBOR (RFC 8949) that receipts use."""
+    stream = io.BytesIO(data)
+
+    def take(size):
+        taken = stream.read(min(size, len(data)))
+        need(len(taken) == size, "a receipt is cut off")
+        return taken
+
+    def item():
+        major, size = divmod(take(1)[0], 32)
+        if major == 7:
+            return {20: False, 21: True, 22: None}[size]
+        if size >= 24:
+            width = {24: 1, 25: 2, 26: 4, 27: 8}[size]
+            size = int.from_bytes(take(width), "big")
+            need(size >= max(24, 1 << 4 * width), "a number in a receipt is not in its shortest form")
+        if major <= 1:
+            return size if major == 0 else -1 - size
+        if major <= 3:
+            return take(size) if major == 2 else take(size).decode()
+        if major == 4:
+            return [item() for _ in range(size)]
+        if major == 5:
+            members = dict((item(), item()) for _ in range(size))
+            need(len(members) == size, "a receipt repeats a key")
+            return members
+        return (size, item())
+
+    value = item()
+    need(not stream.read(1), "bytes follow a receipt")
+    return value
+
+
+def cbor_bytes(data):
+    size = len(data)
+    if size < 24:
+        return bytes([0x40 + size]) + data
+    return (struct.pack("BB", 0x58, size) if size < 256 else struct.pack(">BH", 0x59, size)) + data
+
+
+# Trees
+
+
+class Tree:
+    """Computes a Merkle root from left to right, and keeps one hash for each level (P 3)."""
+
+    def __init__(self, prefix=b""):
+        self.prefix = prefix  # The witnesses' log puts 0x01 before two children (W 1).
+        self.size = 0
+        self.subtrees = []
+
+    def add(self, hashed, leaves=1):
+        self.size += leaves
+        while self.subtrees and self.subtrees[-1][1] == leaves:
+            hashed, leaves = sha(self.prefix, self.subtrees.pop()[0], hashed), 2 * leaves
+        self.subtrees.append((hashed, leaves))
+
+    def take(self, end, hashes_left):
+        """Covers the leaves before `end` with as many hashes of an iterator as that needs."""
+        need(self.size <= end, "the leaves of a tree are out of order")
+        while self.size < end:
+            largest = 1 << (end - self.size).bit_length() - 1
+            hashed = next(hashes_left, None)
+            need(hashed is not None, "a tree lacks a hash")
+            self.add(hashed, min(largest, self.size & -self.size or largest))
+
+    def cover(self, end, hashes_given):
+        hashes_left = iter(hashes_given)
+        self.take(end, hashes_left)
+        need(next(hashes_left, None) is None, "a tree has a hash too many")
+
+    def root(self):
+        need(self.subtrees, "a tree is empty")
+        hashed = self.subtrees[-1][0]
+        for left, _ in reversed(self.subtrees[:-1]):
+            hashed = sha(self.prefix, left, hashed)
+        return hashed
+
+
+def node(tag, n, count, *rest):
+    """The commitment of a transaction is made of these (P 2)."""
+    return sha(struct.pack("<BQI", tag, n, count), *rest)
+
+
+def hidden(given):
+    opened = getattr(given, "is")
+    if given.digest is not None:
+        need(given.salt is None and opened is None, "a value is both hidden and shown")
+        return given.digest
+    need(given.salt is not None, "a value has no salt")
+    return node(1, 0, 0, given.salt) if opened is None else node(1, 0, 1, given.salt, opened)
+
+
+def range_root(given, leaves):
+    """Each of `leaves` is a hash, with the gap before it or None."""
+    tree = Tree()
+    tree.cover(given.first, given.before)
+    for leaf, gap in leaves:
+        if gap is not None:
+            need(tree.size > given.first, "a gap comes before the first value")
+            tree.cover(tree.size + gap.count, gap.hashes)
+        tree.add(leaf)
+    tree.cover(given.count, given.after)
+    return tree.root()
+
+
+def commitment(transaction, map_name):
+    stamp = transaction.stamp
+    need((stamp is None) != (transaction.nonce is None), "a transaction needs a stamp or a nonce")
+    if stamp is None:
+        return transaction.nonce
+    changes = stamp.changes
+    leaves = [(node(2, c.previous, 0, hidden(c.value), c.key), c.gap) for c in changes.shown]
+    own = node(3, stamp.previous, changes.count, range_root(changes, leaves), map_name.encode())
+    maps_root = range_root(stamp.maps, [(own, None)])
+    return node(4, stamp.time, stamp.maps.count, hidden(stamp.caller), maps_root)
+
+
+def leaf_of(entry, nonce):
+    """The leaf binds the transaction's id and its commitment (L 5, L 6.1)."""
+    evidence = f"ce:{entry.txId.text}:{nonce.hex()}".encode()
+    return sha(entry.writeSetDigest, sha(evidence), entry.claimsDigest or ZEROS)
+
+
+def fold(hashed, path):
+    """Each step of the path says whether its sibling is on the left (L 9.3)."""
+    for is_left, sibling in path:
+        need(isinstance(is_left, bool) and len(sibling) == 32, "a step of a path is malformed")
+        hashed = sha(sibling, hashed) if is_left else sha(hashed, sibling)
+    return hashed
+
+
+# Signatures and receipts. A key is the bytes of its SubjectPublicKeyInfo.
+
+
+def key_of(certificate):
+    form = serialization.PublicFormat.SubjectPublicKeyInfo
+    return certificate.public_key().public_bytes(serialization.Encoding.DER, form)
+
+
+def id_of(key):
+    return sha(key).hex()
+
+
+def is_signed(key, signature, data, algorithm):
+    try:
+        serialization.load_der_public_key(key).verify(signature, data, ec.ECDSA(algorithm))
+        return True
+    except InvalidSignature:
+        return False
+
+
+def check_signature(key, signature, data, what):
+    """The signature is r and s, and the curve decides the hash."""
+    curve = serialization.load_der_public_key(key).curve.name
+    algorithm = {"secp256r1": hashes.SHA256(), "secp384r1": hashes.SHA384()}[curve]
+    half = algorithm.digest_size
+    r, s = int.from_bytes(signature[:half], "big"), int.from_bytes(signature[half:], "big")
+    is_right = is_signed(key, utils.encode_dss_signature(r, s), data, algorithm)
+    need(len(signature) == 2 * half and is_right, f"the signature of {what} is wrong")
+
+
+def read_cose(data):
+    """Reads a receipt or a consistency receipt (L 7.3, 9.4, 9.5). `check_cose` must follow."""
+    tag, (protected, unprotected, payload, signature) = parse_cbor(data)
+    header, proofs = parse_cbor(protected), unprotected[396]
+    need(tag == 18 and payload is None and set(unprotected) == {396}, "a receipt is malformed")
+    need(set(header) == {1, 4, 395, 15, "ccf.v1"} and header[395] == 2, "a receipt has another header")
+    need(proofs and set(proofs) <= {-1, -2} and all(proofs.values()), "a receipt has no proof")
+    need(header[1] == {64: -7, 96: -35}[len(signature)], "a receipt names another algorithm")
+    receipt = Record(signer=header[4].decode(), rootTxId=tx_id(header["ccf.v1"]["txid"]), txId=None,
+                     leaf=None, older=[], protected=protected, signature=signature)
+    roots = set()
+    for proof in map(parse_cbor, proofs.get(-1, [])):
+        write_set, evidence, claims = proof[1]
+        need(set(proof) == {1, 2} and len(write_set) == len(claims) == 32, "a leaf is malformed")
+        receipt.leaf, receipt.txId = sha(write_set, sha(evidence.encode()), claims), named_in(evidence)
+        roots.add(fold(receipt.leaf, proof[2]))
+    for proof in map(parse_cbor, proofs.get(-2, [])):
+        anchor, path = proof[1], proof[2]
+        need(set(proof) == {1, 2} and len(anchor) == 32 and not path[0][0], "a path is malformed")
+        receipt.older.append(fold(anchor, [step for step in path if step[0]]))
+        roots.add(fold(anchor, path))
+    need(len(roots) == 1, "the proofs of a receipt lead to different roots")
+    named, signed = receipt.txId, receipt.rootTxId
+    is_in_order = named is None or (named.seqno < signed.seqno and named.view <= signed.view)
+    need(is_in_order, "the signature is older than the transaction")
+    receipt.root = roots.pop()
+    return receipt
+
+
+def check_cose(receipt, key):
+    need(receipt.signer == id_of(key), "another service has signed a receipt")
+    signed = b"\x84\x6aSignature1" + cbor_bytes(receipt.protected) + b"\x40" + cbor_bytes(receipt.root)
+    check_signature(key, receipt.signature, signed, "a receipt")
+
+
+def named_in(evidence):
+    found = re.fullmatch(r"ce:([0-9]+\.[0-9]+):.*", evidence)
+    need(found, "the commit evidence is malformed")
+    return tx_id(found[1])
+
+
+def is_authority(certificate):
+    values = [each.value for each in certificate.extensions]
+    return any(isinstance(each, x509.BasicConstraints) and each.ca for each in values)
+
+
+def has_issued(key, certificate):
+    algorithm = certificate.signature_hash_algorithm
+    return is_signed(key, certificate.signature, certificate.tbs_certificate_bytes, algorithm)
+
+
+def check_json_receipt(given, trust):
+    """Returns the receipt's facts with its standing (L 9.1, 9.3)."""
+    parts = given.get("leaf_components")
+    need((parts is None) != (given.get("leaf") is None), "a receipt needs a leaf or its parts")
+    if parts is None:
+        leaf, named = from_hex(given["leaf"]), None
+    else:
+        evidence, claims = parts["commit_evidence"], parts.get("claims_digest")
+        claims = b"" if claims is None else from_hex(claims)
+        leaf = sha(from_hex(parts["write_set_digest"]), sha(evidence.encode()), claims)
+        named = named_in(evidence)
+    need(all(set(step) in ({"left"}, {"right"}) for step in given["proof"]), "a path is malformed")
+    root = fold(leaf, [("left" in step, from_hex(*step.values())) for step in given["proof"]])
+    pems = [given["cert"], *(given.get("service_endorsements") or [])]
+    certificates = [x509.load_pem_x509_certificate(pem.encode()) for pem in pems]
+    keys = [key_of(each) for each in certificates]
+    as_digest = utils.Prehashed(hashes.SHA256())
+    is_right = is_signed(keys[0], from_base64(given["signature"]), root, as_digest)
+    need(is_right, "the signature of the receipt is wrong")
+    need(given["node_id"] == id_of(keys[0]), "the receipt names another node")
+    roles = [is_authority(each) for each in certificates]
+    need(not roles[0] and all(roles[1:]), "a certificate was issued for another purpose")
+
+    # The receipt rests on each key that endorses another, up to one that the reader knows.
+    is_chain = all(map(has_issued, keys[1:], certificates))
+    known = [key for key in trust.known_keys() if is_chain and has_issued(key, certificates[-1])]
+    signers = [id_of(key) for key in known and [*keys[1:], known[0]]]
+    standing = trust.standing(signers if trust.confirmed_roots is None else [], root, named)
+    return Record(root=root, leaf=leaf, txId=named, older=[], standing=standing)
+
+
+class Trust:
+    """What the reader has brought: the current key, and what that key has signed (L 9.6)."""
+
+    def __init__(self, keys):
+        self.keys = {id_of(key): key for key in keys}
+        self.confirmed_roots = None
+        self.former = None
+
+    def current_key(self, key_id):
+        need(key_id in self.keys, OTHER_KEY)
+        return self.keys[key_id]
+
+    def add_consistency_receipt(self, data):
+        receipt = read_cose(data)
+        need(receipt.older, "the file of --with is not a consistency receipt")
+        check_cose(receipt, self.current_key(receipt.signer))
+        self.confirmed_roots = [receipt.root, *receipt.older]
+
+    def add_identities(self, given):
+        identity = {"id": text, "last": tx_id, "endedBy": text, "key?": from_base64}
+        shape = {"format": text, "service": text, "former": [identity], "signature": from_base64}
+        found = read(given, shape)
+        need(found.format == "sealane/identities/1", "the file of --with is not a chain of identities")
+        lines = [f"{each.id} {each.last.text} {each.endedBy}" for each in found.former]
+        signed = "\n".join([found.format, found.service, *lines, ""]).encode()
+        check_signature(self.current_key(found.service), found.signature, signed, "the chain of identities")
+        need(all(id_of(each.key) == each.id for each in found.former if each.key), "a key has another id")
+        self.former = found.former
+
+    def known_keys(self):
+        return [*self.keys.values(), *(each.key for each in self.former or [] if each.key)]
+
+    def standing(self, signers, root, transaction):
+        """`signers` has the ids of the service keys on which a file rests."""
+        is_confirmed = self.confirmed_roots is not None
+        need(not is_confirmed or root in self.confirmed_roots, "the consistency receipt is for another root")
+        is_endorsed = any(each in self.keys for each in signers)
+        if is_endorsed and len(signers) == 1:
+            return "current"
+        if is_confirmed:
+            is_known = self.former is None or {each.id for each in self.former}.issuperset(signers)
+            need(is_known, "a key that the service never had has signed it")
+            return "confirmed"
+        oldest = next((each for each in self.former or [] if each.id in signers), None)
+        need(oldest or is_endorsed, OTHER_KEY)
+        if oldest and transaction:
+            is_in_time = transaction.view <= oldest.last.view and transaction.seqno <= oldest.last.seqno
+            need(is_in_time, "a former key has signed a transaction after its end")
+        return "former"
+
+
+def check_receipt(given, trust):
+    """Checks a receipt in JSON or in COSE, or a consistency receipt."""
+    if isinstance(given, str):
+        return check_json_receipt(parse_json(given), trust)
+    receipt = read_cose(given)
+    key = next((key for key in trust.known_keys() if id_of(key) == receipt.signer), None)
+    if key is not None:
+        check_cose(receipt, key)
+    signers = [receipt.signer] if key and trust.confirmed_roots is None else []
+    receipt.standing = trust.standing(signers, receipt.root, receipt.rootTxId)
+    return receipt
+
+
+# Witnesses
+
+
+def read_note_key(given, kind):
+    name, key_id, encoded = given.split("+", 2)
+    data = from_base64(encoded, 33)
+    need(data[0] == kind and sha(name.encode(), b"\n", data)[:4].hex() == key_id, "a key is malformed")
+    return Record(name=name, id=bytes.fromhex(key_id), public=data[1:])
+
+
+def read_policy(given):
+    """A group is the number of members that it needs, and their names (W 7)."""
+    policy = Record(logs=[], witnesses={}, groups={}, quorum=None)
+    members = []
+    for kind, *words in (line.split() for line in given.splitlines() if line.strip()[:1] not in ("", "#")):
+        names = {*policy.witnesses, *policy.groups}
+        if kind == "log" and len(words) in (1, 2):
+            policy.logs.append(read_note_key(words[0], 1))
+        elif kind == "witness" and len(words) in (2, 3) and words[0] not in {*names, "none"}:
+            policy.witnesses[words[0]] = read_note_key(words[1], 4)
+        elif kind == "group" and words[0] not in {*names, "none"} and names.issuperset(words[2:]):
+            count = int({"all": len(words[2:]), "any": 1}.get(words[1], words[1]))
+            need(1 <= count <= len(words[2:]), "a group needs an impossible number of members")
+            policy.groups[words[0]] = (count, words[2:])
+            members += words[2:]
+        else:
+            is_quorum = kind == "quorum" and policy.quorum is None and len(words) == 1
+            need(is_quorum and words[0] in {*names, "none"}, f"a line with {kind} is malformed")
+            policy.quorum = words[0]
+    keys = [each.public for each in [*policy.logs, *policy.witnesses.values()]]
+    need(len(set(keys)) == len(keys) and len(set(members)) == len(members), "a key or member is repeated")
+    need(policy.quorum, "it has no quorum")
+    return policy
+
+
+class Checkpoint:
+    """The size and the root of the witnesses' log, with signatures (W 2, W 3)."""
+
+    def __init__(self, note):
+        body, _, lines = note.rpartition("\n\n")
+        need(note.endswith("\n") and not re.search("[\0-\t\v-\x1f]", note), "a checkpoint is malformed")
+        self.text = body + "\n"
+        self.origin, size, root = body.split("\n")[:3]
+        need(re.fullmatch("0|[1-9][0-9]*", size), "the size of a checkpoint is malformed")
+        self.size, self.root = number(int(size)), digest(root)
+        self.signatures = []
+        for dash, name, encoded in (line.split(" ") for line in lines[:-1].split("\n")):
+            need(dash == "\u2014" and len(self.signatures) < 100, "a checkpoint is malformed")
+            self.signatures.append((name, from_base64(encoded)))
+
+    def is_signed_by(self, key, is_witness):
+        own = [data[4:] for name, data in self.signatures if (name, data[:4]) == (key.name, key.id)]
+        for signature in own:
+            signed = self.text
+            if is_witness:
+                seconds, signature = int.from_bytes(signature[:8], "big"), signature[8:]
+                need(seconds > 0, "a cosignature has no time")
+                signed = f"cosignature/v1\ntime {seconds}\n{signed}"
+            try:
+                ed25519.Ed25519PublicKey.from_public_bytes(key.public).verify(signature, signed.encode())
+            except InvalidSignature:
+                raise Refused(f"the signature of {key.name} on the checkpoint is wrong") from None
+        return bool(own)
+
+    def check_quorum(self, policy):
+        """Returns whether witnesses have signed. With `quorum none`, only the log has (W 8)."""
+        logs = [key for key in policy.logs if key.name == self.origin]
+        need(logs, "the policy does not name the log of the checkpoint")
+        need(any([self.is_signed_by(key, False) for key in logs]), "the log has not signed the checkpoint")
+        signed = {name for name, key in policy.witnesses.items() if self.is_signed_by(key, True)}
+        for name, (count, members) in policy.groups.items():
+            if len(signed.intersection(members)) >= count:
+                signed.add(name)
+        need(policy.quorum in {*signed, "none"}, "too few witnesses have signed the checkpoint")
+        return policy.quorum != "none"
+
+    def check_path(self, leaves, path):
+        """The path covers all entries of the log except these leaves, which are by seqno."""
+        tree, hashes_left = Tree(b"\1"), iter(read(path, [digest]))
+        for seqno in sorted(leaves):
+            tree.take(seqno, hashes_left)
+            tree.add(sha(b"\0", leaves[seqno]))
+        tree.cover(self.size, hashes_left)
+        need(tree.root() == self.root, "the checkpoint does not contain the entries of the file")
+
+    def check_inclusion(self, index, leaf, siblings):
+        """This is the inclusion proof of RFC 6962, from the entry upwards (W 1)."""
+        need(index < self.size, "the checkpoint ends before the transaction")
+        hashed, last, siblings = sha(b"\0", leaf), self.size - 1, list(siblings)
+        while last > 0:
+            if index % 2 == 1:
+                hashed = sha(b"\1", siblings.pop(0), hashed)
+            elif index < last:
+                hashed = sha(b"\1", hashed, siblings.pop(0))
+            index, last = index // 2, last // 2
+        need(not siblings and hashed == self.root, "the checkpoint does not contain the transaction")
+
+
+# Pages
+
+
+class Pages:
+    """Checks what proofs, exports and states have in common: signatures, leaves and the root."""
+
+    def __init__(self, kind, trust, checkpoint):
+        """Erasures and callers have no `trust`, because `side_level` compares their key with the file's."""
+        self.kind, self.trust, self.checkpoint = kind, trust, checkpoint
+        self.tree = Tree()
+        self.first = self.page = self.newest = self.leaves = None
+        self.is_done = False
+
+    def open(self, given, path):
+        """Returns the page. What it shows counts only when the last page has been accepted."""
+        version = VERSIONS.get(given["format"])
+        need(version and given["format"].split("/")[1] == self.kind, f"a page is not of this {self.kind}")
+        page, before = read(given, PAGES[self.kind]), self.page
+        self.page, self.first, self.leaves = page, self.first or page, {}
+        self.check_signature(given, version)
+        if self.kind != "proof":
+            need(not self.is_done and page.cursor == (before and before.next), "a page is missing or repeated")
+            need((page.next is None) != (page.root is None), "a page needs a root or a next page")
+            for name in ("map", "prefix", "since", "until", "at", "hasOlder", "service"):
+                need(getattr(page, name, None) == getattr(self.first, name, None), f"the pages differ in {name}")
+        for each in page.transactions:
+            self.add_transaction(each)
+        if page.root is None:
+            need(self.kind != "proof" and not page.statement and not page.recoveries, "the root is missing")
+        else:
+            need(version == 2 or not (page.statement or page.recoveries or page.root.txId), "a member does not fit the version")
+            self.close()
+        if self.checkpoint is not None:
+            self.checkpoint.check_path(self.leaves, path)
+        return page
+
+    def check_signature(self, given, version):
+        page = self.page
+        if page.service is None and page.signature is None and version == 2 and self.trust:
+            return  # An unsigned page is nobody's word (P 5.4).
+        need(page.service and page.signature, "a page lacks its signature")
+        rest = {name: value for name, value in given.items() if name != "signature"}
+        signed = canonical(rest) if version == 2 else canonical(in_order(rest, PAGES[self.kind]), False)
+        check_signature(page.service, page.signature, signed, "a page")
+
+    def add_leaf(self, tree, entry, nonce):
+        leaf = leaf_of(entry, nonce)
+        need(self.leaves.setdefault(entry.txId.seqno, leaf) == leaf, "two transactions have one seqno")
+        tree.cover(entry.txId.seqno, entry.hashes)
+        tree.add(leaf)
+
+    def add_transaction(self, transaction):
+        nonce, seqno = commitment(transaction, self.page.map), transaction.txId.seqno
+        shown = transaction.stamp.changes.shown if transaction.stamp else []
+        need(self.kind == "state" or not any(each.gap for each in shown), "only a state may have a gap")
+        transaction.is_repeated = seqno == self.tree.size - 1
+        if transaction.is_repeated:
+            need(leaf_of(transaction, nonce) == self.newest and not transaction.hashes, "a transaction differs")
+            self.leaves[seqno] = self.newest
+        else:
+            self.add_leaf(self.tree, transaction, nonce)
+            self.newest = self.leaves[seqno]
+
+    def close(self):
+        page, statement = self.page, self.page.statement
+        if statement is not None:
+            caller = b"statement\t" + sha(statement.text.encode()).hex().encode()
+            nonce = node(4, statement.time, 0, node(1, 0, 1, statement.salt, caller), ZEROS)
+            self.add_leaf(self.tree, statement, nonce)
+        if page.service is None:
+            receipt = check_receipt(unwrap(page.root.receipt.encode()), self.trust)
+            need(receipt.txId and page.root.txId, "an unsigned page does not name its transactions")
+            need(receipt.txId.seqno < page.root.txId.seqno, "the root is before its receipt")
+            self.standing, size = receipt.standing, page.root.txId.seqno
+        else:
+            receipt = read_cose(from_base64(page.root.receipt))
+            need(receipt.older and page.root.txId is None, "the root has no consistency receipt")
+            check_cose(receipt, page.service)
+            self.standing = self.trust and self.trust.standing([receipt.signer], receipt.root, receipt.rootTxId)
+            size = receipt.rootTxId.seqno
+        need(size <= page.last.seqno, "the root is newer than the last commit")
+        self.tree.cover(size, page.root.hashes)
+        need(self.tree.root() == receipt.root, "the transactions do not lead to the signed root")
+        self.recoveries = self.open_recoveries(size, receipt.root) if page.recoveries else []
+        self.is_done = True
+
+    def open_recoveries(self, size, root):
+        """The recoveries are a second list of leaves under the same root (P 5.3)."""
+        tree, found = Tree(), []
+        for each in self.page.recoveries.shown:
+            before, entry = each.before, each.entry
+            need(not found or found[-1].txId.seqno < each.txId.seqno, "the recoveries are out of order")
+            need(entry or not before, "a recovery lacks its entry")
+            if before is not None:
+                nonce = node(4, before.time, before.mapCount, before.callerDigest, before.mapsRoot)
+                self.add_leaf(tree, before, nonce)
+            if entry is not None:
+                self.add_leaf(tree, entry, commitment(entry, RECOVERIES_MAP))
+                (change,) = entry.stamp.changes.shown
+                record = parse_json(opened(change.value))
+                is_recovery = isinstance(record.get("cert"), str) and record["until"] == each.txId.seqno - 1
+                need(is_recovery and entry.txId == each.txId, "an entry is not that of a recovery")
+            found.append(Record(txId=each.txId, start=before and before.time, end=entry and entry.stamp.time))
+        if tree.size > 0:
+            tree.cover(size, self.page.recoveries.hashes)
+        is_empty = tree.size == 0 and not self.page.recoveries.hashes
+        need(is_empty or tree.root() == root, "the recoveries do not lead to the signed root")
+        return found
+
+    def check_statement(self, kind, **facts):
+        """The ledger must hold exactly the statement that the file's facts give."""
+        statement = self.page.statement
+        expected = {
+            "format": "sealane/statement/1", "type": kind, "map": self.page.map,
+            "salt": to_base64(salt(parse_json(statement.text)["salt"])),
+            "recoveries": [each.txId.seqno for each in self.recoveries], **facts,
+        }
+        need(canonical(expected) == statement.text.encode(), "the ledger holds another statement")
+        if "until" in facts:
+            need(statement.time >= time(facts["until"]), "the statement is older than its subject")
+        else:
+            need(statement.txId.seqno > tx_id(facts["at"]).seqno, "the statement is older than its subject")
+
+    def facts(self, is_linked, has_one_view, **own):
+        """Links show that no change is missing, and views that no recovery lies between (P 5)."""
+        need(self.is_done, "the last page is missing")
+        page = self.page
+        return Record(
+            map=page.map, service=page.service, standing=self.standing, issuedAt=page.issuedAt,
+            recoveries=self.recoveries, lacks_no_change=bool(page.statement or is_linked),
+            is_self_contained=bool(page.statement or (is_linked and has_one_view and not self.recoveries)),
+            **own,
+        )
+
+
+def opened(given):
+    """Returns the value or the caller, or None for a removal or for no caller."""
+    need(given.digest is None, "a value or a caller is hidden")
+    return getattr(given, "is")
+
+
+def row_of(transaction, change):
+    stamp = transaction.stamp
+    caller = opened(stamp.caller)
+    return Record(txId=transaction.txId, time=stamp.time, caller=None if caller is None else caller.decode(),
+                  key=change.key, value=opened(change.value))
+
+
+def encloses(before, after):
+    """No recovery lies between two transactions of one view, or before one of view 2 (P 5.3)."""
+    return after is not None and after.txId.view == (before.txId.view if before else 2)
+
+
+def check_proof(given, trust, checkpoint, path):
+    """A proof shows the last change of a key up to a moment, and perhaps the next one (P 5.1)."""
+    pages = Pages("proof", trust, checkpoint)
+    page = pages.open(given, path)
+    at, change, later = page.at, None, None
+    for each in page.transactions:
+        shown = each.stamp and [one.key for one in each.stamp.changes.shown]
+        need(shown in (None, [page.key]), "a transaction does not show the key")
+        if isinstance(at, int):
+            is_later = each.stamp is not None and each.stamp.time > at
+        else:
+            is_later = at is not None and each.txId.seqno > at.seqno
+        need(later is None and (is_later or change is None), "the proof has a transaction too many")
+        change, later = (change, each) if is_later else (each, None)
+    row = change and change.stamp and row_of(change, change.stamp.changes.shown[0])
+    is_exact = isinstance(at, Record) and change is not None and change.txId.seqno == at.seqno
+    if isinstance(at, Record):
+        after = change if is_exact else later
+        is_possible = (change.txId.view if change else 0) <= at.view <= (after.txId if after else at).view
+        need(is_possible, "the moment is not a transaction of this ledger")
+    is_linked = is_exact
+    if later is not None and later.stamp is not None:
+        link = later.stamp.changes.shown[0].previous
+        is_linked = is_exact or (change is not None and link == change.txId.seqno)
+        need(not row or row.value is None or link == change.txId.seqno, "the next change names another one")
+    if page.statement is not None:
+        if isinstance(at, Record):
+            end = {"at": at.text}
+        else:
+            end = {"until": iso(page.issuedAt if at is None else at + 1)}
+        pages.check_statement("key", key=to_base64(page.key), change=change.txId.seqno if change else 0, **end)
+    return pages.facts(is_linked, is_exact or encloses(change, later), kind="proof", key=page.key, at=at,
+                       row=row, has_older=change is not None and row is None, is_over=True)
+
+
+class Export(Pages):
+    """An export shows all changes of a map in a period (P 5.2)."""
+
+    def __init__(self, trust, checkpoint):
+        super().__init__("export", trust, checkpoint)
+        self.before = self.after = self.previous = self.last_key = None
+        self.changes = self.shown_end = 0
+
+    def add(self, given, path):
+        page, rows = self.open(given, path), []
+        for each in page.transactions:
+            stamp = each.stamp
+            need(stamp, "a transaction has no stamp")
+            if not each.is_repeated:
+                self.begin(each)
+            is_inside = page.since <= stamp.time < page.until
+            need(is_inside == bool(stamp.changes.shown), "a transaction does not fit the period")
+            rows += self.rows_of(each)
+            if stamp.time < page.since:
+                self.before = each
+            if stamp.time >= page.until:
+                self.after = each
+            self.previous = each
+        if self.is_done:
+            self.check_whole()
+        self.changes += len(rows)
+        return rows
+
+    def begin(self, transaction):
+        previous, stamp = self.previous, transaction.stamp
+        self.check_whole()
+        if previous is not None:
+            need(previous.stamp.time <= stamp.time, "the times decrease")
+            need(self.page.prefix or stamp.previous == previous.txId.seqno, "a transaction is missing")
+        self.last_key, self.shown_end = None, 0
+
+    def check_whole(self):
+        """Without a prefix, the previous transaction must have shown all its changes."""
+        if self.last_key is not None and not self.page.prefix:
+            need(self.shown_end == self.previous.stamp.changes.count, "a change is missing")
+
+    def rows_of(self, transaction):
+        changes = transaction.stamp.changes
+        may_skip = self.page.prefix and not transaction.is_repeated
+        need(may_skip or changes.first == self.shown_end, "a change is missing or repeated")
+        self.shown_end = changes.first + len(changes.shown) if changes.shown else changes.count
+        for change in changes.shown:
+            is_next = self.last_key is None or self.last_key < change.key
+            need(is_next and change.key.startswith(self.page.prefix), "a key is out of place")
+            self.last_key = change.key
+        return [row_of(transaction, change) for change in changes.shown]
+
+    def end(self):
+        need(self.is_done, "the last page is missing")
+        page, has_older = self.page, bool(self.page.hasOlder)
+        if page.statement is not None:
+            self.check_statement("period", prefix=to_base64(page.prefix), since=iso(page.since),
+                                 until=iso(page.until), changes=self.changes, hasOlder=has_older)
+        # A link of 0 proves nothing, so a transaction with a stamp must show the start.
+        is_linked = bool(not page.prefix and self.before and self.after)
+        is_over = bool(self.after or page.statement or page.until <= page.issuedAt)
+        return self.facts(is_linked, encloses(self.before, self.after), kind="audit-file", prefix=page.prefix,
+                          since=page.since, until=page.until, changes=self.changes, has_older=has_older,
+                          is_over=is_over)
+
+
+class State(Pages):
+    """A state shows the value of each key at a time. The ledger holds the digest of the list."""
+
+    def __init__(self, trust, checkpoint):
+        super().__init__("state", trust, checkpoint)
+        self.keys, self.digest, self.place = 0, ZEROS, (0, b"")
+
+    def add(self, given, path):
+        page, rows = self.open(given, path), []
+        for each in page.transactions:
+            need(each.stamp and each.stamp.time <= page.at, "a transaction is after the time of the state")
+            need(each.stamp.changes.shown, "a transaction shows no value")
+            rows += [row_of(each, change) for change in each.stamp.changes.shown]
+        for row in rows:
+            place = (row.txId.seqno, row.key)
+            need(self.place < place and row.key.startswith(page.prefix), "a key is out of place")
+            need(row.value is not None, "a state shows a removal")
+            self.place, self.keys = place, self.keys + 1
+            self.digest = sha(self.digest, struct.pack("<Q", row.txId.seqno), row.key)
+        return rows
+
+    def end(self):
+        page = self.page
+        need(self.is_done and page.statement, "the last page or its statement is missing")
+        older = number(parse_json(page.statement.text)["older"])
+        self.check_statement("state", prefix=to_base64(page.prefix), until=iso(page.at + 1), keys=self.keys,
+                             older=older, digest=to_base64(self.digest))
+        return self.facts(False, False, kind="state-file", prefix=page.prefix, at=page.at, keys=self.keys,
+                          has_older=older > 0, is_over=True)
+
+
+# Kinds of file. Each function returns the facts with their level.
+
+
+def level_of(facts, is_witnessed):
+    if facts.has_older:
+        return "unconfirmed"
+    if facts.is_self_contained and is_witnessed:
+        return "witnessed"
+    if facts.standing == "former":
+        return "unconfirmed"
+    if facts.is_self_contained:
+        return "recorded"
+    return "asserted" if facts.standing == "current" and facts.service else "unconfirmed"
+
+
+def side_level(facts, side, is_in_ledger, is_witnessed):
+    """Erasures and callers have a root of their own, which nothing in `--with` confirms."""
+    need(side.service == facts.service, "different keys have signed the parts of the file")
+    if is_in_ledger and is_witnessed:
+        return "witnessed"
+    if facts.standing != "current":
+        return "unconfirmed"
+    return "recorded" if is_in_ledger else "asserted"
+
+
+def weakest(*levels):
+    return min(levels, key=rank)
+
+
+def user_of(record):
+    """Returns the roles and credentials that a row of the map of users holds."""
+    if record is None or record.value is None:
+        return None
+    user = parse_json(record.value)
+    return {"roles": read(user["roles"], [text]), "credentials": user["credentials"], "txId": record.txId.text}
+
+
+def open_checkpoint(note, policy):
+    """Returns the file's checkpoint, and whether the reader's witnesses have signed it."""
+    if note is None:
+        return None, False
+    checkpoint = Checkpoint(note)
+    return checkpoint, policy is not None and checkpoint.check_quorum(policy)
+
+
+def check_bundle(given, trust, policy):
+    """Checks a proof, alone or with its salt, its caller and its checkpoint."""
+    def page(value):
+        return value
+
+    shape = {"format?": text, "proof": page, "salt?": from_hex, "callers?": page, "checkpoint?": text, "paths?": [page]}
+    bundle = read(given if "proof" in given else {"proof": given}, shape)
+    is_older_form = "proof" not in given or set(given) == {"salt", "proof"}
+    need(is_older_form or bundle.format == "sealane/bundle/1", "the file has an unknown format")
+    checkpoint, is_witnessed = open_checkpoint(bundle.checkpoint, policy)
+    count = 1 if bundle.callers is None else 2
+    need(len(bundle.paths or []) == (count if checkpoint else 0), "the paths do not fit the checkpoint")
+    paths = bundle.paths or [None, None]
+    facts = check_proof(bundle.proof, trust, checkpoint, paths[0])
+    facts.level, facts.has_checkpoint, row = level_of(facts, is_witnessed), bool(checkpoint), facts.row
+    if bundle.callers is not None:
+        callers = check_proof(bundle.callers, None, checkpoint, paths[1])
+        is_own = row and (callers.map, callers.key.decode(), callers.at) == (USERS_MAP, row.caller, row.txId)
+        need(is_own, "the proof of the caller is about somebody else")
+        facts.level = weakest(facts.level, side_level(facts, callers, callers.lacks_no_change, is_witnessed))
+        row.user = user_of(callers.row if callers.row and callers.row.txId != row.txId else None)
+    facts.change = row and shown(row, ROW_NAMES)
+    return facts
+
+
+class AuditFile:
+    """Reads the lines of an auditor's file, and holds one page at a time (P 7, P 8)."""
+
+    def __init__(self, stream):
+        self.stream = stream
+        viewer = hashlib.sha256()
+        for index, line in enumerate(iter(self.line, DATA_START)):
+            viewer.update((f"\n{line}" if index else line).encode())
+        self.viewer = viewer.hexdigest()
+        self.head = read(self.value(), {"version": number, "serviceCertificate": text, "checkpoint?": text})
+        need(self.head.version in ((1, 2) if self.head.checkpoint is None else (2,)), "the version is unknown")
+        self.checkpoint = None
+        self.ahead = self.value()
+
+    def line(self):
+        while True:
+            line = self.stream.readline(LINE_CHARS_MAX)
+            need(line, "the file is cut off")
+            need(len(line) < LINE_CHARS_MAX, "a line is too long")
+            if line.strip():
+                return line.rstrip("\n")
+
+    def value(self):
+        """Returns the JSON of the next line, or None at the end."""
+        line = self.line()
+        need("<" not in line, "the data contains HTML")
+        if line != "end":
+            return dict(parse_json(line).items())
+        need(not any(rest.strip() for rest in iter(lambda: self.stream.read(65536), "")), "text follows the end")
+        return None
+
+    def take(self):
+        taken = self.ahead
+        need(taken is not None, "the file ends too early")
+        self.ahead = self.value()
+        return taken
+
+    def take_page(self):
+        path = self.checkpoint and read(self.take(), {"path": [text]}).path
+        return self.take(), path
+
+    def rows(self, pages, first=None):
+        """Yields the rows of one export or state."""
+        while not pages.is_done:
+            yield from pages.add(*(first or self.take_page()))
+            first = None
+
+
+def check_audit_file(stream, trust, policy, on_row):
+    file = AuditFile(stream)
+    file.checkpoint, is_witnessed = open_checkpoint(file.head.checkpoint, policy)
+    opening = (file.ahead or {}).get("format")
+    if opening == "sealane/events/1":
+        facts = check_audit_log(file, trust, is_witnessed, on_row)
+    else:
+        facts = check_changes(file, trust, is_witnessed, on_row, opening == "sealane/callers/1")
+    need(file.ahead is None, "a line follows the last page")
+    facts.viewer, facts.has_checkpoint = file.viewer, bool(file.checkpoint)
+    return facts
+
+
+def check_changes(file, trust, is_witnessed, on_row, has_callers):
+    records = {}
+    if has_callers:
+        file.take()
+        users = Export(None, file.checkpoint)
+        for row in file.rows(users):
+            seqnos, rows = records.setdefault(row.key.decode(errors="surrogateescape"), ([], []))
+            seqnos.append(row.txId.seqno)
+            rows.append(row)
+    first = file.take_page()
+    is_state = first[0].get("format") == "sealane/state/1"
+    pages = (State if is_state else Export)(trust, file.checkpoint)
+    for row in file.rows(pages, first):
+        if has_callers:
+            seqnos, rows = records.get(row.caller, ([], []))
+            earlier = bisect_left(seqnos, row.txId.seqno)
+            row.user = user_of(rows[earlier - 1] if earlier else None)
+        on_row(row)
+    facts = pages.end()
+    facts.level = level_of(facts, is_witnessed)
+    if has_callers:
+        callers, end = users.end(), facts.at + 1 if is_state else facts.until
+        is_whole = (callers.map, callers.prefix, callers.since) == (USERS_MAP, b"", 0) and callers.until >= end
+        need(is_whole, "the callers do not cover the file")
+        facts.level = weakest(facts.level, side_level(facts, callers, callers.lacks_no_change, is_witnessed))
+    return facts
+
+
+def check_audit_log(file, trust, is_witnessed, on_row):
+    log = read(file.take(), {"format": text, "log": text}).log
+    need(re.fullmatch("[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}", log), "no log can have this name")
+    erasing, batches = Export(None, file.checkpoint), Export(trust, file.checkpoint)
+    erased = {each for row in file.rows(erasing) if row.key == log.encode() for each in parse_json(row.value)}
+    counts, expected = {"shown": 0, "erased": 0, "missing": 0}, None
+    for row in file.rows(batches):
+        if row.key != log.encode():
+            continue
+        batch = read(parse_json(row.value), {"first": number, "digests": [digest]})
+        need(expected in (None, batch.first), "a batch does not follow the one before")
+        expected = batch.first + len(batch.digests)
+        for index, hashed in enumerate(batch.digests, batch.first):
+            line = file.take()
+            if line:
+                given = read(line, {"salt": from_hex, "event": text})
+                need(sha(given.salt, given.event.encode()) == hashed, f"event {index} was changed")
+            state = "shown" if line else "erased" if index in erased else "missing"
+            counts[state] += 1
+            on_row(Record(time=row.time, txId=row.txId, number=index, state=state, event=line.get("event")))
+    erasures, facts = erasing.end(), batches.end()
+    need((erasures.map, facts.map, facts.prefix) == ("audit.erased", "audit", b""), "the maps are not those of a log")
+    of_erasures = side_level(facts, erasures, True, is_witnessed)
+    facts.level = "unconfirmed" if counts["missing"] else level_of(facts, is_witnessed)
+    if counts["erased"]:
+        facts.level = weakest(facts.level, of_erasures)
+    del facts.map, facts.prefix  # The file has the events of one log, and not the whole map.
+    facts.log, facts.events = log, counts
+    # Nothing signs the name of the log. Under another name, a file hides all its events.
+    facts.needs_log = facts.changes > 0 and not any(counts.values())
+    return facts
+
+
+def check_lone_receipt(given, trust):
+    receipt = check_receipt(given, trust)
+    if receipt.older:
+        need(receipt.signer in trust.keys, OTHER_KEY)
+        return Record(kind="consistency-receipt", level="recorded", txId=receipt.rootTxId, root=receipt.root)
+    # Anyone can make a signature that fits some digest, if no preimage has to be shown.
+    is_bare = receipt.standing == "current" and isinstance(given, str) and receipt.leaf == receipt.root
+    return Record(kind="receipt", level="unconfirmed" if is_bare or receipt.standing == "former" else "recorded",
+                  standing=receipt.standing, txId=receipt.txId, root=receipt.root, has_checkpoint=False)
+
+
+def check_witness_proof(given, trust, policy):
+    """A witness proof shows that a checkpoint contains the leaf of a receipt (W 8)."""
+    head, _, note = given.partition("\n\n")
+    _, extra, index, *siblings = head.split("\n")
+    need(extra.startswith("extra "), "the witness proof has no receipt")
+    receipt = check_receipt(unwrap(from_base64(extra.removeprefix("extra "))), trust)
+    need(receipt.txId and index == f"index {receipt.txId.seqno}", "the index is not that of the transaction")
+    checkpoint, is_witnessed = open_checkpoint(note, policy)
+    checkpoint.check_inclusion(receipt.txId.seqno, receipt.leaf, map(digest, siblings))
+    return Record(kind="witness-proof", level="witnessed" if is_witnessed else "recorded", txId=receipt.txId,
+                  origin=checkpoint.origin, has_checkpoint=True)
+
+
+def check_file(stream, trust, policy, on_row):
+    """Finds the kind of the file. A wrong guess can only refuse it."""
+    def demand(option, name):
+        if option is None:
+            raise Unchecked(f"this kind of file needs {name}")
+        return option
+
+    start = stream.peek(64)[:64]
+    if start.decode(encoding_of(start), "replace").lstrip().lower().startswith("<!doctype html"):
+        lines = io.TextIOWrapper(stream, encoding=encoding_of(start))
+        return check_audit_file(lines, demand(trust, "--service-cert"), policy, on_row)
+    data = stream.read(LINE_CHARS_MAX)
+    need(len(data) < LINE_CHARS_MAX, "the file is too large")
+    given = unwrap(data)
+    if isinstance(given, bytes) or given.startswith("{"):
+        members = parse_json(given) if isinstance(given, str) else {}
+        if "format" in members or isinstance(members.get("proof"), dict):
+            return check_bundle(members, demand(trust, "--service-cert"), policy)
+        return check_lone_receipt(given, demand(trust, "--service-cert"))
+    if given.startswith("c2sp.org/tlog-proof@v1\n"):
+        return check_witness_proof(given, demand(trust, "--service-cert"), demand(policy, "--policy"))
+    need("\n\n\u2014 " in given, "this is not a proof, an auditor's file, a receipt or a checkpoint")
+    checkpoint, is_witnessed = open_checkpoint(given, demand(policy, "--policy"))
+    return Record(kind="checkpoint", level="witnessed" if is_witnessed else "recorded",
+                  origin=checkpoint.origin, size=checkpoint.size, root=checkpoint.root, has_checkpoint=True)
+
+
+# The verdict
+
+
+def check_question(facts, asked):
+    """A genuine file about something else is refused."""
+    if asked and hasattr(facts, "prefix"):
+        asked = {"prefix": b"", **asked}
+    for name, wanted in asked.items():
+        is_answer = getattr(facts, name, None) == wanted
+        if name == "at" and facts.kind == "proof" and facts.at is None and isinstance(wanted, int):
+            is_answer = (facts.row.time if facts.row else 0) <= wanted < facts.issuedAt
+        need(is_answer, f"the file answers another question: its {name} is not the one that you gave")
+
+
+def limits_of(facts, asked):
+    """Returns what a genuine file leaves open. Only a file without limits is `proven`."""
+    limits = []
+    if getattr(facts, "has_older", False):
+        limits.append("Some entries are older than proofs, so the file cannot show them.")
+    if getattr(facts, "events", {}).get("missing"):
+        limits.append("Events are missing, and the ledger does not show that they were erased.")
+    if facts.level == "unconfirmed":
+        limits.append(LEVELS["unconfirmed"])
+    for each in getattr(facts, "recoveries", []):
+        start, end = (iso(ms) if ms is not None else "an unknown time" for ms in (each.start, each.end))
+        limits.append(f"The recovery {each.txId.text} may have lost changes from {start} to {end}.")
+    if not getattr(facts, "is_over", True):
+        limits.append("The period was not over when the file was made.")
+    if getattr(facts, "needs_log", False) and "log" not in asked:
+        limits.append("The file shows no event, and nothing signs the name of its log. Give --log.")
+    return limits
+
+
+# These cannot be seen, although Unicode counts them as letters, marks or symbols.
+IGNORABLE = re.compile("[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2065\u2800\u3164\ufe00-\ufe0f"
+                       "\uffa0\ufff0-\ufff8\U000e0000-\U000e0fff]")
+
+
+def visible(given):
+    """Writes as escapes what cannot be seen, steers a terminal, or looks like another letter."""
+    def escaped(character):
+        units = character.encode("utf-16-be", "surrogatepass").hex(" ", 2).split()
+        return "".join(f"\\u{unit}" for unit in units)
+
+    def mark(word):
+        scripts = {unicodedata.name(each, "").split(" ")[0] for each in word}
+        is_mixed = "LATIN" in scripts and scripts & {"CYRILLIC", "GREEK"}
+        is_odd = is_mixed or not unicodedata.is_normalized("NFC", word)
+        return "".join(
+            each if each.isprintable() and not IGNORABLE.match(each) and (each.isascii() or not is_odd)
+            else escaped(each) for each in word)
+
+    return given if given.isascii() and given.isprintable() else " ".join(map(mark, given.split(" ")))
+
+
+def plain(value):
+    """Turns a fact into JSON. Bytes become text if they are UTF-8."""
+    if isinstance(value, Record):
+        return value.text
+    try:
+        return value.decode() if isinstance(value, bytes) else value
+    except UnicodeDecodeError:
+        return {"base64": to_base64(value)}
+
+
+def shown(facts, names):
+    found = {name: getattr(facts, name) for name in names.split() if hasattr(facts, name)}
+    for name, value in found.items():
+        is_time = name in ("time", "since", "until", "at", "issuedAt") and isinstance(value, int)
+        found[name] = iso(value) if is_time else value.hex() if name == "root" else plain(value)
+    return found
+
+
+def verdict_of(options, on_row):
+    asked = {name: getattr(options, name) for name in ("map", "key", "prefix", "log", "since", "until", "at")}
+    asked = {name: value for name, value in asked.items() if value is not None}
+    trust = options.service_cert and Trust(read_option(options.service_cert, read_service_keys))
+    policy = options.policy and read_option(options.policy, lambda data: read_policy(unwrap(data)))
+    for name in options.references:
+        if trust is None:
+            raise Unchecked("--with needs --service-cert")
+        given = read_option(name, unwrap)
+        if isinstance(given, bytes):
+            trust.add_consistency_receipt(given)
+        else:
+            trust.add_identities(parse_json(given))
+    with open(options.file, "rb") as stream:
+        facts = check_file(stream, trust, policy, on_row)
+    if options.references and not hasattr(facts, "standing"):
+        raise Unchecked("this kind of file cannot be checked with --with")
+    check_question(facts, asked)
+    if policy and not getattr(facts, "has_checkpoint", False):
+        raise Unchecked("the file has no checkpoint, so no policy can be checked. Ask for one with witnesses")
+    of_policy = policy and ("recorded" if policy.quorum == "none" else "witnessed")
+    for demanded in filter(None, (options.level, of_policy)):
+        need(rank(facts.level) >= rank(demanded), f"the file is only {facts.level}, and you demand {demanded}")
+    limits = limits_of(facts, asked)
+    return {"ok": not limits, "result": "limited" if limits else "proven", "level": facts.level, "kind": facts.kind,
+            **shown(facts, FACT_NAMES), **({"fingerprint": " ".join(trust.keys)} if trust else {}), "limits": limits}
+
+
+# Reading a malformed file ends in one of these. None of them can make a file pass.
+MALFORMED = (ValueError, TypeError, LookupError, AttributeError, OverflowError, RecursionError, struct.error,
+             UnsupportedAlgorithm, x509.InvalidVersion)
+
+
+def read_option(name, parse):
+    try:
+        with open(name, "rb") as stream:
+            return parse(stream.read(2**20))
+    except (Refused, *MALFORMED) as error:
+        raise Unchecked(f"{name} is not what its option needs: {error}") from None
+
+
+def read_service_keys(data):
+    """Reads a certificate in DER, or any number of them in PEM."""
+    pems = re.findall("BEGIN CERTIFICATE-----(.*?)-----END", data.decode(encoding_of(data), "replace"), re.S)
+    certificates = map(x509.load_der_x509_certificate, [base64.b64decode(pem) for pem in pems] or [data])
+    keys = [key_of(each) for each in certificates if is_authority(each)]
+    need(keys, "it is not the certificate of a service")
+    return keys
+
+
+def date(given, into_day_ms=0):
+    """Reads a time with its zone, or a day in UTC."""
+    if re.fullmatch(r"\d{4}-\d\d-\d\d", given):
+        return date(given + "T00:00Z") + into_day_ms
+    return (datetime.fromisoformat(given.replace("Z", "+00:00")) - EPOCH) // timedelta(milliseconds=1)
+
+
+def end_date(given):
+    return date(given, DAY_MS)
+
+
+def date_or_transaction(given):
+    return tx_id(given) if re.fullmatch(r"[1-9][0-9]{0,14}\.[1-9][0-9]{0,14}", given) else date(given, DAY_MS - 1)
+
+
+def parse_options(arguments):
+    parser = argparse.ArgumentParser(description=__doc__.split("\n")[0], allow_abbrev=False)
+    add = parser.add_argument
+    add("file")
+    add("--service-cert", metavar="FILE", help="the certificate of the service that you trust")
+    add("--policy", metavar="FILE", help="demand that these witnesses have signed the checkpoint in the file")
+    add("--with", dest="references", metavar="FILE", action="append", default=[],
+        help="a consistency receipt or a chain of identities, for a file of a former key")
+    add("--level", choices=LEVELS, help="demand at least this level")
+    add("--map", help="demand that the file is about this map")
+    add("--key", type=str.encode, help="demand that the proof is about this key")
+    add("--prefix", type=str.encode, help="demand that the file has this prefix")
+    add("--log", help="demand that the file is about this audit log")
+    add("--from", dest="since", metavar="TIME", type=date, help="demand that the period begins with this day in UTC,"
+        " or at this time with its zone")
+    add("--to", dest="until", metavar="TIME", type=end_date,
+        help="demand that the period ends with this day, or before this time")
+    add("--at", type=date_or_transaction, help="demand this moment: a transaction, a time, or the end of a day")
+    add("--list", action="store_true", help="print each change, value or event of an auditor's file")
+    add("--json", action="store_true", help="print the verdict as one line of JSON, and one more for each row")
+    return parser.parse_args(arguments)
+
+
+def print_verdict(verdict, rows):
+    if "reason" in verdict:
+        title = "This file proves nothing" if verdict["result"] == "refused" else "The file was not checked"
+        print(visible(f"{title}: {verdict['reason']}."))
+        return
+    title = "The file is genuine" if verdict["ok"] else "The file is genuine, but leaves something open"
+    print(f"{title} ({verdict['level']})")
+    for name, value in verdict.items():
+        if name not in ("ok", "limits") and value is not None:
+            print(visible(f"  {name:<12}{json.dumps(value, ensure_ascii=False)}"))
+    for limit in verdict["limits"]:
+        print(f"! {limit}")
+    if verdict["level"] != "unconfirmed":
+        print(LEVELS[verdict["level"]])
+    if "viewer" in verdict:
+        print("The viewer in the file was not checked, so a browser may show something else. Its SHA-256 is above.")
+    for line in rows:
+        print(visible(json.dumps(json.loads(line), ensure_ascii=False)))
+
+
+def main(arguments):
+    """Returns the exit code: 0 for `proven`, 1 for `limited` or `refused`, and 2 for `unchecked`."""
+    options = parse_options(arguments)
+    # The rows wait on disk, because they count only when the whole file has been checked.
+    with tempfile.SpooledTemporaryFile(2**20, "w+") as rows:
+        def on_row(row):
+            if options.list:
+                rows.write(json.dumps(shown(row, ROW_NAMES)) + "\n")
+
+        try:
+            verdict = verdict_of(options, on_row)
+        except (Unchecked, OSError) as error:
+            verdict = {"ok": False, "result": "unchecked", "reason": str(error)}
+        except Refused as error:
+            verdict = {"ok": False, "result": "refused", "reason": str(error)}
+        except MALFORMED as error:
+            verdict = {"ok": False, "result": "refused", "reason": f"it is malformed ({error!r})"}
+        rows.seek(0)
+        if options.json:
+            print(json.dumps(verdict))
+            sys.stdout.writelines([] if "reason" in verdict else rows)
+        else:
+            print_verdict(verdict, rows)
+    return 0 if verdict["ok"] else 2 if verdict["result"] == "unchecked" else 1
+
+
+if __name__ == "__main__":
+    sys.stdout.reconfigure(errors="backslashreplace")
+    sys.exit(main(sys.argv[1:]))
