@@ -201,8 +201,9 @@ export function readPage<P extends Page>(formats: Formats<P>, given: Uint8Array 
   }
   try {
     const page = field.read(json);
+    const { signature: _, ...unsigned } = json;
     const isVersion1 = format === PROOF_FORMAT || format === EXPORT_FORMAT;
-    return { page, signed: utf8(isVersion1 ? unsignedText(page) : canonicalJson({ ...json, signature: undefined })) };
+    return { page, signed: utf8(isVersion1 ? unsignedText(page) : canonicalJson(unsigned)) };
   } catch (error) {
     if (!(error instanceof TypeError || error instanceof WireError)) throw error;
     throw malformed("a member is missing, unknown or invalid");
