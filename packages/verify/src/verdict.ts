@@ -27,7 +27,7 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
   readonly asked?: Asked | undefined;
   /** Demands that every part of the file reaches this level. */
   readonly level?: Level | undefined;
-  /** Demands that the page in an auditor's file is known, as by `isOwnViewer` of `@sealane/receipt`. */
+  /** Demands a known page in an auditor's file, as by `isOwnViewer` of `@sealane/receipt`. */
   readonly isKnownViewer?: ((viewer: string) => boolean) | undefined;
   /** Demands the level `witnessed`. A file without a checkpoint needs the published `log` too. */
   readonly witnesses?: (QuorumOptions & { readonly log?: LogSource | undefined }) | undefined;

@@ -28,7 +28,7 @@ type Checks = VerifyOptions & { readonly crypto: ReceiptCrypto };
 
 interface Found {
   readonly finding: Finding;
-  /** The note in the file. Its root has all entries of the file, but its signers are not checked. */
+  /** The note in the file. It has all entries of the file, but its signers are not checked. */
   readonly checkpoint?: string | undefined;
 }
 

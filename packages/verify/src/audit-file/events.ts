@@ -41,7 +41,7 @@ export interface AuditFacts extends ExportFacts {
   readonly hasOtherLogsOnly?: true;
 }
 
-/** Like `ExportCheck`, for the pages of a period or an audit log. It keeps the numbers of erased events. */
+/** Like `ExportCheck`, also for an audit log. It keeps the numbers of erased events. */
 export class AuditFileCheck {
   readonly #options: ProofOptions;
   readonly #pages: ExportCheck;

@@ -1,4 +1,4 @@
-/** Gives each line of an auditor's file to the check that it belongs to (docs/spec/proofs.md §7). */
+/** Gives each line of an auditor's file to its check (docs/spec/proofs.md §7). */
 import type { Finding } from "../kinds.js";
 import { CallersCheck } from "../proof/callers.js";
 import { membersIn, STATE_FORMAT } from "../proof/document.js";

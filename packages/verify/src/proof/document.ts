@@ -1,6 +1,6 @@
 /**
- * The JSON of a proof, and of a page of an export or a state (docs/spec/proofs.md §4). The reader is
- * strict: it refuses unknown members. Only white space and the order of members may vary.
+ * The JSON of a proof, and of a page of an export or a state (docs/spec/proofs.md §4). The reader
+ * is strict: it refuses unknown members. Only white space and the order of members may vary.
  */
 import { decodeText, InputError } from "@sealane/crypto/input";
 import { base64, fieldsOf, type TxId, utf8, WireError } from "@sealane/wire";

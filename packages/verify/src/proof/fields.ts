@@ -1,4 +1,4 @@
-/** The members of our JSON documents. Each field both writes and reads its value, in one spelling. */
+/** The members of our JSON documents. Each field writes and reads its value, in one spelling. */
 import { base64, fieldsOf, formatTxId, fromBase64 } from "@sealane/wire";
 import { readTxId } from "../cose/tx-id-text.js";
 import { DIGEST_BYTES } from "../merkle/tree.js";

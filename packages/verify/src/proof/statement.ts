@@ -1,5 +1,5 @@
 /**
- * What a primary writes into the ledger about things that did not happen (docs/spec/proofs.md §5.6).
+ * What a primary writes into the ledger about what did not happen (docs/spec/proofs.md §5.6).
  * Any copy of a disk can sign such a statement, but only one ledger is the one that witnesses sign.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
