@@ -42,6 +42,7 @@ ZEROS = bytes(32)
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 DAY_MS = 86_400_000
 LINE_CHARS_MAX = 2**26  # The longest page has about 24 MiB (P 4).
+USER_RECORDS_MAX = 100_000  # They all stay in memory (P 5.8).
 DATA_START = "<div hidden><plaintext>"
 RECOVERIES_MAP = "public:sealane.service.former"
 FACT_NAMES = """map key prefix log since until at change changes keys events txId origin size root standing
@@ -56,7 +57,11 @@ class Refused(Exception):
 
 
 class Unchecked(Exception):
-    """Nothing is known about the file, because an option is wrong or missing."""
+    """Nothing is known about the file, because a file that the reader has brought is of no use."""
+
+
+class WrongOptions(Unchecked):
+    """An option is missing, or does not fit the kind of the file."""
 
 
 def need(condition, reason):
@@ -614,7 +619,7 @@ class Checkpoint:
         return policy.quorum != "none"
 
     def check_path(self, leaves, path):
-        """The path covers all entries of the log except these leaves, which are by seqno."""
+        """The path covers all entries of the log except these leaves, which are by seqno (P 10)."""
         tree, hashes_left = Tree(b"\1"), iter(read(path, [digest]))
         for seqno in sorted(leaves):
             tree.take(seqno, hashes_left)
@@ -665,7 +670,8 @@ class Pages:
         if page.root is None:
             need(self.kind != "proof" and not page.statement and not page.recoveries, "the root is missing")
         else:
-            need(version == 2 or not (page.statement or page.recoveries or page.root.txId), "a member does not fit the version")
+            is_newer = page.statement or page.recoveries or page.root.txId
+            need(version == 2 or not is_newer, "a member does not fit the version")
             self.close()
         if self.checkpoint is not None:
             self.checkpoint.check_path(self.leaves, path)
@@ -745,7 +751,7 @@ class Pages:
         return found
 
     def check_statement(self, kind, **facts):
-        """The ledger must hold exactly the statement that the file's facts give."""
+        """The ledger must hold exactly the statement that the file's facts give (P 5.6)."""
         statement = self.page.statement
         expected = {
             "format": "sealane/statement/1", "type": kind, "map": self.page.map,
@@ -890,7 +896,7 @@ class Export(Pages):
 
 
 class State(Pages):
-    """A state shows the value of each key at a time. The ledger holds the digest of the list."""
+    """A state shows the value of each key at a time. The ledger holds their digest (P 5.7)."""
 
     def __init__(self, trust, checkpoint):
         super().__init__("state", trust, checkpoint)
@@ -920,7 +926,7 @@ class State(Pages):
                           has_older=older > 0, is_over=True)
 
 
-# Kinds of file. Each function returns the facts with their level.
+# Kinds of file. Each function returns the facts with their level (P 9).
 
 
 def level_of(facts, is_witnessed):
@@ -950,7 +956,7 @@ def weakest(*levels):
 
 
 def user_of(record):
-    """Returns the roles and credentials that a row of the map of users holds."""
+    """Returns the roles and credentials that a row of the map of users holds (P 5.8)."""
     if record is None or record.value is None:
         return None
     user = parse_json(record.value)
@@ -966,7 +972,7 @@ def open_checkpoint(note, policy):
 
 
 def check_bundle(given, trust, policy):
-    """Checks a proof, alone or with its salt, its caller and its checkpoint."""
+    """Checks a proof, alone or with its salt, its caller and its checkpoint (P 10)."""
     def page(value):
         return value
 
@@ -986,6 +992,7 @@ def check_bundle(given, trust, policy):
         need(is_own, "the proof of the caller is about somebody else")
         facts.level = weakest(facts.level, side_level(facts, callers, callers.lacks_no_change, is_witnessed))
         row.user = user_of(callers.row if callers.row and callers.row.txId != row.txId else None)
+    facts.has_salt = bundle.salt is not None
     facts.change = row and shown(row, ROW_NAMES)
     return facts
 
@@ -1057,6 +1064,7 @@ def check_changes(file, trust, is_witnessed, on_row, has_callers):
         file.take()
         users = Export(None, file.checkpoint)
         for row in file.rows(users):
+            need(users.changes <= USER_RECORDS_MAX, "the file has too many records of users")
             seqnos, rows = records.setdefault(row.key.decode(errors="surrogateescape"), ([], []))
             seqnos.append(row.txId.seqno)
             rows.append(row)
@@ -1140,7 +1148,7 @@ def check_file(stream, trust, policy, on_row):
     """Finds the kind of the file. A wrong guess can only refuse it."""
     def demand(option, name):
         if option is None:
-            raise Unchecked(f"this kind of file needs {name}")
+            raise WrongOptions(f"this kind of file needs {name}")
         return option
 
     start = stream.peek(64)[:64]
@@ -1196,6 +1204,19 @@ def limits_of(facts, asked):
     return limits
 
 
+def notes_of(facts, policy):
+    """Returns the parts of the file that this run has not checked."""
+    notes = []
+    if hasattr(facts, "viewer"):
+        notes.append("The viewer in the file was not checked, so a browser may show something else.")
+        notes.append("The member viewer is its SHA-256, and `sealane verify` knows that of each release.")
+    if getattr(facts, "has_checkpoint", False) and policy is None:
+        notes.append("The file has signatures of witnesses. They count only with --policy.")
+    if getattr(facts, "has_salt", False):
+        notes.append("The value is the HMAC of a file under the salt in the proof. No file was compared.")
+    return notes
+
+
 # These cannot be seen, although Unicode counts them as letters, marks or symbols.
 IGNORABLE = re.compile("[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2065\u2800\u3164\ufe00-\ufe0f"
                        "\uffa0\ufff0-\ufff8\U000e0000-\U000e0fff]")
@@ -1237,14 +1258,16 @@ def shown(facts, names):
 
 
 def verdict_of(options, on_row):
+    if options.level == "witnessed" and options.policy is None:
+        raise WrongOptions("--level witnessed needs --policy")
     asked = {name: getattr(options, name) for name in ("map", "key", "prefix", "log", "since", "until", "at")}
     asked = {name: value for name, value in asked.items() if value is not None}
-    trust = options.service_cert and Trust(read_option(options.service_cert, read_service_keys))
-    policy = options.policy and read_option(options.policy, lambda data: read_policy(unwrap(data)))
+    trust = options.service_cert and Trust(read_option(options.service_cert, "a certificate", read_service_keys))
+    policy = options.policy and read_option(options.policy, "a policy", lambda data: read_policy(unwrap(data)))
     for name in options.references:
         if trust is None:
-            raise Unchecked("--with needs --service-cert")
-        given = read_option(name, unwrap)
+            raise WrongOptions("--with needs --service-cert")
+        given = read_option(name, "a consistency receipt or a chain of identities", unwrap)
         if isinstance(given, bytes):
             trust.add_consistency_receipt(given)
         else:
@@ -1252,7 +1275,9 @@ def verdict_of(options, on_row):
     with open(options.file, "rb") as stream:
         facts = check_file(stream, trust, policy, on_row)
     if options.references and not hasattr(facts, "standing"):
-        raise Unchecked("this kind of file cannot be checked with --with")
+        raise WrongOptions("--with is not for this kind of file")
+    if options.list and not hasattr(facts, "viewer"):
+        raise WrongOptions("--list is only for an auditor's file")
     check_question(facts, asked)
     if policy and not getattr(facts, "has_checkpoint", False):
         raise Unchecked("the file has no checkpoint, so no policy can be checked. Ask for one with witnesses")
@@ -1261,7 +1286,8 @@ def verdict_of(options, on_row):
         need(rank(facts.level) >= rank(demanded), f"the file is only {facts.level}, and you demand {demanded}")
     limits = limits_of(facts, asked)
     return {"ok": not limits, "result": "limited" if limits else "proven", "level": facts.level, "kind": facts.kind,
-            **shown(facts, FACT_NAMES), **({"fingerprint": " ".join(trust.keys)} if trust else {}), "limits": limits}
+            **shown(facts, FACT_NAMES), **({"fingerprint": " ".join(trust.keys)} if trust else {}),
+            "limits": limits, "notes": notes_of(facts, policy)}
 
 
 # Reading a malformed file ends in one of these. None of them can make a file pass.
@@ -1269,12 +1295,13 @@ MALFORMED = (ValueError, TypeError, LookupError, AttributeError, OverflowError, 
              UnsupportedAlgorithm, x509.InvalidVersion)
 
 
-def read_option(name, parse):
+def read_option(name, what, parse):
     try:
         with open(name, "rb") as stream:
             return parse(stream.read(2**20))
     except (Refused, *MALFORMED) as error:
-        raise Unchecked(f"{name} is not what its option needs: {error}") from None
+        detail = f": {error}" if isinstance(error, Refused) else ""
+        raise Unchecked(f"{name} is not {what}{detail}") from None
 
 
 def read_service_keys(data):
@@ -1282,7 +1309,7 @@ def read_service_keys(data):
     pems = re.findall("BEGIN CERTIFICATE-----(.*?)-----END", data.decode(encoding_of(data), "replace"), re.S)
     certificates = map(x509.load_der_x509_certificate, [base64.b64decode(pem) for pem in pems] or [data])
     keys = [key_of(each) for each in certificates if is_authority(each)]
-    need(keys, "it is not the certificate of a service")
+    need(keys, "it does not belong to a service")
     return keys
 
 
@@ -1309,7 +1336,7 @@ def parse_options(arguments):
     add("--policy", metavar="FILE", help="demand that these witnesses have signed the checkpoint in the file")
     add("--with", dest="references", metavar="FILE", action="append", default=[],
         help="a consistency receipt or a chain of identities, for a file of a former key")
-    add("--level", choices=LEVELS, help="demand at least this level")
+    add("--level", choices=list(LEVELS)[1:], help="demand at least this level")
     add("--map", help="demand that the file is about this map")
     add("--key", type=str.encode, help="demand that the proof is about this key")
     add("--prefix", type=str.encode, help="demand that the file has this prefix")
@@ -1326,27 +1353,25 @@ def parse_options(arguments):
 
 def print_verdict(verdict, rows):
     if "reason" in verdict:
-        title = "This file proves nothing" if verdict["result"] == "refused" else "The file was not checked"
+        title = "The file is refused" if verdict["result"] == "refused" else "The file was not checked"
         print(visible(f"{title}: {verdict['reason']}."))
         return
     title = "The file is genuine" if verdict["ok"] else "The file is genuine, but leaves something open"
     print(f"{title} ({verdict['level']})")
     for name, value in verdict.items():
-        if name not in ("ok", "limits") and value is not None:
+        if name not in ("ok", "limits", "notes") and value is not None:
             print(visible(f"  {name:<12}{json.dumps(value, ensure_ascii=False)}"))
-    for limit in verdict["limits"]:
+    for limit in verdict["limits"] + verdict["notes"]:
         print(f"! {limit}")
     if verdict["level"] != "unconfirmed":
         print(LEVELS[verdict["level"]])
-    if "viewer" in verdict:
-        print("The viewer in the file was not checked, so a browser may show something else. Its SHA-256 is above.")
     for line in rows:
         print(visible(json.dumps(json.loads(line), ensure_ascii=False)))
 
 
 def main(arguments):
-    """Returns the exit code: 0 for `proven`, 1 for `limited` or `refused`, and 2 for `unchecked`."""
-    options = parse_options(arguments)
+    """Returns the exit code: 0 if the file is `proven`, 2 for wrong options, and otherwise 1."""
+    options, failure_code = parse_options(arguments), 1
     # The rows wait on disk, because they count only when the whole file has been checked.
     with tempfile.SpooledTemporaryFile(2**20, "w+") as rows:
         def on_row(row):
@@ -1357,6 +1382,7 @@ def main(arguments):
             verdict = verdict_of(options, on_row)
         except (Unchecked, OSError) as error:
             verdict = {"ok": False, "result": "unchecked", "reason": str(error)}
+            failure_code = 2 if isinstance(error, WrongOptions) else 1
         except Refused as error:
             verdict = {"ok": False, "result": "refused", "reason": str(error)}
         except MALFORMED as error:
@@ -1367,7 +1393,7 @@ def main(arguments):
             sys.stdout.writelines([] if "reason" in verdict else rows)
         else:
             print_verdict(verdict, rows)
-    return 0 if verdict["ok"] else 2 if verdict["result"] == "unchecked" else 1
+    return 0 if verdict["ok"] else failure_code
 
 
 if __name__ == "__main__":

@@ -205,7 +205,7 @@ async function commandOutcome(words: readonly string[]): Promise<string> {
   return `${outcomeOf({ result, level: reason === undefined ? level : undefined })} ${code}`;
 }
 
-const EXIT_CODES = { proven: 0, limited: 1, refused: 1, unchecked: 2 };
+const EXIT_CODES = { proven: 0, limited: 1, refused: 1, unchecked: 1 };
 const withExitCode = (verdict) => `${outcomeOf(verdict)} ${verdict.exitCode ?? EXIT_CODES[verdict.result]}`;
 
 test("the command agrees", { timeout: 300_000 }, async () => {
@@ -218,7 +218,7 @@ test("the command agrees", { timeout: 300_000 }, async () => {
 test.skipIf(python === undefined)("the verifier in Python agrees", { timeout: 300_000 }, () => {
   const certificate = saved(servicePem);
   const found = verifyInPython(
-    cases.map((each) => [...argumentsOf(each, certificate), "--list"]),
+    cases.map((each) => [...argumentsOf(each, certificate), ...(each.evidence.isProof ? [] : ["--list"])]),
     folder,
   );
   for (const [index, { name, verdict, rows }] of cases.entries()) {

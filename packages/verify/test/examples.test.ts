@@ -74,7 +74,7 @@ test.skipIf(python === undefined)("Python reads a day as the command does, and r
     [period, "--to", "2026-04-01"],
     [period, "--prefix", "invoice"],
     [proof, "--key", "invoice-1\u200b"],
-    [proof, "--level", "witnessed"],
+    [examples[0].file, "--level", "recorded"],
   ]);
   expect(found.map(({ ok }) => ok)).toEqual([true, true, true, false, false, false, false]);
   const row = { time: "2026-03-01T09:30:00.000Z", txId: "2.2", caller: "ada", key: "invoice-1", value: "100" };

@@ -30,6 +30,10 @@ const CASES = [
   [`receipt.tlog-proof ${THEN} --policy policy.txt`, "proven witnessed 0"],
   [`receipt.tlog-proof ${NOW} --policy policy.txt`, "refused 1"],
   [`receipt.tlog-proof ${THEN}`, "unchecked 2"],
+  [`value.json ${THEN} --policy policy.txt`, "unchecked 1"],
+  [`value.json ${THEN} --level witnessed`, "unchecked 2"],
+  [`value.json ${THEN} --list`, "unchecked 2"],
+  ["value.json --service-cert policy.txt", "unchecked 1"],
   ["log/checkpoint --policy policy.txt", "proven witnessed 0"],
 ];
 
@@ -52,4 +56,6 @@ test.skipIf(python === undefined)("the verifier in Python gives each file its le
     folder,
   );
   expect(found.map((each, index) => [CASES[index][0], outcomeOf(each)])).toEqual(CASES);
+  const viewers = new Set(found.flatMap(({ viewer }) => viewer ?? []));
+  expect(viewers).toEqual(new Set(["97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985"]));
 });
