@@ -202,6 +202,7 @@ test.skipIf(browserFlags === undefined)(
     await see("Empty the field Caller");
     await page.getByLabel("Caller").clear();
     expect(await save(button("Get an auditor's file"))).toContain("The period is complete: 61 changes");
+    await page.locator(".evidence .tag.warn", { hasText: "on the operators' word" }).waitFor();
     await press(page, page.getByText("Check a kept file"));
     const kept = (await readdir(at("."))).find((name) => name.startsWith("audit-")) ?? "";
     await page.getByLabel("of any age").setInputFiles(at(kept));
