@@ -22,7 +22,7 @@ import { coverWith, EDIT_NAMES, editMember, forge, packed, pickerOf } from "./fo
 import { ERASED, EVENTS, history, hour, identitiesUntil, LOST, SIGNERS } from "./history.js";
 
 const SEED = Number(process.env.SEALANE_SEED ?? 20_260_301);
-const CASES = Number(process.env.SEALANE_CASES ?? 300);
+const CASES = Number(process.env.SEALANE_CASES ?? 240);
 const POLICY = policyText("group two 2 a b c\nquorum two");
 const QUESTIONS = [
   { map: "records" },
@@ -65,6 +65,17 @@ beforeAll(async () => {
       cases.push(await checked(evidence, { name: evidence.name, signer: "service", file, options }));
   }
   const pick = pickerOf(SEED);
+  // A thief of the former key, and operators who face a policy, need no edit for these lies.
+  for (const evidence of world.all.filter(({ name }) => /old disk|fork/.test(name))) {
+    for (const [signer, options] of [
+      ["former", { identities: identitiesUntil("3.999") }],
+      ["service", { policy: POLICY }],
+    ] as const) {
+      const lines = await forge(evidence, { edits: [], signer: SIGNERS[signer], pick, cover: () => undefined });
+      const file = await packed({ ...evidence, lines }, SIGNERS[signer], world.logs[evidence.isFork ? "fork" : "true"]);
+      cases.push(await checked(evidence, { name: `${evidence.name}; key of the ${signer}`, signer, file, options }));
+    }
+  }
   for (let index = 0; index < CASES; index++) {
     const evidence = pick(world.all);
     const signer = pick(["service", "service", "former", "stranger"]);

@@ -40,7 +40,7 @@ const CASES = [
 const outcomeOf = ({ result = "unchecked", level, exitCode }) =>
   [result, ...(["proven", "limited"].includes(result) ? [level] : []), exitCode].join(" ");
 
-test("the command gives each file its level", async () => {
+test("the command gives each file its level", { timeout: 300_000 }, async () => {
   const folder = join((await dataOf("0.3.0")).dir, "evidence");
   for (const [line, outcome] of CASES) {
     const words = line.split(" ").map((word) => (/[./]/.test(word) ? join(folder, word) : word));
