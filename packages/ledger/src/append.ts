@@ -9,6 +9,7 @@ export {
   type FormerIdentity,
   type Moment,
   parseStatement,
+  ReceiptError,
   SALT_BYTES,
   statementText,
 } from "@sealane/verify/parts";

@@ -1,12 +1,10 @@
 /** Statements of three nodes, while a client keeps writing. */
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { LedgerSecrets, verifyStatements } from "@sealane/ledger";
-import { ledgerDirectory } from "@sealane/ledger/files";
 import { ExportCheck, StateCheck, verifyProof } from "@sealane/ledger/proof";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import { fromUtf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
-import { call, get, joined, pair, secretsIn, verifyDirectory } from "./support.js";
+import { call, get, joined, pair, verifyDirectory } from "./support.js";
 
 const PROOF = "proof=true&proofVersion=2";
 
@@ -69,8 +67,7 @@ test("any node makes the next page under writes, and the audit finds every state
   await get(primary, "k0"); // this node now has every committed entry
   const { dir } = primary;
   await Promise.all(nodes.map(({ node }) => node.stop()));
-  const keys = { suite, secrets: new LedgerSecrets(await secretsIn(dir)) };
-  const found = await verifyStatements(ledgerDirectory(`${dir}/ledger`), keys, await verifyDirectory(dir));
-  expect(found).toMatchObject({ ok: true, unchecked: 0 });
-  expect(found.checked).toBeGreaterThanOrEqual(9);
+  const found = await verifyDirectory(dir);
+  expect(found).toMatchObject({ ok: true });
+  expect(found.statements).toBeGreaterThanOrEqual(9);
 });

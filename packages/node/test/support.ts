@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createSelfSigned, type KeyPair, parseCertificate, pemDecode, pemEncode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
-import { LedgerSecrets, verifyLedger } from "@sealane/ledger";
+import { LedgerSecrets, verifyLedger, verifyStatements } from "@sealane/ledger";
 import { ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
 import { base64, fieldsOf, fromBase64, type NodeId, parseAddress, seqno } from "@sealane/wire";
 import { ballotBytes, type GovernanceAction } from "@sealane/wire/api";
@@ -286,12 +286,15 @@ export async function secretsIn(dir: string) {
 
 /** Verifies the whole ledger of a stopped node, as an auditor who has the ledger secrets does. */
 export async function verifyDirectory(dir: string, serviceCertificate?: string) {
-  return verifyLedger(ledgerDirectory(join(dir, "ledger")), {
-    suite,
-    secrets: new LedgerSecrets(await secretsIn(dir)),
+  const ledger = ledgerDirectory(join(dir, "ledger"));
+  const keys = { suite, secrets: new LedgerSecrets(await secretsIn(dir)) };
+  const verified = await verifyLedger(ledger, {
+    ...keys,
     snapshots: snapshotDirectory(join(dir, "snapshots")),
     ...(serviceCertificate !== undefined && { serviceCertificate }),
   });
+  const audit = verified.ok ? await verifyStatements(ledger, keys, verified) : verified;
+  return audit.ok ? { ...verified, statements: audit.checked } : audit;
 }
 
 /**

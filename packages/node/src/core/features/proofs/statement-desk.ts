@@ -7,11 +7,11 @@ import {
   lastChangeOf,
   lastTime,
   parseStatement,
+  ReceiptError,
   type StampedState,
   statementWrites,
   trailHead,
 } from "@sealane/ledger/append";
-import { ReceiptError } from "@sealane/ledger/receipt";
 import { formatTxId, parseTxId } from "@sealane/wire";
 import { applySchema, parseExactJson } from "@sealane/wire/api";
 import { z } from "zod";
