@@ -1,7 +1,7 @@
 /**
  * Finds out which writes were the values of their keys at a past moment, for the pages of one
  * state. If a key has changed since, the link of its first later change names that write. So this
- * scans the entries after the moment, and keeps the links that point to the next part of the ledger.
+ * scans the entries after the moment, and keeps the links to the next part of the ledger.
  */
 import type { DecodedEntry } from "../entry/decode-entry.js";
 import { keyText } from "../entry/key-text.js";

@@ -1,4 +1,4 @@
-/** Recorded exports and states against a plain model, and what the verifier finds in their ledger. */
+/** Recorded exports and states against a plain model, and the audit of their ledger. */
 import { StateCheck, statementText } from "@sealane/verify/parts";
 import { fromUtf8, seqno, utf8 } from "@sealane/wire";
 import fc from "fast-check";

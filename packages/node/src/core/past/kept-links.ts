@@ -16,7 +16,7 @@ export class KeptLinks {
     return kept?.links ?? new LaterLinks();
   }
 
-  /** @returns false if there is no room. Dropping other links could keep every state from ending. */
+  /** @returns false if there is no room. Dropping other links could stall every state. */
   keep(id: string, links: LaterLinks, nowMs: number): boolean {
     for (const [other, { sinceMs }] of this.#kept) if (nowMs - sinceMs > IDLE_MS) this.#kept.delete(other);
     if (this.#kept.size >= KEPT_STATES_MAX) return false;

@@ -57,7 +57,7 @@ export function endpointQuestion(
   return momentQuery(asking.past, history, moment, forms);
 }
 
-/** An application may have used `record` and `at` before the node did. Its requests stay as they were. */
+/** An application may have used `record` and `at` before the node did. They stay its own. */
 function proofParameters(query: Query, used: ReadonlySet<string | symbol>, isMap: boolean): Query {
   const { record, at, ...others } = query;
   const isOwnRecord = used.has("record") && (record !== "true" || query.proofVersion !== "2");
