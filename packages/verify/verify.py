@@ -197,11 +197,17 @@ def in_order(value, shape):
     return {key: in_order(value[key], inner) for key, inner in shape.items() if key in value}
 
 
-def parse_json(line):
+def parse_json(line, build=None):
     def whole(digits):  # JSON may spell 1 as 1.0.
         return int(float(digits)) if float(digits).is_integer() else float(digits)
 
-    return json.loads(line, parse_float=whole)
+    return json.loads(line, parse_float=whole, object_pairs_hook=build)
+
+
+def unique_members(pairs):
+    """A person reads the first of two members with one name, and a parser keeps the last."""
+    need(len(dict(pairs)) == len(pairs), "it has a member twice")
+    return dict(pairs)
 
 
 # These are the shapes of P 4.
@@ -1159,7 +1165,7 @@ def check_file(stream, trust, policy, on_row):
     need(len(data) < LINE_CHARS_MAX, "the file is too large")
     given = unwrap(data)
     if isinstance(given, bytes) or given.startswith("{"):
-        members = parse_json(given) if isinstance(given, str) else {}
+        members = parse_json(given, unique_members) if isinstance(given, str) else {}
         if "format" in members or isinstance(members.get("proof"), dict):
             return check_bundle(members, demand(trust, "--service-cert"), policy)
         return check_lone_receipt(given, demand(trust, "--service-cert"))

@@ -45,6 +45,7 @@ const USAGE_ERRORS: [string[], string][] = [
   [["get", "a\nb", ...SERVICE], "key"],
   [["put", "..", "1", ...SERVICE], "key"],
   [["get", "k", ...SERVICE, "--bogus"], "--bogus"],
+  [["verify", "f", ...SERVICE, "--key", "a", "--key", "b"], "--key is given twice"],
   [["verify", "f", ...SERVICE, "--level", "high"], "asserted, recorded, witnessed"],
   [["verify", "f", ...SERVICE, "--level", "witnessed"], "needs --policy"],
   [["verify", "f", ...SERVICE, "--from", "2025-02-01", "--to", "2025-01-31"], "--from must be before"],

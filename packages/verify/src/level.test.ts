@@ -165,3 +165,11 @@ test.each(["\u200b", "\u00ad", "\u2060", "\ufe0f", "\u00a0", "\u3164", "\u{e0041
 test("ordinary text of any script stays as it is", () => {
   for (const text of ["zoë", "счёт-1", "請求書", "😀", "नमस्ते"]) expect(visibleText(text)).toBe(text);
 });
+
+test("a proof that shows a person another value than the verifier is refused", async () => {
+  const proof = story().proof("m", "b");
+  for (const file of [proof, bundleText({ proof })]) {
+    const verdict = await verify(file.replace('"is":"5000"', '"is":"5","is":"5000"'), trust);
+    expect(verdict).toMatchObject({ result: "refused", reason: "it has a member twice" });
+  }
+});

@@ -41,6 +41,13 @@ export function addVerify(program: Command, io: Io): void {
     .option("--to <time>", "demand that the period ends with this day, or before this time", until)
     .addOption(atOption("demand that the file is about this moment"))
     .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction");
+  // The last one would win, and the other demand would go unchecked.
+  for (const flag of [...QUESTION, "--level"]) {
+    let count = 0;
+    command.on(`option:${flag.slice(2)}`, () => {
+      if (++count > 1) throw usageError(`${flag} is given twice. One file answers one question`);
+    });
+  }
   addCheckOptions(command).action(async (path: string) => {
     const flags = { ...checkFlagsOf(command), question: questionOf(command, io) };
     if (flags.level === "witnessed" && flags.policy === undefined)

@@ -89,6 +89,7 @@ function refusalText(
   if (error instanceof ContradictionError) return why;
   if (error.code === "bad-service-certificate") return `--service-cert: ${reason}`;
   if (error.code === "stale") {
+    if (kind === "proof") return `the proof is not accepted: ${why}. Ask the operators for a newer checkpoint or proof`;
     const advice = kind === "witness-proof" ? "Make the proof again from" : "Ask the operators for";
     return `the proof is not accepted: ${why}. ${advice} a newer checkpoint`;
   }

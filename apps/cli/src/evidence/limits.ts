@@ -15,9 +15,9 @@ export function whyLimited(verdict: Valid): string {
   if (level === "unconfirmed" && facts.standing === "former") return `${FORMER_KEY} ${howToConfirm(facts.rootTxId)}`;
   if (verdict.kind === "audit-file" && verdict.facts.events?.missing)
     return "events were changed or removed. --list shows which ones are missing";
-  if (facts.recoveries?.length) return `what the file shows is proven, but ${LOST_IN_RECOVERY}`;
+  if (facts.recoveries?.length) return `the changes in the file are proven, but ${LOST_IN_RECOVERY}`;
   const isOpen = [facts.basis, facts.recoveriesBasis].some((basis) => basis === "former-key" || basis === "none");
-  const lack = "what the file shows is proven, but it cannot show that nothing is missing";
+  const lack = "the changes in the file are proven, but it cannot show that nothing is missing";
   const ledger = "a ledger directory and --secrets";
   if (facts.unconfirmed !== undefined && !facts.isSelfContained)
     return `${lack}. --with needs a node and a user who may read this history (--user-api-key, --endpoint), or ${ledger}`;

@@ -39,12 +39,12 @@ export const LIFE_FAULTS: readonly Fault[] = [
   ]),
   fault("restore not named", "proofs and exports do not name a recovery or a restore", [
     `${CORE}/features/proofs/proof-question`,
-    "recoveriesOf(parts)",
-    "[]",
+    "plan.begin(prover, recoveriesOf(parts))",
+    "plan.begin(prover, [])",
   ]),
   fault("export not confirmed", "an export of a former key is not confirmed whole", [
     "verify/src/proof/export-check",
-    "confirmExport(facts, this.#options.reference)",
-    "confirmExport(facts, undefined)",
+    "...vouched }, this.#options.reference)",
+    "...vouched }, undefined)",
   ]),
 ];

@@ -148,8 +148,11 @@ function ended(facts: PagedFacts, checked: Checked, { title, isWhole, fields, pa
   const reasons = new Set(doubts.flatMap(({ unconfirmed }) => unconfirmed ?? []));
   let issued = level === "witnessed" ? "Proof issued (not witnessed)" : "Proof issued";
   if (isUnsigned) issued = "End of the ledger (not signed)";
+  // Such a file has left no statement in any ledger.
+  const isByLedger = level === "recorded" && !facts.isSelfContained;
+  const ending = isByLedger ? "recorded in the ledger that you gave" : ENDINGS[level];
   return {
-    title: `${title} (${ENDINGS[level]}${reasons.size > 0 && level !== "unconfirmed" ? ", but your check of it got no answer" : ""})`,
+    title: `${title} (${ending}${reasons.size > 0 && level !== "unconfirmed" ? ", but your check of it got no answer" : ""})`,
     isWhole: isWhole && level !== "unconfirmed" && recoveries.length === 0 && reasons.size === 0,
     level,
     fields: [...fields, field(issued, iso(issuedAt))],

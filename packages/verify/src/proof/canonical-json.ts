@@ -32,3 +32,23 @@ function sorted(value: unknown): unknown {
   const members = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
   return Object.fromEntries(members.map(([name, member]) => [name, sorted(member)]));
 }
+
+/**
+ * Whether JSON names a member twice. `JSON.parse` keeps the last one, and a person reads the first.
+ * @param value - What `JSON.parse` has made of the text.
+ */
+export function repeatsMember(text: string, value: unknown): boolean {
+  return colonsIn(text) !== colonsIn(JSON.stringify(value));
+}
+
+/** Outside of strings, each member has one colon. */
+function colonsIn(text: string): number {
+  let count = 0;
+  let isInString = false;
+  for (let at = 0; at < text.length; at++) {
+    if (text[at] === "\\") at++;
+    else if (text[at] === '"') isInString = !isInString;
+    else if (text[at] === ":" && !isInString) count++;
+  }
+  return count;
+}

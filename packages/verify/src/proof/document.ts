@@ -6,7 +6,7 @@ import { decodeText, InputError } from "@sealane/crypto/input";
 import { base64, fieldsOf, type TxId, utf8, WireError } from "@sealane/wire";
 import { ReceiptError } from "../receipt/errors.js";
 import { shownBytes } from "./bytes.js";
-import { canonicalJson } from "./canonical-json.js";
+import { canonicalJson, repeatsMember } from "./canonical-json.js";
 import { malformed } from "./errors.js";
 import {
   bytes,
@@ -214,7 +214,12 @@ export function readPage<P extends Page>(formats: Formats<P>, given: Uint8Array 
 function readJson(given: Uint8Array | string): Readonly<Record<string, unknown>> {
   if (given.length > PROOF_BYTES_MAX) throw new ReceiptError("too-large", "this is too long for a proof");
   try {
-    return fieldsOf(JSON.parse(decodeText(given)));
+    const source = decodeText(given);
+    const json = fieldsOf(JSON.parse(source));
+    // People read a single proof in an editor. The pages of a period reach them through a verifier.
+    const isRead = KEY_PROOFS.has(json.format) || json.proof !== undefined;
+    if (isRead && repeatsMember(source, json)) throw malformed("it has a member twice");
+    return json;
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof InputError)) throw error;
     throw malformed("it is not JSON, or it is cut off");
