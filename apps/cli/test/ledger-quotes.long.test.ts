@@ -158,7 +158,7 @@ test("an upgrade verifies, although the first node's measurement is withdrawn la
     [record(FIRST, undefined, "Retired")],
   ]);
   const checked = "quotes checked: 2 of AMD SEV-SNP, each for its node's key and allowed when it joined";
-  expect((await verify(dir, ...withSecrets(dir))).out.slice(3)).toEqual(["statements checked: 0", checked]);
+  expect((await verify(dir, ...withSecrets(dir))).out.slice(3)).toEqual([checked]);
   expect((await verify(dir)).out.slice(3)).toEqual([
     checked,
     expect.stringContaining("dates of AMD's certificates were not checked"),

@@ -48,7 +48,8 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   }
   if (json === true) {
     const about = { ok: failures.length === 0, ...(findings.length > 0 && { contains: findings }), missing };
-    await io.printLine(JSON.stringify({ ...resultJson(result), ...(quotes && { quotes }), statements, ...about }));
+    const more = { ...(quotes && { quotes }), ...(hasAny(statements) && { statements }) };
+    await io.printLine(JSON.stringify({ ...resultJson(result), ...more, ...about }));
   }
   for (const failure of failures.slice(0, -1)) io.warnLine(`sealane: ${failure}.`);
   const last = failures.at(-1);
@@ -95,8 +96,13 @@ function startLines({ firstSeqno, base }: LedgerVerified): string[] {
   ];
 }
 
+/** A ledger without statements gets the output that scripts for earlier releases expect. */
+function hasAny({ checked, unchecked }: StatementFindings = { checked: 0, unchecked: 0 }): boolean {
+  return checked + unchecked > 0;
+}
+
 function statementLines({ checked, unchecked }: StatementFindings, firstSeqno: number): string[] {
-  const lines = [`statements checked: ${checked}`];
+  const lines = checked + unchecked > 0 ? [`statements checked: ${checked}`] : [];
   if (unchecked > 0) lines.push(`statements not checked in full: ${unchecked}, which reach before entry ${firstSeqno}`);
   if (firstSeqno > 1) lines.push(`links to entries before ${firstSeqno} were not checked`);
   return lines;
