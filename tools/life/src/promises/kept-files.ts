@@ -4,7 +4,9 @@
  */
 import { rejects } from "node:assert";
 import { Auditor, Proofs, type ProvingClient } from "@sealane/client";
+import { auditFileStart } from "@sealane/receipt/audit";
 import { type KeyHistory, type Valid, verify } from "@sealane/verify";
+import { DATA_START } from "@sealane/verify/parts";
 import { fromUtf8, parseTxId } from "@sealane/wire";
 import type { Mark } from "../model.js";
 import { DEED, KEYS, type Service } from "../service.js";
@@ -86,7 +88,9 @@ export function keptFiles(service: Service): Check {
   /** @param source - The flags that name a node or a ledger. */
   async function checkWithCommand(shell: Shell, file: KeptFile, source: readonly string[]): Promise<void> {
     const { kind, content, about, rooted, said } = file;
-    const path = await shell.save(content);
+    // The command refuses a file without a known viewer.
+    const [viewer] = auditFileStart("").split(`\n${DATA_START}\n`);
+    const path = await shell.save(kind === "audit-file" ? `${viewer}${content.slice(content.indexOf("\n"))}` : content);
     const args = ["verify", path, ...(kind === "receipt" ? source.slice(0, 2) : source)];
     const fails = model.isRefused(PROMISE, rooted) || said.result !== "proven" || isInDoubt(file);
     same(`the exit code for ${about}`, (await shell.verdict(...args)).exitCode, fails ? 1 : 0);
