@@ -62,11 +62,13 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const channel = await read<Report>("channel");
   const proofs = await read<Report>("proofs");
   const past = await read<Report>("past");
+  const files = await read<Report>("files");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [conditionsOf(etcd), ...comparisonTable(etcd)]],
     ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
     ["proofs", [proofs.conditions, ...verdictTable(verdictsOf(proofs))]],
+    ["files", [files.conditions, ...verdictTable(verdictsOf(files))]],
     ["past", [past.conditions, ...verdictTable(verdictsOf(past))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
