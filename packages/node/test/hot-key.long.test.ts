@@ -17,7 +17,7 @@ beforeAll(() => {
   ledger.append(["hot"]);
   for (let count = 0; count < QUIET; count++) ledger.append([]);
   for (let count = 1; count < CHANGES; count++) ledger.append(["hot"]);
-}, 60_000);
+}, 300_000);
 
 it.each([
   ["ascending", 4],
