@@ -18,6 +18,7 @@ import hashlib
 import io
 import json
 import re
+import signal
 import struct
 import sys
 import tempfile
@@ -1403,5 +1404,7 @@ def main(arguments):
 
 
 if __name__ == "__main__":
+    if hasattr(signal, "SIGPIPE"):  # A reader such as `head` may stop early.
+        signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     sys.stdout.reconfigure(errors="backslashreplace")
     sys.exit(main(sys.argv[1:]))
