@@ -17,6 +17,7 @@ import codecs
 import hashlib
 import io
 import json
+import os
 import re
 import signal
 import struct
@@ -1407,4 +1408,10 @@ if __name__ == "__main__":
     if hasattr(signal, "SIGPIPE"):  # A reader such as `head` may stop early.
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     sys.stdout.reconfigure(errors="backslashreplace")
-    sys.exit(main(sys.argv[1:]))
+    try:
+        exit_code = main(sys.argv[1:])
+        sys.stdout.flush()
+    except OSError as failure:
+        print(f"The output is incomplete, because it cannot be written: {failure}.", file=sys.stderr, flush=True)
+        os._exit(1)  # A normal exit would try to write the rest again.
+    sys.exit(exit_code)

@@ -6,8 +6,9 @@
  */
 import { readFileSync } from "node:fs";
 import { fieldsOf } from "@sealane/wire";
-import { Command, CommanderError } from "commander";
-import { CliError, EXIT_OK, EXIT_USAGE, exitCodeOf } from "./cli-error.js";
+import { type Command, CommanderError } from "commander";
+import { asksForVersion, commandPath, SealaneCommand } from "./arguments.js";
+import { CliError, EXIT_FAILURE, EXIT_OK, EXIT_USAGE, exitCodeOf } from "./cli-error.js";
 import { addAppend } from "./commands/append.js";
 import { addAttestation } from "./commands/attestation.js";
 import { addBackup } from "./commands/backup.js";
@@ -62,6 +63,12 @@ const COMMANDS: readonly (readonly [heading: string, additions: readonly ((progr
  * @returns the exit code: 0, 1 for a failure, 2 for wrong usage, or 128 + n after signal n.
  */
 export async function run(argv: readonly string[], io: Io): Promise<number> {
+  const code = await runCommand(argv, io);
+  const isWritten = await io.flush();
+  return code === EXIT_OK && !isWritten ? EXIT_FAILURE : code;
+}
+
+async function runCommand(argv: readonly string[], io: Io): Promise<number> {
   const report = (error: unknown): void => io.warnLine(`sealane: ${withoutKeys(sentenceOf(error), argv, io.env)}`);
   try {
     await createProgram(argv, io).parseAsync(argv, { from: "user" });
@@ -77,14 +84,14 @@ export async function run(argv: readonly string[], io: Io): Promise<number> {
   }
 }
 
-function createProgram(argv: readonly string[], io: Io): Command {
-  const program = new Command("sealane")
+export function createProgram(argv: readonly string[], io: Io): Command {
+  const program = new SealaneCommand("sealane")
     .description("Run the nodes of a replicated, encrypted ledger. Write to it, read from it and verify it.")
     .version(version(), "-V, --version", "print the version")
     .helpOption("-h, --help", "explain the command")
     .exitOverride()
     .configureOutput({
-      // `main` waits for stdout before it exits.
+      // `run` waits for stdout before it returns.
       writeOut: (text) => void io.printLine(text.replace(/\n$/, "")),
       writeErr: () => {}, // `run` prints one line instead
       outputError: () => {},
@@ -101,29 +108,30 @@ function createProgram(argv: readonly string[], io: Io): Command {
   program.hook("preAction", (_program, command) => checkPaths(command));
   program.hook("preAction", (_program, command) => loadDemand(command, io));
   addDeprecated(program, argv, io);
+  // Otherwise the program would take each word that begins with `-V`, wherever it stands.
+  if (!asksForVersion(program, argv)) program.enablePositionalOptions();
   return program;
 }
 
 /** Says what is wrong with the arguments, and what to do. */
 async function usageMessage(error: CommanderError, argv: readonly string[], io: Io): Promise<string> {
   const program = createProgram(argv, io);
-  const names = ["sealane"];
-  for (let at: Command | undefined = program; at !== undefined; ) {
-    at = at.commands.find((command) => command.name() === argv[names.length - 1]);
-    if (at !== undefined) names.push(at.name());
-  }
-  const help = `Run "${names.join(" ")} --help"`;
+  const path = commandPath(program, argv);
+  const help = `Run "${path.map((command) => command.name()).join(" ")} --help"`;
   // Commander uses this code when the command is missing.
   if (error.code === "commander.help") {
     const what = argv[0] === "help" ? `unknown command '${argv.at(-1)}'` : "a command is missing";
     return `${what}. ${help} to see all commands`;
   }
   const isMissing = error.code === "commander.missingMandatoryOptionValue";
-  const { message } = (isMissing ? await typoIn(program, argv) : undefined) ?? error;
+  const { message, code } = (isMissing ? await typoIn(program, argv) : undefined) ?? error;
   const what = message
     .replace(/^error: (command-argument value )?/, "")
     .replace(/^required option '(.+)' not specified$/, "$1 is missing")
     .replace(/\.$/, "");
+  const mayBeData = path.at(-1)?.registeredArguments.length !== 0 && !what.includes("Did you mean");
+  if (code === "commander.unknownOption" && mayBeData)
+    return `${what}. If it is a key or another argument, put the options first, then "--", then the arguments. ${help} for the options`;
   return /Expected|Did you mean/.test(what) ? what : `${what}. ${help} for an example`;
 }
 

@@ -5,21 +5,17 @@
 import { once } from "node:events";
 import type { QuoteVerifier, TsmFiles } from "@sealane/attestation";
 import { safeLines } from "@sealane/wire";
+import { type Output, outputTo } from "./output.js";
 
 export type StopSignal = "SIGINT" | "SIGTERM";
 
-export interface Io {
+export interface Io extends Output {
   /** Can be read only once. */
   readonly stdin: AsyncIterable<Uint8Array>;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly stdinIsTerminal: boolean;
   readonly stdoutIsTerminal: boolean;
   readonly stderrIsTerminal: boolean;
-  /**
-   * Writes a line to stdout, or several, and waits while the reader is slow.
-   * @returns false when nobody reads the output any more, as in `sealane ledger show | head`.
-   */
-  printLine(text: string): Promise<boolean>;
   /** Writes one line to stderr. */
   warnLine(text: string): void;
   /**
@@ -39,34 +35,17 @@ export interface Io {
 /** Whatever a command prints, no character of it can steer the terminal. */
 export function processIo(): Io {
   const { stdin, stdout, stderr } = process;
-  let stdoutOpen = true;
-  // When the reader closes the pipe, the output ends but the work continues.
-  stdout.on("error", () => {
-    stdoutOpen = false;
-  });
+  // A log that cannot be written must not end a node, and there is no other place to report it.
   stderr.on("error", () => {});
+  const warnLine = (text: string): void => void stderr.write(`${safeLines(text)}\n`);
   return {
     stdin,
     env: process.env,
     stdinIsTerminal: stdin.isTTY === true,
     stdoutIsTerminal: stdout.isTTY === true,
     stderrIsTerminal: stderr.isTTY === true,
-    async printLine(text) {
-      if (!stdoutOpen) return false;
-      if (stdout.write(`${safeLines(text)}\n`)) return true;
-      await new Promise<void>((resolve) => {
-        // A broken stream does not emit "drain", but it does emit "close".
-        const done = (): void => {
-          stdout.off("drain", done).off("close", done);
-          resolve();
-        };
-        stdout.on("drain", done).on("close", done);
-      });
-      return stdoutOpen;
-    },
-    warnLine(text) {
-      stderr.write(`${safeLines(text)}\n`);
-    },
+    ...outputTo(stdout, warnLine),
+    warnLine,
     onStopSignal(listener) {
       process.on("SIGINT", listener);
       process.on("SIGTERM", listener);

@@ -10,7 +10,7 @@ const io = processIo();
 
 process.on("uncaughtException", guard); // Node sends unhandled rejections here too
 process.exitCode = await run(process.argv.slice(2), io);
-// Exit even if something is still open, such as stdin, but only after all output is written.
+// Exit even if something is still open, such as stdin. An application may have written too.
 process.stdout.write("", () => process.exit());
 
 function guard(error: unknown): void {

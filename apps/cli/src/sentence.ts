@@ -2,7 +2,7 @@
  * Turns any thrown value into one line for the user: what happened, then what to do. It recognises
  * errors of our packages by their `name` and `code`, so it does not have to load those packages.
  */
-import { safeText } from "@sealane/wire";
+import { errorCode, safeText } from "@sealane/wire";
 
 /** Longer messages are cut. None of ours is so long. */
 const SENTENCE_CHARS_MAX = 600;
@@ -122,14 +122,24 @@ function describeSystem({ code, syscall, path, address, port }: Facts): string |
       return `${where} is already in use. Choose another one with --node, --api or --web`;
     case "EADDRNOTAVAIL":
       return `${address ?? "the address"} is not an address of this host. Choose another one with --node, --api or --web`;
-    case "ENOSPC":
-      return "the disk is full";
     case "EMFILE":
       return "too many files are open";
     default:
-      return code in FILE_PROBLEMS ? `${file} ${FILE_PROBLEMS[code]}` : CONNECTION[code];
+      return code in FILE_PROBLEMS ? `${file} ${FILE_PROBLEMS[code]}` : (DISK_PROBLEMS[code] ?? CONNECTION[code]);
   }
 }
+
+/** Says why a disk has refused a write, if the code of the error shows it. */
+export function diskProblem(error: unknown): string | undefined {
+  return DISK_PROBLEMS[errorCode(error) ?? ""];
+}
+
+const DISK_PROBLEMS: Readonly<Record<string, string>> = {
+  ENOSPC: "the disk is full",
+  EDQUOT: "the disk quota is used up",
+  EFBIG: "the file is larger than the system allows",
+  EIO: "the device reports an error",
+};
 
 const FILE_PROBLEMS: Readonly<Record<string, string>> = {
   EACCES: "cannot be used: permission denied",

@@ -8,6 +8,7 @@
  */
 import { existsSync } from "node:fs";
 import { type Command, InvalidArgumentError, type Option } from "commander";
+import { optionWords } from "./arguments.js";
 import { usageError } from "./cli-error.js";
 import { pathOf, takesPath } from "./paths.js";
 import type { Value } from "./settings-file.js";
@@ -23,7 +24,8 @@ const TEMPLATE = /\{\{|\{%|\$[{(]|(^|\/)\$[A-Za-z_]|<%|%[A-Za-z_]{2,}%/;
  * @throws {CliError} for a name or a value that the command does not know.
  */
 export async function applySettings(command: Command, argv: readonly string[], env: Environment): Promise<void> {
-  const isGiven = ({ long }: Option): boolean => argv.some((word) => word === long || word.startsWith(`${long}=`));
+  const words = optionWords(command, argv);
+  const isGiven = ({ long }: Option): boolean => words.some((word) => word === long || word.startsWith(`${long}=`));
   const config = command.options.find(({ long }) => long === CONFIG);
   const named = config && (valueAfter(argv, CONFIG) ?? variable(env, config));
   const found = named === undefined ? new Map<Option, unknown>() : await readSettings(command, pathOf(named, CONFIG));

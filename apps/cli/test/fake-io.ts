@@ -32,6 +32,10 @@ export class FakeIo implements Io {
     return this.stdoutOpen;
   }
 
+  async flush(): Promise<boolean> {
+    return true;
+  }
+
   warnLine(text: string): void {
     this.err.push(text);
     this.#speak();

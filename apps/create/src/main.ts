@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /** Runs `create-sealane` as a process. */
-import { readFileSync } from "node:fs";
+import { fstatSync, readFileSync, writeFileSync } from "node:fs";
 import process from "node:process";
 import { createInterface } from "node:readline/promises";
 import { run } from "./create.js";
@@ -8,15 +8,34 @@ import { findSealane } from "./vendor.js";
 
 const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
 
-process.exitCode = await run(process.argv.slice(2), {
+process.stdout.on("error", lose);
+const code = await run(process.argv.slice(2), {
   version,
   sealane: findSealane(),
   // Such as "pnpm/12.0.0 npm/? node/v24.1.0".
   packageManager: process.env.npm_config_user_agent?.split("/")[0] ?? "npm",
   ...(process.stdin.isTTY && { ask }),
-  print: (text) => process.stdout.write(`${text}\n`),
+  print,
   warn: (text) => process.stderr.write(`${text}\n`),
 });
+process.exitCode ||= code;
+
+function print(text: string): void {
+  try {
+    // The stream of Node.js does not notice when a file takes only a part of a write.
+    // `bigint` avoids a fault of Node.js 20 (github.com/nodejs/node/issues/51142).
+    if (fstatSync(process.stdout.fd, { bigint: true }).isFile()) writeFileSync(process.stdout.fd, `${text}\n`);
+    else process.stdout.write(`${text}\n`);
+  } catch (error) {
+    lose(error as NodeJS.ErrnoException); // these calls throw only errors of the system
+  }
+}
+
+function lose({ code, message }: NodeJS.ErrnoException): void {
+  if (code === "EPIPE") return; // the reader has left
+  process.stderr.write(`The output is incomplete, because stdout cannot be written. ${message}.\n`);
+  process.exitCode = 1;
+}
 
 async function ask(question: string): Promise<string> {
   const terminal = createInterface({ input: process.stdin, output: process.stdout });

@@ -1,5 +1,5 @@
 /** Copies the template into a new folder, with the name of the project and a copy of Sealane. */
-import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, open, readdir, readFile, rm } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { packSealane } from "./vendor.js";
@@ -17,6 +17,8 @@ const HARMLESS = new Set([".git", ".DS_Store"]);
  */
 export async function makeProject(folder: string, sealane: string | undefined): Promise<void> {
   const path = resolve(folder);
+  /** The files and folders that this call has made. */
+  const made: string[] = [];
   try {
     const [other] = (await namesIn(path)).filter((name) => !HARMLESS.has(name));
     if (other !== undefined) {
@@ -24,11 +26,16 @@ export async function makeProject(folder: string, sealane: string | undefined): 
     }
     for (const [name, content] of await filesOf(basename(path), sealane)) {
       const file = join(path, name);
-      await mkdir(dirname(file), { recursive: true });
-      await writeFile(file, content, { flag: "wx" });
+      const first = await mkdir(dirname(file), { recursive: true });
+      if (first !== undefined) made.push(first);
+      const handle = await open(file, "wx");
+      made.push(file);
+      await handle.writeFile(content).finally(() => handle.close());
     }
   } catch (cause) {
     if (cause instanceof ProjectError) throw cause;
+    // A part of a project looks like a project, and would block the next attempt.
+    for (const each of made) await rm(each, { recursive: true, force: true }).catch(() => undefined);
     throw new ProjectError(`The project cannot be written. ${(cause as Error).message}.`, { cause });
   }
 }

@@ -1,5 +1,5 @@
 /** The real files and terminal, for the two commands. */
-import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, fstatSync, readFileSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { CommandHost } from "./command-line.js";
 
@@ -9,14 +9,46 @@ const folder = process.env.INIT_CWD ?? process.cwd();
 export const terminal: CommandHost = {
   readText: (file) => readFileSync(resolve(folder, file), "utf8"),
   writeText: (file, text) => replaceText(resolve(folder, file), text),
-  print: (line) => void process.stdout.write(`${line}\n`),
+  print,
   printError: (line) => void process.stderr.write(`${line}\n`),
 };
+
+let isPrinting = true;
+process.stdout.on("error", stopPrinting);
+
+function print(line: string): void {
+  if (!isPrinting) return;
+  try {
+    // The stream of Node.js does not notice when a file takes only a part of a write.
+    // `bigint` avoids a fault of Node.js 20 (github.com/nodejs/node/issues/51142).
+    if (fstatSync(process.stdout.fd, { bigint: true }).isFile()) writeFileSync(process.stdout.fd, `${line}\n`);
+    else process.stdout.write(`${line}\n`);
+  } catch (error) {
+    stopPrinting(error as NodeJS.ErrnoException); // these calls throw only errors of the system
+  }
+}
+
+/** The work continues, because the exit code tells its result. Only a closed pipe is harmless. */
+function stopPrinting({ code, message }: NodeJS.ErrnoException): void {
+  if (isPrinting && code !== "EPIPE") {
+    terminal.printError(`The output is incomplete, because stdout cannot be written. ${message}.`);
+    process.on("exit", () => {
+      process.exitCode ||= 1;
+    });
+  }
+  isPrinting = false;
+}
 
 /** Replaces an earlier result, but no key and no binary file, such as a ledger. */
 function replaceText(path: string, text: string): void {
   const before = existsSync(path) && statSync(path).isFile() ? readFileSync(path, "latin1") : "";
   if (/PRIVATE KEY-----|"from_seqno"|^[0-9a-f]{64}\s*$/.test(before) || before.includes("\0"))
     throw new Error("it holds a key or binary data. Choose another file");
-  writeFileSync(path, text);
+  try {
+    writeFileSync(path, text);
+  } catch (error) {
+    // The first lines of a scenario or a trace would look like a whole one.
+    if ((error as NodeJS.ErrnoException).syscall === "write" && statSync(path).isFile()) truncateSync(path);
+    throw error;
+  }
 }

@@ -1,14 +1,15 @@
 /** What `sealane user` reads, makes and shows. */
 import { X509Certificate } from "node:crypto";
 import { existsSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import type { Client } from "@sealane/client";
 import { shownPath } from "@sealane/crypto/files";
 import { InputError, readChain } from "@sealane/crypto/input";
-import { errorCode, hex, safeText, utf8 } from "@sealane/wire";
+import { errorCode, fieldsOf, hex, safeText, utf8 } from "@sealane/wire";
 import { type Credential, parseUsersPage, type UsersPage } from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
 import { readInput, readText, nativeSuite as suite } from "../inputs.js";
+import { diskProblem } from "../sentence.js";
 
 type Entry = UsersPage["users"][number];
 
@@ -76,7 +77,12 @@ export async function apiKeyIn(path: string): Promise<Credential> {
   try {
     await writeFile(path, `${made}\n`, { mode: 0o600, flag: "wx" });
   } catch (cause) {
-    if (errorCode(cause) !== "EEXIST") throw new CliError(`the API key cannot be written to ${shownPath(path)}`);
+    if (errorCode(cause) !== "EEXIST") {
+      // The next run would take a part of the key for the key.
+      if (fieldsOf(cause).syscall !== "open") await rm(path, { force: true });
+      const why = diskProblem(cause) ?? "check its directory and the permissions";
+      throw new CliError(`the API key cannot be written to ${shownPath(path)}: ${why}`);
+    }
   }
   const key = (await readText(path, "an API key")).trim();
   // Anyone can try keys against the hash in the ledger.
