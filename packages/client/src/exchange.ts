@@ -7,13 +7,14 @@
  * when it cannot know whether the request arrived.
  */
 import { type BackoffRange, backoffMs, WireError } from "@sealane/wire";
-import { parseErrorAnswer, parseJson, parseNetworkState } from "@sealane/wire/api";
-import { checkCall, type Headers, type Reply } from "@sealane/wire/session";
+import { parseJson, parseNetworkState } from "@sealane/wire/api";
+import { checkCall, type Headers, LAST_COMMIT, type Reply } from "@sealane/wire/session";
 import { Attempt, type Carrier, type Request } from "./carriers/carrier.js";
 import { Pushes } from "./carriers/pushes.js";
 import type { Clock } from "./clock.js";
 import { ClientError, malformed, namesTransaction } from "./errors.js";
-import { type Asked, headersOf } from "./requests.js";
+import { readError } from "./refusals.js";
+import { type Asked, get, headersOf } from "./requests.js";
 import { type Deadline, Waits } from "./waits.js";
 import type { WriteId } from "./write-ids.js";
 
@@ -190,6 +191,20 @@ export class Exchange {
     );
   }
 
+  /**
+   * A node can tell whether a write is new only if it knows how far back to look. So the client
+   * needs a recent commit before its first write.
+   * @returns undefined if the answer names none. Then the write itself may have to ask.
+   */
+  async #lastCommit(origin: string, deadline: Deadline): Promise<string | undefined> {
+    try {
+      return await this.#attempt(LAST_COMMIT_QUESTION, origin, deadline);
+    } catch (error) {
+      if (error instanceof ClientError && error.status !== undefined && !error.retryable) return undefined;
+      throw error;
+    }
+  }
+
   /** @param redirects - The number of redirects so far. */
   async #attempt<T>(question: Question<T>, origin: string, deadline: Deadline, redirects = 0): Promise<T> {
     const { clock, attemptTimeoutMs, carrier, headers } = this.#config;
@@ -199,6 +214,10 @@ export class Exchange {
     // A session encodes the request in a later turn, where nobody could catch an error.
     const problem = checkCall(request);
     if (problem !== undefined) throw malformed(problem);
+    if (writeId?.needsCommit) {
+      writeId.handleLastCommit(await this.#lastCommit(origin, deadline));
+      return this.#attempt(question, origin, deadline);
+    }
     const attempt = new Attempt(origin, request, { atMs: Math.min(atMs, clock.nowMs() + attemptTimeoutMs), signal });
     const replied = this.#waits.add(attempt);
     carrier.carry(attempt);
@@ -217,8 +236,7 @@ export class Exchange {
         // After all other errors the request had no effect, or its transaction is known.
         const { code, txId } = error as ClientError; // both functions throw nothing else
         if (code === "bad-answer" || (code === "undecided" && txId === undefined)) writeId?.handleDoubt();
-        if (code === "not-held" && writeId?.advanceTo(txId))
-          return this.#attempt(question, origin, deadline, redirects);
+        if (code === "not-held" && writeId?.moveTo(txId)) return this.#attempt(question, origin, deadline, redirects);
         throw error;
       }
     }
@@ -233,6 +251,8 @@ export class Exchange {
   }
 }
 
+/** Anybody may ask about a transaction, and the answer names the node's last commit. */
+const LAST_COMMIT_QUESTION = { ...get("/tx/1.1", ({ headers }) => headers[LAST_COMMIT]), asksForLastCommit: true };
 const NETWORK: Question<ReturnType<typeof parseNetworkState>> = {
   method: "GET",
   path: "/node/network",
@@ -264,18 +284,6 @@ function readAnswer<T>({ read }: Question<T>, origin: string, reply: Reply): T {
     if (!(cause instanceof WireError)) throw cause;
     const message = `${origin} sent an invalid answer: ${cause.message}`;
     throw new ClientError("bad-answer", message, { retryable: false, status: reply.status, cause });
-  }
-}
-
-function readError(origin: string, { status, body }: Reply): ClientError {
-  try {
-    const { error } = parseErrorAnswer(parseJson(body));
-    const retryable = error.retryable || error.code === "undecided";
-    return new ClientError(error.code, error.message, { retryable, status, txId: error.txId });
-  } catch (cause) {
-    // While a node restarts, a proxy may answer in its place, with a status of 500 or more.
-    const message = `${origin} answered with status ${status} and without a valid error`;
-    return new ClientError("bad-answer", message, { retryable: status >= 500, status, cause });
   }
 }
 

@@ -3,41 +3,57 @@
  * whether an attempt without an answer arrived. The service executes it only once.
  */
 import { base64 } from "@sealane/wire";
-import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/session";
+import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID, WRITE_ID_V2, WRITE_SINCE } from "@sealane/wire/session";
 
 const PREFIX_BYTES = 12;
+/** The first entry founds the service, so every write comes after it. Nodes of 0.3.0 ignore a 0. */
+const FIRST_SEQNO = 1;
 
 export class WriteIds {
   /** Nobody else can guess it, so nobody can use up the id of a write that is still to come. */
-  readonly #prefix = base64(crypto.getRandomValues(new Uint8Array(PREFIX_BYTES)));
+  readonly #prefix = WRITE_ID_V2 + base64(crypto.getRandomValues(new Uint8Array(PREFIX_BYTES)));
   #count = 0;
-  /** The highest seqno of a committed transaction that the client has heard of. */
-  #committedSeqno = 0;
+  readonly #known: KnownCommit = { seqno: FIRST_SEQNO, hasAsked: false };
 
   /** @param needsAnswer - Whether the service has to remember the answer to the first attempt. */
   next(needsAnswer: boolean): WriteId {
     this.#count += 1;
-    return new WriteId(`${this.#prefix}.${this.#count.toString(36)}`, this.#committedSeqno, needsAnswer);
+    return new WriteId(`${this.#prefix}.${this.#count.toString(36)}`, this.#known, needsAnswer);
   }
 
   /** @param txId - From an answer. Nothing has checked those of an application. */
   handleCommitted(txId: unknown): void {
-    this.#committedSeqno = Math.max(this.#committedSeqno, seqnoOf(txId));
+    this.#known.seqno = Math.max(this.#known.seqno, seqnoOf(txId));
   }
+}
+
+/** What all writes of a client share. */
+interface KnownCommit {
+  /** The highest seqno of a committed transaction that the client has heard of. */
+  seqno: number;
+  /** Whether a node has answered the question for its last commit. */
+  hasAsked: boolean;
 }
 
 /** All attempts of one write. */
 export class WriteId {
   readonly #id: string;
+  readonly #known: KnownCommit;
+  /** A seqno that was committed before the first attempt. It is 0 until the client has asked. */
   #after: number;
   readonly #needsAnswer: boolean;
   #isInDoubt = false;
 
-  /** @param after - A seqno that was committed before the first attempt. */
-  constructor(id: string, after: number, needsAnswer: boolean) {
+  constructor(id: string, known: KnownCommit, needsAnswer: boolean) {
     this.#id = id;
-    this.#after = after;
+    this.#known = known;
+    this.#after = known.hasAsked ? known.seqno : 0;
     this.#needsAnswer = needsAnswer;
+  }
+
+  /** Whether the client must ask a node for its last commit before it sends this write. */
+  get needsCommit(): boolean {
+    return this.#after === 0;
   }
 
   /** Whether an attempt may have been executed, or may still be. */
@@ -52,9 +68,15 @@ export class WriteId {
   get headers(): Headers {
     const headers: Record<string, string> = { [this.#needsAnswer ? CALL_ID : WRITE_ID]: this.#id };
     if (this.#needsAnswer || this.#isInDoubt) headers["idempotency-key"] = this.#id;
-    if (this.#isInDoubt) headers[WRITE_AFTER] = `${this.#after}`;
-    else if (this.#after > 0) headers[WRITE_SINCE] = `${this.#after}`;
+    headers[this.#isInDoubt ? WRITE_AFTER : WRITE_SINCE] = `${this.#after}`;
     return headers;
+  }
+
+  /** @param txId - A node's last commit before the first attempt. Nodes of 0.3.0 name none. */
+  handleLastCommit(txId: string | undefined): void {
+    this.#known.hasAsked = true;
+    this.#known.seqno = Math.max(this.#known.seqno, seqnoOf(txId));
+    this.#after = this.#known.seqno;
   }
 
   handleDoubt(): void {
@@ -62,13 +84,16 @@ export class WriteId {
   }
 
   /**
-   * A node has forgotten the ids of older entries, and names a transaction that is committed.
-   * Unless an attempt is in doubt, the write can only be in a later one.
+   * A node cannot use this write's seqno, and names a transaction that is committed. Either it has
+   * forgotten the ids of older entries, or a restore has made the ledger shorter. Unless an attempt
+   * is in doubt, the write can only come after that transaction.
    * @returns whether another attempt can succeed.
    */
-  advanceTo(txId: string | undefined): boolean {
-    if (this.#isInDoubt || seqnoOf(txId) <= this.#after) return false;
-    this.#after = seqnoOf(txId);
+  moveTo(txId: string | undefined): boolean {
+    const seqno = seqnoOf(txId);
+    if (this.#isInDoubt || seqno === 0 || seqno === this.#after) return false;
+    this.#known.seqno = seqno < this.#after ? seqno : Math.max(this.#known.seqno, seqno);
+    this.#after = seqno;
     return true;
   }
 }

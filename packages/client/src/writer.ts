@@ -64,13 +64,14 @@ export class Writer {
       const isRefused = error instanceof ClientError && (error.code === "conflict" || error.code === "not-found");
       throw txId === undefined && (isRefused || !writeId.isInDoubt) ? error : undecided(txId, false, error);
     }
-    this.#writeIds.handleCommitted(txId);
     return this.#lostAnswer(named, txId, deadline, rebuild);
   }
 
   async status(txId: string, deadline: Deadline): Promise<TxStatus> {
     const question = get(`/tx/${txIdText(txId)}`, ({ body }) => parseTxStatusResponse(parseJson(body)));
-    return (await this.#exchange.ask(question, deadline)).status;
+    const { status } = await this.#exchange.ask(question, deadline);
+    if (status === "committed") this.#writeIds.handleCommitted(txId);
+    return status;
   }
 
   /** @throws {ClientError} `lost` when the transaction was rolled back. */

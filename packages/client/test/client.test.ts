@@ -535,5 +535,5 @@ test("a write takes a newer seqno from a node that has forgotten ids", async () 
   const client = clientOf(script, { fetch, follow: false });
   await script.clock.run(client.put("k", 1));
   expect(await script.clock.run(client.put("k", 2))).toMatchObject({ txId: "3.91" });
-  expect(since).toEqual([undefined, "5", "90"]);
+  expect(since).toEqual(["1", "5", "90"]);
 });

@@ -12,7 +12,7 @@ test("createClient takes a fetch whose answers have only a text", async () => {
   };
   const client = createClient({ urls: [...urls, "https://127.0.0.1:8002"], fetch });
   expect(await client.put("ship", "Vega")).toEqual({ txId: "2.7", status: "committed", created: true });
-  expect(asked).toEqual(["https://127.0.0.1:8001/records/ship"]); // it does not ask for more nodes
+  expect(asked).toEqual(["https://127.0.0.1:8001/tx/1.1", "https://127.0.0.1:8001/records/ship"]); // it does not ask for more nodes
 });
 
 test("an error for which isFatal is true ends the call, and others are retried", async () => {

@@ -24,6 +24,8 @@ export class Script {
   }
 
   readonly fetch: Fetch = async (url: string, init: FetchInit) => {
+    // The question before the first write is not a step of the script.
+    if (url.endsWith("/tx/1.1")) return { status: 200, headers: [], arrayBuffer: async () => new ArrayBuffer(0) };
     this.seen.push({ url, method: init.method, body: init.body, atMs: this.clock.nowMs() });
     // The last step repeats.
     const step = this.#steps.length > 1 ? this.#steps.shift() : this.#steps[0];

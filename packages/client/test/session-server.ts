@@ -8,6 +8,7 @@ import {
   type ClientMessage,
   decodeClientMessage,
   encodeNodeMessage,
+  LAST_COMMIT,
   type Reply,
   SESSION_PATH,
   SESSION_PROTOCOL,
@@ -71,6 +72,7 @@ export async function fakeNode({ shows = ["endorsed"], session, plain }: NodeBeh
     if (next !== undefined) server.setSecureContext(identity(next));
   });
   const sessions = new WebSocketServer({ noServer: true, handleProtocols: () => SESSION_PROTOCOL });
+  sessions.on("headers", (lines) => lines.push(`${LAST_COMMIT}: 2.2`));
   if (session !== undefined) {
     server.on("upgrade", (request, stream, head) => {
       if (request.url !== SESSION_PATH) throw new Error(`no session at ${request.url}`);

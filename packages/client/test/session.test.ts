@@ -79,7 +79,7 @@ class Network {
       lose: () => handlers.closed({ isRefusal: false }),
     };
     this.connections.push(connection);
-    queueMicrotask(() => handlers.opened());
+    queueMicrotask(() => handlers.opened("2.2"));
     return {
       send: (bytes) => {
         expect(bytes.length).toBeLessThanOrEqual(SESSION_MESSAGE_BYTES_MAX);
@@ -137,7 +137,7 @@ test("all attempts of a write have the same id, and say when an earlier one may 
   const [first, second, third, fourth] = network.connections
     .flatMap(({ calls }) => calls)
     .map(({ headers }) => headers);
-  expect(Object.keys(first ?? {})).toEqual(["write-id"]);
+  expect(first).toEqual({ "write-id": expect.any(String), "write-since": "2" });
   const id = second["write-id"];
   expect(second).toEqual({ "write-id": id, "write-since": "7" });
   expect(third).toEqual({ "write-id": id, "write-after": "7", "idempotency-key": id });

@@ -80,7 +80,7 @@ function service(app = recordsApp, members = [], config = {}) {
       random: () => 0,
       fetch: async (url, { method, headers, body }) => {
         const send = () => ask(method, url.replace("https://node.example", ""), headers, body);
-        const fate = fates.shift();
+        const fate = url.endsWith("/tx/1.1") ? undefined : fates.shift();
         if (fate !== undefined) {
           await fate(send);
           throw new Error("the connection broke");

@@ -11,10 +11,12 @@ export {
   encodeCalls,
   encodeReplies,
   type Headers,
+  LAST_COMMIT,
   listsOf,
   type Reply,
   WRITE_AFTER,
   WRITE_ID,
+  WRITE_ID_V2,
   WRITE_SINCE,
 } from "./session/calls.js";
 export {

@@ -17,6 +17,8 @@ export interface Request {
   readonly body: Uint8Array;
   /** Takes the replies after the first one, if the request is a watch. */
   readonly pushes?: Pushes;
+  /** Whether only the header with the node's last commit is wanted. */
+  readonly asksForLastCommit?: boolean;
 }
 
 export interface Carrier {
@@ -51,16 +53,22 @@ export class Attempt extends Wait<Reply> implements Call, Source {
   readonly path: string;
   readonly headers: Headers;
   readonly body: Uint8Array;
+  readonly asksForLastCommit: boolean;
   readonly #pushes: Pushes | undefined;
   holder: Holder | undefined;
 
-  constructor(origin: string, { method, path, headers, body, pushes }: Request, deadline: Deadline) {
+  constructor(
+    origin: string,
+    { method, path, headers, body, pushes, asksForLastCommit = false }: Request,
+    deadline: Deadline,
+  ) {
     super(deadline);
     this.origin = origin;
     this.method = method;
     this.path = path;
     this.headers = headers;
     this.body = body;
+    this.asksForLastCommit = asksForLastCommit;
     this.#pushes = pushes;
   }
 

@@ -8,7 +8,8 @@ export interface Socket {
 }
 
 export interface SocketHandlers {
-  opened(): void;
+  /** @param lastCommit - From the head of the node's answer, which browsers do not show. */
+  opened(lastCommit?: string): void;
   received(bytes: Uint8Array): void;
   /** Called once, at the end. */
   closed(end: SocketEnd): void;

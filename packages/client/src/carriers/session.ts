@@ -7,6 +7,7 @@ import {
   callBytes,
   decodeNodeMessage,
   encodeClientMessage,
+  LAST_COMMIT,
   type Reply,
   SESSION_CALLS_MAX,
   SESSION_MESSAGE_BYTES_MAX,
@@ -76,7 +77,7 @@ export class Session implements Holder {
     this.#config = config;
     const { origin, clock, openSocket } = config;
     this.#socket = openSocket(origin.replace("http", "ws") + SESSION_PATH, {
-      opened: () => this.#handleOpen(),
+      opened: (lastCommit) => this.#handleOpen(lastCommit),
       received: (bytes) => this.#handleMessage(bytes),
       closed: (end) => this.#end(end),
     });
@@ -112,12 +113,23 @@ export class Session implements Holder {
     this.#socket.close();
   }
 
-  #handleOpen(): void {
+  #handleOpen(lastCommit: string | undefined): void {
     this.#state = "open";
     this.#heardAtMs = this.#config.clock.nowMs();
     this.#cancelTimer();
     this.#watchSilence();
+    if (lastCommit !== undefined) this.#answerWith(lastCommit);
     this.#planFlush();
+  }
+
+  /** The node has named its last commit by itself. That saves the first write a round trip. */
+  #answerWith(lastCommit: string): void {
+    const headers = { [LAST_COMMIT]: lastCommit };
+    for (const attempt of this.#waiting) {
+      if (!attempt.asksForLastCommit) continue;
+      this.#waiting.delete(attempt);
+      attempt.take({ id: 0, more: false, status: 200, headers, body: new Uint8Array() });
+    }
   }
 
   #watchSilence(): void {

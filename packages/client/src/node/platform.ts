@@ -1,7 +1,7 @@
 /** Connections in Node: `ws` for sessions, and undici for `fetch`. Both trust one certificate. */
 import { setMaxListeners } from "node:events";
 import type { Socket } from "node:net";
-import { SESSION_PROTOCOL } from "@sealane/wire/session";
+import { LAST_COMMIT, SESSION_PROTOCOL } from "@sealane/wire/session";
 import type { Agent, buildConnector } from "undici";
 import { WebSocket } from "ws";
 import type { Fetch, OpenSocket, Platform } from "../carriers/platform.js";
@@ -130,6 +130,7 @@ function openSocket(
   });
   let isRefusal = false;
   let cause: unknown;
+  let lastCommit: string | undefined;
   let watch: SilenceWatch | undefined;
   const startedMs = performance.now();
   const leave = (): void => {
@@ -139,14 +140,16 @@ function openSocket(
   };
   // The client's timer keeps the process alive while calls are under way. Bun has a `ws` of its
   // own, which does not show the socket.
-  socket.on("upgrade", ({ socket: connection }: { readonly socket: Socket | null }) => {
+  socket.on("upgrade", (answer) => {
+    const connection: Socket | null = answer.socket;
+    lastCommit = answer.headers[LAST_COMMIT]?.toString();
     connection?.unref();
     if (!connection || onSilent === undefined) return;
     const watched = { bytesRead: () => connection.bytesRead, ping: () => socket.ping(), onSilent: leave };
     watch = new SilenceWatch(watched, performance.now() - startedMs);
   });
   socket.on("pong", () => watch?.handlePong());
-  socket.on("open", () => handlers.opened());
+  socket.on("open", () => handlers.opened(lastCommit));
   // Without the option `binaryType`, each message is one Buffer.
   socket.on("message", (message) => handlers.received(message as Buffer));
   socket.on("unexpected-response", (_, { statusCode }) => {

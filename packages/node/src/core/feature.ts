@@ -98,7 +98,11 @@ export type Handler = Pick<GuardedRoute, "parameters"> &
     | Pick<ReadEndpoint, "type" | "run">
     | Pick<WriteEndpoint, "type" | "run">
     /** Returns JSON from this node's memory. Only such routes still work on a removed node. */
-    | { readonly type: "local"; run(request: RoutedRequest, nowMs: number): object }
+    | {
+        readonly type: "local";
+        run(request: RoutedRequest, nowMs: number): object;
+        headers?(): Readonly<Record<string, string>>;
+      }
     /** Answers on this node, now or in a later turn. */
     | { readonly type: "later"; run(request: RoutedRequest, client: WaitingClient, nowMs: number): void }
   );

@@ -83,6 +83,17 @@ export const CLIENT_FAULTS: readonly Fault[] = [
     "first, hasForgotten });",
     "first, hasForgotten: false });",
   ]),
+  fault(
+    "first write taken for new",
+    "a client's first write has no seqno, and a node that has forgotten ids takes it for a new one",
+    [WRITE_IDS, "return this.#after === 0;", "return false;"],
+    [
+      "node/src/core/state/write-ids.ts",
+      "return this.knowsAllAfter(after) &&",
+      "return (after === 0 || this.knowsAllAfter(after)) &&",
+    ],
+    ["node/src/core/state/write-ids.ts", "if (since === undefined) return false;", "if (!since) return false;"],
+  ),
   fault("lease without promises", "a primary assumes that its peers refuse votes for as long as it would", [
     "consensus/src/reads.ts",
     " && lease.isPromised(node, nowMs);",

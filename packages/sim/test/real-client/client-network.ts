@@ -4,7 +4,7 @@
  */
 import type { Fetch, FetchAnswer, FetchInit } from "@sealane/client";
 import { utf8 } from "@sealane/wire";
-import { CALL_ID, WRITE_ID } from "@sealane/wire/session";
+import { CALL_ID, WRITE_ID, WRITE_ID_V2 } from "@sealane/wire/session";
 import type { Cluster } from "../../src/cluster/cluster.js";
 import type { Answer, SimulatedNode, SimulatedRequest } from "../../src/cluster/simulated-node.js";
 import type { SeededRandom } from "../../src/random.js";
@@ -93,13 +93,13 @@ export class ClientNetwork {
     for (const name of ID_HEADERS) {
       const id = given[name];
       if (id === undefined) continue;
-      headers[name] = this.#ids.get(id) ?? `id-${this.#ids.size}`;
+      headers[name] = this.#ids.get(id) ?? `${WRITE_ID_V2}${this.#ids.size}`;
       this.#ids.set(id, headers[name]);
     }
     return { method, path, headers, body: utf8(body) };
   }
 }
 
-function fetchAnswer({ status, body }: Answer): FetchAnswer {
-  return { status, headers: [], arrayBuffer: async () => body.slice().buffer };
+function fetchAnswer({ status, headers = {}, body }: Answer): FetchAnswer {
+  return { status, headers: Object.entries(headers), arrayBuffer: async () => body.slice().buffer };
 }

@@ -21,7 +21,8 @@ const SETTINGS_STREAM = 0x7265616c;
 const DURATION_MS = 20_000;
 /** The owners have API keys, and the others have tokens. */
 const CALLERS = [...OWNERS, ...OWNERS, "eve", READER, READER];
-const FIRST_WRITE_MS = 100;
+/** The probability that a user takes a new client for a call, as each run of a command does. */
+const NEW_CLIENT = [0, 0.3, 1];
 const THINK_MS_MAX = 400;
 /** Some notes fill this, and so do about twenty small answers. */
 const ANSWERS_BYTES_MAX = 12_000;
@@ -67,7 +68,7 @@ export async function simulateClients(seed: number, durationMs: number = DURATIO
     publishKeys(cluster);
     const faults = {
       probability: random.pick([0.05, 0.2, 0.3]),
-      fromMs: cluster.nowMs + FIRST_WRITE_MS,
+      fromMs: cluster.nowMs,
       untilMs: cluster.nowMs + durationMs,
     };
     const network = new ClientNetwork({ ...stage, ...faults, cluster, time, random: new SeededRandom(random.u32()) });
@@ -136,25 +137,28 @@ class User implements RunningClient {
     random.shuffle(urls);
     let id = 0;
     let committedSeqno = 0;
-    const client = connect({
-      urls,
-      follow: false,
-      fetch: network.fetch,
-      clock: time,
-      random: () => random.float(),
-      timeoutMs: random.pick([1_500, 5_000, 15_000]),
-      attemptTimeoutMs: random.pick([200, 1_000, 4_000]),
-      headers() {
-        committedSeqno = Math.max(committedSeqno, ...cluster.places.map(({ committed }) => committed));
-        const key = USERS[name]?.apiKey;
-        const proof = key ? { "x-api-key": key } : { authorization: `Bearer ${tokenFor(name, cluster.nowMs)}` };
-        return { ...proof, [OPERATION]: `${id}` };
-      },
-    });
-    // A client's first write is not safe from forgotten ids (its README, "Limits"). So it comes
-    // before the faults.
-    let input: Input = { type: "put", key: `first${number}`, value: "first", if: undefined };
-    for (await time.sleep(0); !this.#isStopping; input = operations.next(random, name)) {
+    const newClient = () =>
+      connect({
+        urls,
+        follow: false,
+        fetch: network.fetch,
+        clock: time,
+        random: () => random.float(),
+        timeoutMs: random.pick([1_500, 5_000, 15_000]),
+        attemptTimeoutMs: random.pick([200, 1_000, 4_000]),
+        headers() {
+          committedSeqno = Math.max(committedSeqno, ...cluster.places.map(({ committed }) => committed));
+          const key = USERS[name]?.apiKey;
+          const proof = key ? { "x-api-key": key } : { authorization: `Bearer ${tokenFor(name, cluster.nowMs)}` };
+          return { ...proof, [OPERATION]: `${id}` };
+        },
+      });
+    const renewal = random.pick(NEW_CLIENT);
+    let client = newClient();
+    await time.sleep(0);
+    while (!this.#isStopping) {
+      const input = operations.next(random, name);
+      if (random.chance(renewal)) client = newClient();
       this.isIdle = false;
       id = history.invoke(number, input, cluster.nowMs);
       const end = await operations.perform(client, input).then(

@@ -51,6 +51,13 @@ export const WRITE_AFTER = "write-after";
  * until a later one is executed, and until the node has forgotten their id.
  */
 export const WRITE_SINCE = "write-since";
+/**
+ * An id that begins with this comes from a client that also takes a lower seqno from `not-held`.
+ * Clients of 0.3.0 take only a higher one. A new header would not pass CORS at nodes of 0.3.0.
+ */
+export const WRITE_ID_V2 = "2:";
+/** In this header a node names its last commit, when it opens a session or tells a status. */
+export const LAST_COMMIT = "sealane-last-commit";
 
 /** Names are lower-case letters, digits, `_` and `-`. Values are printable ASCII. */
 export type Headers = Readonly<Record<string, string>>;

@@ -10,7 +10,7 @@ export interface EarlierAttempts {
   readonly fate: Seqno | "refused" | "unknown" | undefined;
   /** `other-request` if the key belongs to a request with another content. */
   readonly first: FirstAnswer | "other-request" | undefined;
-  /** The node has forgotten ids of entries in which another attempt could be. */
+  /** The node cannot use the write's seqno to rule out another attempt. */
   readonly hasForgotten: boolean;
 }
 

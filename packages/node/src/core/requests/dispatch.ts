@@ -166,7 +166,8 @@ export class Dispatch implements Feature {
     };
     requireRight();
     if (route.type === "read") refuseBody(input.body); // now, because a read that waits would keep it
-    if (route.type === "local") answer(jsonAnswer(200, route.run(input, nowMs)));
+    if (route.type === "local")
+      answer({ ...jsonAnswer(200, route.run(input, nowMs)), ...(route.headers && { headers: route.headers() }) });
     else if (route.type === "later") {
       route.run(input, { id: request.id, remoteAddress: request.remoteAddress, answer, requireRight }, nowMs);
     } else if (route.type === "read" && isSerializable(input.query)) execution.read(route, input, answer, nowMs);

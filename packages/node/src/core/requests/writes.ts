@@ -97,7 +97,7 @@ export class Writes {
     const fate = write && log.state.writeIds.find(write, circumstances.caller?.id);
     // This comes before the endpoint's rule, because a write may take its caller's right away.
     const first = keyed && firstAnswer(tx, keyed, fate !== undefined);
-    const hasForgotten = write?.since !== undefined && !log.state.writeIds.knowsAllAfter(write.since);
+    const hasForgotten = write !== undefined && log.state.writeIds.needsOtherSeqno(write);
     const decision = decideWrite({ fate, first, hasForgotten });
     if (decision.type === "run") this.#run(route, request, { tx, circumstances, write, keyed }, listener, nowMs);
     else if (decision.type === "replay") this.#answerAgain(decision.first, request, listener.answer, nowMs);
@@ -146,7 +146,7 @@ export class Writes {
   #tooOld(): RequestError {
     return new RequestError(
       "not-held",
-      'This node has forgotten ids after "write-since". Send this write again with the seqno of "txId".',
+      'This node cannot check the ids after "write-since". Send this write again with the seqno of "txId".',
       this.#log.committedTxId,
     );
   }

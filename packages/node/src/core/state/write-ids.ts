@@ -6,7 +6,7 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import { map, type Transaction, u64, utf8Text } from "@sealane/kv";
 import { type Seqno, utf8, type WriteSet } from "@sealane/wire";
-import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/session";
+import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID, WRITE_ID_V2, WRITE_SINCE } from "@sealane/wire/session";
 import { malformed } from "../../base/errors.js";
 import { callerOfEntry } from "../../base/tables.js";
 import { type Fingerprint, RecentWrites } from "./recent-writes.js";
@@ -64,6 +64,7 @@ export class WriteIds {
   readonly #saltedByLength = new Array<Uint8Array | undefined>(ID_CHARS_MAX + 1).fill(undefined);
   readonly #from: Seqno;
   readonly #recent = new RecentWrites();
+  #lastSeqno: Seqno;
 
   /**
    * @param secret - Bytes that no client knows. So no client can choose ids with the same
@@ -74,6 +75,7 @@ export class WriteIds {
     this.#suite = suite;
     this.#salt = suite.hmacSha256(secret, SALT_LABEL).slice(0, SALT_BYTES);
     this.#from = from;
+    this.#lastSeqno = from;
   }
 
   /**
@@ -97,7 +99,17 @@ export class WriteIds {
     // A user has sent this id, and this request proves no caller. It may come from that user, whose
     // credentials have expired since. It may also come from a stranger.
     if (own === NOBODY) return "unknown";
-    return after > 0 && !this.knowsAllAfter(after) ? "unknown" : undefined;
+    return this.knowsAllAfter(after) && after <= this.#lastSeqno ? undefined : "unknown";
+  }
+
+  /**
+   * Whether a first attempt must come again with another seqno. Either this node has forgotten ids
+   * after its seqno, or that seqno lies beyond the ledger, as it can after a restore. Then the
+   * write would run at a place where a later attempt does not look for it.
+   */
+  needsOtherSeqno({ id, since }: NamedWrite): boolean {
+    if (since === undefined) return false;
+    return !this.knowsAllAfter(since) || (since > this.#lastSeqno && id.startsWith(WRITE_ID_V2));
   }
 
   /** Whether this node knows the ids in all entries after this seqno. */
@@ -106,6 +118,7 @@ export class WriteIds {
   }
 
   handleAppend(writeSet: WriteSet, at: Seqno): void {
+    this.#lastSeqno = at;
     const write = writeSet.find(({ name }) => name === idOfEntry.name)?.writes[0];
     if (write === undefined) return;
     const callerId = writeSet.find(({ name }) => name === callerOfEntry.name)?.writes[0]?.[1];
@@ -114,6 +127,7 @@ export class WriteIds {
   }
 
   handleRollback(to: Seqno): void {
+    this.#lastSeqno = to;
     this.#recent.rollback(to);
   }
 

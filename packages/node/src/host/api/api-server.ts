@@ -75,6 +75,8 @@ export type ApiHandler = (request: ApiRequest, gone?: AbortSignal) => Promise<An
 export interface ApiHandlers {
   readonly handleRequest: ApiHandler;
   readonly openSession: SessionOpener;
+  /** Returns the id of the node's last committed transaction. */
+  readonly lastCommit?: () => string | undefined;
 }
 
 export interface Listening {
@@ -103,7 +105,7 @@ export class ApiServer {
   private constructor(
     options: Listening,
     identity: TlsIdentity | undefined,
-    { handleRequest, openSession }: ApiHandlers,
+    { handleRequest, openSession, lastCommit }: ApiHandlers,
     { handshakeMs, sendMs, silenceMs }: ApiTimeouts,
   ) {
     const { pages, connectionsMax = CONNECTIONS_MAX, idleMs = KEEP_ALIVE_MS, tlsMin } = options;
@@ -128,7 +130,7 @@ export class ApiServer {
     );
     this.#server.maxConnections = connectionsMax;
     this.#server.on("clientError", refuseUnreadable);
-    this.#server.on("upgrade", sessionServer(this.#guests, openSession, silenceMs, pages));
+    this.#server.on("upgrade", sessionServer(this.#guests, openSession, silenceMs, pages, lastCommit));
     // The server's own listener starts TLS. Ours runs first and decides whether that happens.
     const beginTls = this.#server.listeners("connection");
     this.#server.removeAllListeners("connection").on("connection", (socket: Socket) => {

@@ -78,6 +78,7 @@ export function apiHandlers(
       return "pieces" in given ? given : forOldClient(request, given, oldClients);
     },
     openSession: (caller, link) => hostOf()?.openSession(caller, link),
+    lastCommit: () => stateOf()?.committed,
   };
 }
 

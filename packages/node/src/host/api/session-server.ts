@@ -7,7 +7,13 @@
  */
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
-import { SESSION_END, SESSION_MESSAGE_BYTES_MAX, SESSION_PATH, SESSION_PROTOCOL } from "@sealane/wire/session";
+import {
+  LAST_COMMIT,
+  SESSION_END,
+  SESSION_MESSAGE_BYTES_MAX,
+  SESSION_PATH,
+  SESSION_PROTOCOL,
+} from "@sealane/wire/session";
 import { type RawData, type WebSocket, WebSocketServer } from "ws";
 import { malformed, RequestError } from "../../base/errors.js";
 import { type ClientConnection, refusal } from "../../base/request.js";
@@ -65,8 +71,18 @@ export type SessionOpener = (caller: ClientConnection, link: SessionLink) => Ope
  * @param silenceMs - When nothing has moved for so long, a client must show that it is there.
  * @param pages - Given at the port for web pages.
  */
-export function sessionServer(guests: ApiGuests, open: SessionOpener, silenceMs: number, pages: WebPages | undefined) {
+export function sessionServer(
+  guests: ApiGuests,
+  open: SessionOpener,
+  silenceMs: number,
+  pages: WebPages | undefined,
+  lastCommit?: () => string | undefined,
+) {
   const server = new WebSocketServer(WEBSOCKET);
+  server.on("headers", (lines) => {
+    const txId = lastCommit?.();
+    if (txId !== undefined) lines.push(`${LAST_COMMIT}: ${txId}`);
+  });
   return (incoming: IncomingMessage, socket: Socket, head: Buffer): void => {
     socket.on("error", () => {}); // A broken connection also closes, and only that matters.
     try {

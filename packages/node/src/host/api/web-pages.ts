@@ -7,6 +7,7 @@
  * certificate, drops cookies, and never sends `access-control-allow-credentials`.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { LAST_COMMIT } from "@sealane/wire/session";
 import { RequestError } from "../../base/errors.js";
 import { TX_ID_HEADER } from "../../base/http.js";
 import type { Answer } from "../../base/request.js";
@@ -43,7 +44,7 @@ export class WebPages {
     response.setHeader("vary", "origin");
     if (origin === undefined || !this.allows(origin)) return;
     response.setHeader("access-control-allow-origin", origin);
-    response.setHeader("access-control-expose-headers", `etag, retry-after, ${TX_ID_HEADER}`);
+    response.setHeader("access-control-expose-headers", `etag, retry-after, ${TX_ID_HEADER}, ${LAST_COMMIT}`);
   }
 
   /**

@@ -1,7 +1,8 @@
 /** Shows what was committed: the status and entry of a transaction, and the histories of keys. */
 
-import { parseTxId } from "@sealane/wire";
+import { formatTxId, parseTxId } from "@sealane/wire";
 import type { TxStatusResponse } from "@sealane/wire/api";
+import { LAST_COMMIT } from "@sealane/wire/session";
 import type { HistoryRoute } from "../../../app/app.js";
 import { nameOf } from "../../../base/routing.js";
 import type { Feature, Route } from "../../feature.js";
@@ -41,6 +42,7 @@ export function history({ config, log, execution }: NodeParts, questions: Questi
       "GET /tx/:txId": {
         type: "local",
         run: ({ params: { txId = "" } }): TxStatusResponse => ({ txId, status: log.replica.status(parseTxId(txId)) }),
+        headers: () => ({ [LAST_COMMIT]: formatTxId(log.committedTxId) }),
       },
       "GET /tx/:txId/entry": {
         type: "later",
