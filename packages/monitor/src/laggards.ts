@@ -54,7 +54,7 @@ export class Laggards {
       const message =
         silent === undefined
           ? `${where} answers, but lacks ${behind} entries. Look at its disk, its processor and its network.`
-          : `The primary hears nothing from ${missingText(silent)}. It lacks ${behind} entries. Start it again, or look at its network.`;
+          : `The primary hears nothing from ${missingText(silent)}. It lacks at least ${behind} entries. Start it again, or look at its network.`;
       lines.push({ level: "warn", message, fields: { event: "lags", node: id, behind, silent: silent !== undefined } });
     }
     this.#nodes = lagging;

@@ -177,9 +177,10 @@ function gaugeIf(name: string, help: string, value: number | undefined): readonl
   return value === undefined ? [] : [[name, help, value]];
 }
 
-function vitalGauges({ queues, behind, clockAheadMs = 0 }: Vitals): readonly GaugeValue[] {
+function vitalGauges({ queues, behind, clockAheadMs = 0, ledgerAheadMs = 0 }: Vitals): readonly GaugeValue[] {
   return [
     ["clock_ahead_seconds", "This node's clock minus the median of all nodes' clocks.", clockAheadMs / 1_000],
+    ["ledger_time_ahead_seconds", "The time of the next stamp minus that of the clocks.", ledgerAheadMs / 1_000],
     ...Array.from(behind, ([peer, entries]): GaugeValue => {
       return ["peer_behind_entries", "Entries that this node has not confirmed.", entries, { peer }];
     }),

@@ -12,10 +12,11 @@ import {
   type RunningNode,
 } from "@sealane/node";
 import { formatAddress } from "@sealane/wire";
-import { missingText, type NodeState, type Standing, standingOf } from "@sealane/wire/api";
+import { ledgerTimeText, missingText, type NodeState, type Standing, standingOf } from "@sealane/wire/api";
 import { Failures } from "./failures.js";
 import { Issuers } from "./issuers.js";
 import { Laggards } from "./laggards.js";
+import { LedgerTimeWatch } from "./ledger-time.js";
 import {
   certificateLine,
   certificateText,
@@ -96,6 +97,7 @@ class NodeMonitor implements Monitor {
   #diskIsLow = false;
   readonly #certificates = new Map<CertificateName, string | undefined>();
   readonly #laggards = new Laggards(LOOKS_MIN);
+  readonly #ledgerTime = new LedgerTimeWatch(LOOKS_MIN);
   readonly #past = new PastLines(PAST_LOOKS_MIN);
   readonly #failures = new Failures();
   readonly #issuers = new Issuers();
@@ -172,6 +174,8 @@ class NodeMonitor implements Monitor {
     if (state.phase !== "active" && state.phase !== "spare") return;
     const standing = standingOf(state);
     for (const line of this.#laggards.look(state, standing, this.#node?.vitals?.behind ?? new Map())) this.#log(line);
+    // Without a majority nothing is stamped, and the log says that instead.
+    if (standing.canCommit) this.#log(this.#ledgerTime.look(this.#node?.vitals?.ledgerAheadMs ?? 0));
     const past = this.#node?.vitals?.past;
     if (past !== undefined) for (const line of this.#past.look(past, state.nodeId)) this.#log(line);
     this.#looksWithout = standing.canCommit ? 0 : this.#looksWithout + 1;
@@ -220,8 +224,8 @@ function readiness({ canCommit, reason, missing }: Standing, node: RunningNode |
 
 /** What a node can work with, but not for ever. */
 function warningsOf({ vitals, certificateEnds }: RunningNode): readonly string[] {
-  const { clockAheadMs = 0 } = vitals ?? {};
+  const { clockAheadMs = 0, ledgerAheadMs = 0 } = vitals ?? {};
   const clock = Math.abs(clockAheadMs) > CLOCKS_DIFFER_MS_MAX ? clockText(clockAheadMs) : undefined;
   const certificates = Array.from(certificateEnds, ([name, endMs]) => certificateText(name, endMs, Date.now()));
-  return [clock, ...certificates].filter((text) => text !== undefined);
+  return [clock, ledgerTimeText(ledgerAheadMs), ...certificates].filter((text) => text !== undefined);
 }

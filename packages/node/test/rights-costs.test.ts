@@ -37,6 +37,7 @@ const SERVICE_REQUESTS: Requests<keyof typeof SERVICE_ROUTES> = {
   "POST /node/moved": ["/node/moved", addresses],
   "PUT /node/release": ["/node/release", { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 }],
   "GET /node/past": ["/node/past"],
+  "GET /node/time": ["/node/time"],
   "PUT /node/statement": ["/node/statement", { after: "2.1", time: 0, statement: { until: 0 } }],
   "PUT /node/past": ["/node/past", { first: 1, firstOnDisk: 1 }],
   "PUT /node/promise": ["/node/promise", { view: 2, round: 1, forMs: 1_000 }],

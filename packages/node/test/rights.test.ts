@@ -189,6 +189,7 @@ async function requestsTo(
     "GET /node/entries/:seqno": { path: "/node/entries/1" },
     "GET /node/chunk/:seqno": { path: "/node/chunk/1" },
     "GET /node/past": { path: "/node/past" },
+    "GET /node/time": { path: "/node/time" },
     "PUT /node/statement": { path: "/node/statement", body: { after: "2.1", time: 0, statement: { until: 9e15 } } },
     "PUT /node/past": { path: "/node/past", body: { first: 1, firstOnDisk: 1 } },
     "GET /node/state": { path: "/node/state" },

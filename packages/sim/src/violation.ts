@@ -18,6 +18,8 @@ export type ViolationCode =
   | "status-went-back"
   /** A later transaction has a lower id. */
   | "tx-id-went-back"
+  /** A stamp is later than the true time, although most clocks were right. */
+  | "time-ahead"
   /** No order of the operations explains the answers. */
   | "not-linearizable"
   /** The search for an order took too many steps. */

@@ -78,6 +78,7 @@ export const SERVICE_ROUTES = {
   "GET /node/state": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /node/network": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /node/past": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
+  "GET /node/time": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /tx": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   "GET /tx/:txId": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
   "GET /tx/:txId/receipt": { sender: "anybody", ways: ["client", "web"], cost: "files" },

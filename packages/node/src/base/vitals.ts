@@ -7,13 +7,21 @@ import type { PastState } from "@sealane/wire/api";
 
 export interface Vitals {
   readonly queues: readonly QueueState[];
-  /** On the primary: how many entries each other node has not confirmed. Empty elsewhere. */
+  /**
+   * On the primary: how many entries each other node has not confirmed. For a node that has never
+   * answered it, only the entries since the election count. Empty elsewhere.
+   */
   readonly behind: ReadonlyMap<NodeId, number>;
   /**
    * How far this machine's clock is ahead of the median of all nodes' clocks, give or take a
    * second. Undefined while the node compares them.
    */
   readonly clockAheadMs: number | undefined;
+  /**
+   * How far the ledger's time is ahead of the clocks. It is negative while the ledger is held back,
+   * because nothing confirms the time that this machine's clock shows.
+   */
+  readonly ledgerAheadMs?: number;
   /** Which node holds which entries, as `GET /node/past` says it. */
   readonly past?: PastState;
 }

@@ -35,8 +35,8 @@ export {
   serviceKeys,
 } from "./state/identity.js";
 export type { EncryptionKey, KeptSecret } from "./state/known-secrets.js";
+export { CLOCKS_DIFFER_MS_MAX, type MajorityTime } from "./state/ledger-clock.js";
 export type { LogKeys } from "./state/log-state.js";
-export { CLOCKS_DIFFER_MS_MAX } from "./state/machine.js";
 export { type HardState, Replay } from "./state/replay.js";
 export { Restart, type StoredNode, type StoredSnapshot } from "./state/restart.js";
 export { SnapshotState, type StartSnapshot } from "./state/snapshot-state.js";

@@ -1,8 +1,10 @@
 /** What the host hands in to `NodeCore`. */
+
 import type { NodeId, Seqno } from "@sealane/wire";
 import type { DiskState, IssuerKeys, NetworkNode } from "@sealane/wire/api";
 import type { ClientConnection, ClientRequest } from "../base/request.js";
 import type { Held } from "./log/holdings.js";
+import type { MajorityTime } from "./state/ledger-clock.js";
 
 export type Input =
   /** Time has passed. Hand this in no later than the time of the last `wait` output. */
@@ -15,15 +17,16 @@ export type Input =
   | { readonly type: "stop" }
   /**
    * The machine's clock was set. `wallMs` is the time of day, in ms since 1970. Until the first
-   * `clock` input, the core takes the `nowMs` of each input as the time of day.
+   * `clock` input, the core takes the `nowMs` of each input as the time of day. `sleptMs` is the
+   * part of the change for which the machine was suspended, if the host can tell.
    */
-  | { readonly type: "clock"; readonly wallMs: number }
+  | { readonly type: "clock"; readonly wallMs: number; readonly sleptMs?: number }
   /**
    * How far the machine's clock is ahead of the median of all nodes' clocks. Undefined while nobody
    * knows. Without this input, the core takes the clock for right. So a host that compares clocks
-   * hands in undefined before the first `flush`.
+   * hands in undefined before the first `flush`. Without `majority`, the median counts as confirmed.
    */
-  | { readonly type: "clock-compared"; readonly aheadMs: number | undefined }
+  | { readonly type: "clock-compared"; readonly aheadMs: number | undefined; readonly majority?: MajorityTime }
   /** The process of another node seems to have ended (`onPeerDown` of the transport). */
   | { readonly type: "peer-down"; readonly node: NodeId }
   /** The room on the host's disk has changed. At first it is `ok`. */

@@ -8,6 +8,7 @@
 import type { FrameVerdict } from "@sealane/channel";
 import type { Replica } from "@sealane/consensus";
 import type { LedgerEntry } from "@sealane/ledger/append";
+import { lastTime } from "@sealane/ledger/append";
 import { type NodeId, type Seqno, seqno } from "@sealane/wire";
 import type { NodeState, UpgradeState } from "@sealane/wire/api";
 import type { FrameType } from "@sealane/wire/messages";
@@ -71,7 +72,10 @@ export class NodeCore {
   constructor(config: CoreConfig, nowMs: number) {
     const outputs = new OutputQueue<Output>(config.observe, config.observeTraffic);
     outputs.beginInput(nowMs);
-    const machine = new Machine(outputs);
+    const machine: Machine = new Machine(outputs, {
+      lastTime: () => lastTime(log.store.read("latest")),
+      isAlone: () => log.replica.activeNodes.length === 1 && log.replica.activeNodes[0] === config.id,
+    });
     const tell = (event: LogEvent): void => outputs.later((atMs) => this.#features.tell(event, atMs));
     const log = new ReplicatedLog(config, { machine, outputs, tell }, nowMs);
     const held = new Holdings(config.id, config.timing.heartbeatMs, () => log.state.nodes);
@@ -242,7 +246,8 @@ export class NodeCore {
   get vitals(): Vitals {
     const { clockAheadMs } = this.#parts.machine;
     const past = this.#holdings.state(this.#nowMs);
-    return { queues: this.#features.queues, behind: this.#log.behind, clockAheadMs, past };
+    const ledgerAheadMs = this.#parts.machine.ledgerAheadMs(this.#nowMs);
+    return { queues: this.#features.queues, behind: this.#log.behind, clockAheadMs, ledgerAheadMs, past };
   }
 
   state(nowMs: number): NodeState {
@@ -253,10 +258,12 @@ export class NodeCore {
 /** Connects the parts on which all features stand: the machine, the log and the channels. */
 function groundwork({ machine, log, entryReads, peers, forwarder }: NodeParts, sender: MessageSender): Feature {
   return {
-    waiting: [log, peers],
+    waiting: [log, peers, machine],
+    routes: { "GET /node/time": { type: "local", run: (_, nowMs) => ({ aheadMs: machine.ledgerAheadMs(nowMs) }) } },
     on: {
-      clock: ({ wallMs }, nowMs) => machine.handleClock(wallMs, nowMs),
-      "clock-compared": ({ aheadMs }) => machine.handleComparison(aheadMs),
+      clock: ({ wallMs, sleptMs }, nowMs) => machine.handleClock(wallMs, nowMs, sleptMs),
+      "clock-compared": ({ aheadMs, majority }, nowMs) => machine.handleComparison(aheadMs, nowMs, majority),
+      flush: (_, nowMs) => machine.handleTurn(nowMs, log.standing.role === "primary"),
       disk: ({ state }) => machine.handleDisk(state),
       leave: () => machine.handleLeave(),
       "peer-down": ({ node }, nowMs) => log.handlePeerDown(node, nowMs),

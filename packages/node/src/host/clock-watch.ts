@@ -3,6 +3,7 @@
  * what time its sender has, so this needs no messages of its own.
  */
 import { ClockComparisons } from "../core/state/clock-comparisons.js";
+import type { MajorityTime } from "../core/state/ledger-clock.js";
 
 export interface ClockWatchParts {
   /** The URLs of the other nodes. */
@@ -12,7 +13,7 @@ export interface ClockWatchParts {
   /** @returns how many ms the clock of that node is ahead of ours; undefined without an answer. */
   readonly ask: (url: string) => Promise<number | undefined>;
   /** @param aheadMs - How far our clock is ahead of the median. 0 if nobody could be asked. */
-  readonly onCompared: (aheadMs: number) => void;
+  readonly onCompared: (aheadMs: number, majority: MajorityTime) => void;
 }
 
 export function clockWatch({ others, knowsPrimary, ask, onCompared }: ClockWatchParts) {
@@ -27,9 +28,9 @@ export function clockWatch({ others, knowsPrimary, ask, onCompared }: ClockWatch
     const urls = others();
     const answers = urls.length === 0 ? [] : await Promise.all(urls.map(ask));
     if (number !== begun) return;
-    const { aheadMs, againInMs } = comparisons.handleAnswers(answers, knowsPrimary());
+    const { aheadMs, majority, againInMs } = comparisons.handleAnswers(answers, knowsPrimary());
     timer = setTimeout(() => void compare(comparisons), againInMs).unref();
-    if (aheadMs !== undefined) onCompared(aheadMs);
+    if (aheadMs !== undefined) onCompared(aheadMs, majority);
   }
 
   function stop(): void {

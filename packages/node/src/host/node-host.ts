@@ -26,7 +26,7 @@ import type { Asker } from "./joining/node-client.js";
 import { pastEndpoint } from "./past/past-endpoint.js";
 import { PastHost } from "./past/past-host.js";
 import type { Ports } from "./ports.js";
-import { nowMs } from "./shared/clock.js";
+import { nowMs, sleepMeter } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
 import { type Keyring, renewedKeyring, tlsIdentity } from "./shared/keyring.js";
 import type { Beginning, Site } from "./start/beginning.js";
@@ -65,7 +65,8 @@ export class NodeHost {
   #dueMs = Number.POSITIVE_INFINITY;
   /** The time of day minus the clock for timers, as the core knows it. At first they are equal. */
   #aheadMs = 0;
-  /** Clocks are compared from then on, because a joiner learns from its log which nodes exist. */
+  readonly #sleptMs = sleepMeter();
+  /** A joiner compares clocks from then on, because it learns from its log which nodes exist. */
   #isReady = false;
   #stopped = false;
   #left: Deferred<void> | undefined;
@@ -73,7 +74,12 @@ export class NodeHost {
     others: () => otherUrls(this.state),
     knowsPrimary: () => this.core.replication.primary !== undefined,
     ask: async (url) => (await askNetwork(url, this.asker))?.aheadMs,
-    onCompared: (aheadMs) => this.handle({ type: "clock-compared", aheadMs }),
+    onCompared: (aheadMs, majority) => {
+      // The result says nothing about a clock that was set meanwhile.
+      const comparedMs = this.#aheadMs;
+      this.#give(() => undefined);
+      if (this.#aheadMs === comparedMs) this.handle({ type: "clock-compared", aheadMs, majority });
+    },
   });
 
   /** @param onFailed - Must stop this host at once, because the core must get no more input. */
@@ -99,6 +105,7 @@ export class NodeHost {
       this.handle({ type: "disk", state });
     });
     this.handle({ type: "clock-compared", aheadMs: undefined });
+    setImmediate(() => this.#compareClocks());
     this.#past = new PastHost(site, ledger, this);
     this.#pastEndpoint = pastEndpoint(this.#past.files, core, site.problems);
     this.#issuers = new Map(app.issuers.map((issuer) => [issuer, issuerFollower(issuer, this, observer)]));
@@ -266,11 +273,17 @@ export class NodeHost {
     const wallMs = Date.now();
     if (Math.abs(wallMs - timerMs - this.#aheadMs) >= CLOCK_STEP_MS) {
       this.#aheadMs = wallMs - timerMs;
-      this.core.handle({ type: "clock", wallMs }, timerMs);
+      this.core.handle({ type: "clock", wallMs, sleptMs: this.#sleptMs() }, timerMs);
       this.core.handle({ type: "clock-compared", aheadMs: undefined }, timerMs);
-      if (this.#isReady) void this.#clocks.compare();
+      this.#compareClocks();
     }
     return timerMs;
+  }
+
+  /** A node that resumes knows the others at once, and should hear them before it can lead. */
+  #compareClocks(): void {
+    if (!this.#stopped && (this.#isReady || this.core.replication.activeNodes.includes(this.state.nodeId)))
+      void this.#clocks.compare();
   }
 
   #scheduleTurn(): void {

@@ -273,6 +273,7 @@ export function decoders(world: LoneCore): Target[] {
       { nodes: [{ id: ID, holds: { first: 1, firstOnDisk: 9 }, answers: true }] },
       wire.parsePastState,
     ),
+    answer("parseLedgerTime", { aheadMs: -5 }, wire.parseLedgerTime),
     answer("parseBinding", { bindTo: 2 }, wire.parseBinding),
     answer("parseNetworkState", network, wire.parseNetworkState),
     answer("parseNodeState", shown("/node/state"), wire.parseNodeState),

@@ -66,6 +66,7 @@ const SERVICE_REQUESTS = {
   "POST /node/moved": ["/node/moved", { nodeAddress: "a:1", apiAddress: "b:2" }],
   "PUT /node/release": ["/node/release", { release: "0.2.0", formats: 1, boundTo: 1, migrations: 0 }],
   "GET /node/past": ["/node/past"],
+  "GET /node/time": ["/node/time"],
   "PUT /node/statement": ["/node/statement", { after: "2.1", time: 0, statement: { until: 0 } }],
   "PUT /node/past": ["/node/past", { first: 1, firstOnDisk: 1 }],
   "PUT /node/promise": ["/node/promise", { view: 2, round: 1, forMs: 1_000 }],

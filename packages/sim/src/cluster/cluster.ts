@@ -173,7 +173,7 @@ export class Cluster {
   /** Sets the calendar of all nodes and of the member forward. No timer notices it. */
   skip(durationMs: number): void {
     this.#consortium.skippedMs += durationMs;
-    for (const { clock } of this.#nodes) clock.wrongByMs += durationMs;
+    for (const { clock } of this.#nodes) clock.sleep(durationMs);
   }
 
   /** Whether the service uses the newest formats, and the data has been through all migrations. */

@@ -21,6 +21,7 @@ export class NodeClock {
   #base = 0;
   #since = 0;
   #rate = 1;
+  #sleptMs = 0;
 
   read(nowMs: number): number {
     return Math.floor(this.#base + (nowMs - this.#since) * this.#rate + ROUNDING);
@@ -35,6 +36,19 @@ export class NodeClock {
     const missing = readingMs - this.#base;
     if (missing <= 0) return this.#since;
     return this.#rate === 0 ? Number.POSITIVE_INFINITY : this.#since + missing / this.#rate;
+  }
+
+  /** Time passes for the calendar only, as it does while a machine is suspended. */
+  sleep(forMs: number): void {
+    this.wrongByMs += forMs;
+    this.#sleptMs += forMs;
+  }
+
+  /** @returns for how long the machine has slept since the last call. */
+  takeSleep(): number {
+    const sleptMs = this.#sleptMs;
+    this.#sleptMs = 0;
+    return sleptMs;
   }
 
   jump(byMs: number): void {

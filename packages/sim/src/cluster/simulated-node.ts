@@ -220,6 +220,10 @@ export class SimulatedNode {
     this.#past.replaceArchive(entries);
   }
 
+  get vitals(): NodeCore["vitals"] | undefined {
+    return this.#core?.vitals;
+  }
+
   /** The node runs this program from its next start on. */
   install(program: Required<Program>): void {
     this.#config = { ...this.#config, ...program };
@@ -231,6 +235,7 @@ export class SimulatedNode {
     const core = new NodeCore({ ...this.config, start, observe: true }, this.clock.read(nowMs));
     this.#core = core;
     this.#aheadMs = 0;
+    this.clock.takeSleep();
     this.#certificate = this.config.certificate;
     this.#transport = this.#world.network.transport({
       self: this.id,
@@ -450,7 +455,7 @@ export class SimulatedNode {
     const wallMs = this.clock.timeOfDay(nowMs);
     if (Math.abs(wallMs - localMs - this.#aheadMs) >= CLOCK_STEP_MS) {
       this.#aheadMs = wallMs - localMs;
-      this.#core?.handle({ type: "clock", wallMs }, localMs);
+      this.#core?.handle({ type: "clock", wallMs, sleptMs: this.clock.takeSleep() }, localMs);
       this.#core?.handle({ type: "clock-compared", aheadMs: undefined }, localMs);
       this.#comparisons = new ClockComparisons();
       this.#compareMs = nowMs + COMPARISON_MS;
@@ -463,9 +468,12 @@ export class SimulatedNode {
     const answers = (this.#world.timesOfOthers?.(this.id) ?? []).map((ms) =>
       ms === undefined ? undefined : ms - ownMs,
     );
-    const { aheadMs, againInMs } = this.#comparisons.handleAnswers(answers, this.replication?.primary !== undefined);
+    const { aheadMs, majority, againInMs } = this.#comparisons.handleAnswers(
+      answers,
+      this.replication?.primary !== undefined,
+    );
     this.#compareMs = nowMs + againInMs;
-    if (aheadMs !== undefined) this.#core?.handle({ type: "clock-compared", aheadMs }, localMs);
+    if (aheadMs !== undefined) this.#core?.handle({ type: "clock-compared", aheadMs, majority }, localMs);
   }
 
   #tellHeld(nowMs: number): void {

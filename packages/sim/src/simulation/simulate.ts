@@ -21,6 +21,7 @@ import { Sessions } from "../workload/sessions.js";
 import type { Reply, Workload } from "../workload/workload.js";
 import { ClusterChecks, type StateInvariant } from "./cluster-checks.js";
 import { checkProgress, checkUpgrade, newest, type Phase, type RunningClient } from "./progress.js";
+import { StampCheck } from "./stamp-check.js";
 import { type StatusProbe, startStatusProbe } from "./status-probe.js";
 
 /** The application to test, with its clients and checks. */
@@ -177,7 +178,8 @@ export class Simulation<Input, Output> implements WatchedRun {
     this.#options = options;
     this.#checks = new ClusterChecks(subject.invariant);
     // The checks come last, because they end the run when something is wrong.
-    const observer = watch === undefined ? this.#checks : observeAll([watch(this), this.#checks]);
+    const stamps = new StampCheck(() => ({ cluster: this.cluster, committedOf: (id) => this.#checks.committedOf(id) }));
+    const observer = observeAll([...(watch === undefined ? [] : [watch(this)]), this.#checks, stamps]);
     this.cluster = new Cluster({
       ...options,
       ...(options.before?.app && { before: { ...options.before, app: this.#checks.through(options.before.app) } }),

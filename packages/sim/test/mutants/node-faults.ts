@@ -11,6 +11,20 @@ const NEEDS = "needs: Math.max(this.#hardStateToken, this.#tokenCovering(acknowl
 
 export const NODE_FAULTS: readonly Fault[] = [
   fault(
+    "mean of clocks",
+    "the mean of two clocks counts as confirmed",
+    "state/machine",
+    "(majority ?? { leastMs: -aheadMs, mostMs: -aheadMs })",
+    "{ leastMs: -aheadMs, mostMs: -aheadMs }",
+  ),
+  fault(
+    "unconfirmed clock",
+    "a primary stamps its own time, although no majority has confirmed it",
+    "state/ledger-clock",
+    "return isPlausible && this.#ledger.isAlone() ? this.#own : known;",
+    "return this.#own;",
+  ),
+  fault(
     "answer before commit",
     "a write is answered as committed once it is executed",
     "requests/writes",

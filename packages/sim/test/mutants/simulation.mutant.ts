@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import type { FaultKind } from "../../src/faults/fault.js";
 import { registersSubject } from "../../src/simulation/registers-subject.js";
 import { simulate } from "../../src/simulation/simulate.js";
+import { simulateClocks } from "../clock-runs.js";
 
 const SEEDS = 30;
 /** Without a fault, a few seeds are enough. */
@@ -29,6 +30,12 @@ const THEFT: readonly FaultKind[] = ["stolen-key-views"];
 test("the fault is found", ({ task }) => {
   const seeds = process.env.FAULT === "none" ? SEEDS_WITHOUT_FAULT : SEEDS;
   const found: string[] = [];
+  if (/^none$|clock/.test(process.env.FAULT ?? "")) {
+    for (let seed = 1; seed <= seeds && found.length === 0; seed++) {
+      const { violation } = simulateClocks(seed);
+      if (violation !== undefined) found.push(`${violation.code} (seed ${seed} with wrong clocks)`);
+    }
+  }
   for (let seed = 0; seed <= seeds && found.length === 0; seed++) {
     const nodes = seed > 0 && seed % 4 === 0 ? 5 : 3;
     const faults = faultsOf(seed);

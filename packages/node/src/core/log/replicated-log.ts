@@ -111,6 +111,7 @@ export class ReplicatedLog {
    */
   get acceptsWrites(): boolean {
     const { replica } = this;
+    if (this.#machine.awaitsTime) return false;
     return this.#leads && !replica.atCapacity && !this.#changes.uncommitted.isFull && !replica.transferringTo;
   }
 
@@ -120,8 +121,12 @@ export class ReplicatedLog {
 
   /** On the primary: how many entries each other node has not confirmed. */
   get behind(): ReadonlyMap<NodeId, number> {
+    if (!this.#leads) return new Map();
     const { peers, lastSeqno } = this.replica;
-    return new Map(this.#leads ? peers.map(({ node, matchSeqno }) => [node, Math.max(0, lastSeqno - matchSeqno)]) : []);
+    // A node that has not answered this primary may hold everything from the earlier views.
+    return new Map(
+      peers.map(({ node, matchSeqno }) => [node, Math.max(0, lastSeqno - (matchSeqno || this.#inherited))]),
+    );
   }
 
   /** The newest entry. A transaction that runs now can see everything up to it. */
@@ -151,6 +156,7 @@ export class ReplicatedLog {
    */
   append(changes: WriteSet, nowMs: number, claimsDigest?: Uint8Array, flags = 0): TxId {
     if (!this.acceptsWrites) {
+      if (this.#machine.awaitsTime) throw overloaded("The primary is comparing its clock with those of the others.");
       const isTransferring = this.replica.transferringTo !== undefined;
       throw overloaded(
         isTransferring ? "The primary is handing over to another node." : "Too many writes wait for their commit.",
@@ -250,6 +256,18 @@ export class ReplicatedLog {
   /** Whether this primary holds back unsigned entries until their signature (`PendingAppends`). */
   get #holdsEntriesBack(): boolean {
     return this.#leads && !this.#config.signing.fixed && this.#pending.awaitSignature;
+  }
+
+  /** The number of entries from before the current view. */
+  get #inherited(): number {
+    const { replica } = this;
+    let [low, high]: [number, number] = [0, replica.lastSeqno];
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2);
+      if (replica.viewAt(seqno(middle)) < replica.view) low = middle;
+      else high = middle - 1;
+    }
+    return low;
   }
 
   get #avoidsLeading(): boolean {

@@ -1,7 +1,7 @@
 /** The committed past of a node, and which moments it can speak about. */
 
 import { firstStamp, lastTime } from "@sealane/ledger/append";
-import { formatTxId, utf8 } from "@sealane/wire";
+import { formatTxId, type TxId, utf8 } from "@sealane/wire";
 import { malformed, RequestError } from "../../base/errors.js";
 import type { Answer } from "../../base/request.js";
 import type { NodeParts } from "../requests/node-parts.js";
@@ -50,10 +50,9 @@ export function requirePassed(asking: Asking, moment: Moment, now = latestTime(a
   if ("txId" in moment) {
     const status = moment.txId.seqno === 0 ? "unknown" : replica.status(moment.txId);
     if (status === "committed") return;
-    const why = status === "invalid" ? "was rolled back" : "is not committed";
-    throw new RequestError("not-found", `Transaction ${formatTxId(moment.txId)} ${why}. Name a committed one.`);
+    throw new RequestError("not-found", missingText(replica, moment.txId, status));
   }
-  if (moment.time > now) throw notYet("at", now);
+  if (moment.time > now) throw new NotYetError("at", moment.time, now);
   requireStamped(asking.past, moment.time, 'Give "at" a transaction instead, such as 2.17.');
 }
 
@@ -71,12 +70,28 @@ export function latestTime({ past, timeOfDay }: Asking): number {
   return Math.max(Math.floor(timeOfDay), lastTime(past.state) ?? 0);
 }
 
-export function notYet(name: string, now: number): RequestError {
-  return malformed(
-    `The parameter "${name}" is in the future: this node knows the ledger until ${iso(now)}. Give an earlier time.`,
-  );
+/** A node cannot know whether a transaction that it lacks was ever executed. */
+function missingText(replica: CommitState, txId: TxId, status: string): string {
+  const name = formatTxId(txId);
+  const advice = "Name a committed one, or a time such as 2026-03-01T12:00:00Z.";
+  if (status !== "invalid") return `Transaction ${name} is not committed. ${advice}`;
+  const { seqno } = txId;
+  const has =
+    seqno > replica.commitSeqno ? "" : ` Its entry ${seqno} is ${formatTxId({ view: replica.viewAt(seqno), seqno })}.`;
+  return `This ledger has no transaction ${name}.${has} ${advice}`;
 }
 
 function iso(ms: number): string {
   return new Date(ms).toISOString();
+}
+
+/** A question names a time that has not come. If it comes soon, the question can wait for it. */
+export class NotYetError extends RequestError {
+  readonly time: number;
+
+  constructor(name: string, time: number, now: number) {
+    const what = `The parameter "${name}" is in the future: this node knows the ledger until ${iso(now)}.`;
+    super("malformed", `${what} Give an earlier time.`);
+    this.time = time;
+  }
 }

@@ -13,10 +13,11 @@ import { guard, refusal } from "../../base/request.js";
 import { takesAnyData } from "../../base/tables.js";
 import type { Feature, Listeners, Waiting, WaitingClient } from "../feature.js";
 import type { NodeParts } from "../requests/node-parts.js";
+import { EarlyQuestions } from "./early-questions.js";
 import { KeptLinks } from "./kept-links.js";
 import { KnownTrails } from "./landmarks.js";
 import { momentIn } from "./parameters.js";
-import type { Asking, Past } from "./past.js";
+import { type Asking, NotYetError, type Past } from "./past.js";
 import { Positions } from "./positions.js";
 import { type CommitState, type Question, Searches } from "./searches.js";
 
@@ -30,6 +31,7 @@ export class Questions implements Feature {
   readonly proofs: Searches;
   readonly waiting: readonly Waiting[];
   readonly #histories: Searches;
+  readonly #early: EarlyQuestions;
   readonly #parts: NodeParts;
   readonly #past: Past;
   readonly #keptLinks = new KeptLinks();
@@ -46,7 +48,8 @@ export class Questions implements Feature {
     this.#past = { ...committed, trails: new KnownTrails(), positions };
     this.#histories = new Searches("histories", log, entryReads);
     this.proofs = new Searches("proofs", log, entryReads);
-    this.waiting = [this.#histories, this.proofs];
+    this.#early = new EarlyQuestions(parts.machine);
+    this.waiting = [this.#histories, this.proofs, this.#early];
   }
 
   readonly on: Listeners = {
@@ -78,7 +81,15 @@ export class Questions implements Feature {
       const isCurrent = end === "now" && !isSerializable(query) && hasHeard();
       const lastSeqno = isCurrent ? log.lastTxId.seqno : undefined;
       const past = { ...this.#past, lastSeqno, readAfter: request.headers[READ_AFTER] };
-      const question = questionOf({ past, parts: this.#parts, keptLinks: this.#keptLinks, nowMs, timeOfDay });
+      let question: Question;
+      try {
+        question = questionOf({ past, parts: this.#parts, keptLinks: this.#keptLinks, nowMs, timeOfDay });
+      } catch (error) {
+        // A time that has come already is refused for another reason, which no wait can mend.
+        if (!(error instanceof NotYetError) || error.time <= timeOfDay) throw error;
+        this.#early.add(error, client, nowMs, (atMs) => this.ask(request, client, atMs, questionOf, end));
+        return;
+      }
       if (query.watch === "true" && log.replica.primary === undefined)
         throw new RequestError("no-quorum", HEARS_NO_NEWS);
       const askedAt = log.replica.commitSeqno;

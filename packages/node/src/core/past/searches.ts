@@ -11,7 +11,7 @@
 
 import { type DecodedEntry, LedgerError } from "@sealane/ledger";
 import { isSignatureEntry } from "@sealane/ledger/append";
-import { remoteNetwork, type Seqno, seqno, type TxId } from "@sealane/wire";
+import { remoteNetwork, type Seqno, seqno, type TxId, type View } from "@sealane/wire";
 import type { TxStatus } from "@sealane/wire/api";
 import { BoundedMap } from "../../base/bounded-map.js";
 import { overloaded, RequestError, toRequestError, unlessThrown } from "../../base/errors.js";
@@ -88,6 +88,7 @@ export interface Question {
 export interface CommitState {
   readonly commitSeqno: Seqno;
   status(txId: TxId): TxStatus;
+  viewAt(at: Seqno): View;
 }
 
 /** The parts of the node's log that searches need. */

@@ -1,9 +1,9 @@
 /** What the host has said about the node's machine: its clock, its disk, and whether it stays. */
 import type { DiskState } from "@sealane/wire/api";
 import type { Outputs } from "../../base/outputs.js";
+import { CLOCKS_DIFFER_MS_MAX, type ClockedLedger, LedgerClock, type MajorityTime } from "./ledger-clock.js";
 
-/** A comparison with other clocks is right within some seconds. */
-export const CLOCKS_DIFFER_MS_MAX = 10_000;
+const NO_LEDGER: ClockedLedger = { lastTime: () => undefined, isAlone: () => true };
 
 export class Machine {
   readonly #outputs: Outputs;
@@ -13,11 +13,11 @@ export class Machine {
   #aheadMs = 0;
   #aheadOfOthersMs: number | undefined = 0;
   #saidWrongClock = false;
-  /** How far the agreed time was ahead of the timers' clock at the last comparison. */
-  #agreedAheadMs: number | undefined;
+  readonly #ledgerClock: LedgerClock;
 
-  constructor(outputs: Outputs) {
+  constructor(outputs: Outputs, ledger = NO_LEDGER) {
     this.#outputs = outputs;
+    this.#ledgerClock = new LedgerClock(ledger);
   }
 
   get disk(): DiskState {
@@ -31,7 +31,7 @@ export class Machine {
 
   /** Whether something may happen because of the time of day. */
   get hasRightClock(): boolean {
-    return this.#aheadOfOthersMs !== undefined && !this.#hasWrongClock;
+    return this.#aheadOfOthersMs !== undefined && !this.#hasWrongClock && !this.#ledgerClock.isDoubted;
   }
 
   /**
@@ -43,14 +43,23 @@ export class Machine {
     return Math.max(0, nowMs + this.#aheadMs);
   }
 
-  /**
-   * The time of day as most nodes have it, in ms since 1970. The ledger's time never runs
-   * backwards, so one stamp from a clock that is ahead would stop it for as long. A clock that
-   * somebody has set counts only after the next comparison.
-   */
+  /** The time of day that a majority has confirmed, in ms since 1970. Only it enters a stamp. */
   agreedTime(nowMs: number): number {
-    const isComparing = this.#aheadOfOthersMs === undefined;
-    return Math.max(0, nowMs + ((isComparing ? this.#agreedAheadMs : undefined) ?? this.#correctedAheadMs));
+    return this.#ledgerClock.time(nowMs);
+  }
+
+  get waitUntilMs(): number {
+    return this.#ledgerClock.waitUntilMs;
+  }
+
+  /** Whether writes should wait a moment, because their stamps would be far too early. */
+  get awaitsTime(): boolean {
+    return this.#ledgerClock.awaitsComparison;
+  }
+
+  /** How far the ledger's time is ahead of the clocks. It is negative while it is held back. */
+  ledgerAheadMs(nowMs: number): number {
+    return Math.round(this.#ledgerClock.aheadMs(nowMs));
   }
 
   /** @returns when the timers' clock will show this time of day. */
@@ -71,20 +80,22 @@ export class Machine {
     this.#isLeaving = true;
   }
 
-  handleClock(wallMs: number, nowMs: number): void {
+  handleClock(wallMs: number, nowMs: number, sleptMs = 0): void {
     this.#aheadMs = wallMs - nowMs;
+    this.#ledgerClock.handleClock(this.#aheadMs, sleptMs);
   }
 
-  handleComparison(aheadMs: number | undefined): void {
+  handleTurn(nowMs: number, leads: boolean): void {
+    this.#ledgerClock.handleTurn(nowMs, leads);
+  }
+
+  handleComparison(aheadMs: number | undefined, nowMs: number, majority?: MajorityTime): void {
     this.#aheadOfOthersMs = aheadMs;
-    if (aheadMs !== undefined) this.#agreedAheadMs = this.#correctedAheadMs;
+    const found = aheadMs === undefined ? undefined : (majority ?? { leastMs: -aheadMs, mostMs: -aheadMs });
+    this.#ledgerClock.handleComparison(found, nowMs);
     if (aheadMs === undefined || this.#hasWrongClock === this.#saidWrongClock) return;
     this.#saidWrongClock = this.#hasWrongClock;
     this.#outputs.observe?.({ type: "clock", aheadMs });
-  }
-
-  get #correctedAheadMs(): number {
-    return this.#aheadMs - (this.#hasWrongClock ? (this.#aheadOfOthersMs ?? 0) : 0);
   }
 
   get #hasWrongClock(): boolean {

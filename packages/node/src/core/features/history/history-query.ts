@@ -36,7 +36,10 @@ export function entryQuery({ replica }: Past, txId: TxId, shown: ReadonlySet<str
     begin() {
       const status = replica.status(txId);
       if (status === "invalid" || txId.seqno === 0)
-        throw new RequestError("not-found", `Transaction ${formatTxId(txId)} was rolled back, so it has no entry.`);
+        throw new RequestError(
+          "not-found",
+          `Transaction ${formatTxId(txId)} was rolled back or never existed, so it has no entry.`,
+        );
       return status === "committed" ? search() : undefined;
     },
   };

@@ -25,7 +25,7 @@ import { around, type Moment } from "../../past/key-history.js";
 import type { Query } from "../../past/parameters.js";
 import { isTrue, momentIn, periodIn } from "../../past/parameters.js";
 import type { Asking, Past } from "../../past/past.js";
-import { latestTime, notYet, requirePassed, textAnswer, trailIn } from "../../past/past.js";
+import { latestTime, NotYetError, requirePassed, textAnswer, trailIn } from "../../past/past.js";
 import type { Question, Search } from "../../past/searches.js";
 import type { Trail } from "../../past/trail.js";
 import type { NodeParts } from "../../requests/node-parts.js";
@@ -35,7 +35,7 @@ import { type RecordingPlan, recording, UPGRADE } from "./recording.js";
 /** What the service signs in a receipt in COSE form. */
 const SIGNATURE_SUBJECT = "sealane/ledger/signature";
 
-/** A client's clock may be this far ahead. The node then waits for the time that it asks about. */
+/** A recording may begin this long before the time that it is about, and then waits for it. */
 const EARLY_MS_MAX = 1_500;
 
 /** Undefined asks for version 1, which names none. */
@@ -137,7 +137,7 @@ function planKeyProof(asking: Asking, { map, key }: KeyHistory, query: Query, no
 
 function planExport({ state }: Past, { map, prefix }: MapHistory, query: Query, now: number): ProofPlan {
   const period = { map, prefix, ...periodIn(query), cursor: query.cursor };
-  if (period.since > now) throw notYet("since", now);
+  if (period.since > now) throw new NotYetError("since", period.since, now);
   function* search(question: ExportQuestion, prover: Prover): Search {
     return textAnswer(yield* explainingCursor(makeExportPage(prover, question)));
   }
@@ -166,7 +166,8 @@ function planRecordedProof(asking: Asking, { map, key }: KeyHistory, query: Quer
 function planRecordedExport(asking: Asking, { map, prefix }: MapHistory, query: Query): RecordingPlan {
   const { state } = asking.past;
   const period = { map, prefix, ...periodIn(query), cursor: query.cursor };
-  if (period.until > latestTime(asking) + EARLY_MS_MAX) throw notYet("until", latestTime(asking));
+  if (period.until > latestTime(asking) + EARLY_MS_MAX)
+    throw new NotYetError("until", period.until, latestTime(asking));
   return {
     until: period.until,
     begin(prover) {

@@ -213,7 +213,10 @@ export class Receipts {
 }
 
 function rolledBack(txId: TxId): RequestError {
-  return new RequestError("not-found", `Transaction ${formatTxId(txId)} was rolled back, so it has no receipt.`);
+  return new RequestError(
+    "not-found",
+    `Transaction ${formatTxId(txId)} was rolled back or never existed, so it has no receipt.`,
+  );
 }
 
 function notHeld(txId: TxId, why = " Ask another node."): RequestError {
