@@ -2,11 +2,11 @@
  * Reads JSON lines, indented documents in a row, and the items of an array. It only finds where
  * each value ends. `recordValue` parses it.
  *
- * An array on one line is a valid file of JSON lines, so it stays one record. An array that begins
- * the input and spans lines is not, so its items are the records.
+ * An array that begins the input and spans lines is no file of JSON lines, so its items are the
+ * records. An input with only one array on one line may be either, so the user must say which.
  */
 import { CliError } from "../cli-error.js";
-import { type InputRecord, type Note, RECORD_CHARS_MAX, type Reader } from "./reader.js";
+import { type InputRecord, RECORD_CHARS_MAX, type Reader } from "./reader.js";
 import { isJson, recordValue } from "./value.js";
 
 const TAB = 0x09;
@@ -26,13 +26,14 @@ const ITEMS_HINT = "To write each item of the array as a record, add --format ar
 
 export class JsonReader implements Reader {
   readonly #format: "json" | "array" | undefined;
-  readonly #note: Note;
+  readonly #valueColumn: string | undefined;
   #takesItems: boolean;
   #isInArray = false;
   #hadArray = false;
   #line = 1;
   #count = 0;
-  #firstIsArray = false;
+  /** An array on the first line waits here until a second value shows that it is a record. */
+  #held: InputRecord | undefined;
   /** The last character that is not white space. */
   #last = 0;
   /** The last CR or LF after `#last`, or 0. */
@@ -45,9 +46,9 @@ export class JsonReader implements Reader {
   #isInString = false;
   #isEscaped = false;
 
-  constructor(format: "json" | "array" | undefined, note: Note) {
+  constructor(format: "json" | "array" | undefined, valueColumn?: string) {
     this.#format = format;
-    this.#note = note;
+    this.#valueColumn = valueColumn;
     this.#takesItems = format === "array";
   }
 
@@ -68,7 +69,7 @@ export class JsonReader implements Reader {
       if (code === LF) {
         if (this.#firstLine === this.#line && !this.#isInArray) {
           const text = this.#begun + piece.slice(start, at);
-          if (this.#depth <= 0 || !this.#mayContinue(text)) yield this.#take(text);
+          if (this.#depth <= 0 || !this.#mayContinue(text)) yield* this.#take(text);
           else if (this.#count === 0 && this.#format === undefined && text.startsWith("[")) {
             this.#takesItems = true;
             [this.#firstLine, this.#begun, this.#depth] = [0, "", 0];
@@ -83,7 +84,7 @@ export class JsonReader implements Reader {
       }
       const endsItem = this.#isInArray && this.#depth === 0 && (code === COMMA || code === CLOSE_ARRAY);
       if (endsItem) {
-        if (this.#firstLine > 0) yield this.#take(this.#begun + piece.slice(start, at));
+        if (this.#firstLine > 0) yield* this.#take(this.#begun + piece.slice(start, at));
         else if (code === COMMA || this.#last === COMMA) {
           throw new CliError(`line ${this.#line} is not JSON. Remove the extra comma`);
         }
@@ -91,11 +92,13 @@ export class JsonReader implements Reader {
       } else {
         // A lone CR is white space in JSON. It ends a line only where a second value follows it.
         if (this.#lineEnd === CR && this.#firstLine > 0 && this.#depth === 0 && !this.#isInArray) {
-          yield this.#take(this.#begun + piece.slice(start, at));
+          yield* this.#take(this.#begun + piece.slice(start, at));
           this.#line += 1;
         }
         if (this.#firstLine === 0) {
           if (code === MARK) continue; // joined files
+          if (this.#held !== undefined) yield this.#held;
+          this.#held = undefined;
           start = at;
           this.#begin(code);
         } else if (this.#lineEnd === LF) this.#checkComma(code);
@@ -104,7 +107,7 @@ export class JsonReader implements Reader {
         else if (code === CLOSE_ARRAY || code === CLOSE_OBJECT) {
           this.#depth -= 1;
           const endsDocument = this.#depth === 0 && !this.#isInArray && this.#line > this.#firstLine;
-          if (endsDocument) yield this.#take(this.#begun + piece.slice(start, at + 1));
+          if (endsDocument) yield* this.#take(this.#begun + piece.slice(start, at + 1));
         }
       }
       this.#last = code;
@@ -115,10 +118,11 @@ export class JsonReader implements Reader {
 
   *end(): Generator<InputRecord, void, undefined> {
     if (this.#isInArray) throw new CliError(`the array is not closed at line ${this.#line}. The input may be cut off`);
-    if (this.#firstLine > 0) yield this.#take(this.#begun);
-    if (this.#format === undefined && this.#count === 1 && this.#firstIsArray) {
-      this.#note(`the input is one array on one line, so it is ONE record. ${ITEMS_HINT}`);
-    }
+    if (this.#firstLine > 0) yield* this.#take(this.#begun);
+    if (this.#held === undefined) return;
+    throw new CliError(
+      `line ${this.#held.line} is one array, and no other line follows. ${ITEMS_HINT}. To write it as one record, add --format json`,
+    );
   }
 
   /** Among JSON lines, an open bracket is a typo, unless it stands alone as `jq` prints it. */
@@ -146,23 +150,24 @@ export class JsonReader implements Reader {
     );
   }
 
-  #take(text: string): InputRecord {
+  *#take(text: string): Generator<InputRecord, void, undefined> {
     const line = this.#firstLine;
     const spansLines = text.trimEnd().includes("\n");
     const name = spansLines || this.#isInArray ? `the value that begins on line ${line}` : `line ${line}`;
     this.#bounded(text);
     let value: unknown;
     try {
-      value = recordValue(text, name);
+      value = recordValue(text, name, this.#valueColumn);
     } catch (cause) {
       if (!(cause instanceof CliError) || !isJson(text)) throw cause;
       throw new CliError(cause.message + this.#hint(text), { cause });
     }
     [this.#firstLine, this.#begun, this.#depth] = [0, "", 0];
     this.#count += 1;
-    if (this.#count === 1) this.#firstIsArray = !this.#isInArray && Array.isArray(value);
     const record = { line, value, bytes: Buffer.byteLength(text) };
-    return this.#isInArray ? { ...record, place: this.#count } : record;
+    if (this.#isInArray) yield { ...record, place: this.#count };
+    else if (this.#count === 1 && this.#format === undefined && Array.isArray(value)) this.#held = record;
+    else yield record;
   }
 
   #bounded(text: string): string {

@@ -45,6 +45,8 @@ test.each<[Input, Options, string, string]>([
   ["\ufeff1\n\ufeff2\n", {}, "1 2", "k-1 k-2"],
   ["\n\n", {}, "", ""],
   ["[1,2]\n[3]\n", {}, "[1,2] [3]", "k-1 k-2"],
+  ["[1,2]\n", { format: "json" }, "[1,2]", "k-1"],
+  ["key,value,txId\n'a,b,c", { headerRow: 1, valueColumn: "key" }, `"'a"`, "k-1"],
   ["[1,2]\n[3]\n", { format: "array" }, "1 2 3", "k-1 k-2 k-3"],
   ["[1,\n[2], 99999999999999.99]", {}, "1 [2] 99999999999999.99", "k-1 k-2 k-3"],
   ["[\n1\n]\n[\n2\n]", { format: "json" }, "[1] [2]", "k-1 k-4"],
@@ -75,7 +77,7 @@ test.each<[Input, Options, string, string]>([
 });
 
 test.each<[string, string]>([
-  ["[1,2]\n", "ONE record. To write each item of the array as a record, add --format array"],
+  ["key,value,txId\na,1,2.3", "add --key-column key --value-column value"],
   ["Report\n\na,b\nx,y", "skipped the title on line 1."],
   ["Ada,London\nZoë,Paris", 'line 1 is the header, with "Ada", "London"'],
   ["a,b\n,kg\nx,1", "line 2 is a record, but may have units"],
@@ -91,6 +93,8 @@ test.each<[Input, Options, RegExp]>([
   ["1\n1 2", {}, /line 2 is not JSON/],
   ["hello\nworld", {}, /line 1 is not JSON.*--format csv/],
   ['{"a":NaN}', {}, /line 1 .* no NaN/],
+  ["key,value,txId\na,b,2.3", {}, /"value" on line 2 is not JSON.*--header-row/],
+  ["KEY  TXID  VALUE\na    2.3   [1,2]\nb    2.4   [3,4]", {}, /for people.*--format json/],
   ["1e999", {}, /line 1 cannot be stored exactly/],
   ["[\n1,\n]", {}, /line 3 .* extra comma/],
   ["[\n1,\n2", {}, /not closed/],
@@ -120,6 +124,11 @@ test.each<[Input, Options, RegExp]>([
   for (const size of [1, 1000]) expect((await read(input, options, size)).error).toMatch(message);
 });
 
+test.each(["[1,2]", "\n[1,2]\r\n\n", "[]\n"])("%j gives no record until --format says what it is", async (input) => {
+  const error = expect.stringMatching(/--format array.*--format json/);
+  for (const size of [1, 1000]) expect(await read(input, {}, size)).toMatchObject({ values: [], error });
+});
+
 test("a record may have exactly the maximum length", async () => {
   expect((await read(`${"1".padEnd(RECORD_CHARS_MAX)}\n2`)).values).toEqual(["1", "2"]);
   expect((await read(`${"1".padEnd(RECORD_CHARS_MAX + 1)}\n2`)).error).toContain("line 1 is longer than");
@@ -147,7 +156,7 @@ test("gzip that expands hugely is refused", async () => {
   expect((await read(input)).error).toContain("expands more than");
 });
 
-test.each(["1\n", "[1]\n", 'a,b\n"x",y\n', "a;b\rx;y\r"])(
+test.each(["1\n", "[1]\n[", 'a,b\n"x",y\n', "a;b\rx;y\r"])(
   "the record of %j does not wait for more input",
   async (text) => {
     async function* live(): AsyncGenerator<Uint8Array> {

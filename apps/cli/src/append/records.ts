@@ -69,10 +69,10 @@ function fieldOf({ value, line }: InputRecord, field: string): unknown {
 
 /** @returns undefined if it needs the rest of the first line, and `mustDecide` is false. */
 function readerFor(head: string, mustDecide: boolean, reading: Reading): Reader | undefined {
-  const { format, note, path = "" } = reading;
+  const { format, note, valueColumn, path = "" } = reading;
   const tableOption = TABLE_OPTIONS.find((name) => reading[name] !== undefined);
   if (format === "json" || format === "array") {
-    if (tableOption === undefined) return new JsonReader(format, note);
+    if (tableOption === undefined) return new JsonReader(format, valueColumn);
     throw new CliError(
       `--${tableOption.replace(/[A-Z]/, "-$&").toLowerCase()} is for tables, not for JSON. Leave it out`,
     );
@@ -92,5 +92,5 @@ function readerFor(head: string, mustDecide: boolean, reading: Reading): Reader 
   }
   if (tableOption !== undefined) return readerFor(head, true, { ...reading, format: "json" });
   // An array has no field for a key, so its items are meant.
-  return new JsonReader(reading.keyColumn !== undefined && line.startsWith("[") ? "array" : undefined, note);
+  return new JsonReader(reading.keyColumn !== undefined && line.startsWith("[") ? "array" : undefined, valueColumn);
 }

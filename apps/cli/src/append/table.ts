@@ -1,6 +1,7 @@
 /** Reads CSV and TSV. Each row becomes an object with the names of the header. */
 import { safeText } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
+import { LIST_HEADER, unguarded } from "../list/csv.js";
 import { type Layout, LayoutFinder } from "./layout.js";
 import type { InputRecord, Note, Reader, ReadOptions } from "./reader.js";
 import { isFilled, type Row, Rows } from "./rows.js";
@@ -14,6 +15,8 @@ const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?$/;
 /** Where cells are not separated by commas, 1.234 may be more than a thousand. */
 const MAY_BE_THOUSANDS = /^-?[1-9]\d{0,2}\.\d{3}$/;
 const NAMES_SHOWN_MAX = 3;
+const LIST_FOR_PEOPLE = /^KEY {2,}TXID {2,}VALUE *[\r\n]/;
+const NOT_LISTED = "For the list of a map, or any other table with this header, add --header-row";
 
 export class TableReader implements Reader {
   readonly #options: ReadOptions;
@@ -28,6 +31,8 @@ export class TableReader implements Reader {
   #names: readonly string[] | undefined;
   #firstRow: Row | undefined;
   #count = 0;
+  /** Whether `sealane list` has written the table. */
+  #isList = false;
 
   /** @param isGuess - Nothing but the content says that the input is a table. */
   constructor(options: ReadOptions, isGuess: boolean, note: Note) {
@@ -52,7 +57,9 @@ export class TableReader implements Reader {
 
   #begin({ delimiter, firstLine, hasSepLine, isCertain }: Layout): Iterable<InputRecord> {
     const head = this.#head;
-    if (this.#isGuess && !isCertain) {
+    if (LIST_FOR_PEOPLE.test(head))
+      throw new CliError("this is the table that `sealane list` prints for people. List with --format json instead");
+    if (this.#isGuess && !isCertain && head.trim() !== LIST_HEADER) {
       const line = head.slice(0, head.search(/\S/)).split("\n").length;
       throw new CliError(
         `line ${line} is not JSON. Put names and texts in double quotes. For a table, add --format csv`,
@@ -91,8 +98,12 @@ export class TableReader implements Reader {
       this.#note(`dropped the spaces around the names on line ${line}. Other cells keep their spaces`);
     }
     const checked = this.#checked(names, `the header on line ${line}`);
+    this.#isList = this.#options.headerRow === undefined && checked.join() === LIST_HEADER;
     // Nothing tells a header from a first row of plain words, so the user must see the choice.
-    if (this.#options.headerRow === undefined) {
+    if (this.#isList) {
+      const advice = "To restore its records, add --key-column key --value-column value";
+      if (this.#options.valueColumn === undefined) this.#note(`each row of this list becomes an object. ${advice}`);
+    } else if (this.#options.headerRow === undefined) {
       const shown = checked.slice(0, NAMES_SHOWN_MAX).map(quoted).join(", ");
       this.#note(`line ${line} is the header, with ${shown}${checked.length > NAMES_SHOWN_MAX ? " and more" : ""}`);
     }
@@ -120,6 +131,8 @@ export class TableReader implements Reader {
       return false;
     }
     const { totals } = this.#options;
+    // In a list, "Total" is a key like any other.
+    if (this.#isList && totals === undefined) return true;
     if (totals === "keep" || names.length === 1 || !TOTAL.test(cells.find(isFilled)?.trim() ?? "")) return true;
     if (totals === undefined)
       throw new CliError(`line ${line} looks like a row of totals. Add --totals skip or --totals keep`);
@@ -147,21 +160,24 @@ export class TableReader implements Reader {
     const text = `{${members.join(",")}}`;
     this.#count += 1;
     if (this.#count === 1) this.#firstRow = { line, cells };
-    if (this.#count === 2 && this.#firstRow !== undefined && hasUnits(this.#firstRow.cells, cells)) {
+    if (this.#count === 2 && !this.#isList && this.#firstRow !== undefined && hasUnits(this.#firstRow.cells, cells)) {
       this.#note(`line ${this.#firstRow.line} is a record, but may have units or more names. If so, remove it`);
     }
-    return { line, place: this.#count, value: recordValue(text, `line ${line}`), bytes: Buffer.byteLength(text) };
+    const value = recordValue(text, `line ${line}`, this.#options.valueColumn);
+    return { line, place: this.#count, value, bytes: Buffer.byteLength(text) };
   }
 
   #json(cell: string, name: string, line: number): string {
     const { numberColumns, jsonColumns, decimal } = this.#options;
     const isNumber = numberColumns?.includes(name);
-    if (!isNumber && !jsonColumns?.includes(name)) return JSON.stringify(cell);
+    const isListed = this.#isList && name === "value";
+    if (!isNumber && !isListed && !jsonColumns?.includes(name))
+      return JSON.stringify(this.#isList ? unguarded(cell) : cell);
     const where = `the column ${quoted(name)} on line ${line}`;
     const text = cell.trim();
-    if (text === "") return "null";
+    if (text === "" && !isListed) return "null";
     if (!isNumber) {
-      exactJson(text, where);
+      exactJson(text, where, isListed ? NOT_LISTED : undefined);
       return text;
     }
     if (decimal === undefined && this.#delimiter !== "," && MAY_BE_THOUSANDS.test(text)) {

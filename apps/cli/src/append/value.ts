@@ -1,5 +1,5 @@
 /** Turns JSON text into the value of a record, or says why a node would not store it. */
-import { WireError } from "@sealane/wire";
+import { fieldsOf, WireError } from "@sealane/wire";
 import { exactNumber, parseExactJson, writeJson } from "@sealane/wire/api";
 import { CliError, EXIT_FAILURE } from "../cli-error.js";
 
@@ -7,11 +7,14 @@ const VALUE_BYTES_MAX = 1024 * 1024;
 /** Only a text with so many brackets or characters can be past a bound of the node. */
 const MAY_BE_TOO_LARGE = /^(?:(?:[^[{]*[[{]){101}|.{60000})/s;
 
-/** @throws {CliError} what `exactJson` throws, and when the value is too large for a node. */
-export function recordValue(text: string, name: string): unknown {
+/**
+ * @param field - The member that will be stored, if not the whole value. Only its size counts.
+ * @throws {CliError} what `exactJson` throws, and when the value is too large for a node.
+ */
+export function recordValue(text: string, name: string, field?: string): unknown {
   const value = exactJson(text, name);
   if (text.length <= 200 || !MAY_BE_TOO_LARGE.test(text)) return value;
-  const sent = writeJson(value);
+  const sent = writeJson(field === undefined ? value : (fieldsOf(value)[field] ?? null));
   exactJson(`{"value":${sent}}`, name); // the node counts what the request adds
   if (Buffer.byteLength(sent) <= VALUE_BYTES_MAX) return value;
   throw new CliError(`${name} has more than 1 MiB of JSON. Split the value`);

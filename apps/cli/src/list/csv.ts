@@ -13,6 +13,15 @@ const FORMULA = String.raw`[\p{Zs}\p{Cf}"]*[=+\-@＝＋－＠]`;
 const NEEDS_GUARD = new RegExp(String.raw`${CELL_START}(?=${FORMULA}|')|^(?=[\t\r\n])`, "gu");
 const SEMICOLON_BEFORE_FORMULA = new RegExp(`;(?=${FORMULA}|')`, "gu");
 const NUMBER = /^-?\d+(\.\d+)?([eE][+-]?\d+)?$/;
+const GUARD = new RegExp(`${CELL_START}'`, "g");
+
+/** The header of a list. `sealane append` knows a list by it. */
+export const LIST_HEADER = "key,value,txId";
+
+/** Removes the apostrophes that `CsvCells.text` has added. */
+export function unguarded(cell: string): string {
+  return cell.replace(GUARD, "");
+}
 
 export class CsvCells {
   /** How many cells got an apostrophe. */

@@ -2,7 +2,7 @@
 import { safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type { Io } from "../io.js";
-import { CsvCells } from "./csv.js";
+import { CsvCells, LIST_HEADER } from "./csv.js";
 import type { Row } from "./rows.js";
 
 /** The first rows decide how wide the columns are. */
@@ -36,7 +36,7 @@ async function* csvLines(rows: AsyncIterable<Row>, isJson: boolean, note: (text:
   const cells = new CsvCells();
   const content = (value: unknown) => (typeof value === "string" ? cells.text(value) : cells.json(writeJson(value)));
   // The header waits for the first answer, so that a refusal prints nothing.
-  let header = ["key,value,txId"];
+  let header = [LIST_HEADER];
   for await (const { key, value, txId } of rows) {
     yield* header;
     header = [];
