@@ -98,6 +98,13 @@ test("no file from old disks passes two witnesses or the true service, and each 
     const waiting = ["proof", "get", "a/1", ...withLog("old"), "--wait", "0", "--out", at("waited")];
     expect(await command([...waiting, ...copy[0].service])).toEqual(fails(/no quorum has signed.*is written/));
     stale.push(at("waited"));
+    // An old file stays until the witnesses have signed the new one.
+    await writeFile(at("kept"), "old");
+    for (const question of [questions.present, questions.period]) {
+      const forced = ["proof", ...question, ...withLog("old"), "--wait", "0", "--out", at("kept"), "--force"];
+      expect(await command([...forced, ...copy[0].service])).toEqual(fails(/is written.*kept\.unwitnessed-/));
+      expect(await readFile(at("kept"), "utf8")).toBe("old");
+    }
   });
 
   await withCopy("real", async (copy) => {
@@ -112,8 +119,9 @@ test("no file from old disks passes two witnesses or the true service, and each 
     const plain = await askAll(copy, "plain");
     const recorded = await askAll(copy, "recorded", "--record");
     await writeFile(at("deed"), "%PDF");
+    for (const kind of ["present", "period"]) await writeFile(at(`witnessed.${kind}`), "old");
     const [witnessed, printed] = await Promise.all([
-      askAll(copy, "witnessed", ...withLog("real")),
+      askAll(copy, "witnessed", ...withLog("real"), "--force"),
       ok("proof", "get", "a/1", ...withLog("real"), ...copy[1].service),
     ]);
     await writeFile(at("printed"), printed.join("\n"));
@@ -150,7 +158,7 @@ test("no file from old disks passes two witnesses or the true service, and each 
     expect(await verdictOf(at(name), ...trust, "--with", at("real0")), name).toMatchObject({ exit });
     expect((await command(["ledger", "verify", at("real0"), "--contains", at(name)])).code, name).toBe(exit);
   }
-  expect((await readdir(at("."))).filter((name) => name.endsWith(".part"))).toEqual([]);
+  expect((await readdir(at("."))).filter((name) => /\.part$|^witnessed\.unwitnessed/.test(name))).toEqual([]);
 });
 
 test("a file passes only for its own question, and shows its callers and the service's fingerprint", async (context) => {
@@ -214,6 +222,9 @@ test("a file passes only for its own question, and shows its callers and the ser
     at("year"),
     ...as("olga"),
   );
+  // The node does not show this history to a caller without a key.
+  const unanswered = await command(["proof", "verify", at("year"), ...trust, "--with", service[1], "--json"]);
+  expect([JSON.parse(unanswered.out[0]).ok, unanswered.code]).toEqual([false, 1]);
   for (const [name, right, ...wrong] of [
     ["proof", ["--key", "zoe\u200b", "--map", "consents", "--at", now], ["--key", "zoe"], ["--at", "2020-01-01"], EVER],
     ["year", [...EVER, "--to", "2020-12-31"], ["--to", "2021-01-01"], ["--from", "2019-12-31"], ["--log", "consents"]],

@@ -8,11 +8,11 @@ import { checkFile } from "../evidence/check.js";
 import { openEvidence } from "../evidence/evidence-file.js";
 import { LOST_IN_RECOVERY } from "../evidence/limits.js";
 import { type Io, signalExitCode } from "../io.js";
-import { requireFree, writeNewFile } from "./new-file.js";
+import { type NewFile, requireFree, writeNewFile } from "./new-file.js";
 import { progress } from "./progress.js";
 import type { RecordFlags } from "./record-options.js";
 import { descriptionLines, descriptionOf } from "./render.js";
-import { openWitnessing, witnessFile } from "./witnessing.js";
+import { firstTarget, openWitnessing, witnessFile } from "./witnessing.js";
 
 export interface AuditFileFlags extends SubjectFlags {
   readonly prefix?: string;
@@ -47,9 +47,10 @@ export async function writeAuditFile<Facts extends { readonly recoveries?: reado
   const { out, force = false, serviceCert } = flags;
   await requireFree({ out, force });
   const witnessing = await openWitnessing(witnesses);
-  const facts = await save(io, { out, force }, maker);
+  const plain = firstTarget({ out, force }, witnessing);
+  const facts = await save(io, plain, maker);
   let description = maker.describe(facts);
-  if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, { out, force }, witnessing));
+  if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, plain, { out, force }, witnessing));
   else if (callers) {
     // Only the whole file shows whether its callers lower its level.
     const file = await openEvidence(out, "the auditor's file");
@@ -63,7 +64,7 @@ export async function writeAuditFile<Facts extends { readonly recoveries?: reado
   if (!isWhole) throw new CliError(`the file is written, but ${why}`);
 }
 
-async function save<Facts>(io: Io, target: { out: string; force: boolean }, maker: Maker<Facts>): Promise<Facts> {
+async function save<Facts>(io: Io, target: NewFile, maker: Maker<Facts>): Promise<Facts> {
   const stop = new AbortController();
   const { signal } = stop;
   const restoreSignals = io.onStopSignal((name) =>

@@ -48,7 +48,9 @@ export async function proveFile(io: Io, path: string, flags: FileFlags, more: Re
   const json = facts.callers === undefined ? { salt, proof: JSON.parse(proof) } : { ...JSON.parse(proof), salt };
   await writeNewFile({ ...target, force: true }, [lineOf(json)]);
   const description = descriptionOf(
-    witnessing === undefined ? verdict : await witnessFile(io, target, witnessing, (own) => saltedDigest(path, own)),
+    witnessing === undefined
+      ? verdict
+      : await witnessFile(io, target, target, witnessing, (own) => saltedDigest(path, own)),
   );
   const kept = `written to ${visibleText(out)}. Keep it with the file, because nothing else has the salt`;
   await io.printLine([...descriptionLines(description), kept].join("\n"));

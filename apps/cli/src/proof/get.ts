@@ -10,7 +10,7 @@ import type { LedgerFlags } from "./ledger-options.js";
 import { requireFree, writeNewFile } from "./new-file.js";
 import type { RecordFlags } from "./record-options.js";
 import { descriptionLines, descriptionOf } from "./render.js";
-import { openWitnessing, witnessFile, witnessProof } from "./witnessing.js";
+import { firstTarget, openWitnessing, witnessFile, witnessProof } from "./witnessing.js";
 
 export interface GetProofFlags extends SubjectFlags {
   readonly at?: Date | string;
@@ -38,8 +38,9 @@ export async function getProof(
       await io.printLine(visibleText(proof));
     }
   } else {
-    await writeNewFile(target, [`${safeText(proof)}\n`]);
-    if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, target, witnessing));
+    const plain = firstTarget(target, witnessing);
+    await writeNewFile(plain, [`${safeText(proof)}\n`]);
+    if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, plain, target, witnessing));
     await io.printLine([...descriptionLines(description), `written to ${visibleText(target.out)}`].join("\n"));
   }
   reportLimits(io, description, more);

@@ -1,4 +1,8 @@
 /** Waits for the witnesses, and puts their signatures into a file that a command has just made. */
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { join, parse } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isOwnViewer } from "@sealane/receipt/audit";
 import { type FileContent, type LogSource, type Valid, type VerifyOptions, WitnessError } from "@sealane/verify";
@@ -29,24 +33,37 @@ export async function openWitnessing(flags: WitnessFlags | undefined): Promise<W
 }
 
 /**
+ * Where a command writes its file before witnesses have signed. An old file of that name may have
+ * their signatures, so it stays until the new one has them too.
+ */
+export function firstTarget(target: NewFile, witnessing: Witnessing | undefined): NewFile {
+  if (witnessing === undefined || !existsSync(target.out)) return target;
+  const { dir, name, ext } = parse(target.out);
+  return { ...target, out: join(dir, `${name}.unwitnessed-${randomBytes(4).toString("hex")}${ext}`), force: false };
+}
+
+/**
  * Replaces the file only if the new one passes the policy.
+ * @param plain - The file without witnesses, as `firstTarget` has named it.
  * @param record - The file that a salted proof is about.
  * @throws {CliError} that says how to check the file, which then stays as it was.
  */
 export function witnessFile(
   io: Io,
+  plain: NewFile,
   target: NewFile,
   witnessing: Witnessing,
   record?: VerifyOptions["record"],
 ): Promise<Valid> {
-  return explained(io, target.out, witnessing, async (signal) => {
-    const { content } = await openEvidence(target.out, "the proof");
+  return explained(io, plain.out, witnessing, async (signal) => {
+    const { content } = await openEvidence(plain.out, "the proof");
     const parts = await withWitnesses(io, content, witnessing, signal);
     let verdict: Valid | undefined;
     await writeNewFile({ ...target, force: true }, parts, async (draft) => {
       verdict = await verdictOf(await openEvidence(draft, "the proof"), witnessing, record);
     });
     if (verdict === undefined) throw new TypeError("a draft is checked before it takes the name");
+    if (plain.out !== target.out) await rm(plain.out, { force: true });
     return verdict;
   });
 }
