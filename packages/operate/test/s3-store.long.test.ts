@@ -27,6 +27,12 @@ describe.skipIf(!hasWeed)("a bucket", () => {
     expect(head).toMatchObject({ CacheControl: "no-cache", ContentType: "text/plain; charset=utf-8" });
   });
 
+  test("tells caches to keep a tile", async () => {
+    await logPlace(s3Store("s3://backups")).write("tile/0/000.p/1", LONG.subarray(0, 32));
+    const head = await weed.admin.send(new HeadObjectCommand({ Bucket: "backups", Key: "tile/0/000.p/1" }));
+    expect(head).toMatchObject({ CacheControl: "max-age=31536000, immutable" });
+  });
+
   test.each(["cut", "stall"] as const)("a download continues where it was: %s", async (how) => {
     await s3Store(`s3://backups/${how}`).write("file", LONG.subarray(0, 10_000));
     let bytesMax = 1_000;

@@ -33,7 +33,11 @@ test.each([
   [200, "a".repeat(140_000), "unreachable"],
   [409, "0\n", "refused"],
   [409, "18446744073709551615\n", "refused"],
-  [409, "-1\n", "unreachable"],
+  [409, "-1\n", "refused"],
+  [409, "", "refused"],
+  [409, "<html>Conflict</html>", "refused"],
+  [422, "", "refused"],
+  [502, "", "unreachable"],
   [307, "", "unreachable"],
   [404, "", "refused"],
 ])("a publisher takes nothing from a witness that answers %i (%#)", async (status, body, type) => {

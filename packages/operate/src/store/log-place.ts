@@ -5,7 +5,8 @@ import { OperateError } from "../errors.js";
 import { openStore, type StoreLocation } from "./open-store.js";
 
 const CHECKPOINT = { contentType: "text/plain; charset=utf-8", cacheControl: "no-cache" };
-const TILE = { contentType: "application/octet-stream" };
+/** The name of a tile includes its width, so its content never changes. */
+const TILE = { contentType: "application/octet-stream", cacheControl: "max-age=31536000, immutable" };
 
 /** Opens a published log for readers such as `buildWitnessProof`. */
 export async function openLogSource(location: StoreLocation): Promise<LogSource> {
