@@ -112,7 +112,7 @@ def unwrap(data):
     """Returns a receipt in COSE as bytes, also if it was saved in base64, and any other file as text."""
     if data[:1] == b"\xd2":
         return data
-    given = data.decode(encoding_of(data)).replace("\r\n", "\n").strip()
+    given = re.sub(r"(?<![ \t])[ \t]*(\r\n?|\n)", "\n", data.decode(encoding_of(data))).strip()
     is_cose = re.fullmatch(r"0[g-v][A-Za-z0-9+/=\s]+", given)
     return from_base64("".join(given.split())) if is_cose else given + "\n"
 
@@ -560,16 +560,26 @@ def read_note_key(given, kind):
     return Record(name=name, id=bytes.fromhex(key_id), public=data[1:])
 
 
+def is_unsupported_key(given):
+    """A key of another algorithm, such as ML-DSA, never counts as a signer (W 7)."""
+    found = re.fullmatch(r"[^+]+\+[0-9a-f]{8}\+([A-Za-z0-9+/]{4,}={0,2})", given)
+    return bool(found) and len(found[1]) % 4 == 0 and from_base64(found[1][:4])[0] not in (1, 4)
+
+
 def read_policy(given):
     """A group is the number of members that it needs, and their names (W 7)."""
-    policy = Record(logs=[], witnesses={}, groups={}, quorum=None)
+    policy = Record(logs=[], witnesses={}, unsupported=[], groups={}, quorum=None)
     members = []
-    for kind, *words in (line.split() for line in given.splitlines() if line.strip()[:1] not in ("", "#")):
-        names = {*policy.witnesses, *policy.groups}
+    for kind, *words in (line.split() for line in given.split("\n") if line.strip()[:1] not in ("", "#")):
+        names = {*policy.witnesses, *policy.unsupported, *policy.groups}
         if kind == "log" and len(words) in (1, 2):
-            policy.logs.append(read_note_key(words[0], 1))
+            if not is_unsupported_key(words[0]):
+                policy.logs.append(read_note_key(words[0], 1))
         elif kind == "witness" and len(words) in (2, 3) and words[0] not in {*names, "none"}:
-            policy.witnesses[words[0]] = read_note_key(words[1], 4)
+            if is_unsupported_key(words[1]):
+                policy.unsupported.append(words[0])
+            else:
+                policy.witnesses[words[0]] = read_note_key(words[1], 4)
         elif kind == "group" and words[0] not in {*names, "none"} and names.issuperset(words[2:]):
             count = int({"all": len(words[2:]), "any": 1}.get(words[1], words[1]))
             need(1 <= count <= len(words[2:]), "a group needs an impossible number of members")
@@ -623,7 +633,8 @@ class Checkpoint:
         for name, (count, members) in policy.groups.items():
             if len(signed.intersection(members)) >= count:
                 signed.add(name)
-        need(policy.quorum in {*signed, "none"}, "too few witnesses have signed the checkpoint")
+        uncounted = "".join(f". The key of {name} is not Ed25519, so it does not count" for name in policy.unsupported)
+        need(policy.quorum in {*signed, "none"}, f"too few witnesses have signed the checkpoint{uncounted}")
         return policy.quorum != "none"
 
     def check_path(self, leaves, path):
@@ -1025,7 +1036,7 @@ class AuditFile:
             need(line, "the file is cut off")
             need(len(line) < LINE_CHARS_MAX, "a line is too long")
             if line.strip():
-                return line.rstrip("\n")
+                return line.rstrip()
 
     def value(self):
         """Returns the JSON of the next line, or None at the end."""
@@ -1220,6 +1231,8 @@ def notes_of(facts, policy):
         notes.append("The member viewer is its SHA-256, and `sealane verify` knows that of each release.")
     if getattr(facts, "has_checkpoint", False) and policy is None:
         notes.append("The file has signatures of witnesses. They count only with --policy.")
+    for name in policy.unsupported if policy else []:
+        notes.append(visible(f"The witness {name} counts as not having signed, because its key is not Ed25519."))
     if getattr(facts, "has_salt", False):
         notes.append("The value is the HMAC of a file under the salt in the proof. No file was compared.")
     return notes

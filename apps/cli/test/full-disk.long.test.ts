@@ -71,7 +71,8 @@ describe.runIf(process.platform === "linux")("on a full disk", () => {
     const { key } = JSON.parse(await published());
     await writeFile(at("policy.txt"), `log ${key}\nquorum none\n`);
     const prove = [at("log"), at("receipt.json"), ...trust];
-    await writeFile(at("tlog-proof"), (await ok("checkpoint", "prove", ...prove)).join("\n"));
+    // A mail program has added a blank to each line.
+    await writeFile(at("tlog-proof"), (await ok("checkpoint", "prove", ...prove)).join(" \n"));
     await ok("proof", "get", "ship", "--out", at("proof.json"), ...service);
     const encryptionKey = join(dataDir, "member0.encryption.private.pem");
     const table: Record<string, readonly string[]> = {

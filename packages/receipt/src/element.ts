@@ -1,6 +1,6 @@
 /** The element `<sealane-receipt>`. Importing this file registers it. */
 import { ReceiptError } from "@sealane/verify";
-import { visibleText } from "@sealane/verify/parts";
+import { PROOF_BYTES_MAX, visibleText } from "@sealane/verify/parts";
 import { create } from "./create.js";
 import { judge } from "./judge.js";
 import { openLink, type Proof } from "./link.js";
@@ -88,9 +88,23 @@ export class ReceiptElement extends HTMLElement {
 
 async function load(url: string): Promise<Proof> {
   const answer = await fetch(url).catch(() => undefined);
-  const content = answer?.ok === true ? await answer.arrayBuffer().catch(() => undefined) : undefined;
+  const content = answer?.ok === true ? await bounded(answer).catch(() => undefined) : undefined;
   if (content === undefined) throw new ReceiptError("malformed", "the receipt cannot be loaded");
+  if (content.byteLength > PROOF_BYTES_MAX) throw new ReceiptError("too-large", "the receipt has more than 64 MiB");
   return { receipt: new Uint8Array(content) };
+}
+
+/** Reads a body, but stops as soon as it is longer than any proof. */
+function bounded({ body }: Response): Promise<ArrayBuffer> {
+  let bytes = 0;
+  const counter = new TransformStream<Uint8Array, Uint8Array>({
+    transform(chunk, controller) {
+      controller.enqueue(chunk);
+      bytes += chunk.length;
+      if (bytes > PROOF_BYTES_MAX) controller.terminate();
+    },
+  });
+  return new Response(body?.pipeThrough(counter)).arrayBuffer();
 }
 
 customElements.define("sealane-receipt", ReceiptElement);

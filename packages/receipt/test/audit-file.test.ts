@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { servicePem } from "../../ledger/test/fixture.js";
 import { checkExport } from "../../ledger/test/stamped.js";
-import { type AuditFileStart, auditFileStart, isAuditFile, readAuditFile } from "../src/audit.js";
+import { type AuditFileStart, auditFilePage, auditFileStart, isAuditFile, readAuditFile } from "../src/audit.js";
 import { APRIL, fileOf, HOSTILE, invoices, MARCH, writeHostile } from "./exports.js";
 
 const pages = invoices(writeHostile).pages("records", MARCH, APRIL);
@@ -32,6 +32,7 @@ test.each([
   ["CRLF", file.replaceAll("\n", "\r\n")],
   ["CR", file.replaceAll("\n", "\r")],
   ["CRLF applied twice", file.replaceAll("\n", "\r\r\n")],
+  ["blanks at its line ends", file.replaceAll("\n", " \t\n")],
   ["no last line end", file.trimEnd()],
   ["a byte order mark and blank lines at the end", `\uFEFF${file}\n \n`],
   ["UTF-16", Buffer.from(`\uFEFF${file}`, "utf16le")],
@@ -89,4 +90,23 @@ test("endless input ends with an error", async () => {
     for (const chunk = Buffer.from(text); ; ) yield chunk;
   }
   await expect(readAuditFile(endless(`${"x".repeat(65_535)}\n`)).next()).rejects.toMatchObject(MALFORMED);
+});
+
+test("an escape may be cut anywhere between two chunks", async () => {
+  const page = JSON.stringify({ text: "<\\u003c\\\\é\u0001\x7f😀\\" });
+  async function* bytes() {
+    yield Buffer.from(auditFileStart(servicePem));
+    for (const byte of Buffer.from(`${auditFilePage(page)}end`)) yield Uint8Array.of(byte);
+  }
+  expect((await readAuditFile(bytes()).next()).value).toBe(page);
+});
+
+test("a line is refused as soon as it has more than 64 MiB", async () => {
+  let mebibytes = 0;
+  async function* endless() {
+    yield Buffer.from(auditFileStart(servicePem));
+    for (const chunk = Buffer.alloc(1024 * 1024, "x"); ++mebibytes; ) yield chunk;
+  }
+  await expect(readAuditFile(endless()).next()).rejects.toMatchObject({ code: "too-large" });
+  expect(mebibytes).toBe(65);
 });

@@ -17,7 +17,9 @@ import type { WitnessedCheckpoint, WitnessedFacts } from "./witness/proof.js";
 /** These also fit a file that is cut off, whose verifier then says so. */
 const PROOF = /^\{.*"sealane\\?\/(proof|export|state|bundle)\\?\//s;
 const WITNESS_PROOF = /^c2sp\.org\/tlog-proof@/;
-const CHECKPOINT = /^.+\r?\n\d+\r?\n[\w+/]{43}=\r?\n/;
+const CHECKPOINT = /^.+(\r\n?|\n)\d+[ \t]*(\r\n?|\n)[\w+/]{43}=[ \t]*[\r\n]/;
+/** It includes the blanks before it. The look back keeps a long run of blanks from costing more. */
+const LINE_END = /(?<![ \t])[ \t]*(?:\r\n?|\n)/g;
 
 /** What a message calls each kind. */
 export const KIND_NAMES = {
@@ -110,10 +112,10 @@ async function* chunksOf(first: Uint8Array, rest?: AsyncIterator<Uint8Array>): A
   if (rest !== undefined) yield* { [Symbol.asyncIterator]: () => rest };
 }
 
-/** An editor may have changed the line ends, and the white space around the text. */
+/** An editor may have changed the line ends, and the white space before them or around the text. */
 function noteIn(kind: "witness-proof" | "checkpoint", file: Uint8Array | string): Evidence | undefined {
   try {
-    return { kind, content: `${decodeText(file).replaceAll("\r\n", "\n").trim()}\n` };
+    return { kind, content: `${decodeText(file).replace(LINE_END, "\n").trim()}\n` };
   } catch (error) {
     if (error instanceof InputError) return undefined;
     throw error;

@@ -1,11 +1,12 @@
 /** The examples of the specification are true, and have the levels that their text names. */
+import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parsePolicy, verify } from "../src/index.js";
 import { auditFileEnd, auditFilePage, DATA_START, firstLine, parseStatement } from "../src/parts.js";
-import { python, verifyInPython } from "./python.js";
+import { python, SCRIPT, verifyInPython } from "./python.js";
 
 const text = readFileSync(new URL("../../../docs/spec/proof-examples.md", import.meta.url), "utf8");
 const sections = [...text.matchAll(/^## (.*)\n([^#]*?)```\w+\n([^`]*)```/gm)].map(([, name, words, block]) => ({
@@ -38,11 +39,11 @@ test.each(examples)("$name is $level", async ({ file, level }) => {
 });
 
 /** Saves the files, and checks each with these arguments. */
-function inPython(cases: readonly (readonly [file: string | Buffer, ...flags: string[]])[]) {
+function inPython(cases: readonly (readonly [file: string | Buffer, ...flags: string[]])[], ownPolicy = policy) {
   const folder = mkdtempSync(join(tmpdir(), "sealane-examples-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, "service.pem"), serviceCertificate);
-  writeFileSync(join(folder, "policy.txt"), policy);
+  writeFileSync(join(folder, "policy.txt"), ownPolicy);
   for (const [index, [file]] of cases.entries()) writeFileSync(join(folder, `${index}`), file);
   const all = cases.map(([, ...flags], index) => [`${index}`, "--service-cert", "service.pem", ...flags]);
   return verifyInPython(all, folder);
@@ -79,4 +80,49 @@ test.skipIf(python === undefined)("Python reads a day as the command does, and r
   expect(found.map(({ ok }) => ok)).toEqual([true, true, true, false, false, false, false]);
   const row = { time: "2026-03-01T09:30:00.000Z", txId: "2.2", caller: "ada", key: "invoice-1", value: "100" };
   expect([found[0].rows, found[2].change]).toEqual([[row], row]);
+});
+
+test("both verifiers skip blanks at line ends, and read a policy whose lines end with CR", async () => {
+  const witnessed = examples.find(({ level }) => level === "witnessed");
+  const files = [...examples.map(({ file }) => file), JSON.parse(witnessed.file).checkpoint].map((file) =>
+    file.replaceAll("\n", " \t\n"),
+  );
+  const withCr = policy.replaceAll("\n", "\r");
+  const levels = [...examples.map(({ level }) => level), "witnessed"];
+  for (const [index, file] of files.entries()) {
+    const witnesses = levels[index] === "witnessed" ? { policy: parsePolicy(withCr) } : undefined;
+    expect(await verify(file, { serviceCertificate, witnesses })).toMatchObject({ level: levels[index] });
+  }
+  if (python === undefined) return;
+  const cases = files.map(
+    (file, at) => [file, ...(levels[at] === "witnessed" ? ["--policy", "policy.txt"] : [])] as const,
+  );
+  expect(inPython(cases, withCr).map(({ level }) => level)).toEqual(levels);
+});
+
+test.each([
+  ["any", 0x06, "proven"],
+  ["any", 0x7e, "proven"],
+  ["all", 0x06, "refused"],
+])(
+  "with a quorum of %s, both verifiers name a witness of the type %i, and do not count it",
+  async (count, type, result) => {
+    const { file } = examples.find(({ level }) => level === "witnessed");
+    const key = `pq.example+0a0b0c0d+${Buffer.concat([Buffer.of(type), Buffer.alloc(1_312, 7)]).toString("base64")}`;
+    const wider = policy.replace(/^quorum (.*)$/m, `witness newer ${key}\ngroup both ${count} $1 newer\nquorum both`);
+    const verdict = await verify(file, { serviceCertificate, witnesses: { policy: parsePolicy(wider) } });
+    const said = [verdict.error ? verdict.reason : verdict.parts.map((part) => part.text).join()];
+    expect(verdict.result).toBe(result);
+    for (const other of python === undefined ? [] : inPython([[file, "--policy", "policy.txt"]], wider)) {
+      expect(other.result).toBe(result);
+      said.push(other.reason ?? other.notes.join());
+    }
+    for (const words of said) expect(words).toMatch(/newer.*not Ed25519|not Ed25519.*newer/);
+  },
+);
+
+test.runIf(python !== undefined && process.platform === "linux")("Python fails with one line on a full disk", () => {
+  const words = ["-c", 'exec "$@" > /dev/full', "sh", python, "-B", SCRIPT, "missing.json"];
+  const { status, stderr } = spawnSync("sh", words, { encoding: "utf8" });
+  expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/^The output is incomplete.*\n$/) });
 });

@@ -36,6 +36,8 @@ export interface PublishFlags {
 export async function publish(io: Io, target: string, flags: PublishFlags): Promise<void> {
   if (flags.monitor !== undefined && flags.every === undefined) throw usageError("--monitor needs --every");
   const policy = await readPolicy(flags.policy);
+  for (const name of policy.unsupported ?? [])
+    io.warnLine(`sealane: the witness ${name} is not asked, and does not count. Only Ed25519 keys can be checked.`);
   const { serviceCert, ledger, stateDir, origin } = flags;
   const serviceCertificate = serviceCert === undefined ? undefined : () => readServicePem(serviceCert);
   const publisher = await openPublisher({ ledger, to: target, stateDir, origin, serviceCertificate });

@@ -39,21 +39,26 @@ export function renderWitnessed(facts: WitnessedCheckpoint): { readonly json: ob
   return { json: jsonOf(facts, now), lines: linesOf(facts, now) };
 }
 
-function linesOf({ checkpoint, cosignatures, quorumTime }: WitnessedCheckpoint, now: number): string[] {
+function linesOf(
+  { checkpoint, cosignatures, quorumTime, unsupported = [] }: WitnessedCheckpoint,
+  now: number,
+): string[] {
   const when = (time: number): string => `${dateOf(time)}, ${ageText(now - time)}`;
   return [
     `checkpoint: up to entry ${checkpoint.size - 1}`,
     ...cosignatures.map(({ witness, time }) => `witness ${witness}: ${when(time)}`),
+    ...unsupported.map((witness) => `witness ${witness}: not counted, because its key is not Ed25519`),
     `quorum: ${quorumTime === undefined ? "the policy demands none, so this rules out no other history" : when(quorumTime)}`,
   ];
 }
 
-function jsonOf({ checkpoint, cosignatures, quorumTime }: WitnessedCheckpoint, now: number): object {
+function jsonOf({ checkpoint, cosignatures, quorumTime, unsupported }: WitnessedCheckpoint, now: number): object {
   const when = (time: number) => ({ time: dateOf(time), ageSeconds: now - time });
   return {
     checkpoint: { ...checkpoint, root: base64(checkpoint.root) },
     cosignatures: cosignatures.map(({ witness, time }) => ({ witness, ...when(time) })),
     quorum: quorumTime === undefined ? null : when(quorumTime),
+    unsupported,
   };
 }
 

@@ -13,15 +13,17 @@
  * so a browser cannot be made to begin at a later place.
  */
 import { decodeAscii, decodeTextStream, InputError } from "@sealane/crypto/input";
-import { membersIn } from "../proof/document.js";
+import { membersIn, PROOF_BYTES_MAX } from "../proof/document.js";
 import { ReceiptError } from "../receipt/errors.js";
 
 export const DATA_START = "<div hidden><plaintext>";
 const DATA_END = "end";
 /** Version 2 may have a checkpoint, callers or a state. */
 const VERSION = 2;
-/** A page has about 24 MiB at most, and an escape has six characters. */
-const LINE_CHARS_MAX = 200 * 1024 * 1024;
+/** A page has about 24 MiB at most. An escape of `auditFilePage` counts as one character. */
+const LINE_CHARS_MAX = PROOF_BYTES_MAX;
+/** An escape of `auditFilePage`, an escaped backslash, or an escape that the next piece ends. */
+const ESCAPE = /\\(?:u(003c|007f|(?!00[0-7])[\da-f]{4})|\\|((?:u[\da-f]{0,3})?)$)/g;
 /** Ours has about 100 kB. */
 const VIEWER_CHARS_MAX = 4 * 1024 * 1024;
 /** How much of a file `isAuditFile` needs. */
@@ -50,11 +52,13 @@ export async function* readAuditLines(
   chunks: AsyncIterable<Uint8Array>,
   onHead?: (head: AuditFileHead) => void,
 ): AsyncGenerator<string, void> {
-  const lines = linesOf(decodeTextStream(chunks));
+  let isInPages = false;
+  const lines = splitLines(decodeTextStream(chunks), () => isInPages);
   try {
     const viewer = await readViewer(lines);
     const first = await readFirstLine(lines);
     onHead?.({ viewer, ...first });
+    isInPages = true;
     yield* readPages(lines);
   } catch (error) {
     throw error instanceof InputError ? new ReceiptError("malformed", `the file is damaged: ${error.message}`) : error;
@@ -81,20 +85,32 @@ export function auditFileEnd(): string {
   return `${DATA_END}\n`;
 }
 
-/** Yields the lines that are not blank. A line may end with LF, CR or both. */
-export async function* linesOf(pieces: AsyncIterable<string> | Iterable<string>): AsyncGenerator<string, void> {
+/** Yields the lines that are not blank, without blanks at their ends. LF, CR or both end a line. */
+export function linesOf(pieces: AsyncIterable<string> | Iterable<string>): AsyncGenerator<string, void> {
+  return splitLines(pieces, () => false);
+}
+
+/** @param isPage - The escapes of a page are undone piece by piece, which saves memory. */
+async function* splitLines(
+  pieces: AsyncIterable<string> | Iterable<string>,
+  isPage: () => boolean,
+): AsyncGenerator<string, void> {
   let line = "";
+  let openEscape = "";
   for await (const piece of pieces) {
     for (const [index, part] of piece.split(/[\r\n]+/).entries()) {
       if (index > 0) {
-        if (line.trim() !== "") yield line;
-        line = "";
+        const whole = (line + openEscape).trimEnd();
+        [line, openEscape] = ["", ""];
+        if (whole !== "") yield whole;
       }
-      line += part;
-      if (line.length > LINE_CHARS_MAX) throw new ReceiptError("too-large", "a line of the file has more than 200 MiB");
+      const [text, open] = isPage() ? unescaped(openEscape + part) : [part, ""];
+      [line, openEscape] = [line + text, open];
+      if (line.length > LINE_CHARS_MAX) throw new ReceiptError("too-large", "a line of the file has more than 64 MiB");
     }
   }
-  if (line.trim() !== "") yield line;
+  const last = (line + openEscape).trimEnd();
+  if (last !== "") yield last;
 }
 
 async function readViewer(lines: AsyncIterator<string>): Promise<string> {
@@ -136,18 +152,23 @@ async function* readPages(lines: AsyncIterable<string>): AsyncGenerator<string, 
   for await (const line of lines) {
     if (hasEnded) throw new ReceiptError("malformed", "something was added after the end of the file");
     if (line.trim() === DATA_END) hasEnded = true;
-    else if (line.includes("<")) throw new ReceiptError("malformed", "HTML was added to the file's data");
-    else if (line.trimEnd().endsWith("}")) yield unescaped(line);
+    else if (line.endsWith("}")) yield line;
     else throw cutOff();
   }
   if (!hasEnded) throw cutOff();
 }
 
-/** Undoes the escapes of `auditFilePage`, which can make a page too long for the verifier. */
-function unescaped(line: string): string {
-  return line.replace(/\\(?:u(003c|007f|(?!00[0-7])[\da-f]{4})|\\)/g, (all, code: string | undefined) =>
-    code === undefined ? all : String.fromCharCode(Number.parseInt(code, 16)),
-  );
+/** Undoes the escapes of `auditFilePage` in a piece of a page. */
+function unescaped(piece: string): [text: string, openEscape: string] {
+  if (piece.includes("<")) throw new ReceiptError("malformed", "HTML was added to the file's data");
+  let openEscape = "";
+  const text = piece.replace(ESCAPE, (all, code: string | undefined, open: string | undefined) => {
+    if (code !== undefined) return String.fromCharCode(Number.parseInt(code, 16));
+    if (open === undefined) return all;
+    openEscape = all;
+    return "";
+  });
+  return [text, openEscape];
 }
 
 function cutOff(): ReceiptError {

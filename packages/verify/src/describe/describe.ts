@@ -27,6 +27,10 @@ export function describeFinding(
   if (witnessed !== undefined) {
     parts.push(holds(`The log ${visibleText(witnessed.checkpoint.origin)} has the entries that this file shows.`));
     if (!isWitnessed) parts.push(limit("Your policy demands no witness of that log."));
+    for (const name of witnessed.unsupported ?? [])
+      parts.push(
+        limit(`The witness ${visibleText(name)} counts as not having signed, because its key is not Ed25519.`),
+      );
   }
   return { ...own, level, parts: [...parts, levelPart(level)] };
 }

@@ -49,6 +49,14 @@ export function parseKey(role: KeyRole, text: string): NoteKey {
   return withId(keyOf(role, name, bytes), id);
 }
 
+/** Whether this is a public key of another algorithm, such as ML-DSA with the type `0x06`. */
+export function isUnsupportedKey(text: string): boolean {
+  const [, name = "", digits = ""] = /^([^+]+)\+[0-9a-f]{8}\+([A-Za-z0-9+/]{4,}={0,2})$/.exec(text) ?? [];
+  if (!isKeyName(name) || digits.length % 4 !== 0) return false;
+  const [type] = fromBase64(digits.slice(0, 4));
+  return type !== TYPES.log && type !== TYPES.witness;
+}
+
 /** The secret text of a signer, in the form of Go's package `sumdb/note`. */
 export function formatSigner({ key, seed }: NoteSigner): string {
   return `${PRIVATE}${keyText(key, seed)}`;

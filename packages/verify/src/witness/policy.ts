@@ -2,7 +2,7 @@
 import { equalBytes } from "@sealane/wire";
 import type { Cosignature } from "./checkpoint.js";
 import { WitnessError } from "./errors.js";
-import { type KeyRole, type NoteKey, parseKey } from "./keys.js";
+import { isUnsupportedKey, type KeyRole, type NoteKey, parseKey } from "./keys.js";
 
 /** A policy has at most this many logs, witnesses and groups in all. */
 const ITEMS_MAX = 256;
@@ -21,6 +21,8 @@ export interface WitnessPolicy {
   readonly logs: readonly NoteKey[];
   readonly witnesses: readonly PolicyWitness[];
   readonly quorum: Quorum | "none";
+  /** The names of further witnesses, whose keys are not Ed25519. They never count as signers. */
+  readonly unsupported?: readonly string[];
 }
 
 /**
@@ -30,7 +32,7 @@ export interface WitnessPolicy {
  */
 export function parsePolicy(text: string): WitnessPolicy {
   const reader = new PolicyReader();
-  for (const [index, line] of text.split("\n").entries()) {
+  for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
     const [word = "", ...fields] = line.trim().split(/[ \t]+/);
     if (word === "" || word.startsWith("#")) continue;
     try {
@@ -40,9 +42,9 @@ export function parsePolicy(text: string): WitnessPolicy {
       throw new WitnessError("bad-policy", `line ${index + 1} of the policy: ${cause.message}`, { cause });
     }
   }
-  const { logs, witnesses, quorum } = reader;
+  const { logs, witnesses, quorum, unsupported } = reader;
   if (quorum === undefined) refuse('the policy needs a line "quorum NAME" or "quorum none"');
-  return { logs, witnesses, quorum };
+  return { logs, witnesses, quorum, ...(unsupported.length > 0 && { unsupported }) };
 }
 
 /**
@@ -61,6 +63,7 @@ export function quorumTime({ quorum }: WitnessPolicy, cosignatures: readonly Cos
 class PolicyReader {
   readonly logs: NoteKey[] = [];
   readonly witnesses: PolicyWitness[] = [];
+  readonly unsupported: string[] = [];
   quorum: Quorum | "none" | undefined;
   readonly #named = new Map<string, Quorum>();
   /** A witness that were in two groups could count twice. */
@@ -70,7 +73,11 @@ class PolicyReader {
     const [first = "", second = "", ...rest] = fields;
     if (word === "log" && fields.length >= 1 && fields.length <= 2) {
       if (second !== "") readUrl(second);
-      this.logs.push(this.#newKey("log", first));
+      // Such a key belongs to a log of another program.
+      if (!isUnsupportedKey(first)) this.logs.push(this.#newKey("log", first));
+    } else if (word === "witness" && fields.length <= 3 && isUnsupportedKey(second)) {
+      this.#define(first, { threshold: 1, members: [] }); // This group never holds.
+      this.unsupported.push(first);
     } else if (word === "witness" && fields.length >= 2 && fields.length <= 3) {
       const witness = { name: first, key: this.#newKey("witness", second), ...(rest[0] && { url: readUrl(rest[0]) }) };
       this.#define(first, witness);

@@ -45,6 +45,8 @@ export interface WitnessedCheckpoint {
   readonly cosignatures: readonly { readonly witness: string; readonly time: number }[];
   /** A whole quorum has signed at this time or later. Undefined if the policy demands none. */
   readonly quorumTime: number | undefined;
+  /** The witnesses of the policy that do not count, because their keys are not Ed25519. */
+  readonly unsupported?: readonly string[];
 }
 
 /**
@@ -156,10 +158,14 @@ export function verifyQuorum(note: string, { policy, recent }: QuorumOptions): W
   const signed = policy.witnesses.flatMap(({ name, key }) =>
     verifyCosignatures(note, [key]).map((cosignature) => ({ ...cosignature, witness: name })),
   );
+  const { unsupported } = policy;
+  const uncounted = unsupported
+    ? `. The keys of these are not Ed25519, so they do not count: ${unsupported.join(", ")}`
+    : "";
   let time = quorumTime(policy, signed);
   if (time === undefined) {
     const names = signed.map(({ witness }) => witness).join(", ") || "none";
-    throw new WitnessError("no-quorum", `too few witnesses of the policy have signed: ${names}`);
+    throw new WitnessError("no-quorum", `too few witnesses of the policy have signed: ${names}${uncounted}`);
   }
   if (recent !== undefined) {
     const { now, ageMax } = recent;
@@ -167,10 +173,10 @@ export function verifyQuorum(note: string, { policy, recent }: QuorumOptions): W
       policy,
       signed.filter((each) => each.time >= now - ageMax && each.time <= now + CLOCK_AHEAD_S_MAX),
     );
-    if (!time) throw new WitnessError("stale", `no quorum of witnesses has signed in the last ${ageMax} s`);
+    if (!time) throw new WitnessError("stale", `no quorum of witnesses has signed in the last ${ageMax} s${uncounted}`);
   }
   const cosignatures = signed.map((each) => ({ witness: each.witness, time: each.time }));
-  return { checkpoint, cosignatures, quorumTime: time || undefined };
+  return { checkpoint, cosignatures, quorumTime: time || undefined, ...(unsupported && { unsupported }) };
 }
 
 /** Reads the newest checkpoint with its signatures, and checks nothing. */
