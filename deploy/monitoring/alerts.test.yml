@@ -242,3 +242,212 @@ tests:
         eval_time: 40m
         exp_samples:
           - { labels: '{alertname="SealanePastMissing"}', value: 1 }
+  - name: healthy services with another namespace or name hide nothing
+    interval: 1m
+    input_series:
+      - { series: 'sealane_can_commit{job="pods", namespace="prod", service="a", instance="sealane-0"}', values: 0x70 }
+      - { series: 'sealane_can_commit{job="pods", namespace="test", service="a", instance="sealane-0"}', values: 1x70 }
+      - { series: 'sealane_can_commit{job="pods", namespace="prod", service="b", instance="sealane-0"}', values: 1x70 }
+      - {
+          series: 'sealane_nodes_missing{job="pods", namespace="prod", service="a", instance="sealane-0"}',
+          values: 1x70,
+        }
+      - {
+          series: 'sealane_nodes_missing{job="pods", namespace="test", service="a", instance="sealane-0"}',
+          values: 1x70,
+        }
+      - {
+          series: 'sealane_nodes_missing{job="pods", namespace="prod", service="b", instance="sealane-0"}',
+          values: 1x70,
+        }
+      - {
+          series: 'sealane_role{job="pods", namespace="prod", service="a", instance="sealane-0", role="primary"}',
+          values: 1x70,
+        }
+      - {
+          series: 'sealane_role{job="pods", namespace="test", service="a", instance="sealane-0", role="primary"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_role{job="pods", namespace="prod", service="b", instance="sealane-0", role="primary"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_role_changes_total{job="pods", namespace="prod", service="a", instance="sealane-0", role="candidate"}',
+          values: 0+1x70,
+        }
+      - {
+          series: 'sealane_role_changes_total{job="pods", namespace="test", service="a", instance="sealane-0", role="candidate"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_role_changes_total{job="pods", namespace="prod", service="b", instance="sealane-0", role="candidate"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_replaced_nodes_total{job="pods", namespace="prod", service="a", instance="sealane-0"}',
+          values: 0x60 1x10,
+        }
+      - {
+          series: 'sealane_replaced_nodes_total{job="pods", namespace="test", service="a", instance="sealane-0"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_replaced_nodes_total{job="pods", namespace="prod", service="b", instance="sealane-0"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_peer_behind_entries{job="pods", namespace="prod", service="a", instance="sealane-0", peer="b"}',
+          values: 20000x70,
+        }
+      - {
+          series: 'sealane_peer_behind_entries{job="pods", namespace="test", service="a", instance="sealane-0", peer="b"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_peer_behind_entries{job="pods", namespace="prod", service="b", instance="sealane-0", peer="b"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_backup_timestamp_seconds{job="pods", namespace="prod", service="a", instance="sealane-0"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_backup_timestamp_seconds{job="pods", namespace="test", service="a", instance="sealane-0"}',
+          values: 0+60x70,
+        }
+      - {
+          series: 'sealane_backup_timestamp_seconds{job="pods", namespace="prod", service="b", instance="sealane-0"}',
+          values: 0+60x70,
+        }
+      - {
+          series: 'sealane_backup_seqno{job="pods", namespace="prod", service="a", instance="sealane-0"}',
+          values: 5x70,
+        }
+      - {
+          series: 'sealane_backup_seqno{job="pods", namespace="test", service="a", instance="sealane-0"}',
+          values: 9000x70,
+        }
+      - {
+          series: 'sealane_backup_seqno{job="pods", namespace="prod", service="b", instance="sealane-0"}',
+          values: 9000x70,
+        }
+      - {
+          series: 'sealane_committed_seqno{job="pods", namespace="prod", service="a", instance="sealane-0"}',
+          values: 100x70,
+        }
+      - {
+          series: 'sealane_committed_seqno{job="pods", namespace="test", service="a", instance="sealane-0"}',
+          values: 9000x70,
+        }
+      - {
+          series: 'sealane_committed_seqno{job="pods", namespace="prod", service="b", instance="sealane-0"}',
+          values: 9000x70,
+        }
+      - {
+          series: 'sealane_service_first_seqno{job="pods", namespace="prod", service="a", instance="sealane-0"}',
+          values: 50x70,
+        }
+      - {
+          series: 'sealane_service_first_seqno{job="pods", namespace="test", service="a", instance="sealane-0"}',
+          values: 1x70,
+        }
+      - {
+          series: 'sealane_service_first_seqno{job="pods", namespace="prod", service="b", instance="sealane-0"}',
+          values: 1x70,
+        }
+      - {
+          series: 'sealane_disk_sync_seconds_bucket{job="pods", namespace="prod", service="a", instance="sealane-0", le="0.1"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_disk_sync_seconds_bucket{job="pods", namespace="test", service="a", instance="sealane-0", le="0.1"}',
+          values: 0+9000x70,
+        }
+      - {
+          series: 'sealane_disk_sync_seconds_bucket{job="pods", namespace="prod", service="b", instance="sealane-0", le="0.1"}',
+          values: 0+9000x70,
+        }
+      - {
+          series: 'sealane_disk_sync_seconds_bucket{job="pods", namespace="prod", service="a", instance="sealane-0", le="0.25"}',
+          values: 0+9x70,
+        }
+      - {
+          series: 'sealane_disk_sync_seconds_bucket{job="pods", namespace="test", service="a", instance="sealane-0", le="0.25"}',
+          values: 0+9000x70,
+        }
+      - {
+          series: 'sealane_disk_sync_seconds_bucket{job="pods", namespace="prod", service="b", instance="sealane-0", le="0.25"}',
+          values: 0+9000x70,
+        }
+      - {
+          series: 'sealane_disk_sync_seconds_bucket{job="pods", namespace="prod", service="a", instance="sealane-0", le="+Inf"}',
+          values: 0+9x70,
+        }
+      - {
+          series: 'sealane_disk_sync_seconds_bucket{job="pods", namespace="test", service="a", instance="sealane-0", le="+Inf"}',
+          values: 0+9000x70,
+        }
+      - {
+          series: 'sealane_disk_sync_seconds_bucket{job="pods", namespace="prod", service="b", instance="sealane-0", le="+Inf"}',
+          values: 0+9000x70,
+        }
+      - {
+          series: 'sealane_issuer_failing{job="pods", namespace="prod", service="a", instance="sealane-0", issuer="i"}',
+          values: 1x70,
+        }
+      - {
+          series: 'sealane_issuer_failing{job="pods", namespace="test", service="a", instance="sealane-0", issuer="i"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_issuer_failing{job="pods", namespace="prod", service="b", instance="sealane-0", issuer="i"}',
+          values: 0x70,
+        }
+      - {
+          series: 'sealane_checkpoint_witnessed_size{job="sealane-checkpoints", namespace="prod", service="a", instance="sealane-0"}',
+          values: 5x70,
+        }
+      - {
+          series: 'sealane_checkpoint_witnessed_size{job="sealane-checkpoints", namespace="test", service="a", instance="sealane-0"}',
+          values: 9001x70,
+        }
+      - {
+          series: 'sealane_checkpoint_witnessed_size{job="sealane-checkpoints", namespace="prod", service="b", instance="sealane-0"}',
+          values: 9001x70,
+        }
+    promql_expr_test:
+      - expr: count by (alertname, namespace, service) (ALERTS{alertstate="firing"})
+        eval_time: 66m
+        exp_samples:
+          - { labels: '{alertname="SealaneCannotCommit", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealaneNodeMissing", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealaneNodeReplaced", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealaneNodeLags", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealaneManyElections", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealaneBackupOld", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealaneBackupBehind", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealanePastMissing", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealaneSlowDisk", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealaneIssuerFails", namespace="prod", service="a"}', value: 1 }
+          - { labels: '{alertname="SealaneEntriesUnwitnessed", namespace="prod", service="a"}', value: 1 }
+  - name: all pods of one service are gone, and another service runs
+    interval: 15s
+    input_series:
+      - { series: 'sealane_can_commit{job="pods", namespace="prod", instance="a"}', values: 1x4 stale }
+      - { series: 'sealane_can_commit{job="pods", namespace="test", instance="b"}', values: 1x20 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 1m, exp_samples: [] }
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{ labels: '{alertname="SealaneServiceGone", namespace="prod"}', value: 1 }]
+  - name: a publisher outside the namespace of its nodes falls behind
+    interval: 1m
+    input_series:
+      - { series: 'sealane_can_commit{job="pods", namespace="prod", instance="a"}', values: 1x30 }
+      - { series: 'sealane_committed_seqno{job="pods", namespace="prod", instance="a"}', values: 100x30 }
+      - { series: 'sealane_checkpoint_witnessed_size{job="sealane-checkpoints", instance="p"}', values: 5x30 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 25m
+        exp_samples: [{ labels: '{alertname="SealaneEntriesUnwitnessed"}', value: 1 }]

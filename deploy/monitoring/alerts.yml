@@ -1,5 +1,6 @@
 # Alert rules for Prometheus. Each alert says what to do. The nodes must have the label
-# job="sealane" or app="sealane".
+# job="sealane" or app="sealane". The labels job, namespace and service together name a service,
+# so every rule that joins or sums series keeps all three.
 # docs/operations.md has the steps of each task that is named here.
 groups:
   - name: sealane
@@ -14,9 +15,22 @@ groups:
           action: >-
             On Kubernetes, `kubectl describe statefulset sealane` says why there are no pods. If the nodes
             run, check that they have --monitor, and that Prometheus reads them.
+      - alert: SealaneServiceGone
+        # The nodes of another service keep SealaneNoNodes silent.
+        expr: |
+          count by (job, namespace, service) (last_over_time(sealane_can_commit[1d]))
+          unless on (job, namespace, service) (sealane_can_commit or up{job="sealane"} or up{app="sealane"})
+          and on () (sealane_can_commit or up{job="sealane"} or up{app="sealane"})
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Prometheus no longer finds any node of this service.
+          action: >-
+            On Kubernetes, `kubectl describe statefulset sealane` in its namespace says why there are no
+            pods. If you have removed the service or changed its labels, silence this alert for a day.
       - alert: SealaneCannotCommit
         # A node that does not answer cannot commit either. So this also fires when all are down.
-        expr: max by (job) (sealane_can_commit or 0 * up{job="sealane"} or 0 * up{app="sealane"}) == 0
+        expr: max by (job, namespace, service) (sealane_can_commit or 0 * up{job="sealane"} or 0 * up{app="sealane"}) == 0
         for: 15s
         labels: { severity: critical }
         annotations:
@@ -35,7 +49,7 @@ groups:
             service survives the loss of one node less. If the node was removed, remove it from
             prometheus.yml too.
       - alert: SealaneNodeMissing
-        expr: sealane_nodes_missing > 0 and on (job, instance) sealane_role{role="primary"} == 1
+        expr: sealane_nodes_missing > 0 and on (job, namespace, service, instance) sealane_role{role="primary"} == 1
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -43,7 +57,7 @@ groups:
           action: >-
             `sealane status` names them. If they run, check the network between them and the primary.
       - alert: SealaneNodeReplaced
-        expr: sum by (job) (increase(sealane_replaced_nodes_total[1h])) > 0
+        expr: sum by (job, namespace, service) (increase(sealane_replaced_nodes_total[1h])) > 0
         labels: { severity: warning }
         annotations:
           summary: A spare has taken the place of a node that was silent for long.
@@ -52,7 +66,7 @@ groups:
             lost for good, remove it with `sealane remove`, and let a new one in with
             `sealane trust --spare`.
       - alert: SealaneNodeLags
-        expr: max by (job, peer) (sealane_peer_behind_entries) > 10000
+        expr: max by (job, namespace, service, peer) (sealane_peer_behind_entries) > 10000
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -61,7 +75,7 @@ groups:
             The log of the primary says whether the node is silent or slow. A silent one must be started
             again. For a slow one, look at its disk, its processor and its network.
       - alert: SealaneManyElections
-        expr: sum by (job, instance) (increase(sealane_role_changes_total{role="candidate"}[10m])) > 5
+        expr: sum by (job, namespace, service, instance) (increase(sealane_role_changes_total{role="candidate"}[10m])) > 5
         labels: { severity: warning }
         annotations:
           summary: Node {{ $labels.instance }} keeps losing its primary.
@@ -114,7 +128,7 @@ groups:
             over all nodes. The table "Queues in the metrics" of docs/limits.md explains the name.
       - alert: SealaneBackupOld
         # A node that was never backed up counts too.
-        expr: time() - max by (job) (sealane_backup_timestamp_seconds or 0 * sealane_can_commit) > 3600
+        expr: time() - max by (job, namespace, service) (sealane_backup_timestamp_seconds or 0 * sealane_can_commit) > 3600
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -126,9 +140,9 @@ groups:
         # A backup of a node that is dead or cut off succeeds, and copies nothing. The metric of a
         # dead node is gone, so its last value counts. The minimum allows for a restore.
         expr: |
-          max by (job) (last_over_time(sealane_backup_seqno[1d]))
-            < min_over_time((max by (job) (sealane_committed_seqno))[1h:1m])
-          and on (job) sealane_committed_seqno offset 1h
+          max by (job, namespace, service) (last_over_time(sealane_backup_seqno[1d]))
+            < min_over_time((max by (job, namespace, service) (sealane_committed_seqno))[1h:1m])
+          and on (job, namespace, service) sealane_committed_seqno offset 1h
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -138,7 +152,7 @@ groups:
             does not, back up another node to the same place. If you back up less often than every hour,
             change this rule.
       - alert: SealanePastMissing
-        expr: min by (job) (sealane_service_first_seqno) > 1
+        expr: min by (job, namespace, service) (sealane_service_first_seqno) > 1
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -157,7 +171,7 @@ groups:
             The log of the node has the reason. Check the room on its disk, and that it reaches the other
             nodes' addresses for clients. Until it has them, remove no node that has the whole past.
       - alert: SealaneSlowDisk
-        expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(sealane_disk_sync_seconds_bucket[5m]))) > 0.1
+        expr: histogram_quantile(0.99, sum by (job, namespace, service, instance, le) (rate(sealane_disk_sync_seconds_bucket[5m]))) > 0.1
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -175,7 +189,7 @@ groups:
             The log of the node has the reason. Without new snapshots, restarts and joins take longer,
             and no chunk may be archived.
       - alert: SealaneIssuerFails
-        expr: max by (job, issuer) (sealane_issuer_failing) == 1
+        expr: max by (job, namespace, service, issuer) (sealane_issuer_failing) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -230,10 +244,19 @@ groups:
             Its log has the reason. No witness protects what is written meanwhile.
       - alert: SealaneEntriesUnwitnessed
         # A publisher whose node is dead or cut off has the old checkpoint cosigned again and again.
+        # A publisher without nodes in its own namespace belongs to those with its label `service`.
         expr: |
-          max by (service) (last_over_time(sealane_checkpoint_witnessed_size[1d]))
-            < min_over_time((max by (service) (sealane_committed_seqno))[15m:1m])
-          and on (service) sealane_committed_seqno offset 15m
+          (
+            max by (namespace, service) (last_over_time(sealane_checkpoint_witnessed_size[1d]))
+              < min_over_time((max by (namespace, service) (sealane_committed_seqno))[15m:1m])
+            and on (namespace, service) sealane_committed_seqno offset 15m
+          ) or (
+            max by (service) (
+              last_over_time(sealane_checkpoint_witnessed_size[1d])
+              unless on (namespace, service) last_over_time(sealane_committed_seqno[1d])
+            ) < min_over_time((max by (service) (sealane_committed_seqno))[15m:1m])
+            and on (service) sealane_committed_seqno offset 15m
+          )
         for: 5m
         labels: { severity: warning }
         annotations:

@@ -29,6 +29,16 @@ testWith("promtool")("the alert rules fire when they should (needs promtool)", (
   for (const [, name] of alerts.matchAll(/alert: (\w+)/g)) expect(tests).toContain(`alertname="${name}"`);
 });
 
+test("each query of the dashboard shows only the chosen service", () => {
+  const { panels } = JSON.parse(readFileSync(`${ROOT}/monitoring/grafana-dashboard.json`, "utf8"));
+  const queries = panels.flatMap(({ targets }) => targets.map(({ expr }) => expr));
+  expect(queries.length).toBeGreaterThan(0);
+  for (const query of queries) {
+    expect(query).toContain('job="$job"');
+    expect(query).not.toMatch(/job="\$job"(?!,namespace="\$namespace",service="\$service")/);
+  }
+});
+
 testWith("systemd-analyze")("systemd accepts the unit, and finds little that it may do (needs systemd)", () => {
   const report = run("systemd-analyze", "security", "--offline=true", "--no-pager", "systemd/sealane.service");
   const exposure = /exposure level for sealane.service: ([0-9.]+)/.exec(report)?.[1];
