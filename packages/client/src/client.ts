@@ -2,7 +2,7 @@
  * The methods of a client. Each one makes a request and reads its answer. `Writer` and `Exchange`
  * do the rest.
  */
-import { fromUtf8, parseTxId, WireError } from "@sealane/wire";
+import { fieldsOf, fromUtf8, parseTxId, WireError } from "@sealane/wire";
 import {
   BATCH_RECORDS_MAX,
   type Ballot,
@@ -183,7 +183,18 @@ export class ServiceClient implements ProvingClient {
       const { done } = await this.history(key, { ...this.#restOf(deadline), from: seqno, to: seqno }).next();
       return { txId, status, removed: !done };
     };
-    return (await this.#writer.write(write("DELETE", path, "", json(parseRemoveAnswer)), deadline, lost)).removed;
+    return (
+      await this.#writer.write(
+        write(
+          "DELETE",
+          path,
+          "",
+          json((value) => parseRemoveAnswer(withCommitStatus(value))),
+        ),
+        deadline,
+        lost,
+      )
+    ).removed;
   }
 
   async *list({ prefix, after, order, ...options }: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
@@ -312,14 +323,20 @@ function fromHead({ method, path }: Request, { headers }: Reply): object | undef
   return { txId: headers["sealane-tx-id"], status: isAsynchronous(path) ? "pending" : "committed" };
 }
 
+/** An application may serve the paths of records, and return a `status` of its own. */
+function withCommitStatus(answer: unknown): unknown {
+  const fields = fieldsOf(answer);
+  return fields.txStatus === undefined ? answer : { ...fields, status: fields.txStatus };
+}
+
 function parsePutAnswer(value: unknown): PutAnswer {
-  const { txId, status, created } = parseWriteAnswer(value);
+  const { txId, status, created } = parseWriteAnswer(withCommitStatus(value));
   if (typeof created !== "boolean") throw new WireError("malformed", 'the field "created" is not true or false');
   return { txId, status, created };
 }
 
 function readBatch(records: number, { body }: Reply): BatchAnswer {
-  const answer = parseBatchAnswer(parseJson(body));
+  const answer = parseBatchAnswer(withCommitStatus(parseJson(body)));
   if (answer.results.length === records) return answer;
   throw new WireError("malformed", `it has ${answer.results.length} results for ${records} records`);
 }

@@ -56,6 +56,7 @@ const app = defineApp({
         throw new Error("a secret");
       },
     }),
+    // @ts-expect-error JSON cannot keep a Set.
     "POST /unsendable": write({
       allow: everyone,
       handler(tx, { query: { status } }) {

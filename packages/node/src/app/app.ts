@@ -13,6 +13,7 @@ import { endpointsOf, type HandlersByKind } from "./deprecated.js";
 import type { Description, Endpoint, HistoryEndpoint, ReadEndpoint, WriteEndpoint } from "./endpoint.js";
 import { IDEMPOTENCY_KEY } from "./first-answers.js";
 import { checkMigrations, type Migration } from "./migrations.js";
+import type { SendableResult } from "./result-types.js";
 import type { Scheduled } from "./schedule.js";
 
 /** An application. `typeof app` tells clients the types of its endpoints. */
@@ -76,7 +77,7 @@ interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
    */
   readonly browse?: Rule<{ readonly map: string }> | Everyone;
   /** What clients can ask for, by `"METHOD /path/:param"`. */
-  readonly endpoints?: { readonly [Path in keyof Endpoints]: Endpoint<Path, Endpoints[Path]> };
+  readonly endpoints?: { readonly [Path in keyof Endpoints]: Endpoint<Path, Endpoints[Path]> & SendableResult<never> };
   /** Transactions that run by themselves, each time on the node that leads. */
   readonly scheduled?: Readonly<Record<string, Scheduled>>;
   /**

@@ -20,7 +20,8 @@ import { RequestError } from "../base/errors.js";
 import { acceptWith, type Circumstances, type EndpointRequest, type RoutedRequest } from "./accept.js";
 import { atOnce } from "./at-once.js";
 import type { Caller, Everyone, Rule } from "./callers.js";
-import { checked, checkedWrite, type DetailedReply, sendable } from "./reply.js";
+import { checked, type DetailedReply, sendable } from "./reply.js";
+import type { ReadAnswer, SendableResult, WriteAnswer } from "./result-types.js";
 
 /** Any value, as a query without a schema has them. */
 type Texts = Readonly<Record<string, string | undefined>>;
@@ -63,28 +64,14 @@ type Returned<Reply, Value> = Reply extends AnySchema
     : Value;
 type BodyOf<Value> = Value extends DetailedReply<infer Body> ? Body : Value;
 
-/** What the node adds to the answer of a write. */
-export interface WriteResult {
-  readonly txId: string;
-  readonly status: "committed" | "pending";
-}
-
-type Types<Path, Params, Query, Body, Reply, Value, More = unknown> = {
+type Types<Path, Params, Query, Body, Answer> = {
   readonly params: InputOf<Params, PathParams<Path>>;
   readonly query: InputOf<Query, Texts>;
   readonly body: InputOf<Body, undefined>;
-  readonly reply: Answer<OutputOf<Reply, BodyOf<Value>>, More>;
+  readonly reply: Answer;
 };
-
-/** If the handler of a write returns nothing, the answer has only the fields of the node. */
-type Answer<Value, More> = Value extends object
-  ? Flat<Serialized<Value> & More>
-  : unknown extends More
-    ? Serialized<Value>
-    : More;
-
-/** The same type, as editors should show it. */
-type Flat<T> = { [Key in keyof T]: T[Key] };
+/** What the node sends: the handler's result, after the reply's schema if there is one. */
+type Result<Reply, Value> = OutputOf<Reply, BodyOf<Value>>;
 
 /**
  * An endpoint of an application. `read`, `write` and `history` make one.
@@ -177,7 +164,8 @@ export function read<
       request: RequestOf<Path, Nobody, Params, Query, undefined>,
     ): Returned<Reply, Value> | undefined;
   },
-): Endpoint<Path, Types<Path, Params, Query, undefined, Reply, Exclude<Value, undefined>>> {
+): Endpoint<Path, Types<Path, Params, Query, undefined, ReadAnswer<Result<Reply, Exclude<Value, undefined>>>>> &
+  SendableResult<Result<Reply, Value>> {
   const accept = acceptWith(definition, undefined);
   const handler = definition.handler as Handler<Reader>;
   return {
@@ -226,20 +214,22 @@ export function write<
      */
     readonly numbers?: "exact";
     /**
-     * Returns the fields of the JSON answer. The node adds the field `txId`. It also adds the field
-     * `status` (`committed` or `pending`) if there is none.
+     * Returns the fields of the JSON answer. The node adds `txId`, and `status` (`committed` or
+     * `pending`). If you return a `status` of your own, the node's is `txStatus`. A value that is
+     * not an object arrives in the field `result`, and so does an object with its own `txId`.
      * @throws RequestError to refuse the request. Then nothing is written.
      */
     handler(tx: Transaction, request: RequestOf<Path, Nobody, Params, Query, Body>): Returned<Reply, Value>;
   },
-): Endpoint<Path, Types<Path, Params, Query, Body, Reply, Value, WriteResult>> {
+): Endpoint<Path, Types<Path, Params, Query, Body, WriteAnswer<Result<Reply, Value>>>> &
+  SendableResult<Result<Reply, Value>> {
   const accept = acceptWith(definition, definition.body);
   const handler = definition.handler as Handler<Transaction>;
   return {
     type: "write",
     description: describe(definition),
     run: (tx, request, circumstances) =>
-      sendable(checkedWrite(definition.reply, atOnce(handler(tx, accept(tx, request, circumstances))))),
+      sendable(checked(definition.reply, atOnce(handler(tx, accept(tx, request, circumstances))))),
   };
 }
 

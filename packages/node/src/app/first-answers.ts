@@ -45,14 +45,14 @@ export interface KeyedRequest {
 }
 
 interface GivenAnswer {
-  readonly body: object | undefined;
+  readonly body: unknown;
   /** HTTP status. */
   readonly status: number;
   /** The transaction that the handler has named, if any. */
   readonly txId: TxId | undefined;
 }
 
-type StoredReply = { readonly body?: object; readonly status?: number; readonly txId?: string };
+type StoredReply = { readonly body?: unknown; readonly status?: number; readonly txId?: string };
 
 export interface FirstAnswer extends GivenAnswer {
   readonly writtenIn: TxId;

@@ -29,13 +29,14 @@ export {
   validity,
   type WriteEndpoint,
 } from "./deprecated.js";
-export { changes, type Endpoint, history, read, type WriteResult, write } from "./endpoint.js";
+export { changes, type Endpoint, history, read, write } from "./endpoint.js";
 export { expireAt } from "./expiry.js";
 export { type JwtChoices, type JwtOptions, jwt } from "./jwt.js";
 export { type EntryMigration, type Migration, type MigrationContext, migration } from "./migrations.js";
 export type { Random } from "./random.js";
 export { recordsApp } from "./records-app.js";
 export { DetailedReply, detailed, type ReplyDetails } from "./reply.js";
+export type { ReadAnswer, SendableResult, WriteAnswer, WriteResult } from "./result-types.js";
 export { type Scheduled, scheduledRuns } from "./schedule.js";
 export {
   apiKey,

@@ -10,6 +10,7 @@ import { history, read, write } from "./endpoint.js";
 import { jwt } from "./jwt.js";
 import { openApiOf } from "./openapi.js";
 import { recordsApp } from "./records-app.js";
+import { writeAnswer } from "./reply.js";
 import { apiKey, clientCertificate } from "./users.js";
 
 const accounts = map("accounts", { key: utf8Text, value: utf8Text });
@@ -149,7 +150,7 @@ it.each(CASES.map((each, index) => [...each, index] as const))(
       ajv.compile({ $ref: `api#/paths/~1${index}/post/${place}/content/application~1json/schema` });
     const isBody = at("requestBody");
     const isAnswer = at("responses/2XX");
-    const fits = (value: object) => [isBody(value), isAnswer({ status: "committed", ...value, txId: "2.5" })];
+    const fits = (value: object) => [isBody(value), isAnswer(writeAnswer(value, "committed", "2.5"))];
     for (const value of right) expect(fits(value)).toEqual([true, true]);
     for (const value of wrong) expect(fits(value)).toEqual([false, false]);
   },

@@ -143,6 +143,15 @@ function asWritten(schema: Json, components: Components, depth: number): Json {
   if ((anyOf ?? oneOf) !== undefined) return { anyOf: each(anyOf ?? oneOf) };
   if (allOf !== undefined) return { allOf: each(allOf) };
   if (own.$ref !== undefined) return asWritten(own, components, depth - 1);
+  const types = [own.type ?? []].flat();
+  if (types.some((type) => type !== "object" && type !== "null")) {
+    const isAlways = !types.includes("object") && !types.includes("null");
+    return {
+      type: "object",
+      properties: { result: own, ...WRITTEN },
+      required: [...(isAlways ? ["result"] : []), ...Object.keys(WRITTEN)],
+    };
+  }
   // Any other reply, such as null, adds no named field to the answer.
   const { propertyNames, maxProperties, ...object } = own.type === "object" ? own : {};
   const { properties, required } = propertiesOf(object, components);
@@ -151,8 +160,21 @@ function asWritten(schema: Json, components: Components, depth: number): Json {
   return {
     ...object,
     type: "object",
-    properties: { ...properties, txId: WRITTEN.txId, status },
-    required: [...new Set([...required, ...Object.keys(WRITTEN)])],
+    properties: {
+      ...properties,
+      txId: WRITTEN.txId,
+      status,
+      ...(properties.status !== undefined && { txStatus: WRITTEN.status }),
+      ...(properties.txId !== undefined && { result: own }),
+    },
+    required: [
+      ...new Set([
+        ...required,
+        ...Object.keys(WRITTEN),
+        ...(required.includes("status") ? ["txStatus"] : []),
+        ...(required.includes("txId") ? ["result"] : []),
+      ]),
+    ],
   };
 }
 

@@ -1,6 +1,6 @@
 /** What a handler returns, and the checks before the node sends it. */
-import type { TxId } from "@sealane/wire";
-import { applySchema, type Schema } from "@sealane/wire/api";
+import { fieldsOf, type TxId } from "@sealane/wire";
+import { applySchema, Decimal, type Schema } from "@sealane/wire/api";
 import { replyHeaders } from "../base/http.js";
 import { answerText } from "../base/request.js";
 
@@ -53,25 +53,43 @@ export function detailed<Body>(body: Body, details: ReplyDetails): DetailedReply
 }
 
 /** Splits what a handler has returned. */
-export function withDetails(returned: unknown): { readonly body: object | undefined; readonly details: ReplyDetails } {
-  // The type of `write` lets handlers return only objects, or nothing.
-  return returned instanceof DetailedReply ? returned : { body: returned as object | undefined, details: {} };
+export function withDetails(returned: unknown): { readonly body: unknown; readonly details: ReplyDetails } {
+  return returned instanceof DetailedReply ? returned : { body: returned, details: {} };
+}
+
+/**
+ * Joins a handler's result and the node's fields to the answer of a write. Neither loses anything.
+ * A `status` of the handler stays in its place, because clients of earlier releases read it there.
+ */
+export function writeAnswer(result: unknown, status: "committed" | "pending", txId: string): object {
+  const { toJSON } = fieldsOf(result);
+  const json: unknown = typeof toJSON === "function" && !(result instanceof Decimal) ? toJSON.call(result, "") : result;
+  if (json === undefined || json === null) return { status, txId };
+  if (!hasOnlyFields(json)) return { status, result, txId };
+  const answer: Record<string, unknown> = { status, ...json, txId };
+  const own = fieldsOf(json);
+  const hasStatus = Object.hasOwn(json, "status") && own.status !== undefined;
+  answer[hasStatus ? "txStatus" : "status"] = status;
+  if (own.txId !== undefined || (hasStatus && own.txStatus !== undefined)) answer.result = result;
+  return answer;
+}
+
+/** Whether JSON writes this value as an object with its own fields. */
+function hasOnlyFields(value: unknown): value is object {
+  const isObject = Object.prototype.toString.call(value) === "[object Object]" && !(value instanceof Decimal);
+  return isObject && typeof fieldsOf(value).toJSON !== "function";
 }
 
 /** @throws {TypeError} when a handler returned something else than its endpoint says. */
-export function checked(schema: Schema | undefined, value: unknown): unknown {
-  if (schema === undefined) return value;
+export function checked(schema: Schema | undefined, returned: unknown): unknown {
+  if (schema === undefined) return returned;
+  if (returned instanceof DetailedReply) return detailed(checked(schema, returned.body), returned.details);
   try {
-    return applySchema(schema, value, "reply");
+    return applySchema(schema, returned, "reply");
   } catch (error) {
     // This is the application's mistake. A WireError would blame the client.
     throw new TypeError(error instanceof Error ? error.message : "the reply is wrong", { cause: error });
   }
-}
-
-export function checkedWrite(schema: Schema | undefined, returned: unknown): unknown {
-  if (schema === undefined || !(returned instanceof DetailedReply)) return checked(schema, returned);
-  return detailed(checked(schema, returned.body), returned.details);
 }
 
 /** Whether all members are texts, booleans or finite numbers. JSON keeps these unchanged. */
@@ -92,8 +110,10 @@ export function sendable(returned: unknown): unknown {
   const { body, details } = withDetails(returned);
   if (details.headers !== undefined) throw new TypeError("only the answer to a read can have headers");
   if (body === undefined || body === null) return returned;
-  if (!isFlat(body)) answerText(body);
-  // The node copies the members, which leaves the `toJSON` of a class behind.
-  if (Object.getPrototypeOf(body) !== Object.prototype) answerText({ ...body });
+  if (isFlat(body)) return returned;
+  answerText(body);
+  // The field `result` puts the value one level deeper, and the depth has a limit.
+  const answer = writeAnswer(body, "pending", "");
+  if ("result" in answer) answerText(answer);
   return returned;
 }

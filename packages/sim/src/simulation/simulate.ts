@@ -264,7 +264,7 @@ export class Simulation<Input, Output> implements WatchedRun {
     const { txId } = error;
     if (typeof txId !== "string" || txId === "") return;
     this.#probe?.add(txId);
-    if (body.status === "committed") this.#checks.handleAcknowledged(node, parseTxId(txId));
+    if ((body.txStatus ?? body.status) === "committed") this.#checks.handleAcknowledged(node, parseTxId(txId));
   }
 
   #service(): Service {

@@ -193,7 +193,7 @@ export class Client<Input, Output> {
     else if (error.retryable === true) this.#askElsewhere(operation, call);
     else {
       operation.hasWritten ||= call.method !== "GET" && reply.status === OK;
-      if (reply.body.status === "committed")
+      if ((reply.body.txStatus ?? reply.body.status) === "committed")
         this.#committedSeqno = Math.max(this.#committedSeqno, parseTxId(String(reply.body.txId)).seqno);
       this.#target = target;
       this.#advance(operation, () => operation.script.next(reply));

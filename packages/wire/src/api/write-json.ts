@@ -54,10 +54,19 @@ export function writeJson(value: unknown, missingItem?: "null"): string {
       const text = within(name, member);
       return text === undefined ? [] : `${JSON.stringify(name)}:${text}`;
     });
+    if (members.length === 0 && missingItem !== undefined && hasGetters(part)) refuse("a class with only getters");
     return `{${members.join()}}`;
   }
 
   return write(value) ?? refuse("undefined");
+}
+
+/** JSON leaves out the getters of a class. One that keeps its data private would arrive as `{}`. */
+function hasGetters(value: unknown): boolean {
+  const prototype: object | null = Object.getPrototypeOf(value);
+  if (prototype === null || Object.getPrototypeOf(prototype) === null) return false;
+  const members = Object.values(Object.getOwnPropertyDescriptors(prototype));
+  return members.some(({ get }) => get !== undefined) || hasGetters(prototype);
 }
 
 /** Whether `JSON.stringify` is right. Even with this check, it is faster than `write`. */

@@ -18,7 +18,7 @@ import { beginWithEnds } from "../../app/expiry.js";
 import type { KeyedRequest } from "../../app/first-answers.js";
 import { type FirstAnswer, firstAnswer, keyedRequest, rememberAnswer } from "../../app/first-answers.js";
 import { applicationWrites } from "../../app/own-writes.js";
-import { withDetails } from "../../app/reply.js";
+import { withDetails, writeAnswer } from "../../app/reply.js";
 import { conflict, overloaded, RequestError, undecided } from "../../base/errors.js";
 import { allowsBody, TX_ID_HEADER, withStatus } from "../../base/http.js";
 import { type Answer, type Answering, jsonAnswer, refusal } from "../../base/request.js";
@@ -229,9 +229,9 @@ export class Writes {
 
 type Reply = (status: "committed" | "pending") => Answer;
 
-function replyWith(httpStatus: number, body: object | undefined, txId: TxId): Reply {
+function replyWith(httpStatus: number, body: unknown, txId: TxId): Reply {
   return (status) => {
-    const answer = jsonAnswer(httpStatus, { status, ...body, txId: formatTxId(txId) });
+    const answer = jsonAnswer(httpStatus, writeAnswer(body, status, formatTxId(txId)));
     return allowsBody(httpStatus) ? answer : { ...answer, headers: { [TX_ID_HEADER]: formatTxId(txId) } };
   };
 }
