@@ -42,6 +42,12 @@ export class DueQueue<T> {
     return first;
   }
 
+  /** Makes items due no later than `dueMs`. They keep their order. */
+  hasten(dueMs: number, isChosen: (item: T) => boolean): void {
+    const all = this.#heap.splice(0).sort((a, b) => (comesFirst(a, b) ? -1 : 1));
+    for (const due of all) this.push(isChosen(due.item) ? Math.min(dueMs, due.dueMs) : due.dueMs, due.item);
+  }
+
   /** Moves `due` from the root down to its place. */
   #sink(due: Due<T>): void {
     let at = 0;

@@ -64,6 +64,26 @@ test("with limited bandwidth a long frame delays the next one", () => {
   expect(second?.at).toBe(2 * (first?.at ?? 0));
 });
 
+test("a new connection does not wait behind the frames that a broken one has lost", () => {
+  const { network, a, b } = pair();
+  network.setFaults({ bytesPerMs: 1, delayMs: [0, 0] });
+  a.transport.send(B, FRAME_CONSENSUS, [new Uint8Array(50_000)]);
+  network.reset(A, B);
+  send(a, B, 1);
+  network.advance(1_000);
+  expect(b.got.map(({ bytes }) => bytes)).toEqual([[1]]);
+});
+
+test("a link that is fast again delivers its backlog, in order", () => {
+  const { network, a, b } = pair();
+  network.setFaults({ bytesPerMs: 0.001, delayMs: [1, 1] });
+  for (const byte of [1, 2]) send(a, B, byte);
+  network.setFaults({ bytesPerMs: Number.POSITIVE_INFINITY });
+  send(a, B, 3);
+  network.advance(1);
+  expect(b.got.map(({ bytes }) => bytes)).toEqual([[1], [2], [3]]);
+});
+
 test("a suspended node gets all frames when it continues, and they fill the senders' buffers until then", () => {
   const { network, a, b } = pair();
   network.hold(B);

@@ -35,6 +35,8 @@ export class DirectedLink {
   /** Ends the session. @param broken - Whether frames on their way are lost. */
   end(broken: boolean): void {
     if (broken) this.session.broken = true;
+    // No frame has to wait behind frames that are lost.
+    if (this.session.broken) [this.lastDueMs, this.freeMs] = [0, 0];
     this.session = newSession();
     this.bufferedBytes = 0;
   }

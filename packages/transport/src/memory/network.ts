@@ -160,6 +160,16 @@ class MemoryNetwork implements ResettableNetwork, EndpointNetwork {
     const next = { ...this.#faults, ...faults };
     checkFaults(next);
     this.#faults = next;
+    if (next.bytesPerMs === Number.POSITIVE_INFINITY) this.#endBacklogs();
+  }
+
+  /** Frames that still wait for a slow link leave now, because the link is fast again. */
+  #endBacklogs(): void {
+    const slow = new Set([...this.#links.values()].filter(({ freeMs }) => freeMs > this.#nowMs));
+    if (slow.size === 0) return;
+    const dueMs = this.#nowMs + this.#faults.delayMs[1];
+    this.#inFlight.hasten(dueMs, ({ link }) => slow.has(link));
+    for (const link of slow) [link.freeMs, link.lastDueMs] = [0, Math.min(link.lastDueMs, dueMs)];
   }
 
   setAdversary(adversary: Adversary | undefined): void {
