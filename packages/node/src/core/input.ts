@@ -9,6 +9,11 @@ import type { MajorityTime } from "./state/ledger-clock.js";
 export type Input =
   /** Time has passed. Hand this in no later than the time of the last `wait` output. */
   | { readonly type: "tick" }
+  /**
+   * Begins one waiting call. Before each `flush`, hand this in with the current time for as long as
+   * `hasWork` says so. Then the core bounds a turn by time. Otherwise it can only count calls.
+   */
+  | { readonly type: "work" }
   /** One turn of the host's loop is over. The core signs, sends and stores its writes together. */
   | { readonly type: "flush" }
   /** This node will stop soon. If it is the primary, it first hands its role to another node. */

@@ -2,7 +2,8 @@
  * One node without its sockets, files and clock. It holds all keys, and connects the log, the
  * channels to other nodes, the clients' requests and the features. Inputs and outputs are data.
  *
- * After each turn of its loop the host hands in `flush`. Then it carries out all outputs in order.
+ * At the end of each turn of its loop the host hands in `work` while there is some, and then
+ * `flush`. Then it carries out all outputs in order.
  */
 
 import type { FrameVerdict } from "@sealane/channel";
@@ -162,6 +163,11 @@ export class NodeCore {
    */
   pollWantedIssuer(): string | undefined {
     return this.#issuers.wanted.shift();
+  }
+
+  /** Whether a call waits, and this turn has time for it. Then hand in `work`. */
+  hasWork(nowMs: number): boolean {
+    return this.#dispatch.hasWork(nowMs);
   }
 
   /** Whether this node works on a call of the session with this number. */

@@ -1,7 +1,8 @@
 /**
  * Connects the core of a node with the network, the disk and the clock. It decides nothing itself.
- * Inputs go to the core as they arrive. At the end of each turn the core gets a `flush`, and this
- * class carries out all outputs in their order.
+ * Inputs go to the core as they arrive, so heartbeats and acknowledgements never wait behind calls.
+ * At the end of each turn the core runs calls for a few ms and gets a `flush`. Then this class
+ * carries out all outputs in their order.
  */
 
 import { pemEncode } from "@sealane/crypto";
@@ -35,6 +36,7 @@ import type { Beginning, Site } from "./start/beginning.js";
 const TIMER_MS_MAX = 60_000;
 /** The core learns the time of day again when somebody has changed it by this many ms. */
 const CLOCK_STEP_MS = 1_000;
+const WORK: Input = { type: "work" };
 
 export class NodeHost {
   readonly core: NodeCore;
@@ -296,7 +298,9 @@ export class NodeHost {
     this.#turnIsDue = false;
     if (this.#stopped) return;
     try {
-      this.core.handle({ type: "flush" }, this.#now());
+      let timerMs = this.#now();
+      for (; this.core.hasWork(timerMs); timerMs = nowMs()) this.core.handle(WORK, timerMs);
+      this.core.handle({ type: "flush" }, timerMs);
       this.#dueMs = this.#carryOutAll();
       this.#wait();
     } catch (error) {

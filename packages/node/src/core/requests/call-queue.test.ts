@@ -1,51 +1,102 @@
 import { describe, expect, it } from "vitest";
-import { CallQueue, QUEUED_BYTES_MAX, TURN_BYTES_MAX, TURN_CALLS_MAX } from "./call-queue.js";
+import {
+  CallQueue,
+  QUEUED_BYTES_MAX,
+  TURN_BYTES_MAX,
+  TURN_CALLS_MAX,
+  TURN_MS_MAX,
+  TURN_REFUSALS_MAX,
+} from "./call-queue.js";
 
-const request = (id: number, bytes = 0) => ({ id, method: "PUT", path: "/a", body: new Uint8Array(bytes) });
+const WAIT_MS = 1_000;
+const ids = (count: number, first = 0) => Array.from({ length: count }, (_, index) => first + index);
 
-/** The ids of the calls that begin in the next turn. */
-function turn(queue: CallQueue): number[] {
-  const ids: number[] = [];
-  queue.renew();
-  for (let next = queue.next(); next !== undefined; next = queue.next()) ids.push(next.id);
-  return ids;
+class World {
+  readonly queue = new CallQueue(WAIT_MS);
+  readonly begun: number[] = [];
+  readonly refused: number[] = [];
+  nowMs = 0;
+
+  add(lane: number, id: number, { bytes = 0, costMs = 0, isHeld = () => false } = {}) {
+    const begin = () => {
+      this.begun.push(id);
+      this.nowMs += costMs;
+    };
+    this.queue.add(lane, { id, bytes, arrivedMs: this.nowMs, isHeld, begin, refuse: () => this.refused.push(id) });
+  }
+
+  /** @returns the calls that begin in a turn of a host that tells the time. */
+  turn() {
+    while (this.queue.hasWork(this.nowMs)) this.queue.work(this.nowMs);
+    return this.flush();
+  }
+
+  flush() {
+    this.queue.handleFlush(this.nowMs);
+    return this.begun.splice(0);
+  }
 }
 
 describe("a turn", () => {
-  it("begins a limited number of calls, and the sessions take turns", () => {
-    const queue = new CallQueue();
-    for (let id = 0; id < 2 * TURN_CALLS_MAX; id++) queue.add(1, request(id));
-    expect(queue.add(2, request(1_000))).toBe("waits");
-    expect(turn(queue)).toEqual([
-      TURN_CALLS_MAX,
-      1_000,
-      ...Array.from({ length: TURN_CALLS_MAX - 2 }, (_, index) => TURN_CALLS_MAX + 1 + index),
-    ]);
-    expect(turn(queue)).toEqual([2 * TURN_CALLS_MAX - 1]);
-    expect([queue.isEmpty, queue.add(1, request(5))]).toEqual([true, "begins"]);
+  it("ends when its time is over, and the lanes take turns", () => {
+    const world = new World();
+    const costMs = TURN_MS_MAX / 4;
+    for (const id of ids(6)) world.add(1, id, { costMs });
+    for (const id of ids(2, 100)) world.add(2, id, { costMs });
+    expect([world.turn(), world.queue.waitUntilMs]).toEqual([[0, 100, 1, 101], 0]);
+    expect([world.turn(), world.queue.waitUntilMs]).toEqual([[2, 3, 4, 5], Number.POSITIVE_INFINITY]);
   });
 
-  it("ends with the call that makes its bodies too long", () => {
-    const queue = new CallQueue();
-    const outcomes = [1, TURN_BYTES_MAX, 1].map((bytes, id) => queue.add(1, request(id, bytes)));
-    expect(outcomes).toEqual(["begins", "begins", "waits"]);
+  it("begins one call, however long that takes", () => {
+    const world = new World();
+    for (const id of ids(2)) world.add(1, id, { costMs: 20 * TURN_MS_MAX });
+    expect([world.turn(), world.turn()]).toEqual([[0], [1]]);
+  });
+
+  it("counts calls and bytes for a host that does not tell the time", () => {
+    const world = new World();
+    for (const id of ids(TURN_CALLS_MAX + 3)) world.add(1, id, { bytes: id > TURN_CALLS_MAX ? TURN_BYTES_MAX : 1 });
+    expect(world.flush()).toEqual(ids(TURN_CALLS_MAX));
+    expect(world.flush()).toEqual(ids(2, TURN_CALLS_MAX));
   });
 });
 
-it("keeps the order of a session's calls", () => {
-  const queue = new CallQueue();
-  queue.add(1, request(0, TURN_BYTES_MAX));
-  queue.add(1, request(1));
-  queue.renew();
-  expect(queue.add(1, request(2))).toBe("waits");
-  expect(turn(queue)).toEqual([1, 2]);
+describe("a call that waits too long", () => {
+  it("is refused and never begins, while the next one of another lane still does", () => {
+    const world = new World();
+    for (const id of ids(3)) world.add(1, id, { costMs: WAIT_MS - 1 });
+    world.turn();
+    expect(world.queue.queue).toContainEqual({ name: "waited_ms", length: WAIT_MS - 1, limit: WAIT_MS });
+    world.add(2, 100);
+    expect([world.turn(), world.refused, world.turn()]).toEqual([[1], [2], [100]]);
+  });
+
+  it("is refused in a later turn if too many are", () => {
+    const world = new World();
+    for (const id of ids(TURN_REFUSALS_MAX + 1)) world.add(1, id, { isHeld: () => true });
+    world.nowMs = WAIT_MS;
+    world.turn();
+    expect([world.refused.length, world.queue.waitUntilMs]).toEqual([TURN_REFUSALS_MAX, WAIT_MS]);
+    world.turn();
+    expect(world.queue.isEmpty).toBe(true);
+  });
 });
 
-it("refuses calls when too many bytes wait, and keeps nothing of a session that has ended", () => {
-  const queue = new CallQueue();
-  queue.add(1, request(0, TURN_BYTES_MAX));
-  const large = request(1, QUEUED_BYTES_MAX / 2);
-  expect([1, 2, 2].map((session) => queue.add(session, large))).toEqual(["waits", "refused", "refused"]);
-  queue.forget(1);
-  expect([queue.isEmpty, queue.add(2, large)]).toEqual([true, "waits"]);
+it("a held call keeps its lane in order, lets other lanes pass, and asks for no turn before its end", () => {
+  const world = new World();
+  let isHeld = true;
+  world.add(1, 0, { isHeld: () => isHeld });
+  world.add(1, 1);
+  world.add(2, 100);
+  expect([world.turn(), world.queue.waitUntilMs]).toEqual([[100], WAIT_MS]);
+  isHeld = false;
+  expect(world.turn()).toEqual([0, 1]);
+});
+
+it("refuses calls when too many bytes wait, and keeps nothing of a call whose client has gone", () => {
+  const world = new World();
+  for (const id of ids(2)) world.add(id, id, { bytes: QUEUED_BYTES_MAX / 2 });
+  expect([world.refused, world.queue.cancel(0), world.queue.cancel(0)]).toEqual([[1], true, false]);
+  world.add(1, 2, { bytes: QUEUED_BYTES_MAX / 2 });
+  expect([world.turn(), world.refused]).toEqual([[2], [1]]);
 });

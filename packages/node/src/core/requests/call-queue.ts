@@ -1,90 +1,174 @@
 /**
- * Spreads the calls of all sessions over turns. One message can bring a thousand calls, and a
- * thousand clients can send one at the same time. If a node began all of them at once, its other
- * work would wait too long. So each turn begins a few, and the sessions take turns.
+ * Decides when a client's call runs, whether it came by HTTP, in a session, or from a backup
+ * (docs/spec/node.md §6.1).
+ *
+ * A node has one thread. While it runs calls, it sends no heartbeat and reads no acknowledgement.
+ * So calls get only a part of each turn, and the others wait here. A call that has waited too long
+ * is refused before it has run, so its client can safely send it again.
+ *
+ * Each sender has a lane, and the lanes take turns. So a sender that floods the node makes its own
+ * calls wait, and hardly those of others.
  */
-import { callBytes } from "@sealane/wire/session";
-import type { ClientRequest } from "../../base/request.js";
+import { overloaded } from "../../base/errors.js";
+import { type Answer, NO_CLIENT, refusal } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
 
-/** The most calls that begin in one turn. They take a few ms. */
+/** No call begins later than this after the first one of its turn. It is a tenth of a heartbeat. */
+export const TURN_MS_MAX = 10;
+/** With a host that does not tell the time between two calls, this many begin in a turn. */
 export const TURN_CALLS_MAX = 64;
-/** No further call begins in a turn after this many bytes, because JSON takes time too. */
+/** With such a host, no further call begins after this many bytes, because JSON takes time too. */
 export const TURN_BYTES_MAX = 256 * 1024;
-/** Calls that wait for a later turn take this much memory together. Further ones are refused. */
+/** A refusal takes time too. This many take a few ms. */
+export const TURN_REFUSALS_MAX = 1_024;
+/** Waiting calls take this much memory together. Further ones are refused. */
 export const QUEUED_BYTES_MAX = 64 * 1024 * 1024;
-/** The memory of a queued call, besides its texts and its body. */
+/** The memory of a waiting call, besides its texts and its body. */
 const CALL_OBJECTS_BYTES = 512;
 
+/** Calls of one lane begin in the order in which they came. */
+export type Lane = string | number;
+
+export interface QueuedCall {
+  /** The id of the request, for `cancel`. */
+  readonly id: number;
+  /** The length of its texts and its body. */
+  readonly bytes: number;
+  readonly arrivedMs: number;
+  /** Whether it must wait even if the turn has time left. The rest of its lane waits behind it. */
+  isHeld(nowMs: number): boolean;
+  begin(nowMs: number): void;
+  /** The call never begins. */
+  refuse(answer: Answer): void;
+}
+
 export class CallQueue {
-  #callsLeft = TURN_CALLS_MAX;
-  #bytesLeft = TURN_BYTES_MAX;
-  /** By session, in the order in which they take their turns. Invariant: no list is empty. */
-  readonly #queued = new Map<number, ClientRequest[]>();
-  #queuedBytes = 0;
+  readonly #waitMsMax: number;
+  /** In the order in which they take their turns. Invariant: no list is empty. */
+  readonly #lanes = new Map<Lane, QueuedCall[]>();
+  /** By the id of each waiting call that has a client at this node. */
+  readonly #laneOf = new Map<number, Lane>();
+  #bytes = 0;
+  /** When the first call of this turn began. */
+  #turnBeganMs: number | undefined;
+  /** When the last turn ended, and when the oldest call that it left had arrived. */
+  #turnEndedMs = 0;
+  #oldestMs = Number.POSITIVE_INFINITY;
+
+  /** @param waitMsMax - A call that has waited for this long is refused at the end of the turn. */
+  constructor(waitMsMax: number) {
+    this.#waitMsMax = waitMsMax;
+  }
+
+  get queue(): readonly QueueState[] {
+    const waitedMs = Math.min(Math.max(0, this.#turnEndedMs - this.#oldestMs), this.#waitMsMax);
+    return [
+      { name: "session_bytes", length: this.#bytes, limit: QUEUED_BYTES_MAX },
+      { name: "waited_ms", length: waitedMs, limit: this.#waitMsMax },
+    ];
+  }
+
+  /** What ends the wait of a held call is an input, and brings a turn by itself. */
+  get waitUntilMs(): number {
+    if (this.#lanes.size === 0) return Number.POSITIVE_INFINITY;
+    return this.#nextLane(this.#turnEndedMs) === undefined ? this.#oldestMs + this.#waitMsMax : 0;
+  }
 
   get isEmpty(): boolean {
-    return this.#queued.size === 0;
+    return this.#lanes.size === 0;
   }
 
-  get queue(): QueueState {
-    return { name: "session_bytes", length: this.#queuedBytes, limit: QUEUED_BYTES_MAX };
-  }
-
-  /** Takes a call of a session. If it has to wait, `next` returns it later. */
-  add(session: number, request: ClientRequest): "begins" | "waits" | "refused" {
-    const own = this.#queued.get(session);
-    if (own === undefined && this.#takesMore) {
-      this.#spend(request);
-      return "begins";
+  add(lane: Lane, call: QueuedCall): void {
+    const bytes = this.#bytes + CALL_OBJECTS_BYTES + call.bytes;
+    if (bytes > QUEUED_BYTES_MAX) {
+      call.refuse(QUEUE_FULL);
+      return;
     }
-    const bytes = this.#queuedBytes + bytesOf(request);
-    if (bytes > QUEUED_BYTES_MAX) return "refused";
-    this.#queuedBytes = bytes;
-    // The body can be a small part of a long message, which should not stay in memory.
-    const queued = { ...request, body: request.body.slice() };
-    if (own === undefined) this.#queued.set(session, [queued]);
-    else own.push(queued);
-    return "waits";
+    this.#bytes = bytes;
+    if (call.id !== NO_CLIENT) this.#laneOf.set(call.id, lane);
+    const calls = this.#lanes.get(lane);
+    if (calls === undefined) this.#lanes.set(lane, [call]);
+    else calls.push(call);
   }
 
-  /** Begins a turn. */
-  renew(): void {
-    this.#callsLeft = TURN_CALLS_MAX;
-    this.#bytesLeft = TURN_BYTES_MAX;
+  /** Whether `work` would begin a call. */
+  hasWork(nowMs: number): boolean {
+    return this.#lanes.size > 0 && this.#hasTime(nowMs) && this.#nextLane(nowMs) !== undefined;
   }
 
-  /** @returns the next call that begins in this turn, if any. */
-  next(): ClientRequest | undefined {
-    if (!this.#takesMore) return undefined;
-    for (const [session, own] of this.#queued) {
-      const request = own.shift();
-      this.#queued.delete(session);
-      if (own.length > 0) this.#queued.set(session, own); // behind the others
-      if (request === undefined) continue;
-      this.#queuedBytes -= bytesOf(request);
-      this.#spend(request);
-      return request;
+  /** Begins the next call, if this turn has time for it. @returns that call. */
+  work(nowMs: number): QueuedCall | undefined {
+    const lane = this.#hasTime(nowMs) ? this.#nextLane(nowMs) : undefined;
+    const call = lane === undefined ? undefined : this.#take(lane, 0);
+    if (lane === undefined || call === undefined) return undefined;
+    const rest = this.#lanes.size > 1 ? this.#lanes.get(lane) : undefined;
+    if (rest !== undefined) {
+      this.#lanes.delete(lane);
+      this.#lanes.set(lane, rest); // after the others
     }
+    this.#turnBeganMs ??= nowMs;
+    call.begin(nowMs);
+    return call;
+  }
+
+  /**
+   * Ends a turn. It begins the calls that the host has left, and refuses those that have waited too
+   * long. A host that hands in `work` leaves none for which there is time.
+   */
+  handleFlush(nowMs: number): void {
+    for (let calls = 0, bytes = 0; calls < TURN_CALLS_MAX && bytes < TURN_BYTES_MAX; calls++) {
+      const call = this.#lanes.size === 0 ? undefined : this.work(nowMs);
+      if (call === undefined) break;
+      bytes += call.bytes;
+    }
+    let refusals = 0;
+    this.#oldestMs = Number.POSITIVE_INFINITY;
+    for (const [lane, calls] of this.#lanes) {
+      const isLate = ({ arrivedMs }: QueuedCall): boolean => arrivedMs + this.#waitMsMax <= nowMs;
+      while (calls[0] !== undefined && isLate(calls[0]) && refusals++ < TURN_REFUSALS_MAX) {
+        this.#take(lane, 0)?.refuse(WAITED_TOO_LONG);
+      }
+      this.#oldestMs = Math.min(this.#oldestMs, calls[0]?.arrivedMs ?? this.#oldestMs);
+    }
+    this.#turnBeganMs = undefined;
+    this.#turnEndedMs = nowMs;
+  }
+
+  /** Forgets a call whose client has gone. @returns false if the call does not wait here. */
+  cancel(id: number): boolean {
+    const lane = this.#laneOf.get(id);
+    if (lane === undefined) return false;
+    const index = this.#lanes.get(lane)?.findIndex((call) => call.id === id) ?? -1;
+    return index >= 0 && this.#take(lane, index) !== undefined;
+  }
+
+  refuseAll(answer: Answer): void {
+    const calls = [...this.#lanes.values()].flat();
+    this.#lanes.clear();
+    this.#laneOf.clear();
+    this.#bytes = 0;
+    for (const call of calls) call.refuse(answer);
+  }
+
+  #hasTime(nowMs: number): boolean {
+    return nowMs - (this.#turnBeganMs ?? nowMs) < TURN_MS_MAX;
+  }
+
+  #nextLane(nowMs: number): Lane | undefined {
+    for (const [lane, [first]] of this.#lanes) if (first?.isHeld(nowMs) === false) return lane;
     return undefined;
   }
 
-  /** The session has ended. Its calls never begin. */
-  forget(session: number): void {
-    for (const request of this.#queued.get(session) ?? []) this.#queuedBytes -= bytesOf(request);
-    this.#queued.delete(session);
-  }
-
-  get #takesMore(): boolean {
-    return this.#callsLeft > 0 && this.#bytesLeft > 0;
-  }
-
-  #spend({ body }: ClientRequest): void {
-    this.#callsLeft -= 1;
-    this.#bytesLeft -= body.length;
+  #take(lane: Lane, index: number): QueuedCall | undefined {
+    const calls = this.#lanes.get(lane) ?? [];
+    const call = index === 0 ? calls.shift() : calls.splice(index, 1)[0];
+    if (calls.length === 0) this.#lanes.delete(lane);
+    if (call === undefined) return undefined;
+    this.#bytes -= CALL_OBJECTS_BYTES + call.bytes;
+    this.#laneOf.delete(call.id);
+    return call;
   }
 }
 
-function bytesOf({ method, path, headers = {}, body }: ClientRequest): number {
-  return CALL_OBJECTS_BYTES + callBytes({ method, path, headers, body });
-}
+const QUEUE_FULL = refusal(overloaded("Too many requests wait for this node. This one has not run."));
+const WAITED_TOO_LONG = refusal(overloaded("This node has more work than it can do. This request has not run."));

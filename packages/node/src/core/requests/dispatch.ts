@@ -1,14 +1,14 @@
 /**
- * Answers clients' requests. It finds the route, checks who may use it, and runs the request here
- * or forwards it to the primary. Every request gets exactly one answer, at its deadline at the
- * latest.
+ * Answers clients' requests. When a request has its turn, this finds the route, checks who may use
+ * it, and runs the request here or forwards it to the primary. Every request gets exactly one
+ * answer, at its deadline at the latest.
  */
 
 import type { NodeId, TxId, View } from "@sealane/wire";
 import { CERTIFICATE_BYTES_MAX } from "@sealane/wire/channel";
 import type { Call, Headers } from "@sealane/wire/session";
 import { type RoutedRequest, refuseBody } from "../../app/accept.js";
-import { malformed, RequestError } from "../../base/errors.js";
+import { malformed, RequestError, stopping } from "../../base/errors.js";
 import { refuseConditions } from "../../base/http.js";
 import { isSerializable, refuseLists, refuseUnknown } from "../../base/query.js";
 import {
@@ -18,12 +18,15 @@ import {
   jsonAnswer,
   NO_CLIENT,
   type RespondOutput,
+  refusal,
 } from "../../base/request.js";
 import { SERVICE_ROUTES, type Way } from "../../base/rights.js";
 import { hasDotSegment, nameOf, parseTarget, patternOf, Router } from "../../base/routing.js";
 import type { Feature, Handler, Listeners, Route, Waiting } from "../feature.js";
+import type { Lane } from "./call-queue.js";
 import { CommitWaiters } from "./commit-waiters.js";
 import { inspectorCheck } from "./inspectors.js";
+import { type Fate, Intake } from "./intake.js";
 import type { NodeParts } from "./node-parts.js";
 import type { SessionOutput } from "./sessions.js";
 import { Sessions } from "./sessions.js";
@@ -50,6 +53,7 @@ export class Dispatch implements Feature {
   readonly #router: Router<Route>;
   readonly #requireInspector: ReturnType<typeof inspectorCheck>;
   readonly #commits = new CommitWaiters();
+  readonly #intake: Intake;
   readonly #writes: Writes;
   readonly #signedWrites = new SignedWrites();
   /** The parts of the features in which requests may wait. */
@@ -59,14 +63,21 @@ export class Dispatch implements Feature {
     this.#parts = parts;
     this.#router = routerOf(features);
     this.#requireInspector = inspectorCheck(parts);
+    this.#intake = new Intake(parts, this.#commits);
     this.#writes = new Writes(parts, this.#commits);
     this.#holders = features.flatMap(({ waiting = [] }) => waiting);
     this.sessions = new Sessions(this, parts.outputs);
-    this.waiting = [this.sessions, this.#commits, this.#signedWrites, parts.forwarder];
+    this.waiting = [this.#intake, this.#commits, this.#signedWrites, parts.forwarder];
   }
 
   readonly on: Listeners = {
-    request: ({ request }, nowMs) => this.handleRequest(request, this.#responding(request.id), nowMs),
+    request: ({ request }, nowMs) => {
+      const { calls } = this.#intake;
+      const isFirst = calls.isEmpty;
+      this.handleRequest(request, this.#responding(request.id), nowMs, request.remoteAddress ?? "");
+      if (isFirst) calls.work(nowMs);
+    },
+    work: (_, nowMs) => void this.#intake.calls.work(nowMs),
     gone: ({ id }) => void this.handleGone(id),
     "session-opened": (input, nowMs) => this.sessions.handle(input, nowMs),
     "session-message": (input, nowMs) => this.sessions.handle(input, nowMs),
@@ -82,35 +93,50 @@ export class Dispatch implements Feature {
     },
     stop: () => {
       this.#end();
+      this.#intake.calls.refuseAll(refusal(stopping()));
       this.#parts.outputs.later(() => this.sessions.handleEnd());
     },
     flush: (_, nowMs) => {
       const { config, forwarder, log } = this.#parts;
-      this.sessions.handleFlush(nowMs);
-      this.#signedWrites.handleFlush(log.standing.role === "primary" ? log.replica.view : undefined, nowMs);
       for (const { request, answer } of forwarder.takeOwn()) {
-        guard(answer, () => this.#dispatch(request, answer, nowMs, config.id));
+        const begin: Fate["begin"] = (own, lane, atMs) =>
+          guard(answer, () => this.#dispatch(own, lane, answer, atMs, config.id));
+        this.#intake.add(config.id, request, { begin, refuse: (_, given) => answer(given) }, nowMs);
       }
+      this.#intake.handleFlush(nowMs);
+      this.#signedWrites.handleFlush(log.standing.role === "primary" ? log.replica.view : undefined, nowMs);
       forwarder.handleFlush(nowMs);
     },
   };
 
-  /** Takes a request of a client of this node. */
-  handleRequest(request: ClientRequest, answer: Answering, nowMs: number): void {
+  /** Whether the input `work` would begin a call. */
+  hasWork(nowMs: number): boolean {
+    return this.#intake.calls.hasWork(nowMs);
+  }
+
+  /** Takes a request of a client of this node. @param sender - Its session, or else its address. */
+  handleRequest(request: ClientRequest, answer: Answering, nowMs: number, sender: Lane): void {
     const observed = this.#observed(request.id, answer);
-    guard(observed, () => this.#dispatch(request, observed, nowMs));
+    const begin: Fate["begin"] = (own, lane, atMs) => guard(observed, () => this.#dispatch(own, lane, observed, atMs));
+    // The observer counts a refusal only if it knows the route.
+    const refuse: Fate["refuse"] = (own, refused) =>
+      guard(observed, () => {
+        if (observed !== answer) this.#route(own, undefined);
+        observed(refused);
+      });
+    this.#intake.add(sender, request, { begin, refuse }, nowMs);
   }
 
   /**
-   * The client of this request has gone away. If it asked for a write, that continues.
+   * The client of this request has gone away. A write that has begun continues.
    * @returns whether the request has ended. Otherwise its answer still comes.
    */
   handleGone(id: number): boolean {
-    return this.#holders.some((part) => part.handleGone?.(id));
+    return this.#intake.calls.cancel(id) || this.#holders.some((part) => part.handleGone?.(id));
   }
 
   /**
-   * Runs the requests that a backup has forwarded.
+   * Takes the requests that a backup has forwarded.
    * @param view - The backup's view. After a change of the view a backup tells its clients that the
    * outcome of their writes is unknown. So writes from an earlier view must not take effect later.
    */
@@ -119,11 +145,13 @@ export class Dispatch implements Feature {
     for (const call of calls) {
       const received = { from, callId: call.id };
       const answer: Answering = (given) => forwarder.respond(received, given);
-      guard(answer, () => {
-        if (view !== log.replica.view) throw primaryChanged();
-        const executed = (txId: TxId): void => forwarder.noteExecuted(received, txId);
-        this.#dispatch({ ...call, id: NO_CLIENT }, answer, nowMs, from, executed);
-      });
+      const executed = (txId: TxId): void => forwarder.noteExecuted(received, txId);
+      const begin: Fate["begin"] = (request, lane, atMs) =>
+        guard(answer, () => {
+          if (view !== log.replica.view) throw primaryChanged();
+          this.#dispatch(request, lane, answer, atMs, from, executed);
+        });
+      this.#intake.add(from, { ...call, id: NO_CLIENT }, { begin, refuse: (_, given) => answer(given) }, nowMs);
     }
   }
 
@@ -154,6 +182,7 @@ export class Dispatch implements Feature {
    */
   #dispatch(
     request: ClientRequest,
+    lane: Lane,
     answer: Answering,
     nowMs: number,
     from?: NodeId,
@@ -179,8 +208,10 @@ export class Dispatch implements Feature {
       if (mayForward) forwarder.forward(request, answer, nowMs);
       else if (hasDotSegment(path)) throw malformed(NO_REDIRECT);
       else answer(forwarder.redirect(request.path));
-    } else if (route.type === "read") execution.readNewest(route, input, answer, nowMs);
-    else if (route.right.cost !== "signature") this.#writes.write(route, input, { answer, executed }, nowMs);
+    } else if (route.type === "read") {
+      const { id } = request;
+      execution.readNewest(route, input, answer, nowMs, (read) => this.#intake.resume(lane, id, read, answer));
+    } else if (route.right.cost !== "signature") this.#writes.write(route, input, { answer, executed }, nowMs);
     else this.#writeSigned(route, input, { answer, executed }, nowMs);
   }
 

@@ -38,6 +38,7 @@ export interface ExecutionParts {
 }
 
 type ReadRoute = GuardedRoute & Pick<ReadEndpoint, "run">;
+type Resume = (read: () => void) => void;
 
 export class Execution {
   readonly waiters = new ReadWaiters();
@@ -64,9 +65,12 @@ export class Execution {
     answer(this.orExplain(route, run));
   }
 
-  /** Reads on the primary. The read sees every write that was answered before it began. */
-  readNewest(route: ReadRoute, request: RoutedRequest, answer: Answering, nowMs: number): void {
-    const ready = () => guard(answer, () => this.read(route, request, answer, nowMs));
+  /**
+   * Reads on the primary. The read sees every write that was answered before it began.
+   * @param resume - Runs the read once it is confirmed, at once or in a later turn.
+   */
+  readNewest(route: ReadRoute, request: RoutedRequest, answer: Answering, nowMs: number, resume: Resume): void {
+    const ready = () => resume(() => guard(answer, () => this.read(route, request, answer, nowMs)));
     this.whenNewest({ ready, refuse: (error) => answer(refusal(error)) }, nowMs);
   }
 

@@ -59,6 +59,12 @@ const ELECTION_HEARTBEATS = 5;
  * strangers could fill the memory with them before their deadlines pass.
  */
 export const WAITING_BYTES_MAX = 64 * 1024 * 1024;
+/**
+ * A backup takes no further call while this many bytes of bodies wait or have no answer yet. Its
+ * acknowledgements use the same connection, and must neither wait long behind calls nor be dropped.
+ */
+export const UNANSWERED_BYTES_HELD = 4 * 1024 * 1024;
+const REPLIES_AVERAGED = 8;
 /** The status of a reply that names the transaction of a write. The answer follows later. */
 const EXECUTED = 202;
 
@@ -83,6 +89,7 @@ export interface WaitingCall {
 interface SentCall {
   readonly answer: Answering;
   readonly isWrite: boolean;
+  readonly bodyBytes: number;
   /** Set for a read that goes to the next primary if this one does not answer. */
   readonly again: ClientRequest | undefined;
   readonly primary: NodeId;
@@ -115,6 +122,10 @@ export class Forwarder {
   #electionEndsMs = Number.NEGATIVE_INFINITY;
   /** Invariant: the sum of the bodies that wait. */
   #waitingBytes = 0;
+  /** Invariant: the sum of `bodyBytes` in `#sent`. */
+  #sentBytes = 0;
+  /** How long the last replies were, on average. A small call can have a long reply. */
+  #replyBytes = 0;
   /** On the primary: the replies of this turn, by the backup that gets them. */
   readonly #replies = new Map<NodeId, Reply[]>();
 
@@ -132,6 +143,11 @@ export class Forwarder {
       { name: "forwarded", length: this.#size, limit: FORWARDED_MAX },
       { name: "forwarded_bytes", length: this.#waitingBytes, limit: WAITING_BYTES_MAX },
     ];
+  }
+
+  /** Whether further calls should wait, because enough is on its way to the primary and back. */
+  get isFull(): boolean {
+    return this.#waitingBytes + this.#sentBytes + this.#size * this.#replyBytes >= UNANSWERED_BYTES_HELD;
   }
 
   get waitUntilMs(): number {
@@ -161,10 +177,8 @@ export class Forwarder {
     const waitingBytes = this.#waitingBytes + request.body.length;
     if (waitingBytes > WAITING_BYTES_MAX) throw overloaded("The requests that wait for the primary are too large.");
     this.#waitingBytes = waitingBytes;
-    // The body can be a small part of a long message, which must not wait in memory too.
-    const body = primary === undefined || this.#isSilent(primary, nowMs) ? request.body.slice() : request.body;
     const deadlineMs = nowMs + this.#config.timing.commitTimeoutMs;
-    const call = { request: { ...request, body }, answer, deadlineMs, isRepeated };
+    const call = { request, answer, deadlineMs, isRepeated };
     if (primary !== undefined) this.#waiting.add(call);
     else this.#early.add({ ...call, deadlineMs: Math.min(deadlineMs, this.#electionEndsMs) });
   }
@@ -238,12 +252,13 @@ export class Forwarder {
       const isWrite = method !== "GET";
       // Even an empty body can be a part of a long message, which must not stay in memory.
       const again = isWrite || isRepeated || body.length > 0 ? undefined : { ...request, body: NO_BODY };
-      const id = this.#sent.add({ answer, isWrite, again, primary, view, deadlineMs });
+      const id = this.#sent.add({ answer, isWrite, bodyBytes: body.length, again, primary, view, deadlineMs });
+      this.#sentBytes += body.length;
       return { id, method, path, headers, body };
     });
     for (const list of listsOf(calls, RECORD_BYTES_MAX)) {
       if (this.#send(primary, "calls", list.length, encodeCalls(list), nowMs)) continue;
-      for (const { id } of list) this.#sent.take(id)?.answer(PRIMARY_OUT_OF_REACH);
+      for (const { id } of list) this.#answerSent(id, PRIMARY_OUT_OF_REACH);
     }
   }
 
@@ -267,9 +282,15 @@ export class Forwarder {
         call.txId = txId;
         continue;
       }
-      this.#sent.take(id);
-      call.answer({ status, headers, body });
+      this.#replyBytes += (body.length - this.#replyBytes) / REPLIES_AVERAGED;
+      this.#answerSent(id, { status, headers, body });
     }
+  }
+
+  #answerSent(id: number, answer: Answer): void {
+    const call = this.#sent.take(id);
+    this.#sentBytes -= call?.bodyBytes ?? 0;
+    call?.answer(answer);
   }
 
   handleTick(nowMs: number): void {
@@ -314,7 +335,8 @@ export class Forwarder {
   }
 
   #giveUp(calls: readonly SentCall[], why: string): void {
-    for (const { answer, isWrite, txId } of calls) {
+    for (const { answer, isWrite, txId, bodyBytes } of calls) {
+      this.#sentBytes -= bodyBytes;
       const error = isWrite ? undecided(why, txId) : new RequestError("no-primary", `${why} ${READ_AGAIN}`);
       answer(refusal(error));
     }

@@ -13,7 +13,6 @@ import {
 import { describe, expect, it } from "vitest";
 import { OutputQueue } from "../../base/outputs.js";
 import { type Answer, type Answering, BODY_BYTES_MAX, type ClientRequest, jsonAnswer } from "../../base/request.js";
-import { TURN_CALLS_MAX } from "./call-queue.js";
 import { CALL_BYTES_MAX, type SessionOutput, Sessions, UNREAD_BYTES_MAX, WATCH_SILENCE_MS } from "./sessions.js";
 
 const CALLER = { callerCertificate: Uint8Array.of(1, 2), remoteAddress: "192.0.2.1" };
@@ -55,12 +54,6 @@ class World {
   call(...calls: readonly Partial<Call>[]): void {
     const blank = { id: 0, method: "GET", path: "/a", headers: {}, body: new Uint8Array(0) };
     this.send({ type: "calls", calls: calls.map((call) => ({ ...blank, ...call })) });
-  }
-
-  /** Begins further turns until no call waits. */
-  flush(): void {
-    do this.sessions.handleFlush(0);
-    while (this.sessions.waitUntilMs === 0);
   }
 
   /** Answers the request with this index. */
@@ -134,16 +127,6 @@ it("a cancelled call gets its only reply as soon as the node has finished it", (
   world.answer(1);
   expect(world.messages().flat()).toMatchObject([{ id: 2, status: 200 }]);
   expect(world.sessions.isBusy(1)).toBe(false);
-});
-
-it("a message of many calls does not hold up other work", () => {
-  const world = new World();
-  world.call(...Array.from({ length: SESSION_CALLS_MAX }, (_, id) => ({ id })));
-  expect([world.requests.length, world.sessions.waitUntilMs]).toEqual([TURN_CALLS_MAX, 0]);
-  world.sessions.handleFlush(0);
-  expect(world.requests).toHaveLength(2 * TURN_CALLS_MAX);
-  world.sessions.handle({ type: "session-closed", session: 1 }, 0);
-  expect(world.sessions.waitUntilMs).toBe(Number.POSITIVE_INFINITY);
 });
 
 it("the calls of a closed connection are cancelled", () => {
@@ -225,7 +208,6 @@ describe("a session ends", () => {
   it("when its client has too many calls under way", () => {
     const world = new World();
     for (let id = 0; id < SESSION_CALLS_MAX; id++) world.call({ id });
-    world.flush();
     expect(world.ends()).toEqual([]);
     world.call({ id: SESSION_CALLS_MAX });
     expect([world.requests.length, world.ends()]).toEqual([SESSION_CALLS_MAX, [SESSION_END.limit]]);
@@ -253,7 +235,6 @@ it("refuses bodies that are too large, one by one and together", () => {
   expect(world.messages().flat().map(codeOf)).toEqual(["too-large"]);
   const count = Math.floor(CALL_BYTES_MAX / BODY_BYTES_MAX);
   for (let id = 1; id <= count + 1; id++) world.call({ id, body: new Uint8Array(BODY_BYTES_MAX) });
-  world.flush();
   expect(world.requests).toHaveLength(count);
   expect(world.messages().flat().map(codeOf)).toEqual(["overloaded"]);
 });

@@ -31,9 +31,7 @@ import {
   NO_CLIENT,
   refusal,
 } from "../../base/request.js";
-import type { QueueState } from "../../base/vitals.js";
 import type { SessionInput } from "../input.js";
-import { CallQueue } from "./call-queue.js";
 
 /**
  * The most bytes in the bodies of one session's calls. So one client cannot use up what all clients
@@ -62,7 +60,8 @@ export type SessionOutput =
 
 /** The part of the node that answers requests. */
 export interface Requests {
-  handleRequest(request: ClientRequest, answer: Answering, nowMs: number): void;
+  /** @param session - The calls of one session begin in their order. */
+  handleRequest(request: ClientRequest, answer: Answering, nowMs: number, session: number): void;
   /** @returns whether the request has ended. Otherwise its answer still comes. */
   handleGone(id: number): boolean;
 }
@@ -104,7 +103,6 @@ export class Sessions {
   /** Sessions with replies that can leave now. */
   readonly #ready = new Set<Session>();
   readonly #ends: SessionOutput[] = [];
-  readonly #queue = new CallQueue();
   /** These ids differ from those of the host. */
   #nextRequestId = NO_CLIENT - 1;
 
@@ -122,23 +120,6 @@ export class Sessions {
       return { type: "session-message", session: session.number, message };
     }
     return this.#ends.shift();
-  }
-
-  get queue(): QueueState {
-    return this.#queue.queue;
-  }
-
-  /** Calls that have not begun need another turn at once. */
-  get waitUntilMs(): number {
-    return this.#queue.isEmpty ? Number.POSITIVE_INFINITY : 0;
-  }
-
-  /** Begins calls that have waited for this turn. */
-  handleFlush(nowMs: number): void {
-    this.#queue.renew();
-    for (let request = this.#queue.next(); request !== undefined; request = this.#queue.next()) {
-      this.#requests.handleRequest(request, this.#answering(request.id), nowMs);
-    }
   }
 
   /** Whether the node works on a call of this session. */
@@ -236,9 +217,7 @@ export class Sessions {
     session.calls.set(id, call);
     session.callBytes += body.length;
     this.#calls.set(requestId, call);
-    const outcome = this.#queue.add(session.number, request);
-    if (outcome === "begins") this.#requests.handleRequest(request, this.#answering(request.id), nowMs);
-    else if (outcome === "refused") this.#finish(call, QUEUE_FULL);
+    this.#requests.handleRequest(request, this.#answering(requestId), nowMs, session.number);
   }
 
   /**
@@ -268,7 +247,8 @@ export class Sessions {
     call.next = undefined;
     call.requestId = this.#nextRequestId--;
     this.#calls.set(call.requestId, call);
-    this.#requests.handleRequest({ ...call.read, id: call.requestId, from }, this.#answering(call.requestId), nowMs);
+    const request = { ...call.read, id: call.requestId, from };
+    this.#requests.handleRequest(request, this.#answering(request.id), nowMs, call.session.number);
   }
 
   /** The client no longer waits for this call. It gets a reply all the same, to keep count. */
@@ -300,7 +280,6 @@ export class Sessions {
   #forget(session: Session): void {
     this.#sessions.delete(session.number);
     this.#ready.delete(session);
-    this.#queue.forget(session.number);
     for (const { requestId } of session.calls.values()) {
       this.#calls.delete(requestId);
       this.#requests.handleGone(requestId);
@@ -356,7 +335,6 @@ function headersOf({ contentType, location, headers }: Answer): Headers {
 
 const BODY_REFUSED = refusal(BODY_TOO_LARGE);
 const CALLS_TOO_LARGE = refusal(overloaded("The open calls of this session are too large."));
-const QUEUE_FULL = refusal(overloaded("Too many calls of all sessions wait for their turn."));
 const CANCELLED = refusal(new RequestError("timeout", "The client has cancelled this request."));
 const UNREAD = refusal(overloaded("This session has too many replies that its client has not read."));
 const STOPPING = refusal(stopping());
