@@ -13,6 +13,7 @@ import { Attempt, type Carrier, type Request } from "./carriers/carrier.js";
 import { Pushes } from "./carriers/pushes.js";
 import type { Clock } from "./clock.js";
 import { ClientError, malformed, namesTransaction } from "./errors.js";
+import { NO_PLACE, type Outcome, Pacing, type Permit } from "./pacing.js";
 import { readError } from "./refusals.js";
 import { type Asked, get, headersOf } from "./requests.js";
 import { type Deadline, Waits } from "./waits.js";
@@ -25,6 +26,11 @@ export const PAUSES: BackoffRange = { minMs: 25, maxMs: 2_000 };
 /** The most calls at the same time, and the most bytes in their bodies. */
 export const CALLS_MAX = 16_384;
 export const CALLS_BYTES_MAX = 64 * 1024 * 1024;
+/**
+ * A call that has waited for a busy service is not sent in its last so many ms, or in the second
+ * half of a shorter time. Its answer might come too late, and then a write would end in doubt.
+ */
+const LAST_ANSWER_MS = 5_000;
 /** How often the client asks for the list of nodes. It also asks after every failure. */
 const FOLLOW_EVERY_MS = 30_000;
 const LEARN_TIMEOUT_MS = 5_000;
@@ -59,6 +65,7 @@ export interface ExchangeConfig {
 export class Exchange {
   readonly #config: ExchangeConfig;
   readonly #waits: Waits;
+  readonly #pacing: Pacing;
   /** The configured origins, then those that the service has named. */
   #origins: readonly string[];
   /** The node that answered last. It gets the next request first. */
@@ -71,6 +78,7 @@ export class Exchange {
   constructor(config: ExchangeConfig) {
     this.#config = config;
     this.#waits = new Waits(config.clock);
+    this.#pacing = new Pacing(config.clock, this.#waits);
     this.#origins = config.origins;
     this.#preferred = config.origins[0] ?? "";
   }
@@ -131,13 +139,17 @@ export class Exchange {
     let reason: ClientError | undefined;
     /** The nodes that can never help with this request. */
     let hopeless: Set<string> | undefined;
+    const lastSendMs = deadline.atMs - Math.min(LAST_ANSWER_MS, (deadline.atMs - clock.nowMs()) / 2);
     for (let attempt = 0; ; attempt += 1) {
+      const permit = this.#permit(question) ?? (await this.#waitForPermit(question, reason, lastSendMs, deadline));
       const origin = this.#preferred;
       try {
         const answer = await this.#attempt(question, origin, deadline);
+        this.#pacing.leave(permit, "answered");
         if (this.#config.follow) this.#learn(origin);
         return answer;
       } catch (error) {
+        this.#pacing.leave(permit, outcomeOf(error));
         if (!(error instanceof ClientError) || !(error.retryable || error.code === "untrusted")) throw error;
         if (question.writeId !== undefined && namesTransaction(error)) throw error;
         // `undecided` stays true, whatever happens later. A timeout without an answer says less
@@ -159,10 +171,35 @@ export class Exchange {
         const roundIsOver = (attempt + 1) % nodes === 0;
         const round = Math.floor(attempt / nodes);
         const waitMs = roundIsOver ? backoffMs(round, PAUSES, random()) : 0;
-        if (clock.nowMs() + waitMs >= deadline.atMs) throw reason;
+        const isSpared = error.code === "overloaded" && question.writeId?.isInDoubt === false;
+        if (clock.nowMs() + waitMs >= (isSpared ? lastSendMs : deadline.atMs)) throw reason;
         if (waitMs > 0) await this.pause(waitMs, deadline);
       }
     }
+  }
+
+  /** A watch may wait at its node for long, and causes no work meanwhile. So it takes no place. */
+  #permit({ pushes, body }: Request): Permit | undefined {
+    return pushes === undefined ? this.#pacing.enter(body.length) : NO_PLACE;
+  }
+
+  /**
+   * Calls that were sent before, or that ask what became of a write, go first.
+   * @param reason - Why the earlier attempts failed.
+   * @throws {ClientError} that reason or `overloaded`, when the time is over; `aborted`.
+   */
+  async #waitForPermit(
+    { body, path, writeId }: Question<unknown>,
+    reason: ClientError | undefined,
+    lastSendMs: number,
+    deadline: Deadline,
+  ): Promise<Permit> {
+    const isInDoubt = writeId?.isInDoubt === true || path.startsWith("/tx/");
+    const isSpared = !isInDoubt && (reason === undefined || reason.code === "overloaded");
+    const until = isSpared ? { ...deadline, atMs: lastSendMs } : deadline;
+    const permit = await this.#pacing.wait(body.length, isInDoubt || reason !== undefined, until);
+    if (permit === undefined) throw reason ?? waitedTooLong();
+    return permit;
   }
 
   #after(origin: string): string {
@@ -210,7 +247,10 @@ export class Exchange {
     const { clock, attemptTimeoutMs, carrier, headers } = this.#config;
     const { writeId } = question;
     const { atMs, signal } = deadline;
-    const request = { ...question, headers: { ...headersOf(headers?.()), ...writeId?.headers, ...question.headers } };
+    const request = {
+      ...question,
+      headers: { ...headersOf(headers?.()), ...writeId?.nextHeaders(), ...question.headers },
+    };
     // A session encodes the request in a later turn, where nobody could catch an error.
     const problem = checkCall(request);
     if (problem !== undefined) throw malformed(problem);
@@ -285,6 +325,16 @@ function readAnswer<T>({ read }: Question<T>, origin: string, reply: Reply): T {
     const message = `${origin} sent an invalid answer: ${cause.message}`;
     throw new ClientError("bad-answer", message, { retryable: false, status: reply.status, cause });
   }
+}
+
+function outcomeOf(error: unknown): Outcome {
+  if (!(error instanceof ClientError) || error.code === "aborted") return "abandoned";
+  return error.retryable && error.code !== "not-held" ? "failed" : "answered";
+}
+
+function waitedTooLong(): ClientError {
+  const message = "the service did not answer earlier calls in time, so this one was not sent. Make fewer calls";
+  return new ClientError("overloaded", message, { retryable: true });
 }
 
 function tooManyCalls(): ClientError {

@@ -39,21 +39,23 @@ interface KnownCommit {
 export class WriteId {
   readonly #id: string;
   readonly #known: KnownCommit;
-  /** A seqno that was committed before the first attempt. It is 0 until the client has asked. */
-  #after: number;
+  /**
+   * A seqno that was committed before the first attempt. It is 0 until then, because a write can
+   * wait in the client for longer than nodes remember ids.
+   */
+  #after = 0;
   readonly #needsAnswer: boolean;
   #isInDoubt = false;
 
   constructor(id: string, known: KnownCommit, needsAnswer: boolean) {
     this.#id = id;
     this.#known = known;
-    this.#after = known.hasAsked ? known.seqno : 0;
     this.#needsAnswer = needsAnswer;
   }
 
   /** Whether the client must ask a node for its last commit before it sends this write. */
   get needsCommit(): boolean {
-    return this.#after === 0;
+    return !this.#known.hasAsked;
   }
 
   /** Whether an attempt may have been executed, or may still be. */
@@ -65,7 +67,8 @@ export class WriteId {
    * The key makes the service remember the answer. A repeated attempt always has one, because it
    * leaves its id even if it changes nothing.
    */
-  get headers(): Headers {
+  nextHeaders(): Headers {
+    if (this.#known.hasAsked) this.#after ||= this.#known.seqno;
     const headers: Record<string, string> = { [this.#needsAnswer ? CALL_ID : WRITE_ID]: this.#id };
     if (this.#needsAnswer || this.#isInDoubt) headers["idempotency-key"] = this.#id;
     headers[this.#isInDoubt ? WRITE_AFTER : WRITE_SINCE] = `${this.#after}`;
@@ -76,7 +79,6 @@ export class WriteId {
   handleLastCommit(txId: string | undefined): void {
     this.#known.hasAsked = true;
     this.#known.seqno = Math.max(this.#known.seqno, seqnoOf(txId));
-    this.#after = this.#known.seqno;
   }
 
   handleDoubt(): void {

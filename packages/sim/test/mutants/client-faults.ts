@@ -38,8 +38,8 @@ export const CLIENT_FAULTS: readonly Fault[] = [
   ]),
   fault("call without id", "call sends only an idempotency key", [
     WRITE_IDS,
-    "  get headers(): Headers {\n",
-    '  get headers(): Headers {\n    if (this.#needsAnswer) return { "idempotency-key": this.#id };\n',
+    "  nextHeaders(): Headers {\n",
+    '  nextHeaders(): Headers {\n    if (this.#needsAnswer) return { "idempotency-key": this.#id };\n',
   ]),
   fault("call after large answers", "a call runs again when other answers have pushed out its own", [
     WRITES,
@@ -86,7 +86,7 @@ export const CLIENT_FAULTS: readonly Fault[] = [
   fault(
     "first write taken for new",
     "a client's first write has no seqno, and a node that has forgotten ids takes it for a new one",
-    [WRITE_IDS, "return this.#after === 0;", "return false;"],
+    [WRITE_IDS, "return !this.#known.hasAsked;", "return false;"],
     [
       "node/src/core/state/write-ids.ts",
       "return this.knowsAllAfter(after) &&",
