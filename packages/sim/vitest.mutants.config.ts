@@ -6,6 +6,7 @@ import { CRASH_FAULTS } from "./test/mutants/crash-faults.js";
 import { FAULTS } from "./test/mutants/faults.js";
 import { LIFE_FAULTS } from "./test/mutants/life-faults.js";
 import { NODE_FAULTS } from "./test/mutants/node-faults.js";
+import { OVERLOAD_FAULTS } from "./test/mutants/overload-faults.js";
 import { type Fault, plant } from "./test/mutants/plant.js";
 import { PROOF_FAULTS } from "./test/mutants/proof-faults.js";
 
@@ -24,6 +25,7 @@ const GROUPS = [
   },
   { faults: FAULTS, tests: CORE_TESTS },
   { faults: CRASH_FAULTS, tests: CRASH_TESTS },
+  { faults: OVERLOAD_FAULTS, tests: ["test/overload.test.ts"] },
   { faults: NODE_FAULTS, tests: CLUSTER_TESTS },
   { faults: CLIENT_FAULTS, tests: CLIENT_TESTS },
   { faults: PROOF_FAULTS, tests: PROOF_TESTS },

@@ -3,6 +3,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import type { App, CoreConfig, Voting } from "@sealane/node/core";
 import type { NetworkFaults } from "@sealane/transport";
 import type { NodeObserver } from "./node-observer.js";
+import type { WorkCosts } from "./processor.js";
 import type { Program } from "./simulated-node.js";
 
 export interface ClusterOptions {
@@ -50,6 +51,8 @@ export interface ClusterOptions {
    * a new one. Faults end only as many processes as a majority can spare.
    */
   readonly attested?: boolean;
+  /** What work costs a node in virtual time. Default: nothing. */
+  readonly costs?: WorkCosts;
   readonly observer?: NodeObserver;
   /** The network without faults. Default: every frame takes 1 ms. */
   readonly network?: Partial<NetworkFaults>;

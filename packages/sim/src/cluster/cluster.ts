@@ -561,6 +561,7 @@ export class Cluster {
       trace: this.trace,
       random: this.#disks,
       observer: this.#options.observer,
+      costs: this.#options.costs,
       networkAt: (apiAddress) => this.#networkAt(apiAddress),
       ...(this.#options.wholePast === true && { nodeAt: (apiAddress: string) => this.#nodeAt(apiAddress) }),
       timesOfOthers: (self) =>

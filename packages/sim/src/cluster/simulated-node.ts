@@ -18,6 +18,7 @@ import type { SeededRandom } from "../random.js";
 import type { Chunk } from "./chunk-files.js";
 import { NodeClock } from "./node-clock.js";
 import type { NodeObserver } from "./node-observer.js";
+import { Processor, type WorkCosts } from "./processor.js";
 import { type ReadBack, readBack } from "./read-back.js";
 import type { RunTrace } from "./run-trace.js";
 import { SimulatedDisk } from "./simulated-disk.js";
@@ -69,6 +70,8 @@ export interface SimulatedWorld {
   /** Used only by the disk. */
   readonly random: SeededRandom;
   readonly observer?: NodeObserver | undefined;
+  /** Without them, work takes no time. */
+  readonly costs?: WorkCosts | undefined;
   /**
    * Asks the node with this API address for the service's nodes. Undefined if it does not answer.
    */
@@ -111,6 +114,9 @@ export class SimulatedNode {
   #nextSession = 0;
   /** Something has arrived, so the node needs a turn at once. */
   #turnIsDue = false;
+  readonly #processor: Processor | undefined;
+  /** While the node works on a turn: when that is over, in simulation time. */
+  #turnEndsMs: number | undefined;
   /** When the core needs a tick, on the node's own clock. */
   #untilMs = 0;
   /** The time of day minus the time of the timers' clock, as last reported to the core. */
@@ -139,6 +145,7 @@ export class SimulatedNode {
     this.#config = config;
     this.#certificate = config.certificate;
     this.#world = world;
+    this.#processor = world.costs && new Processor(world.costs);
     this.disk = old?.disk ?? new SimulatedDisk(world.random);
     this.snapshots = old?.snapshots ?? new SimulatedSnapshots();
     this.#past = old === undefined ? new SimulatedPast(this.disk.ledger) : old.#past;
@@ -196,6 +203,7 @@ export class SimulatedNode {
   /** When the node needs its next turn, in simulation time; `Infinity` while it is down. */
   get wakeMs(): number {
     if (this.#core === undefined || this.#isPaused) return Number.POSITIVE_INFINITY;
+    if (this.#turnEndsMs !== undefined) return this.#turnEndsMs;
     if (this.#turnIsDue) return 0;
     const fetchedMs = this.#fetching?.dueMs ?? Number.POSITIVE_INFINITY;
     return Math.min(this.clock.timeOf(this.#untilMs), this.disk.dueMs, this.#compareMs, fetchedMs);
@@ -243,7 +251,8 @@ export class SimulatedNode {
         this.#turnIsDue = true;
         const { nowMs: atMs } = this.#world.network;
         this.#world.observer?.handleArrival?.(this, from, payload);
-        const verdict = this.#core?.handleFrame(from, type, payload, this.#readClock(atMs), stranger) ?? "unproven";
+        const localMs = this.#readClock(atMs, payload.length);
+        const verdict = this.#core?.handleFrame(from, type, payload, localMs, stranger) ?? "unproven";
         this.#world.trace.handleArrival(atMs, from, this.id, verdict);
         return verdict;
       },
@@ -325,6 +334,7 @@ export class SimulatedNode {
     this.#world.network.crash(this.id);
     this.#core = undefined;
     this.#transport = undefined;
+    this.#turnEndsMs = undefined;
     this.#fetching = undefined;
     this.#answers.clear();
     for (const client of this.#sessions.values()) client.handleEnd();
@@ -391,11 +401,8 @@ export class SimulatedNode {
       if (this.#answers.delete(id)) this.#handle({ type: "gone", id }, this.#world.network.nowMs);
     });
     this.#answers.set(id, answered);
-    this.#core.handle(
-      { type: "request", request: { body: new Uint8Array(0), ...request, id } },
-      this.#readClock(nowMs),
-    );
-    this.#turnIsDue = true;
+    const { body = new Uint8Array(0) } = request;
+    this.#handle({ type: "request", request: { ...request, body, id } }, nowMs, body.length);
   }
 
   /** The room on the node's disk has changed. */
@@ -419,7 +426,7 @@ export class SimulatedNode {
 
   /** A message from the client of a session. */
   handleSessionMessage(session: number, message: Uint8Array, nowMs: number): void {
-    this.#handle({ type: "session-message", session, message }, nowMs);
+    this.#handle({ type: "session-message", session, message }, nowMs, message.length);
   }
 
   /** The connection of a session is broken. */
@@ -428,29 +435,41 @@ export class SimulatedNode {
     this.#handle({ type: "session-closed", session }, nowMs);
   }
 
-  #handle(input: Input, nowMs: number): void {
-    this.#core?.handle(input, this.#readClock(nowMs));
+  #handle(input: Input, nowMs: number, bytes = 0): void {
+    this.#core?.handle(input, this.#readClock(nowMs, bytes));
     this.#turnIsDue = true;
   }
 
   /** Runs the host's loop until there is nothing left to do at this time. */
   run(nowMs: number): void {
     for (let turns = 0; turns < TURNS_MAX && this.wakeMs <= nowMs; turns++) {
+      const endsMs = this.#turnEndsMs ?? this.#turn(nowMs);
+      this.#turnEndsMs = endsMs > nowMs ? endsMs : undefined;
+      if (endsMs > nowMs) return;
       const localMs = this.#readClock(nowMs);
-      this.#turnIsDue = false;
-      if (this.#compareMs <= nowMs) this.#compareClocks(nowMs, localMs);
-      this.#takeFetched(nowMs);
-      if (this.#untilMs <= localMs) this.#core?.handle({ type: "tick" }, localMs);
-      this.#core?.handle({ type: "flush" }, localMs);
       this.#carryOut(nowMs, localMs);
       this.#workDisk(nowMs, localMs);
     }
   }
 
+  /** @returns when the work of this turn is over, so that its outputs can be carried out. */
+  #turn(nowMs: number): number {
+    let localMs = this.#readClock(nowMs);
+    this.#turnIsDue = false;
+    if (this.#compareMs <= nowMs) this.#compareClocks(nowMs, localMs);
+    this.#takeFetched(nowMs);
+    if (this.#untilMs <= localMs) this.#core?.handle({ type: "tick" }, localMs);
+    for (; this.#core?.hasWork(localMs); localMs = this.#readClock(nowMs)) this.#core.handle({ type: "work" }, localMs);
+    this.#core?.handle({ type: "flush" }, localMs);
+    return this.#processor?.timeOfNext(nowMs, this.replication) ?? nowMs;
+  }
+
   /**
    * Returns the time for the core's timers. If the time of day has jumped, it first tells the core.
+   * @param bytes - Of the input that arrives. The core gets it when the work before it is done.
    */
-  #readClock(nowMs: number): number {
+  #readClock(arrivedMs: number, bytes = 0): number {
+    const nowMs = this.#processor?.timeOfNext(arrivedMs, this.replication, bytes) ?? arrivedMs;
     const localMs = this.clock.read(nowMs);
     const wallMs = this.clock.timeOfDay(nowMs);
     if (Math.abs(wallMs - localMs - this.#aheadMs) >= CLOCK_STEP_MS) {

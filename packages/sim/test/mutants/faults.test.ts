@@ -8,12 +8,18 @@ import { CRASH_FAULTS } from "./crash-faults.js";
 import { FAULTS } from "./faults.js";
 import { LIFE_FAULTS } from "./life-faults.js";
 import { NODE_FAULTS } from "./node-faults.js";
+import { OVERLOAD_FAULTS } from "./overload-faults.js";
 import { plant } from "./plant.js";
 import { PROOF_FAULTS } from "./proof-faults.js";
 
-test.each([...FAULTS, ...CRASH_FAULTS, ...NODE_FAULTS, ...CLIENT_FAULTS, ...PROOF_FAULTS, ...LIFE_FAULTS])(
-  "the quotes of $name match the sources",
-  (fault) => {
-    expect(() => plant(fault)).not.toThrow();
-  },
-);
+test.each([
+  ...FAULTS,
+  ...CRASH_FAULTS,
+  ...NODE_FAULTS,
+  ...CLIENT_FAULTS,
+  ...PROOF_FAULTS,
+  ...LIFE_FAULTS,
+  ...OVERLOAD_FAULTS,
+])("the quotes of $name match the sources", (fault) => {
+  expect(() => plant(fault)).not.toThrow();
+});
