@@ -571,6 +571,9 @@ importers:
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../packages/crypto
+      '@sealane/kv':
+        specifier: workspace:*
+        version: link:../packages/kv
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../packages/ledger

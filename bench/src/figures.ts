@@ -61,12 +61,14 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const etcd = await Promise.all(["etcd-node20", "etcd-node24"].map(read<TableFigures & Conditions>));
   const channel = await read<Report>("channel");
   const proofs = await read<Report>("proofs");
+  const overload = await read<Report>("overload");
   const past = await read<Report>("past");
   const files = await read<Report>("files");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [conditionsOf(etcd), ...comparisonTable(etcd)]],
     ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
+    ["overload", [overload.conditions, ...verdictTable(verdictsOf(overload))]],
     ["proofs", [proofs.conditions, ...verdictTable(verdictsOf(proofs))]],
     ["files", [files.conditions, ...verdictTable(verdictsOf(files))]],
     ["past", [past.conditions, ...verdictTable(verdictsOf(past))]],

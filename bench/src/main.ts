@@ -8,6 +8,7 @@ import { benchLedger } from "./ledger/index.js";
 import { buildEtcdGenerator } from "./load/etcd-generator.js";
 import { formatSection, type Section } from "./measure/report.js";
 import { type MillionOptions, runMillion } from "./million/index.js";
+import { benchOverload, OVERLOAD_LINES, type OverloadOptions } from "./overload/index.js";
 import { benchPast } from "./past/index.js";
 import { benchProofs } from "./proofs/index.js";
 import { etcdVersion } from "./servers/etcd.js";
@@ -56,6 +57,16 @@ bench("files", "auditors' files beside those of an earlier release, and a state 
 bench("past", "a new node that fetches 2 GB of older entries, and proofs from an archive").action((options: Options) =>
   print(benchPast(options.quick), options),
 );
+bench("overload", "ten times what a service can do, for a minute; fails unless it stays steady")
+  .option("--only <text...>", "measure only the lines whose name contains one of these texts")
+  .action(async (options: Options & OverloadOptions) => {
+    refuseUnknownLines(options.only, OVERLOAD_LINES);
+    const conditions = conditionsNow(options.quick);
+    const section = await benchOverload(options);
+    say(`${conditions}\n\n${formatSection(section)}`);
+    if (options.json !== undefined) await writeFigures(options.json, { conditions, sections: [section] });
+    if (section.remarks.length > 0) process.exitCode = 1;
+  });
 
 program
   .command("steady")
@@ -114,9 +125,10 @@ async function print(sections: AsyncIterable<Section>, { quick, json }: Options)
 
 /** Measures the table. Progress goes to stderr. */
 async function compare(options: TableOptions) {
-  const names = GROUPS.flatMap(({ lines }) => lines.map(({ name }) => name));
-  const unknown = options.only?.find((text) => !names.some((name) => name.includes(text)));
-  if (unknown !== undefined) program.error(`--only "${unknown}" matches none of these lines:\n${names.join("\n")}`);
+  refuseUnknownLines(
+    options.only,
+    GROUPS.flatMap(({ lines }) => lines),
+  );
   const etcd = options.etcd ?? "etcd";
   const version = await etcdVersion(etcd);
   const conditions = conditionsNow(options.quick, version);
@@ -133,6 +145,12 @@ async function compare(options: TableOptions) {
     process.stderr.write(`${progressLine(row)}\n`);
   });
   return { conditions, node: process.versions.node, rows };
+}
+
+function refuseUnknownLines(only: readonly string[] | undefined, lines: readonly { readonly name: string }[]): void {
+  const names = lines.map(({ name }) => name);
+  const unknown = only?.find((text) => !names.some((name) => name.includes(text)));
+  if (unknown !== undefined) program.error(`--only "${unknown}" matches none of these lines:\n${names.join("\n")}`);
 }
 
 function say(text: string): void {

@@ -78,6 +78,7 @@ export function formatSpread({ median, min, max }: Spread): string {
 
 /** Formats a number with about three significant digits. */
 export function digits(value: number): string {
+  if (value === 0) return "0";
   if (value >= 100) return Math.round(value).toLocaleString("en");
   if (value >= 10) return value.toFixed(1);
   return value >= 1 ? value.toFixed(2) : value.toPrecision(2);

@@ -4,6 +4,7 @@ import { Session } from "node:inspector/promises";
 import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
 import { type Pauses, watchPauses } from "../measure/pauses.js";
 import { serve } from "../measure/worker.js";
+import { slowApp } from "../overload/slow-app.js";
 import { type Cost, costsOf } from "./costs.js";
 
 let node: RunningNode | undefined;
@@ -11,21 +12,21 @@ let endPauses: (() => Pauses) | undefined;
 const inspector = new Session();
 
 const functions = {
-  async start(options: Pick<NodeOptions, "dataDir" | "service">, formats?: number) {
+  async start(options: Pick<NodeOptions, "dataDir" | "service">, formats?: number, isSlow = false) {
     if (typeof formats === "number") {
       // No option does this, because only a benchmark wants a new service with earlier formats.
       const { RELEASE } = await import(new URL("host/shared/release.js", import.meta.resolve("@sealane/node")).href);
       Object.assign(RELEASE, { formats });
     }
-    node = await startNode(options);
+    node = await startNode(isSlow ? { ...options, app: slowApp } : options);
     const { nodeId, apiUrl, serviceCertificate = "" } = node;
     return { nodeId, apiUrl, serviceCertificate };
   },
   /** Resolves when the node takes part in its service. */
   ready: () => node?.ready,
   progress() {
-    const { role = "none", view = 0, lastSeqno = 0, snapshots } = node?.state() ?? {};
-    return { role, view, lastSeqno, lastSnapshot: snapshots?.last ?? 0 };
+    const { role = "none", view = 0, lastSeqno = 0, committed, snapshots } = node?.state() ?? {};
+    return { role, view, lastSeqno, committed: committed ?? "", lastSnapshot: snapshots?.last ?? 0 };
   },
   watchPauses(): void {
     endPauses = watchPauses();

@@ -33,16 +33,18 @@ export interface SealaneOptions {
   readonly curve?: Curve | undefined;
   /** The newest formats that the nodes say they know. Default: all. */
   readonly formats?: number | undefined;
+  /** Whether the nodes run `slowApp`. Default: they keep records. */
+  readonly isSlow?: boolean;
 }
 
 export async function startSealane(dir: string, options: SealaneOptions = {}): Promise<SealaneServers> {
-  const { count = NODES, curve, formats } = options;
+  const { count = NODES, curve, formats, isSlow = false } = options;
   const nodes: Node[] = [];
   const start = async (index: number, service: NodeOptions["service"]) => {
     const worker = new Worker<NodeFunctions>(new URL("node-process.js", import.meta.url));
     const node: Node = { dataDir: join(dir, `node${index}`), worker, url: "" };
     nodes[index] = node;
-    const started = await worker.call("start", { dataDir: node.dataDir, service }, formats);
+    const started = await worker.call("start", { dataDir: node.dataDir, service }, formats, isSlow);
     node.url = started.apiUrl;
     return { node, ...started };
   };
