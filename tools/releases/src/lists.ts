@@ -111,7 +111,7 @@ async function commandLine(checkout: Checkout): Promise<Command> {
     return this;
   };
   try {
-    await run([], { env: {} });
+    await run([], { env: {}, flush: async () => true });
   } finally {
     prototype.parseAsync = parseAsync;
   }
