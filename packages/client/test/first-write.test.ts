@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { connect } from "../src/index.js";
 import { committed, refusal, Script } from "./scripted.js";
+import { answering, fakeNode, serviceCertificate } from "./session-server.js";
 
 function clientOf(script: Script) {
   const sent = [];
@@ -45,4 +46,12 @@ test.each([
 ])("a write ends with %s after the answers %j", async (code, steps) => {
   const script = new Script(...steps);
   await expect(script.clock.run(clientOf(script).client.put("a", 1))).rejects.toMatchObject({ code });
+});
+
+test("a first write takes its seqno from the opening of the session, and asks nothing", async () => {
+  const node = await fakeNode({ session: answering(({ headers }) => headers) });
+  const client = connect({ urls: [node.url], serviceCertificate });
+  onTestFinished(() => client.close());
+  expect(await client.call("POST /a")).toMatchObject({ "write-since": "2" });
+  expect(node.requests).toEqual(["POST /a"]);
 });

@@ -86,6 +86,17 @@ describe("the port for web pages", () => {
     };
     expect([await open(OWN), await open(FOREIGN)]).toEqual([101, 403]);
   });
+
+  it("names its last commit when a session opens, and shows that header to pages", async () => {
+    const { address, certificate: ca } = world();
+    const socket = new WebSocket(`wss://${address}${SESSION_PATH}`, SESSION_PROTOCOL, { ca, origin: OWN });
+    onTestFinished(() => socket.terminate());
+    socket.on("error", () => {});
+    const [opening] = await once(socket, "upgrade");
+    const { headers } = await ask("GET", "/tx/1.1", { origin: OWN });
+    for (const each of [opening.headers, headers]) expect(each["sealane-last-commit"]).toMatch(/^\d+\.[1-9]\d*$/);
+    expect(headers["access-control-expose-headers"]).toContain("sealane-last-commit");
+  });
 });
 
 it("a renewed certificate needs no restart, and an invalid one changes nothing", async () => {
