@@ -8,12 +8,19 @@ export interface WriteResult {
 }
 
 /** The answer to a read whose handler returns this value. */
-export type ReadAnswer<Value> = Value extends object ? Flat<Serialized<Value>> : Serialized<Value>;
+export type ReadAnswer<Value> = Answer<Value, unknown>;
 
 /** The answer to a write whose handler returns this value. */
-export type WriteAnswer<Value> = Value extends object | string | number | boolean | bigint
-  ? Flat<WithCommit<Serialized<Value>>>
-  : WriteResult;
+export type WriteAnswer<Value> = Answer<Value, WithoutFields<Exclude<Value, object>>>;
+
+/** @typeParam More - A write's answer if the value is not an object. It is `unknown` for a read. */
+type Answer<Value, More> = Value extends object
+  ? Flat<unknown extends More ? Serialized<Value> : WithCommit<Serialized<Value>>>
+  : unknown extends More
+    ? Serialized<Value>
+    : More;
+
+type WithoutFields<Value> = Value extends string | number | boolean | bigint ? Flat<WithCommit<Value>> : WriteResult;
 
 type WithCommit<Json> = Json extends readonly unknown[] | string | number | boolean | bigint
   ? { readonly result: Json } & WriteResult
