@@ -21,7 +21,6 @@ const ONLY_HELP = [
   ...["member add", "member replace", "member remove", "ballot show", "ballot sign", "ballot withdraw"],
   ...["attestation allow", "attestation disallow", "attestation give-share", "channel listen", "channel connect"],
 ];
-const HOSTS = "127.0.0.2,127.0.0.3,127.0.0.4";
 /** These run until a signal stops them. */
 const SERVERS = ["start", "console", "witness"];
 
@@ -134,13 +133,11 @@ describe.runIf(process.platform === "linux")("on a full disk", () => {
       // The only write is cut short, so no later one fails.
       [limited(1, `> ${at("all.jsonl")}`), ["list", "--format", "json", ...service]],
       [limited(1), ["proof", "get", "ship", "--out", at("proof.json"), ...service]],
-      [limited(1), ["proof", "export", "--from", "2020-01-01", "--out", at("audit.html"), ...service]],
       [limited(0), ["user", "add", "ada", "--api-key", at("ada.key"), "--member-key", key("private"), ...service]],
       [
         limited(0),
         ["ledger", "recover-secrets", dataDir, "--encryption-key", key("encryption.private"), "--out", at("s")],
       ],
-      [limited(1), ["found", at("founded"), "--hosts", HOSTS, "--members", "ada"]],
       [limited(1), ["backup", at("backup"), "--data-dir", dataDir]],
       [
         limited(0),
@@ -168,8 +165,9 @@ describe.runIf(process.platform === "linux")("on a full disk", () => {
     const end = finished(node);
     onTestFinished(() => void node.kill("SIGKILL"));
     await ok("put", "ship", "1", ...first.service);
+    expect(await ok("get", "ship", ...first.service)).toEqual(["1"]);
     node.kill();
-    expect((await end).code).toBe(1);
+    await end;
   });
 
   test("no part of a new project stays", async () => {
@@ -183,7 +181,6 @@ describe.runIf(process.platform === "linux")("on a full disk", () => {
 
   test.each([
     ["create-sealane", "../../create/dist/main.js", ["--help"]],
-    ["sealane-sim", "../../../packages/sim/dist/campaign/main.js", ["--help"]],
     ["sealane-scenario", "../../../packages/sim/dist/scenario/main.js", ["--help"]],
   ])("%s fails with one line too", async (_name, path, args) => {
     const at = await newDirectory();

@@ -45,6 +45,7 @@ test.each<[Input, Options, string, string]>([
   ["\ufeff1\n\ufeff2\n", {}, "1 2", "k-1 k-2"],
   ["\n\n", {}, "", ""],
   ["[1,2]\n[3]\n", {}, "[1,2] [3]", "k-1 k-2"],
+  ["txId,value,key\n2.3,1,'+4", { keyColumn: "key", valueColumn: "value" }, "1", "+4"],
   ["[1,2]\n", { format: "json" }, "[1,2]", "k-1"],
   ["key,value,txId\n'a,b,c", { headerRow: 1, valueColumn: "key" }, `"'a"`, "k-1"],
   ["[1,2]\n[3]\n", { format: "array" }, "1 2 3", "k-1 k-2 k-3"],

@@ -15,6 +15,8 @@ const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?$/;
 /** Where cells are not separated by commas, 1.234 may be more than a thousand. */
 const MAY_BE_THOUSANDS = /^-?[1-9]\d{0,2}\.\d{3}$/;
 const NAMES_SHOWN_MAX = 3;
+/** Somebody may have moved the columns in a spreadsheet. */
+const LIST_COLUMNS = LIST_HEADER.split(",").sort().join();
 const LIST_FOR_PEOPLE = /^KEY {2,}TXID {2,}VALUE *[\r\n]/;
 const NOT_LISTED = "For the list of a map, or any other table with this header, add --header-row";
 
@@ -98,7 +100,7 @@ export class TableReader implements Reader {
       this.#note(`dropped the spaces around the names on line ${line}. Other cells keep their spaces`);
     }
     const checked = this.#checked(names, `the header on line ${line}`);
-    this.#isList = this.#options.headerRow === undefined && checked.join() === LIST_HEADER;
+    this.#isList = this.#options.headerRow === undefined && checked.toSorted().join() === LIST_COLUMNS;
     // Nothing tells a header from a first row of plain words, so the user must see the choice.
     if (this.#isList) {
       const advice = "To restore its records, add --key-column key --value-column value";
