@@ -103,6 +103,7 @@ tests:
       - { series: 'sealane_disk_state{job="sealane", instance="a", state="ok"}', values: 0x20 }
       - { series: 'sealane_disk_state{job="sealane", instance="a", state="low"}', values: 1x20 }
       - { series: 'sealane_clock_ahead_seconds{job="sealane", instance="a"}', values: -60x20 }
+      - { series: 'sealane_ledger_time_ahead_seconds{job="sealane", instance="a"}', values: 86400x20 }
       - {
           series: 'sealane_certificate_end_timestamp_seconds{job="sealane", instance="a", certificate="web"}',
           values: 86400x20,
@@ -128,6 +129,7 @@ tests:
           - { labels: '{alertname="SealaneDiskFilling"}', value: 1 }
           - { labels: '{alertname="SealaneNoRoom"}', value: 1 }
           - { labels: '{alertname="SealaneClockWrong"}', value: 1 }
+          - { labels: '{alertname="SealaneLedgerTimeWrong"}', value: 1 }
           - { labels: '{alertname="SealaneCertificateEnds"}', value: 1 }
           - { labels: '{alertname="SealaneQueueFilling"}', value: 1 }
           - { labels: '{alertname="SealaneSlowDisk"}', value: 1 }

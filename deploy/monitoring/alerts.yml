@@ -108,6 +108,15 @@ groups:
           action: >-
             Set the clock, and keep it right with NTP. The node notices at once. Until then it does not lead
             if another one can, and no scheduled work runs by its time.
+      - alert: SealaneLedgerTimeWrong
+        expr: abs(sealane_ledger_time_ahead_seconds) > 10
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: The ledger's time on node {{ $labels.instance }} is {{ $value }} s ahead of the clocks.
+          action: >-
+            Set every clock, and start the nodes that are down. A negative number then ends by itself. For a
+            positive one, follow "When the ledger's time is wrong" in the manual of operations.
       - alert: SealaneCertificateEnds
         expr: sealane_certificate_end_timestamp_seconds - time() < 7 * 86400
         labels: { severity: warning }

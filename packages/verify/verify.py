@@ -413,7 +413,7 @@ def read_cose(data):
     need(proofs and set(proofs) <= {-1, -2} and all(proofs.values()), "a receipt has no proof")
     need(header[1] == {64: -7, 96: -35}[len(signature)], "a receipt names another algorithm")
     receipt = Record(signer=header[4].decode(), rootTxId=tx_id(header["ccf.v1"]["txid"]), txId=None,
-                     leaf=None, older=[], protected=protected, signature=signature)
+                     leaf=None, older=[], protected=protected, signature=signature, signedAt=1000 * header[15][6])
     roots = set()
     for proof in map(parse_cbor, proofs.get(-1, [])):
         write_set, evidence, claims = proof[1]
@@ -736,6 +736,7 @@ class Pages:
             self.standing, size = receipt.standing, page.root.txId.seqno
         else:
             receipt = read_cose(from_base64(page.root.receipt))
+            page.signedAt = receipt.signedAt
             need(receipt.older and page.root.txId is None, "the root has no consistency receipt")
             check_cose(receipt, page.service)
             self.standing = self.trust and self.trust.standing([receipt.signer], receipt.root, receipt.rootTxId)
@@ -789,6 +790,7 @@ class Pages:
         page = self.page
         return Record(
             map=page.map, service=page.service, standing=self.standing, issuedAt=page.issuedAt,
+            signedAt=getattr(page, "signedAt", page.issuedAt),
             recoveries=self.recoveries, lacks_no_change=bool(page.statement or is_linked),
             is_self_contained=bool(page.statement or (is_linked and has_one_view and not self.recoveries)),
             **own,
@@ -1218,6 +1220,13 @@ def limits_of(facts, asked):
         limits.append(f"The recovery {each.txId.text} may have lost changes from {start} to {end}.")
     if not getattr(facts, "is_over", True):
         limits.append("The period was not over when the file was made.")
+    if hasattr(facts, "issuedAt"):
+        now = (datetime.now(timezone.utc) - EPOCH) // timedelta(milliseconds=1)
+        is_ahead = facts.issuedAt > facts.signedAt + 60_000
+        if is_ahead or facts.issuedAt > now + 300_000:
+            clock = f"the service's clock said {iso(facts.signedAt)}" if is_ahead else f"your clock says {iso(now)}"
+            limits.append(f"The ledger's time was {iso(facts.issuedAt)}, but {clock}. "
+                          "A change can be missing from its true period.")
     if getattr(facts, "needs_log", False) and "log" not in asked:
         limits.append("The file shows no event, and nothing signs the name of its log. Give --log.")
     return limits
@@ -1335,9 +1344,9 @@ def read_service_keys(data):
 
 
 def date(given, into_day_ms=0):
-    """Reads a time with its zone, or a day in UTC."""
-    if re.fullmatch(r"\d{4}-\d\d-\d\d", given):
-        return date(given + "T00:00Z") + into_day_ms
+    """Reads a time with its zone, or a day, which is in UTC unless a zone follows."""
+    if re.fullmatch(r"\d{4}-\d\d-\d\d([+-]\d\d:\d\d)?", given):
+        return date(f"{given[:10]}T00:00{given[10:] or 'Z'}") + into_day_ms
     return (datetime.fromisoformat(given.replace("Z", "+00:00")) - EPOCH) // timedelta(milliseconds=1)
 
 

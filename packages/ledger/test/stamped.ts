@@ -150,7 +150,8 @@ export class StampedLedger {
   get prover(): Prover {
     this.sign();
     const committed = { view: view(this.view), seqno: this.ledger.lastSeqno };
-    return { suite, secrets, service: serviceSigner(this.signer), committed, now: this.now };
+    const service = { ...serviceSigner(this.signer), issuedAt: Math.floor(this.now / 1_000) };
+    return { suite, secrets, service, committed, now: this.now };
   }
 
   run<T>(making: Making<T>): T {
@@ -258,7 +259,12 @@ export async function signedByStranger(text: string): Promise<string> {
   const stranger = createService();
   const { receipt } = JSON.parse(text).root;
   const { header, proofs } = decodeConsistency(fromBase64(receipt));
-  const cose = signCose(suite, serviceSigner(stranger), header.txId, (await statementOf(receipt, trust)).root);
+  const cose = signCose(
+    suite,
+    { ...serviceSigner(stranger), issuedAt: header.issuedAt },
+    header.txId,
+    (await statementOf(receipt, trust)).root,
+  );
   const change = (page) => {
     page.root.receipt = base64(encodeConsistencyReceipt(cose, proofs[0]));
     page.service = base64(stranger.keyPair.publicKey.spki);

@@ -83,17 +83,18 @@ it("a service can be recovered while the clock is a year ahead", async () => {
   expect(await answers(await WatchedNode.start({ dataDir, service: { type: "recover" } }))).toBe(true);
 });
 
-it("a node signs with the new time of day after somebody has set the clock", async () => {
+it("a single node neither stamps nor signs a time to which somebody has just set the clock", async () => {
   const { node } = await found();
   setTimeOfDay(YEAR_MS);
-  const beganMs = Date.now();
   const { body } = await call(node, "PUT", "/records/ship", { value: "Vega" });
   const receipt = await callBytes(node, `/tx/${(body as { txId: string }).txId}/receipt?form=cose`);
   const options = { crypto: suiteCrypto(suite), serviceCertificate: node.serviceCertificate ?? "" };
-  const verified = await verifyReceipt(receipt.body, options);
-  const signedMs = (verified.signature?.issuedAt ?? 0) * 1_000;
-  // The signature holds whole seconds, and the core's clock may be a second late.
-  expect(signedMs).toBeGreaterThan(beganMs - 2_000);
+  const { signature } = await verifyReceipt(receipt.body, options);
+  const yearsAhead = (ms: number): number => Math.abs(Math.round((ms - timeOrigin) / YEAR_MS));
+  const history = await call(node, "GET", "/records/ship/history?times=true");
+  const [, time = ""] = /"time":"(.*?)"/.exec(JSON.stringify(history.body)) ?? [];
+  expect([(signature?.issuedAt ?? 0) * 1_000, Date.parse(time)].map(yearsAhead)).toEqual([0, 0]);
+  expect((await call(node, "GET", "/node/time")).body).toEqual({ aheadMs: expect.closeTo(-YEAR_MS, -5) });
 });
 
 it("a node that starts a year ahead of the others notices it, and runs nothing that is scheduled", async () => {

@@ -127,7 +127,12 @@ interface Forging {
 
 async function signedRoot(receipt: string, signer: ServiceIdentity): Promise<string> {
   const { header, proofs } = decodeConsistency(fromBase64(receipt));
-  const cose = signCose(suite, serviceSigner(signer), header.txId, (await statementOf(receipt, trust)).root);
+  const cose = signCose(
+    suite,
+    { ...serviceSigner(signer), issuedAt: header.issuedAt },
+    header.txId,
+    (await statementOf(receipt, trust)).root,
+  );
   return base64(encodeConsistencyReceipt(cose, proofs[0]));
 }
 

@@ -45,6 +45,8 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
    * @param timeMs - The time of the last transaction so far.
    */
   readonly onRows?: ((rows: readonly AuditRow[], timeMs: number | undefined) => void | Promise<void>) | undefined;
+  /** Your time in ms since 1970, as from `Date.now()`. A file from the future is `limited`. */
+  readonly now?: number | undefined;
   /** Default: Web Crypto. */
   readonly crypto?: ReceiptCrypto | undefined;
 }

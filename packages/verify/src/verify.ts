@@ -127,7 +127,7 @@ async function judge(found: Found, salt: Uint8Array | undefined, checks: Checks)
     ...(checkpoint !== undefined && witnessed === undefined ? [WITNESSES_UNCHECKED] : []),
   ];
   const isLogAsked = checks.asked?.log !== undefined;
-  const { isWhole, ...description } = describeFinding(finding, { witnessed, isLogAsked, limits });
+  const { isWhole, ...description } = describeFinding(finding, { witnessed, isLogAsked, now: checks.now, limits });
   const valid: Valid = { result: isWhole ? "proven" : "limited", ...description, ...finding, witnessed };
   const verdict = await compareRecord(valid, salt, checks);
   if (verdict.error !== undefined) return verdict;

@@ -38,6 +38,11 @@ test.each(examples)("$name is $level", async ({ file, level }) => {
   expect(await verify(file, { serviceCertificate, witnesses })).toMatchObject({ result: "proven", level });
 });
 
+test.each(examples)("$name is limited for a reader whose time is earlier than the ledger's", async ({ file }) => {
+  const verdict = await verify(file, { serviceCertificate, now: Date.UTC(2020, 0, 1) });
+  expect(verdict).toMatchObject({ result: "limited", title: expect.stringContaining("the ledger's time is ahead") });
+});
+
 /** Saves the files, and checks each with these arguments. */
 function inPython(cases: readonly (readonly [file: string | Buffer, ...flags: string[]])[], ownPolicy = policy) {
   const folder = mkdtempSync(join(tmpdir(), "sealane-examples-"));

@@ -1,11 +1,14 @@
 /** `sealane status`: whether the service can commit writes, and one node's view of it. */
 import type { Client } from "@sealane/client";
 import {
+  type LedgerTime,
+  ledgerTimeText,
   missingText,
   type NetworkNode,
   type NetworkState,
   type NodeState,
   type PastState,
+  parseLedgerTime,
   parseUpgradeState,
   standingOf,
   type UpgradeState,
@@ -26,22 +29,27 @@ export function addStatus(program: Command, io: Io): void {
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
       "nodes that ask to join.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
-  }).option("--json", 'print {"node": …, "network": …, "upgrade": …, "past": …, "fingerprint": …} as one JSON line');
+  }).option(
+    "--json",
+    'print {"node": …, "network": …, "upgrade": …, "past": …, "time": …, "fingerprint": …} as one JSON line',
+  );
   addServiceOptions(command).action(async (options: ServiceOptions) => {
     const { networkWithJoiners } = await import("../joining-nodes.js");
-    const { node, network, upgrade, past, pem } = await withService(options, async (client, service) => {
+    const { node, network, upgrade, past, time, pem } = await withService(options, async (client, service) => {
       const { pem } = service;
       const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
       const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
-      return { node, network, upgrade, past: await askPast(client, service, node), pem };
+      return { node, network, upgrade, past: await askPast(client, service, node), time: await timeOf(client), pem };
     });
     const { endingCertificate, isCurrentService, NEW_SERVICE_KEY, serviceIdOf } = await import(
       "@sealane/console/wording"
     );
     const warning = isCurrentService(pem, network) ? endingCertificate(pem, Date.now()) : NEW_SERVICE_KEY;
     if (warning !== undefined) io.warnLine(`sealane: ${warning}.`);
+    const wrongTime = ledgerTimeText(time?.aheadMs ?? 0);
+    if (wrongTime !== undefined) io.warnLine(`sealane: ${wrongTime.replace("The", "the")}.`);
     const fingerprint = serviceIdOf(network.serviceCertificate);
-    if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade, past, fingerprint }));
+    if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade, past, time, fingerprint }));
     else for (const line of statusLines(node, network, upgrade, past, fingerprint)) await io.printLine(line);
   });
 }
@@ -51,6 +59,17 @@ async function upgradeOf(client: Client): Promise<UpgradeState | undefined> {
   const { ClientError } = await import("@sealane/client");
   try {
     return parseUpgradeState(await client.call("GET /node/upgrade", { timeoutMs: UPGRADE_TIMEOUT_MS }));
+  } catch (error) {
+    if (error instanceof ClientError) return undefined;
+    throw error;
+  }
+}
+
+/** @returns undefined when the node does not answer, or runs a release before 0.4.0. */
+async function timeOf(client: Client): Promise<LedgerTime | undefined> {
+  const { ClientError } = await import("@sealane/client");
+  try {
+    return parseLedgerTime(await client.call("GET /node/time", { timeoutMs: UPGRADE_TIMEOUT_MS }));
   } catch (error) {
     if (error instanceof ClientError) return undefined;
     throw error;

@@ -43,7 +43,7 @@ export async function checkFile<K extends Kind>(
   const trust = { crypto: suiteCrypto(nativeSuite), serviceCertificate: given?.pem };
   let refused: Invalid | undefined;
   async function check(history: KeyHistory): Promise<Checked<K>> {
-    const options = { ...demands, ...history, ...trust };
+    const options = { now: Date.now(), ...demands, ...history, ...trust };
     const verdict = await verify(file.content(), options);
     if (verdict.error === undefined) return { verdict, options, fingerprint };
     refused = verdict;

@@ -33,7 +33,7 @@ export interface Content<Facts> {
 export interface Maker<Facts> {
   /** Calls `write` once, while its source is open. */
   make(write: (content: Content<Facts>) => Promise<void>, signal: AbortSignal): Promise<void>;
-  describe(facts: Facts): Description;
+  describe(facts: Facts, checked: { readonly now: number }): Description;
   json(facts: Facts): object;
 }
 
@@ -49,7 +49,7 @@ export async function writeAuditFile<Facts extends { readonly recoveries?: reado
   const witnessing = await openWitnessing(witnesses);
   const plain = firstTarget({ out, force }, witnessing);
   const facts = await save(io, plain, maker);
-  let description = maker.describe(facts);
+  let description = maker.describe(facts, { now: Date.now() });
   if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, plain, { out, force }, witnessing));
   else if (callers) {
     // Only the whole file shows whether its callers lower its level.

@@ -31,7 +31,7 @@ export async function proofFromLedger(
     explainLedger,
   );
   warnOfEnd(io, end, question.at instanceof Date && question.at > end.time);
-  return { proof, description: describeProof(facts) };
+  return { proof, description: describeProof(facts, { now: Date.now() }) };
 }
 
 export async function* pagesFromLedger(

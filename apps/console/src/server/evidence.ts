@@ -67,7 +67,7 @@ export async function auditFile(link: Link, question: Question): Promise<views.E
       if (facts.map !== map || !equalBytes(facts.prefix, utf8(prefix ?? "")))
         throw new ConsoleError("wrong-answer", OTHER_QUESTION);
       const fileName = `audit-${until.toISOString().slice(0, 10)}.html`;
-      return { ...describeExport(facts), fileName, content: content + auditFileEnd() };
+      return { ...describeExport(facts, { now: Date.now() }), fileName, content: content + auditFileEnd() };
     }
   } catch (error) {
     explainRefusal(error);

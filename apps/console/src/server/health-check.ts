@@ -1,7 +1,7 @@
 /** Asks all nodes how they are. It writes nothing. */
 import type { Client } from "@sealane/client";
 import { fieldsOf, parseTxId } from "@sealane/wire";
-import { type NodeState, parsePastState, parseUpgradeState } from "@sealane/wire/api";
+import { ledgerTimeText, type NodeState, parseLedgerTime, parsePastState, parseUpgradeState } from "@sealane/wire/api";
 import type * as views from "../views.js";
 import { endingCertificate, isCurrentService, NEW_SERVICE_KEY } from "../wording.js";
 import { bestOf, healthOf } from "./health.js";
@@ -42,7 +42,7 @@ export class HealthCheck {
     const states = [first, ...others] as const;
     const best = bestOf(states);
     const client = answers.find(({ state }) => state === best)?.client ?? link.client;
-    const [committed, upgrade, network, past] = await Promise.all([
+    const [committed, upgrade, network, past, time] = await Promise.all([
       lastCommitted(client, SOON),
       client
         .call("GET /node/upgrade", SOON)
@@ -52,6 +52,10 @@ export class HealthCheck {
       client
         .call("GET /node/past", SOON)
         .then(parsePastState)
+        .catch(() => undefined),
+      client
+        .call("GET /node/time", SOON)
+        .then(parseLedgerTime)
         .catch(() => undefined),
     ]);
     link.learn(best.nodes);
@@ -65,7 +69,8 @@ export class HealthCheck {
     this.#nodes = health.nodes;
     const isCurrent = network === undefined || isCurrentService(link.pem, network);
     const warning = isCurrent ? endingCertificate(link.pem, Date.now()) : NEW_SERVICE_KEY;
-    return warning === undefined ? health : { ...health, warnings: [...health.warnings, asSentence(warning)] };
+    const more = [warning, ledgerTimeText(time?.aheadMs ?? 0)].filter((text) => text !== undefined);
+    return { ...health, warnings: [...health.warnings, ...more.map(asSentence)] };
   }
 
   #stalledMs({ lastSeqno, committed }: NodeState): number {

@@ -29,13 +29,18 @@ export interface StatementFindings {
 type Placed = Recorded & { readonly file: string; readonly offset: number };
 
 /**
+ * `onTime` gets the time of each stamp.
  * @param verified - What `verifyLedger` has found with these secrets.
  * @returns The findings. A false link or statement is a result, with the code `bad-evidence`.
  * @throws The errors of `source` if a file cannot be read.
  */
 export async function verifyStatements(
   source: LedgerSource,
-  { suite, secrets }: { readonly suite: CryptoSuite; readonly secrets: LedgerSecrets },
+  {
+    suite,
+    secrets,
+    onTime,
+  }: { readonly suite: CryptoSuite; readonly secrets: LedgerSecrets; onTime?(ms: number): void },
   { firstSeqno: first, entries }: Pick<LedgerVerified, "firstSeqno" | "entries">,
 ): Promise<LedgerRefused | ({ readonly ok: true } & StatementFindings)> {
   let place = { seqno: first as number, file: "", offset: 0 };
@@ -59,6 +64,7 @@ export async function verifyStatements(
     let links = new KeyLinks(first);
     await read((entry, stamped) => {
       links.add(entry, stamped);
+      if (stamped !== undefined) onTime?.(stamped.time);
       const claim = stamped && claimIn(entry, stamped);
       if (claim?.type === "key" && claim.at !== undefined && !isInLedger(claim.at))
         throw new LedgerError("bad-evidence", "its statement names a transaction that the ledger does not have");

@@ -29,7 +29,7 @@ export type Input =
   /**
    * How far the machine's clock is ahead of the median of all nodes' clocks. Undefined while nobody
    * knows. Without this input, the core takes the clock for right. So a host that compares clocks
-   * hands in undefined before the first `flush`. Without `majority`, the median counts as confirmed.
+   * hands in undefined before the first `flush`. Without `majority`, the median is confirmed.
    */
   | { readonly type: "clock-compared"; readonly aheadMs: number | undefined; readonly majority?: MajorityTime }
   /** The process of another node seems to have ended (`onPeerDown` of the transport). */

@@ -18,6 +18,9 @@ import { stoppable } from "../stoppable.js";
 import { openLedgerFiles } from "../store/ledger-files.js";
 import { QuoteAudit, type QuoteFindings } from "./quotes.js";
 
+/** The clock of this machine may be this far behind those of the nodes. */
+const CLOCK_BEHIND_MS_MAX = 300_000;
+
 export interface CheckLedgerOptions {
   /** A backup, the directory of a node, or a directory of chunks. */
   readonly ledger: string;
@@ -48,6 +51,11 @@ export type CheckedLedger =
       readonly quotes?: QuoteFindings;
       /** Only the secrets show the statements. */
       readonly statements?: StatementFindings;
+      /**
+       * How far the last stamp is ahead of this machine's clock, if that is more than five minutes.
+       * Only the secrets show the stamps.
+       */
+      readonly timeAheadMs?: number;
       /** The entries from `from` to before `firstSeqno` are in none of the node's archives. */
       readonly missing?: { readonly from: number; readonly isGap: boolean; readonly folders: readonly string[] };
     });
@@ -75,7 +83,12 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
     ? verifyLedger(source, checks)
     : verifyLedgerContains(source, checks, receipts));
   if (!result.ok) return result;
-  const audit = secrets && (await verifyStatements(source, { suite: nativeSuite, secrets }, result));
+  let lastTimeMs = 0;
+  const onTime = (ms: number): void => {
+    lastTimeMs = ms;
+  };
+  const audit = secrets && (await verifyStatements(source, { suite: nativeSuite, secrets, onTime }, result));
+  const timeAheadMs = lastTimeMs - Date.now();
   if (audit?.ok === false) return audit;
   const statements = audit && { checked: audit.checked, unchecked: audit.unchecked };
   const quotes = checks.watcher.findings;
@@ -90,5 +103,6 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
     ...(quotes && { quotes }),
     ...(statements && { statements }),
     ...(missing && { missing }),
+    ...(timeAheadMs > CLOCK_BEHIND_MS_MAX && { timeAheadMs }),
   };
 }

@@ -11,6 +11,7 @@ import { type Description, holds, iso, limit, type Part } from "./words.js";
 export interface Circumstances {
   readonly witnessed: WitnessedCheckpoint | undefined;
   readonly isLogAsked: boolean;
+  readonly now?: number | undefined;
   /** What else was not checked. */
   readonly limits: readonly Part[];
 }
@@ -18,11 +19,11 @@ export interface Circumstances {
 /** `isWhole` decides whether a verdict is `proven` or `limited`. The last part names the level. */
 export function describeFinding(
   finding: Finding,
-  { witnessed, isLogAsked, limits }: Circumstances,
+  { witnessed, isLogAsked, now, limits }: Circumstances,
 ): Description & { readonly level: Level } {
   const isWitnessed = witnessed?.quorumTime !== undefined;
   const level = levelOf(finding, isWitnessed);
-  const own = describeAlone(finding, level, { isWitnessed, isLogAsked });
+  const own = describeAlone(finding, level, { isWitnessed, isLogAsked, now });
   const parts = [...own.parts.filter(({ text }) => text !== levelPart(level).text), ...limits];
   if (witnessed !== undefined) {
     parts.push(holds(`The log ${visibleText(witnessed.checkpoint.origin)} has the entries that this file shows.`));

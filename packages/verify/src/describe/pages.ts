@@ -24,7 +24,12 @@ export interface Checked {
   readonly isWitnessed?: boolean;
   /** The reader has asked for the audit log that the file names. */
   readonly isLogAsked?: boolean;
+  /** The reader's time, in ms since 1970. */
+  readonly now?: number | undefined;
 }
+
+/** The clock of a reader may be this far behind (docs/spec/proofs.md §9). */
+const READER_BEHIND_MS_MAX = 300_000;
 
 export const FORMER_KEY = limit("A former key of the service signed this. Anyone who has that key can make it today.");
 const UNSIGNED = limit("This file was made from a ledger. A node has signed its root, and nobody has signed the rest.");
@@ -100,7 +105,7 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
   if (!isOver) parts.push(limit(`The period had not ended at ${iso(facts.issuedAt)}. More changes can follow.`));
   if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
   let state = isOver ? "is complete" : "is complete so far";
-  if (hasOlder || !isSound(facts, checked)) state = "may not be complete";
+  if (hasOlder || !isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
   else if (facts.recoveries?.length) state = "may lack changes that a recovery has lost";
   else if (mayHideRecovery(facts)) state = "may lack changes, if a recovery has lost some";
   else if (levelOfPages(facts, checked.isWitnessed === true) === "unconfirmed") state = "may not be complete";
@@ -129,7 +134,7 @@ export function describeState(facts: StateFacts, checked: Checked = {}): Descrip
     parts.push(limit(`An earlier release wrote the values of ${counted(older, "further key")}. They cannot be shown.`));
   let state = "is complete";
   if (older > 0) state = "is not complete";
-  else if (!isSound(facts, checked)) state = "may not be complete";
+  else if (!isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
   else if (facts.recoveries?.length) state = "may lack changes that a recovery has lost";
   const title = `The state at ${iso(at)} ${state}: ${counted(keys, "key")}${prefix.length > 0 ? ` with the prefix ${named(prefix)}` : ""}`;
   return ended(facts, checked, { title, isWhole: true, fields, parts });
@@ -151,9 +156,10 @@ function ended(facts: PagedFacts, checked: Checked, { title, isWhole, fields, pa
   // Such a file has left no statement in any ledger.
   const isByLedger = level === "recorded" && !facts.isSelfContained;
   const ending = isByLedger ? "recorded in the ledger that you gave" : ENDINGS[level];
+  const ahead = timeAhead(facts, checked);
   return {
-    title: `${title} (${ending}${reasons.size > 0 && level !== "unconfirmed" ? ", but your check of it got no answer" : ""})`,
-    isWhole: isWhole && level !== "unconfirmed" && recoveries.length === 0 && reasons.size === 0,
+    title: `${title}${ahead ? ", but the ledger's time is ahead" : ""} (${ending}${reasons.size > 0 && level !== "unconfirmed" ? ", but your check of it got no answer" : ""})`,
+    isWhole: isWhole && level !== "unconfirmed" && recoveries.length === 0 && reasons.size === 0 && !ahead,
     level,
     fields: [...fields, field(issued, iso(issuedAt))],
     parts: [
@@ -162,12 +168,24 @@ function ended(facts: PagedFacts, checked: Checked, { title, isWhole, fields, pa
         ? []
         : [sideWords(callers, facts, checked, "the roles and credentials that each caller had")]),
       ...recoveryParts(facts),
+      ...(ahead ? [ahead] : []),
       ...(isUnsigned ? [UNSIGNED] : []),
       ...[...reasons].map((reason) => limit(`It was not confirmed: ${visibleText(reason)}.`)),
       ...(standing === "former" && level !== "witnessed" ? [FORMER_KEY] : []),
       levelPart(level),
     ],
   };
+}
+
+/** While the ledger's time is ahead, each write gets that time, and so lands in a later period. */
+function timeAhead({ issuedAt, timeAheadMs }: PagedFacts, { now = issuedAt }: Checked): Part | undefined {
+  if (timeAheadMs === undefined && issuedAt <= now + READER_BEHIND_MS_MAX) return undefined;
+  const clock =
+    timeAheadMs === undefined
+      ? `your clock says ${iso(now)}`
+      : `the service's clock said ${iso(issuedAt - timeAheadMs)}`;
+  const effect = "A change can have a later time than its true one, and then it is missing from its true period.";
+  return limit(`The ledger's time was ${iso(issuedAt)}, but ${clock}. ${effect}`);
 }
 
 export function levelPart(level: Level): Part {

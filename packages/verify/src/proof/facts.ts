@@ -115,6 +115,11 @@ export interface Anchor {
   readonly receipt: string;
   /** When the proof was made, in ms since 1970. */
   readonly issuedAt: number;
+  /**
+   * How far `issuedAt`, which is the ledger's time, was ahead of the clock that signed the root.
+   * It is set only above a minute. **Changes may then have a later time than their true one.**
+   */
+  readonly timeAheadMs?: number;
   /** The newest committed transaction at that moment. */
   readonly last: TxId;
   /**

@@ -18,6 +18,9 @@ import { falseProof, malformed } from "./errors.js";
 import type { Anchor, Basis, ProvenChange, Reference } from "./facts.js";
 import { Leaves, type OnLeaf } from "./leaves.js";
 
+/** The clocks of healthy nodes differ by much less (docs/spec/proofs.md §9). */
+const TIME_AHEAD_MS_MAX = 60_000;
+
 /** For a proof of a former key, `consistency` is the consistency receipt of its `rootTxId`. */
 export interface ProofOptions extends Trust, KeyHistory {
   /** Answers the file's question again. It confirms or refutes what the root does not show. */
@@ -74,7 +77,9 @@ export class PageCheck {
     const keys = await knownKeys(root, this.#options);
     const standing = decideStanding([serviceId], rootTxId, keys)?.standing;
     if (standing === undefined) throw otherService();
-    const anchor = { standing, serviceId, root, rootTxId, receipt, issuedAt, last };
+    const timeAheadMs = issuedAt - 1_000 * signed.issuedAt;
+    const ahead = timeAheadMs > TIME_AHEAD_MS_MAX ? { timeAheadMs } : {};
+    const anchor = { standing, serviceId, root, rootTxId, receipt, issuedAt, last, ...ahead };
     if (standing === "current") return { anchor, word: "service" };
     return { anchor, word: keys.formerIds === undefined ? "none" : "former-key" };
   }

@@ -55,6 +55,7 @@ export async function decide(file: FileContent, trusted: Trusted): Promise<Decis
       serviceCertificate: certificate?.content ?? carried,
       witnesses: witnessesOf(policy?.content),
       kinds: KINDS,
+      now: Date.now(),
       isKnownViewer: () => true, // no script can vouch for itself, and the page says so
       onRows: (changes) => {
         for (const change of changes) rows.push(rowOf(change));

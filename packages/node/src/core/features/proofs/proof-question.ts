@@ -119,7 +119,7 @@ function* explainingSize(search: Search): Search {
 
 export function serviceSigner({ log, machine }: NodeParts, nowMs: number): ServiceSigner {
   const { keyPair, id: issuer } = log.committedService;
-  return { keyPair, issuer, subject: SIGNATURE_SUBJECT, issuedAt: Math.floor(machine.timeOfDay(nowMs) / 1_000) };
+  return { keyPair, issuer, subject: SIGNATURE_SUBJECT, issuedAt: Math.floor(machine.agreedTime(nowMs) / 1_000) };
 }
 
 function planKeyProof(asking: Asking, { map, key }: KeyHistory, query: Query, now: number): ProofPlan {
