@@ -59,6 +59,8 @@ type ProofKind = "proof" | "audit-file" | "state-file";
 
 /** A receipt has the time of the service in whole seconds. */
 const SECOND_MS = 1_000;
+/** This is the 10 s by which clocks may differ, and the second that a signed time leaves out. */
+const CLOCK_AHEAD_MS_MAX = 11_000;
 
 export interface AtOptions extends CallOptions {
   /**
@@ -150,7 +152,8 @@ export class Proofs {
 
   /**
    * Returns an end for `pages` that is over by the clock of the service, because only such a period
-   * can be complete. That is `until`, or now if it is missing or later. It may wait for a second.
+   * can be complete. That is `until`, or now if it is missing or later. It may wait for a second,
+   * or for an `until` that is at most 10 s away, because your clock may be a little ahead.
    * @example
    * const until = await proofs.endOfPeriod();
    */
@@ -158,8 +161,10 @@ export class Proofs {
     const untilMs = until === undefined ? Number.POSITIVE_INFINITY : until.getTime();
     if (Number.isNaN(untilMs)) throw malformed('"until" is an invalid Date');
     const { issuedAt } = await new Auditor(this.#client, this.#trust).check(options);
-    if (untilMs > issuedAt * SECOND_MS) await new Waits(systemClock).pause(SECOND_MS, options.signal);
-    return new Date(Math.min(untilMs, (issuedAt + 1) * SECOND_MS));
+    const aheadMs = untilMs - issuedAt * SECOND_MS;
+    const waitMs = aheadMs <= CLOCK_AHEAD_MS_MAX ? aheadMs : SECOND_MS;
+    if (waitMs > 0) await new Waits(systemClock).pause(Math.max(waitMs, SECOND_MS), options.signal);
+    return new Date(issuedAt * SECOND_MS + waitMs);
   }
 
   /**
@@ -241,7 +246,7 @@ export class Proofs {
     { asked, level, witnesses, isKnownViewer, ...options }: ConfirmOptions & Demands = {},
   ): Promise<Verdict<ProofKind>> {
     const kinds = ["proof", "audit-file", "state-file"] as const;
-    const demands = { kinds, asked, level, witnesses, isKnownViewer };
+    const demands = { kinds, asked, level, witnesses, isKnownViewer, now: Date.now() };
     const part = await anchoredPart(file).catch(unlessRefusal);
     if (part === undefined || anchorOf(part) === undefined) return verify(file, { ...this.#trust, ...demands });
     let verdict: Verdict<ProofKind> | undefined;

@@ -4,7 +4,7 @@ import { errorCode } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import { sentenceOf } from "../sentence.js";
-import { moment } from "../times.js";
+import { futureText, moment } from "../times.js";
 import { storedKey } from "../values.js";
 import { type ServiceOptions, withService } from "./service-options.js";
 
@@ -49,8 +49,7 @@ export function explainFuture(at: Date | string | undefined): (cause: unknown) =
   return (cause) => {
     const code = errorCode(cause instanceof CliError ? cause.cause : cause);
     if (!(at instanceof Date && at.getTime() > Date.now() && code === "malformed")) throw cause;
-    const advice = "A date means the end of that day in UTC. Leave out --at for the current value";
-    throw new CliError(`--at ${at.toISOString()} is in the future. ${advice}`, { cause });
+    throw new CliError(futureText(at), { cause });
   };
 }
 

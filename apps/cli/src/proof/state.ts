@@ -3,6 +3,7 @@ import { describeState } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import { withProofs } from "../commands/subject.js";
 import type { Io } from "../io.js";
+import { futureText } from "../times.js";
 import { type AuditFileFlags, writeAuditFile } from "./audit-file.js";
 import { callerPages } from "./callers.js";
 import { explainOldNode } from "./export.js";
@@ -23,10 +24,7 @@ export function exportState(io: Io, flags: StateFlags, more: RecordFlags): Promi
     make: (write, signal) =>
       withProofs(flags, async (proofs, _, { pem }) => {
         const until = await proofs.endOfPeriod({ until: asked, signal }).catch(explainOldNode);
-        if (asked !== undefined && until < asked) {
-          const advice = "A date means the end of that day in UTC. Leave out --at for the current values";
-          throw new CliError(`--at ${flags.at?.toISOString()} is in the future. ${advice}`);
-        }
+        if (flags.at !== undefined && until <= flags.at) throw new CliError(futureText(flags.at));
         const callers = more.callers ? callerPages(proofs, { until, record: true, signal }) : undefined;
         const pages = proofs.state({ at: new Date(until.getTime() - 1), prefix, endpoint, signal });
         await write({ pem, version: 2, callers, pages });

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import type { Fields } from "../../views.js";
 import { Field, filledIn } from "../parts.js";
+import { timeOf } from "./typed-time.js";
 
 const TIMES = ["at", "since", "until"];
 const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -42,7 +43,5 @@ export function TimeField({ label, name }: { readonly label: string; readonly na
 /** What a form says, with its times in UTC. */
 export function filtersIn(form: HTMLFormElement): Fields {
   const pairs = Object.entries(filledIn(form));
-  return Object.fromEntries(
-    pairs.map(([name, value]) => [name, TIMES.includes(name) ? new Date(value).toISOString() : value]),
-  );
+  return Object.fromEntries(pairs.map(([name, value]) => [name, TIMES.includes(name) ? timeOf(name, value) : value]));
 }
