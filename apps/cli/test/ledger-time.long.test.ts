@@ -78,7 +78,7 @@ test("a ledger whose time is ahead is reported, until a restore cuts the late en
   await ok("ledger", "recover-secrets", at("backup"), ...key, "--out", at("secrets.json"));
   const secrets = ["--secrets", at("secrets.json")];
   expect((await command(["ledger", "verify", at("backup"), ...secrets])).err).toMatch(AHEAD);
-  node = await start(["restore", at("backup"), ...secrets, "--to", lastTrue], at("restored"));
+  node = await start(["restore", at("backup"), ...secrets, ...node.trust, "--to", lastTrue], at("restored"));
   await ok("put", "c", "3", ...node.service);
   expect((await command(["status", ...node.service])).err).toBe("");
   await exporting("true.html");
