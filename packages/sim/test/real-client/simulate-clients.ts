@@ -44,6 +44,9 @@ const KINDS: readonly (readonly FaultKind[])[] = [
   [...NETWORK, ...PROCESSES, ...TIME_OF_DAY, "replace"],
 ];
 
+/** A lone node that often starts from a new snapshot forgets ids while writes are in doubt. */
+const FORGETFUL = { nodes: 1, kinds: ["restart", "kill"], intensity: 30, snapshotEvery: 10 } as const;
+
 export interface ClientsReport extends Report {
   /** How many calls ended with each error code, or with `ok`. */
   readonly ends: Readonly<Record<string, number>>;
@@ -59,6 +62,7 @@ export async function simulateClients(seed: number, durationMs: number = DURATIO
     kinds: random.pick(KINDS),
     intensity: random.pick([6, 12]),
     ...(random.chance(0.3) && { snapshotEvery: 60 }),
+    ...(seed % 8 === 0 && FORGETFUL),
     settingsOf: nodeSettings(new SeededRandom(random.u32())),
     subject: { app: application, users: USERS, judge: (committed, operations) => judge(committed, operations, ends) },
   });
