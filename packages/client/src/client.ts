@@ -183,18 +183,8 @@ export class ServiceClient implements ProvingClient {
       const { done } = await this.history(key, { ...this.#restOf(deadline), from: seqno, to: seqno }).next();
       return { txId, status, removed: !done };
     };
-    return (
-      await this.#writer.write(
-        write(
-          "DELETE",
-          path,
-          "",
-          json((value) => parseRemoveAnswer(withCommitStatus(value))),
-        ),
-        deadline,
-        lost,
-      )
-    ).removed;
+    const read = json((value) => parseRemoveAnswer(withCommitStatus(value)));
+    return (await this.#writer.write(write("DELETE", path, "", read), deadline, lost)).removed;
   }
 
   async *list({ prefix, after, order, ...options }: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {

@@ -10,7 +10,7 @@
  */
 
 import type { Transaction } from "@sealane/kv";
-import { formatTxId, type TxId } from "@sealane/wire";
+import { fieldsOf, formatTxId, type TxId } from "@sealane/wire";
 import type { Circumstances, RoutedRequest } from "../../app/accept.js";
 import type { GuardedRoute } from "../../app/app.js";
 import type { WriteEndpoint } from "../../app/endpoint.js";
@@ -130,7 +130,7 @@ export class Writes {
 
     const hasWritten = tx.hasChanges;
     const seen = hasWritten ? this.#append(tx, callerId, nowMs, claimsDigest) : this.#log.lastTxId;
-    const reply = replyWith(status, body, txId ?? seen);
+    const reply = replyWith(status, body, txId ?? seen, route.right.sender === "user" ? writeAnswer : serviceAnswer);
     if (request.query.commit === "async") listener.answer(reply(this.#statusOf(seen)));
     else if (!hasWritten) this.#answerAsRead(reply("committed"), NOT_CONFIRMED, listener.answer, nowMs);
     else {
@@ -229,11 +229,16 @@ export class Writes {
 
 type Reply = (status: "committed" | "pending") => Answer;
 
-function replyWith(httpStatus: number, body: unknown, txId: TxId): Reply {
+function replyWith(httpStatus: number, body: unknown, txId: TxId, answerOf = writeAnswer): Reply {
   return (status) => {
-    const answer = jsonAnswer(httpStatus, writeAnswer(body, status, formatTxId(txId)));
+    const answer = jsonAnswer(httpStatus, answerOf(body, status, formatTxId(txId)));
     return allowsBody(httpStatus) ? answer : { ...answer, headers: { [TX_ID_HEADER]: formatTxId(txId) } };
   };
+}
+
+/** A ballot's answer has the ballot's `status`. Clients refuse further fields in it. */
+function serviceAnswer(body: unknown, status: string, txId: string): object {
+  return { status, ...fieldsOf(body), txId };
 }
 
 function isRefusal(error: unknown, codes: ReadonlySet<string>): error is RequestError {
