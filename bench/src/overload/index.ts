@@ -83,27 +83,31 @@ async function measure(dir: string, work: Work, way: (typeof WAYS)[number], ms: 
     const primary = await servers.primary();
     const urls = servers.target.urls.filter((_, index) => (index === primary) === (way === "primary"));
     const target: Target = { ...servers.target, urls };
-    const probeMs = ms / 10;
-    await worker.call("steady", target, work, 64, probeMs); // warms the nodes up
-    let bestPerSecond = 0;
-    for (const inFlight of IN_FLIGHT) {
-      bestPerSecond = Math.max(bestPerSecond, await worker.call("steady", target, work, inFlight, probeMs));
-    }
+    const probe = async (): Promise<number[]> => {
+      const rates: number[] = [];
+      for (const inFlight of IN_FLIGHT) rates.push(await worker.call("steady", target, work, inFlight, ms / 15));
+      return rates;
+    };
+    await worker.call("steady", target, work, 64, ms / 10); // warms the nodes up
+    const before = await probe();
     await untilIdle(servers.pids);
     const firstView = (await standing(servers)).view;
-    const outcomes = await worker.call("flood", target, work, TOO_MUCH * bestPerSecond, ms);
+    const outcomes = await worker.call("flood", target, work, TOO_MUCH * Math.max(...before), ms);
     const endMs = performance.now();
     const { view } = await poll("level nodes", async () => {
       const found = await standing(servers);
       return found.isLevel ? found : undefined;
     });
+    const levelMs = performance.now() - endMs;
+    // A shared machine changes its speed within minutes.
+    const after = await probe();
     return {
-      bestPerSecond,
+      bestPerSecond: Math.max(...before.map((rate, index) => (rate + (after[index] ?? rate)) / 2)),
       perSecond: (1000 * (outcomes.ok ?? 0)) / ms,
       overloaded: (outcomes.overloaded ?? 0) + (outcomes["client full"] ?? 0),
       others: Object.entries(outcomes).filter(([code]) => !HARMLESS.has(code)),
       elections: view - firstView,
-      levelMs: performance.now() - endMs,
+      levelMs,
     };
   } finally {
     await Promise.all([worker.stop(), servers.stop()]);
