@@ -30,7 +30,11 @@ export async function makeProject(folder: string, sealane: string | undefined): 
       if (first !== undefined) made.push(first);
       const handle = await open(file, "wx");
       made.push(file);
-      await handle.writeFile(content).finally(() => handle.close());
+      try {
+        await handle.writeFile(content);
+      } finally {
+        await handle.close();
+      }
     }
   } catch (cause) {
     if (cause instanceof ProjectError) throw cause;
