@@ -2,6 +2,7 @@
 export { backupSourceOf, memoryPlace } from "./cluster/backups.js";
 export { Cluster, type Rotation } from "./cluster/cluster.js";
 export type { ClusterOptions, NodeSettings } from "./cluster/cluster-options.js";
+export { trueTimeOfDay } from "./cluster/node-clock.js";
 export type { NodeObserver, ObservedHost } from "./cluster/node-observer.js";
 export type {
   Answer,

@@ -21,6 +21,7 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "Committed writes stay": ["reads", "history"],
   "Reads are up to date": ["reads", "history"],
   "The past stays readable": ["history", "copies"],
+  "No write has a time in the future": ["times"],
   "A reader that resumes misses nothing": ["readers"],
   "Changes can be proven": ["proofs", "exports"],
   "Kept files stay valid": ["kept files", "witnesses"],

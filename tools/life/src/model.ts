@@ -11,6 +11,8 @@ export interface Change {
   readonly txId: string;
   /** In ms since 1970. Entries of releases before 0.3.0 have none. */
   readonly time: number | undefined;
+  /** The true time of day at which its user had the answer. */
+  readonly answeredMs?: number;
   readonly caller: string | undefined;
   /** By key, in their order. A removal has no value. */
   readonly values: ReadonlyMap<string, Account | undefined>;

@@ -7,7 +7,7 @@ import { FIRST_RELEASE } from "@sealane/release-data/programs";
 import { fieldsOf, parseTxId } from "@sealane/wire";
 import { migrationCaller, parseUpgradeState } from "@sealane/wire/api";
 import { migrationName } from "./app.js";
-import type { Service } from "./service.js";
+import { KEYS, type Service } from "./service.js";
 import type { NodeNumber, World } from "./world.js";
 
 /** The life around an operation. */
@@ -31,6 +31,10 @@ export interface Operation {
 
 export const UPGRADE = "upgrade";
 const NODES = 3;
+const YEAR_MS = 365 * 86_400_000;
+/** A wrong clock is ahead by one of these. */
+const AHEAD_MS = [60_000, YEAR_MS, 40 * YEAR_MS];
+const BURST_CALLS = 300;
 
 export const OPERATIONS: Readonly<Record<string, Operation>> = {
   restart: {
@@ -90,6 +94,8 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await addNode(service);
     },
   },
+  "wrong clock": { needs: "setClock", run: leadWithWrongClock },
+  burst: { needs: "burst", run: burst },
 };
 
 async function addUser(service: Service): Promise<void> {
@@ -170,6 +176,51 @@ async function getThePastBack({ service, copy }: Scene): Promise<void> {
   await world.stop(reader, "in order");
   await world.lendBackup(reader, false);
   await service.start([reader]);
+}
+
+/** One node starts with a clock that is ahead. It must lead, since the other one lacks a write. */
+async function leadWithWrongClock({ service }: Scene): Promise<void> {
+  const { world, random } = service;
+  const wrong = service.anyNode();
+  const behind = service.anyNode(wrong);
+  const rest = service.nodes.filter((node) => node !== wrong && node !== behind);
+  await world.stop(behind, "in order");
+  await service.write(wrong);
+  for (const node of [wrong, ...rest]) await world.stop(node, "killed");
+  world.setClock?.(wrong, random.pick(AHEAD_MS));
+  await service.start([wrong, behind]);
+  deepStrictEqual((await service.get(wrong, "/node/state")).primary, world.idOf(wrong), "the wrong clock leads");
+  await service.write(random.pick([wrong, behind]), "ledger");
+  await service.start(rest);
+  await service.write(service.anyNode(), "ledger");
+  world.setClock?.(wrong, 0);
+  await service.write(service.anyNode(), "ledger");
+}
+
+/** The model gets only the successful writes. So the checks find a refused one that has run. */
+async function burst({ service }: Scene): Promise<void> {
+  const { world, model, random } = service;
+  const puts = Array.from({ length: BURST_CALLS }, () => {
+    const [key, amount] = [random.pick(KEYS), service.newAmount()];
+    return {
+      key,
+      amount,
+      node: service.anyNode(),
+      path: `/accounts/${key}/${amount}`,
+      user: random.pick(service.users),
+    };
+  });
+  await service.write(); // The service has a primary that takes writes.
+  const answers = (world.burst?.(puts) ?? []).map(fieldsOf);
+  const outcomes = answers.map(({ txId, error }) => (txId === undefined ? fieldsOf(error).code : "success"));
+  deepStrictEqual(new Set(outcomes), new Set(["success", "overloaded"]));
+  const changes = puts.flatMap(({ key, amount, user }, at) => {
+    const { txId, now } = answers[at] ?? {};
+    if (txId === undefined) return [];
+    const values = new Map([[key, { amount, form: service.version }]]);
+    return { txId: String(txId), time: Math.floor(Number(now)), answeredMs: world.nowMs, caller: user.id, values };
+  });
+  for (const change of changes.sort((a, b) => parseTxId(a.txId).seqno - parseTxId(b.txId).seqno)) model.add(change);
 }
 
 /** The node that is left has missed some writes, or none. */

@@ -2,7 +2,7 @@
 import { Auditor, type ProvingClient } from "@sealane/client";
 import type { SeededRandom } from "@sealane/sim";
 import { type ReceiptCrypto, suiteCrypto } from "@sealane/verify";
-import { fieldsOf, formatTxId } from "@sealane/wire";
+import { fieldsOf, formatTxId, parseTxId } from "@sealane/wire";
 import { type Holding, parsePastState } from "@sealane/wire/api";
 import type { Model } from "./model.js";
 import type { NodeNumber, User, World } from "./world.js";
@@ -52,16 +52,25 @@ export class Service {
     }
   }
 
-  /** Some user writes or removes an account. */
-  async write(node: NodeNumber = this.anyNode()): Promise<void> {
+  /**
+   * Some user writes or removes an account.
+   * @param timeFrom - A handler sees its node's clock. If that is wrong, only the ledger has the time.
+   */
+  async write(node: NodeNumber = this.anyNode(), timeFrom: "handler" | "ledger" = "handler"): Promise<void> {
     const user = this.random.pick(this.users);
     const key = this.random.pick(KEYS);
     const removes = this.model.accounts.has(key) && this.random.chance(0.25);
     const value = removes ? undefined : { amount: this.newAmount(), form: this.version };
     const endpoint = value === undefined ? `DELETE /accounts/${key}` : `PUT /accounts/${key}/${value.amount}`;
     const { txId, now } = fieldsOf(await this.ask(node, (client) => client.call(endpoint), user));
-    const time = Math.floor(Number(now));
-    this.model.add({ txId: String(txId), time, caller: user.id, values: new Map([[key, value]]) });
+    const answeredMs = this.world.nowMs;
+    const time = timeFrom === "handler" ? Math.floor(Number(now)) : await this.#timeOf(node, String(txId));
+    this.model.add({ txId: String(txId), time, answeredMs, caller: user.id, values: new Map([[key, value]]) });
+  }
+
+  async #timeOf(node: NodeNumber, txId: string): Promise<number> {
+    const { transactions } = await this.get(node, `/changes?times=true&from=${parseTxId(txId).seqno}`);
+    return Date.parse(String(fieldsOf([transactions].flat()[0]).time));
   }
 
   /** Starts nodes again, and waits until they take part. */

@@ -23,7 +23,16 @@ export interface User {
   readonly apiKey: string;
 }
 
+/** A write that a user sends to a node. */
+export interface Put {
+  readonly node: NodeNumber;
+  readonly path: string;
+  readonly user: User;
+}
+
 export interface World {
+  /** The true time of day, in ms since 1970. */
+  readonly nowMs: number;
   /** The cryptography of the nodes. */
   readonly suite: CryptoSuite;
   /** The service's certificate of today, in PEM. */
@@ -64,6 +73,14 @@ export interface World {
   lendBackup(node: NodeNumber, isLent: boolean): Promise<void>;
   /** Only the simulator can fill a disk. */
   setDisk?(node: NodeNumber, state: "ok" | "low"): void;
+  /** Sets a node's time of day. With 0 it is right again. Only the simulator can do that. */
+  setClock?(node: NodeNumber, aheadMs: number): void;
+  /**
+   * Sends all writes at once, and repeats none. Only the simulator can make the nodes so slow that
+   * they are sure to refuse some.
+   * @returns the bodies of their answers, in the same order.
+   */
+  burst?(puts: readonly Put[]): unknown[];
   /** The node gets other ports at its next start. Only real processes have addresses. */
   move?(node: NodeNumber): void;
 

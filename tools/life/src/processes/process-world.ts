@@ -86,6 +86,10 @@ export class ProcessWorld implements World {
   }
 
   /** Today's release founds with one command. Earlier ones begin with one node and one member. */
+  get nowMs(): number {
+    return Date.now();
+  }
+
   async found(release: string): Promise<NodeNumber[]> {
     const dir = this.#dir;
     const nodes = (release === TODAY ? [0, 1, 2] : [0]).map((at) => this.#addMachine(join(dir, `fleet/node${at}`)));

@@ -9,12 +9,14 @@ import { keptFiles } from "./kept-files.js";
 import type { Check } from "./promise.js";
 import { proofs } from "./proofs.js";
 import { reads } from "./reads.js";
+import { times } from "./times.js";
 import { watches } from "./watches.js";
 import { witnesses } from "./witnesses.js";
 
 export const PROMISES: Readonly<Record<string, readonly ((service: Service) => Check)[]>> = {
   reads: [reads],
   history: [history],
+  times: [times],
   readers: [watches, followers],
   proofs: [proofs],
   exports: [periods],

@@ -10,11 +10,20 @@ import { type BackupPlace, backUp, backupContents } from "@sealane/ledger/backup
 import { WitnessError } from "@sealane/ledger/witness";
 import { THIS_RELEASE } from "@sealane/node/core";
 import { FIRST_RELEASE } from "@sealane/release-data/programs";
-import { backupSourceOf, Cluster, memoryPlace, type SimulatedNode } from "@sealane/sim/cluster";
+import { backupSourceOf, Cluster, memoryPlace, type SimulatedNode, trueTimeOfDay } from "@sealane/sim/cluster";
 import { fieldsOf, fromUtf8, hex, parseTxId } from "@sealane/wire";
 import { accountsApp, firstAccountsApp, ROLE } from "../app.js";
 import * as library from "../library.js";
-import { headersOf, type NodeNumber, Refusal, SNAPSHOT_EVERY, TODAY, type User, type World } from "../world.js";
+import {
+  headersOf,
+  type NodeNumber,
+  type Put,
+  Refusal,
+  SNAPSHOT_EVERY,
+  TODAY,
+  type User,
+  type World,
+} from "../world.js";
 import { MemoryLog } from "./memory-log.js";
 import { ask, simulatedClient } from "./simulated-client.js";
 
@@ -25,6 +34,8 @@ const PAUSE_MS = 50;
 const STEP_MS = 183 * 86_400_000;
 /** Nodes notice a new time with the next heartbeat, and use it once they have compared clocks. */
 const CLOCKS_COMPARED_MS = 150;
+/** What a write costs the primary during a burst. At all other times, work takes no time. */
+const SLOW_WRITE_MS = 60;
 
 export class SimulatedWorld implements World {
   readonly suite: CryptoSuite = simulatedSuite((length) => this.#cluster.random.bytes(length));
@@ -33,6 +44,8 @@ export class SimulatedWorld implements World {
   witnessed: MemoryLog;
   readonly #cluster: Cluster;
   readonly #nodes: SimulatedNode[] = [];
+  readonly #costs = { writeMs: 0, entryMs: 0, kibMs: 0 };
+  #skippedMs = 0;
 
   constructor(seed: number) {
     this.#cluster = new Cluster({
@@ -42,8 +55,13 @@ export class SimulatedWorld implements World {
       snapshotEvery: SNAPSHOT_EVERY,
       upgradeAfterMs: 1_000,
       replaceAfterMs: 2_000,
+      costs: this.#costs,
     });
     this.witnessed = new MemoryLog(this.suite);
+  }
+
+  get nowMs(): number {
+    return trueTimeOfDay(this.#cluster.nowMs) + this.#skippedMs;
   }
 
   async found(release: string): Promise<NodeNumber[]> {
@@ -65,6 +83,7 @@ export class SimulatedWorld implements World {
   }
 
   async age(): Promise<void> {
+    this.#skippedMs += STEP_MS;
     this.#cluster.skip(STEP_MS);
     this.#cluster.run(CLOCKS_COMPARED_MS);
   }
@@ -114,6 +133,24 @@ export class SimulatedWorld implements World {
 
   setDisk(node: NodeNumber, state: "ok" | "low"): void {
     this.#node(node).handleRoom(state, this.#cluster.nowMs);
+  }
+
+  setClock(node: NodeNumber, aheadMs: number): void {
+    this.#node(node).clock.wrongByMs = this.#skippedMs + aheadMs;
+  }
+
+  burst(puts: readonly Put[]): unknown[] {
+    const bodies = new Map<Put, unknown>();
+    this.#costs.writeMs = SLOW_WRITE_MS;
+    for (const put of puts) {
+      const request = { method: "PUT", path: put.path, headers: headersOf(put.user) };
+      this.#node(put.node).request(request, this.#cluster.nowMs, ({ body }) => {
+        bodies.set(put, JSON.parse(fromUtf8(body)));
+      });
+    }
+    this.#cluster.until(() => bodies.size === puts.length);
+    this.#costs.writeMs = 0;
+    return puts.map((put) => bodies.get(put));
   }
 
   async join(via: NodeNumber, as: "voter" | "spare"): Promise<NodeNumber> {
