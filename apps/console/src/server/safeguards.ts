@@ -51,8 +51,16 @@ export async function openSafeguards({ backup, checkpoints }: SafeguardOptions):
   return {
     backup: async (link) => (store ? backupOf(link, store).catch(failed(link)) : said("unknown", "Unknown", NO_BACKUP)),
     witnesses: async (link) =>
-      log && policy ? witnessesOf(link, log, policy).catch(failed(link)) : said("unknown", "Unknown", NO_LOG),
+      log && policy
+        ? withUncounted(await witnessesOf(link, log, policy).catch(failed(link)), policy)
+        : said("unknown", "Unknown", NO_LOG),
   };
+}
+
+function withUncounted(found: views.Safeguard, { unsupported }: WitnessPolicy): views.Safeguard {
+  if (unsupported === undefined) return found;
+  const uncounted = `These witnesses do not count, because their keys are not Ed25519: ${unsupported.join(", ")}.`;
+  return { ...found, detail: `${found.detail} ${uncounted}` };
 }
 
 async function backupOf(link: Link, store: FileStore): Promise<views.Safeguard> {
