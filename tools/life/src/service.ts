@@ -54,7 +54,7 @@ export class Service {
 
   /**
    * Some user writes or removes an account.
-   * @param timeFrom - A handler sees its node's clock. If that is wrong, only the ledger has the time.
+   * @param timeFrom - A handler sees its node's clock, which may be wrong.
    */
   async write(node: NodeNumber = this.anyNode(), timeFrom: "handler" | "ledger" = "handler"): Promise<void> {
     const user = this.random.pick(this.users);

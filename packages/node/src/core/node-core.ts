@@ -77,7 +77,7 @@ export class NodeCore {
       lastTime: () => lastTime(log.store.read("latest")),
       isAlone() {
         const voters = log.replica.activeNodes;
-        // A recovery has no voters until its first entry, whose time ends the period of lost writes.
+        // A recovery has no voters until its first entry, which must get the true time.
         return voters.length === 0 ? config.start.type === "recover" : voters.length === 1 && voters[0] === config.id;
       },
     });
