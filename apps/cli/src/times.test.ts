@@ -8,6 +8,11 @@ test("a date is the whole day in UTC", () => {
   expect(moment("2.17")).toBe("2.17");
 });
 
+test("now is the present", () => {
+  const beforeMs = Date.now();
+  expect(until("now").getTime()).toSatisfy((ms: number) => ms >= beforeMs && ms <= Date.now());
+});
+
 test("yesterday in Tokyo has a form, which the error about the day in UTC names", () => {
   expect(moment("2026-12-26+09:00")).toEqual(new Date("2026-12-26T14:59:59.999Z"));
   const textAt = (now: string) => futureText(moment("2026-12-26") as Date, Date.parse(now), 540);
@@ -28,6 +33,7 @@ test.each([
     ...["Sat Dec 26 20:25:40 UTC 2026", "Sat Dec 26 08:25:40 PM UTC 2026", "Sat Dec 26 15:25:40 2026 -0500"],
     ...["Sun Dec 27 2026 01:55:40 GMT+0530 (India Standard Time)", "2026-12-27T05:25:40+09:00[Asia/Tokyo]"],
     ...["2026/12/27 01:55:40 +530", "26 December 2026, 20:25:40 UTC"],
+    ...["2026-12-26 20:25:40 +0000 UTC", "2026-12-26 21:25:40 +0100 CET", "@1798316740"],
   ].map((text) => [text, "2026-12-26T20:25:40.000Z"]),
   ["Sun Dec  6 12:05:00 AM UTC 2026", "2026-12-06T00:05:00.000Z"],
 ])("%s is %s", (text, time) => {

@@ -21,6 +21,8 @@ const ZONE = String.raw`(?<utc>Z|UTC?|GMT)?(?:(?<sign>[+-])(?<hours>[01]\d|2[0-3
 const FORMS = [
   // RFC 3339, and what PostgreSQL and `git log --date=iso` print. RFC 9557 adds a name in brackets.
   String.raw`${YEAR}[-/](?<month>\d\d?)[-/]${DAY}(?:[T ]${CLOCK})? ?${ZONE}(?:\[[\w/+-]+\])?`,
+  // Go's `Time`.
+  String.raw`${YEAR}-(?<month>\d\d)-${DAY} ${CLOCK} (?=[+-]\d{4} )${ZONE} [a-z]{3,5}`,
   // The basic format of ISO 8601.
   String.raw`${YEAR}(?<month>\d\d)(?<day>\d\d)(?:T(?<hour>\d\d)(?<minute>\d\d)(?:${SECONDS})?${ZONE})?`,
   // Mail, HTTP and `date -R`.
@@ -74,6 +76,9 @@ export function futureText(at: Date, nowMs = Date.now(), zoneMinutes = -at.getTi
 /** @param intoDayMs - What a date without a time stands for. */
 function read(text: string, intoDayMs: number, expected: string): Date {
   const spaced = text.trim().replace(/\s+/g, " ");
+  if (spaced.toLowerCase() === "now") return new Date();
+  // GNU `date` reads seconds since 1970 in this form.
+  if (/^@\d{1,11}$/.test(spaced)) return new Date(Number(spaced.slice(1)) * 1_000);
   const parts = FORMS.map((form) => form.exec(spaced)?.groups).find((groups) => groups !== undefined);
   if (parts === undefined) throw new InvalidArgumentError(`Expected ${expected}.`);
   const { year, month = "", day, hour, minute, second, fraction = "", half, utc, sign, hours = 0, minutes = 0 } = parts;

@@ -52,6 +52,7 @@ test("a ledger whose time is ahead is reported, until a restore cuts the late en
   expect(await node.shown("/ready")).toMatch(AHEAD);
   expect(await node.shown("/metrics")).toMatch(/^sealane_ledger_time_ahead_seconds 315\d{5}/m);
   expect((await command(["status", ...node.service])).err).toMatch(AHEAD);
+  expect((await command(["get", "a", "--at", "now", ...node.service])).err).toMatch(AHEAD);
   const exporting = (name: string) =>
     command(["proof", "export", "--from", "2020-01-01", "--out", at(name), ...node.service]);
   const doubt = "may not be complete: 1 change, but the ledger's time is ahead";
@@ -78,10 +79,13 @@ test("a ledger whose time is ahead is reported, until a restore cuts the late en
   await ok("ledger", "recover-secrets", at("backup"), ...key, "--out", at("secrets.json"));
   const secrets = ["--secrets", at("secrets.json")];
   expect((await command(["ledger", "verify", at("backup"), ...secrets])).err).toMatch(AHEAD);
+  const stoppedMs = Date.now();
   node = await start(["restore", at("backup"), ...secrets, ...node.trust, "--to", lastTrue], at("restored"));
   await ok("put", "c", "3", ...node.service);
   expect((await command(["status", ...node.service])).err).toBe("");
   await exporting("true.html");
   const { out } = await command(["verify", at("true.html"), ...node.trust]);
+  // What was cut off was written before the restore, however old the last kept entry is.
+  expect(Date.parse(/ to (\S+Z) may be missing/.exec(out.join())?.[1] ?? "")).toBeGreaterThanOrEqual(stoppedMs);
   expect(out.join()).toMatch(/^The period may lack changes that a recovery has lost: 2 changes \(/);
 }, 240_000);

@@ -6,6 +6,7 @@ import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import { formText } from "../history/change-line.js";
 import type { Io } from "../io.js";
+import { askLedgerTime, warnOfLedgerTime } from "../ledger-time.js";
 import { momentText } from "../times.js";
 import { addCommand } from "./command.js";
 import { addUserOptions, withService } from "./service-options.js";
@@ -36,6 +37,8 @@ export function addGet(program: Command, io: Io): void {
     .option("--json", "print key, value and transaction id as one JSON line");
   addUserOptions(command).action(async (key: string | undefined, options: GetOptions) => {
     const subject = subjectOf(key, options);
+    // With a wrong time, the value of a moment is not what the user expects.
+    if (options.at instanceof Date) warnOfLedgerTime(io, (await withService(options, askLedgerTime))?.aheadMs);
     const record = await (options.at === undefined ? current(subject, options) : past(subject, options.at, options));
     await io.printLine(safeText(writeJson(options.json === true ? record : record.value)));
     const form = "at" in record ? formText(record) : undefined;

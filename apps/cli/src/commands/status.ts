@@ -1,20 +1,18 @@
 /** `sealane status`: whether the service can commit writes, and one node's view of it. */
 import type { Client } from "@sealane/client";
 import {
-  type LedgerTime,
-  ledgerTimeText,
   missingText,
   type NetworkNode,
   type NetworkState,
   type NodeState,
   type PastState,
-  parseLedgerTime,
   parseUpgradeState,
   standingOf,
   type UpgradeState,
 } from "@sealane/wire/api";
 import type { Command } from "commander";
 import type { Io } from "../io.js";
+import { askLedgerTime, warnOfLedgerTime } from "../ledger-time.js";
 import { askPast, holdingText, pastText } from "../past.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
@@ -39,15 +37,21 @@ export function addStatus(program: Command, io: Io): void {
       const { pem } = service;
       const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
       const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
-      return { node, network, upgrade, past: await askPast(client, service, node), time: await timeOf(client), pem };
+      return {
+        node,
+        network,
+        upgrade,
+        past: await askPast(client, service, node),
+        time: await askLedgerTime(client),
+        pem,
+      };
     });
     const { endingCertificate, isCurrentService, NEW_SERVICE_KEY, serviceIdOf } = await import(
       "@sealane/console/wording"
     );
     const warning = isCurrentService(pem, network) ? endingCertificate(pem, Date.now()) : NEW_SERVICE_KEY;
     if (warning !== undefined) io.warnLine(`sealane: ${warning}.`);
-    const wrongTime = ledgerTimeText(time?.aheadMs ?? 0);
-    if (wrongTime !== undefined) io.warnLine(`sealane: ${wrongTime.replace("The", "the")}.`);
+    warnOfLedgerTime(io, time?.aheadMs);
     const fingerprint = serviceIdOf(network.serviceCertificate);
     if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade, past, time, fingerprint }));
     else for (const line of statusLines(node, network, upgrade, past, fingerprint)) await io.printLine(line);
@@ -59,17 +63,6 @@ async function upgradeOf(client: Client): Promise<UpgradeState | undefined> {
   const { ClientError } = await import("@sealane/client");
   try {
     return parseUpgradeState(await client.call("GET /node/upgrade", { timeoutMs: UPGRADE_TIMEOUT_MS }));
-  } catch (error) {
-    if (error instanceof ClientError) return undefined;
-    throw error;
-  }
-}
-
-/** @returns undefined when the node does not answer, or runs a release before 0.4.0. */
-async function timeOf(client: Client): Promise<LedgerTime | undefined> {
-  const { ClientError } = await import("@sealane/client");
-  try {
-    return parseLedgerTime(await client.call("GET /node/time", { timeoutMs: UPGRADE_TIMEOUT_MS }));
   } catch (error) {
     if (error instanceof ClientError) return undefined;
     throw error;

@@ -3,10 +3,10 @@ import { serviceIdOf as idOfService } from "@sealane/console/wording";
 import type { LedgerRefused, LedgerVerified, StatementFindings } from "@sealane/ledger";
 import { checkLedger, type QuoteFindings } from "@sealane/operate";
 import { formatTxId, hex } from "@sealane/wire";
-import { ledgerTimeText } from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
 import { readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
+import { warnOfLedgerTime } from "../ledger-time.js";
 import { findingText, readKeptFile } from "./contains.js";
 import { readLedgerSecrets } from "./secrets.js";
 
@@ -35,8 +35,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   }
   const { findings: found, quotes, statements, missing, ...valid } = checked;
   const result = { ...valid, ok: true } as const; // The findings follow, and can still change `ok`.
-  const wrongTime = ledgerTimeText(checked.timeAheadMs ?? 0);
-  if (wrongTime !== undefined) io.warnLine(`sealane: ${wrongTime.replace("The", "the")}.`);
+  warnOfLedgerTime(io, checked.timeAheadMs);
   const findings = found.map((finding, index) => {
     const file = contains[index] ?? "";
     const message = findingText(file, finding, result, serviceIdOf(result));
