@@ -88,7 +88,7 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
     case "problem":
       return problemLine(event.what, event.why);
     case "clock":
-      return clockLine(event.aheadMs);
+      return clockLine(event.aheadMs, event.isTie);
     case "disk":
       return roomLine(event);
     case "web-certificate": {
@@ -155,10 +155,12 @@ function roomLine({ state, freeBytes, lacksDescriptors }: Extract<NodeEvent, { t
   }
 }
 
-function clockLine(aheadMs: number): LogLine {
+function clockLine(aheadMs: number, isTie = false): LogLine {
   const fields = { event: "clock", aheadMs };
   if (Math.abs(aheadMs) <= CLOCKS_DIFFER_MS_MAX) return info("The clock of this machine is right again.", fields);
-  const message = `${clockText(aheadMs)}. Set it, and keep it right with NTP. Until then another node should lead.`;
+  const message = isTie
+    ? "The clocks of the nodes differ, and too few agree to show which are right. Check the clock of each machine."
+    : `${clockText(aheadMs)}. Set it, and keep it right with NTP. Until then another node should lead.`;
   return { level: "warn", message, fields };
 }
 

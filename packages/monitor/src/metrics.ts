@@ -43,6 +43,7 @@ export class Metrics {
   readonly #messageBytes = this.#counter("message_bytes_total", "Bytes of these messages.", "direction");
   readonly #noSnapshots = this.#counter("snapshot_failures_total", "Snapshots that failed.", "problem");
   readonly #replaced = this.#counter("replaced_nodes_total", "Silent nodes whose place a spare has taken.");
+  readonly #shed = this.#counter("shed_requests_total", "Requests that were refused because they had to wait.");
   readonly #fetches = this.#counter("issuer_fetches_total", "Attempts to fetch an issuer's keys.", "issuer", "outcome");
   readonly #failingIssuers = new Gauge({
     ...this.#named("issuer_failing", "1 if this primary cannot fetch the keys of this issuer."),
@@ -70,6 +71,9 @@ export class Metrics {
         break;
       case "rejected":
         this.#refused.inc({ code: event.code });
+        break;
+      case "shed":
+        this.#shed.inc(event.count);
         break;
       case "role":
         this.#isPrimary = event.role === "primary";

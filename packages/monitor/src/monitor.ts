@@ -30,6 +30,7 @@ import {
   standingLine,
 } from "./log-lines.js";
 import { Metrics } from "./metrics.js";
+import { OverloadLines } from "./overload.js";
 import { PastLines } from "./past.js";
 import { type Answer, openPort } from "./port.js";
 import { isTraced, Requests } from "./requests.js";
@@ -99,6 +100,7 @@ class NodeMonitor implements Monitor {
   readonly #laggards = new Laggards(LOOKS_MIN);
   readonly #ledgerTime = new LedgerTimeWatch(LOOKS_MIN);
   readonly #past = new PastLines(PAST_LOOKS_MIN);
+  readonly #overload = new OverloadLines();
   readonly #failures = new Failures();
   readonly #issuers = new Issuers();
 
@@ -143,7 +145,8 @@ class NodeMonitor implements Monitor {
     if (this.#server !== undefined) this.#metrics.handleEvent(event);
     const answered = this.#requests.handleEvent(event);
     if (answered !== undefined && this.#server !== undefined) this.#metrics.countAnswer(answered);
-    if (event.type === "application-failed") this.#log(this.#failures.line(event));
+    if (event.type === "shed") this.#overload.handleShed(event.count);
+    else if (event.type === "application-failed") this.#log(this.#failures.line(event));
     else this.#log(event.type === "issuer" ? this.#issuers.line(event) : eventLine(event));
   };
 
@@ -167,6 +170,7 @@ class NodeMonitor implements Monitor {
   async #look(): Promise<void> {
     await this.#lookAtDisk();
     this.#lookAtCertificates();
+    this.#log(this.#overload.look(performance.now()));
     const state = this.#node?.state();
     if (state === undefined) return;
     if (state.phase !== this.#phase) this.#log(phaseLine(state));

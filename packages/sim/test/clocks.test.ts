@@ -48,6 +48,17 @@ it.each([
   expect(hoursAhead(cluster)).toBe(hours);
 });
 
+it("a primary keeps its role if only one other clock answers, and differs", () => {
+  const { cluster } = startCluster(1);
+  restartWith(cluster, [0, DAY_MS, "down"]);
+  putAtPrimary(cluster, "a");
+  const statuses = Array.from({ length: 20 }, (_, index) => {
+    cluster.run(250);
+    return put(cluster, cluster.primary as SimulatedNode, `${index}`);
+  });
+  expect(new Set(statuses)).toEqual(new Set([200]));
+});
+
 it("a single node stamps no leap that is taken back, and says that it holds the time", () => {
   const { cluster, nodes } = startCluster(1, 1);
   nodes[0].clock.wrongByMs = YEAR_MS;

@@ -137,8 +137,11 @@ export type Happening =
   | { readonly type: "appended"; readonly seqno: Seqno }
   /**
    * The node's clock is wrong, or right again. `aheadMs` compares it with the other nodes' clocks.
+   * With `isTie`, the clocks differ, but this one may be the right one.
    */
-  | { readonly type: "clock"; readonly aheadMs: number }
+  | { readonly type: "clock"; readonly aheadMs: number; readonly isTie?: boolean }
+  /** The node had too much to do, and has refused so many requests before they ran. */
+  | { readonly type: "shed"; readonly count: number }
   /**
    * The room on the node's disk has changed. At first it is `ok`. With `lacksDescriptors`, the disk
    * counts as `full` because the process can open no file.

@@ -49,6 +49,7 @@ export class CallQueue {
   /** By the id of each waiting call that has a client at this node. */
   readonly #laneOf = new Map<number, Lane>();
   #bytes = 0;
+  #shed = 0;
   /** When the first call of this turn began. */
   #turnBeganMs: number | undefined;
   /** When the last turn ended, and when the oldest call that it left had arrived. */
@@ -81,6 +82,7 @@ export class CallQueue {
   add(lane: Lane, call: QueuedCall): void {
     const bytes = this.#bytes + CALL_OBJECTS_BYTES + call.bytes;
     if (bytes > QUEUED_BYTES_MAX) {
+      this.#shed += 1;
       call.refuse(QUEUE_FULL);
       return;
     }
@@ -126,12 +128,20 @@ export class CallQueue {
     for (const [lane, calls] of this.#lanes) {
       const isLate = ({ arrivedMs }: QueuedCall): boolean => arrivedMs + this.#waitMsMax <= nowMs;
       while (calls[0] !== undefined && isLate(calls[0]) && refusals++ < TURN_REFUSALS_MAX) {
+        this.#shed += 1;
         this.#take(lane, 0)?.refuse(WAITED_TOO_LONG);
       }
       this.#oldestMs = Math.min(this.#oldestMs, calls[0]?.arrivedMs ?? this.#oldestMs);
     }
     this.#turnBeganMs = undefined;
     this.#turnEndedMs = nowMs;
+  }
+
+  /** @returns how many calls were refused for lack of time or room, since this was last asked. */
+  takeShed(): number {
+    const shed = this.#shed;
+    this.#shed = 0;
+    return shed;
   }
 
   /** Forgets a call whose client has gone. @returns false if the call does not wait here. */

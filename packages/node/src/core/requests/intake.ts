@@ -92,6 +92,8 @@ export class Intake {
   handleFlush(nowMs: number): void {
     this.calls.handleFlush(nowMs);
     this.#hasResumed = false;
+    const count = this.calls.takeShed();
+    if (count > 0) this.#parts.outputs.observe?.({ type: "shed", count });
   }
 
   readonly #holdsReads = (): boolean => this.#parts.log.standing.role !== "primary" && this.#parts.forwarder.isFull;

@@ -67,6 +67,9 @@ export class LedgerClock {
 
   /** The time for a stamp, in ms since 1970. The last stamp may be later. */
   time(nowMs: number): number {
+    // Only the entry that founds or recovers a service comes before the host's first word. A
+    // recovery with an early time would hide the period in which writes may be missing.
+    if (this.#host === "unheard") return Math.max(0, nowMs + this.#own);
     return Math.max(0, nowMs + this.#offset(this.#isConfirmed ? this.#known : this.#carried(nowMs), nowMs));
   }
 

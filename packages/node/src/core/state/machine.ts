@@ -12,7 +12,9 @@ export class Machine {
   /** How far the time of day is ahead of the timers' clock. */
   #aheadMs = 0;
   #aheadOfOthersMs: number | undefined = 0;
-  #saidWrongClock = false;
+  /** Whether this clock may be the right one, because as many clocks are for it as against it. */
+  #isTie = false;
+  #said: "right" | "tie" | "wrong" = "right";
   readonly #ledgerClock: LedgerClock;
 
   constructor(outputs: Outputs, ledger = NO_LEDGER) {
@@ -69,7 +71,7 @@ export class Machine {
 
   /** @param clocks - How many were compared. Of only two, nobody knows which one is wrong. */
   avoidsLeading(clocks: number): boolean {
-    return this.#disk !== "ok" || this.#isLeaving || (this.#hasWrongClock && clocks > 2);
+    return this.#disk !== "ok" || this.#isLeaving || (this.#hasWrongClock && !this.#isTie && clocks > 2);
   }
 
   handleDisk(state: DiskState): void {
@@ -93,9 +95,15 @@ export class Machine {
     this.#aheadOfOthersMs = aheadMs;
     const found = aheadMs === undefined ? undefined : (majority ?? { leastMs: -aheadMs, mostMs: -aheadMs });
     this.#ledgerClock.handleComparison(found, nowMs);
-    if (aheadMs === undefined || this.#hasWrongClock === this.#saidWrongClock) return;
-    this.#saidWrongClock = this.#hasWrongClock;
-    this.#outputs.observe?.({ type: "clock", aheadMs });
+    if (aheadMs === undefined || found === undefined) return;
+    const isOpen = found.leastMs <= CLOCKS_DIFFER_MS_MAX && found.mostMs >= -CLOCKS_DIFFER_MS_MAX;
+    // Silence changes no result.
+    if (Number.isFinite(found.leastMs)) this.#isTie = isOpen;
+    const wrong = this.#isTie ? "tie" : "wrong";
+    const said = this.#hasWrongClock ? wrong : "right";
+    if (said !== this.#said)
+      this.#outputs.observe?.({ type: "clock", aheadMs, ...(said === "tie" && { isTie: true }) });
+    this.#said = said;
   }
 
   get #hasWrongClock(): boolean {
