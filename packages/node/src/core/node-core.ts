@@ -75,11 +75,7 @@ export class NodeCore {
     outputs.beginInput(nowMs);
     const machine: Machine = new Machine(outputs, {
       lastTime: () => lastTime(log.store.read("latest")),
-      isAlone() {
-        const voters = log.replica.activeNodes;
-        // A recovery has no voters until its first entry, which must get the true time.
-        return voters.length === 0 ? config.start.type === "recover" : voters.length === 1 && voters[0] === config.id;
-      },
+      isAlone: () => log.replica.activeNodes.length === 1 && log.replica.activeNodes[0] === config.id,
     });
     const tell = (event: LogEvent): void => outputs.later((atMs) => this.#features.tell(event, atMs));
     const log = new ReplicatedLog(config, { machine, outputs, tell }, nowMs);
