@@ -34,7 +34,7 @@ export {
 export { describeExport, describeProof, describeState } from "./describe/pages.js";
 export { type Description, iso, userFields } from "./describe/words.js";
 export { identify, KIND_NAMES } from "./kinds.js";
-export { LEVEL_TEXTS, LEVELS, type Level, sidePartsOf } from "./level.js";
+export { LEVEL_TEXTS, LEVELS, type Level } from "./level.js";
 export { emptyLogRoot, ledgerJoin, logJoin, logLeaf } from "./merkle/hash-rules.js";
 export {
   type ConsistencyProof,

@@ -3,7 +3,7 @@
  * codes that scripts for release 0.3.0 expect.
  */
 import type { Valid } from "@sealane/verify";
-import { sidePartsOf, visibleText } from "@sealane/verify/parts";
+import { visibleText } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import { isProofOfValues, openEvidence } from "../evidence/evidence-file.js";
 import { type JudgeFlags, judgeFile } from "../evidence/judge.js";
@@ -48,8 +48,6 @@ function hasPassedBefore(verdict: Valid<(typeof KINDS)[number]>): boolean {
   const { standing, basis, isUnsigned, callers } = verdict.facts;
   if (verdict.kind === "state-file" || isUnsigned || callers !== undefined) return false;
   if (standing === "former" || basis === "none") return false;
-  // The reader has asked a node or a ledger, and that check has failed.
-  if ([verdict.facts, ...sidePartsOf(verdict.facts)].some(({ unconfirmed }) => unconfirmed !== undefined)) return false;
   if (verdict.kind === "proof") return true;
   const { isOver, hasOlder, events, recoveries, isLinkedFromZero } = verdict.facts;
   if (!isOver || hasOlder || events?.missing || recoveries?.length) return false;

@@ -77,6 +77,7 @@ export class Observation {
         if (!this.#joining.delete(event.id) || event.status !== OK) return undefined;
         return { ...local, group: "joining", direction: "sent", what: "join-answer" };
       case "clock":
+      case "shed":
       case "disk":
       case "appended":
       case "synced":
