@@ -1,4 +1,5 @@
 /** The local disk, through `node:fs`. */
+import type { Stats } from "node:fs";
 import { constants, type FileHandle, mkdir, open, readdir, realpath, rename, stat, unlink } from "node:fs/promises";
 import { basename, dirname, normalize } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -26,7 +27,17 @@ const IN_USE: ReadonlySet<unknown> = new Set(["EPERM", "EACCES", "EBUSY"]);
 /** A backup or a virus scanner closes a file soon. Together, the pauses take about 10 s. */
 const IN_USE_PAUSES_MS = [5, 10, 20, 50, 100, 200, ...Array.from({ length: 20 }, () => 500)];
 
-export const nodeDisk: Disk = {
+/** A real disk. It also tells when a file was changed, and opens one with any flags. */
+export interface LocalDisk extends Disk {
+  /** Like `open` of `node:fs/promises`. */
+  openHandle(path: string, flags: number, permissions?: number): Promise<FileHandle>;
+  /** Like `stat` of `node:fs/promises`. */
+  status(path: string): Promise<Stats>;
+}
+
+export const nodeDisk: LocalDisk = {
+  openHandle: (path, flags, permissions) => open(path, flags, permissions),
+  status: (path) => stat(path),
   // In Node 20, a recursive `mkdir` never returns if a parent, such as `/proc`, allows no new one.
   async makeDirectory(directory, permissions) {
     if (await isDirectory(directory)) return;
@@ -40,10 +51,7 @@ export const nodeDisk: Disk = {
     const found = await readdir(directory, { withFileTypes: true });
     return found.filter((each) => !(filesOnly && each.isDirectory())).map(({ name }) => name);
   },
-  async open(path, mode, syncsWrites = false, permissions = 0o666) {
-    const flag = syncsWrites ? SYNCS_WRITES : 0;
-    return diskFile(await open(path, FLAGS[mode] | flag, permissions), flag !== 0);
-  },
+  open: openWith((path, flags, permissions) => open(path, flags, permissions)),
   rename: (from, to) => whenFree(() => rename(from, to)),
   remove: (path) => whenFree(() => unlink(path)),
   locate,
@@ -58,6 +66,13 @@ export const nodeDisk: Disk = {
     }
   },
 };
+
+export function openWith(openHandle: LocalDisk["openHandle"]): Disk["open"] {
+  return async (path, mode, syncsWrites = false, permissions = 0o666) => {
+    const flag = syncsWrites ? SYNCS_WRITES : 0;
+    return diskFile(await openHandle(path, FLAGS[mode] | flag, permissions), flag !== 0);
+  };
+}
 
 export async function isDirectory(path: string): Promise<boolean> {
   return (await stat(path).catch(() => undefined))?.isDirectory() === true;
