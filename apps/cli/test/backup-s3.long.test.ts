@@ -12,6 +12,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFin
 import { run } from "../src/cli.js";
 import { sealane } from "./command.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
+import { HOST } from "./listen.js";
 
 const LONG = new Uint8Array(9 * 1024 * 1024).map((_, index) => index % 251); // two parts
 const read = async (offset: number, length: number): Promise<Uint8Array> => LONG.subarray(offset, offset + length);
@@ -28,7 +29,9 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
   const verify = (place: string) => command(["ledger", "verify", place, "--service-cert", join(data, "service.pem")]);
 
   async function write(prefix: string, dataDir = data): Promise<void> {
-    const node = await startNode({ dataDir, service: { type: prefix === "first" ? "new" : "resume" } });
+    const own = { host: HOST, port: 0 };
+    const start = { type: prefix === "first" ? "new" : "resume" } as const;
+    const node = await startNode({ dataDir, service: start, node: own, api: own });
     await node.ready;
     const service = ["--url", node.apiUrl, "--service-cert", join(dataDir, "service.pem")];
     expect(await command(["append", "--prefix", prefix, ...service], "1\n2\n3\n")).toMatchObject({ code: 0 });

@@ -7,10 +7,11 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, launch } from "./command.js";
 import { ONE_LINE } from "./fake-io.js";
+import { LISTEN } from "./listen.js";
 
 const CONTAINER = ["unshare", "--user", "--map-root-user", "--pid", "--fork", "--kill-child", "--mount-proc"];
 const hasContainers = spawnSync("unshare", [...CONTAINER.slice(1), "true"]).status === 0;
-const ANY_PORT = ["--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--json"];
+const ANY_PORT = [...LISTEN, "--json"];
 
 test.skipIf(!hasContainers)("only one of two containers with the same directory runs the node", async () => {
   const dir = await mkdtemp(join(tmpdir(), "sealane-containers-"));

@@ -8,6 +8,7 @@ import { connect } from "@sealane/client";
 import { FRAME_HEADER_BYTES } from "@sealane/wire/messages";
 import { expect, onTestFinished, test } from "vitest";
 import { command } from "./fake-io.js";
+import { HOST } from "./listen.js";
 import { newDirectory, type RunningNode, run, threeNodes } from "./service.js";
 
 const PATIENT = ["--election-timeout", "600000"];
@@ -59,7 +60,7 @@ async function proxy() {
   await once(server, "listening");
   const port = (server.address() as AddressInfo).port;
   return {
-    flags: ["--node", `${HIDDEN}:${port}`, "--published-node", `127.0.0.1:${port}`, "--api", "127.0.0.1:0", ...PATIENT],
+    flags: ["--node", `${HIDDEN}:${port}`, "--published-node", `127.0.0.1:${port}`, "--api", `${HOST}:0`, ...PATIENT],
     carries: (id: string) => [...senders.values()].some((header) => header.includes(id)),
     refuseNew: () => void server.close(),
     bar(id: string | undefined): void {

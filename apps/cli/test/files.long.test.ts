@@ -11,6 +11,7 @@ import { SHARED } from "@sealane/tidy/shared";
 import { shellWord } from "@sealane/wire";
 import { beforeAll, describe, expect, test } from "vitest";
 import { type Finished, finished, launch, MAIN, type StartedNode, sealane, started } from "./command.js";
+import { HOST, LISTEN } from "./listen.js";
 
 const has = (tool: string): boolean => spawnSync("sh", ["-c", `command -v ${tool}`]).status === 0;
 const hasTerminal = process.platform === "linux" && has("script");
@@ -208,13 +209,13 @@ describe.skipIf(!has("openssl"))("files from OpenSSL", () => {
       again.process.kill();
       return again.end;
     };
-    await run("--curve", "P-256", ...PORTS);
+    await run("--curve", "P-256", ...LISTEN);
     const other = await run("--curve", "P-384", "--member-cert", file("ada.crt"));
     expect(other.stderr).toMatch(
       /^\{.*does not use --member-cert: only a vote.*\}\n\{.*--curve: its service keeps the curve P-256/m,
     );
     const moved = await run("--api", "127.0.0.2:0");
-    expect(moved.stderr).toContain("does not use the host of --api: with port 0 it stays at 127.0.0.1:");
+    expect(moved.stderr).toContain(`does not use the host of --api: with port 0 it stays at ${HOST}:`);
     const same = await run("--curve", "P-256", "--published-node", "127.0.0.1:1");
     expect(same.stderr).not.toContain("does not use");
     expect(JSON.parse(same.stdout)).toMatchObject({ nodeAddress: "127.0.0.1:1" });

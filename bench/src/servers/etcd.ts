@@ -2,12 +2,11 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { freePorts } from "@sealane/node/testing";
 import { Agent, request } from "undici";
 import { makeIdentities } from "../contestants/identity.js";
-import { listening, portOf } from "../contestants/sockets.js";
 import { NODES, poll, type Servers } from "./servers.js";
 
 const HOST = "127.0.0.1";
@@ -109,14 +108,6 @@ export async function startEtcd(dir: string, program: string): Promise<Servers> 
     await servers.stop();
     throw error;
   }
-}
-
-async function freePorts(count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer());
-  await Promise.all(servers.map((server) => listening(server, HOST)));
-  const ports = servers.map(portOf);
-  await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
-  return ports;
 }
 
 function isRunning(child: ChildProcess | undefined): child is ChildProcess {

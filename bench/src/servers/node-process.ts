@@ -2,6 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { Session } from "node:inspector/promises";
 import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
+import { freePorts } from "@sealane/node/testing";
 import { type Pauses, watchPauses } from "../measure/pauses.js";
 import { serve } from "../measure/worker.js";
 import { slowApp } from "../overload/slow-app.js";
@@ -18,7 +19,10 @@ const functions = {
       const { RELEASE } = await import(new URL("host/shared/release.js", import.meta.resolve("@sealane/node")).href);
       Object.assign(RELEASE, { formats });
     }
-    node = await startNode(isSlow ? { ...options, app: slowApp } : options);
+    // A node that is killed needs its ports again. With port 0 it takes those that it had.
+    const [nodePort = 0, apiPort = 0] = options.service.type === "resume" ? [] : await freePorts(2);
+    const listen = { node: { host: "127.0.0.1", port: nodePort }, api: { host: "127.0.0.1", port: apiPort } };
+    node = await startNode({ ...options, ...listen, ...(isSlow && { app: slowApp }) });
     const { nodeId, apiUrl, serviceCertificate = "" } = node;
     return { nodeId, apiUrl, serviceCertificate };
   },

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
+import { freePorts } from "@sealane/node/testing";
 import { Agent, fetch } from "undici";
 import { expect, onTestFinished, test } from "vitest";
 import { greetingsApp } from "../src/app.js";
@@ -55,7 +56,10 @@ async function temporaryDir(): Promise<string> {
 }
 
 async function start(dataDir: string, type: "new" | "resume"): Promise<RunningNode> {
-  const options: NodeOptions = { app: greetingsApp, dataDir, service: { type } };
+  // Nobody takes these ports while the node is stopped.
+  const [nodePort = 0, apiPort = 0] = type === "new" ? await freePorts(2) : [];
+  const listen = { node: { host: "127.0.0.1", port: nodePort }, api: { host: "127.0.0.1", port: apiPort } };
+  const options: NodeOptions = { app: greetingsApp, dataDir, service: { type }, ...listen };
   const node = await startNode({ ...options, electionTimeoutMs: 800, heartbeatMs: 50 });
   onTestFinished(() => node.stop());
   return node;

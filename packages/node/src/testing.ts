@@ -3,4 +3,5 @@
  * application.
  */
 export type { TestUser } from "./core/index.js";
+export { freePorts } from "./host/shared/free-ports.js";
 export { type Cluster, type ClusterOptions, startCluster } from "./host/start-cluster.js";

@@ -29,6 +29,19 @@ test("when one node cannot start, no other keeps running", async () => {
   }
 });
 
+test("a kept service has ports that the system gives to nobody else, and continues on them", async () => {
+  const dir = await mkdtemp(join(tmpdir(), "sealane-cluster-test-"));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const portsOfRun = async () => {
+    const { nodes, stop } = await startCluster({ nodes: 1, dir });
+    await stop();
+    return nodes.flatMap((node) => [node.nodeAddress, node.apiAddress]).map((address) => Number(address.split(":")[1]));
+  };
+  const ports = await portsOfRun();
+  expect(Math.max(...ports)).toBeLessThan(32_768);
+  expect(await portsOfRun()).toEqual(ports);
+});
+
 test("an impossible number of nodes is refused", async () => {
   await expect(startCluster({ nodes: 0 })).rejects.toThrow("1 to 9 nodes");
 });

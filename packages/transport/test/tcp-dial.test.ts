@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { TransportError } from "../src/index.js";
 import { tcp } from "../src/tcp.js";
 import { testId } from "../src/testing/test-node.js";
-import { frameBytes, TcpWorld, until } from "./support/tcp-world.js";
+import { frameBytes, OWN_HOST, TcpWorld, until } from "./support/tcp-world.js";
 
 const ALICE = testId("a");
 const BOB = testId("b");
@@ -58,7 +58,7 @@ test("a peer that is down is tried again until it is reached", async () => {
   // the waiting frame was lost with the first attempt
   expect(alice.link(BOB)?.dropped.noPath).toBe(1);
   const port = Number(address.split(":")[1]);
-  const bob = await world.node(BOB, { listen: { host: "127.0.0.1", port } });
+  const bob = await world.node(BOB, { listen: { host: OWN_HOST, port } });
   await until(() => alice.happened("connected").length === 1);
   alice.transport.send(BOB, FRAME_CONSENSUS, [HELLO]);
   await until(() => bob.received.length === 1);

@@ -1,8 +1,6 @@
 /** The releases in this package, and the checks that all their services share. */
-import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,6 +8,7 @@ import { connect } from "@sealane/client";
 import { Auditor } from "@sealane/client/auditor";
 import { verifyReceipt, webCrypto } from "@sealane/ledger/receipt";
 import type { ListenOptions } from "@sealane/node";
+import { freePorts } from "@sealane/node/testing";
 import { expect, onTestFinished } from "vitest";
 import { unpack } from "../src/archive.js";
 import { contentAt, type Server } from "../src/ask.js";
@@ -29,11 +28,8 @@ export const LISTEN = ["--node", "127.0.0.2:0", "--api", "127.0.0.2:0"];
 
 /** With port 0, a node would listen where it did before. That port may be taken by now. */
 export async function freeAddress(): Promise<ListenOptions> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { address: host, port } = server.address() as AddressInfo; // it listens on TCP
-  await once(server.close(), "close");
-  return { host, port };
+  const [port = 0] = await freePorts(1);
+  return { host: "127.0.0.1", port };
 }
 
 export async function temporaryDir(): Promise<string> {

@@ -7,7 +7,6 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
-import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -69,7 +68,7 @@ async function watch(io: Io, file: string, { nodes, dir, consolePort, curve }: D
     io.warnLine(`sealane: ${what}, so it may have no quorum. Choose another --dir for a smaller service.`);
   }
   // An open page of the console keeps working when the nodes start again.
-  const port = consolePort || (await freePort());
+  const [port] = consolePort ? [consolePort] : await (await import("@sealane/node/testing")).freePorts(1);
   const data = dir ?? (await mkdtemp(join(tmpdir(), "sealane-dev-")));
   const args = ["--watch", "--watch-preserve-output", MAIN, "dev", file, "--nodes", `${nodes}`, "--dir", resolve(data)];
   if (curve !== undefined) args.push("--curve", curve);
@@ -84,15 +83,6 @@ async function watch(io: Io, file: string, { nodes, dir, consolePort, curve }: D
     ignoreSignals();
     if (dir === undefined) await rm(data, { recursive: true, force: true });
   }
-}
-
-/** Returns a port that is free right now. */
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo; // it listens with TCP
-  await once(server.close(), "close");
-  return port;
 }
 
 async function runNodes(io: Io, file: string, options: DevOptions): Promise<void> {

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { errorCode } from "@sealane/wire";
 import { z } from "zod";
 import { DemoError } from "../errors.js";
-import { freePorts } from "./ports.js";
+import { choosePorts } from "./ports.js";
 
 const Port = z.int().min(1).max(65_535);
 const NodePorts = z.object({
@@ -54,7 +54,7 @@ export async function chooseAddresses(
     Array.from({ length: count }, (_, index) =>
       basePort === undefined ? undefined : basePort + offset + first + index,
     );
-  const ports = await freePorts([...wanted(API_OFFSET), ...wanted(PUBLISHED_OFFSET), ...wanted(NODE_OFFSET)]);
+  const ports = await choosePorts([...wanted(API_OFFSET), ...wanted(PUBLISHED_OFFSET), ...wanted(NODE_OFFSET)]);
   const at = (row: number, index: number) => ports[row * count + index] ?? 0;
   return Array.from({ length: count }, (_, index) => ({
     api: at(0, index),

@@ -1,6 +1,7 @@
 /** Ports for nodes, proxies and the page, on the loopback address. */
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Server } from "node:net";
+import { freePorts } from "@sealane/node/testing";
 import { errorCode, errorMessage } from "@sealane/wire";
 import { DemoError } from "../errors.js";
 
@@ -21,21 +22,21 @@ export async function listen(server: Server, port: number, advice = "Stop the pr
 }
 
 /**
- * Finds free ports. Another program can still take one before the caller listens on it.
- * @param preferred - The ports to try. Any free port replaces one that is undefined or taken.
+ * Finds free ports that the system does not give to other programs by itself.
+ * @param preferred - The ports to try. Another port replaces one that is undefined or taken.
  */
-export async function freePorts(preferred: readonly (number | undefined)[]): Promise<number[]> {
-  // All servers stay open until the last port is found. Otherwise the system may return the same
-  // port twice.
+export async function choosePorts(preferred: readonly (number | undefined)[]): Promise<number[]> {
+  // The preferred ports stay open meanwhile, so that none of them is found again.
   const held: Server[] = [];
   try {
-    const ports: number[] = [];
+    const ports: (number | undefined)[] = [];
     for (const port of preferred) {
       const server = createServer();
       held.push(server);
-      ports.push(await listen(server, port ?? 0).catch(() => listen(server, 0)));
+      ports.push(port === undefined ? undefined : await listen(server, port).catch(() => undefined));
     }
-    return ports;
+    const others = await freePorts(ports.filter((port) => port === undefined).length);
+    return ports.map((port) => port ?? others.pop() ?? 0);
   } finally {
     await Promise.all(held.map((server) => new Promise((resolve) => server.close(resolve))));
   }

@@ -12,6 +12,8 @@ import { DataDir } from "./directory/data-dir.js";
 import { keylessError, survey } from "./directory/survey.js";
 import type { RunningNode } from "./running-node.js";
 import { NodeError } from "./shared/errors.js";
+import { freePorts } from "./shared/free-ports.js";
+import { FREE_PORT } from "./shared/stand-ins.js";
 import type { NewService, NodeOptions } from "./start/options.js";
 import { startNode } from "./start-node.js";
 import { vote } from "./vote.js";
@@ -63,8 +65,10 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   }
   const dir = kept ?? (await mkdtemp(join(tmpdir(), "sealane-cluster-")));
   const nodes: RunningNode[] = [];
+  const addresses = new Map<number, Pick<NodeOptions, "node" | "api">>();
   const start = async (index: number, service: NodeOptions["service"]): Promise<RunningNode> => {
-    const node = await startNode({ ...TIMING, ...nodeOptions, dataDir: join(dir, `node${index}`), service });
+    const dataDir = join(dir, `node${index}`);
+    const node = await startNode({ ...TIMING, ...nodeOptions, ...addresses.get(index), dataDir, service });
     node.closed.catch(() => {}); // The test learns of it when its calls fail.
     nodes[index] = node;
     return node;
@@ -74,7 +78,11 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     if (kept === undefined) await rm(dir, { recursive: true, force: true });
   };
   try {
-    await checkDirectories(dir, count);
+    const unused = await checkDirectories(dir, count);
+    // The nodes of a kept service need their ports again.
+    const ports = kept === undefined ? [] : await freePorts(2 * unused.length);
+    const next = () => ({ ...FREE_PORT, port: ports.pop() ?? 0 });
+    for (const index of unused) addresses.set(index, { node: next(), api: next() });
     const first = await start(0, { type: "new", ...(curve && { curve }) });
     const { apiUrl: url, serviceCertificate = "" } = first; // A node that has founded a service knows it.
     const memberKey = await readFile(join(dir, "node0", "member0.private.pem"), "utf8");
@@ -102,16 +110,21 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 /**
  * Looks at all directories before the first node writes. Nodes of different services would wait for
  * each other for ever.
+ * @returns the numbers of the nodes that have not run yet.
  * @throws NodeError `data-dir-damaged`, and the errors of `survey`.
  */
-async function checkDirectories(dir: string, count: number): Promise<void> {
+async function checkDirectories(dir: string, count: number): Promise<number[]> {
+  const unused: number[] = [];
   let founder: readonly string[] = [];
   for (let index = 0; index < count; index++) {
     const path = join(dir, `node${index}`);
     const dataDir = new DataDir(path);
     const found = await survey(dataDir);
     if (found.type === "keyless") throw keylessError(path, found.name);
-    if (found.type === "unused") continue;
+    if (found.type === "unused") {
+      unused.push(index);
+      continue;
+    }
     if (found.type === "attested") {
       throw new NodeError("bad-attestation", `${path} holds an attested node. Choose a new directory.`);
     }
@@ -125,4 +138,5 @@ async function checkDirectories(dir: string, count: number): Promise<void> {
     const what = `${path} holds a node, but ${join(dir, "node0")} holds no trusted node of its service`;
     throw new NodeError("data-dir-damaged", `${what}. Put the right directories back, or choose a new one.`);
   }
+  return unused;
 }

@@ -9,6 +9,14 @@ import type { TcpOptions } from "../../src/tcp.js";
 import { tcp } from "../../src/tcp.js";
 import { TestNode, type TransportFixture } from "../../src/testing/test-node.js";
 
+const { pid } = process;
+/**
+ * No other process uses this address, so nobody takes a port that was closed. Only Linux has all of
+ * 127.0.0.0/8 without set-up.
+ */
+export const OWN_HOST =
+  process.platform === "linux" ? `127.${(pid >> 16) & 255}.${(pid >> 8) & 255}.${pid & 255}` : "127.0.0.1";
+
 export const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export const until = async (condition: () => boolean): Promise<void> => {
@@ -56,19 +64,19 @@ export class TcpWorld {
   }
 
   /** Listens with plain sockets. @returns its address, and the sockets that it accepts. */
-  async listener(): Promise<{ address: string; accepted: RawPeer[] }> {
+  async listener(host = "127.0.0.1"): Promise<{ address: string; accepted: RawPeer[] }> {
     const accepted: RawPeer[] = [];
     const server = createServer((socket) => accepted.push(this.#raw(socket)));
     this.#servers.push(server);
-    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    await new Promise<void>((resolve) => server.listen(0, host, resolve));
     const bound = server.address();
     if (typeof bound !== "object" || bound === null) throw new TypeError("a listening server has an address");
-    return { address: `127.0.0.1:${bound.port}`, accepted };
+    return { address: `${host}:${bound.port}`, accepted };
   }
 
   /** An address where nobody listens. */
   async deadAddress(): Promise<string> {
-    const { address } = await this.listener();
+    const { address } = await this.listener(OWN_HOST);
     const server = this.#servers.pop();
     await new Promise((resolve) => server?.close(resolve));
     return address;

@@ -114,6 +114,7 @@ const demo: Part = {
   workspace: [
     ...APP_WORKSPACE,
     "@sealane/client/proofs",
+    "@sealane/node/testing",
     "@sealane/receipt/audit",
     "@sealane/receipt/link",
     "@sealane/sim",
