@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { pemDecode, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
+import { nodeDisk } from "@sealane/ledger/files";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { seqno } from "@sealane/wire";
 import { Agent, request } from "undici";
@@ -95,7 +96,7 @@ const nowhere = { receive: () => Promise.reject(new Error("a snapshot was fetche
  */
 async function fetchFrom(urls: readonly string[], limits: Partial<FetchLimits> = {}, since = 0) {
   const dir = await mkdtemp(join(tmpdir(), "sealane-fetched-"));
-  const snapshots = await SnapshotStore.open(dir);
+  const snapshots = await SnapshotStore.open(dir, nodeDisk);
   try {
     const fetched = await fetchInto(snapshots, urls, limits, since);
     const file = await fetched?.file.read(0, fetched.file.size);
@@ -174,7 +175,7 @@ describe("a joiner fetches a snapshot", () => {
     const endless = await serving(honest(new Uint8Array(100 * given.file.length)));
     const dir = await mkdtemp(join(tmpdir(), "sealane-fetched-"));
     onTestFinished(() => rm(dir, { recursive: true }));
-    const snapshots = await SnapshotStore.open(dir);
+    const snapshots = await SnapshotStore.open(dir, nodeDisk);
     /** A disk with room for one snapshot. */
     const receive = async (name: SnapshotName): ReturnType<SnapshotStore["receive"]> => {
       const file = await snapshots.receive(name);

@@ -178,7 +178,7 @@ async function admitAndStop(first: WatchedNode): Promise<string> {
   void trust(first, keys.id).catch(() => {});
   const keyring = acceptKeyring(suite, keys, pemDecode("CERTIFICATE", serviceCertificate), await network);
   const dataDir = new DataDir(dir);
-  await dataDir.writePrivate(privateFile(suite, keys, keyring));
+  await dataDir.keyFiles.writePrivate(privateFile(suite, keys, keyring));
   await dataDir.writeNode({
     version: 1,
     nodeId: keys.id,

@@ -10,6 +10,7 @@ import { parseTxId, VIEW_MAX } from "@sealane/wire";
 import { Agent, fetch } from "undici";
 import { describe, expect, it, vi } from "vitest";
 import { DataDir } from "../src/host/directory/data-dir.js";
+import { KeyFiles } from "../src/host/directory/key-files.js";
 import { startNode } from "../src/index.js";
 import {
   call,
@@ -152,7 +153,9 @@ it.each([
   ["node.private.json", "writePrivate", "recover"],
 ] as const)("a recovery that fails on writing %s can be repeated", async (_file, write, next) => {
   const dir = await copyOf(survivor().dir);
-  const crash = vi.spyOn(DataDir.prototype, write).mockRejectedValueOnce(new Error("the power is gone"));
+  const crash = vi
+    .spyOn((write === "writeNode" ? DataDir : KeyFiles).prototype, write)
+    .mockRejectedValueOnce(new Error("the power is gone"));
   await expect(startNode({ ...recover, dataDir: dir })).rejects.toThrow("the power is gone");
   crash.mockRestore();
   if (next === "recover") {

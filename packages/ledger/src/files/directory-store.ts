@@ -9,16 +9,17 @@ import { ledgerFile } from "./ledger-directory.js";
 import { nodeDisk } from "./node-disk.js";
 import { piecesOf, writeAtomically } from "./whole-file.js";
 
-export function directoryStore(directory: string): FileStore {
+/** @param disk - `removeFolder` always uses the local disk. */
+export function directoryStore(directory: string, disk: Disk = nodeDisk): FileStore {
   return {
-    ...filesOn(nodeDisk, directory),
+    ...filesOn(disk, directory),
     location: directory,
     async read(name, bytesMax) {
-      const file = await ledgerFile(nodeDisk, `${directory}/${name}`, name).catch(unlessMissing);
+      const file = await ledgerFile(disk, `${directory}/${name}`, name).catch(unlessMissing);
       return file?.read(0, bytesMax).catch(unlessMissing);
     },
     removeFolder: (name) => rm(`${directory}/${name}`, { recursive: true, force: true }),
-    locate: () => locate(nodeDisk, directory),
+    locate: () => locate(disk, directory),
   };
 }
 

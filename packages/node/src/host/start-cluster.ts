@@ -120,7 +120,7 @@ async function checkDirectories(dir: string, count: number): Promise<number[]> {
     const path = join(dir, `node${index}`);
     const dataDir = new DataDir(path);
     const found = await survey(dataDir);
-    if (found.type === "keyless") throw keylessError(path, found.name);
+    if (found.type === "keyless") throw keylessError(dataDir, found.name);
     if (found.type === "unused") {
       unused.push(index);
       continue;
@@ -128,7 +128,7 @@ async function checkDirectories(dir: string, count: number): Promise<number[]> {
     if (found.type === "attested") {
       throw new NodeError("bad-attestation", `${path} holds an attested node. Choose a new directory.`);
     }
-    if (index === 0 && (await dataDir.readMemberKey("member0")) === undefined) {
+    if (index === 0 && (await dataDir.keyFiles?.readMemberKey("member0")) === undefined) {
       const what = `${path} lacks member0.private.pem, with which the cluster votes`;
       throw new NodeError("data-dir-damaged", `${what}. Put the file back, or choose a new directory.`);
     }

@@ -11,7 +11,7 @@ import { NodeError, retiredError } from "./shared/errors.js";
 import { type NodeKeys, newNodeKeys, readService } from "./shared/keyring.js";
 import { Problems } from "./shared/problems.js";
 import { FREE_PORT } from "./shared/stand-ins.js";
-import { attest, formatOf } from "./start/attest.js";
+import { type AttestationOptions, attestedKeys, formatOf } from "./start/attest.js";
 import type { Site, Starter } from "./start/beginning.js";
 import { comeBackAsNew } from "./start/come-back.js";
 import { found } from "./start/found.js";
@@ -47,8 +47,9 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
     const { way, held, curve = "P-256" } = await planFor(dataDir, options.service);
     const file = held?.file;
     const own = held?.type === "node" ? held : undefined;
-    const plain = own?.keys ?? newNodeKeys(suite, wrapping, curve);
-    const keys = attestation === undefined ? plain : { ...plain, attested: await attest(attestation, plain.id) };
+    const keys = attestation
+      ? await attestedKeys(attestation, curve)
+      : (own?.keys ?? newNodeKeys(suite, wrapping, curve));
     // Recovering makes a new identity, so the node has no valid certificate yet.
     const isRecovery = options.service.type === "recover" || options.service.type === "restore";
     const listening = {
@@ -68,9 +69,12 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
   }
 }
 
-/** Whether a directory holds a node, even one that cannot start. */
-export async function holdsNode(path: string): Promise<boolean> {
-  const dataDir = new DataDir(path);
+/**
+ * Whether a directory holds a node, even one that cannot start.
+ * @param attestation - Give it in the process of an attested node, which must follow no link there.
+ */
+export async function holdsNode(path: string, attestation?: AttestationOptions): Promise<boolean> {
+  const dataDir = new DataDir(path, undefined, attestation && formatOf(attestation));
   if (!(await dataDir.holdsNode())) return false;
   const held = await survey(dataDir).catch(() => undefined); // `startNode` says what is wrong.
   return held?.type !== "unused";
@@ -108,7 +112,7 @@ async function planFor(dataDir: DataDir, service: NodeOptions["service"]): Promi
     const { curve } = readService(suite, (service.type === "join" ? service : held.file).serviceCertificate);
     return { way: (site) => comeBack(site, held, service), held, curve };
   }
-  if (held.type === "keyless") throw keylessError(path, held.name);
+  if (held.type === "keyless") throw keylessError(dataDir, held.name);
   if (held.type === "node" && held.hasOtherKey && service.type !== "recover") {
     const what = `node.json in ${path} is older than node.private.json. Put the newer file back`;
     throw new NodeError("data-dir-damaged", `${what}. If a recovery was interrupted here, recover the service again.`);

@@ -1,11 +1,18 @@
 /** The files in a node's directory that a backup copies, and the one that it leaves there. */
-import { readdir, readFile, stat, writeFile } from "node:fs/promises";
+import { readdir, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { type BackupSource, lastWritten } from "@sealane/ledger/backup";
-import { ledgerDirectory, ledgerWithArchives, snapshotDirectory } from "@sealane/ledger/files";
+import {
+  type LocalDisk,
+  ledgerDirectory,
+  ledgerWithArchives,
+  nodeDisk,
+  snapshotDirectory,
+} from "@sealane/ledger/files";
 import { errorCode, type Seqno } from "@sealane/wire";
 import { DataDir } from "./data-dir.js";
+import { readSmallFile } from "./small-files.js";
 
 /**
  * A node notes a commit in `state.json` within two seconds. An entry that is not noted this long
@@ -68,13 +75,16 @@ export async function noteBackup(path: string, lastSeqno?: number): Promise<void
   });
 }
 
-/** @returns when the node was last backed up. Undefined if no backup left a note. */
-export async function lastBackup(path: string): Promise<Date | undefined> {
-  return (await stat(join(path, BACKED_UP)).catch(() => undefined))?.mtime;
+/**
+ * @param disk - In the process of an attested node, give `confinedDisk(path)`.
+ * @returns when the node was last backed up. Undefined if no backup left a note.
+ */
+export async function lastBackup(path: string, disk: LocalDisk = nodeDisk): Promise<Date | undefined> {
+  return (await disk.status(join(path, BACKED_UP)).catch(() => undefined))?.mtime;
 }
 
 /** @returns the last entry of the node's newest backup. The note of release 0.3.0 lacks it. */
-export async function backedUpSeqno(path: string): Promise<number | undefined> {
-  const note = await readFile(join(path, BACKED_UP), "utf8").catch(() => "");
+export async function backedUpSeqno(path: string, disk: LocalDisk = nodeDisk): Promise<number | undefined> {
+  const note = (await readSmallFile(disk, join(path, BACKED_UP)).catch(() => undefined)) ?? "";
   return /^\d{1,15}$/.test(note) ? Number(note) : undefined;
 }

@@ -1,7 +1,6 @@
 /**
  * A node's directory. `node.private.json` holds all secrets of the node, and only its owner can
- * read it. Files without `private` in their names hold no unencrypted secrets. An attested node
- * writes no private file.
+ * read it. Files without `private` in their names hold no unencrypted secrets.
  *
  *     node.private.json   the node's key; once trusted, also the service key and ledger secrets
  *     node.json           addresses and certificates
@@ -16,50 +15,61 @@
  *     backed-up           shows by its time when `sealane backup` last succeeded
  *     *.ignored           files that a node found and did not use, see `setAside`
  *     occupant, lock.*    exist while a node runs here, see occupancy.ts
+ *
+ * The host of an attested node writes this directory too (docs/threat-model.md). So such a node
+ * reaches it only through `disk`, which is confined, and it has no `keyFiles`.
  */
-import { lstat, readdir, readFile, rm } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import type { QuoteFormat } from "@sealane/attestation/policy";
-import { nativeSuite } from "@sealane/crypto/native";
-import { nodeDisk, writeAtomically } from "@sealane/ledger/files";
-import { errorCode, errorMessage, type View } from "@sealane/wire";
-import type { z } from "zod";
+import type { BackupPlace } from "@sealane/ledger/backup";
+import { backupDirectory, confinedDisk, type LocalDisk, nodeDisk, unlessMissing } from "@sealane/ledger/files";
+import type { View } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import { assertKnown } from "../../core/state/formats.js";
-import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { HardState } from "../../core/state/replay.js";
 import { NOTHING_YET } from "../../core/state/restart.js";
 import { NodeError } from "../shared/errors.js";
-import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
-import { makeDirectory } from "./make-directory.js";
-import { LeaseFile, NodeFile, PrivateFile, StateFile, StateNeeds } from "./node-files.js";
+import { KeyFiles, PRIVATE_FILE } from "./key-files.js";
+import { LeaseFile, NodeFile, StateFile, StateNeeds } from "./node-files.js";
 import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
-import { encodeSecrets, privateFile } from "./private-file.js";
 import { Room } from "./room.js";
-
-const PRIVATE_MODE = 0o600;
-const PUBLIC_MODE = 0o644;
+import { cannotUse, SmallFiles } from "./small-files.js";
+import { SnapshotStore } from "./snapshot-store.js";
 
 export class DataDir {
   readonly path: string;
+  readonly disk: LocalDisk;
+  /** Undefined if the node is attested. */
+  readonly keyFiles: KeyFiles | undefined;
   readonly room: Room;
   /** Hears what goes wrong here while no caller waits. */
   readonly observer: ((event: NodeEvent) => void) | undefined;
   /** Set if the node that runs here is attested. */
   readonly attestation: QuoteFormat | undefined;
+  readonly #files: SmallFiles;
   readonly #problems: Problems;
   #occupancy: Occupancy | undefined;
   /** What `lease.json` said when it was last read or written. */
   #promisedMs: number | undefined;
+  /** What this process last wrote to `state.json`. */
+  #written: HardState | undefined;
 
   constructor(path: string, observer?: (event: NodeEvent) => void, attestation?: QuoteFormat) {
     this.observer = observer;
     this.attestation = attestation;
     this.#problems = new Problems(observer);
     this.path = path;
+    this.disk = this.diskFor(path);
     this.room = new Room(path, this.#problems);
+    this.#files = new SmallFiles(path, this.disk, (write) =>
+      this.room.use(async () => {
+        await this.#occupancy?.check();
+        await write();
+      }),
+    );
+    this.keyFiles = attestation === undefined ? new KeyFiles(this.#files) : undefined;
   }
 
   get snapshotsPath(): string {
@@ -70,15 +80,31 @@ export class DataDir {
     return join(this.path, "ledger");
   }
 
+  /** The ledger and the snapshots, for a recovery. */
+  get asBackup(): BackupPlace {
+    return backupDirectory(this.path, this.disk);
+  }
+
+  /** The disk through which this node reaches a folder, such as an archive. */
+  diskFor(folder: string): LocalDisk {
+    return this.attestation === undefined ? nodeDisk : confinedDisk(folder);
+  }
+
+  /** @throws LedgerError `storage-failed`. */
+  openSnapshots(): Promise<SnapshotStore> {
+    return SnapshotStore.open(this.snapshotsPath, this.disk, this.#problems);
+  }
+
   /**
    * Makes the directory and claims it for this node.
    * @throws NodeError `data-dir-in-use`, `data-dir-damaged`.
    */
   async claim(): Promise<void> {
     try {
-      await makeDirectory(resolve(this.ledgerPath));
-      this.#occupancy = await Occupancy.begin(this.path, OCCUPANCY_TIMES, this.#problems);
-      await rm(join(this.path, "node.pid"), { force: true }); // Release 0.1.0 wrote this file.
+      await this.disk.makeDirectory(resolve(this.ledgerPath));
+      const confined = this.attestation && this.disk;
+      this.#occupancy = await Occupancy.begin(this.path, OCCUPANCY_TIMES, this.#problems, confined);
+      await this.disk.remove(join(this.path, "node.pid")).catch(unlessMissing); // Release 0.1.0 wrote this file.
     } catch (cause) {
       if (cause instanceof NodeError) throw cause;
       throw cannotUse(this.path, "written", cause);
@@ -102,9 +128,14 @@ export class DataDir {
     await this.#occupancy?.end();
   }
 
+  /** The names in the directory, or in a folder of it. @throws NodeError `data-dir-damaged`. */
+  names(folder?: "ledger" | "snapshots"): Promise<string[]> {
+    return this.#files.names(folder);
+  }
+
   /** Whether the files of a node are there. `survey` says what the directory holds. */
   async holdsNode(): Promise<boolean> {
-    return (await readText(join(this.path, "node.private.json"))) !== undefined || this.wasAttested();
+    return (await this.names()).includes(PRIVATE_FILE) || this.wasAttested();
   }
 
   /** Whether `node.json` is there, and belongs to an attested node. */
@@ -115,59 +146,46 @@ export class DataDir {
     );
   }
 
-  readPrivate = (): Promise<PrivateFile> => this.#read("node.private.json", PrivateFile);
-  readNode = (): Promise<NodeFile> => this.#read("node.json", NodeFile);
-
-  writePrivate(file: PrivateFile): Promise<void> {
-    return this.#writeJson("node.private.json", file, PRIVATE_MODE);
-  }
-
-  async writeKeys(keys: NodeKeys, keyring?: Keyring): Promise<void> {
-    if (this.attestation === undefined) await this.writePrivate(privateFile(nativeSuite, keys, keyring));
-  }
-
-  async writeLedgerSecrets(secrets: readonly KeptSecret[]): Promise<void> {
-    if (this.attestation !== undefined) return;
-    await this.writePrivate({ ...(await this.readPrivate()), ledgerSecrets: encodeSecrets(secrets) });
+  readNode(): Promise<NodeFile> {
+    return this.#files.readJson("node.json", NodeFile);
   }
 
   async writeNode(file: NodeFile): Promise<void> {
-    await this.#write("service.pem", file.serviceCertificate, PUBLIC_MODE);
-    await this.#writeJson("node.json", file, PUBLIC_MODE);
+    await this.#files.writeText("service.pem", file.serviceCertificate);
+    await this.#files.writeJson("node.json", file);
   }
 
   /**
-   * @returns the state of a new node before the node has voted or entered a view.
+   * What `state.json` says. It is the state of a new node if the file is missing.
    * @throws FaultError `release-too-old` when a later release has written it in formats of its own.
    */
   async readHardState(): Promise<HardState> {
-    return (await this.findHardState()) ?? NOTHING_YET;
+    return (await this.#readState()) ?? NOTHING_YET;
   }
 
-  /** Like `readHardState`, but returns undefined if the file is missing. */
+  /**
+   * The state with which this node continues, if it has stored one. An attested node is new at each
+   * start, and takes none from a file. Its host could name a commit that never happened, or the
+   * highest view, after which the service could elect no primary.
+   */
   async findHardState(): Promise<HardState | undefined> {
-    if ((await readText(join(this.path, "state.json"))) === undefined) return undefined;
-    const { needs } = await this.#read("state.json", StateNeeds);
-    assertKnown(RELEASE, needs);
-    const { version: _, votedFor, ...state } = await this.#read("state.json", StateFile);
-    const hasLease = (await readText(join(this.path, "lease.json"))) !== undefined;
-    const promisedMs = hasLease ? (await this.#read("lease.json", LeaseFile)).promisedMs : undefined;
-    this.#promisedMs = promisedMs;
-    return { ...state, votedFor: votedFor ?? undefined, ...(promisedMs !== undefined && { promisedMs }) };
+    return this.attestation === undefined ? this.#readState() : this.#written;
   }
 
-  async writeHardState({ needs, view, votedFor, commitSeqno, promisedMs }: HardState): Promise<void> {
+  async writeHardState(hardState: HardState): Promise<void> {
+    const { needs, view, votedFor, commitSeqno, promisedMs } = hardState;
     const state = { view, votedFor: votedFor ?? null, commitSeqno };
     const file: StateFile = needs === undefined ? { version: 1, ...state } : { version: 2, needs, ...state };
-    await this.#writeJson("state.json", file, PUBLIC_MODE);
+    await this.#files.writeJson("state.json", file);
+    this.#written = hardState;
     if (promisedMs === undefined || promisedMs === this.#promisedMs) return;
-    await this.#writeJson("lease.json", { version: 1, promisedMs }, PUBLIC_MODE);
+    await this.#files.writeJson("lease.json", { version: 1, promisedMs });
     this.#promisedMs = promisedMs;
   }
 
   /** Stores the view of the service, so that this node never votes in an earlier one. */
   async noteView(current: View): Promise<void> {
-    const before = await this.readHardState();
+    const before = (await this.findHardState()) ?? NOTHING_YET;
     if (current > before.view) await this.writeHardState({ ...before, view: current, votedFor: undefined });
   }
 
@@ -178,53 +196,22 @@ export class DataDir {
   async clearLedger(): Promise<void> {
     if (this.attestation !== undefined) return this.#setAllAside("ledger");
     await this.#occupancy?.check();
-    for (const name of await readdir(this.ledgerPath)) {
-      if (name.startsWith("ledger_")) await rm(join(this.ledgerPath, name));
+    for (const name of await this.names("ledger")) {
+      if (name.startsWith("ledger_")) await this.disk.remove(join(this.ledgerPath, name));
     }
   }
 
   /** Makes room for a node that cannot use what an earlier one has stored here. */
   async setLedgerAside(): Promise<void> {
     await this.setAside("state.json");
+    this.#written = undefined;
     await this.#setAllAside("ledger");
     await this.#setAllAside("snapshots");
   }
 
-  /** The folder itself stays, because it may be a volume of its own. */
-  async #setAllAside(folder: "ledger" | "snapshots"): Promise<void> {
-    const path = join(this.path, folder);
-    const names = (await exists(path)) ? await readdir(path) : [];
-    const aside = `earlier.${names.filter((name) => name.startsWith("earlier.")).length + 1}.ignored`;
-    for (const name of names.filter((name) => /^(ledger|snapshot)_/.test(name))) {
-      await this.#occupancy?.check();
-      await makeDirectory(resolve(path, aside));
-      await nodeDisk.rename(join(path, name), join(path, aside, name));
-    }
-  }
-
   /** Renames a file to `NAME.1.ignored`. No reader takes it then, and it is not lost. */
-  async setAside(name: string): Promise<void> {
-    await this.#occupancy?.check();
-    const path = join(this.path, name);
-    for (let number = 1; await exists(path); number++) {
-      const aside = `${path}.${number}.ignored`;
-      if (!(await exists(aside))) return nodeDisk.rename(path, aside);
-    }
-  }
-
-  /** @returns the private key of a pair that `writeMemberKey` wrote, if there is one. */
-  readMemberKey(name: string): Promise<string | undefined> {
-    return readText(join(this.path, `${name}.private.pem`));
-  }
-
-  /**
-   * Writes a key pair of the first member, with which the operator can vote. It replaces no file.
-   * @param name - The name of the files, without `.pem`.
-   * @param publicPem - The certificate or public key.
-   */
-  async writeMemberKey(name: string, publicPem: string, privatePem: string): Promise<void> {
-    await this.#add(`${name}.private.pem`, privatePem, PRIVATE_MODE);
-    await this.#add(`${name}.pem`, publicPem, PUBLIC_MODE);
+  setAside(name: string): Promise<void> {
+    return this.#files.setAside(name);
   }
 
   /**
@@ -233,65 +220,31 @@ export class DataDir {
    */
   async makeWay(serviceCertificate?: string): Promise<void> {
     // Without its private file the directory holds no node, so that file goes first.
-    for (const name of ["node.private.json", "node.json", "state.json"]) await this.setAside(name);
-    if ((await readText(join(this.path, "service.pem"))) !== serviceCertificate) await this.setAside("service.pem");
+    for (const name of [PRIVATE_FILE, "node.json", "state.json"]) await this.setAside(name);
+    if ((await this.#files.readText("service.pem")) !== serviceCertificate) await this.setAside("service.pem");
   }
 
-  async #add(name: string, text: string, mode: number): Promise<void> {
-    if ((await readText(join(this.path, name))) === text) return;
-    await this.setAside(name);
-    await this.#write(name, text, mode);
-  }
-
-  async #read<T>(name: string, schema: z.ZodType<T>): Promise<T> {
-    const path = join(this.path, name);
-    const text = await readText(path);
-    if (text === undefined)
-      throw new NodeError("data-dir-empty", `There is no node in ${this.path}, because ${name} is missing.`);
-    try {
-      return schema.parse(JSON.parse(text));
-    } catch {
-      // The error has no cause, because that may quote a key.
-      throw new NodeError(
-        "data-dir-damaged",
-        `${path} is damaged. Put a good copy back, or let a new node join in its place.`,
-      );
+  /** The folder itself stays, because it may be a volume of its own. */
+  async #setAllAside(folder: "ledger" | "snapshots"): Promise<void> {
+    const path = join(this.path, folder);
+    const names = await this.names(folder);
+    const aside = `earlier.${names.filter((name) => name.startsWith("earlier.")).length + 1}.ignored`;
+    for (const name of names.filter((name) => /^(ledger|snapshot)_/.test(name))) {
+      await this.#occupancy?.check();
+      await this.disk.makeDirectory(resolve(path, aside));
+      await this.disk.rename(join(path, name), join(path, aside, name));
     }
   }
 
-  #writeJson(name: string, value: unknown, mode: number): Promise<void> {
-    return this.#write(name, `${JSON.stringify(value, undefined, 2)}\n`, mode);
+  async #readState(): Promise<HardState | undefined> {
+    const files = this.#files;
+    if ((await files.readText("state.json")) === undefined) return undefined;
+    const { needs } = await files.readJson("state.json", StateNeeds);
+    assertKnown(RELEASE, needs);
+    const { version: _, votedFor, ...state } = await files.readJson("state.json", StateFile);
+    const hasLease = (await files.readText("lease.json")) !== undefined;
+    const promisedMs = hasLease ? (await files.readJson("lease.json", LeaseFile)).promisedMs : undefined;
+    this.#promisedMs = promisedMs;
+    return { ...state, votedFor: votedFor ?? undefined, ...(promisedMs !== undefined && { promisedMs }) };
   }
-
-  #write(name: string, text: string, mode: number): Promise<void> {
-    return this.room.use(async () => {
-      await this.#occupancy?.check();
-      await writeAtomically(join(this.path, name), text, { mode });
-    });
-  }
-}
-
-function exists(path: string): Promise<boolean> {
-  return lstat(path).then(
-    () => true,
-    () => false,
-  );
-}
-
-async function readText(path: string): Promise<string | undefined> {
-  try {
-    return await readFile(path, "utf8");
-  } catch (cause) {
-    if (errorCode(cause) === "ENOENT") return undefined;
-    throw cannotUse(path, "read", cause);
-  }
-}
-
-/** The error for a file or directory that the operating system refuses. */
-export function cannotUse(path: string, action: "read" | "written", cause: unknown): NodeError {
-  const what =
-    errorCode(cause) === "ENOTDIR"
-      ? `${dirname(path)} is not a directory. Choose another one.`
-      : `${path} cannot be ${action}: ${errorMessage(cause)}`;
-  return new NodeError("data-dir-damaged", what, { cause });
 }

@@ -14,10 +14,11 @@
  *   The other one waits for that decision.
  */
 import { randomBytes } from "node:crypto";
-import { mkdtemp, readdir, rename, rm, rmdir, symlink, unlink } from "node:fs/promises";
+import { mkdtemp, readdir, rename, rmdir, symlink, unlink } from "node:fs/promises";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { unlessMissing } from "@sealane/ledger/files";
 import { errorCode } from "@sealane/wire";
 import { Deferred } from "../shared/deferred.js";
 
@@ -59,7 +60,7 @@ export function lockWithSocket(directory: string, machine: string): Promise<Dire
     const server = await listen(join(short, `${name}.new`), decision.promise);
     if (server === undefined) return "unsupported";
     const release = async (): Promise<void> => {
-      await rm(join(directory, name), { force: true });
+      await removeSocket(join(directory, name));
       decision.resolve(false); // This has no effect if we held the lock.
       server.close();
     };
@@ -92,8 +93,16 @@ async function wins(short: string, name: string): Promise<boolean> {
 
 async function removeOthers(directory: string, own: string): Promise<void> {
   for (const name of await readdir(directory)) {
-    if (name.startsWith("lock.") && name !== own) await rm(join(directory, name), { force: true });
+    if (name.startsWith("lock.") && name !== own) await removeSocket(join(directory, name));
   }
+}
+
+/**
+ * `rm` would look at the socket first. After that, Node.js 20 no longer resolves the links of
+ * packages, and a later `import()` fails (github.com/nodejs/node/issues/51142).
+ */
+async function removeSocket(path: string): Promise<void> {
+  await unlink(path).catch(unlessMissing);
 }
 
 /** @returns undefined if the file system has no sockets. */
@@ -117,7 +126,7 @@ function listen(path: string, decision: Promise<boolean>): Promise<Server | unde
  */
 async function isHeld(path: string, hasPriority: boolean): Promise<boolean> {
   const found = await ask(path, hasPriority);
-  if (found === "refused") await rm(path, { force: true });
+  if (found === "refused") await removeSocket(path);
   return found === "held";
 }
 

@@ -17,22 +17,27 @@
  * longer than `settleMs` between reading the file and writing.
  */
 import { createHash, randomBytes } from "node:crypto";
-import { constants, open, readFile, rm, utimes, writeFile } from "node:fs/promises";
+import { constants, readFile, readlink } from "node:fs/promises";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { unlessMissing } from "@sealane/ledger/files";
+import { type LocalDisk, nodeDisk, unlessMissing } from "@sealane/ledger/files";
 import { errorCode } from "@sealane/wire";
 import { Deferred } from "../shared/deferred.js";
 import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
 import { type DirectoryLock, lockWithSocket } from "./directory-lock.js";
-import { lockWithPipe } from "./pipe-lock.js";
+import { lockWithAbstractSocket, lockWithPipe } from "./named-lock.js";
 
 const FILE = "occupant";
 /** A link is refused, because it may lead to any file that this process can write. */
 const READ = constants.O_RDONLY | constants.O_NOFOLLOW;
+/** Windows sets the times only of a file that is open for writing. */
+const TOUCH = process.platform === "win32" ? constants.O_RDWR : READ;
 const REPLACE = constants.O_WRONLY | constants.O_CREAT | constants.O_TRUNC | constants.O_NOFOLLOW;
+const CREATE = constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL;
+/** Enough for a boot id, a random number and the name of a machine. */
+const NAME_BYTES_MAX = 1_024;
 
 /**
  * `watchMs` is several beats, so a live occupant touches the file in that time. `settleMs` is
@@ -58,11 +63,18 @@ interface Seen {
   readonly touchedMs: number;
 }
 
+/** The file `occupant` of a directory. */
+interface OccupantFile {
+  readonly disk: LocalDisk;
+  readonly directory: string;
+  readonly path: string;
+}
+
 export class Occupancy {
   readonly #lost = new Deferred<NodeError>();
   /** Resolves when another node has taken over the directory. This node must stop. */
   readonly lost = this.#lost.promise;
-  readonly #directory: string;
+  readonly #file: OccupantFile;
   readonly #name: string;
   readonly #lock: DirectoryLock | undefined;
   readonly #freshMs: number;
@@ -72,33 +84,40 @@ export class Occupancy {
   #error: NodeError | undefined;
 
   private constructor(
-    directory: string,
+    file: OccupantFile,
     name: string,
     lock: DirectoryLock | undefined,
     times: OccupancyTimes,
     problems: Problems,
   ) {
-    this.#directory = directory;
+    this.#file = file;
     this.#name = name;
     this.#lock = lock;
     this.#freshMs = times.freshMs;
     // If the file system fails, the next beat tries again. A write that checks the file fails.
-    const what = `show other machines that it runs in ${directory}`;
+    const what = `show other machines that it runs in ${file.directory}`;
     this.#timer = setInterval(() => void problems.watch(what, this.#beat()), times.beatMs).unref();
   }
 
-  /** @throws NodeError `data-dir-in-use`, or the error of the file system. */
-  static async begin(directory: string, times = OCCUPANCY_TIMES, problems = new Problems()): Promise<Occupancy> {
-    const boot = await bootId();
-    const machine = createHash("sha256").update(boot).digest("hex").slice(0, 8);
-    const found = await (process.platform === "win32" ? lockWithPipe(directory) : lockWithSocket(directory, machine));
+  /**
+   * @param confined - The disk of a directory that an enemy writes. No other way leads there then.
+   * @throws NodeError `data-dir-in-use`, or the error of the file system.
+   */
+  static async begin(
+    directory: string,
+    times = OCCUPANCY_TIMES,
+    problems = new Problems(),
+    confined?: LocalDisk,
+  ): Promise<Occupancy> {
+    const file = { disk: confined ?? nodeDisk, directory, path: join(directory, FILE) };
+    const { boot, found } = await lockOf(directory, confined);
     if (found === "held") throw inUse(directory, "A node");
     const lock = found === "unsupported" ? undefined : found;
     try {
       const name = [boot, randomBytes(16).toString("hex"), hostname()].join("\n");
-      await moveIn(directory, name, { ...times, ...(lock === undefined ? {} : { boot }) });
+      await moveIn(file, name, { ...times, ...(lock === undefined ? {} : { boot }) });
       await lock?.removeOthers?.();
-      return new Occupancy(directory, name, lock, times, problems);
+      return new Occupancy(file, name, lock, times, problems);
     } catch (cause) {
       await lock?.release();
       throw cause;
@@ -133,10 +152,13 @@ export class Occupancy {
   async end(): Promise<void> {
     clearInterval(this.#timer);
     await this.#looking?.catch(() => {});
-    const path = join(this.#directory, FILE);
-    const found = await look(path).catch(() => undefined);
-    if (found?.name === this.#name) await rm(path, { force: true });
-    await this.#lock?.release();
+    const { disk, path } = this.#file;
+    try {
+      const found = await look(this.#file).catch(() => undefined);
+      if (found?.name === this.#name) await disk.remove(path).catch(unlessMissing);
+    } finally {
+      await this.#lock?.release();
+    }
   }
 
   async #beat(): Promise<void> {
@@ -146,19 +168,29 @@ export class Occupancy {
   }
 
   async #look(): Promise<void> {
-    const path = join(this.#directory, FILE);
     const seen = now();
-    const found = await look(path);
+    const found = await look(this.#file, this.#name);
     if (found?.name !== this.#name) {
       clearInterval(this.#timer);
-      this.#error = taken(this.#directory, found?.name);
+      this.#error = taken(this.#file.directory, found?.name);
       this.#lost.resolve(this.#error);
       throw this.#error;
     }
-    const date = new Date();
-    await utimes(path, date, date);
     this.#seen = seen;
   }
+}
+
+/** @returns the lock, and an id that all processes share for which this lock decides. */
+async function lockOf(directory: string, confined: LocalDisk | undefined) {
+  const boot = await bootId();
+  if (process.platform === "win32") return { boot, found: await lockWithPipe(directory) };
+  if (process.platform === "linux" && confined !== undefined) {
+    // Each network namespace has abstract sockets of its own, so it counts as another machine.
+    const network = await readlink("/proc/self/ns/net").catch(() => randomBytes(16).toString("hex"));
+    return { boot: `${boot} ${network}`, found: await lockWithAbstractSocket(await confined.status(directory)) };
+  }
+  const machine = createHash("sha256").update(boot).digest("hex").slice(0, 8);
+  return { boot, found: await lockWithSocket(directory, machine) };
 }
 
 /**
@@ -166,27 +198,27 @@ export class Occupancy {
  *   it.
  */
 async function moveIn(
-  directory: string,
+  file: OccupantFile,
   name: string,
   { boot, watchMs, settleMs }: OccupancyTimes & { readonly boot?: string },
 ): Promise<void> {
-  const path = join(directory, FILE);
+  const { directory } = file;
   for (;;) {
-    const before = await look(path);
+    const before = await look(file);
     if (before === undefined) {
-      if (await create(path, name)) return;
+      if (await create(file, name)) return;
       continue; // Another machine was faster.
     }
     const isDead = boot !== undefined && before.name.startsWith(`${boot}\n`);
     if (!isDead) {
       const isTouched = (seen?: Seen) => seen?.name !== before.name || seen.touchedMs !== before.touchedMs;
-      const after = await watch(path, watchMs, isTouched);
+      const after = await watch(file, watchMs, isTouched);
       if (after === undefined) continue; // The occupant has left.
       if (isTouched(after)) throw inUse(directory, nodeOn(after.name));
     }
-    await writeFile(path, name, { flag: REPLACE });
+    await write(file, name, REPLACE);
     if (isDead) return;
-    const settled = await watch(path, settleMs, (seen) => seen?.name !== name);
+    const settled = await watch(file, settleMs, (seen) => seen?.name !== name);
     if (settled?.name === name) return;
     throw inUse(directory, nodeOn(settled?.name));
   }
@@ -196,37 +228,52 @@ async function moveIn(
  * Looks at the file for `forMs`, or until `isOver` holds.
  * @returns what it saw last. Undefined if there is no file.
  */
-async function watch(path: string, forMs: number, isOver: (seen?: Seen) => boolean): Promise<Seen | undefined> {
+async function watch(file: OccupantFile, forMs: number, isOver: (seen?: Seen) => boolean): Promise<Seen | undefined> {
   for (const endMs = performance.now() + forMs; ; ) {
     await delay(Math.min(LOOK_MS, endMs - performance.now()));
     const isLast = performance.now() >= endMs;
-    const seen = await look(path);
+    const seen = await look(file);
     if (isLast || isOver(seen)) return seen;
   }
 }
 
 /**
  * Opens the file, because only then a network file system asks its server for the newest version.
+ * @param own - The file is touched if it has this name.
  */
-async function look(path: string): Promise<Seen | undefined> {
-  const file = await open(path, READ).catch(unlessMissing);
+async function look({ disk, path }: OccupantFile, own?: string): Promise<Seen | undefined> {
+  const handle = await disk.openHandle(path, own === undefined ? READ : TOUCH).catch(unlessMissing);
+  if (handle === undefined) return undefined;
   try {
-    return file && { touchedMs: (await file.stat()).mtimeMs, name: await file.readFile("utf8") };
+    const { mtimeMs: touchedMs } = await handle.stat();
+    const { buffer, bytesRead } = await handle.read(Buffer.alloc(NAME_BYTES_MAX), 0, NAME_BYTES_MAX, 0);
+    const name = buffer.toString("utf8", 0, bytesRead);
+    if (name === own) await handle.utimes(new Date(), new Date());
+    return { touchedMs, name };
   } catch (error) {
     return unlessMissing(error); // A network file system can lose a file that is open.
   } finally {
-    await file?.close();
+    await handle.close();
   }
 }
 
 /** @returns false if the file exists. */
-async function create(path: string, name: string): Promise<boolean> {
+async function create(file: OccupantFile, name: string): Promise<boolean> {
   try {
-    await writeFile(path, name, { flag: "wx" });
+    await write(file, name, CREATE);
     return true;
   } catch (cause) {
     if (errorCode(cause) === "EEXIST") return false;
     throw cause;
+  }
+}
+
+async function write({ disk, path }: OccupantFile, name: string, flags: number): Promise<void> {
+  const handle = await disk.openHandle(path, flags);
+  try {
+    await handle.writeFile(name);
+  } finally {
+    await handle.close();
   }
 }
 

@@ -15,7 +15,7 @@ import { type SnapshotName, verifySnapshotFile } from "@sealane/ledger/snapshot"
 import { errorMessage, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { FaultError } from "../../base/errors.js";
-import { Replay } from "../../core/state/replay.js";
+import { type HardState, Replay } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
 import { nowMs } from "../shared/clock.js";
@@ -23,8 +23,12 @@ import { asNodeError, NodeError } from "../shared/errors.js";
 import type { NodeKeys, ReadingKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import type { DataDir } from "./data-dir.js";
+import { PieceDigests } from "./piece-digests.js";
 import { diskWith } from "./room.js";
-import { SnapshotStore } from "./snapshot-store.js";
+import type { KnownSnapshot } from "./snapshot-store.js";
+
+/** Far more elections than a service has in its life, and far fewer than the 2^31 that it can have. */
+const VIEWS_AHEAD_MAX = 1_000_000;
 
 /** The owner of the directory. */
 export interface Owner {
@@ -43,22 +47,24 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
   const { suite, app, keys: own, keyring } = owner;
   const { id, encryption } = own;
   const keys = { suite, app, release: RELEASE, id, encryption, ledgerSecrets: keyring.ledgerSecrets };
-  const stored = await dataDir.findHardState();
-  // An attested node is new, and its host can write any file. So only the primary says what is
-  // committed.
+  const stored = (await dataDir.findHardState()) ?? (await hintFor(dataDir, purpose));
+  // The host can swap the files of an attested node. So only the primary says what is committed.
   const isNew = dataDir.attestation !== undefined && purpose === "resume";
-  const hardState = stored && isNew ? { ...stored, votedFor: undefined, commitSeqno: seqno(0) } : stored;
+  const hardState = stored && isNew ? { ...stored, commitSeqno: seqno(0) } : stored;
   const skip = ({ name }: SnapshotName, why: string): void =>
     dataDir.observer?.({ type: "snapshot-skipped", name, why, atMs: nowMs() });
   try {
-    const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath);
+    const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath, dataDir.disk);
     const files = (await directory.list()).filter(({ committed }) => committed);
     const found = await findLedger(dataDir, suite, new Replay(keys, hardState ?? NOTHING_YET), files);
     const { firstSeqno, lastSeqno } = found;
     const restart = new Restart(keys, { hardState, firstSeqno, lastSeqno, snapshots: files }, purpose);
+    let used: KnownSnapshot | undefined;
     for (const name of restart.candidates) {
-      const content = await contentOf(directory, name, owner);
-      if (restart.handleSnapshot(name, content)) break;
+      const candidate = { name, digests: new PieceDigests() };
+      const content = await contentOf(directory, candidate, owner);
+      used = restart.handleSnapshot(name, content) ? candidate : undefined;
+      if (used !== undefined) break;
       skip(name, content instanceof LedgerError ? content.message : "its state does not fit this node");
     }
     const replay = restart.begin();
@@ -70,8 +76,10 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
         "The ledger of this node is empty, so there is nothing to recover. Check that its files are there.";
       throw new NodeError("fault", message);
     }
+    if (purpose === "recover" && dataDir.attestation !== undefined) checkView(replay);
 
-    const snapshots = await SnapshotStore.open(dataDir.snapshotsPath);
+    const snapshots = await dataDir.openSnapshots();
+    if (used !== undefined) snapshots.add(used);
     for (const file of ahead) {
       await dataDir.setAside(`snapshots/${file.name}`);
       skip(file, `it is ahead of the ledger, which ends with entry ${lastSeqno}. Its name ends with ".ignored" now`);
@@ -88,17 +96,36 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
 }
 
 /**
+ * An attested node that recovers knows only from its host which views the old service has used, and
+ * how much of the ledger must be there. An honest host thus keeps ids from being used twice.
+ * @throws NodeError `data-dir-damaged`.
+ */
+async function hintFor(dataDir: DataDir, purpose: "resume" | "recover"): Promise<HardState | undefined> {
+  if (dataDir.attestation === undefined || purpose === "resume") return undefined;
+  const { view, commitSeqno } = await dataDir.readHardState();
+  return { view, votedFor: undefined, commitSeqno };
+}
+
+/** @throws NodeError `fault` if the host would leave the recovered service without views. */
+function checkView({ hardState: { view }, state: { ledger } }: Replay): void {
+  if (view - ledger.lastView <= VIEWS_AHEAD_MAX) return;
+  const what = `state.json names the view ${view}, but the ledger ends in the view ${ledger.lastView}`;
+  throw new NodeError("fault", `${what}. Remove that file, and recover the service again.`);
+}
+
+/**
  * An entry that does not decrypt counts as torn, and the repair removes it with all later ones. But
  * a signature that covers it proves that it is whole, and that the node has the wrong secrets.
  */
 async function findLedger(
-  { ledgerPath, snapshotsPath, room }: DataDir,
+  dataDir: DataDir,
   suite: CryptoSuite,
   decoder: Replay,
   snapshots: readonly SnapshotName[],
 ): Promise<FoundLedger> {
+  const { ledgerPath, snapshotsPath, disk, attestation } = dataDir;
   let allDecrypt = true;
-  const found = await inspectLedger(diskWith(room), ledgerPath, {
+  const found = await inspectLedger(diskWith(dataDir), ledgerPath, {
     tailBytesMax: 0, // the core has the latest entries in memory
     durable: decoder.hardState.commitSeqno,
     isIntact: (entry) => {
@@ -109,9 +136,11 @@ async function findLedger(
     snapshot: seqno(snapshots.at(-1)?.seqno ?? 0),
   });
   if (allDecrypt) return found;
-  const base = found.firstSeqno > 1 ? { snapshots: snapshotDirectory(snapshotsPath) } : {};
-  const result = await verifyLedger(ledgerDirectory(ledgerPath), { suite, ...base });
+  const base = found.firstSeqno > 1 ? { snapshots: snapshotDirectory(snapshotsPath, disk) } : {};
+  const result = await verifyLedger(ledgerDirectory(ledgerPath, disk), { suite, ...base });
   if (!result.ok || (result.lastSigned?.seqno ?? 0) <= found.lastSeqno) return found;
+  if (attestation !== undefined)
+    throw new NodeError("fault", "The secrets of the service do not open the ledger of this node. It is another one.");
   const what = "The secrets in node.private.json do not open the ledger of this node";
   const why = "The file is older than the ledger, or belongs to another service";
   throw new NodeError("fault", `${what}. ${why}. Put the right files back, or let a new node join in its place.`);
@@ -120,13 +149,13 @@ async function findLedger(
 /** @returns the state in a snapshot, or why it does not verify. */
 async function contentOf(
   directory: Pick<SnapshotDirectory, "file">,
-  name: SnapshotName,
+  { name, digests }: KnownSnapshot,
   { suite, app, keyring }: Owner,
 ): Promise<StartSnapshot | LedgerError> {
   const services = [keyring.service.certificate, ...(keyring.formerServices ?? [])];
   const state = new SnapshotState(app.indexedMaps);
   try {
-    const { base } = await verifySnapshotFile(name, await directory.file(name.name), {
+    const { base } = await verifySnapshotFile(name, digests.recording(await directory.file(name.name)), {
       suite,
       secrets: new LedgerSecrets(keyring.ledgerSecrets),
       serviceCertificates: services.map((der) => pemEncode("CERTIFICATE", der)),

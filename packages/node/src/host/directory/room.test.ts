@@ -65,7 +65,7 @@ test("files that wait for room sync their writes as others do", async () => {
   const path = await mkdtemp(join(tmpdir(), "sealane-room-"));
   onTestFinished(() => rm(path, { recursive: true, force: true }));
   const kinds: boolean[] = [];
-  for (const [index, disk] of [nodeDisk, diskWith(new Room(path))].entries()) {
+  for (const [index, disk] of [nodeDisk, diskWith({ room: new Room(path), disk: nodeDisk })].entries()) {
     const file = await disk.open(join(path, `${index}`), "create", true);
     kinds.push(file.syncsWrites);
     await file.close();

@@ -7,7 +7,7 @@
  * never handled here.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { type Disk, type DiskFile, nodeDisk } from "@sealane/ledger/files";
+import type { Disk, DiskFile } from "@sealane/ledger/files";
 import { errorCode } from "@sealane/wire";
 import type { DiskState } from "@sealane/wire/api";
 import { Problems } from "../shared/problems.js";
@@ -131,16 +131,15 @@ function reserveOf({ sizeBytes }: DiskSpace): number {
   return Math.min(RESERVE_BYTES_MAX, RESERVE_FRACTION * sizeBytes);
 }
 
-/** The local disk. Whatever may need room waits for it. */
-export function diskWith(room: Room): Disk {
+/** The same disk, on which whatever may need room waits for it. */
+export function diskWith({ room, disk }: { readonly room: Room; readonly disk: Disk }): Disk {
   return {
-    ...nodeDisk,
-    open: async (path, mode, syncsWrites) =>
-      fileWith(room, await room.use(() => nodeDisk.open(path, mode, syncsWrites))),
-    rename: (from, to) => room.use(() => nodeDisk.rename(from, to)),
-    remove: (path) => room.use(() => nodeDisk.remove(path)),
-    list: (path) => room.use(() => nodeDisk.list(path)),
-    syncDirectory: (path) => room.use(() => nodeDisk.syncDirectory(path), NO_DESCRIPTOR),
+    ...disk,
+    open: async (path, mode, syncsWrites) => fileWith(room, await room.use(() => disk.open(path, mode, syncsWrites))),
+    rename: (from, to) => room.use(() => disk.rename(from, to)),
+    remove: (path) => room.use(() => disk.remove(path)),
+    list: (path) => room.use(() => disk.list(path)),
+    syncDirectory: (path) => room.use(() => disk.syncDirectory(path), NO_DESCRIPTOR),
   };
 }
 

@@ -123,7 +123,7 @@ export function storageOf(
         case "secrets":
           // Entries that were rolled back must leave the disk before their secret does.
           await ledger.flush();
-          await dataDir.writeLedgerSecrets(output.secrets);
+          await dataDir.keyFiles?.writeLedgerSecrets(output.secrets);
           break;
         case "commit":
           ledger.commit(output.seqno);

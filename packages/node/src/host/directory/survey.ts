@@ -2,13 +2,13 @@
  * Finds out what a directory holds, before a node writes to it. One missing file never makes a
  * directory empty. This file checks the keys and the names. `read-back.ts` checks the ledger.
  */
-import { readdir, realpath, stat } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
-import { errorCode } from "@sealane/wire";
 import { NodeError } from "../shared/errors.js";
 import { type Keyring, type NodeKeys, readService } from "../shared/keyring.js";
-import { cannotUse, type DataDir } from "./data-dir.js";
+import type { DataDir } from "./data-dir.js";
+import { type KeyFiles, PRIVATE_FILE } from "./key-files.js";
+import { checkLinkedFolders } from "./linked-folders.js";
 import type { NodeFile } from "./node-files.js";
 import { readKeys } from "./private-file.js";
 
@@ -53,25 +53,29 @@ export type Survey =
  *   files do not belong together, `fault` if a founder has lost its ledger.
  */
 export async function survey(dataDir: DataDir): Promise<Survey> {
-  const { path } = dataDir;
-  const names = await namesIn(path);
-  await checkFolders(dataDir, names);
+  const { path, keyFiles } = dataDir;
+  const names = await dataDir.names();
+  if (dataDir.attestation === undefined) await checkLinkedFolders(path, names);
   const data = await firstDataFile(dataDir);
-  if (!names.includes("node.private.json")) {
+  if (!names.includes(PRIVATE_FILE)) {
     const other = names.find((name) => /^(checkpoint|ledger|snapshot)_[0-9]/.test(name));
     if (other !== undefined) {
       const what = `${path} holds a backup or ledger files, such as ${other}`;
       throw new NodeError("data-dir-in-use", `${what}. Choose another directory for the node.`);
     }
     const name = data ?? ((await dataDir.readHardState()).view > 0 ? "state.json" : undefined);
-    const file = (await dataDir.wasAttested()) ? await dataDir.readNode() : undefined;
+    const file = await attestedFile(dataDir, names);
     // Only a founder that was interrupted has neither data nor somebody to ask.
     const isUsed = name !== undefined || file?.joinUrl !== undefined || file?.nodes.length !== 0;
     if (file !== undefined && isUsed) return { type: "attested", file };
     return name === undefined ? { type: "unused" } : { type: "keyless", name };
   }
+  if (keyFiles === undefined) {
+    const what = `The node in ${path} ran without attestation, and an attested node takes no key from ${PRIVATE_FILE}`;
+    throw new NodeError("bad-attestation", `${what}. Start it in the same way, or choose another directory.`);
+  }
   if (!names.includes("node.json")) throw damaged(`${path} has the keys of a node, but node.json is missing`, data);
-  const node = await readHeldNode(dataDir, data);
+  const node = await readHeldNode(dataDir, keyFiles, data);
   if (data !== undefined || node.keyring === undefined) return node;
   const isFounder = node.file.nodes.length === 0 && node.file.formerServices === undefined;
   if (!isFounder || ((await dataDir.findHardState())?.view ?? 0) > 0) return node;
@@ -82,7 +86,12 @@ export async function survey(dataDir: DataDir): Promise<Survey> {
 }
 
 /** The error for a directory that has data, but no keys. */
-export function keylessError(path: string, name: string): NodeError {
+export function keylessError({ path, attestation }: DataDir, name: string): NodeError {
+  if (attestation !== undefined) {
+    const what = `${path} has ${name}, but no node.json of an attested node. Nothing was changed. ${WAYS_OUT}`;
+    const restore = "give this directory to `sealane restore` with a new --data-dir";
+    return new NodeError("data-dir-damaged", `${what}. If it was the last node, ${restore}.`);
+  }
   const what = `${path} has ${name}, but node.private.json is missing`;
   const restore = "If a restore was interrupted here, run it again";
   return new NodeError(
@@ -94,9 +103,17 @@ export function keylessError(path: string, name: string): NodeError {
 const RESTORE_FROM_HERE =
   "give this directory to `sealane ledger recover-secrets`, and then to `sealane restore` with a new --data-dir";
 
+/** @returns `node.json` if an attested node has written it. */
+async function attestedFile(dataDir: DataDir, names: readonly string[]): Promise<NodeFile | undefined> {
+  // Only an attested node fails here if the file cannot be read. Others say that their keys are gone.
+  const isThere = dataDir.attestation === undefined ? await dataDir.wasAttested() : names.includes("node.json");
+  const file = isThere ? await dataDir.readNode() : undefined;
+  return file?.attestation === undefined ? undefined : file;
+}
+
 /** @param data - A file of the ledger or a snapshot, if there is one. */
-async function readHeldNode(dataDir: DataDir, data: string | undefined): Promise<HeldNode> {
-  const secret = await dataDir.readPrivate();
+async function readHeldNode(dataDir: DataDir, keyFiles: KeyFiles, data: string | undefined): Promise<HeldNode> {
+  const secret = await keyFiles.readPrivate();
   const file = await dataDir.readNode();
   const both = `node.json and node.private.json in ${dataDir.path}`;
   let read: ReturnType<typeof readKeys>;
@@ -125,42 +142,16 @@ async function readHeldNode(dataDir: DataDir, data: string | undefined): Promise
   };
 }
 
-/** Refuses a link to a folder of another node or of a backup. The lock does not reach there. */
-async function checkFolders({ path }: DataDir, names: readonly string[]): Promise<void> {
-  for (const folder of ["ledger", "snapshots"].filter((name) => names.includes(name))) {
-    const link = join(path, folder);
-    const real = await realpath(link).catch((cause: unknown) => {
-      throw cannotUse(link, "read", cause);
-    });
-    const own = await stat(path, { bigint: true });
-    const parent = await stat(dirname(real), { bigint: true });
-    if (own.dev === parent.dev && own.ino === parent.ino) continue;
-    const beside = await readdir(dirname(real)).catch(() => []);
-    if (!beside.some((name) => name === "node.json" || name.startsWith("checkpoint_"))) continue;
-    const what = `${link} leads to ${real}, which belongs to another node or to a backup`;
-    throw new NodeError("data-dir-in-use", `${what}. Give this node a folder of its own.`);
-  }
-}
-
 /** @returns the name of a file with entries, or else of a snapshot. */
-async function firstDataFile({ ledgerPath, snapshotsPath }: DataDir): Promise<string | undefined> {
-  for (const name of await namesIn(ledgerPath)) {
+async function firstDataFile(dataDir: DataDir): Promise<string | undefined> {
+  for (const name of await dataDir.names("ledger")) {
     if (!/^(ledger|tail)_/.test(name)) continue;
     // A running node may rename the file meanwhile.
-    const found = await stat(join(ledgerPath, name)).catch(() => undefined);
+    const found = await dataDir.disk.status(join(dataDir.ledgerPath, name)).catch(() => undefined);
     if (found === undefined || found.size > CHUNK_HEADER_BYTES) return `ledger/${name}`;
   }
-  const snapshot = (await namesIn(snapshotsPath)).find((name) => /^snapshot_.*\.committed$/.test(name));
+  const snapshot = (await dataDir.names("snapshots")).find((name) => /^snapshot_.*\.committed$/.test(name));
   return snapshot === undefined ? undefined : `snapshots/${snapshot}`;
-}
-
-async function namesIn(path: string): Promise<string[]> {
-  try {
-    return (await readdir(path)).sort();
-  } catch (cause) {
-    if (errorCode(cause) === "ENOENT") return [];
-    throw cannotUse(errorCode(cause) === "ENOTDIR" ? join(path, "node.json") : path, "read", cause);
-  }
 }
 
 function damaged(what: string, data: string | undefined): NodeError {

@@ -18,7 +18,8 @@ import {
 } from "@sealane/ledger/snapshot";
 import { errorMessage, type Seqno } from "@sealane/wire";
 import { type Dispatcher, request } from "undici";
-import type { SnapshotStore } from "../directory/snapshot-store.js";
+import { PieceDigests } from "../directory/piece-digests.js";
+import type { KnownSnapshot, SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
@@ -58,8 +59,7 @@ export interface FetchOptions extends Asker {
   readonly limits?: Partial<FetchLimits>;
 }
 
-export interface FetchedSnapshot {
-  readonly name: SnapshotName;
+export interface FetchedSnapshot extends KnownSnapshot {
   /**
    * The whole file. The caller must keep or discard it. Its receipt is verified, but its tag is
    * not, because that needs the ledger secrets.
@@ -168,9 +168,10 @@ function download(options: FetchOptions, dispatcher: Dispatcher) {
       const part = await partOf(name, url);
       while (part.bytes === 0 || part.file.size < part.bytes) await takeRange(url, part);
       const checks = { suite, serviceCertificates: [serviceCertificate], take: takeNothing };
-      await verifySnapshotFile(name, part.file, checks);
+      const digests = new PieceDigests();
+      await verifySnapshotFile(name, digests.recording(part.file), checks);
       unfinished = undefined; // The file belongs to the caller now.
-      return { name, file: part.file };
+      return { name, file: part.file, digests };
     } catch (cause) {
       if (cause instanceof LedgerError && cause.code === "storage-failed") {
         await forget();

@@ -1,8 +1,8 @@
 /** One place with old chunks: a folder of chunks, a backup, or the directory of another node. */
-import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { LedgerError } from "@sealane/ledger";
 import { type FileStore, type FinishedChunk, finishedChunk, readChunk } from "@sealane/ledger/backup";
+import type { LocalDisk } from "@sealane/ledger/files";
 import { BoundedMap } from "../../base/bounded-map.js";
 import { nowMs } from "../shared/clock.js";
 import type { Problems } from "../shared/problems.js";
@@ -23,6 +23,7 @@ export type EntryCheck = (bytes: Uint8Array, seqno: number) => boolean;
 export class Archive {
   readonly name: string;
   readonly #store: ArchiveStore;
+  readonly #disk: LocalDisk;
   readonly #problems: Problems;
   readonly #isCommitted: EntryCheck;
   readonly #isFolder: boolean;
@@ -37,9 +38,11 @@ export class Archive {
   /** Differs after a file has come or gone. */
   #changes: string | undefined;
 
-  constructor(store: ArchiveStore, problems: Problems, isCommitted: EntryCheck) {
+  /** @param disk - Shows whether a folder has changed. */
+  constructor(store: ArchiveStore, disk: LocalDisk, problems: Problems, isCommitted: EntryCheck) {
     this.name = store.location;
     this.#store = store;
+    this.#disk = disk;
     this.#problems = problems;
     this.#isCommitted = isCommitted;
     this.#isFolder = !/^[a-z0-9]+:\/\//.test(store.location);
@@ -57,7 +60,9 @@ export class Archive {
 
   /** Notices files that have come, gone or been mended. @param movedMs - When chunks last came. */
   async look(movedMs: number): Promise<void> {
-    const changes = this.#isFolder ? await this.#patience.run(() => changesOf(this.name)).catch(() => "") : "";
+    const changes = this.#isFolder
+      ? await this.#patience.run(() => changesOf(this.#disk, this.name)).catch(() => "")
+      : "";
     const hasChanged = changes !== this.#changes;
     this.#changes = changes;
     await this.#list(hasChanged ? nowMs() : Math.max(movedMs, nowMs() - LISTED_MS_MAX));
@@ -135,7 +140,7 @@ export class Archive {
   }
 }
 
-async function changesOf(folder: string): Promise<string> {
-  const changesIn = (path: string) => stat(path).then(({ ino, mtimeMs }) => `${ino} ${mtimeMs}`, String);
+async function changesOf(disk: LocalDisk, folder: string): Promise<string> {
+  const changesIn = (path: string) => disk.status(path).then(({ ino, mtimeMs }) => `${ino} ${mtimeMs}`, String);
   return `${await changesIn(folder)} ${await changesIn(join(folder, "ledger"))}`;
 }

@@ -6,14 +6,7 @@ import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
 import { type FinishedChunk, finishedChunk, type Leaf, leafBefore } from "@sealane/ledger/backup";
-import {
-  type ArchiveNote,
-  directoryStore,
-  type FileLedger,
-  ledgerFile,
-  nodeDisk,
-  readArchiveNote,
-} from "@sealane/ledger/files";
+import { type ArchiveNote, directoryStore, type FileLedger, ledgerFile, readArchiveNote } from "@sealane/ledger/files";
 import { errorCode, seqno } from "@sealane/wire";
 import type { Held } from "../../core/log/holdings.js";
 import type { DataDir } from "../directory/data-dir.js";
@@ -51,8 +44,10 @@ export class HeldFiles {
     this.#ledger = ledger;
     this.#dataDir = dataDir;
     this.#problems = problems;
-    this.#open = (store) =>
-      new Archive(typeof store === "string" ? directoryStore(store) : store, problems, isCommitted);
+    this.#open = (given) => {
+      const disk = dataDir.diskFor(typeof given === "string" ? given : given.location);
+      return new Archive(typeof given === "string" ? directoryStore(given, disk) : given, disk, problems, isCommitted);
+    };
     this.#given = (settings.archives ?? []).map(this.#open);
     this.#firstOnDisk = ledger.firstSeqno;
   }
@@ -71,7 +66,8 @@ export class HeldFiles {
 
   /** Notices chunks that were moved. This touches only the node's own directory. */
   async follow(): Promise<void> {
-    const note = await this.#problems.watch("find its archives", readArchiveNote(this.#dataDir.ledgerPath));
+    const { ledgerPath, disk } = this.#dataDir;
+    const note = await this.#problems.watch("find its archives", readArchiveNote(ledgerPath, disk));
     this.#note = note;
     // The host of an attested node must not choose which folders of the machine it uses.
     const folders = this.#dataDir.attestation === undefined ? (note?.folders ?? []) : [];
@@ -123,7 +119,7 @@ export class HeldFiles {
     await this.follow();
     const name = this.#ledger.committedChunkName(at);
     if (name === undefined) return (await this.#firstGood(at, at, 1))?.archive.chunkWith(at, this.#movedMs);
-    return finishedChunk(await ledgerFile(nodeDisk, join(this.#dataDir.ledgerPath, name), name));
+    return finishedChunk(await ledgerFile(this.#dataDir.disk, join(this.#dataDir.ledgerPath, name), name));
   }
 
   /** The leaf of the entry before this one, as the first signature from there on lists it. */

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { checkEarlierChunk, type FinishedChunk, finishedChunk, type Leaf } from "@sealane/ledger/backup";
-import { ledgerFile, nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { type Disk, ledgerFile, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { hasRoomToSpare } from "../directory/room.js";
 import type { Download } from "./past-client.js";
 
@@ -23,23 +23,29 @@ export interface Draft {
  * @param owner - Tells this draft from those of other nodes that share the folder.
  * @throws why the chunk is refused. Nothing of it stays then.
  */
-export async function draftChunk(folder: string, owner: string, download: Download, last: Leaf): Promise<Draft> {
+export async function draftChunk(
+  disk: Disk,
+  folder: string,
+  owner: string,
+  download: Download,
+  last: Leaf,
+): Promise<Draft> {
   const { name, size, pieces } = download;
   if (!(await hasRoomToSpare(folder, size)))
     throw new Error(`the disk of ${folder} has too little room. Make room, or start the node with --archive`);
   const path = join(folder, `fetched-${owner}.ignored`);
-  const discard = (): Promise<void> => nodeDisk.remove(path).catch(unlessMissing);
+  const discard = (): Promise<void> => disk.remove(path).catch(unlessMissing);
   try {
-    await writeAtomically(path, gathered(pieces));
-    const chunk = finishedChunk(await ledgerFile(nodeDisk, path, name));
+    await writeAtomically(path, gathered(pieces), { disk });
+    const chunk = finishedChunk(await ledgerFile(disk, path, name));
     if (chunk === undefined) throw new Error("the answer is not a committed chunk");
     await checkEarlierChunk(suite, chunk, last, nextTurn);
     const keep = async (): Promise<void> => {
       const target = join(folder, chunk.name);
       // A damaged file, or one of another ledger, may have this name. Nothing is destroyed.
-      await nodeDisk.rename(target, `${target}.${Date.now()}.ignored`).catch(unlessMissing);
-      await nodeDisk.rename(path, target);
-      await nodeDisk.syncDirectory(folder);
+      await disk.rename(target, `${target}.${Date.now()}.ignored`).catch(unlessMissing);
+      await disk.rename(path, target);
+      await disk.syncDirectory(folder);
     };
     return { chunk, keep, discard };
   } catch (error) {

@@ -1,6 +1,6 @@
 /** Carries out the core's outputs `read` and `fetch-past`, and tells it what the node holds. */
 import { join } from "node:path";
-import { type FileLedger, nodeDisk, unlessMissing } from "@sealane/ledger/files";
+import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";
 import type { FetchPastOutput } from "../../core/features/holdings/backfill.js";
 import type { Input } from "../../core/input.js";
@@ -112,7 +112,9 @@ export class PastHost {
       return files.wanted?.last === last && files.wanted.folder === folder;
     };
     const leaf = await files.leafBefore(last + 1);
-    const draft = await this.client.chunk(apiAddress, last, (download) => draftChunk(folder, keys.id, download, leaf));
+    const draft = await this.client.chunk(apiAddress, last, (download) =>
+      draftChunk(dataDir.disk, folder, keys.id, download, leaf),
+    );
     if (!(await isStillWanted())) return draft.discard();
     await dataDir.checkLately();
     await draft.keep();
@@ -120,7 +122,7 @@ export class PastHost {
     // `ledger archive` writes its note and then lists the chunks. So either it moves this one too,
     // or its note is here by now. Otherwise the chunk could stay behind, and leave a gap.
     if (await isStillWanted()) this.#ledger.prepend(draft.chunk);
-    else await nodeDisk.remove(join(folder, draft.chunk.name)).catch(unlessMissing);
+    else await dataDir.disk.remove(join(folder, draft.chunk.name)).catch(unlessMissing);
   }
 
   /** How far the archives reach is known only after the next look. */

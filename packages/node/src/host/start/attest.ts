@@ -1,13 +1,16 @@
-/** Gets the quote that binds a node's key to what the node runs. */
+/** Makes the keys of an attested node, and gets the quote that binds them to what it runs. */
 import { createHash } from "node:crypto";
 import * as fileSystem from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { TsmFiles } from "@sealane/attestation";
 import { AttestationError, type QuoteFormat, type QuoteVerifier } from "@sealane/attestation/policy";
+import type { Curve } from "@sealane/crypto";
+import { nativeKeyWrapping, nativeSuite } from "@sealane/crypto/native";
 import { errorMessage, type NodeId } from "@sealane/wire";
 import type { Attested } from "../../core/state/config.js";
 import { NodeError } from "../shared/errors.js";
+import { type NodeKeys, newNodeKeys } from "../shared/keyring.js";
 
 /** The node runs in a virtual machine that AMD SEV-SNP protects. */
 export interface SnpAttestation {
@@ -31,8 +34,17 @@ export function formatOf({ type }: AttestationOptions): QuoteFormat {
   return type === "snp" ? "AMD_SEV_SNP_v1" : "Insecure_Virtual";
 }
 
-/** @throws NodeError `bad-attestation` if there is no quote, or other nodes would refuse it. */
-export async function attest(options: AttestationOptions, id: NodeId): Promise<Attested> {
+/**
+ * This is the only way to a quote, and it takes no key. So a quote never covers a key that has
+ * existed outside this process.
+ * @throws NodeError `bad-attestation` if there is no quote, or other nodes would refuse it.
+ */
+export async function attestedKeys(options: AttestationOptions, curve: Curve): Promise<NodeKeys> {
+  const keys = newNodeKeys(nativeSuite, nativeKeyWrapping, curve);
+  return { ...keys, attested: await attest(options, keys.id) };
+}
+
+async function attest(options: AttestationOptions, id: NodeId): Promise<Attested> {
   // Other nodes never load the verifier.
   const library = await import("@sealane/attestation");
   try {

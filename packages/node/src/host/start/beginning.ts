@@ -1,13 +1,14 @@
 /** What each way to start gets, and what it returns. */
-import { type FileLedger, openLedger } from "@sealane/ledger/files";
+import { type FileLedger, inspectLedger } from "@sealane/ledger/files";
 import { NodeCore } from "../../core/node-core.js";
 import type { Start } from "../../core/state/config.js";
 import type { ShareDesk } from "../api/share-desk.js";
 import type { DataDir } from "../directory/data-dir.js";
 import type { NodeRecord } from "../directory/node-record.js";
 import { diskWith } from "../directory/room.js";
-import { SnapshotStore } from "../directory/snapshot-store.js";
+import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
+import { NodeError } from "../shared/errors.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
 import type { Settings } from "./options.js";
@@ -57,9 +58,16 @@ export async function begin({ settings, keys, record }: Site, parts: Omit<Beginn
   }
 }
 
-/** Begins with an empty ledger. */
+/** Begins with an empty ledger. @throws NodeError `data-dir-in-use` if the directory has entries. */
 export async function beginEmpty(site: Site, keyring: Keyring, start: Start): Promise<Beginning> {
-  const { ledgerPath, snapshotsPath, room } = site.dataDir;
-  const { storage: ledger } = await openLedger(ledgerPath, { disk: diskWith(room), tailBytesMax: 0 });
-  return begin(site, { keyring, start, ledger, snapshots: await SnapshotStore.open(snapshotsPath) });
+  const { dataDir } = site;
+  const snapshots = await dataDir.openSnapshots();
+  await dataDir.disk.makeDirectory(dataDir.ledgerPath);
+  const found = await inspectLedger(diskWith(dataDir), dataDir.ledgerPath, { tailBytesMax: 0 });
+  // A joiner may have waited for days since it looked at the directory.
+  if (found.lastSeqno > 0) {
+    const what = `${dataDir.ledgerPath} has entries that this node has not written. Nothing of them was changed`;
+    throw new NodeError("data-dir-in-use", `${what}. Move them elsewhere, or choose another directory.`);
+  }
+  return begin(site, { keyring, start, ledger: (await found.open()).storage, snapshots });
 }

@@ -7,14 +7,15 @@ import type { NewService } from "./options.js";
 export async function found(site: Site, service: NewService): Promise<Beginning> {
   const { settings, keys, dataDir, record } = site;
   const given = readMembers(service.members ?? []);
-  const first = given.length > 0 ? undefined : await firstMember(dataDir);
+  const { path, keyFiles } = dataDir;
+  const first = given.length > 0 || keyFiles === undefined ? undefined : await firstMember(keyFiles, path);
   const members = first === undefined ? given : [first.member];
   const keyring = foundService(settings.suite, keys, record.apiHost);
   await dataDir.makeWay();
   await first?.write();
   await record.noteTrusted(keyring);
   // With the private file the directory holds a node. So that file is written last.
-  await dataDir.writeKeys(keys, keyring);
+  await keyFiles?.writeKeys(keys, keyring);
   const { recoveryThreshold: threshold } = service;
   return beginEmpty(site, keyring, { type: "new", members, ...(threshold !== undefined && { threshold }) });
 }

@@ -9,7 +9,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { base64, type Seqno, seqno } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
-import { SnapshotStore } from "../directory/snapshot-store.js";
+import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { askNetwork, otherUrls } from "../joining/ask-network.js";
 import { fetchSnapshot } from "../joining/fetch-snapshot.js";
 import { joinService } from "../joining/joiner-client.js";
@@ -58,7 +58,7 @@ export async function join(site: Site, service: JoinService, isNew: boolean): Pr
   if (isNew) await dataDir.makeWay(serviceCertificate);
   await record.noteJoining(serviceCertificate, service.url, service.from === "beginning");
   // With the private file the directory holds a node. So that file is written last.
-  if (isNew) await dataDir.writeKeys(keys);
+  if (isNew) await dataDir.keyFiles?.writeKeys(keys);
   return { serviceCertificate, trusted: becomeTrusted(site, { ...service, serviceCertificate }) };
 }
 
@@ -70,12 +70,12 @@ export async function join(site: Site, service: JoinService, isNew: boolean): Pr
 export async function becomeTrusted(site: Site, target: JoinTarget): Promise<Beginning> {
   const { keys, dataDir, record, signal } = site;
   let keyring = target.from === "beginning" ? await obtainKeyring(site, target).catch(unlessTooOld(site)) : undefined;
-  const snapshots = keyring === undefined ? await SnapshotStore.open(dataDir.snapshotsPath) : undefined;
+  const snapshots = keyring === undefined ? await dataDir.openSnapshots() : undefined;
   keyring ??= await obtainKeyring(site, target, snapshots);
   const { nodes, view } = keyring;
   if (view !== undefined) await dataDir.noteView(view);
   // After a crash between these two writes, the node asks again and gets the same answer.
-  await dataDir.writeKeys(keys, keyring);
+  await dataDir.keyFiles?.writeKeys(keys, keyring);
   await record.noteTrusted(keyring);
   if (target.since !== undefined) await dataDir.clearLedger(); // The new snapshot is durable.
   signal.throwIfAborted();

@@ -6,7 +6,7 @@ import { InputError } from "@sealane/crypto/input";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { MEMBERS_MAX } from "@sealane/wire/api";
 import { ALWAYS, type Member, readMember } from "../../core/state/identity.js";
-import type { DataDir } from "../directory/data-dir.js";
+import type { KeyFiles } from "../directory/key-files.js";
 import { NodeError } from "../shared/errors.js";
 import { privatePem } from "../shared/keyring.js";
 
@@ -81,11 +81,11 @@ function check<T>(what: string, read: () => T): T {
  * for example from a start that was interrupted.
  * @throws NodeError `bad-members` if such a key is invalid.
  */
-export async function firstMember(dataDir: DataDir) {
+export async function firstMember(keyFiles: KeyFiles, path: string) {
   // The key is on P-384 in every service, because scripts sign with the hash of that curve.
-  const signing = (await dataDir.readMemberKey("member0")) ?? privatePem(suite, suite.generateKeyPair("P-384"));
+  const signing = (await keyFiles.readMemberKey("member0")) ?? privatePem(suite, suite.generateKeyPair("P-384"));
   const decrypting =
-    (await dataDir.readMemberKey("member0.encryption")) ??
+    (await keyFiles.readMemberKey("member0.encryption")) ??
     pemEncode("PRIVATE KEY", wrapping.generateKeyPair().privateKey);
   try {
     const keyPair = suite.importPrivateKey(readPrivateKey(signing, "signing"));
@@ -97,13 +97,13 @@ export async function firstMember(dataDir: DataDir) {
       member: { ...readMember(suite, certificate), encryptionKey },
       /** Writes its keys to the directory, for the operator. */
       async write() {
-        await dataDir.writeMemberKey("member0", certificate, signing);
-        await dataDir.writeMemberKey("member0.encryption", encryptionKey, decrypting);
+        await keyFiles.writeMemberKey("member0", certificate, signing);
+        await keyFiles.writeMemberKey("member0.encryption", encryptionKey, decrypting);
       },
     };
   } catch {
     // The error has no cause, because that may quote a key.
-    const what = `${dataDir.path} has a file member0….private.pem without a valid key`;
+    const what = `${path} has a file member0….private.pem without a valid key`;
     throw new NodeError("bad-members", `${what}. Move it elsewhere, or choose another directory.`);
   }
 }

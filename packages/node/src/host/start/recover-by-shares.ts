@@ -8,7 +8,6 @@
 import { pemDecode } from "@sealane/crypto";
 import { LedgerError, type LedgerSecret, LedgerSecrets, verifyLedger } from "@sealane/ledger";
 import { type BackupContents, type BackupPlace, restoreSource } from "@sealane/ledger/backup";
-import { backupDirectory } from "@sealane/ledger/files";
 import { readRecovery } from "@sealane/ledger/recovery";
 import type { NodeFile } from "../directory/node-files.js";
 import { formerServicesIn } from "../directory/private-file.js";
@@ -23,7 +22,7 @@ export function recoverByShares(site: Site, file: NodeFile): Promise<Untrusted> 
   const service = { certificate: pemDecode("CERTIFICATE", file.serviceCertificate) };
   // A node writes a new certificate before its ledger has it, in a recovery or a change of the key.
   const certificates = [file.serviceCertificate, ...[...(file.formerServices ?? [])].reverse()];
-  return withShares(site, certificates, backupDirectory(site.dataDir.path), (ledgerSecrets) =>
+  return withShares(site, certificates, site.dataDir.asBackup, (ledgerSecrets) =>
     recover(site, { service, formerServices: formerServicesIn(file), ledgerSecrets }, true),
   );
 }

@@ -2,7 +2,6 @@
 import { pemDecode } from "@sealane/crypto";
 import { LedgerError, LedgerSecrets } from "@sealane/ledger";
 import { restoreLedger } from "@sealane/ledger/backup";
-import { backupDirectory } from "@sealane/ledger/files";
 import { readBack } from "../directory/read-back.js";
 import { NodeError } from "../shared/errors.js";
 import { type ReadingKeys, readService, recoverService } from "../shared/keyring.js";
@@ -25,7 +24,7 @@ export async function recover(site: Site, before: ReadingKeys, fromBackup?: true
   try {
     signal.throwIfAborted();
     await record.noteTrusted(keyring, () => "recovering");
-    await dataDir.writeKeys(keys, keyring);
+    await dataDir.keyFiles?.writeKeys(keys, keyring);
     return beginning;
   } catch (cause) {
     await files.ledger.close();
@@ -40,7 +39,7 @@ export async function recover(site: Site, before: ReadingKeys, fromBackup?: true
 export async function restore(site: Site, service: RestoreService): Promise<Beginning> {
   const { settings, dataDir, signal } = site;
   const { backup, plan, ledgerSecrets } = service;
-  const services = await restoreLedger(backup, backupDirectory(dataDir.path), plan, {
+  const services = await restoreLedger(backup, dataDir.asBackup, plan, {
     suite: settings.suite,
     serviceCertificate: readService(settings.suite, service.serviceCertificate).certificate,
     secrets: new LedgerSecrets(ledgerSecrets),

@@ -1,0 +1,58 @@
+/**
+ * The files with private keys in a node's directory. Only this class reads and writes them, and an
+ * attested node has no instance of it.
+ */
+import { nativeSuite } from "@sealane/crypto/native";
+import type { KeptSecret } from "../../core/state/known-secrets.js";
+import type { Keyring, NodeKeys } from "../shared/keyring.js";
+import { PrivateFile } from "./node-files.js";
+import { encodeSecrets, privateFile } from "./private-file.js";
+import type { SmallFiles } from "./small-files.js";
+
+export const PRIVATE_FILE = "node.private.json";
+const PRIVATE_MODE = 0o600;
+
+export class KeyFiles {
+  readonly #files: SmallFiles;
+
+  constructor(files: SmallFiles) {
+    this.#files = files;
+  }
+
+  readPrivate(): Promise<PrivateFile> {
+    return this.#files.readJson(PRIVATE_FILE, PrivateFile);
+  }
+
+  writePrivate(file: PrivateFile): Promise<void> {
+    return this.#files.writeJson(PRIVATE_FILE, file, PRIVATE_MODE);
+  }
+
+  writeKeys(keys: NodeKeys, keyring?: Keyring): Promise<void> {
+    return this.writePrivate(privateFile(nativeSuite, keys, keyring));
+  }
+
+  async writeLedgerSecrets(secrets: readonly KeptSecret[]): Promise<void> {
+    await this.writePrivate({ ...(await this.readPrivate()), ledgerSecrets: encodeSecrets(secrets) });
+  }
+
+  /** @returns the private key of a pair that `writeMemberKey` wrote, if there is one. */
+  readMemberKey(name: string): Promise<string | undefined> {
+    return this.#files.readText(`${name}.private.pem`);
+  }
+
+  /**
+   * Writes a key pair of the first member, with which the operator can vote. It replaces no file.
+   * @param name - The name of the files, without `.pem`.
+   * @param publicPem - The certificate or public key.
+   */
+  async writeMemberKey(name: string, publicPem: string, privatePem: string): Promise<void> {
+    await this.#add(`${name}.private.pem`, privatePem, PRIVATE_MODE);
+    await this.#add(`${name}.pem`, publicPem);
+  }
+
+  async #add(name: string, text: string, mode?: number): Promise<void> {
+    if ((await this.#files.readText(name)) === text) return;
+    await this.#files.setAside(name);
+    await this.#files.writeText(name, text, mode);
+  }
+}

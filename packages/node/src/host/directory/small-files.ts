@@ -1,0 +1,102 @@
+/** Reads and replaces whole files in a node's directory. */
+import { basename, dirname, join } from "node:path";
+import { type Disk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { errorCode, errorMessage } from "@sealane/wire";
+import type { z } from "zod";
+import { NodeError } from "../shared/errors.js";
+
+const PUBLIC_MODE = 0o644;
+/** `node.private.json` reaches this size only after 100,000 new ledger secrets. */
+const FILE_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Runs a write once the directory is known to be ours, and again until there is room. */
+export type Guard = (write: () => Promise<void>) => Promise<void>;
+
+export class SmallFiles {
+  readonly #path: string;
+  readonly #disk: Disk;
+  readonly #guard: Guard;
+
+  constructor(path: string, disk: Disk, guard: Guard) {
+    this.#path = path;
+    this.#disk = disk;
+    this.#guard = guard;
+  }
+
+  /** @returns no names if the folder is missing. @throws NodeError `data-dir-damaged`. */
+  async names(folder = ""): Promise<string[]> {
+    const path = folder === "" ? this.#path : join(this.#path, folder);
+    try {
+      return (await this.#disk.list(path)).sort();
+    } catch (cause) {
+      if (errorCode(cause) === "ENOENT") return [];
+      throw cannotUse(errorCode(cause) === "ENOTDIR" ? join(path, "node.json") : path, "read", cause);
+    }
+  }
+
+  /** @returns undefined if the file is missing. @throws NodeError `data-dir-damaged`. */
+  async readText(name: string): Promise<string | undefined> {
+    const path = join(this.#path, name);
+    try {
+      return await readSmallFile(this.#disk, path);
+    } catch (cause) {
+      throw cannotUse(path, "read", cause);
+    }
+  }
+
+  /** @throws NodeError `data-dir-empty`, `data-dir-damaged`. */
+  async readJson<T>(name: string, schema: z.ZodType<T>): Promise<T> {
+    const text = await this.readText(name);
+    if (text === undefined)
+      throw new NodeError("data-dir-empty", `There is no node in ${this.#path}, because ${name} is missing.`);
+    try {
+      return schema.parse(JSON.parse(text));
+    } catch {
+      // The error has no cause, because that may quote a key.
+      const what = `${join(this.#path, name)} is damaged`;
+      throw new NodeError("data-dir-damaged", `${what}. Put a good copy back, or let a new node join in its place.`);
+    }
+  }
+
+  writeJson(name: string, value: unknown, mode?: number): Promise<void> {
+    return this.writeText(name, `${JSON.stringify(value, undefined, 2)}\n`, mode);
+  }
+
+  writeText(name: string, text: string, mode = PUBLIC_MODE): Promise<void> {
+    return this.#guard(() => writeAtomically(join(this.#path, name), text, { mode, disk: this.#disk }));
+  }
+
+  /** Renames a file to `NAME.1.ignored`. No reader takes it then, and it is not lost. */
+  setAside(name: string): Promise<void> {
+    const path = join(this.#path, name);
+    return this.#guard(async () => {
+      const names = new Set(await this.#disk.list(dirname(path)).catch(unlessMissing));
+      if (!names.has(basename(path))) return;
+      let number = 1;
+      while (names.has(`${basename(path)}.${number}.ignored`)) number++;
+      await this.#disk.rename(path, `${path}.${number}.ignored`);
+    });
+  }
+}
+
+/** @returns undefined if the file is missing. @throws the error of the disk. */
+export async function readSmallFile(disk: Disk, path: string): Promise<string | undefined> {
+  const file = await disk.open(path, "read").catch(unlessMissing);
+  if (file === undefined) return undefined;
+  try {
+    const size = await file.size();
+    if (size > FILE_BYTES_MAX) throw new Error(`it has ${size} bytes, and the limit is ${FILE_BYTES_MAX}`);
+    return new TextDecoder().decode(await file.read(0, size));
+  } finally {
+    await file.close();
+  }
+}
+
+/** The error for a file or directory that the operating system refuses. */
+export function cannotUse(path: string, action: "read" | "written", cause: unknown): NodeError {
+  const what =
+    errorCode(cause) === "ENOTDIR"
+      ? `${dirname(path)} is not a directory. Choose another one.`
+      : `${path} cannot be ${action}: ${errorMessage(cause)}`;
+  return new NodeError("data-dir-damaged", what, { cause });
+}
