@@ -46,6 +46,7 @@ const COMMANDS = [
   "rotate-secret",
   "rotate-service-key",
   "member list",
+  "member check",
   "member pass",
   "member add",
   "member replace",

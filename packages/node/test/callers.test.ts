@@ -280,6 +280,7 @@ describe("a service with callers shows nothing of itself unless its application 
     "/tx/2.1/entry",
     "/openapi.json",
     "/governance",
+    "/governance/members",
     "/governance/users",
   ];
   const look = (service: Service, proof: Proof) =>

@@ -45,6 +45,7 @@ const SERVICE_REQUESTS: Requests<keyof typeof SERVICE_ROUTES> = {
   "GET /node/commit": ["/node/commit"],
   "GET /node/upgrade": ["/node/upgrade?consistency=serializable"],
   "GET /governance": ["/governance?consistency=serializable"],
+  "GET /governance/members": ["/governance/members?consistency=serializable"],
   "GET /governance/users": ["/governance/users?consistency=serializable"],
   "POST /governance/ballots": [
     "/governance/ballots",

@@ -222,6 +222,7 @@ async function requestsTo(
     "GET /node/commit": { path: "/node/commit" },
     "GET /node/upgrade": { path: "/node/upgrade" },
     "GET /governance": { path: "/governance" },
+    "GET /governance/members": { path: "/governance/members" },
     "GET /governance/users": { path: "/governance/users" },
     "POST /governance/ballots": {
       path: "/governance/ballots",

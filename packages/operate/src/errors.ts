@@ -16,6 +16,8 @@ export type OperateErrorCode =
   | "bad-state"
   /** Another process has the state directory, or another call has the publisher. */
   | "in-use"
+  /** The nodes run a release that cannot answer the question. */
+  | "old-release"
   | "cannot-listen";
 
 export class OperateError extends Error {

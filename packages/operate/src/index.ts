@@ -16,6 +16,15 @@ export {
   proveFromLedger,
 } from "./ledger/prove-from-ledger.js";
 export type { QuoteFindings } from "./ledger/quotes.js";
+export {
+  type CheckConsortiumOptions,
+  type CheckedConsortium,
+  type ConsortiumDifference,
+  type ConsortiumDifferenceCode,
+  checkConsortium,
+  memberKeysOf,
+} from "./members/check-consortium.js";
+export type { ExpectedMember } from "./members/fingerprints.js";
 export type { WitnessAnswer } from "./publisher/ask-witness.js";
 export { openPublisher, type Publisher, type PublisherOptions } from "./publisher/open-publisher.js";
 export type { Round } from "./publisher/round.js";

@@ -102,6 +102,7 @@ export {
   plainNumber,
 } from "./api/json-numbers.js";
 export { type LedgerTime, ledgerTimeText, parseLedgerTime } from "./api/ledger-time.js";
+export { type MemberKeys, parseMemberKeys } from "./api/member-keys.js";
 export { memberPass, memberPassBytes } from "./api/member-pass.js";
 export { callerText, migrationCaller, migrationOf } from "./api/migration-caller.js";
 export { isName, isRecordKey, isStoredKey, KEY_CHARS_MAX, KEY_RULE, nameRule, USER_ID_CHARS_MAX } from "./api/names.js";

@@ -3,8 +3,8 @@ import type { Command } from "commander";
 import { addVote } from "../governance/cast-vote.js";
 import { EXAMPLE_FLAGS, type Vote } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
-import { memberId, wholeNumber } from "../values.js";
-import { addCommand } from "./command.js";
+import { collect, memberId, txId, wholeNumber } from "../values.js";
+import { addCommand, onDemand } from "./command.js";
 import { addPass } from "./member-pass.js";
 import { MEMBERS_MAX } from "./node-checks.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
@@ -27,16 +27,48 @@ export function addMember(program: Command, io: Io): void {
 
   const list = addCommand(member, "list", {
     summary: "show the members",
-    description: "Show the members, and who has a share of the ledger secrets.",
+    description: "Show the members, the fingerprints of their encryption keys, and how many shares open the ledger.",
     example: "member list --service-cert service.pem",
   }).option("--json", "print the members as one JSON line");
   addServiceOptions(list).action(async (options: ServiceOptions) => {
-    const state = await withService(options, (client) => client.governance());
-    const { members, recoveryThreshold } = state;
-    const { memberLines } = await import("../governance/lists.js");
+    const { memberKeysOf } = await import("@sealane/operate");
+    const { listOf, memberLines } = await import("../governance/lists.js");
+    const { members, recoveryThreshold } = await withService(options, async (client) => {
+      const keys = await memberKeysOf(client);
+      if (keys !== undefined) return listOf(keys);
+      io.warnLine("sealane: this service runs a release that does not show the members' encryption keys.");
+      return client.governance();
+    });
     if (options.json === true) await io.printLine(JSON.stringify({ members, recoveryThreshold }));
-    else for (const line of memberLines(state)) await io.printLine(line);
+    else for (const line of memberLines({ members, recoveryThreshold })) await io.printLine(line);
   });
+
+  const check = addCommand(member, "check", {
+    summary: "compare the members and their keys with those that you expect",
+    description:
+      "Compare your own keys, those of all other members, and the recovery threshold with the ledger's. The command fails on any " +
+      "difference, and if they have changed since the founding. With --attested, the node must also have made the service key. " +
+      "Run it before any data is written.",
+    example:
+      "member check --service-cert service.pem --attested policy.json --member-key alice.pem \\\n" +
+      "      --encryption-key alice.enc.pem --other bob.pub.pem,bob.enc.pub.pem --recovery-threshold 2",
+  })
+    .option("--encryption-key <file>", "your encryption key, private or public; without it you expect no share")
+    .option(
+      "--other <key,encryption-key>",
+      "another member's two public keys, each as a file or a fingerprint; repeat it for each member",
+      collect((text) => text),
+    )
+    .option(
+      "--recovery-threshold <n>",
+      "how many shares you expect to open the ledger (default: more than half)",
+      wholeNumber(1, MEMBERS_MAX),
+    )
+    .option("--since <tx>", "accept the founding and all changes up to this transaction", txId)
+    .option("--json", "print the members and the differences as one JSON line");
+  addServiceOptions(check).action(
+    onDemand(io, async () => (await import("../governance/check-members.js")).checkMembers),
+  );
 
   const add = addCommand(member, "add", {
     summary: "vote to add a member",

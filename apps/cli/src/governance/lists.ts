@@ -12,17 +12,41 @@ import {
 } from "@sealane/console/wording";
 import { pemDecode } from "@sealane/crypto";
 import { base64 } from "@sealane/wire";
-import { consortiumOf, type GovernanceAction, type GovernanceState, type OpenAction } from "@sealane/wire/api";
+import {
+  consortiumOf,
+  type GovernanceAction,
+  type GovernanceState,
+  type MemberKeys,
+  type OpenAction,
+} from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
 import { readMember, readPublicEncryptionKey } from "../inputs.js";
 
-export function memberLines(state: GovernanceState): string[] {
-  const [members, recovery] = consortiumLines(consortiumOf(state));
-  return [
-    members,
-    ...state.members.map(({ id, hasShare }) => `  ${id}  ${hasShare ? "has a share" : "no share"}`),
-    recovery,
-  ];
+/** A member as `sealane member list` shows it. A node of release 0.3.0 names no encryption key. */
+interface ListedMember {
+  readonly id: string;
+  readonly hasShare: boolean;
+  readonly encryptionKey?: string | null;
+}
+
+export interface MemberList {
+  readonly members: readonly ListedMember[];
+  readonly recoveryThreshold: number | null;
+}
+
+export function listOf({ members, recoveryThreshold }: Omit<MemberKeys, "changedIn">): MemberList {
+  const listed = members.map(({ id, encryptionKey }) => ({ id, hasShare: encryptionKey !== null, encryptionKey }));
+  return { members: listed, recoveryThreshold };
+}
+
+/** A fingerprint has a line of its own, because scripts read the line of the member. */
+export function memberLines(list: MemberList): string[] {
+  const [members, recovery] = consortiumLines(consortiumOf({ ...list, open: [] }));
+  const lines = list.members.flatMap(({ id, hasShare, encryptionKey }) => [
+    `  ${id}  ${hasShare ? "has a share" : "no share"}`,
+    ...(encryptionKey ? [`    encryption key ${encryptionKey}`] : []),
+  ]);
+  return [members, ...lines, recovery];
 }
 
 /** One line for each ballot that is open now. */

@@ -113,6 +113,7 @@ export const SERVICE_ROUTES = {
   "GET /node/commit": { sender: "node", ways: ["forwarded"], cost: "memory" },
   "GET /node/upgrade": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "GET /governance": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
+  "GET /governance/members": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "GET /governance/users": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "GET /governance/attestation": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "POST /governance/ballots": { sender: "member", ways: ["client", "forwarded"], cost: "signature" },

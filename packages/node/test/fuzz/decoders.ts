@@ -217,6 +217,7 @@ export function decoders(world: LoneCore): Target[] {
     answer("parseTxStatusResponse", shown(`/tx/${txId}`), wire.parseTxStatusResponse),
     request("parseBallot", ballot, wire.parseBallot),
     text("parseActionName", [`remove-node:${ID}`, `add-member:${wire.base64(spki)}::${ID}`], wire.parseActionName),
+    answer("parseMemberKeys", shown("/governance/members"), wire.parseMemberKeys),
     answer("parseGovernanceState", shown("/governance"), wire.parseGovernanceState),
     answer(
       "parseAttestationState",

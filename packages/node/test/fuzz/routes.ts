@@ -74,6 +74,7 @@ const SERVICE_REQUESTS = {
   "GET /node/commit": ["/node/commit"],
   "GET /node/upgrade": ["/node/upgrade?consistency=serializable"],
   "GET /governance": ["/governance?consistency=serializable"],
+  "GET /governance/members": ["/governance/members?consistency=serializable"],
   "GET /governance/users": ["/governance/users?after=ada&consistency=serializable"],
   "POST /governance/ballots": ["/governance/ballots", { action: { type: "remove-node" }, signature: "AAAA" }],
 } satisfies Record<keyof typeof SERVICE_ROUTES, readonly [path: string, body?: object]>;

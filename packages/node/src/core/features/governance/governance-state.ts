@@ -20,11 +20,14 @@ const TRUE = "t".charCodeAt(0);
  * Remembers the answer until the next commit. One message of a session can hold a thousand
  * questions, and the node answers them in one turn.
  */
-export function committedGovernance(store: Pick<Store, "committedSeqno">): (committed: Reader) => GovernanceState {
-  let known: { readonly at: Seqno; readonly state: GovernanceState } | undefined;
+export function untilNextCommit<State>(
+  store: Pick<Store, "committedSeqno">,
+  read: (committed: Reader) => State,
+): (committed: Reader) => State {
+  let known: { readonly at: Seqno; readonly state: State } | undefined;
   return (committed) => {
     const at = store.committedSeqno;
-    if (known?.at !== at) known = { at, state: governanceState(committed) };
+    if (known?.at !== at) known = { at, state: read(committed) };
     return known.state;
   };
 }

@@ -12,7 +12,8 @@ import { governanceActions } from "./actions.js";
 import { EarlyBallots } from "./ballots.js";
 import { castBallot } from "./cast-ballot.js";
 import { genesisOf } from "./genesis.js";
-import { committedGovernance } from "./governance-state.js";
+import { governanceState, untilNextCommit } from "./governance-state.js";
+import { memberKeysIn } from "./member-keys.js";
 import { Renewals } from "./renewals.js";
 import type { ServiceState } from "./rotate-service-key.js";
 import { recoveryOf } from "./service-recovery.js";
@@ -22,7 +23,11 @@ export function governance(parts: NodeParts): Feature {
   const { suite } = config;
   return {
     routes: {
-      "GET /governance": { type: "read", run: committedGovernance(log.store) },
+      "GET /governance": { type: "read", run: untilNextCommit(log.store, governanceState) },
+      "GET /governance/members": {
+        type: "read",
+        run: untilNextCommit(log.store, (committed) => memberKeysIn(committed, suite)),
+      },
       "GET /governance/users": {
         type: "read",
         parameters: ["after"],
