@@ -3,7 +3,7 @@
  * Without a fault, none may fail.
  */
 import { expect, test } from "vitest";
-import { simulateClients } from "../real-client/simulate-clients.js";
+import { simulateClients, simulateCutOffPrimary } from "../real-client/simulate-clients.js";
 
 const SEEDS = 200;
 /** Without a fault, a few seeds are enough. */
@@ -12,6 +12,12 @@ const SEEDS_WITHOUT_FAULT = 6;
 test("the fault is found", async ({ task }) => {
   const seeds = process.env.FAULT === "none" ? SEEDS_WITHOUT_FAULT : SEEDS;
   const found: string[] = [];
+  if (/^none$|refusal at once/.test(process.env.FAULT ?? "")) {
+    for (let seed = 1; seed <= seeds && found.length === 0; seed++) {
+      const { violation } = await simulateCutOffPrimary(seed);
+      if (violation !== undefined) found.push(`${violation.code} (seed ${seed} with a primary that is cut off)`);
+    }
+  }
   for (let seed = 1; seed <= seeds && found.length === 0; seed++) {
     const { violation } = await simulateClients(seed);
     if (violation !== undefined) found.push(`${violation.code} (seed ${seed})`);

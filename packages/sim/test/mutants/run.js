@@ -2,6 +2,7 @@
  * Plants one fault after the other, and prints which checks find it. It fails when no check finds a
  * fault, or when a check fails without a fault.
  */
+import { basename } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { startVitest } from "vitest/node";
@@ -19,7 +20,7 @@ const vitest = await startVitest("test", [], {
   root,
   config: "vitest.mutants.config.ts",
   watch: false,
-  reporters: [{}],
+  reporters: [{ onTestModuleEnd: tellProgress }],
 });
 
 const rows = new Map();
@@ -60,6 +61,12 @@ for (const [name, row] of inOrder) {
 const faults = [...rows.keys()].filter((name) => name !== "none").length;
 say(`${faults} faults, ${failed ? "not all found" : "all found"}, ${Math.round((Date.now() - started) / 1000)} s`);
 process.exitCode = failed ? 1 : 0;
+
+/** A whole run takes many minutes, and its table comes last. */
+function tellProgress(module) {
+  const seconds = Math.round((Date.now() - started) / 1000);
+  process.stderr.write(`${seconds} s: ${module.project.name}: ${basename(module.moduleId)}\n`);
+}
 
 /** Shortens a list to its first two items. */
 function few(names) {

@@ -6,6 +6,7 @@ import type { FaultKind } from "../../src/faults/fault.js";
 import { registersSubject } from "../../src/simulation/registers-subject.js";
 import { simulate } from "../../src/simulation/simulate.js";
 import { simulateClocks } from "../clock-runs.js";
+import { simulateDuels } from "./vote-duels.js";
 
 const SEEDS = 30;
 /** Without a fault, a few seeds are enough. */
@@ -26,14 +27,20 @@ const ROUGH: readonly FaultKind[] = [
 const POWER: readonly FaultKind[] = ["kill", "slow-disk", "bridge-partition", "power-cut"];
 /** Seed 0 uses only the attack with a stolen key. */
 const THEFT: readonly FaultKind[] = ["stolen-key-views"];
+/** Some faults show only in a situation that mixed runs seldom reach. */
+const AIMED = [
+  { faults: /^none$|clock/, run: simulateClocks, what: "wrong clocks" },
+  { faults: /^none$|forget the vote/, run: simulateDuels, what: "duels for a vote" },
+];
 
 test("the fault is found", ({ task }) => {
   const seeds = process.env.FAULT === "none" ? SEEDS_WITHOUT_FAULT : SEEDS;
   const found: string[] = [];
-  if (/^none$|clock/.test(process.env.FAULT ?? "")) {
+  for (const { faults, run, what } of AIMED) {
+    if (!faults.test(process.env.FAULT ?? "")) continue;
     for (let seed = 1; seed <= seeds && found.length === 0; seed++) {
-      const { violation } = simulateClocks(seed);
-      if (violation !== undefined) found.push(`${violation.code} (seed ${seed} with wrong clocks)`);
+      const { violation } = run(seed);
+      if (violation !== undefined) found.push(`${violation.code} (seed ${seed} with ${what})`);
     }
   }
   for (let seed = 0; seed <= seeds && found.length === 0; seed++) {

@@ -8,7 +8,7 @@ import type { FaultKind } from "../../src/faults/fault.js";
 import type { Outcome } from "../../src/history/history.js";
 import { SeededRandom } from "../../src/random.js";
 import type { RunningClient } from "../../src/simulation/progress.js";
-import { type Report, Simulation } from "../../src/simulation/simulate.js";
+import { type Report, Simulation, type SimulationOptions } from "../../src/simulation/simulate.js";
 import type { Stage } from "../../src/workload/client.js";
 import { application, OPERATION, OWNERS, USERS } from "./application.js";
 import { ClientNetwork, URLS } from "./client-network.js";
@@ -52,7 +52,24 @@ export interface ClientsReport extends Report {
   readonly ends: Readonly<Record<string, number>>;
 }
 
-export async function simulateClients(seed: number, durationMs: number = DURATION_MS): Promise<ClientsReport> {
+/**
+ * A short run in which the primary is cut off, and notices that long after the others have elected
+ * another one. Its state is then stale, or has writes that never commit.
+ */
+export function simulateCutOffPrimary(seed: number): Promise<ClientsReport> {
+  return simulateClients(seed, 5_000, {
+    nodes: 3,
+    plan: [{ atMs: 1_500, fault: { kind: "partition", side: [0], forMs: 3_500 } }],
+    settingsOf: (number) => ({ tokens, electionTimeoutMs: number === 0 ? 3_000 : 400 }),
+  });
+}
+
+/** @param fixed - Options that the seed does not choose. */
+export async function simulateClients(
+  seed: number,
+  durationMs: number = DURATION_MS,
+  fixed: Partial<SimulationOptions<Input, Output>> = {},
+): Promise<ClientsReport> {
   const random = new SeededRandom(seed ^ SETTINGS_STREAM);
   const ends = new Map<number, Output>();
   const simulation = new Simulation<Input, Output>({
@@ -64,6 +81,7 @@ export async function simulateClients(seed: number, durationMs: number = DURATIO
     ...(random.chance(0.3) && { snapshotEvery: 60 }),
     ...(seed % 8 === 0 && FORGETFUL),
     settingsOf: nodeSettings(new SeededRandom(random.u32())),
+    ...fixed,
     subject: { app: application, users: USERS, judge: (committed, operations) => judge(committed, operations, ends) },
   });
   const { cluster } = simulation;
