@@ -47,12 +47,13 @@ export class BareNode {
   }
 
   /** Joins the service whose primary is `target`, and takes part. */
-  static async join(target: WatchedNode): Promise<BareNode> {
+  static async join(target: WatchedNode, quoteOf?: (id: NodeId) => object): Promise<BareNode> {
     const node = new BareNode(target);
     const listen = { host: "127.0.0.1", port: 0 };
     node.#transport = await tcp({ self: node.id, listen, onFrame: (frame) => node.#handleFrame(frame) });
     onTestFinished(() => node.#transport?.close());
-    const ask = (): Promise<Reply> => joinAs(target, node.keyPair, `127.0.0.1:${node.#transport?.address.port}`);
+    const ask = (): Promise<Reply> =>
+      joinAs(target, node.keyPair, `127.0.0.1:${node.#transport?.address.port}`, quoteOf?.(node.id));
     await ask();
     const accepted = trust(target, node.id); // This commits only with the help of this node.
     let answer = parseJoinResponse((await ask()).body);

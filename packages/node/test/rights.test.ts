@@ -3,11 +3,15 @@
  * every request in every way, and every message between nodes, and compares the outcome with the
  * table. `rights-costs.test.ts` checks the column of costs.
  */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { virtualQuote } from "@sealane/attestation/policy";
 import { type KeyPair, pemDecode } from "@sealane/crypto";
-import { nativeSuite as suite } from "@sealane/crypto/native";
+import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { map, utf8Text } from "@sealane/kv";
 import { type TcpTransport, tcp } from "@sealane/transport/tcp";
 import { base64, equalBytes, type NodeId, seqno, view } from "@sealane/wire";
+import { givenShareBytes, parseAttestationState } from "@sealane/wire/api";
 import {
   type ConsensusMessage,
   ELECTION_REGULAR,
@@ -37,6 +41,8 @@ import { BareNode, request } from "./bare-node.js";
 import { callOf, SessionClient } from "./session-client.js";
 import {
   type Credential,
+  call,
+  copyOf,
   joinAs,
   joined,
   memberKey,
@@ -52,9 +58,8 @@ import {
 const user = suite.generateKeyPair("P-384");
 const userTls = selfSigned(user);
 const notes = map("notes", { key: utf8Text, value: utf8Text });
-const app = defineApp({
+const NOTES = {
   name: "notes",
-  inspect: everyone, // `callers.test.ts` checks services that show less
   authenticate: [
     {
       identify({ callerCertificate = new Uint8Array(0) }) {
@@ -69,9 +74,10 @@ const app = defineApp({
     "GET /notes/:id/history": history({ allow: authenticated, map: notes, key: () => "a" }),
     "GET /notes": changes({ allow: authenticated, map: notes, prefix: () => "" }),
   },
-});
+} as const;
+const app = defineApp({ ...NOTES, inspect: everyone }); // `callers.test.ts` checks services that show less
 
-/** Only an attested service answers these. `share-desk.test.ts` tries who may give a share. */
+/** Only an attested node answers these. The second test tries them. */
 const ATTESTED = /^\w+ \/(node\/quotes|node\/recovery|governance\/attestation)/;
 const RIGHTS: Readonly<Record<string, Right>> = {
   ...Object.fromEntries(Object.entries({ ...HOST_ROUTES, ...SERVICE_ROUTES }).filter(([name]) => !ATTESTED.test(name))),
@@ -255,9 +261,12 @@ class HttpsClient {
   readonly #port: Port;
   readonly #dispatcher: Agent;
 
+  /** @param port - Without a certificate, the client takes any. A waiting node has signed its own. */
   constructor(port: Port, tls: Credential | undefined) {
     this.#port = port;
-    this.#dispatcher = new Agent({ connect: { ca: port.serviceCertificate ?? "", ...tls }, connections: 1 });
+    const { serviceCertificate: ca } = port;
+    const trusts = ca === undefined ? { rejectUnauthorized: false } : { ca };
+    this.#dispatcher = new Agent({ connect: { ...trusts, ...tls }, connections: 1 });
   }
 
   /** Follows redirects. */
@@ -311,7 +320,7 @@ async function asClient(
   return { granted, expected };
 }
 
-function webPortOf({ node }: WatchedNode, { webCertificate }: World): Port {
+function webPortOf({ node }: WatchedNode, { webCertificate }: Pick<World, "webCertificate">): Port {
   const { webAddress = "" } = node;
   return { apiUrl: `https://${webAddress}`, apiAddress: webAddress, serviceCertificate: webCertificate };
 }
@@ -460,4 +469,102 @@ it("each holder of a key can do what the table of rights says, and no more", asy
     expect(await asNodeWithout(keys, all)).toEqual(new Set());
   expect(exchangedBy(primary, backup)).toEqual(new Set(Object.keys(MESSAGES.channel)));
   expect([primary.node.state().role, members()]).toEqual(["primary", before]);
+});
+
+const ATTESTED_RIGHTS = Object.entries<Right>({ ...HOST_ROUTES, ...SERVICE_ROUTES }).filter(
+  ([route]) => !(route in RIGHTS),
+);
+
+const ALL_BUT_SESSIONS = Object.entries<Right>({ ...HOST_ROUTES, ...SERVICE_ROUTES }).filter(
+  ([route]) => route !== "GET /node/session",
+);
+/** A node that waits for shares serves nothing else. Its state is empty, so anybody may see it. */
+const WHILE_WAITING = /^\w+ \/(health|node\/state|node\/recovery)/;
+
+/** An attested service that shows itself only to members and nodes, and a copy that waits for shares. */
+async function attestedWorld() {
+  const { web, certificate: webCertificate } = await webPort(PAGE);
+  const options = { app: defineApp(NOTES), web, attestation: { type: "virtual" } } as const;
+  const [member, shareless] = [suite.generateKeyPair("P-384"), suite.generateKeyPair("P-384")];
+  const { publicKey: encryptionKey } = wrapping.generateKeyPair();
+  const holder = { certificate: selfSigned(member).cert, encryptionKey };
+  const found = (...members: (string | typeof holder)[]) =>
+    WatchedNode.start({ ...options, electionTimeoutMs: ELECTION_TIMEOUT_MS, service: { type: "new", members } });
+
+  const stopped = await found(holder, selfSigned(shareless).cert);
+  await stopped.node.stop();
+  const dataDir = await copyOf(stopped.dir);
+  const waiting = await WatchedNode.start({ ...options, dataDir, service: { type: "recover" } });
+
+  const primary = await found(holder);
+  await writeFile(join(primary.dir, "member0.private.pem"), selfSigned(member).key); // for `trust`
+  const backup = await joined(primary, options);
+  const { body } = await call(primary.node, "GET", "/governance/attestation", undefined, selfSigned(member));
+  const quoteOf = (id: NodeId) => virtualQuote(id, parseAttestationState(body).hostData[0] ?? "");
+  const trusted = await BareNode.join(primary, quoteOf);
+  return { waiting, primary, backup, trusted, member, shareless, quoteOf, webCertificate };
+}
+
+/** A request that the route grants to anyone who may send it. A wrong share is taken too. */
+function attestedRequest(route: string, { node }: WatchedNode, { publicKey, privateKey }: KeyPair): Request {
+  const [method, path = ""] = route.replace(":seqno", "1").split(" ");
+  if (method === "GET") return { path };
+  const share = new Uint8Array(44).fill(7);
+  const signature = base64(suite.sign(privateKey, givenShareBytes(node.nodeId, share)));
+  return { path, body: { publicKey: base64(publicKey.spki), share: base64(share), signature } };
+}
+
+it("the routes of attestation grant what the table says, also to a stranger", async () => {
+  const all = await attestedWorld();
+  const { waiting, primary, backup, trusted, member, shareless, quoteOf } = all;
+  const [stranger, pending] = [suite.generateKeyPair("P-384"), suite.generateKeyPair("P-384")];
+  const quote = quoteOf(nodeIdOf(suite, pending.publicKey));
+  expect(await joinAs(primary, pending, "127.0.0.1:3", quote)).toMatchObject({ status: 200 });
+  for (const other of [undefined, quote])
+    expect(await joinAs(primary, stranger, "127.0.0.1:4", other)).toMatchObject({ status: 403 });
+
+  const thieves: readonly Thief[] = [
+    { has: "nothing", is: ["anybody"] },
+    { has: "a stranger's key", is: ["anybody"], tls: selfSigned(stranger), signer: stranger },
+    { has: "a user's key", is: ["anybody"], tls: userTls, signer: user },
+    { has: "a pending node's key", is: ["anybody"], tls: selfSigned(pending), signer: pending },
+    { has: "a node's key", is: ["anybody", "inspector"], tls: selfSigned(trusted.keyPair), signer: trusted.keyPair },
+    // That member is only in the ledger of the waiting node.
+    { has: "the key of a member without a share", is: ["anybody"], tls: selfSigned(shareless), signer: shareless },
+    { has: "a member's key", is: ["anybody", "inspector", "member"], tls: selfSigned(member), signer: member },
+  ];
+  const [granted, expected]: [Outcomes, Outcomes] = [{}, {}];
+  for (const { has, is, tls, signer = stranger } of thieves) {
+    for (const [name, target] of Object.entries({ primary, backup, waiting })) {
+      const waits = target === waiting;
+      const { apiUrl, apiAddress } = target.node;
+      const own: Port = waits ? { apiUrl, apiAddress, serviceCertificate: undefined } : target.node;
+      for (const way of ["client", "web"] as const) {
+        const port = way === "client" ? own : webPortOf(target, all);
+        const client = new HttpsClient(port, tls);
+        const session = waits ? undefined : await SessionClient.open(port, tls);
+        for (const [route, { sender, ways }] of waits ? ALL_BUT_SESSIONS : ATTESTED_RIGHTS) {
+          const [method = ""] = route.split(" ");
+          const request = attestedRequest(route, target, signer);
+          const label = `${has}: ${route} at the ${name} node, by ${way}`;
+          const isServed = waits ? WHILE_WAITING.test(route) : !(route in HOST_ROUTES);
+          const mayAsk = (way === "client" ? is : ["anybody"]).includes(sender) || (waits && sender === "inspector");
+          granted[label] = await client.isGranted(method, request);
+          expected[label] = isServed && ways.includes(way) && mayAsk;
+          if (session === undefined) continue;
+          granted[`${label} in a session`] = await isGrantedIn(session, primary, tls, method, request);
+          expected[`${label} in a session`] = expected[label];
+        }
+        await client.close();
+      }
+    }
+  }
+  // A forwarded request has the rights of a client without a key.
+  for (const [route, { sender, ways }] of ATTESTED_RIGHTS) {
+    const { path, body } = attestedRequest(route, primary, member);
+    granted[`${route} forwarded`] =
+      (await trusted.forward(request(route.split(" ")[0] ?? "", path, body))).status < 400;
+    expected[`${route} forwarded`] = ways.includes("forwarded") && sender === "anybody";
+  }
+  expect(granted).toEqual(expected);
 });

@@ -365,9 +365,17 @@ export function selfSigned(keyPair: KeyPair, ...hosts: readonly string[]): Crede
   };
 }
 
-/** Sends the join request of a node that has this key. */
-export function joinAs({ node }: WatchedNode, keyPair: KeyPair, nodeAddress = "127.0.0.1:1"): Promise<Reply> {
-  const body = { publicKey: base64(keyPair.publicKey.spki), nodeAddress, apiAddress: nodeAddress };
+/**
+ * Sends the join request of a node that has this key.
+ * @param quoteInfo - An attested service demands it.
+ */
+export function joinAs(
+  { node }: WatchedNode,
+  keyPair: KeyPair,
+  nodeAddress = "127.0.0.1:1",
+  quoteInfo?: object,
+): Promise<Reply> {
+  const body = { publicKey: base64(keyPair.publicKey.spki), nodeAddress, apiAddress: nodeAddress, quoteInfo };
   return call(node, "POST", "/node/join?formats=3", body, selfSigned(keyPair));
 }
 

@@ -40,8 +40,12 @@ export {
   givenShareBytes,
   parseAttestationState,
   parseGivenShare,
+  parseRecoveryLedger,
+  parseRecoveryRoot,
   parseRecoveryState,
   parseShareAnswer,
+  type RecoveryLedger,
+  type RecoveryRoot,
   type RecoveryState,
   type ShareAnswer,
 } from "./api/attestation.js";

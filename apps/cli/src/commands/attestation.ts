@@ -4,7 +4,7 @@ import { CliError, usageError } from "../cli-error.js";
 import { addVote } from "../governance/cast-vote.js";
 import { EXAMPLE_FLAGS } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
-import { nodeUrl } from "../values.js";
+import { nodeUrl, paths } from "../values.js";
 import { addCommand, onDemand } from "./command.js";
 import {
   addMemberOptions,
@@ -64,7 +64,7 @@ export function addAttestation(program: Command, io: Io): void {
     summary: "give your share to a node that recovers the service",
     description:
       "Give your share of the ledger secrets to a node that `sealane recover` or `sealane restore` has started. The command first checks " +
-      "the node's quote against your own values. The share goes only to the key in that quote.",
+      "the node's quote against your own values, and shows the ledger's last transaction, rules and members. The share goes only to the key in that quote.",
     example:
       "attestation give-share --url https://10.0.0.1:8001 --attested policy.json \\\n" +
       "      --service-cert service.pem --member-key alice.pem --encryption-key alice.enc.pem",
@@ -72,7 +72,14 @@ export function addAttestation(program: Command, io: Io): void {
     .requiredOption("--url <url>", "the address of that node", nodeUrl)
     .addOption(serviceCertOption("your own copy of the certificate that the service had, in PEM").makeOptionMandatory())
     .requiredOption("--attested <file>", "what you accept that node to run, as JSON")
-    .requiredOption("--encryption-key <file>", "your private encryption key")
+    .option("--encryption-key <file>", "your private encryption key")
+    .option("--preview", "only show the ledger that the node would recover; this needs no key")
+    .option(
+      "--contains <receipt>",
+      "give no share unless the ledger contains this receipt, proof or auditor's file; repeat it for several",
+      paths,
+    )
+    .option("--root <hex>", "give no share unless the ledger has this root, which --preview shows")
     .addOption(timeoutOption("give up on a request after this time"));
   addMemberOptions(give).action(onDemand(io, async () => (await import("../attestation/give-share.js")).giveShare));
 }

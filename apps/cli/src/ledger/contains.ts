@@ -19,7 +19,7 @@ export async function readKeptFile(path: string): Promise<Uint8Array> {
 export function findingText(
   path: string,
   { type, txId, serviceId, reason }: ReceiptFinding,
-  { lastSigned, firstSeqno }: LedgerVerified,
+  { lastSigned, firstSeqno }: Pick<LedgerVerified, "lastSigned" | "firstSeqno">,
   currentId: string | undefined,
 ): string {
   const what = txId === undefined ? `"${path}"` : `${formatTxId(txId)} of "${path}"`;

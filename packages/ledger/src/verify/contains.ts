@@ -3,6 +3,7 @@
  * was forked or cut off is valid in itself, so only such a receipt shows it.
  */
 
+import type { CryptoSuite } from "@sealane/crypto";
 import {
   isConsistencyReceipt,
   type ReceiptCrypto,
@@ -13,7 +14,7 @@ import {
   verifyConsistencyReceipt,
   verifyReceipt,
 } from "@sealane/verify/parts";
-import { equalBytes, type TxId } from "@sealane/wire";
+import { equalBytes, type Seqno, type TxId } from "@sealane/wire";
 import type { LedgerSource } from "../chunks/ledger-source.js";
 import type { DecodedEntry } from "../entry/decode-entry.js";
 import type { LedgerRefused, LedgerVerified, VerifyOptions } from "./verification.js";
@@ -70,29 +71,61 @@ export async function verifyLedgerContains(
   return { ...ledger, findings };
 }
 
+/** The root that the signature at a seqno signs. */
+export interface RootAt {
+  readonly seqno: Seqno;
+  readonly root: Uint8Array;
+}
+
+type LedgerFacts = Pick<LedgerVerified, "firstSeqno" | "serviceCertificates">;
+
+/**
+ * Like `verifyLedgerContains`, for a ledger that somebody else has verified. A receipt that names
+ * no transaction is never found in this way.
+ * @param signatureFrom - Returns the first signature from a seqno on, if the ledger has one.
+ */
+export async function findReceipt(
+  suite: CryptoSuite,
+  receipt: Uint8Array | string,
+  ledger: LedgerFacts,
+  signatureFrom: (seqno: number) => Promise<RootAt | undefined>,
+): Promise<ReceiptFinding> {
+  const crypto = suiteCrypto(suite);
+  const statement = await orRefusal(statementOf(receipt, { crypto }));
+  if (statement instanceof ReceiptError) return invalid(statement);
+  const search = new Search(receipt, statement);
+  const signature = search.from === undefined ? undefined : await signatureFrom(search.from);
+  if (signature !== undefined) search.handleSignature(signature);
+  return search.finding(crypto, ledger);
+}
+
 class Search {
   readonly #receipt: Uint8Array | string;
   readonly #statement: ReceiptStatement;
   /** The receipt's root is that of the first signature from this seqno on. */
-  readonly #from: number | undefined;
+  readonly from: number | undefined;
   #isFound = false;
   #differs = false;
 
   constructor(receipt: Uint8Array | string, statement: ReceiptStatement) {
     this.#receipt = receipt;
     this.#statement = statement;
-    this.#from = (statement.signed?.txId ?? statement.transactionId)?.seqno;
+    this.from = (statement.signed?.txId ?? statement.transactionId)?.seqno;
   }
 
   handleEntry({ seqno, leaf, signature: ofNode, coseOnly }: DecodedEntry): void {
     const signature = ofNode ?? coseOnly;
-    const { root, transactionId, leaf: own } = this.#statement;
-    if (signature !== undefined && equalBytes(signature.root, root)) this.#isFound = true;
-    else if (signature !== undefined && seqno >= (this.#from ?? Number.POSITIVE_INFINITY)) this.#differs = true;
+    const { transactionId, leaf: own } = this.#statement;
+    if (signature !== undefined) this.handleSignature({ seqno, root: signature.root });
     else if (seqno === transactionId?.seqno && own !== undefined && !equalBytes(leaf, own)) this.#differs = true;
   }
 
-  async finding(crypto: ReceiptCrypto, ledger: LedgerVerified): Promise<ReceiptFinding> {
+  handleSignature({ seqno, root }: RootAt): void {
+    if (equalBytes(root, this.#statement.root)) this.#isFound = true;
+    else if (seqno >= (this.from ?? Number.POSITIVE_INFINITY)) this.#differs = true;
+  }
+
+  async finding(crypto: ReceiptCrypto, ledger: LedgerFacts): Promise<ReceiptFinding> {
     const txId = this.#statement.transactionId ?? this.#statement.signed?.txId;
     const serviceId = await this.#signer(crypto, ledger.serviceCertificates);
     if (serviceId instanceof ReceiptError) return invalid(serviceId);
@@ -103,12 +136,12 @@ class Search {
     };
   }
 
-  #type({ firstSeqno }: LedgerVerified, isSigned: boolean): ReceiptFinding["type"] {
+  #type({ firstSeqno }: LedgerFacts, isSigned: boolean): ReceiptFinding["type"] {
     if (this.#isFound) return "contained";
-    if (firstSeqno > (this.#from ?? 1)) return "archived";
+    if (firstSeqno > (this.from ?? 1)) return "archived";
     // Anyone can make up a receipt, so only a signed one counts against the ledger.
     if (!isSigned) return "other-service";
-    if (this.#from === undefined) return "missing";
+    if (this.from === undefined) return "missing";
     return this.#differs ? "forked" : "cut-off";
   }
 

@@ -34,8 +34,11 @@ export interface VerifyOptions {
 export interface TableWatcher {
   /** The names of the tables. */
   readonly tables: readonly string[];
-  /** Takes their rows in the snapshot that replaces the first entries. */
-  handleSnapshot(rows: WriteSet): void;
+  /**
+   * Takes their rows in the snapshot that replaces the first entries.
+   * @param writtenAt - For each table, the seqno that wrote its newest row.
+   */
+  handleSnapshot(rows: WriteSet, writtenAt?: ReadonlyMap<string, number>): void;
   /**
    * Takes each later entry that changes one of them.
    * @param changes - All its public changes. They are borrowed until the promise settles.

@@ -56,7 +56,13 @@ export class VerifierWalk {
    * its root.
    */
   #base:
-    | { readonly seqno: Seqno; readonly file: string; readonly root: Uint8Array; readonly maps: readonly SnapshotMap[] }
+    | {
+        readonly seqno: Seqno;
+        readonly file: string;
+        readonly digest: Uint8Array;
+        readonly root: Uint8Array;
+        readonly maps: readonly SnapshotMap[];
+      }
     | undefined;
   #checkpoint: Checkpoint | undefined;
   #signatures = 0;
@@ -127,17 +133,22 @@ export class VerifierWalk {
     }
     this.#locateAt(first, file.name, 0);
     const watched: MapWrites[] = [];
+    const newest = new Map<string, number>();
     const verified = await this.#audit.checkBase(file, ({ name }) => {
       if (this.#watcher?.tables.includes(name) !== true) return undefined;
       const writes: [Uint8Array, Uint8Array][] = [];
       watched.push({ name, writes, removes: [] });
-      return ({ key, value }) => void writes.push([Uint8Array.from(key), Uint8Array.from(value)]);
+      return ({ key, value, writtenAt }) => {
+        writes.push([Uint8Array.from(key), Uint8Array.from(value)]);
+        newest.set(name, Math.max(writtenAt, newest.get(name) ?? 0));
+      };
     });
     const { snapshot, base } = verified;
     this.#trust.install(snapshot.publicMaps);
-    this.#watcher?.handleSnapshot(watched);
+    this.#watcher?.handleSnapshot(watched, newest);
     const tree = baseTree(this.#suite, base);
-    this.#base = { seqno: base.seqno, file: file.name, root: tree.root(), maps: snapshot.publicMaps };
+    const { digest, publicMaps: maps } = snapshot;
+    this.#base = { seqno: base.seqno, file: file.name, digest, root: tree.root(), maps };
     // The receipt covers the whole snapshot, including the entry at its seqno.
     this.#lastSigned = { txId: { view: base.view, seqno: base.seqno }, service: this.#trust.serviceCertificate };
     this.#firstSeqno = first;
@@ -187,6 +198,9 @@ export class VerifierWalk {
       const verified = await (isOlder
         ? this.#audit.checkBase(file)
         : this.#audit.check(file, this.#trust.serviceCertificates));
+      // Only this reading is compared with the evidence, but the walk began with an earlier one.
+      if (file.name === this.#base?.file && !equalBytes(verified.snapshot.digest, this.#base.digest))
+        throw new LedgerError("bad-snapshot", `${file.name} has changed while it was read`);
       if (isOlder) this.#requireSameService(verified.snapshot.publicMaps);
       await onSnapshot?.(file, verified);
     }

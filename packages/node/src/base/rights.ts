@@ -70,6 +70,8 @@ export const HOST_ROUTES = {
   "GET /node/chunk/:seqno": { sender: "node", ways: ["client"], cost: "memory" },
   /** An attested node that recovers its service shows its quote, and takes the members' shares. */
   "GET /node/recovery": { sender: "anybody", ways: ["client"], cost: "memory" },
+  "GET /node/recovery/ledger": { sender: "anybody", ways: ["client"], cost: "memory" },
+  "GET /node/recovery/roots/:seqno": { sender: "anybody", ways: ["client"], cost: "memory" },
   "POST /node/recovery/shares": { sender: "member", ways: ["client"], cost: "signature" },
 } as const satisfies Record<string, Right>;
 

@@ -241,6 +241,23 @@ export function decoders(world: LoneCore): Target[] {
       },
       wire.parseGivenShare,
     ),
+    answer(
+      "parseRecoveryLedger",
+      {
+        ...{ last: txId, root: ID, lastSigned: txId, firstSeqno: 1 },
+        ...{ members: [{ id: ID, encryptionKey: ID }], recoveryThreshold: 1 },
+        rules: {
+          format: "Insecure_Virtual",
+          measurements: [],
+          hostData: [ID],
+          firmware: [],
+          remedies: [],
+          returns: false,
+        },
+      },
+      wire.parseRecoveryLedger,
+    ),
+    answer("parseRecoveryRoot", { signature: { seqno: 2, root: ID } }, wire.parseRecoveryRoot),
     answer("parseShareAnswer", { given: 1, isEnough: false }, wire.parseShareAnswer),
     answer("parseBallotAnswer", { txId, status: "open" }, wire.parseBallotAnswer),
     answer("parseEntriesPage", shown("/tx"), wire.parseEntriesPage),

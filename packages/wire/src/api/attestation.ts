@@ -1,10 +1,11 @@
 /** The documents of an attested service: its rules, and how members recover it. */
 import { fromHex, utf8 } from "../bytes.js";
 import { Writer } from "../codec.js";
-import { base64Text, documentParser, NodeIdText, type Parser, Sha256Text } from "./document.js";
+import { base64Text, documentParser, NodeIdText, type Parser, SeqnoNumber, Sha256Text, TxIdText } from "./document.js";
 import { MEMBERS_MAX } from "./governance.js";
 import { NODES_MAX, SPKI_BYTES_MAX, SPKI_BYTES_MIN } from "./join.js";
-import { boolean, integer, json, list, object, oneOf, optional, type TypeOf, text } from "./shape.js";
+import { Members } from "./member-keys.js";
+import { boolean, integer, json, list, nullable, object, oneOf, optional, type TypeOf, text } from "./shape.js";
 
 /** Hex, or the fixed measurement of a virtual quote. */
 const Value = text(128, (value) => /^[ -~]*$/.test(value));
@@ -49,6 +50,32 @@ const RecoveryState = object({
 /** `GET /node/recovery`. */
 export type RecoveryState = TypeOf<typeof RecoveryState>;
 
+const RecoveryLedger = object({
+  /** The signature with which the recovered ledger ends, and the root that it signs. */
+  last: TxIdText,
+  root: Sha256Text,
+  /** The last signature in the files. A restore loses what lies between the two. */
+  lastSigned: TxIdText,
+  /** A snapshot replaces the entries before this one. */
+  firstSeqno: SeqnoNumber,
+  members: Members,
+  recoveryThreshold: nullable(integer(1)),
+  rules: object({
+    format: oneOf("AMD_SEV_SNP_v1", "Insecure_Virtual"),
+    measurements: list(Value, VALUES_MAX),
+    hostData: list(Value, VALUES_MAX),
+    firmware: list(object({ cpuid: Value, tcb: Value }), VALUES_MAX),
+    remedies: list(Value, VALUES_MAX),
+    returns: boolean,
+  }),
+});
+/** `GET /node/recovery/ledger`. Members and rules are those at `last`. */
+export type RecoveryLedger = TypeOf<typeof RecoveryLedger>;
+
+const RecoveryRoot = object({ signature: nullable(object({ seqno: SeqnoNumber, root: Sha256Text })) });
+/** `GET /node/recovery/roots/:seqno`: the first signature from that seqno on, if there is one. */
+export type RecoveryRoot = TypeOf<typeof RecoveryRoot>;
+
 const GivenShare = object({
   /** The member's key, SPKI in DER. */
   publicKey: base64Text(SPKI_BYTES_MIN, SPKI_BYTES_MAX),
@@ -65,6 +92,8 @@ export type ShareAnswer = TypeOf<typeof ShareAnswer>;
 
 export const parseAttestationState: Parser<AttestationState> = documentParser("rules", AttestationState);
 export const parseRecoveryState: Parser<RecoveryState> = documentParser("recovery", RecoveryState);
+export const parseRecoveryLedger: Parser<RecoveryLedger> = documentParser("ledger of a recovery", RecoveryLedger);
+export const parseRecoveryRoot: Parser<RecoveryRoot> = documentParser("root of a recovery", RecoveryRoot);
 /** Its error never quotes the field. */
 export const parseGivenShare: Parser<GivenShare> = documentParser("share", GivenShare);
 export const parseShareAnswer: Parser<ShareAnswer> = documentParser("answer to a share", ShareAnswer);

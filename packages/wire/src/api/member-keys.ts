@@ -3,9 +3,11 @@ import { documentParser, type Parser, Sha256Text, TxIdText } from "./document.js
 import { MEMBERS_MAX } from "./governance.js";
 import { integer, list, nullable, object, type TypeOf } from "./shape.js";
 
-export const MemberKeys = object({
-  /** `encryptionKey` is the SHA-256 of that key's SPKI. It is null if the member has no share. */
-  members: list(object({ id: Sha256Text, encryptionKey: nullable(Sha256Text) }), MEMBERS_MAX),
+/** `encryptionKey` is the SHA-256 of that key's SPKI. It is null if the member has no share. */
+export const Members = list(object({ id: Sha256Text, encryptionKey: nullable(Sha256Text) }), MEMBERS_MAX);
+
+const MemberKeys = object({
+  members: Members,
   recoveryThreshold: nullable(integer(1)),
   /**
    * The last transaction that changed a member, the threshold or the service key. Null if none has

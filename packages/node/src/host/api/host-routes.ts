@@ -62,6 +62,10 @@ export function apiHandlers(
         return request.way === "web" ? NOT_FOR_PAGES : (host?.handlePastRequest(request) ?? NOT_TRUSTED);
       case "GET /node/recovery":
         return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "GET", () => desk.state());
+      case "GET /node/recovery/ledger":
+        return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "GET", () => desk.ledger());
+      case "GET /node/recovery/roots/:seqno":
+        return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "GET", () => desk.root(request.path));
       case "POST /node/recovery/shares":
         return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "POST", () => desk.handleShare(request.body));
       case undefined: {

@@ -27,7 +27,10 @@ function waitingDesk() {
   };
   const desk = new ShareDesk();
   const stopping = new AbortController();
-  const secrets = desk.collect({ id: NODE, quote: virtualQuote(NODE, OTHER_NODE), records }, stopping.signal);
+  const secrets = desk.collect(
+    { id: NODE, quote: virtualQuote(NODE, OTHER_NODE), ledger: { records } },
+    stopping.signal,
+  );
   const shareOf = ({ id, encryption }) => {
     const { encrypted } = desk.state().shares.find(({ memberId }) => memberId === id);
     return wrapping.unwrap(encryption.privateKey, fromBase64(encrypted));

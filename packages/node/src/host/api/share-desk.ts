@@ -6,12 +6,14 @@ import type { Quote } from "@sealane/attestation/policy";
 import { spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { LedgerError, type LedgerSecret } from "@sealane/ledger";
-import { type RecoveryRecords, recoverSecrets } from "@sealane/ledger/recovery";
-import { base64, fromBase64, type NodeId } from "@sealane/wire";
+import { recoverSecrets, type VerifiedRecovery } from "@sealane/ledger/recovery";
+import { base64, fromBase64, hex, type NodeId } from "@sealane/wire";
 import {
   givenShareBytes,
   parseExactJson,
   parseGivenShare,
+  type RecoveryLedger,
+  type RecoveryRoot,
   type RecoveryState,
   type ShareAnswer,
 } from "@sealane/wire/api";
@@ -24,7 +26,7 @@ interface Recovery {
   readonly quote: Quote;
   /** Whose ledger the node has. */
   readonly serviceId: string;
-  readonly records: RecoveryRecords;
+  readonly ledger: Pick<VerifiedRecovery, "records" | "signatureFrom"> & { readonly summary: RecoveryLedger };
   /** By member id. A member's later share replaces its earlier one. */
   readonly shares: Map<string, Uint8Array>;
   readonly secrets: Deferred<readonly LedgerSecret[]>;
@@ -38,7 +40,7 @@ export class ShareDesk {
    * @throws NodeError `aborted`, `fault` if the records of the ledger do not fit together.
    */
   async collect(
-    of: Pick<Recovery, "id" | "quote" | "serviceId" | "records">,
+    of: Pick<Recovery, "id" | "quote" | "serviceId" | "ledger">,
     signal: AbortSignal,
   ): Promise<readonly LedgerSecret[]> {
     const recovery: Recovery = { ...of, shares: new Map(), secrets: new Deferred() };
@@ -57,8 +59,8 @@ export class ShareDesk {
 
   /** @throws RequestError `not-found`. */
   state(): RecoveryState {
-    const { quote, serviceId, records } = this.#waiting();
-    const shares = [...records.shares.encryptedShares];
+    const { quote, serviceId, ledger } = this.#waiting();
+    const shares = [...ledger.records.shares.encryptedShares];
     return {
       quoteInfo: quote,
       serviceId,
@@ -66,12 +68,30 @@ export class ShareDesk {
     };
   }
 
+  /** @throws RequestError `not-found`. */
+  ledger(): RecoveryLedger {
+    return this.#waiting().ledger.summary;
+  }
+
+  /**
+   * Lets a member find her receipt in the ledger. The receipt itself stays with her.
+   * @throws RequestError `not-found`, `malformed`.
+   */
+  root(path: string): RecoveryRoot {
+    const { ledger } = this.#waiting();
+    const [, from] = /\/([1-9]\d{0,14})$/.exec(path) ?? [];
+    if (from === undefined) throw new RequestError("malformed", "This path must end with a seqno, and has no query.");
+    const found = ledger.signatureFrom(Number(from));
+    return { signature: found === undefined ? null : { seqno: found.seqno, root: hex(found.root) } };
+  }
+
   /**
    * One wrong share spoils all others, so only members who have a share may send one.
    * @throws RequestError `not-found`, `forbidden`. Also WireError and CryptoError.
    */
   handleShare(body: Uint8Array): ShareAnswer {
-    const { id, records, shares, secrets } = this.#waiting();
+    const { id, ledger, shares, secrets } = this.#waiting();
+    const { records } = ledger;
     const given = parseGivenShare(parseExactJson(body));
     const spki = fromBase64(given.publicKey);
     const share = fromBase64(given.share);

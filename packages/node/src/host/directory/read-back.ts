@@ -12,7 +12,7 @@ import {
   snapshotDirectory,
 } from "@sealane/ledger/files";
 import { type SnapshotName, verifySnapshotFile } from "@sealane/ledger/snapshot";
-import { errorMessage, seqno } from "@sealane/wire";
+import { errorMessage, hex, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { FaultError } from "../../base/errors.js";
 import { type HardState, Replay } from "../../core/state/replay.js";
@@ -36,6 +36,10 @@ export interface Owner {
   readonly app: App;
   readonly keys: Pick<NodeKeys, "id" | "encryption">;
   readonly keyring: ReadingKeys;
+  /** If given, only a snapshot with one of these digests (hex) is used. */
+  readonly snapshotDigests?: ReadonlySet<string>;
+  /** May refuse the entries that were read, before any file is changed. */
+  readonly checkReplay?: (replay: Replay) => void;
 }
 
 /**
@@ -77,6 +81,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       throw new NodeError("fault", message);
     }
     if (purpose === "recover" && dataDir.attestation !== undefined) checkView(replay);
+    owner.checkReplay?.(replay);
 
     const snapshots = await dataDir.openSnapshots();
     if (used !== undefined) snapshots.add(used);
@@ -150,17 +155,19 @@ async function findLedger(
 async function contentOf(
   directory: Pick<SnapshotDirectory, "file">,
   { name, digests }: KnownSnapshot,
-  { suite, app, keyring }: Owner,
+  { suite, app, keyring, snapshotDigests }: Owner,
 ): Promise<StartSnapshot | LedgerError> {
   const services = [keyring.service.certificate, ...(keyring.formerServices ?? [])];
   const state = new SnapshotState(app.indexedMaps);
   try {
-    const { base } = await verifySnapshotFile(name, digests.recording(await directory.file(name.name)), {
+    const { base, snapshot } = await verifySnapshotFile(name, digests.recording(await directory.file(name.name)), {
       suite,
       secrets: new LedgerSecrets(keyring.ledgerSecrets),
       serviceCertificates: services.map((der) => pemEncode("CERTIFICATE", der)),
       take: state.take,
     });
+    if (snapshotDigests?.has(hex(snapshot.digest)) === false)
+      return new LedgerError("bad-snapshot", "the ledger that the members were shown does not record it");
     return state.end(base);
   } catch (error) {
     if (error instanceof LedgerError) return error;

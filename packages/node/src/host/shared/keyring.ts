@@ -100,11 +100,20 @@ export interface ReadingKeys extends Pick<Keyring, "ledgerSecrets" | "formerServ
   readonly service: Pick<ServiceKeys, "certificate">;
 }
 
-/** Makes a new identity for a service that continues with this node alone. */
-export function recoverService(suite: CryptoSuite, node: NodeKeys, before: ReadingKeys, apiHost: string): Keyring {
+/**
+ * Makes a new identity for a service that continues with this node alone.
+ * @param formerMin - The service has had at least this many identities.
+ */
+export function recoverService(
+  suite: CryptoSuite,
+  node: NodeKeys,
+  before: ReadingKeys,
+  apiHost: string,
+  formerMin = 0,
+): Keyring {
   const formerServices = [...(before.formerServices ?? []), before.service.certificate];
   const { curve } = parseCertificate(suite, before.service.certificate).publicKey;
-  const service = newServiceKeys(suite, { curve, former: formerServices.length });
+  const service = newServiceKeys(suite, { curve, former: Math.max(formerServices.length, formerMin) });
   const publicKey = node.keyPair.publicKey;
   const certificate = endorseNode(suite, service, { id: node.id, publicKey, hosts: [apiHost] });
   return { service, certificate, ledgerSecrets: before.ledgerSecrets, nodes: [], formerServices };

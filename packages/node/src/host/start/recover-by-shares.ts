@@ -1,61 +1,72 @@
 /**
  * Recovers an attested service. No file has its ledger secrets, so members give their shares.
  *
- * The host could offer a ledger of its own making, with shares for the real members. So the node
- * tells them whose ledger it has, and then checks that the secrets open a ledger of that service.
- * Nobody can make such a ledger for other secrets, and all that they open is genuine.
+ * The host could offer a ledger of its own making, or an older one. So the node verifies the
+ * ledger, and shows the members whose it is and what it says. It then checks that the secrets open
+ * a ledger of that service, and recovers only the one that it has shown.
  */
 import { pemDecode } from "@sealane/crypto";
 import { LedgerError, type LedgerSecret, LedgerSecrets, verifyLedger } from "@sealane/ledger";
 import { type BackupContents, type BackupPlace, restoreSource } from "@sealane/ledger/backup";
-import { readRecovery } from "@sealane/ledger/recovery";
+import type { TxId } from "@sealane/wire";
 import type { NodeFile } from "../directory/node-files.js";
-import { formerServicesIn } from "../directory/private-file.js";
 import { NodeError } from "../shared/errors.js";
 import { readService } from "../shared/keyring.js";
 import type { Beginning, Site, Untrusted } from "./beginning.js";
 import type { RestoreService } from "./options.js";
 import { recover, restore } from "./recover.js";
+import { type ShownLedger, showLedger } from "./shown-ledger.js";
+
+interface Offer {
+  /** The ledger must belong to one of these services, PEM. */
+  readonly certificates: readonly string[];
+  readonly place: Pick<BackupPlace, "files">;
+  readonly until?: TxId;
+}
 
 /** Continues the ledger in the node's own directory. */
 export function recoverByShares(site: Site, file: NodeFile): Promise<Untrusted> {
-  const service = { certificate: pemDecode("CERTIFICATE", file.serviceCertificate) };
   // A node writes a new certificate before its ledger has it, in a recovery or a change of the key.
+  // These are the host's word. They only say which service to name, and each member checks that.
   const certificates = [file.serviceCertificate, ...[...(file.formerServices ?? [])].reverse()];
-  return withShares(site, certificates, site.dataDir.asBackup, (ledgerSecrets) =>
-    recover(site, { service, formerServices: formerServicesIn(file), ledgerSecrets }, true),
-  );
+  return withShares(site, { certificates, place: site.dataDir.asBackup }, (ledgerSecrets, shown) => {
+    const formerServices = shown.serviceCertificates.map((pem) => pemDecode("CERTIFICATE", pem));
+    const certificate = formerServices.pop() ?? new Uint8Array();
+    return recover(site, { service: { certificate }, formerServices, ledgerSecrets }, true, shown);
+  });
 }
 
 /** Continues the ledger of a backup. */
 export function restoreByShares(site: Site, service: RestoreService): Promise<Untrusted> {
-  return withShares(site, [service.serviceCertificate], service.backup, (ledgerSecrets) =>
-    restore(site, { ...service, ledgerSecrets }),
-  );
+  const offer = { certificates: [service.serviceCertificate], place: service.backup, until: service.plan.last };
+  return withShares(site, offer, (ledgerSecrets, shown) => {
+    const plan = { ...service.plan, backedUp: shown.lastSigned };
+    return restore(site, { ...service, plan, ledgerSecrets }, shown);
+  });
 }
 
-/**
- * @param certificates - The ledger must belong to one of these services, PEM.
- * @throws NodeError `fault` if the ledger does not verify, or has no shares.
- */
+/** @throws NodeError `fault` if the ledger does not verify, or has no shares. */
 async function withShares(
   site: Site,
-  certificates: readonly string[],
-  place: Pick<BackupPlace, "files">,
-  then: (secrets: readonly LedgerSecret[]) => Promise<Beginning>,
+  offer: Offer,
+  then: (secrets: readonly LedgerSecret[], shown: ShownLedger) => Promise<Beginning>,
 ): Promise<Untrusted> {
   const { settings, keys, desk, signal } = site;
+  const { suite } = settings;
   if (keys.attested === undefined) throw new RangeError("only an attested node can wait for shares");
   try {
-    const contents = await restoreSource(place);
-    const serviceCertificate = await ownerOf(site, contents, certificates);
-    const records = await readRecovery(contents.ledger, settings.suite, contents.snapshots);
-    const serviceId = readService(settings.suite, serviceCertificate).id;
+    const contents = await restoreSource(offer.place);
+    const shown = await firstThatVerifies(site, contents, offer);
+    const { serviceCertificate } = shown;
+    const serviceId = readService(suite, serviceCertificate).id;
     const trusted = desk
-      .collect({ id: keys.id, quote: keys.attested.quote, serviceId, records }, signal)
+      .collect({ id: keys.id, quote: keys.attested.quote, serviceId, ledger: shown }, signal)
       .then(async (secrets) => {
-        await ownerOf(site, contents, [serviceCertificate], new LedgerSecrets(secrets));
-        return then(secrets);
+        const { ledger, snapshots } = contents;
+        const options = { suite, snapshots, serviceCertificate, secrets: new LedgerSecrets(secrets) };
+        const result = await verifyLedger(ledger, options);
+        if (!result.ok) throw cannotRecover(result.message);
+        return then(secrets, shown);
       });
     return { serviceCertificate, trusted };
   } catch (cause) {
@@ -63,20 +74,22 @@ async function withShares(
   }
 }
 
-/** @returns the first certificate with which the ledger verifies. @throws NodeError `fault`. */
-async function ownerOf(
-  { settings: { suite } }: Site,
-  { ledger, snapshots }: BackupContents,
-  certificates: readonly string[],
-  secrets?: LedgerSecrets,
-): Promise<string> {
-  let why: string | undefined;
-  for (const serviceCertificate of certificates) {
-    const result = await verifyLedger(ledger, { suite, snapshots, serviceCertificate, ...(secrets && { secrets }) });
-    if (result.ok && result.lastSigned !== undefined) return serviceCertificate;
-    why ??= result.ok ? "its ledger has no signature" : result.message;
+/** @throws LedgerError with the reason for which the first certificate has failed. */
+async function firstThatVerifies(
+  { settings }: Site,
+  contents: BackupContents,
+  { certificates, until }: Offer,
+): Promise<ShownLedger> {
+  let first: LedgerError | undefined;
+  for (const certificate of certificates) {
+    try {
+      return await showLedger(settings.suite, contents, certificate, until);
+    } catch (error) {
+      if (!(error instanceof LedgerError)) throw error;
+      first ??= error;
+    }
   }
-  throw cannotRecover(why ?? "");
+  throw first ?? new RangeError("a recovery needs a service certificate");
 }
 
 function cannotRecover(why: string, cause?: unknown): NodeError {

@@ -2,23 +2,38 @@
 import { pemDecode } from "@sealane/crypto";
 import { LedgerError, LedgerSecrets } from "@sealane/ledger";
 import { restoreLedger } from "@sealane/ledger/backup";
+import type { Replay } from "../../core/state/replay.js";
+import { formerServices as formerIdentities } from "../../core/state/tables.js";
 import { readBack } from "../directory/read-back.js";
 import { NodeError } from "../shared/errors.js";
 import { type ReadingKeys, readService, recoverService } from "../shared/keyring.js";
 import { type Beginning, begin, type Site } from "./beginning.js";
 import type { RestoreService } from "./options.js";
+import { requireShown, type ShownLedger } from "./shown-ledger.js";
 
 /**
  * The old identity stays in the directory until the core has accepted the verified ledger. Then the
  * node first writes `recovering` to `node.json`, and after that its new keys to the private file.
  * If it crashes between the two, the operator must recover it again. So it never runs with a key
  * that does not fit its certificate.
+ * @param shown - The ledger for which members have given their shares. No other one is recovered.
  * @throws NodeError as `resume`. Also `fault` if the directory holds no signed entries.
  */
-export async function recover(site: Site, before: ReadingKeys, fromBackup?: true): Promise<Beginning> {
+export async function recover(
+  site: Site,
+  before: ReadingKeys,
+  fromBackup?: true,
+  shown?: ShownLedger,
+): Promise<Beginning> {
   const { settings, keys, dataDir, record, signal } = site;
-  const { replay, ...files } = await readBack(dataDir, { ...settings, keys, keyring: before }, "recover");
-  const keyring = recoverService(settings.suite, keys, before, record.apiHost);
+  const demands = shown && {
+    snapshotDigests: shown.snapshotDigests,
+    checkReplay: (replay: Replay) => requireShown(replay, shown),
+  };
+  const { replay, ...files } = await readBack(dataDir, { ...settings, keys, keyring: before, ...demands }, "recover");
+  // A ledger that begins with a snapshot lacks the earlier certificates, but still counts them.
+  const formerMin = shown && replay.state.store.read("latest").map(formerIdentities).size + 1;
+  const keyring = recoverService(settings.suite, keys, before, record.apiHost, formerMin);
   const start = { type: "recover", replay, ...(fromBackup && { fromBackup }) } as const;
   const beginning = await begin(site, { ...files, keyring, start });
   try {
@@ -36,7 +51,7 @@ export async function recover(site: Site, before: ReadingKeys, fromBackup?: true
  * Copies a ledger out of a backup, and recovers the service from it.
  * @throws NodeError `bad-backup`, and the errors of `recover`.
  */
-export async function restore(site: Site, service: RestoreService): Promise<Beginning> {
+export async function restore(site: Site, service: RestoreService, shown?: ShownLedger): Promise<Beginning> {
   const { settings, dataDir, signal } = site;
   const { backup, plan, ledgerSecrets } = service;
   const services = await restoreLedger(backup, dataDir.asBackup, plan, {
@@ -57,5 +72,5 @@ export async function restore(site: Site, service: RestoreService): Promise<Begi
   const formerServices = services.map((pem) => pemDecode("CERTIFICATE", pem));
   const certificate = formerServices.pop() ?? new Uint8Array();
   const secrets = ledgerSecrets.filter(({ from }) => from <= last.seqno);
-  return recover(site, { service: { certificate }, formerServices, ledgerSecrets: secrets }, true);
+  return recover(site, { service: { certificate }, formerServices, ledgerSecrets: secrets }, true, shown);
 }
