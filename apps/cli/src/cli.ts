@@ -4,6 +4,7 @@
  * The files in `commands/` import only what their flags need. A command loads everything else
  * (keys, ledgers, HTTP, the node) after it has checked its flags, because that takes much longer.
  */
+
 import { readFileSync } from "node:fs";
 import { fieldsOf } from "@sealane/wire";
 import { type Command, CommanderError } from "commander";
@@ -13,6 +14,7 @@ import { addAppend } from "./commands/append.js";
 import { addAttestation } from "./commands/attestation.js";
 import { addBackup } from "./commands/backup.js";
 import { addBallot } from "./commands/ballot.js";
+import { addBoot } from "./commands/boot.js";
 import { addCall } from "./commands/call.js";
 import { addCheckpoint } from "./commands/checkpoint.js";
 import { addConfig } from "./commands/config.js";
@@ -49,7 +51,7 @@ import { applySettings } from "./settings.js";
 
 /** All commands, as the help lists them. */
 const COMMANDS: readonly (readonly [heading: string, additions: readonly ((program: Command, io: Io) => void)[]])[] = [
-  ["Run nodes:", [addFound, addStart, addJoin, addStatus, addConsole, addRecover, addConfig]],
+  ["Run nodes:", [addFound, addStart, addJoin, addStatus, addConsole, addRecover, addBoot, addConfig]],
   ["Write and read records:", [addPut, addGet, addList, addDelete, addAppend, addHistory]],
   ["Prove what was written:", [addVerify, addProof, addReceipt, addLedger, addCheckpoint, addWitness, addQuote]],
   ["Keep a copy:", [addBackup, addRestore]],

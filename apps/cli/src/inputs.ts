@@ -34,6 +34,9 @@ export { nativeSuite };
 const TEXT_BYTES_MAX = 4 * 1024 * 1024;
 const CLAIMS_BYTES_MAX = 64 * 1024 * 1024;
 
+/** The path of a file, or something that stands for a file and limits its own size. */
+export type Input = string | { readonly name: string; read(): Promise<Uint8Array> };
+
 /**
  * Reads a file and makes something of it.
  * @param what - Such as "the service certificate".
@@ -41,13 +44,14 @@ const CLAIMS_BYTES_MAX = 64 * 1024 * 1024;
  * @throws {CliError} when the file cannot be read, is too large, or `parse` refuses it.
  */
 export async function readInput<T>(
-  path: string,
+  input: Input,
   what: string,
   parse: (bytes: Uint8Array) => T | Promise<T>,
   bytesMax?: number,
 ): Promise<T> {
+  const path = typeof input === "string" ? input : input.name;
   try {
-    return await parse(await readInputFile(path, bytesMax));
+    return await parse(await (typeof input === "string" ? readInputFile(path, bytesMax) : input.read()));
   } catch (cause) {
     if (!(cause instanceof InputError || cause instanceof CryptoError || cause instanceof CertificateError))
       throw cause;
@@ -58,7 +62,7 @@ export async function readInput<T>(
 }
 
 /** @throws {CliError} when the file cannot be read, is too large or is not text. */
-export function readText(path: string, what: string): Promise<string> {
+export function readText(path: Input, what: string): Promise<string> {
   return readInput(path, what, decodeText, TEXT_BYTES_MAX);
 }
 
@@ -74,7 +78,7 @@ export interface CertificateFile {
 }
 
 /** Reads the certificate of a service or a node. */
-export function readCertificate(suite: CryptoSuite, path: string, what: string): Promise<CertificateFile> {
+export function readCertificate(suite: CryptoSuite, path: Input, what: string): Promise<CertificateFile> {
   return readInput(path, what, (bytes) => {
     const pem = readServiceCertificate(bytes);
     return { pem, certificate: parseCertificate(suite, pemDecode("CERTIFICATE", pem)) };
@@ -82,12 +86,12 @@ export function readCertificate(suite: CryptoSuite, path: string, what: string):
 }
 
 /** @returns the service certificate in strict PEM. */
-export async function readServicePem(path: string): Promise<string> {
+export async function readServicePem(path: Input): Promise<string> {
   return (await readCertificate(nativeSuite, path, "the service certificate")).pem;
 }
 
 /** Reads a member's certificate or public key. Returns it in strict PEM, and the key in it. */
-export function readMember(path: string): Promise<{ readonly pem: string; readonly publicKey: PublicKey }> {
+export function readMember(path: Input): Promise<{ readonly pem: string; readonly publicKey: PublicKey }> {
   return readInput(path, "a member's certificate or public key", (bytes) => {
     const pem = readMemberKey(bytes);
     const publicKey = pem.includes("BEGIN PUBLIC KEY")
@@ -110,7 +114,7 @@ export function readPrivateKey(path: string, what = "a member's private key"): P
 }
 
 /** @returns PEM. */
-export function readPublicEncryptionKey(path: string): Promise<string> {
+export function readPublicEncryptionKey(path: Input): Promise<string> {
   return readInput(path, "a member's public encryption key", readEncryptionKey);
 }
 
@@ -137,7 +141,7 @@ export async function readClientCertificate(
 }
 
 /** A node reads these files again while it runs, so it asks for no passphrase. */
-export async function checkWebFiles(certificatePath: string, keyPath: string): Promise<void> {
+export async function checkWebFiles(certificatePath: Input, keyPath: Input): Promise<void> {
   const certificate = await readInput(certificatePath, "the certificate of --web-cert", (bytes) => bytes);
   const privateKey = await readInput(keyPath, "the key of --web-key", (bytes) => bytes);
   try {

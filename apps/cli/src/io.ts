@@ -25,6 +25,8 @@ export interface Io extends Output {
   onStopSignal(listener: (signal: StopSignal) => void): () => void;
   /** Ends the process at once. */
   exit(code: number): never;
+  /** Stops printing uncaught errors. A node under SEV-SNP tells of them itself, without data. */
+  leaveUncaughtErrors?(): void;
   /**
    * Tests put a made-up processor and its root here. `processIo` never sets it, so no flag and no
    * variable can change the roots that the command trusts.

@@ -6,9 +6,11 @@
  * The options of the commands are the only list of settings, so all three places accept the same
  * names and values.
  */
+
 import { existsSync } from "node:fs";
 import { type Command, InvalidArgumentError, type Option } from "commander";
 import { optionWords } from "./arguments.js";
+import { checkChoosers } from "./boot/choosers.js";
 import { usageError } from "./cli-error.js";
 import { pathOf, takesPath } from "./paths.js";
 import type { Value } from "./settings-file.js";
@@ -28,13 +30,28 @@ export async function applySettings(command: Command, argv: readonly string[], e
   const isGiven = ({ long }: Option): boolean => words.some((word) => word === long || word.startsWith(`${long}=`));
   const config = command.options.find(({ long }) => long === CONFIG);
   const named = config && (valueAfter(argv, CONFIG) ?? variable(env, config));
-  const found = named === undefined ? new Map<Option, unknown>() : await readSettings(command, pathOf(named, CONFIG));
+  const found = named === undefined ? new Map<Option, unknown>() : await readConfig(command, named, argv, env);
   const overridden = command.options.filter(isGiven);
   for (const [option, value] of [...found, ...readVariables(command, env, overridden)]) {
     if (!overridden.includes(option)) command.setOptionValueWithSource(option.attributeName(), value, "config");
   }
   // Commander would read these variables again, and without our checks.
   for (const option of command.options) if (env[option.envVar ?? ""] !== undefined) delete option.envVar;
+}
+
+/** A file of the host must not be read, or it could name another data directory. */
+async function readConfig(
+  command: Command,
+  named: string,
+  argv: readonly string[],
+  env: Environment,
+): Promise<Map<Option, unknown>> {
+  const path = pathOf(named, CONFIG);
+  await checkChoosers((name) => {
+    const option = command.options.find(({ long }) => long === `--${name}`);
+    return name === "config" ? path : option && (valueAfter(argv, `--${name}`) ?? variable(env, option));
+  });
+  return readSettings(command, path);
 }
 
 /**

@@ -38,6 +38,7 @@ const COMMANDS = [
   "start",
   "join",
   "recover",
+  "boot",
   "backup",
   "restore",
   "trust",

@@ -41,6 +41,8 @@ export interface MonitorOptions {
   /** Where to answer `/live`, `/ready` and `/metrics`. Default: nowhere. */
   readonly listen?: { readonly host: string; readonly port: number };
   readonly logger?: Logger;
+  /** Reads in `dataDir`. For an attested node, give `confinedDisk(dataDir)`, which follows no link. */
+  readonly disk?: Parameters<typeof lastBackup>[1];
 }
 
 export interface Monitor {
@@ -133,8 +135,8 @@ class NodeMonitor implements Monitor {
           upgrade: this.#node?.upgrade,
           vitals: this.#node?.vitals,
           disk: this.#disk,
-          backedUp: await lastBackup(this.#options.dataDir),
-          backedUpSeqno: await backedUpSeqno(this.#options.dataDir),
+          backedUp: await lastBackup(this.#options.dataDir, this.#options.disk),
+          backedUpSeqno: await backedUpSeqno(this.#options.dataDir, this.#options.disk),
           certificateEnds: this.#node?.certificateEnds ?? new Map(),
         }),
       }),

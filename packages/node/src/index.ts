@@ -6,6 +6,7 @@ export { type DiskSpace, diskMeter } from "./host/directory/disk-space.js";
 export { makeDirectory } from "./host/directory/make-directory.js";
 export { type Founding, foundNodes, type PlannedNode } from "./host/found-nodes.js";
 export { isOwnApp } from "./host/own-app.js";
+export { isHostPath, readBesideHost } from "./host/protected/host-files.js";
 export type { CertificateName, RunningNode } from "./host/running-node.js";
 export { NodeError, type NodeErrorCode } from "./host/shared/errors.js";
 export type { AttestationOptions, SnpAttestation, VirtualAttestation } from "./host/start/attest.js";

@@ -1,15 +1,18 @@
 /** `sealane join`: asks a service to let this node in. */
+
 import { join } from "node:path";
 import type { Command } from "commander";
+import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
 import { sentenceOf } from "../sentence.js";
 import { nodeUrl } from "../values.js";
 import { addCommand } from "./command.js";
+import { inputOf } from "./node-checks.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 
 interface JoinOptions extends NodeFlags {
   readonly url: string;
-  readonly serviceCert: string;
+  readonly serviceCert: Input;
   readonly fromBeginning?: boolean;
 }
 
@@ -26,15 +29,17 @@ export function addJoin(program: Command, io: Io): void {
     .requiredOption("--url <url>", "the address of any node of the service", nodeUrl)
     .requiredOption("--service-cert <file>", "the service certificate in PEM; the node trusts only this service")
     .option("--from-beginning", "copy the whole ledger instead of starting from the newest snapshot");
-  addNodeOptions(command).action(async (options: JoinOptions) => {
-    const { readServicePem } = await import("../inputs.js");
-    const pem = await readServicePem(options.serviceCert);
-    const from = options.fromBeginning === true ? "beginning" : "snapshot";
-    await runNode(io, options, async (isHeld) => {
-      if (isHeld) await warnOfOtherService(io, options.dataDir, pem);
-      const url = await urlFor(io, options.url, isHeld);
-      return { type: "join", url, serviceCertificate: pem, from };
-    });
+  addNodeOptions(command).action((options: JoinOptions) => joinNode(io, options));
+}
+
+export async function joinNode(io: Io, options: JoinOptions): Promise<void> {
+  const { readServicePem } = await import("../inputs.js");
+  const pem = await readServicePem(inputOf(options, options.serviceCert));
+  const from = options.fromBeginning === true ? "beginning" : "snapshot";
+  await runNode(io, options, async (isHeld) => {
+    if (isHeld) await warnOfOtherService(io, options, pem);
+    const url = await urlFor(io, options.url, isHeld);
+    return { type: "join", url, serviceCertificate: pem, from };
   });
 }
 
@@ -49,10 +54,11 @@ async function urlFor(io: Io, url: string, isHeld: boolean): Promise<string> {
 }
 
 /** The node continues, whatever the flags say. That may surprise its operator. */
-async function warnOfOtherService(io: Io, dataDir: string, given: string): Promise<void> {
+async function warnOfOtherService(io: Io, flags: NodeFlags, given: string): Promise<void> {
+  const { dataDir } = flags;
   const { readServicePem } = await import("../inputs.js");
   const { serviceIdOf } = await import("@sealane/console/wording");
-  const pem = await readServicePem(join(dataDir, "service.pem"));
+  const pem = await readServicePem(inputOf(flags, join(dataDir, "service.pem")));
   if (serviceIdOf(pem) === serviceIdOf(given)) return;
   const what = `${dataDir} already holds a node, whose service has another certificate than --service-cert`;
   io.warnLine(`sealane: ${what}. To join another service, choose another --data-dir.`);

@@ -1,9 +1,12 @@
 /** A node's options, and the checks that need no data directory. `config check` runs them too. */
+
 import type { AttestationOptions, NewService, WebOptions } from "@sealane/node";
 import { defaultTimeouts, NODE_DEFAULTS } from "@sealane/node/defaults";
 import { Option } from "commander";
+import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { usageError } from "../cli-error.js";
 import { durationText } from "../durations.js";
+import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
 import type { LogLevel } from "../log.js";
 import type { ListenAddress } from "../values.js";
@@ -31,7 +34,7 @@ export interface NodeFlags {
   readonly webTlsMin?: "1.2" | "1.3";
   readonly app?: string;
   readonly attestation?: "snp" | "virtual";
-  readonly endorsements?: readonly string[];
+  readonly endorsements?: readonly Input[];
   readonly monitor?: ListenAddress;
   readonly logLevel?: LogLevel;
   readonly logJson?: boolean;
@@ -41,9 +44,9 @@ export interface NodeFlags {
 
 /** The flags that only a new service uses. */
 export interface FoundingFlags {
-  readonly memberCert?: readonly string[];
+  readonly memberCert?: readonly Input[];
   readonly curve?: "P-384" | "P-256";
-  readonly memberEncryptionKey?: readonly string[];
+  readonly memberEncryptionKey?: readonly Input[];
   readonly recoveryThreshold?: number;
 }
 
@@ -58,6 +61,7 @@ export function curveOption(): Option {
 
 /** @throws {CliError} if the flags do not fit together, or the files for web pages are invalid. */
 export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
+  await checkChoosers(settingsIn(flags));
   checkAddresses(flags);
   const { heartbeat = NODE_DEFAULTS.heartbeatMs, electionTimeout = defaultTimeouts(heartbeat).electionTimeoutMs } =
     flags;
@@ -69,7 +73,19 @@ export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
   const web = webOptions(flags);
   if (web === undefined) return;
   const { checkWebFiles } = await import("../inputs.js");
-  await checkWebFiles(web.certificateFile, web.keyFile);
+  await checkWebFiles(inputOf(flags, web.certificateFile), inputOf(flags, web.keyFile));
+}
+
+/** Every file that a command reads for its node passes through here. */
+export function inputOf({ attestation, dataDir }: Partial<NodeFlags>, input: Input): Input {
+  return attestation === "snp" && dataDir !== undefined && typeof input === "string"
+    ? hostInput(input, dataDir)
+    : input;
+}
+
+/** If the file lies in the data directory, it must be a regular file, and no link is followed. */
+export function hostInput(path: string, dataDir: string): Input {
+  return { name: path, read: async () => (await import("@sealane/node")).readBesideHost(path, dataDir) };
 }
 
 /** @throws {CliError} unless there are all flags for web pages or none. */
@@ -83,9 +99,11 @@ export function webOptions(flags: Partial<NodeFlags>): WebOptions | undefined {
 
 /** @throws {CliError} if `--endorsements` is not wanted, or its files are invalid. */
 export async function attestationOptions(
-  { attestation: type, endorsements: paths, app: appFile }: Partial<NodeFlags>,
+  flags: Partial<NodeFlags>,
   standIn?: Io["attestation"],
 ): Promise<AttestationOptions | undefined> {
+  const { attestation: type, app: appFile } = flags;
+  const paths = flags.endorsements?.map((path) => inputOf(flags, path));
   if (type !== "snp" && paths !== undefined) throw usageError("--endorsements needs --attestation snp");
   if (type !== "snp") return type && { type, appFile };
   if (paths === undefined) return { type, standIn };
@@ -94,7 +112,7 @@ export async function attestationOptions(
 }
 
 /** Reads the files of the members. @throws {CliError} if one is invalid. */
-export async function newServiceOf(flags: FoundingFlags): Promise<NewService> {
+export async function newServiceOf(flags: Partial<NodeFlags> & FoundingFlags): Promise<NewService> {
   const { memberCert = [], memberEncryptionKey, recoveryThreshold, curve } = flags;
   if (memberCert.length > MEMBERS_MAX) {
     throw usageError(`a service has at most ${MEMBERS_MAX} members, but --member-cert names ${memberCert.length}`);
@@ -105,9 +123,10 @@ export async function newServiceOf(flags: FoundingFlags): Promise<NewService> {
   const { readMember, readPublicEncryptionKey } = await import("../inputs.js");
   const members = [];
   for (const [index, path] of memberCert.entries()) {
-    const { pem: certificate } = await readMember(path);
+    const { pem: certificate } = await readMember(inputOf(flags, path));
     const key = memberEncryptionKey?.[index];
-    members.push(key === undefined ? certificate : { certificate, encryptionKey: await readPublicEncryptionKey(key) });
+    const encryptionKey = key && (await readPublicEncryptionKey(inputOf(flags, key)));
+    members.push(encryptionKey === undefined ? certificate : { certificate, encryptionKey });
   }
   return {
     type: "new",

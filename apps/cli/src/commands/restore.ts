@@ -1,15 +1,19 @@
 /** `sealane restore`: recovers a service from a backup. */
+
 import type { RestorePlan } from "@sealane/ledger/backup";
 import { formatTxId, type TxId } from "@sealane/wire";
 import type { Command } from "commander";
+import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { usageError } from "../cli-error.js";
+import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
 import { txId } from "../values.js";
+import { inputOf } from "./node-checks.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 import { serviceCertOption } from "./service-options.js";
 
 interface RestoreFlags extends NodeFlags {
-  readonly serviceCert: string;
+  readonly serviceCert: Input;
   readonly secrets?: string;
   readonly to?: TxId;
   readonly preview?: boolean;
@@ -44,23 +48,26 @@ export function addRestore(program: Command, io: Io): void {
       "after",
       "\nExample:\n  $ sealane restore /mnt/backup --data-dir ./restored --secrets secrets.json --service-cert service.pem",
     )
-    .action(async (place: string, flags: RestoreFlags) => {
-      const { serviceCert, secrets, to, preview, json } = flags;
-      if (secrets === undefined && flags.attestation === undefined)
-        throw usageError('--secrets <file> is missing. Run "sealane restore --help" for an example');
-      const { prepareRestore } = await import("@sealane/operate");
-      const { readServicePem } = await import("../inputs.js");
-      const { readLedgerSecrets } = await import("../ledger/secrets.js");
-      const serviceCertificate = await readServicePem(serviceCert);
-      const ledgerSecrets = (await readLedgerSecrets(secrets))?.list() ?? [];
-      const service = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
-      for (const line of lines(service.plan, to)) {
-        // With --json, stdout has only the line that describes the node.
-        if (json === true) io.warnLine(`sealane: ${line}`);
-        else await io.printLine(line);
-      }
-      if (preview !== true) await runNode(io, flags, async () => service);
-    });
+    .action((place: string, flags: RestoreFlags) => restoreNode(io, place, flags));
+}
+
+export async function restoreNode(io: Io, place: string, flags: RestoreFlags): Promise<void> {
+  await checkChoosers(settingsIn(flags));
+  const { serviceCert, secrets, to, preview, json } = flags;
+  if (secrets === undefined && flags.attestation === undefined)
+    throw usageError('--secrets <file> is missing. Run "sealane restore --help" for an example');
+  const { prepareRestore } = await import("@sealane/operate");
+  const { readServicePem } = await import("../inputs.js");
+  const { readLedgerSecrets } = await import("../ledger/secrets.js");
+  const serviceCertificate = await readServicePem(inputOf(flags, serviceCert));
+  const ledgerSecrets = (await readLedgerSecrets(secrets))?.list() ?? [];
+  const service = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
+  for (const line of lines(service.plan, to)) {
+    // With --json, stdout has only the line that describes the node.
+    if (json === true) io.warnLine(`sealane: ${line}`);
+    else await io.printLine(line);
+  }
+  if (preview !== true) await runNode(io, flags, async () => service);
 }
 
 function lines({ last, backedUp, keeps, startsAt }: RestorePlan, to: TxId | undefined): string[] {

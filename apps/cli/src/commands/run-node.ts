@@ -1,4 +1,4 @@
-/** Runs a node for `start`, `join` and `recover`, with the flags that all three have. */
+/** Runs a node for each command that starts one, with the flags that they all have. */
 import type { Logger, Monitor } from "@sealane/monitor";
 import type { NodeOptions, RunningNode } from "@sealane/node";
 import { NODE_DEFAULTS } from "@sealane/node/defaults";
@@ -132,11 +132,13 @@ export function addNodeOptions(command: Command): Command {
 }
 
 /** Opening reads nothing. So a node starts without an archive that is missing, and logs that. */
-async function openArchives(places: readonly string[]): Promise<NodeOptions["archives"]> {
+async function openArchives(places: readonly string[], isAttested: boolean): Promise<NodeOptions["archives"]> {
   const { openStore } = await import("@sealane/operate/store");
   const web = places.find((place) => /^https?:/.test(place));
   if (web !== undefined) throw usageError(`--archive takes a folder or s3://BUCKET/PREFIX, and not ${web}`);
-  return Promise.all(places.map(openStore));
+  const stores = await Promise.all(places.map(openStore));
+  // An attested node opens a folder itself, and follows no link there.
+  return stores.map((store) => (isAttested && !store.location.startsWith("s3:") ? store.location : store));
 }
 
 /**
@@ -163,14 +165,22 @@ export async function runNode(
   try {
     // This takes a while to load, and other commands do not need it.
     const own = () => import("@sealane/node");
-    const { holdsNode, startNode } = await (flags.app === undefined ? own() : importLike(flags.app, "node", own));
+    const library = await (flags.app === undefined ? own() : importLike(flags.app, "node", own));
+    const { holdsNode, startNode } = library;
+    if (flags.attestation === "snp") {
+      if (!Object.hasOwn(library, "isHostPath"))
+        throw new CliError(
+          `${flags.app} imports a release of Sealane that trusts its host. Upgrade it to 0.4.0 or later`,
+        );
+      io.leaveUncaughtErrors?.();
+    }
     // Node.js can fail to follow the link to a package just after it has removed the socket of a
     // lock, so this is loaded before the directory is opened.
     const { curveOf } = await import("@sealane/console/wording");
-    const resumed = await holdsNode(flags.dataDir);
+    const resumed = await holdsNode(flags.dataDir, attestation);
     const logger = await makeLogger(io, flags.logLevel ?? "warn", flags.logJson === true);
     const app = flags.app === undefined ? undefined : await readApp(flags.app);
-    const archives = flags.archive && (await openArchives(flags.archive));
+    const archives = flags.archive && (await openArchives(flags.archive, attestation !== undefined));
     const monitor = await openMonitor(flags, logger);
     stopping.signal.addEventListener("abort", () => monitor.stop());
     const beginning = await service(resumed);
@@ -202,6 +212,10 @@ export async function runNode(
       const what = `clients will refuse this node at its new host ${unendorsedHost} until a member trusts it again`;
       logger.warn({ event: "unendorsed", host: unendorsedHost }, `${what}. Run: ${trustCommand(node)}`);
     }
+    if (flags.attestation === "snp" && web !== undefined) {
+      const what = "the host can know the key of --web, and then read what web pages send and get";
+      logger.warn({ event: "web-key" }, `${what}. Use that port only for data that the host may see.`);
+    }
     if (flags.attestation === "virtual") {
       logger.warn(
         { event: "virtual" },
@@ -229,10 +243,11 @@ export async function runNode(
   }
 }
 
-async function openMonitor({ dataDir, monitor: listen }: NodeFlags, logger: Logger): Promise<Monitor> {
+async function openMonitor({ dataDir, monitor: listen, attestation }: NodeFlags, logger: Logger): Promise<Monitor> {
   const { startMonitor } = await import("@sealane/monitor");
+  const disk = attestation && (await import("@sealane/ledger/files")).confinedDisk(dataDir);
   try {
-    return await startMonitor({ dataDir, logger, ...(listen && { listen }) });
+    return await startMonitor({ dataDir, logger, ...(listen && { listen }), ...(disk && { disk }) });
   } catch (cause) {
     const { host, port } = listen ?? {};
     throw new CliError(`--monitor cannot listen on ${host}:${port}. Choose another port`, { cause });

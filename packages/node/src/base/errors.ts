@@ -167,7 +167,7 @@ function textOf(thrown: unknown): string {
 }
 
 /** A stack begins with the message, whose lines may look like those of the stack. */
-function framesOf(error: unknown): readonly string[] {
+export function framesOf(error: unknown): readonly string[] {
   if (!(error instanceof Error) || typeof error.stack !== "string") return [];
   const { stack, message } = error;
   const start = stack.indexOf(message);

@@ -1,6 +1,7 @@
 /**
  * What an observer of a node sees. Events hold only what anyone can read on the wire, never a key
- * or a plaintext. Only the paths of requests and the failures of an application say more.
+ * or a plaintext. Only the paths of requests and the failures of an application say more, and
+ * not under SEV-SNP (`host/protected/quiet-events.ts`).
  */
 
 import type { TransferOutcome } from "@sealane/consensus";

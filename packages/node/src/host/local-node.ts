@@ -2,6 +2,7 @@
  * A node in this process, from the opening of its ports until it stops. While the node takes part
  * in its service, `NodeHost` runs its core.
  */
+
 import { type NodeId, seqno, view } from "@sealane/wire";
 import { countsForMajorities, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
 import { FaultError } from "../base/errors.js";
@@ -14,6 +15,7 @@ import { announceAddresses } from "./joining/announce-addresses.js";
 import { watchForFirstRelease } from "./joining/first-release.js";
 import { NodeHost } from "./node-host.js";
 import { type PortOptions, Ports } from "./ports.js";
+import { quietError } from "./protected/outline.js";
 import type { CertificateName, RunningNode } from "./running-node.js";
 import { nowMs } from "./shared/clock.js";
 import { deadline } from "./shared/deadline.js";
@@ -210,8 +212,12 @@ export class LocalNode implements RunningNode {
 
   /** Stops the node because of an error, which `closed` reports. */
   readonly #fail = (error: unknown): void => {
-    this.#stop ??= this.#end(asNodeError(error));
+    this.#stop ??= this.#end(this.#shown(error));
   };
+
+  #shown(error: unknown): NodeError {
+    return this.#site.settings.isProtected ? quietError(asNodeError(error)) : asNodeError(error);
+  }
 
   async #end(error: NodeError | undefined): Promise<void> {
     this.#stopping.abort();
@@ -225,7 +231,7 @@ export class LocalNode implements RunningNode {
     await this.#site.record.settled;
     await this.#site.dataDir.release();
     const failed = results.find((result) => result.status === "rejected");
-    const why = error ?? (failed && asNodeError(failed.reason));
+    const why = error ?? (failed && this.#shown(failed.reason));
     if (why === undefined) this.#closed.resolve();
     else this.#closed.reject(why);
   }

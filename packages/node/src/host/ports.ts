@@ -36,7 +36,7 @@ export interface PortOptions {
   readonly awaitsShares?: boolean;
 }
 
-type Setup = Pick<Site, "settings" | "keys" | "problems">;
+type Setup = Pick<Site, "settings" | "keys" | "problems" | "dataDir">;
 
 export class Ports {
   readonly transport: TcpTransport;
@@ -68,7 +68,7 @@ export class Ports {
     const { keys, problems } = setup;
     const { suite, web, app, oldClients, standIns } = setup.settings;
     const listen = standIns ? { node: FREE_PORT, api: FREE_PORT } : at;
-    const webIdentity = web && (await readWebCertificate(web));
+    const webIdentity = web && (await readWebCertificate(web, hostDirOf(setup)));
     const pages = new WebPages(web?.origins ?? [], app.headers);
     const links = { onFrame: handlers.handleFrame, onPeerDown: handlers.handlePeerDown, onLink: linkWatch(problems) };
     const transport = await tcp({ self: keys.id, listen: listen.node, ...links }).catch((cause: unknown) => {
@@ -111,7 +111,7 @@ export class Ports {
   async #renewWeb(web: WebOptions): Promise<void> {
     let problem: string | undefined;
     try {
-      this.#setWebCertificate(await readWebCertificate(web));
+      this.#setWebCertificate(await readWebCertificate(web, hostDirOf(this.#setup)));
     } catch (error) {
       problem = errorMessage(error);
     }
@@ -151,4 +151,8 @@ function endOf(certificate: Uint8Array | string): number {
 /** @returns where a port listens, and the `host:port` at which others reach it. */
 function addressesOf({ host, published }: ListenOptions, port: number): [{ host: string; port: number }, string] {
   return [{ host, port }, published ?? formatAddress({ host, port })];
+}
+
+function hostDirOf({ settings, dataDir }: Setup): string | undefined {
+  return settings.isProtected ? dataDir.path : undefined;
 }

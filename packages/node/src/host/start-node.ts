@@ -1,4 +1,5 @@
 /** Finds out what a directory holds, and starts a node there in one of the ways in `start/`. */
+
 import type { Curve } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { type Address, formatAddress } from "@sealane/wire";
@@ -6,6 +7,7 @@ import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
 import { type AttestedNode, type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { LocalNode } from "./local-node.js";
+import { guardProcess } from "./protected/guard-process.js";
 import type { RunningNode } from "./running-node.js";
 import { NodeError, retiredError } from "./shared/errors.js";
 import { type NodeKeys, newNodeKeys, readService } from "./shared/keyring.js";
@@ -38,6 +40,7 @@ interface StartedNode extends RunningNode {
  */
 export async function startNode(options: NodeOptions): Promise<StartedNode> {
   const settings = settingsOf(options);
+  await guardProcess(options);
   const { attestation } = options;
   const dataDir = new DataDir(options.dataDir, settings.observer, attestation && formatOf(attestation));
   await planFor(dataDir, options.service); // It checks before anything is made in the directory.

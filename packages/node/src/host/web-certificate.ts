@@ -2,10 +2,12 @@
  * Reads the certificate that web pages see, and reads it again when its files change. So a renewed
  * certificate needs no restart.
  */
+
 import { unwatchFile, watchFile } from "node:fs";
 import { createSecureContext } from "node:tls";
 import { readInputFile, readTlsIdentity, shownPath } from "@sealane/crypto/files";
 import { errorMessage } from "@sealane/wire";
+import { readBesideHost } from "./protected/host-files.js";
 import { NodeError } from "./shared/errors.js";
 import type { TlsIdentity } from "./shared/keyring.js";
 import type { WebOptions } from "./start/options.js";
@@ -13,10 +15,17 @@ import type { WebOptions } from "./start/options.js";
 /** Works on every file system, and with the symbolic links that tools replace. */
 const LOOK_EVERY_MS = 2_000;
 
-/** @throws NodeError `bad-certificate`. */
-export async function readWebCertificate({ certificateFile, keyFile }: WebOptions): Promise<TlsIdentity> {
+/**
+ * @param hostDir - The data directory of a node under SEV-SNP. No link is followed there.
+ * @throws NodeError `bad-certificate`.
+ */
+export async function readWebCertificate(
+  { certificateFile, keyFile }: WebOptions,
+  hostDir?: string,
+): Promise<TlsIdentity> {
+  const read = (path: string) => (hostDir === undefined ? readInputFile(path) : readBesideHost(path, hostDir));
   try {
-    const [certificate, privateKey] = await Promise.all([readInputFile(certificateFile), readInputFile(keyFile)]);
+    const [certificate, privateKey] = await Promise.all([read(certificateFile), read(keyFile)]);
     const identity = readTlsIdentity({ certificate, privateKey });
     createSecureContext({ cert: identity.certificate, key: identity.privateKey }); // Throws for a weak key.
     return identity;

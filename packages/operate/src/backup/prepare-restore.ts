@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { parseLedgerSecrets } from "@sealane/ledger";
 import { type BackupPlace, backupPlace, planRestore } from "@sealane/ledger/backup";
-import { ledgerWithArchives, readArchiveNote } from "@sealane/ledger/files";
+import { backupDirectory, confinedDisk, ledgerWithArchives, readArchiveNote } from "@sealane/ledger/files";
 import type { RestoreService } from "@sealane/node";
 import { parseTxId, type TxId } from "@sealane/wire";
 import { OperateError, requireOptions } from "../errors.js";
@@ -33,9 +33,18 @@ export async function prepareRestore(request: RestoreRequest): Promise<RestoreSe
   if (!ledgerSecrets?.every(({ key }) => ArrayBuffer.isView(key)))
     throw new OperateError("bad-option", "expected the text of a file of ledger secrets", { option: "ledgerSecrets" });
   const place = backupPlace(await openOwnStore(from));
-  const backup = typeof from === "string" && !from.startsWith("s3:") ? withArchives(place, from) : place;
+  const backup =
+    typeof from === "string" && !from.startsWith("s3:") ? inFolder(place, from, ledgerSecrets.length > 0) : place;
   const plan = await planRestore(backup, typeof upTo === "string" ? parseTxId(upTo) : upTo);
   return { type: "restore", serviceCertificate, ledgerSecrets, backup, plan };
+}
+
+/**
+ * Only an attested node restores without secrets. Its host writes the folder, so neither a link nor
+ * a note of archives may lead out of it.
+ */
+function inFolder(place: BackupPlace, directory: string, hasSecrets: boolean): Pick<BackupPlace, "files"> {
+  return hasSecrets ? withArchives(place, directory) : backupDirectory(directory, confinedDisk(directory));
 }
 
 /** The directory of a node includes the chunks that were archived from it. */

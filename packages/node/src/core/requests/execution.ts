@@ -5,6 +5,7 @@
  * A read sees committed state only. A linearizable read also waits until the primary has confirmed
  * that this state is the newest.
  */
+
 import type { Reader } from "@sealane/kv";
 import { parseTxId } from "@sealane/wire";
 import { ERROR_MESSAGE_CHARS_MAX, parseErrorAnswer, parseJson, parseTxStatusResponse } from "@sealane/wire/api";
@@ -20,6 +21,7 @@ import { failureText, RequestError, toRequestError } from "../../base/errors.js"
 import type { Outputs } from "../../base/outputs.js";
 import { type Answer, type Answering, guard, jsonAnswer, refusal } from "../../base/request.js";
 import { nameOf, type RoutePattern } from "../../base/routing.js";
+import { withThrown } from "../../base/thrown.js";
 import type { CoreConfig } from "../config.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Machine } from "../state/machine.js";
@@ -139,7 +141,7 @@ export class Execution {
   /** Writes a failure of the application into the log. @returns the reason. */
   report(what: string, error: unknown): string {
     const why = failureText(error);
-    this.#parts.outputs.observe?.({ type: "application-failed", what, why });
+    this.#parts.outputs.observe?.(withThrown(error, { type: "application-failed", what, why }));
     return why;
   }
 

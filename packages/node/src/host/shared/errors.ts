@@ -38,7 +38,7 @@ export type NodeErrorCode =
   | "bad-members"
   /**
    * The node gets no valid quote, or its directory belongs to a node with another kind of
-   * attestation.
+   * attestation. Or its process could reveal its data, as with an inspector.
    */
   | "bad-attestation"
   /** An attested node has no other node to ask for the secrets. Recover the service. */

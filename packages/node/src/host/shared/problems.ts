@@ -2,10 +2,12 @@
  * Tells the observer about work in the background that fails, where no caller gets the error. Such
  * work is tried again and again, so the observer hears once that it fails, and once that it works.
  */
+
 import { errorCode, errorMessage } from "@sealane/wire";
 import { BoundedMap } from "../../base/bounded-map.js";
 import { causesOf } from "../../base/errors.js";
 import type { NodeEvent } from "../../base/events.js";
+import { withThrown } from "../../base/thrown.js";
 import { nowMs } from "./clock.js";
 
 /** Other nodes restart now and then. Only a failure that lasts for longer is worth telling. */
@@ -44,7 +46,7 @@ export class Problems {
     if (problem.isOpen || atMs - problem.sinceMs < graceMs || atMs - problem.toldMs < PAUSE_MS) return;
     problem.isOpen = true;
     problem.toldMs = atMs;
-    this.#observer?.({ type: "problem", what, why: reasonOf(cause), atMs });
+    this.#observer?.(withThrown(cause, { type: "problem", what, why: reasonOf(cause), atMs }));
   }
 
   /** Like `failed`, for work that needs another node, which may be restarting. */

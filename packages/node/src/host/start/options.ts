@@ -1,4 +1,5 @@
 /** The options of `startNode`, and the settings that follow from them. */
+
 import type { Curve } from "@sealane/crypto";
 import { nativeSuite as suite, nativeTokenSignatures as tokens } from "@sealane/crypto/native";
 import type { LedgerSecret } from "@sealane/ledger";
@@ -10,6 +11,7 @@ import type { NodeEvent } from "../../base/events.js";
 import type { CoreConfig } from "../../core/config.js";
 import { SIGNING_DEFAULTS, type SigningLimits, type Voting } from "../../core/state/config.js";
 import type { ArchiveStore } from "../past/archive.js";
+import { quietEvent } from "../protected/quiet-events.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import type { StandIns } from "../shared/stand-ins.js";
@@ -132,7 +134,8 @@ export interface NodeOptions extends Voting {
   readonly service: NewService | JoinService | ResumeNode | RecoverService | RestoreService;
   /**
    * Makes this a node of an attested service (docs/attestation.md). It proves what it runs, and
-   * writes no key to a file. So it comes back as a new node. Give it at each start.
+   * writes no key to a file. So it comes back as a new node. Give it at each start. With `snp`, the
+   * node refuses a process that could reveal its data, and the process ignores SIGUSR1.
    */
   readonly attestation?: AttestationOptions;
   /**
@@ -188,7 +191,8 @@ export interface NodeOptions extends Voting {
   readonly oldClients?: boolean;
   /**
    * Called for each thing that the node does. The node waits for this function, so it must be fast.
-   * Use `startMonitor` of `@sealane/monitor` to get log lines and metrics from it.
+   * Use `startMonitor` of `@sealane/monitor` to get log lines and metrics from it. Under SEV-SNP,
+   * events have no path of a request, and of an error only its class and its frames.
    */
   readonly observer?: (event: NodeEvent) => void;
   /**
@@ -208,9 +212,14 @@ export interface Settings
     Pick<NodeOptions, "archives" | "node" | "api" | "web" | "oldClients" | "observer" | "signal" | "standIns"> {
   /** Where another node is. A node that has moved needs it if the others have moved too. */
   readonly otherUrl: string | undefined;
+  /** Whether the node runs under SEV-SNP, where its host must learn none of its data. */
+  readonly isProtected: boolean;
 }
 
-/** @throws {RangeError} unless heartbeats come faster than elections, and the drift is valid. */
+/**
+ * @throws {RangeError} unless heartbeats come faster than elections, and the drift is valid. Also
+ * for an option that would reveal the secrets of a node under SEV-SNP.
+ */
 export function settingsOf({ service, ...options }: NodeOptions): Settings {
   const given: Partial<NodeOptions> = Object.fromEntries(Object.entries(options).filter(([, value]) => value != null));
   const {
@@ -232,11 +241,19 @@ export function settingsOf({ service, ...options }: NodeOptions): Settings {
   if (readLease !== undefined && !(readLease.clockDriftMax >= 0 && readLease.clockDriftMax < 1)) {
     throw new RangeError(`clockDriftMax must be at least 0 and less than 1, not ${readLease.clockDriftMax}`);
   }
-  if (given.development === true && given.attestation?.type === "snp") {
+  const isProtected = given.attestation?.type === "snp";
+  if (isProtected && service.type === "restore" && service.ledgerSecrets.length > 0) {
+    throw new RangeError("the host may know these ledgerSecrets. Give none, and let the members give their shares");
+  }
+  if (given.development === true && isProtected) {
     throw new RangeError("development reveals secrets, so an attested node cannot have it");
   }
+  const { observer } = given;
   return {
     ...rest,
+    // Each event leaves the node through this function.
+    ...(isProtected && observer && { observer: (event: NodeEvent) => observer(quietEvent(event)) }),
+    isProtected,
     suite,
     tokens,
     release: RELEASE,

@@ -5,6 +5,7 @@
  * The transaction that carries out a run also writes when the next one is due. So each run happens
  * once, whichever node leads. If it is rolled back, the next primary runs it again.
  */
+
 import type { Store } from "@sealane/kv";
 import type { WriteSet } from "@sealane/wire";
 import { atOnce } from "../../../app/at-once.js";
@@ -14,6 +15,7 @@ import { applicationWrites } from "../../../app/own-writes.js";
 import { Random } from "../../../app/random.js";
 import { type Scheduled, scheduledRuns } from "../../../app/schedule.js";
 import { failureText } from "../../../base/errors.js";
+import { withThrown } from "../../../base/thrown.js";
 import type { Duty } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 
@@ -57,7 +59,7 @@ export function schedule({ config: { app, suite }, outputs }: NodeParts): Duty {
       return applicationWrites(tx);
     } catch (error) {
       const failure = failureText(error);
-      outputs.observe?.({ type: "application-failed", what: `scheduled "${name}"`, why: failure });
+      outputs.observe?.(withThrown(error, { type: "application-failed", what: `scheduled "${name}"`, why: failure }));
       const failed = store.begin();
       failed.map(scheduledRuns).put(name, { ...next, failure });
       return failed.writeSet();

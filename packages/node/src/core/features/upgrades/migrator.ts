@@ -13,6 +13,7 @@ import { applicationWrites } from "../../../app/own-writes.js";
 import { Random } from "../../../app/random.js";
 import { failureText } from "../../../base/errors.js";
 import { formatsIn } from "../../../base/tables.js";
+import { withThrown } from "../../../base/thrown.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { FORMATS_WITH_MIGRATIONS } from "../../state/formats.js";
 
@@ -54,7 +55,7 @@ export function migratorOf({ config: { app, suite }, outputs }: NodeParts) {
     } catch (error) {
       isBusy = false;
       failure = failureText(error);
-      outputs.observe?.({ type: "migration", name: next.name, failure });
+      outputs.observe?.(withThrown(error, { type: "migration", name: next.name, failure }));
       return [];
     }
   }
