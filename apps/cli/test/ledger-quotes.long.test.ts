@@ -2,7 +2,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { allowancesOf, policyOf, type Quote, tableRow, virtualQuote } from "@sealane/attestation";
+import { allowancesOf, policyOf, type Quote, remedyRow, tableRow, virtualQuote } from "@sealane/attestation";
 import { createServiceIdentity, endorse, pemEncode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { decodeEntry, LedgerSecrets, receiptOf } from "@sealane/ledger";
@@ -177,6 +177,13 @@ test.each<[string, () => Row[][]]>([
   ["measurement-not-allowed", () => [[record(JOINER, next.quote(JOINER))]]],
   ["measurement-not-allowed", () => [[removed(allow("aa"))], [record(JOINER, old.quote(JOINER))]]],
   ["tcb-too-low", () => [[record(JOINER, amd.machine({ tcb: "5417000000000009" }).quote(JOINER))]]],
+  [
+    "remedy-missing",
+    () => [
+      [remedyRow("AMD_SEV_SNP_v1", "alias-check")],
+      [record(JOINER, amd.machine({ isAliasChecked: false }).quote(JOINER))],
+    ],
+  ],
   ["wrong-key", () => [[record(JOINER, old.quote(FIRST))]]],
   ["debugging", () => [[record(JOINER, amd.machine({ debugging: true }).quote(JOINER))]]],
   ["wrong-format", () => [[record(JOINER, virtualQuote(JOINER, "bb".repeat(32)))]]],

@@ -70,6 +70,8 @@ function ruleText(allows: boolean, rule: string): string {
       ? "let a node that has stopped take its place again without a vote, on the same chip"
       : "demand a vote for each node that returns";
   }
+  if (kind === "without")
+    return `${allows ? "let in" : "refuse"} new nodes without the remedy ${rule.slice(kind.length + 1)}`;
   const what = kind === "firmware" ? "processor" : kind.replace("-", " ");
   return `${allows ? "let in" : "refuse"} new nodes with the ${what} ${value}${level ? ` from the TCB ${level} on` : ""}`;
 }

@@ -6,6 +6,7 @@ export type AttestationErrorCode =
   | "malformed"
   | "uvm-endorsements"
   | "old-version"
+  | "wrong-signer"
   | "unsupported-algorithm"
   | "unknown-product"
   | "bad-endorsements"
@@ -14,7 +15,6 @@ export type AttestationErrorCode =
   | "not-yet-valid"
   | "expired"
   | "bad-signature"
-  | "wrong-signer"
   | "host-report"
   | "debugging"
   | "migration-agent"
@@ -26,6 +26,7 @@ export type AttestationErrorCode =
   | "measurement-not-allowed"
   | "processor-not-allowed"
   | "tcb-too-low"
+  | "remedy-missing"
   | "wrong-key"
   // The policy is invalid.
   | "bad-policy"

@@ -4,9 +4,9 @@
  */
 export { type Demand, demand } from "./demand.js";
 export { AttestationError, type AttestationErrorCode } from "./errors.js";
-export { checkClaims, isAtLeast, nodeIdOf, type Policy, policyOf } from "./policy/check.js";
+export { checkClaims, nodeIdOf, type Policy, policyOf } from "./policy/check.js";
 export { parsePolicy, type WrittenPolicy } from "./policy/parse-policy.js";
-export { describeTcb, knownWeakness, type Product, productOf } from "./policy/products.js";
+export { describeTcb, isAtLeast, knownWeakness, type Product, productOf } from "./policy/products.js";
 export {
   type Claims,
   parseQuote,
@@ -17,8 +17,11 @@ export {
   type SnpClaims,
   type VirtualClaims,
 } from "./policy/quote.js";
-export { type Allowance, allowancesOf, POLICY_TABLES, readPolicy, tableRow } from "./policy/tables.js";
+export { missingRemedies, processorOfRemedy, remediesOf } from "./policy/remedies.js";
+export { type Allowance, allowancesOf, POLICY_TABLES, readPolicy, remedyRow, tableRow } from "./policy/tables.js";
 export { VIRTUAL_MEASUREMENT, verifyVirtualQuote, virtualQuote } from "./policy/virtual.js";
+export { warningsOf } from "./policy/warnings.js";
 export { readEndorsements, validFromMs } from "./snp/endorsements.js";
+export { unverifiedClaims } from "./snp/report.js";
 export { type RequestOptions, requestQuote, type TsmFiles } from "./snp/request.js";
 export { verifyQuote, verifyReport } from "./snp/verify.js";

@@ -3,9 +3,9 @@
  * checks no signature, so it needs no cryptography and runs everywhere.
  */
 export { AttestationError, type AttestationErrorCode } from "./errors.js";
-export { checkClaims, isAtLeast, nodeIdOf, type Policy, policyOf } from "./policy/check.js";
+export { checkClaims, nodeIdOf, type Policy, policyOf } from "./policy/check.js";
 export { parsePolicy, type WrittenPolicy } from "./policy/parse-policy.js";
-export { describeTcb, knownWeakness, type Product, productOf } from "./policy/products.js";
+export { describeTcb, isAtLeast, knownWeakness, type Product, productOf } from "./policy/products.js";
 export {
   type Claims,
   parseQuote,
@@ -16,5 +16,15 @@ export {
   type SnpClaims,
   type VirtualClaims,
 } from "./policy/quote.js";
-export { type Allowance, allowancesOf, MODE_TABLE, POLICY_TABLES, readPolicy, tableRow } from "./policy/tables.js";
+export { missingRemedies, processorOfRemedy, remediesOf } from "./policy/remedies.js";
+export {
+  type Allowance,
+  allowancesOf,
+  MODE_TABLE,
+  POLICY_TABLES,
+  readPolicy,
+  remedyRow,
+  tableRow,
+} from "./policy/tables.js";
 export { VIRTUAL_MEASUREMENT, verifyVirtualQuote, virtualQuote } from "./policy/virtual.js";
+export { warningsOf } from "./policy/warnings.js";

@@ -32,6 +32,7 @@ const SERVICE_REQUESTS: Requests<keyof typeof SERVICE_ROUTES> = {
   "GET /node/quotes": ["/node/quotes"],
   "GET /node/quotes/self": ["/node/quotes/self"],
   "GET /governance/attestation": ["/governance/attestation?consistency=serializable"],
+  "GET /governance/remedies": ["/governance/remedies?consistency=serializable"],
   "POST /node/join": ["/node/join", { publicKey: base64(joiner.publicKey.spki), ...addresses }],
   "PUT /node/addresses": ["/node/addresses", addresses],
   "POST /node/moved": ["/node/moved", addresses],

@@ -78,7 +78,7 @@ const NOTES = {
 const app = defineApp({ ...NOTES, inspect: everyone }); // `callers.test.ts` checks services that show less
 
 /** Only an attested node answers these. The second test tries them. */
-const ATTESTED = /^\w+ \/(node\/quotes|node\/recovery|governance\/attestation)/;
+const ATTESTED = /^\w+ \/(node\/quotes|node\/recovery|governance\/(attestation|remedies))/;
 const RIGHTS: Readonly<Record<string, Right>> = {
   ...Object.fromEntries(Object.entries({ ...HOST_ROUTES, ...SERVICE_ROUTES }).filter(([name]) => !ATTESTED.test(name))),
   "GET /notes/:id": ENDPOINTS.read,

@@ -1,4 +1,5 @@
 /** An attested service admits only what its members allow, and outlives the keys of its nodes. */
+import { THIS_RELEASE } from "@sealane/node/core";
 import { fromUtf8, seqno } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { attestedOn, chipAt } from "../src/cluster/attested.js";
@@ -24,8 +25,8 @@ const vote = (cluster: Cluster, action) => answerOf(cluster, cluster.primary, cl
 const rules = (cluster: Cluster) => ask(cluster, cluster.primary, "GET", "/governance/attestation").body;
 
 /** A node that only asks. @param machine - `null` for one without a quote. */
-function joiner(cluster: Cluster, machine = {}, { nodeAddress, apiAddress } = ELSEWHERE) {
-  const { suite, release } = cluster.nodes[0].config;
+function joiner(cluster: Cluster, machine = {}, { nodeAddress, apiAddress } = ELSEWHERE, release = THIS_RELEASE) {
+  const { suite } = cluster.nodes[0].config;
   const stranger = new Consortium(suite);
   const identity = stranger.newIdentity();
   const attested = machine && attestedOn(identity.id, { chipId: chipAt(apiAddress), ...machine });
@@ -157,6 +158,50 @@ describe("the rules", () => {
     for (const rule of [`measurement=${"aa".repeat(48)}`, `host-data=${"bb".repeat(32)}`, "firmware=00a10f11"]) {
       expect(vote(cluster, { type: "disallow", rule })).toMatch(/^conflict: This is the last value/);
     }
+  });
+});
+
+describe("a remedy", () => {
+  const demand = { type: "disallow", rule: "without=alias-check" };
+  const siena = { type: "allow", rule: "firmware=00aa0f02:541700000000000a" };
+  const FIT = { isAliasChecked: true };
+  const EARLIER = { ...THIS_RELEASE, name: "0.3.0" };
+  const demanded = (cluster: Cluster) => ask(cluster, cluster.primary, "GET", "/governance/remedies").body.demanded;
+
+  it("is demanded only by a vote, also of a node that waits or returns", () => {
+    const { cluster, nodes } = start();
+    const waiting = joiner(cluster);
+    expect([demanded(cluster), waiting.asks()]).toEqual([[], "pending"]);
+    expect(vote(cluster, { type: "disallow", rule: "without=luck" })).toMatch(/^malformed/);
+    expect(vote(cluster, demand)).toBe("accepted");
+    expect(demanded(cluster)).toEqual(["alias-check"]);
+    expect(vote(cluster, waiting.trust)).toMatch(/^forbidden: .*remedy-missing/);
+    nodes[2].kill();
+    expect(joiner(cluster, {}, nodes[2].config).keepsAsking()).toMatch(/^forbidden: .*remedy-missing/);
+    expect(joiner(cluster, FIT, nodes[2].config).keepsAsking()).toBe("trusted");
+    expect(vote(cluster, { ...demand, type: "allow" })).toBe("accepted");
+    expect([demanded(cluster), joiner(cluster).asks()]).toEqual([[], "pending"]);
+  });
+
+  it.each([demand, siena])("like a new model, never meets a node of 0.3.0: $rule", (rule) => {
+    const { cluster } = start(1);
+    const earlier = joiner(cluster, FIT, ELSEWHERE, EARLIER);
+    expect(earlier.asks()).toBe("pending");
+    expect(vote(cluster, rule)).toBe("accepted");
+    expect(earlier.asks()).toMatch(/^conflict: .*Install Sealane 0.4.0/);
+
+    const mixed = start(1).cluster;
+    mixed.install({ release: EARLIER });
+    mixed.join(mixed.primary);
+    mixed.run(3_000);
+    expect(vote(mixed, rule)).toMatch(/^conflict: .* runs 0.3.0/);
+  });
+
+  it("is not demanded while the release of a node is unknown", () => {
+    const { cluster, nodes } = start();
+    nodes[2].kill();
+    cluster.run(7_000);
+    expect(vote(cluster, demand)).toMatch(/^conflict: .* has not said lately/);
   });
 });
 

@@ -43,10 +43,12 @@ export {
   parseRecoveryLedger,
   parseRecoveryRoot,
   parseRecoveryState,
+  parseRemedyState,
   parseShareAnswer,
   type RecoveryLedger,
   type RecoveryRoot,
   type RecoveryState,
+  type RemedyState,
   type ShareAnswer,
 } from "./api/attestation.js";
 export {

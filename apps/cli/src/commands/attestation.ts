@@ -18,7 +18,7 @@ import {
 type Verb = "allow" | "disallow";
 type Kind = (typeof KINDS)[number];
 
-const KINDS = ["measurement", "host-data", "firmware", "returns"] as const;
+const KINDS = ["measurement", "host-data", "firmware", "without", "returns"] as const;
 
 export function addAttestation(program: Command, io: Io): void {
   const group = addCommand(program, "attestation", {
@@ -35,27 +35,31 @@ export function addAttestation(program: Command, io: Io): void {
     example: "attestation show --service-cert service.pem",
   }).option("--json", "print both as one JSON line");
   addServiceOptions(show).action(async (options: ServiceOptions) => {
-    const { attestationOf, makerOfKey, NOT_ATTESTED, stateLines } = await import("../attestation/rules.js");
+    const { attestationOf, makerOfKey, NOT_ATTESTED, stateLines, withRemedies } = await import(
+      "../attestation/rules.js"
+    );
     await withService(options, async (client, service) => {
       const state = await attestationOf(client);
       const keyMadeIn = options.demand === undefined ? undefined : await makerOfKey(client, service);
       if (state === undefined) throw new CliError(NOT_ATTESTED);
-      if (options.json === true) await io.printLine(JSON.stringify({ ...state, keyMadeIn }));
-      else for (const line of stateLines(state, keyMadeIn)) await io.printLine(line);
+      const shown = await withRemedies(client, state);
+      if (options.json === true) await io.printLine(JSON.stringify({ ...shown, keyMadeIn }));
+      else for (const line of stateLines(shown, keyMadeIn)) await io.printLine(line);
     });
   });
 
   const allow = addCommand(group, "allow", {
     summary: "vote to allow a value",
     description:
-      "Vote to let in nodes with a measurement or with host data, to set the lowest firmware level of a kind of processor, or to let a " +
+      "Vote to let in nodes with a measurement, with host data or without a remedy, to set the lowest firmware level of a kind of processor, or to let a " +
       "node that has stopped return to its place without a vote.",
     example: `attestation allow measurement 5f…a0 ${EXAMPLE_FLAGS}`,
   });
   addRule(io, allow, "allow");
   const disallow = addCommand(group, "disallow", {
     summary: "vote to withdraw a value",
-    description: "Vote to withdraw what was allowed. Nodes that take part already stay until they stop.",
+    description:
+      "Vote to withdraw what was allowed, or to refuse nodes without one of AMD's remedies. Nodes that take part already stay until they stop.",
     example: `attestation disallow measurement 5f…a0 ${EXAMPLE_FLAGS}`,
   });
   addRule(io, disallow, "disallow");
@@ -86,7 +90,7 @@ export function addAttestation(program: Command, io: Io): void {
 
 function addRule(io: Io, command: Command, type: Verb): void {
   const [source, firmware] = type === "allow" ? ["quote verify", "CPUID:TCB"] : ["attestation show", "CPUID"];
-  const valueText = `hex as \`sealane ${source}\` prints it; ${firmware} for firmware; nothing for returns`;
+  const valueText = `hex as \`sealane ${source}\` prints it; ${firmware} for firmware; a remedy for without; nothing for returns`;
   command.addArgument(new Argument("<what>", "the kind of rule").choices(KINDS)).argument("[value]", valueText);
   addVote(io, command, (kind: Kind, value?: string) => {
     const rule = ruleOf(type, kind, value);
@@ -106,6 +110,10 @@ function ruleOf(type: Verb, kind: Kind, value = ""): string {
       type === "allow"
         ? [/^[0-9a-f]{8}:[0-9a-f]{16}$/, "CPUID:TCB, such as 00a10f11:541700000000000a"]
         : [/^[0-9a-f]{8}$/, "a CPUID, such as 00a10f11"],
+    without: [
+      /^(launch-tcb|alias-check|mitigation:[0-9a-f]{8}:\d\d?)$/,
+      "a remedy: launch-tcb, alias-check or mitigation:CPUID:BIT",
+    ],
     returns: [/^$/, "no value"],
   };
   const [form, expected] = forms[kind];

@@ -222,6 +222,7 @@ export async function runNode(
         "this node has a virtual quote, which proves nothing. Its host can read all keys.",
       );
     }
+    for (const warning of node.quoteWarnings ?? []) logger.warn({ event: "weak-quote" }, warning);
     const isRecovery = beginning.type === "recover" || beginning.type === "restore";
     if (flags.json === true && node.state().phase === "pending") {
       const message = isRecovery

@@ -1,5 +1,5 @@
 /** Reads a report and AMD's certificates, in the forms in which people save them. */
-import { parseQuote, type Quote, quoteOfAnswer } from "@sealane/attestation";
+import { AttestationError, parseQuote, type Quote, quoteOfAnswer, unverifiedClaims } from "@sealane/attestation";
 import { shownPath } from "@sealane/crypto/files";
 import { decodeAscii, InputError, readBase64 } from "@sealane/crypto/input";
 import { base64, fieldsOf, fromHex, utf8 } from "@sealane/wire";
@@ -28,11 +28,22 @@ export async function readQuoteFile(path: string, endorsements: readonly string[
       `${shownPath(path)} is a virtual quote, which no processor has signed. It takes no --endorsements`,
     );
   }
+  checkSigner(quote);
   if (endorsements.length === 0) {
     if (quote.endorsements !== "") return file;
     throw usageError(`${shownPath(path)} has no certificates. Give AMD's VCEK, ASK and ARK with --endorsements`);
   }
   return { ...file, quote: { ...quote, endorsements: base64(utf8(await readEndorsementFiles(endorsements))) } };
+}
+
+/** No certificate helps a report that the chip has not signed, so nobody is asked for one. */
+function checkSigner(quote: Quote): void {
+  try {
+    unverifiedClaims(quote);
+  } catch (error) {
+    // The verifier finds every other fault again.
+    if (!(error instanceof AttestationError) || ["wrong-signer", "chip-mismatch"].includes(error.code)) throw error;
+  }
 }
 
 function quoteIn(bytes: Uint8Array): QuoteFile {

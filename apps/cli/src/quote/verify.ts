@@ -4,11 +4,12 @@ import {
   type Claims,
   checkClaims,
   describeTcb,
-  knownWeakness,
   nodeIdOf,
   policyOf,
+  remediesOf,
   type SnpClaims,
   verifyQuote,
+  warningsOf,
 } from "@sealane/attestation";
 import { shownPath } from "@sealane/crypto/files";
 import { CliError, usageError } from "../cli-error.js";
@@ -53,7 +54,12 @@ export async function verifyQuoteFile(io: Io, path: string, flags: VerifyQuoteFl
     return refuse(error.code, error.message + advice);
   }
   const limits = limitsOf(claims, flags);
-  const facts = { ...claims, firmware: describeTcb(claims.cpuid, claims.tcb), nodeId: nodeIdOf(claims) ?? null };
+  const facts = {
+    ...claims,
+    firmware: describeTcb(claims.cpuid, claims.tcb),
+    remedies: remediesOf(claims),
+    nodeId: nodeIdOf(claims) ?? null,
+  };
   await io.printLine(
     json
       ? JSON.stringify({ ok: true, ...facts, at, notProved: limits })
@@ -92,6 +98,7 @@ function linesOf(claims: SnpClaims, flags: VerifyQuoteFlags, at: Date, limits: r
     "report data": claims.reportData + mark(flags.nodeId),
     firmware: describeTcb(claims.cpuid, claims.tcb) + mark(flags.minTcb),
     "CPUID:TCB": `${claims.cpuid}:${claims.tcb}`,
+    remedies: remediesOf(claims).join(", ") || "none",
     chip: claims.chipId,
     guest: `privilege level ${claims.privilegeLevel}, no debugging, no migration agent, SMT ${claims.smtAllowed ? "allowed" : "forbidden"}`,
   };
@@ -104,10 +111,9 @@ function linesOf(claims: SnpClaims, flags: VerifyQuoteFlags, at: Date, limits: r
 }
 
 /** Each one continues the words "it does not prove". */
-function limitsOf({ product }: SnpClaims, { measurement, hostData, minTcb, nodeId }: VerifyQuoteFlags): string[] {
-  const weakness = knownWeakness(product);
+function limitsOf(claims: SnpClaims, { measurement, hostData, minTcb, nodeId }: VerifyQuoteFlags): string[] {
   return [
-    weakness !== undefined && `that it is not forged. ${weakness}`,
+    ...warningsOf(claims).map((warning) => `that you can rely on it. ${warning}`),
     measurement === undefined && "that the guest runs your image. Compare it with --measurement.",
     hostData === undefined && "that the guest has your settings. Compare them with --host-data.",
     minTcb === undefined && "that the firmware is new enough. Compare it with --min-tcb.",

@@ -1,7 +1,8 @@
 /** Decides whether a genuine quote is one that a service or a client wants. */
 import { AttestationError } from "../errors.js";
-import { describeTcb, levelsOf, productOf } from "./products.js";
+import { describeTcb, isAtLeast } from "./products.js";
 import type { Claims, QuoteFormat, SnpClaims } from "./quote.js";
+import { checkRemedies } from "./remedies.js";
 
 /** What is allowed. An empty list allows nothing. */
 export interface Policy {
@@ -10,6 +11,8 @@ export interface Policy {
   readonly hostData: readonly string[];
   /** The lowest TCB for each allowed CPUID. A processor that is not here is refused. */
   readonly minimumTcbs: Readonly<Record<string, string>>;
+  /** What a processor must also show: `launch-tcb`, `alias-check` or `mitigation:CPUID:BIT`. */
+  readonly remedies?: readonly string[];
 }
 
 /**
@@ -17,7 +20,7 @@ export interface Policy {
  * @param claims - The result of a `QuoteVerifier`.
  * @param nodeId - SHA-256 of the key that the node has proved to hold, in hex.
  * @throws {AttestationError} `wrong-format`, `host-data-not-allowed`, `measurement-not-allowed`,
- * `processor-not-allowed`, `tcb-too-low`, `wrong-key`.
+ * `processor-not-allowed`, `tcb-too-low`, `remedy-missing`, `wrong-key`.
  */
 export function checkClaims(claims: Claims, policy: Policy, nodeId: string): void {
   if (claims.format !== policy.format) {
@@ -32,7 +35,7 @@ export function checkClaims(claims: Claims, policy: Policy, nodeId: string): voi
   if (!policy.measurements.includes(claims.measurement)) {
     throw new AttestationError("measurement-not-allowed", `The measurement ${claims.measurement} is not allowed.`);
   }
-  if (claims.format === "AMD_SEV_SNP_v1") checkTcb(claims, policy.minimumTcbs[claims.cpuid]);
+  if (claims.format === "AMD_SEV_SNP_v1") checkProcessor(claims, policy);
   const bound = nodeIdOf(claims);
   if (bound !== nodeId) {
     const other = bound === undefined ? "no node's key" : `the key of node ${bound}`;
@@ -45,7 +48,10 @@ export function nodeIdOf({ reportData }: Claims): string | undefined {
   return /^([0-9a-f]{64})(0{64})?$/.exec(reportData)?.[1];
 }
 
-/** Returns the policy that allows only these values, and newer firmware. A first node starts so. */
+/**
+ * Returns the policy that allows only these values, and newer firmware. A first node starts so. It
+ * demands no remedy.
+ */
 export function policyOf(claims: Claims): Policy {
   return {
     format: claims.format,
@@ -55,26 +61,20 @@ export function policyOf(claims: Claims): Policy {
   };
 }
 
-/**
- * Compares TCBs part by part. As one number, new microcode would make up for an old boot loader.
- * @throws {AttestationError} as `describeTcb`.
- */
-export function isAtLeast(cpuid: string, tcb: string, minimum: string): boolean {
-  const product = productOf(cpuid);
-  const levels = levelsOf(product, tcb);
-  return [...levelsOf(product, minimum)].every(([part, lowest]) => (levels.get(part) ?? 0) >= lowest);
-}
-
-function checkTcb({ product, cpuid, tcb }: SnpClaims, minimum: string | undefined): void {
+function checkProcessor(claims: SnpClaims, { minimumTcbs, remedies = [] }: Policy): void {
+  const { product, cpuid, tcb } = claims;
+  const minimum = minimumTcbs[cpuid];
   if (minimum === undefined) {
     throw new AttestationError(
       "processor-not-allowed",
       `The processor ${cpuid} (${product}) is not allowed, because no lowest TCB is set for it.`,
     );
   }
-  if (isAtLeast(cpuid, tcb, minimum)) return;
-  throw new AttestationError(
-    "tcb-too-low",
-    `The firmware is too old. It has ${describeTcb(cpuid, tcb)}, but needs at least ${describeTcb(cpuid, minimum)}.`,
-  );
+  if (!isAtLeast(cpuid, tcb, minimum)) {
+    throw new AttestationError(
+      "tcb-too-low",
+      `The firmware is too old. It has ${describeTcb(cpuid, tcb)}, but needs at least ${describeTcb(cpuid, minimum)}.`,
+    );
+  }
+  checkRemedies(claims, remedies, minimum);
 }

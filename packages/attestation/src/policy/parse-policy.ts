@@ -4,7 +4,8 @@ import { z } from "zod";
 import { AttestationError } from "../errors.js";
 import type { Policy } from "./check.js";
 import { QuoteFormat } from "./quote.js";
-import { allowancesOf, tableRow } from "./tables.js";
+import { processorOfRemedy } from "./remedies.js";
+import { allowancesOf, remedyRow, tableRow } from "./tables.js";
 import { VIRTUAL_MEASUREMENT } from "./virtual.js";
 
 const Value = z.string().transform((text) => (text === VIRTUAL_MEASUREMENT ? text : plainHex(text)));
@@ -13,9 +14,11 @@ const Written = z.strictObject({
   measurements: z.array(Value).optional(),
   hostData: z.array(Value),
   minimumTcbs: z.record(z.string(), Value).default({}),
+  remedies: z.array(z.string().trim().toLowerCase()).default([]),
 });
 
-const FORM = 'A policy has "measurements" and "hostData" as lists of hex, and "minimumTcbs" as { CPUID: TCB }.';
+const FORM =
+  'A policy has "measurements" and "hostData" as lists of hex, and "minimumTcbs" as { CPUID: TCB }. It may list "remedies".';
 
 /** A policy as people write it. The format is SEV-SNP unless it names the other one. */
 export type WrittenPolicy = Partial<Policy> & Pick<Policy, "hostData">;
@@ -34,7 +37,7 @@ export function parsePolicy(json: unknown): Policy {
     if (invalid === "format") throw bad('The format must be "AMD_SEV_SNP_v1" or "Insecure_Virtual".');
     throw bad(invalid === undefined ? FORM : `The field "${String(invalid)}" is missing or invalid. ${FORM}`);
   }
-  const { format, hostData } = data;
+  const { format, hostData, remedies } = data;
   const isVirtual = format === "Insecure_Virtual";
   const { measurements = isVirtual ? [VIRTUAL_MEASUREMENT] : [] } = data;
   const tcbs = Object.entries(data.minimumTcbs).map(([cpuid, tcb]) => [plainHex(cpuid), tcb] as const);
@@ -44,7 +47,13 @@ export function parsePolicy(json: unknown): Policy {
     if (list.length === 0) throw bad(`The policy has no "${name}", so it would refuse every node.`);
   }
   for (const allowance of allowancesOf(policy)) tableRow(format, allowance); // it checks the value
-  return policy;
+  for (const remedy of remedies) {
+    remedyRow(format, remedy);
+    const cpuid = processorOfRemedy(remedy);
+    if (cpuid === undefined || cpuid in policy.minimumTcbs) continue;
+    throw bad(`The remedy ${remedy} would have no effect, because "minimumTcbs" lacks that CPUID.`);
+  }
+  return remedies.length === 0 ? policy : { ...policy, remedies };
 }
 
 function plainHex(text: string): string {

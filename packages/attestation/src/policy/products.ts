@@ -2,6 +2,7 @@
 import { fromHex, hex, safeText } from "@sealane/wire";
 import { AttestationError } from "../errors.js";
 
+/** A product is named after its root at AMD. Genoa includes Siena and Bergamo. */
 export type Product = "Milan" | "Genoa" | "Turin";
 
 /** The parts of the firmware, by CCF's names. Each has a level from 0 to 255. */
@@ -9,7 +10,8 @@ export type TcbPart = "fmc" | "boot_loader" | "tee" | "snp" | "microcode";
 
 interface ProductFacts {
   readonly family: number;
-  readonly model: number;
+  /** The first and the last model of each range, as in `identify_cpu` of virtee/sev. */
+  readonly models: readonly (readonly [number, number])[];
   /** The place of each level among the 8 bytes of a TCB in a report. Other bytes are reserved. */
   readonly tcb: readonly (readonly [TcbPart, number])[];
   readonly chipIdBytes: number;
@@ -23,11 +25,19 @@ const BEFORE_TURIN: ProductFacts["tcb"] = [
 ];
 
 export const PRODUCTS: Readonly<Record<Product, ProductFacts>> = {
-  Milan: { family: 0x19, model: 0x01, tcb: BEFORE_TURIN, chipIdBytes: 64 },
-  Genoa: { family: 0x19, model: 0x11, tcb: BEFORE_TURIN, chipIdBytes: 64 },
+  Milan: { family: 0x19, models: [[0x00, 0x0f]], tcb: BEFORE_TURIN, chipIdBytes: 64 },
+  Genoa: {
+    family: 0x19,
+    models: [
+      [0x10, 0x1f],
+      [0xa0, 0xaf],
+    ],
+    tcb: BEFORE_TURIN,
+    chipIdBytes: 64,
+  },
   Turin: {
     family: 0x1a,
-    model: 0x02,
+    models: [[0x00, 0x11]],
     tcb: [
       ["fmc", 0],
       ["boot_loader", 1],
@@ -62,7 +72,8 @@ export function cpuidOf(family: number, model: number, stepping: number): string
 
 /** Returns `undefined` for an unknown processor. */
 export function findProduct(family: number, model: number): Product | undefined {
-  return PRODUCT_NAMES.find((name) => PRODUCTS[name].family === family && PRODUCTS[name].model === model);
+  const hasModel = ({ models }: ProductFacts) => models.some(([first, last]) => first <= model && model <= last);
+  return PRODUCT_NAMES.find((name) => PRODUCTS[name].family === family && hasModel(PRODUCTS[name]));
 }
 
 /**
@@ -70,10 +81,9 @@ export function findProduct(family: number, model: number): Product | undefined 
  * @throws {AttestationError} `unknown-product`.
  */
 export function productOf(cpuid: string): Product {
-  const firstStepping = cpuid.replace(/[0-9a-f]$/, "0");
-  const product = PRODUCT_NAMES.find(
-    (name) => cpuidOf(PRODUCTS[name].family, PRODUCTS[name].model, 0) === firstStepping,
-  );
+  // The digits are: the family above 15, the model's high digit, "0f", its low digit, the stepping.
+  const [, family = "", high = "", low = ""] = /^00([0-9a-f])([0-9a-f])0f([0-9a-f])[0-9a-f]$/.exec(cpuid) ?? [];
+  const product = findProduct(0xf + Number.parseInt(family, 16), Number.parseInt(high + low, 16));
   if (product !== undefined) return product;
   throw new AttestationError(
     "unknown-product",
@@ -104,6 +114,16 @@ export function tcbOf(product: Product, levels: ReadonlyMap<TcbPart, number>): s
   const bytes = new Uint8Array(8);
   for (const [part, index] of PRODUCTS[product].tcb) bytes[index] = levels.get(part) ?? 0;
   return hex(bytes.reverse());
+}
+
+/**
+ * Compares TCBs part by part. As one number, new microcode would make up for an old boot loader.
+ * @throws {AttestationError} as `describeTcb`.
+ */
+export function isAtLeast(cpuid: string, tcb: string, minimum: string): boolean {
+  const product = productOf(cpuid);
+  const levels = levelsOf(product, tcb);
+  return [...levelsOf(product, minimum)].every(([part, lowest]) => (levels.get(part) ?? 0) >= lowest);
 }
 
 /**

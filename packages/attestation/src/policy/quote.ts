@@ -70,6 +70,14 @@ export interface SnpClaims {
   readonly privilegeLevel: number;
   /** The security version that the guest's owner gave it. */
   readonly guestSvn: number;
+  /** The firmware levels when the guest was launched. */
+  readonly launchTcb?: string;
+  /** Whether the firmware has checked that no memory has two addresses. */
+  readonly isAliasChecked?: boolean;
+  /** The bits of the mitigation vector when the guest was launched. Older firmware sets none. */
+  readonly launchMitigations?: readonly number[];
+  /** The bits of that vector when the report was made. */
+  readonly mitigations?: readonly number[];
 }
 
 /** What a virtual quote says. Anyone can write one, so it proves nothing. */

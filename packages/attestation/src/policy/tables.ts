@@ -5,6 +5,7 @@ import { AttestationError } from "../errors.js";
 import type { Policy } from "./check.js";
 import { levelsOf, PRODUCTS, productOf, tcbOf } from "./products.js";
 import type { QuoteFormat } from "./quote.js";
+import { processorOfRemedy } from "./remedies.js";
 import { VIRTUAL_MEASUREMENT } from "./virtual.js";
 
 const TABLES = {
@@ -18,6 +19,7 @@ const TABLES = {
   },
 } as const;
 const TCB_TABLE = "public:ccf.gov.nodes.snp.tcb_versions";
+const REMEDY_TABLE = "public:sealane.attestation.remedies";
 
 /** The table in which a service says whether it is attested, and with which format of quotes. */
 export const MODE_TABLE = "public:sealane.attestation";
@@ -26,6 +28,7 @@ export const MODE_TABLE = "public:sealane.attestation";
 export const POLICY_TABLES: readonly string[] = [
   ...Object.values(TABLES).flatMap(({ measurements, hostData }) => [measurements, hostData]),
   TCB_TABLE,
+  REMEDY_TABLE,
 ];
 
 /** One value that a policy allows. For a TCB it is the lowest one. */
@@ -78,6 +81,16 @@ export function tableRow(
 }
 
 /**
+ * Returns the row that demands a remedy.
+ * @throws {AttestationError} `bad-policy` or `unknown-product`, if there is no such remedy.
+ */
+export function remedyRow(format: QuoteFormat, remedy: string): { table: string; key: Uint8Array; value: Uint8Array } {
+  if (format === "Insecure_Virtual") throw new AttestationError("bad-policy", "Virtual quotes have no remedies.");
+  processorOfRemedy(remedy);
+  return { table: REMEDY_TABLE, key: utf8(remedy), value: utf8("true") };
+}
+
+/**
  * Reads the policy from its tables. The lists are sorted.
  * @param rowsOf - Returns the keys and values of a table.
  * @throws {AttestationError} `bad-policy` for a row that cannot be read.
@@ -94,11 +107,14 @@ export function readPolicy(
       throw new AttestationError("bad-policy", `The table ${table} has an invalid row.`, { cause });
     }
   }
+  // A remedy of a later release must not count as met, so its name is checked too.
+  const remedies = read(REMEDY_TABLE, (key) => fromUtf8(remedyRow(format, key).key));
   return {
     format,
     measurements: read(TABLES[format].measurements, (key) => key),
     hostData: read(TABLES[format].hostData, (key) => key),
     minimumTcbs: format === "Insecure_Virtual" ? {} : Object.fromEntries(read(TCB_TABLE, decodeTcb)),
+    ...(remedies.length > 0 && { remedies }),
   };
 }
 

@@ -3,12 +3,12 @@
  * the key that one chip has at one TCB (VCEK). They use RSA-PSS and the serial number 0, which the
  * strict reader of `@sealane/crypto` refuses, so OpenSSL reads them.
  */
-import { createHash, type KeyObject, X509Certificate } from "node:crypto";
+import { constants, createHash, type KeyObject, verify, X509Certificate } from "node:crypto";
 import { AsnConvert } from "@peculiar/asn1-schema";
 import { Certificate } from "@peculiar/asn1-x509";
 import { pemEncode } from "@sealane/crypto";
 import { readCertificates, readPem } from "@sealane/crypto/input";
-import { hex } from "@sealane/wire";
+import { concatBytes, equalBytes, hex } from "@sealane/wire";
 import { AttestationError } from "../errors.js";
 import { PRODUCTS, type Product, type TcbPart, tcbOf } from "../policy/products.js";
 import { bytesOf, type Quote } from "../policy/quote.js";
@@ -22,6 +22,9 @@ export const VCEK_EXTENSIONS: Readonly<Record<TcbPart | "chipId", string>> = {
   fmc: "1.3.6.1.4.1.3704.1.3.9",
   chipId: "1.3.6.1.4.1.3704.1.4",
 };
+
+/** AMD signs with RSA-PSS, SHA-384 and a salt as long as that digest. */
+const PSS = { padding: constants.RSA_PKCS1_PSS_PADDING, saltLength: 48 } as const;
 
 const ROLES = ["VCEK", "ASK", "ARK"] as const;
 
@@ -59,7 +62,7 @@ export function verifyEndorsements(pem: string, product: Product, roots: Roots, 
     ["VCEK", vcek, ask],
   ] as const;
   for (const [role, { certificate }, issuer] of links) {
-    if (!certificate.verify(issuer.key)) {
+    if (!isSignedBy(certificate.raw, issuer.key)) {
       throw new AttestationError("bad-chain", `The ${role} is not signed by the ${issuer === ask ? "ASK" : "ARK"}.`);
     }
     checkValidity(role, certificate, atMs);
@@ -112,6 +115,25 @@ function open(der: Uint8Array): Opened {
   const certificate = new X509Certificate(der);
   if (certificate.raw.length !== der.length) throw new RangeError("other bytes follow the certificate");
   return { certificate, key: certificate.publicKey };
+}
+
+/**
+ * `X509Certificate.verify` of Deno refuses every signature with RSA-PSS, so this takes the
+ * certificate apart itself. All of AMD's have this form, with lengths of two bytes:
+ *
+ *     30 82 length | signed part | algorithm | 03 82 length 00 | signature
+ *     signed part = 30 82 length | version (5 bytes) | 02 length serial | algorithm | …
+ */
+function isSignedBy(der: Uint8Array, key: KeyObject): boolean {
+  const byte = (at: number) => der[at] ?? 0;
+  const head = (tag: number, length: number) => Uint8Array.of(tag, 0x82, length >> 8, length & 0xff);
+  const signed = der.subarray(4, 8 + 256 * byte(6) + byte(7));
+  const algorithmAt = 15 + byte(14);
+  const algorithm = der.subarray(algorithmAt, algorithmAt + 2 + byte(algorithmAt + 1));
+  const signature = der.subarray(4 + signed.length + algorithm.length + 5);
+  // Nobody signs the bytes around the signature, so they must have exactly one form.
+  const frame = [head(0x30, der.length - 4), signed, algorithm, head(0x03, signature.length + 1), Uint8Array.of(0)];
+  return equalBytes(der, concatBytes(...frame, signature)) && verify("sha384", signed, { key, ...PSS }, signature);
 }
 
 function roleOf({ certificate, key }: Opened): (typeof ROLES)[number] {

@@ -68,9 +68,6 @@ export function checkReport(bytes: Uint8Array, vcekOf: (product: Product) => Vce
     );
   }
 
-  if (!report.isSignedByVcek) {
-    throw new AttestationError("wrong-signer", "The report says that its signer is not the chip's own key (VCEK).");
-  }
   if (claims.privilegeLevel > GUEST_LEVEL_MAX) {
     throw new AttestationError(
       "host-report",

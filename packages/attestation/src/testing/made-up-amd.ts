@@ -5,7 +5,7 @@ import { levelsOf, PRODUCTS, type Product } from "../policy/products.js";
 import type { Quote, QuoteVerifier } from "../policy/quote.js";
 import { tableRow } from "../policy/tables.js";
 import { rootIdOf, VCEK_EXTENSIONS } from "../snp/endorsements.js";
-import { AT, POLICY, REPORT_BYTES, SCALAR_BYTES } from "../snp/report.js";
+import { ALIAS_CHECKED, AT, POLICY, REPORT_BYTES, SCALAR_BYTES } from "../snp/report.js";
 import type { TsmFiles } from "../snp/request.js";
 import { verifyQuoteWith } from "../snp/verify.js";
 import { certify, type Party } from "./certificates.js";
@@ -17,6 +17,7 @@ const DEFAULT_TCBS: Readonly<Record<Product, string>> = {
   Genoa: "541700000000000a",
   Turin: "5100000004010101",
 };
+const DEFAULT_MODELS: Readonly<Record<Product, number>> = { Milan: 0x01, Genoa: 0x11, Turin: 0x02 };
 /** The extension basicConstraints, which says that its holder is an authority. */
 const AUTHORITY = { "2.5.29.19": "30030101ff" };
 
@@ -34,8 +35,16 @@ export interface MachineOptions {
   readonly hostData?: string | undefined;
   /** By default Genoa, whose CPUID is 00a10f11. */
   readonly product?: Product | undefined;
+  /** Another model of the product, such as 0xa0 for Siena. */
+  readonly model?: number | undefined;
   /** By default 541700000000000a on Genoa. */
   readonly tcb?: string | undefined;
+  /** The TCB at the launch. By default it is `tcb`. */
+  readonly launchTcb?: string | undefined;
+  /** By default the firmware has made the alias check. */
+  readonly isAliasChecked?: boolean | undefined;
+  /** The bits of both mitigation vectors. By default none is set. */
+  readonly mitigations?: readonly number[] | undefined;
   /** 64 bytes in hex, or 8 on Turin. By default all machines of a product share one chip. */
   readonly chipId?: string | undefined;
   readonly debugging?: boolean | undefined;
@@ -88,7 +97,9 @@ function machine(ask: Party, chain: readonly Uint8Array[], options: MachineOptio
   const { measurement = "aa".repeat(48), hostData = "bb".repeat(32) } = options;
   tableRow(format, { kind: "measurement", value: measurement });
   tableRow(format, { kind: "host-data", value: hostData });
-  const { family, model, chipIdBytes } = PRODUCTS[product];
+  const { model = DEFAULT_MODELS[product], launchTcb = tcb, isAliasChecked = true, mitigations = [] } = options;
+  const vector = mitigations.reduce((bits, bit) => bits | (1n << BigInt(bit)), 0n);
+  const { family, chipIdBytes } = PRODUCTS[product];
   const chipId = options.chipId === undefined ? derive(product, chipIdBytes) : fromHex(options.chipId);
   if (chipId.length !== chipIdBytes) throw new RangeError(`a chip id of ${product} has ${chipIdBytes} bytes`);
   const key = chipKey(`${hex(chipId)} ${tcb}`);
@@ -114,6 +125,10 @@ function machine(ask: Party, chain: readonly Uint8Array[], options: MachineOptio
     bytes.set(fromHex(tcb).reverse(), AT.tcb);
     bytes.set([family, model, 1], AT.processor);
     bytes.set(chipId, AT.chipId);
+    bytes.set(fromHex(launchTcb).reverse(), AT.launchTcb);
+    view.setUint32(AT.platformInfo, isAliasChecked ? ALIAS_CHECKED : 0, true);
+    view.setBigUint64(AT.launchMitigations, vector, true);
+    view.setBigUint64(AT.mitigations, vector, true);
     options.edit?.(bytes);
     const signature = key.sign(bytes.subarray(0, AT.r));
     bytes.set(signature.slice(0, SCALAR_BYTES).reverse(), AT.r);

@@ -118,6 +118,7 @@ export const SERVICE_ROUTES = {
   "GET /governance/members": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "GET /governance/users": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "GET /governance/attestation": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
+  "GET /governance/remedies": { sender: "inspector", ways: ["client", "web", "forwarded"], cost: "memory" },
   "POST /governance/ballots": { sender: "member", ways: ["client", "forwarded"], cost: "signature" },
 } as const satisfies Record<string, Right>;
 

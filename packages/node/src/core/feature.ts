@@ -61,6 +61,8 @@ export interface JoinSender {
   readonly remoteAddress: string | undefined;
   /** A member has signed for this node. A flood from other addresses must not hold it up. */
   readonly isExpected: boolean;
+  /** The release that it runs. Only an attested node says it, and none before 0.4.0. */
+  readonly release?: string | undefined;
 }
 
 /** Something that the primary writes by itself. */

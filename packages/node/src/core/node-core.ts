@@ -106,7 +106,7 @@ export class NodeCore {
       reads(parts),
       governance(parts),
       this.#membership,
-      attestation(parts, this.#membership),
+      attestation(parts, this.#membership, () => this.#upgrades.state()),
       this.#upgrades,
       holdings(parts, held),
       proofs(parts, questions),

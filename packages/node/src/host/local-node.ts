@@ -3,6 +3,7 @@
  * in its service, `NodeHost` runs its core.
  */
 
+import { warningsOf } from "@sealane/attestation/policy";
 import { type NodeId, seqno, view } from "@sealane/wire";
 import { countsForMajorities, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
 import { FaultError } from "../base/errors.js";
@@ -105,6 +106,10 @@ export class LocalNode implements RunningNode {
 
   get serviceCertificate(): string | undefined {
     return this.#host?.serviceCertificate ?? this.#asked;
+  }
+
+  get quoteWarnings(): readonly string[] {
+    return warningsOf(this.#site.keys.attested?.claims ?? {});
   }
 
   get unendorsedHost(): string | undefined {

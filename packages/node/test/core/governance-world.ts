@@ -9,7 +9,7 @@ import { base64, fromBase64, type NodeId, seqno, view, type WriteSet } from "@se
 import { type BallotAnswer, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
 import { SINGLE } from "../../src/base/tables.js";
 import { JoinerQuotes } from "../../src/core/features/attestation/joiner-quotes.js";
-import { RULE_ACTIONS } from "../../src/core/features/attestation/rules.js";
+import { ruleActions } from "../../src/core/features/attestation/rules.js";
 import { governanceActions } from "../../src/core/features/governance/actions.js";
 import { type BallotContext, castBallot } from "../../src/core/features/governance/cast-ballot.js";
 import { genesisOf } from "../../src/core/features/governance/genesis.js";
@@ -125,7 +125,7 @@ export class World {
     const actions = {
       ...governanceActions(suite, () => ({ service, secrets, lastSeqno })),
       ...nodeActions((timeOfDay) => ({ suite, service, timeOfDay, ...primary, livenessOf, assertMayLeave() {} })),
-      ...RULE_ACTIONS,
+      ...ruleActions(() => []),
     };
     return { suite, service, timeOfDay: this.nowMs, actions };
   }

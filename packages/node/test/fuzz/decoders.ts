@@ -227,6 +227,7 @@ export function decoders(world: LoneCore): Target[] {
       },
       wire.parseAttestationState,
     ),
+    answer("parseRemedyState", { demanded: ["alias-check"] }, wire.parseRemedyState),
     answer(
       "parseRecoveryState",
       { quoteInfo: {}, serviceId: ID, shares: [{ memberId: ID, encrypted: "AAAA" }] },

@@ -61,6 +61,7 @@ const SERVICE_REQUESTS = {
   "GET /node/quotes": ["/node/quotes"],
   "GET /node/quotes/self": ["/node/quotes/self"],
   "GET /governance/attestation": ["/governance/attestation?consistency=serializable"],
+  "GET /governance/remedies": ["/governance/remedies?consistency=serializable"],
   "POST /node/join": ["/node/join", { publicKey: "AAAA", nodeAddress: "a:1", apiAddress: "b:2" }],
   "PUT /node/addresses": ["/node/addresses", { nodeAddress: "a:1", apiAddress: "b:2" }],
   "POST /node/moved": ["/node/moved", { nodeAddress: "a:1", apiAddress: "b:2" }],

@@ -5,7 +5,6 @@
 import {
   AttestationError,
   checkClaims,
-  knownWeakness,
   MODE_TABLE,
   POLICY_TABLES,
   parseQuote,
@@ -13,6 +12,7 @@ import {
   QuoteFormat,
   type QuoteVerifier,
   readPolicy,
+  warningsOf,
 } from "@sealane/attestation/policy";
 import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError, type TableWatcher } from "@sealane/ledger";
@@ -28,7 +28,7 @@ export interface QuoteFindings {
   readonly undated: number;
   /** How many nodes had joined in entries that were archived. */
   readonly archived: number;
-  /** What is known to break reports of the processors that signed them. */
+  /** Why a quote that passed may still prove little, such as a processor that is broken. */
   readonly weaknesses: readonly string[];
 }
 
@@ -114,8 +114,7 @@ export class QuoteAudit implements TableWatcher {
       this.#counts.checked++;
       if (claims.format === "Insecure_Virtual") return;
       if (timeMs === undefined) this.#counts.undated++;
-      const weakness = knownWeakness(claims.product);
-      if (weakness !== undefined) this.#weaknesses.add(weakness);
+      for (const warning of warningsOf(claims)) this.#weaknesses.add(warning);
     });
   }
 }

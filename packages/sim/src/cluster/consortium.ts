@@ -157,7 +157,8 @@ export class Consortium {
     const publicKey = base64(keyPair.publicKey.spki);
     const own = { publicKey, encryptionKey: encryption?.publicKey, nodeAddress, apiAddress };
     const body = utf8(JSON.stringify({ ...own, startupSeqno, quoteInfo: attested?.quote }));
-    return { method: "POST", path: `/node/join?formats=${release?.formats}`, body, callerCertificate };
+    const says = attested && release ? `&release=${encodeURIComponent(release.name)}` : "";
+    return { method: "POST", path: `/node/join?formats=${release?.formats}${says}`, body, callerCertificate };
   }
 
   /** The member's ballot, which decides alone. @param nowMs - When the member signs it. */

@@ -39,6 +39,10 @@ const AttestationState = object({
 /** `GET /governance/attestation`. */
 export type AttestationState = TypeOf<typeof AttestationState>;
 
+const RemedyState = object({ demanded: list(Value, VALUES_MAX) });
+/** `GET /governance/remedies`. */
+export type RemedyState = TypeOf<typeof RemedyState>;
+
 const RecoveryState = object({
   /** The quote of the node that waits for shares. `@sealane/attestation` reads it. */
   quoteInfo: json,
@@ -91,6 +95,7 @@ const ShareAnswer = object({ given: integer(1, MEMBERS_MAX), isEnough: boolean }
 export type ShareAnswer = TypeOf<typeof ShareAnswer>;
 
 export const parseAttestationState: Parser<AttestationState> = documentParser("rules", AttestationState);
+export const parseRemedyState: Parser<RemedyState> = documentParser("remedies", RemedyState);
 export const parseRecoveryState: Parser<RecoveryState> = documentParser("recovery", RecoveryState);
 export const parseRecoveryLedger: Parser<RecoveryLedger> = documentParser("ledger of a recovery", RecoveryLedger);
 export const parseRecoveryRoot: Parser<RecoveryRoot> = documentParser("root of a recovery", RecoveryRoot);

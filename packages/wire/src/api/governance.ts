@@ -80,7 +80,7 @@ const GovernanceAction = variant("type", {
   "set-recovery-threshold": { threshold: integer(1, MEMBERS_MAX) },
   /**
    * Changes what an attested service admits. A rule is `measurement=HEX`, `host-data=HEX`,
-   * `firmware=CPUID:TCB` (only `firmware=CPUID` to disallow it) or `returns`.
+   * `firmware=CPUID:TCB` (only `firmware=CPUID` to disallow it), `without=REMEDY` or `returns`.
    */
   allow: { rule: text(128) },
   disallow: { rule: text(128) },

@@ -5,7 +5,7 @@ import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
 import { RELEASE } from "../shared/release.js";
 import { runsFirstRelease } from "./first-release.js";
-import { type Asker, NodeClient, refuseWrongService } from "./node-client.js";
+import { type Asker, type NodeAnswer, NodeClient, refuseWrongService } from "./node-client.js";
 
 /** While the answer is "pending", the node asks again after this many ms. */
 const POLL_MS = 250;
@@ -57,8 +57,7 @@ async function ask(options: JoinOptions, client: NodeClient): Promise<JoinedNetw
   const signal = deadline(options.signal, REQUEST_TIMEOUT_MS);
   const what = `ask ${options.url} to let it join`;
   try {
-    const url = new URL(`/node/join?formats=${RELEASE.formats}`, options.url);
-    const { status, json } = await client.ask(url, signal, options.request);
+    const { status, json } = await send(options, client, signal);
     if (status < 300) {
       const answer = parseJoinResponse(json);
       options.problems?.worked(what);
@@ -74,6 +73,20 @@ async function ask(options: JoinOptions, client: NodeClient): Promise<JoinedNetw
     options.problems?.missed(what, cause);
     return "unreachable";
   }
+}
+
+/** An attested node names its release. A node of 0.3.0 refuses that parameter as malformed. */
+async function send({ url, request }: JoinOptions, client: NodeClient, signal: AbortSignal): Promise<NodeAnswer> {
+  const path = `/node/join?formats=${RELEASE.formats}`;
+  if (request.quoteInfo !== undefined) {
+    const answer = await client.ask(
+      new URL(`${path}&release=${encodeURIComponent(RELEASE.name)}`, url),
+      signal,
+      request,
+    );
+    if (answer.status !== 400) return answer;
+  }
+  return client.ask(new URL(path, url), signal, request);
 }
 
 function oldService(url: string): NodeError {

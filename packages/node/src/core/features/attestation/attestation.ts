@@ -5,7 +5,7 @@
 
 import type { Quote } from "@sealane/attestation/policy";
 import type { Reader } from "@sealane/kv";
-import type { AttestationState } from "@sealane/wire/api";
+import type { AttestationState, RemedyState, UpgradeState } from "@sealane/wire/api";
 import { RequestError } from "../../../base/errors.js";
 import type { Feature } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
@@ -13,9 +13,9 @@ import { type NodeInfo, nodeInfos, type RecordedNode } from "../../state/tables.
 import type { Membership } from "../membership/membership.js";
 import { JoinerQuotes } from "./joiner-quotes.js";
 import { returns } from "./returns.js";
-import { modeIn, policyIn, RULE_ACTIONS } from "./rules.js";
+import { modeIn, policyIn, ruleActions } from "./rules.js";
 
-export function attestation(parts: NodeParts, membership: Membership): Feature {
+export function attestation(parts: NodeParts, membership: Membership, upgrade: () => UpgradeState): Feature {
   const { config, log } = parts;
   const { id, attested } = config;
   const admit = new JoinerQuotes(config);
@@ -42,8 +42,10 @@ export function attestation(parts: NodeParts, membership: Membership): Feature {
         },
       },
       "GET /governance/attestation": { type: "read", run: (committed) => stateIn(committed, log.state.nodes) },
+      // Clients of 0.3.0 refuse a new field in the answer above.
+      "GET /governance/remedies": { type: "read", run: remediesIn },
     },
-    actions: RULE_ACTIONS,
+    actions: ruleActions(() => upgrade().nodes),
     admit,
     duties: attested ? [returns(parts, membership, admit)] : [],
   };
@@ -61,6 +63,12 @@ function stateIn(reader: Reader, nodes: readonly RecordedNode[]): AttestationSta
     returns: mode.returns === true,
     nodes: trustedIn(reader, nodes).flatMap(([id, { claims }]) => (claims ? { id, ...claims } : [])),
   };
+}
+
+function remediesIn(reader: Reader): RemedyState {
+  const mode = modeIn(reader);
+  if (mode === undefined) throw notAttested();
+  return { demanded: policyIn(reader, mode.format).remedies ?? [] };
 }
 
 function trustedIn(reader: Reader, nodes: readonly RecordedNode[]): (readonly [RecordedNode["id"], NodeInfo])[] {

@@ -11,6 +11,7 @@ import { BoundedMap } from "../../../base/bounded-map.js";
 import { conflict, FaultError, overloaded, RequestError } from "../../../base/errors.js";
 import type { Evidence, JoinerCheck, JoinSender } from "../../feature.js";
 import type { LogConfig } from "../../state/config.js";
+import { assertJoinerKnows } from "./earlier-releases.js";
 import { allowRecoverer, modeIn, policyIn, refusalOf, writeFirstRules } from "./rules.js";
 
 /** A node verifies at most this many quotes of strangers in a second, and this many of a sender. */
@@ -43,6 +44,7 @@ export class JoinerQuotes implements JoinerCheck {
     if (!isKnown) this.#spend(sender, now);
     const claims = isKnown ? known.claims : verified(this.#config, quote, now);
     assertAllowed(latest, id, claims);
+    assertJoinerKnows(policyIn(latest, claims.format), sender.release);
     this.#known.set(id, { text, claims });
   }
 

@@ -1,8 +1,8 @@
-import { verifyVirtualQuote, virtualQuote } from "@sealane/attestation/policy";
+import { type SnpClaims, verifyVirtualQuote, virtualQuote } from "@sealane/attestation/policy";
 import { base64 } from "@sealane/wire";
 import { expect, it } from "vitest";
 import { newNode, World } from "../../../../test/core/governance-world.js";
-import { writeFirstRules } from "./rules.js";
+import { allowRecoverer, policyIn, writeFirstRules } from "./rules.js";
 
 const OLD = "0a".repeat(32);
 const NEW = "0b".repeat(32);
@@ -23,4 +23,20 @@ it("a rule that is withdrawn between two ballots keeps the node out", () => {
   world.nowMs += 1;
   decide("allow", OLD);
   expect(world.vote("trust-node", id, 1)).toBe(true);
+});
+
+it("a recovery withdraws only the remedies that its node lacks", () => {
+  const world = new World();
+  const { id } = world.first;
+  const tcb = "541700000000000a";
+  const values = { measurement: "aa".repeat(48), hostData: OLD, reportData: id, cpuid: "00a10f11", tcb };
+  const claims = { format: "AMD_SEV_SNP_v1", ...values, launchTcb: tcb } as SnpClaims;
+  world.change((tx) => writeFirstRules(tx, claims));
+  for (const rule of ["without=alias-check", "without=launch-tcb"]) {
+    for (const member of [0, 1]) world.cast({ type: "disallow", rule }, member);
+  }
+  const demanded = () => policyIn(world.store.read("latest"), claims.format).remedies;
+  expect(demanded()).toEqual(["alias-check", "launch-tcb"]);
+  world.change((tx) => allowRecoverer(tx, id, claims));
+  expect(demanded()).toEqual(["launch-tcb"]);
 });

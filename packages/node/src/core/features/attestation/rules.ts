@@ -9,21 +9,23 @@ import {
   allowancesOf,
   type Claims,
   checkClaims,
-  describeTcb,
   MODE_TABLE,
+  missingRemedies,
   type Policy,
   policyOf,
   type QuoteFormat,
   readPolicy,
+  remedyRow,
   tableRow,
 } from "@sealane/attestation/policy";
 import { type MapHandle, map, type Reader, rawBytes, type Transaction, utf8Text } from "@sealane/kv";
 import { equalBytes } from "@sealane/wire";
-import type { GovernanceAction } from "@sealane/wire/api";
+import type { GovernanceAction, UpgradeState } from "@sealane/wire/api";
 import { z } from "zod";
 import { conflict, RequestError } from "../../../base/errors.js";
 import { jsonTable } from "../../../base/tables.js";
 import type { Action, Actions } from "../../feature.js";
+import { assertAllKnowLaterRules, hasLaterRules } from "./earlier-releases.js";
 
 type RuleAction = Extract<GovernanceAction, { readonly type: "allow" | "disallow" }>;
 
@@ -38,6 +40,8 @@ const attestationModes = jsonTable(MODE_TABLE, utf8Text, AttestationMode);
 
 const MODE = "mode";
 const RETURNS = "returns";
+/** To disallow nodes without a remedy is to demand it. So `allow` always lets more nodes in. */
+const WITHOUT = "without=";
 const MEASUREMENT = /^measurement=([0-9a-f]{96})$/;
 const HOST_DATA = /^host-data=([0-9a-f]{64})$/;
 const FIRMWARE = /^firmware=([0-9a-f]{8})(?::([0-9a-f]{16}))?$/;
@@ -46,8 +50,21 @@ const NO_LEVEL = "0".repeat(16);
 /** Each joiner is compared with all rows. */
 const ROWS_MAX = 256;
 
-const changeOfRule: Action<RuleAction> = { isInEffect: isRuleInEffect, prepare: prepareRule };
-export const RULE_ACTIONS: Actions = { allow: changeOfRule, disallow: changeOfRule };
+/** The row that a ballot is about, and whether the ballot wants it in its table. */
+type RowChange = ReturnType<typeof tableRow> & {
+  readonly adds: boolean;
+  /** What the row means, if it may be new to an earlier release. */
+  readonly rules: Partial<Policy>;
+};
+
+/** @param releases - Returns what the nodes that take part have told this primary. */
+export function ruleActions(releases: () => UpgradeState["nodes"]): Actions {
+  const change: Action<RuleAction> = {
+    isInEffect: isRuleInEffect,
+    prepare: (tx, action) => prepareRule(tx, action, releases),
+  };
+  return { allow: change, disallow: change };
+}
 
 /** @returns undefined unless the service is attested. */
 export function modeIn(reader: Reader): AttestationMode | undefined {
@@ -58,7 +75,10 @@ export function policyIn(reader: Reader, format: QuoteFormat): Policy {
   return readPolicy(format, (table) => reader.map(rowsOf(table)).entries());
 }
 
-/** Makes a new service an attested one, which allows what its first node runs. */
+/**
+ * Makes a new service an attested one, which allows what its first node runs. It demands no remedy:
+ * they differ between hosts, and would keep out nodes of 0.3.0 before any member has chosen that.
+ */
 export function writeFirstRules(tx: Transaction, claims: Claims): void {
   tx.map(attestationModes).put(MODE, { format: claims.format });
   allowAll(tx, claims);
@@ -70,6 +90,12 @@ export function allowRecoverer(tx: Transaction, id: string, claims: Claims): voi
   const own = policyOf(claims);
   const fitsFirmware = refusalOf(claims, { ...own, minimumTcbs: policy.minimumTcbs }, id) === undefined;
   allowAll(tx, claims, fitsFirmware);
+  if (claims.format === "Insecure_Virtual") return;
+  const { remedies = [], minimumTcbs } = policyIn(tx, claims.format);
+  for (const remedy of missingRemedies(claims, remedies, minimumTcbs[claims.cpuid])) {
+    const { table, key } = remedyRow(claims.format, remedy);
+    tx.map(rowsOf(table)).delete(key);
+  }
 }
 
 /** @returns why a policy does not allow a node; undefined if it does. */
@@ -87,16 +113,16 @@ export function refusalOf(claims: Claims, policy: Policy, id: string): Attestati
 function isRuleInEffect(tx: Transaction, action: RuleAction): boolean {
   const mode = requireMode(tx);
   if (action.rule === RETURNS) return (mode.returns === true) === (action.type === "allow");
-  const { table, key, value } = tableRow(mode.format, allowanceIn(action, mode));
+  const { table, key, value, adds } = changeIn(action, mode);
   const known = tx.map(rowsOf(table)).get(key);
-  return action.type === "allow" ? known !== undefined && equalBytes(known, value) : known === undefined;
+  return adds ? known !== undefined && equalBytes(known, value) : known === undefined;
 }
 
 /**
  * A change of the rules does not affect the nodes that take part already.
  * @throws RequestError `conflict`, `malformed`.
  */
-function prepareRule(tx: Transaction, action: RuleAction): () => void {
+function prepareRule(tx: Transaction, action: RuleAction, releases: () => UpgradeState["nodes"]): () => void {
   const mode = requireMode(tx);
   const { format } = mode;
   const isAllowed = action.type === "allow";
@@ -106,15 +132,16 @@ function prepareRule(tx: Transaction, action: RuleAction): () => void {
     }
     return () => tx.map(attestationModes).put(MODE, isAllowed ? { format, returns: true } : { format });
   }
-  const { table, key, value } = tableRow(format, allowanceIn(action, mode));
+  const { table, key, value, adds, rules } = changeIn(action, mode);
+  if (adds && hasLaterRules(rules)) assertAllKnowLaterRules(releases());
   const rows = tx.map(rowsOf(table));
-  if (isAllowed && !rows.has(key) && rows.size >= ROWS_MAX) {
-    throw conflict(`This service allows ${ROWS_MAX} such values, which is the maximum. Disallow one first.`);
+  if (adds && !rows.has(key) && rows.size >= ROWS_MAX) {
+    throw conflict(`This service has ${ROWS_MAX} such rules, which is the maximum. Withdraw one first.`);
   }
-  if (!isAllowed && rows.size === 1) {
+  if (!isAllowed && !adds && rows.size === 1) {
     throw conflict("This is the last value of its kind, so no node could join without it. Allow another one first.");
   }
-  return () => void (isAllowed ? rows.put(key, value) : rows.delete(key));
+  return () => void (adds ? rows.put(key, value) : rows.delete(key));
 }
 
 function allowAll(tx: Transaction, claims: Claims, keepsFirmware = false): void {
@@ -122,6 +149,20 @@ function allowAll(tx: Transaction, claims: Claims, keepsFirmware = false): void 
     if (keepsFirmware && allowance.kind === "tcb") continue;
     const { table, key, value } = tableRow(claims.format, allowance);
     tx.map(rowsOf(table)).put(key, value);
+  }
+}
+
+function changeIn(action: RuleAction, mode: AttestationMode): RowChange {
+  try {
+    if (action.rule.startsWith(WITHOUT)) {
+      const remedy = action.rule.slice(WITHOUT.length);
+      return { ...remedyRow(mode.format, remedy), adds: action.type === "disallow", rules: { remedies: [remedy] } };
+    }
+    const allowance = allowanceIn(action, mode);
+    const rules = allowance.kind === "tcb" ? { minimumTcbs: { [allowance.cpuid]: allowance.value } } : {};
+    return { ...tableRow(mode.format, allowance), adds: action.type === "allow", rules };
+  } catch (error) {
+    throw error instanceof AttestationError ? new RequestError("malformed", error.message) : error;
   }
 }
 
@@ -134,16 +175,10 @@ function allowanceIn({ type, rule }: RuleAction, { format }: AttestationMode): A
   const [, cpuid, level] = FIRMWARE.exec(rule) ?? [];
   if (cpuid === undefined || (level === undefined) === (type === "allow")) {
     const firmware = type === "allow" ? "firmware=CPUID:TCB" : "firmware=CPUID";
-    const rules = `measurement=HEX, host-data=HEX, ${firmware} or ${RETURNS}`;
+    const rules = `measurement=HEX, host-data=HEX, ${firmware}, ${WITHOUT}REMEDY or ${RETURNS}`;
     throw new RequestError("malformed", `This is not a rule. Expected ${rules}, in lower case.`);
   }
-  const value = level ?? NO_LEVEL;
-  try {
-    describeTcb(cpuid, value);
-  } catch (error) {
-    throw error instanceof AttestationError ? new RequestError("malformed", error.message) : error;
-  }
-  return { kind: "tcb", cpuid, value };
+  return { kind: "tcb", cpuid, value: level ?? NO_LEVEL };
 }
 
 function requireMode(reader: Reader): AttestationMode {

@@ -43,8 +43,7 @@ export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handl
     requireFormats(input.query.formats);
     whenChecked(
       request.startupSeqno ?? seqno(0),
-      (canServe, atMs) =>
-        guard(answer, () => answer(answerTo(id, request, { remoteAddress, target: input.target }, canServe, atMs))),
+      (canServe, atMs) => guard(answer, () => answer(answerTo(id, request, { remoteAddress, input }, canServe, atMs))),
       nowMs,
     );
   }
@@ -114,16 +113,21 @@ export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handl
   function answerTo(
     id: NodeId,
     request: JoinRequest,
-    { remoteAddress, target }: { readonly remoteAddress: string | undefined; readonly target: string },
+    { remoteAddress, input }: { readonly remoteAddress: string | undefined; readonly input: RoutedRequest },
     canServe: boolean,
     nowMs: number,
   ): Answer {
+    const { target, query } = input;
     const { admit } = features();
     const latest = log.store.read("latest");
     const admission = admissionOf(id);
     // A backup that is behind may not know yet what the members allow.
     if (admission !== undefined || log.standing.role === "primary") {
-      const sender = { remoteAddress, isExpected: admission !== undefined || waiting.isReserved(id) };
+      const sender = {
+        remoteAddress,
+        isExpected: admission !== undefined || waiting.isReserved(id),
+        release: query.release,
+      };
       admit.checkRequest(latest, id, request, sender, machine.timeOfDay(nowMs));
     }
     if (admission !== undefined) {
@@ -184,7 +188,7 @@ export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handl
     };
   }
 
-  return { type: "later", parameters: ["formats"], run };
+  return { type: "later", parameters: ["formats", "release"], run };
 }
 
 function tooOld({ startupSeqno = seqno(0) }: JoinRequest): RequestError {
