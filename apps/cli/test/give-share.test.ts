@@ -10,6 +10,7 @@ import { parseTxId } from "@sealane/wire";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { RequestError } from "../../../packages/node/src/base/errors.js";
 import { ShareDesk } from "../../../packages/node/src/host/api/share-desk.js";
+import { showLedger } from "../../../packages/node/src/host/start/shown-ledger.js";
 import {
   ATTESTED,
   type AttestedNode,
@@ -73,11 +74,8 @@ async function restoring(from: string, upTo?: string): Promise<AttestedNode> {
 /** @returns what the service allows once it is recovered. */
 async function rulesAfter(waiting: AttestedNode, ...demands: string[]): Promise<string> {
   expect(await give(waiting, ...KEYS, ...demands)).toMatchObject({ code: 0 });
-  await waiting.node.ready;
-  return rulesOf(waiting);
-}
-
-function rulesOf({ node, dataDir }: AttestedNode): Promise<string> {
+  const { node, dataDir } = waiting;
+  await node.ready;
   return succeeds("attestation", "show", "--url", node.apiUrl, "--service-cert", join(dataDir, "service.pem"));
 }
 
@@ -128,24 +126,23 @@ test.each([
 });
 
 /** The ledger up to the entry that withdrew the rule, which no signature covers then. */
-async function withUnsignedEnd(commitSeqno: number): Promise<string> {
+async function withUnsignedEnd(): Promise<string> {
   const dataDir = copyOf(newer);
   const places = [];
   for await (const place of verifiedEntries(ledgerDirectory(join(dataDir, "ledger")), { suite })) places.push(place);
   const { file = "", offset } = places[parseTxId(withdrawn).seqno] ?? {};
   truncateSync(join(dataDir, "ledger", file), offset);
-  changeJson(join(dataDir, "state.json"), { commitSeqno });
+  changeJson(join(dataDir, "state.json"), { commitSeqno: parseTxId(withdrawn).seqno });
   return dataDir;
 }
 
-test("entries that nobody has signed are neither shown nor kept", async () => {
-  const waiting = await recovering(await withUnsignedEnd(0));
-  expect((await give(waiting, "--preview")).out).toContain(UNSAFE);
-  expect(await rulesAfter(waiting)).toContain(UNSAFE);
-  const claimed = await recovering(await withUnsignedEnd(parseTxId(withdrawn).seqno));
-  await give(claimed, ...KEYS);
-  const outcome = await claimed.node.ready.then(() => rulesOf(claimed), String);
-  expect(outcome).toMatch(new RegExp(`NodeError|${UNSAFE}`));
+test("entries that nobody has signed are neither shown nor kept, whatever state.json says", async () => {
+  const dataDir = await withUnsignedEnd();
+  // A node cuts that end off before it reads, but the host may put it back in between.
+  const contents = { ledger: ledgerDirectory(join(dataDir, "ledger")), snapshots: { files: async () => [] } };
+  const { summary } = await showLedger(suite, contents, readFileSync(join(dataDir, "service.pem"), "utf8"));
+  expect(summary.rules.measurements).toContain(UNSAFE);
+  expect(await rulesAfter(await recovering(dataDir), "--root", summary.root)).toContain(UNSAFE);
 });
 
 test("a restore that ends early shows the rules of its end, and lacks later receipts", async () => {

@@ -2,7 +2,7 @@
  * The ledger that a node shows to the members before they give their shares. The host can change
  * the files while they look, so the node afterwards recovers exactly this ledger, or refuses.
  */
-import { MODE_TABLE, POLICY_TABLES, type Policy } from "@sealane/attestation/policy";
+import { MODE_TABLE, POLICY_TABLES } from "@sealane/attestation/policy";
 import type { CryptoSuite } from "@sealane/crypto";
 import { type Reader, Store } from "@sealane/kv";
 import { LedgerError } from "@sealane/ledger";
@@ -71,8 +71,7 @@ export function requireShown({ state, restoredState }: Replay, { last, rows }: S
 function rulesIn(reader: Reader): RecoveryLedger["rules"] {
   const mode = modeIn(reader);
   if (mode === undefined) throw new LedgerError("bad-table", "its service is not attested");
-  const policy: Policy & { readonly remedies?: readonly string[] } = policyIn(reader, mode.format);
-  const { format, measurements, hostData, minimumTcbs, remedies = [] } = policy;
+  const { format, measurements, hostData, minimumTcbs, remedies = [] } = policyIn(reader, mode.format);
   const firmware = Object.entries(minimumTcbs).map(([cpuid, tcb]) => ({ cpuid, tcb }));
   return { format, measurements, hostData, firmware, remedies, returns: mode.returns === true };
 }
