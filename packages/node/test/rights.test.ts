@@ -261,7 +261,7 @@ class HttpsClient {
   readonly #port: Port;
   readonly #dispatcher: Agent;
 
-  /** @param port - Without a certificate, the client takes any. A waiting node has signed its own. */
+  /** @param port - Without a certificate, the client takes any, as for a waiting node. */
   constructor(port: Port, tls: Credential | undefined) {
     this.#port = port;
     const { serviceCertificate: ca } = port;
@@ -481,7 +481,7 @@ const ALL_BUT_SESSIONS = Object.entries<Right>({ ...HOST_ROUTES, ...SERVICE_ROUT
 /** A node that waits for shares serves nothing else. Its state is empty, so anybody may see it. */
 const WHILE_WAITING = /^\w+ \/(health|node\/state|node\/recovery)/;
 
-/** An attested service that shows itself only to members and nodes, and a copy that waits for shares. */
+/** An attested service that hides from strangers, and a node that waits for shares. */
 async function attestedWorld() {
   const { web, certificate: webCertificate } = await webPort(PAGE);
   const options = { app: defineApp(NOTES), web, attestation: { type: "virtual" } } as const;
