@@ -1,6 +1,6 @@
 /** Members with their keys in files, and attested nodes in this process on a made-up processor. */
 import { generateKeyPairSync, type KeyPairKeyObjectResult } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { madeUpAmd } from "@sealane/attestation/testing";
@@ -14,16 +14,22 @@ export const MEASUREMENT = "aa".repeat(48);
 
 const dir = mkdtempSync(join(tmpdir(), "sealane-consortium-"));
 const nodes: RunningNode[] = [];
-afterAll(async () => {
-  await Promise.all(nodes.map((node) => node.stop()));
-  rmSync(dir, { recursive: true, force: true });
-});
+
+/** Each test file calls this first, because the files of one process share this module. */
+export function useConsortium(): void {
+  mkdirSync(dir, { recursive: true });
+  policyFor(MEASUREMENT);
+  afterAll(async () => {
+    await Promise.all(nodes.splice(0).map((node) => node.stop()));
+    rmSync(dir, { recursive: true, force: true });
+  });
+}
 
 export const at = (...names: string[]): string => join(dir, ...names);
 export const newDirectory = (): string => mkdtempSync(at("host-"));
 
 const { verifyQuote, machine } = madeUpAmd();
-export const ATTESTED = ["--attested", policyFor(MEASUREMENT)];
+export const ATTESTED = ["--attested", at(`${MEASUREMENT}.json`)];
 
 /** @returns the path of a policy that allows only this measurement. */
 export function policyFor(measurement: string): string {

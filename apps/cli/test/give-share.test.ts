@@ -22,9 +22,11 @@ import {
   sealane,
   startAttested,
   succeeds,
+  useConsortium,
 } from "./consortium.js";
 import { HOST } from "./listen.js";
 
+useConsortium();
 const UNSAFE = "cc".repeat(48);
 const alice = newMember("alice");
 const KEYS = ["--member-key", alice.key, "--encryption-key", alice.encryption];

@@ -14,8 +14,10 @@ import {
   sealane,
   startAttested,
   succeeds,
+  useConsortium,
 } from "./consortium.js";
 
+useConsortium();
 const [alice, bob, founder] = [newMember("alice"), newMember("bob"), newMember("founder")];
 const OWN = ["--member-key", alice.key, "--encryption-key", alice.encryption];
 const other = ({ key, encryption }: Member): string[] => ["--other", `${key}.pub,${encryption}.pub`];

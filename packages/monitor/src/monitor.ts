@@ -41,7 +41,7 @@ export interface MonitorOptions {
   /** Where to answer `/live`, `/ready` and `/metrics`. Default: nowhere. */
   readonly listen?: { readonly host: string; readonly port: number };
   readonly logger?: Logger;
-  /** Reads in `dataDir`. For an attested node, give `confinedDisk(dataDir)`, which follows no link. */
+  /** Reads in `dataDir`. An attested node needs `confinedDisk(dataDir)`, which follows no link. */
   readonly disk?: Parameters<typeof lastBackup>[1];
 }
 

@@ -120,7 +120,7 @@ export function routes(world: LoneCore): Target[] {
     const send = (asked: string, sent: Uint8Array | undefined) => sendTo(world, method, asked, sent);
     const { status } = answerOf(world, method, `/${printable(utf8(path))}`, good);
     // This service is not attested, so it has no quotes and no rules.
-    const isAbsent = /quotes|attestation/.test(route);
+    const isAbsent = /quotes|attestation|remedies/.test(route);
     if ((status === 404 && !isAbsent) || status === 405) throw new Error(`${route} is not reached: ${status}`);
     const byPath: Target = {
       ...{ name: `${route}: address`, form: "bytes", sender: "anybody", samples: [utf8(path)], share: 0.2 },

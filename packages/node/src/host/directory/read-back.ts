@@ -27,7 +27,7 @@ import { PieceDigests } from "./piece-digests.js";
 import { diskWith } from "./room.js";
 import type { KnownSnapshot } from "./snapshot-store.js";
 
-/** Far more elections than a service has in its life, and far fewer than the 2^31 that it can have. */
+/** A service has far fewer elections in its life, and can have 2^31. */
 const VIEWS_AHEAD_MAX = 1_000_000;
 
 /** The owner of the directory. */

@@ -105,7 +105,7 @@ const RESTORE_FROM_HERE =
 
 /** @returns `node.json` if an attested node has written it. */
 async function attestedFile(dataDir: DataDir, names: readonly string[]): Promise<NodeFile | undefined> {
-  // Only an attested node fails here if the file cannot be read. Others say that their keys are gone.
+  // Only an attested node fails here on an unreadable file. Others say that their keys are gone.
   const isThere = dataDir.attestation === undefined ? await dataDir.wasAttested() : names.includes("node.json");
   const file = isThere ? await dataDir.readNode() : undefined;
   return file?.attestation === undefined ? undefined : file;

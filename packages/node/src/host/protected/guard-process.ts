@@ -6,15 +6,19 @@ import { writeSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { isMainThread } from "node:worker_threads";
 import { NodeError } from "../shared/errors.js";
-import type { NodeOptions } from "../start/options.js";
 import { isHostPath } from "./host-files.js";
 import { outlineOf } from "./outline.js";
 import { forbiddenIn, pathsIn } from "./process-rules.js";
 
 const STDERR = 2;
 
+interface Guarded {
+  readonly dataDir: string;
+  readonly attestation?: { readonly type: string; readonly standIn?: unknown } | undefined;
+}
+
 /** Does nothing for other nodes. @throws NodeError `bad-attestation`. */
-export async function guardProcess({ attestation, dataDir }: NodeOptions): Promise<void> {
+export async function guardProcess({ attestation, dataDir }: Guarded): Promise<void> {
   if (attestation?.type !== "snp") return;
   const isTest = attestation.standIn !== undefined;
   if (!isMainThread && !isTest) throw refusal("in a worker thread, which gets no signals. Use the main thread");

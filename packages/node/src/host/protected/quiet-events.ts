@@ -58,7 +58,7 @@ const RULES: Rules = {
   commit: { txId: keep },
 };
 
-/** W3C Trace Context §3.2, version 00. */
+/** The header `traceparent` of W3C Trace Context, version 00. */
 const TRACEPARENT = /^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/;
 
 /** Returns a new event. A field without a rule is left out. */

@@ -58,7 +58,7 @@ export async function begin({ settings, keys, record }: Site, parts: Omit<Beginn
   }
 }
 
-/** Begins with an empty ledger. @throws NodeError `data-dir-in-use` if the directory has entries. */
+/** Begins with an empty ledger. @throws NodeError `data-dir-in-use` if there are entries. */
 export async function beginEmpty(site: Site, keyring: Keyring, start: Start): Promise<Beginning> {
   const { dataDir } = site;
   const snapshots = await dataDir.openSnapshots();
