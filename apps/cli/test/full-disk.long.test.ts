@@ -17,7 +17,7 @@ const LOST = /^sealane: the output is incomplete, because stdout cannot be writt
 /** These take long, or need another node, a ballot, a snapshot or a processor. They print help. */
 const ONLY_HELP = [
   ...["join", "recover", "restore", "trust", "remove", "transfer", "dev", "sim", "quote verify"],
-  ...["ledger archive", "attestation show", "found", "init"],
+  ...["ledger archive", "attestation show", "found", "init", "boot", "member check"],
   ...["member add", "member replace", "member remove", "ballot show", "ballot sign", "ballot withdraw"],
   ...["attestation allow", "attestation disallow", "attestation give-share", "channel listen", "channel connect"],
 ];

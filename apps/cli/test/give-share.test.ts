@@ -180,7 +180,8 @@ test("a ledger that begins with a snapshot is shown and recovered, also with a l
     readdirSync(join(service.dataDir, folder)).filter((name) => name.endsWith(".committed"));
   const snapshots = () => committed("snapshots").map((name) => Number(name.split("_")[1]));
   const after = service.node.state().lastSeqno;
-  while (!snapshots().some((seqno) => seqno >= after)) await succeeds("put", "a", "1", ...service.flags);
+  for (let value = 0; !snapshots().some((seqno) => seqno >= after); value++)
+    await succeeds("put", "a", `${value}`, ...service.flags);
   await service.node.stop();
   const base = Math.max(...snapshots());
   for (const folder of ["ledger", "snapshots"]) {
