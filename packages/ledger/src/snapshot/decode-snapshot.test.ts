@@ -34,6 +34,13 @@ test("reads both domains, the leaf, the views and the receipt", () => {
   expect(snapshot.digest).toEqual(suite.sha256(rawSnapshot({ ...good, receipt: "" })));
 });
 
+test("reads a Buffer of Node.js, and keeps no view of it", () => {
+  const file = Buffer.from(rawSnapshot(good));
+  const snapshot = decodeSnapshot(suite, secrets, file);
+  file.fill(0);
+  expect(snapshot).toEqual(decodeSnapshot(suite, secrets, rawSnapshot(good)));
+});
+
 test("reads only the public part without secrets", () => {
   const { privateMaps: found, privateBytes } = decodeSnapshot(suite, undefined, rawSnapshot(good));
   expect(found).toBeUndefined();

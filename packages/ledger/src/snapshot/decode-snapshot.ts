@@ -159,7 +159,8 @@ class SnapshotReader {
 
   /** Takes the next bytes of the file. Do not change them afterwards. */
   give(piece: Uint8Array): void {
-    for (let rest = piece; rest.length > 0; ) {
+    // The `slice` of a Node.js `Buffer` makes no copy, so the readers get a plain view.
+    for (let rest = new Uint8Array(piece.buffer, piece.byteOffset, piece.length); rest.length > 0; ) {
       const { publicEnd, entryEnd } = this.#frame ?? { publicEnd: 0, entryEnd: 0 };
       const end =
         [PUBLIC_OFFSET, publicEnd, entryEnd].find((bound) => bound > this.#offset) ?? Number.POSITIVE_INFINITY;
