@@ -4,6 +4,7 @@ import { defineConfig } from "vitest/config";
 import { CLIENT_FAULTS } from "./test/mutants/client-faults.js";
 import { CRASH_FAULTS } from "./test/mutants/crash-faults.js";
 import { FAULTS } from "./test/mutants/faults.js";
+import { HOST_FAULTS } from "./test/mutants/host-faults.js";
 import { LIFE_FAULTS } from "./test/mutants/life-faults.js";
 import { NODE_FAULTS } from "./test/mutants/node-faults.js";
 import { OVERLOAD_FAULTS } from "./test/mutants/overload-faults.js";
@@ -16,12 +17,13 @@ const CLUSTER_TESTS = ["test/mutants/simulation.mutant.ts"];
 const CLIENT_TESTS = ["test/mutants/client.mutant.ts"];
 const PROOF_TESTS = ["test/mutants/proofs.mutant.ts"];
 const LIFE_TESTS = ["../../tools/life/test/life.mutant.ts"];
+const HOST_TESTS = ["../../apps/cli/test/host/host.long.test.ts"];
 const NONE: Fault = { name: "none", what: "the core as it is", edits: [] };
 /** Each fault runs against the tests that can find it. */
 const GROUPS = [
   {
     faults: [NONE],
-    tests: [...CORE_TESTS, ...CRASH_TESTS, ...CLUSTER_TESTS, ...CLIENT_TESTS, ...PROOF_TESTS, ...LIFE_TESTS],
+    tests: [CORE_TESTS, CRASH_TESTS, CLUSTER_TESTS, CLIENT_TESTS, PROOF_TESTS, LIFE_TESTS, HOST_TESTS].flat(),
   },
   { faults: FAULTS, tests: CORE_TESTS },
   { faults: CRASH_FAULTS, tests: CRASH_TESTS },
@@ -30,6 +32,7 @@ const GROUPS = [
   { faults: CLIENT_FAULTS, tests: CLIENT_TESTS },
   { faults: PROOF_FAULTS, tests: PROOF_TESTS },
   { faults: LIFE_FAULTS, tests: LIFE_TESTS },
+  { faults: HOST_FAULTS, tests: HOST_TESTS },
 ];
 /** Names of faults, or their first words, such as "client:". Default: all faults. */
 const only = process.env.FAULTS?.split(",");
@@ -43,9 +46,10 @@ export default defineConfig({
         plugins: [plant(fault)],
         test: {
           ...shared.test,
-          globalSetup: [], // these tests use no keys
+          globalSetup: [], // to save time, nothing searches the output for keys
           name: fault.name,
           include: tests,
+          exclude: [], // the test of the host is a long one
           env: { FAULT: fault.name },
           provide: { what: fault.what },
           testTimeout: 600_000,

@@ -454,6 +454,21 @@ test("virtual quotes keep another build out, and are never shown as proof", { ti
   }
 });
 
+test("a node starts after a crash, in a bare environment", { timeout: TEST_MS }, async () => {
+  // The module that records the output of tests changes how Node.js 20 finds packages.
+  const bare = { NODE_OPTIONS: "" };
+  const flags = ["--data-dir", at("crashed"), ...LISTEN, "--attestation", "virtual"];
+  for (const way of [
+    ["start", ...alice.founds],
+    ["recover", "--majority-is-lost"],
+  ]) {
+    const node = await started(launch([...way, ...flags], bare));
+    expect(node.nodeId).toMatch(/^[0-9a-f]{64}$/);
+    node.process.kill("SIGKILL");
+    await node.end;
+  }
+});
+
 function filesIn(path: string): Buffer[] {
   const entries = readdirSync(path, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   return entries

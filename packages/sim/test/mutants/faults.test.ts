@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import { CLIENT_FAULTS } from "./client-faults.js";
 import { CRASH_FAULTS } from "./crash-faults.js";
 import { FAULTS } from "./faults.js";
+import { HOST_FAULTS } from "./host-faults.js";
 import { LIFE_FAULTS } from "./life-faults.js";
 import { NODE_FAULTS } from "./node-faults.js";
 import { OVERLOAD_FAULTS } from "./overload-faults.js";
@@ -20,6 +21,7 @@ test.each([
   ...PROOF_FAULTS,
   ...LIFE_FAULTS,
   ...OVERLOAD_FAULTS,
+  ...HOST_FAULTS,
 ])("the quotes of $name match the sources", (fault) => {
   expect(() => plant(fault)).not.toThrow();
 });
