@@ -87,7 +87,7 @@ function waitingLines(
 
 export function shareCommand({ apiUrl }: RunningNode): string {
   const keys = "--service-cert OLD_SERVICE.pem --member-key MEMBER_KEY.pem --encryption-key ENCRYPTION_KEY.pem";
-  return `sealane attestation give-share --url ${shellWord(apiUrl)} --attested POLICY.json ${keys}`;
+  return `sealane attestation give-share --url ${shellWord(apiUrl)} --attested POLICY.json --contains RECEIPT.json ${keys}`;
 }
 
 /** The command with which a member trusts this node. */

@@ -86,6 +86,8 @@ test("a founder who had her share, and gave it back, is found out", async () => 
   expect(await differences(service)).toEqual(["changed"]);
   expect(await differences(service, "--since", "2.1")).toEqual(["changed"]);
   expect(await differences(service, "--since", txId)).toEqual([]);
+  const mistyped = await check(service, ...OWN, "--since", "9.999");
+  expect(mistyped).toMatchObject({ code: 1, err: expect.stringContaining("not a committed transaction") });
 });
 
 test("a founder who was the only member at first is found out", async () => {

@@ -37,7 +37,8 @@ export async function joinNode(io: Io, options: JoinOptions): Promise<void> {
   const pem = await readServicePem(inputOf(options, options.serviceCert));
   const from = options.fromBeginning === true ? "beginning" : "snapshot";
   await runNode(io, options, async (isHeld) => {
-    if (isHeld) await warnOfOtherService(io, options, pem);
+    // An attested node is a new one at each start, so it does join the service that it is told to.
+    if (isHeld && options.attestation === undefined) await warnOfOtherService(io, options, pem);
     const url = await urlFor(io, options.url, isHeld);
     return { type: "join", url, serviceCertificate: pem, from };
   });

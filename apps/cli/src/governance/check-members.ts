@@ -2,7 +2,7 @@
 import { createPrivateKey, createPublicKey } from "node:crypto";
 import { pemEncode } from "@sealane/crypto";
 import { type ConsortiumDifference, checkConsortium, type ExpectedMember } from "@sealane/operate";
-import { errorCode, type TxId } from "@sealane/wire";
+import { errorCode, formatTxId, type TxId } from "@sealane/wire";
 import { CliError, usageError } from "../cli-error.js";
 import { type ServiceOptions, withService } from "../commands/service-options.js";
 import {
@@ -33,9 +33,12 @@ export async function checkMembers(io: Io, flags: CheckFlags): Promise<void> {
   const members = [await ownKeys(flags)];
   for (const other of flags.other ?? []) members.push(await otherKeys(other));
   const isFounding = demand !== undefined && since === undefined;
-  const checked = await withService(flags, (client, { pem }) =>
-    checkConsortium({ client, members, recoveryThreshold, since, founded: isFounding ? pem : undefined }),
-  );
+  const checked = await withService(flags, async (client, { pem }) => {
+    // A mistyped id would accept changes that nobody has seen yet.
+    if (since !== undefined && (await client.status(formatTxId(since))) !== "committed")
+      throw new CliError(`--since ${formatTxId(since)} is not a committed transaction of this service`);
+    return checkConsortium({ client, members, recoveryThreshold, since, founded: isFounding ? pem : undefined });
+  });
   if (flags.json === true) await io.printLine(JSON.stringify(checked));
   if (!checked.ok) {
     for (const { message } of checked.differences) io.warnLine(`sealane: ${message}.`);

@@ -6,14 +6,15 @@
  * other moments.
  */
 import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { beforeAll, describe, expect, test } from "vitest";
-import { ATTESTED, found, newMember, sealane, useConsortium } from "../consortium.js";
+import { ATTESTED, decide, found, newMember, sealane, startAttested, useConsortium } from "../consortium.js";
 import { watchFileCalls } from "./file-calls.js";
 import { MOVES, type Move } from "./moves.js";
 import { Outside } from "./outside.js";
 import { namesOf, PLANTED_SNAPSHOT, runTrial, type Trial, WAYS, type Way } from "./trial.js";
-import { buildWorld, type World } from "./world.js";
+import { buildWorld, joining, type World } from "./world.js";
 
 const SEED = process.env.SEALANE_HOST_SEED ?? "1";
 const IS_WHOLE = process.env.SEALANE_HOST_TRIALS === "all";
@@ -76,6 +77,28 @@ describe.runIf(process.platform === "linux")("the host of an attested node", () 
     const { flags } = await found([{ ...alice, encryption: newMember("host").encryption }]);
     const own = ["--member-key", alice.key, "--encryption-key", alice.encryption];
     expect(await sealane("member", "check", ...flags, ...ATTESTED, ...own)).toMatchObject({ code: 1 });
+  });
+
+  test("need not change a node's settings after a new service key", async () => {
+    const first = await found([world.alice]);
+    const service = joining(first);
+    const join = async (options = {}) => {
+      const joiner = await startAttested(service, options);
+      await decide(first, [world.alice], "trust", joiner.node.nodeId);
+      await joiner.node.ready;
+      return joiner;
+    };
+    await join();
+    const { node, dataDir } = await join();
+    await decide(first, [world.alice], "rotate-service-key");
+    await expect.poll(() => readFileSync(`${dataDir}/service.pem`, "utf8")).not.toBe(service.serviceCertificate);
+    writeFileSync(first.flags[3], readFileSync(`${dataDir}/service.pem`));
+    await node.stop();
+    await decide(first, [world.alice], "remove", node.nodeId);
+    rmSync(`${dataDir}/service.pem`);
+    await join({ dataDir });
+    expect(readdirSync(`${dataDir}/ledger`).filter((name) => name.endsWith(".ignored"))).toEqual([]);
+    await expect(join()).rejects.toThrow("has changed its key");
   });
 
   test.each(WAYS)(

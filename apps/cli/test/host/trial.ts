@@ -20,6 +20,8 @@ import { copyOf, freeAddresses, joining, PRIVATE_TEXT, SNAPSHOT_EVERY, type Worl
 export const WAYS = ["found", "join", "return", "recover", "restore"] as const;
 export type Way = (typeof WAYS)[number];
 export const PLANTED_SNAPSHOT = "snapshots/snapshot_900_901.committed";
+/** The nodes that Alice has let in, and not yet removed. */
+const trusted = new Set<string>();
 const TRIAL_MS_MAX = 40_000;
 
 export interface Trial {
@@ -66,7 +68,11 @@ function processor(quoted: string[]): NodeOptions["attestation"] {
 }
 
 /** Does what Alice would do. @returns why she refuses, if she does. */
-async function letIn(way: Way, node: RunningNode, { alice, founder, receipt }: World): Promise<string | undefined> {
+async function letIn(
+  way: Way,
+  node: RunningNode,
+  { alice, founder, receipt, asked }: World,
+): Promise<string | undefined> {
   // A founder that finds the file of an earlier node asks that node's service for a place.
   if (way === "found") return node.state().phase === "pending" ? "it waits for a vote" : undefined;
   const key = ["--member-key", alice.key];
@@ -82,8 +88,10 @@ async function letIn(way: Way, node: RunningNode, { alice, founder, receipt }: W
     );
     return code === 0 ? undefined : err;
   }
+  while (!asked.has(node.nodeId)) await Promise.race([delay(5), node.closed]);
   const { code, err } = await sealane("trust", node.nodeId, ...founder.flags, ...key);
   expect(code, err).toBe(0);
+  trusted.add(node.nodeId);
   return undefined;
 }
 
@@ -133,6 +141,7 @@ function regularFiles(folder: string): string[] {
 
 /** A refusal is an error of Sealane or of the disk. Anything else is a crash or a failed check. */
 function asRefusal(error): string {
+  if (/because of a bug/.test(error?.message)) throw error;
   const isOfDisk = /^E[A-Z]+$/.test(error?.code);
   if (!isOfDisk && !["NodeError", "LedgerError", "OperateError"].includes(error?.name)) throw error;
   return `${error.code}: ${error.message}`;
@@ -186,7 +195,7 @@ export async function runTrial({ way, moves, atCall }: Trial, world: World): Pro
     .finally(async () => {
       deadline.abort();
       // The next node needs the addresses.
-      if (node !== undefined && (way === "join" || way === "return"))
+      if (node !== undefined && trusted.delete(node.nodeId))
         await decide(founder, [world.alice], "remove", node.nodeId);
       await node?.stop();
       endWatch();

@@ -28,6 +28,8 @@ let filler = 0;
 export interface World {
   readonly alice: Member;
   readonly founder: AttestedNode;
+  /** The ids of the nodes that have asked to join. */
+  readonly asked: ReadonlySet<string>;
   readonly supplies: Supplies;
   /** The directory of the third node, after it has stopped. */
   readonly stopped: string;
@@ -87,7 +89,9 @@ export async function buildWorld(): Promise<World> {
   await writeUntilSnapshot(foreign.flags, foreign.dataDir, "foreign");
   await foreign.node.stop();
 
-  const founder = await found([alice], 1, { snapshotEvery: SNAPSHOT_EVERY });
+  const asked = new Set<string>();
+  const observer = (event) => void (event.type === "joiner" && asked.add(event.id));
+  const founder = await found([alice], 1, { snapshotEvery: SNAPSHOT_EVERY, observer });
   await add(founder, alice, {});
   const addresses = await freeAddresses();
   const third = await add(founder, alice, addresses);
@@ -99,5 +103,5 @@ export async function buildWorld(): Promise<World> {
   await third.node.stop();
   await decide(founder, [alice], "remove", third.node.nodeId);
   const supplies = { own: own.dataDir, foreign: foreign.dataDir, older };
-  return { alice, founder, supplies, stopped: third.dataDir, addresses, knownId: own.id, receipt };
+  return { alice, founder, asked, supplies, stopped: third.dataDir, addresses, knownId: own.id, receipt };
 }

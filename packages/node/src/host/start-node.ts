@@ -109,7 +109,8 @@ async function planFor(dataDir: DataDir, service: NodeOptions["service"]): Promi
     const { curve } = readService(suite, service.serviceCertificate);
     if (!("file" in held)) return { way, curve };
     if (held.file.recovering) return { way, held, curve };
-    throw new NodeError("data-dir-in-use", `${path} already holds a node. Choose another directory.`);
+    const next = held.type === "attested" ? " If the restore is done, let this node join the service." : "";
+    throw new NodeError("data-dir-in-use", `${path} already holds a node. Choose another directory.${next}`);
   }
   if (held.type === "attested") {
     const { curve } = readService(suite, (service.type === "join" ? service : held.file).serviceCertificate);

@@ -27,7 +27,9 @@ const FRAMES_MAX = 10;
  */
 export function outlineOf(thrown: unknown): string {
   try {
-    return [classesOf(thrown), ...framesOf(thrown).slice(0, FRAMES_MAX).flatMap(placeIn)].join("\n");
+    // A peer that is down is no fault in the code, so no frame would help.
+    const frames = errorCode(causesOf(thrown).at(-1)) === "ECONNREFUSED" ? [] : framesOf(thrown);
+    return [classesOf(thrown), ...frames.slice(0, FRAMES_MAX).flatMap(placeIn)].join("\n");
   } catch {
     return "an error that cannot be read"; // A getter has thrown.
   }

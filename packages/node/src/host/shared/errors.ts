@@ -1,5 +1,5 @@
 /** Why a node could not start, or has stopped. */
-import type { NodeId } from "@sealane/wire";
+import { errorCode, errorMessage, type NodeId } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
 
 export type NodeErrorCode =
@@ -97,6 +97,9 @@ export function retiredError(id: NodeId): NodeError {
 
 export function asNodeError(error: unknown): NodeError {
   if (error instanceof NodeError) return error;
+  if (errorCode(error) === "storage-failed" || errorCode(error) === "EPERM") {
+    return new NodeError("fault", `The node cannot use its files: ${errorMessage(error)}.`, { cause: error });
+  }
   if (!(error instanceof FaultError)) {
     return new NodeError("fault", "The node failed because of a bug. Please report it.", { cause: error });
   }

@@ -21,7 +21,10 @@ import { resume } from "./resume.js";
  * @throws NodeError `recovery-needed` if the directory knows no other node.
  */
 export function comeBackAsNew(site: Site, file: NodeFile, given: JoinService | undefined): Untrusted {
-  const { serviceCertificate } = given ?? file;
+  // After a change of the service key, the settings still have the certificate of the first start.
+  const idOf = (pem: string): string => readService(suite, pem).id;
+  const isCurrent = given !== undefined && !file.formerServices?.map(idOf).includes(idOf(given.serviceCertificate));
+  const { serviceCertificate } = isCurrent ? given : file;
   const known = file.nodes.filter(({ status, apiAddress }) => status !== "retired" && apiAddress !== file.apiAddress);
   const urls = known.map(({ apiAddress }) => `https://${apiAddress}`);
   const [url, ...others] = new Set(given === undefined ? urls : [given.url, ...urls]);

@@ -37,6 +37,9 @@ const STALE_MS = 300_000;
 /** A joiner that names this seqno needs no entry that a node could lack. */
 const BEYOND_ANY_LEDGER = seqno(2 ** 50);
 
+const NEW_KEY =
+  "The service has changed its key since this certificate was made. Nothing was kept. Join again with its current certificate.";
+
 type Joiner = Pick<Site, "keys" | "record" | "problems" | "signal" | "settings">;
 
 export interface JoinTarget extends Omit<JoinService, "type"> {
@@ -154,6 +157,8 @@ export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: 
     try {
       const network = await joinService({ ...asker, url, others, request });
       site.problems.worked(START);
+      const [asked, found] = [serviceCertificate, network.serviceCertificate].map((pem) => readService(suite, pem).id);
+      if (!isBack && asked !== found) throw new NodeError("wrong-service", NEW_KEY);
       const pinned = isBack ? network.serviceCertificate : serviceCertificate;
       const keyring = acceptKeyring(suite, site.keys, pemDecode("CERTIFICATE", pinned), network);
       if (snapshots === undefined) return keyring;
