@@ -19,6 +19,7 @@ import { buildWorld, joining, type World } from "./world.js";
 const SEED = process.env.SEALANE_HOST_SEED ?? "1";
 const IS_WHOLE = process.env.SEALANE_HOST_TRIALS === "all";
 const SAMPLE_PER_WAY = 8;
+const TRIALS_PER_WORLD = 100;
 const WHEN_READY = Number.POSITIVE_INFINITY;
 const HOURS_MS = 4 * 3_600_000;
 
@@ -109,7 +110,9 @@ describe.runIf(process.platform === "linux")("the host of an attested node", () 
       const trials = trialsOf(way, world, honest.calls);
       const failures: string[] = [];
       let refused = 0;
-      for (const trial of trials) {
+      for (const [index, trial] of trials.entries()) {
+        // Each trial adds a node and removes it. A node would catch up too slowly with hundreds.
+        if (index % TRIALS_PER_WORLD === TRIALS_PER_WORLD - 1) world = await buildWorld();
         const outcome = await runTrial(trial, world).catch((error) => {
           failures.push(`seed ${SEED}, ${JSON.stringify(trial)}: ${error.stack}`);
           if (IS_WHOLE) process.stdout.write(`${failures.at(-1)}\n`);

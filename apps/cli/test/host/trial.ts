@@ -27,7 +27,9 @@ const TRIAL_MS_MAX = 40_000;
 export interface Trial {
   readonly way: Way;
   readonly moves: readonly (readonly [Move, name: string])[];
-  /** The host moves before this call of the node to its directory, or else when the node is ready. */
+  /**
+   * The host moves before this call of the node to its directory, or else when the node is ready.
+   */
   readonly atCall: number;
 }
 

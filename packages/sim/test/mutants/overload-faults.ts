@@ -7,8 +7,8 @@ export const OVERLOAD_FAULTS: readonly Fault[] = [
     "nothing shed",
     "a call waits for as long as it takes",
     "call-queue",
-    "#waitMsMax <= nowMs;",
-    "#waitMsMax < 0;",
+    "this.#waitMsMax = waitMsMax;",
+    "this.#waitMsMax = 1e9;",
   ),
   fault("reads at once", "confirmed reads all run in one turn", "intake", "if (this.#hasResumed) {", "if (false) {"),
   fault(

@@ -1,4 +1,5 @@
 /** Why a node could not start, or has stopped. */
+import { LedgerError } from "@sealane/ledger";
 import { errorCode, errorMessage, type NodeId } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
 
@@ -97,7 +98,7 @@ export function retiredError(id: NodeId): NodeError {
 
 export function asNodeError(error: unknown): NodeError {
   if (error instanceof NodeError) return error;
-  if (errorCode(error) === "storage-failed" || errorCode(error) === "EPERM") {
+  if (error instanceof LedgerError || errorCode(error) === "ENOENT" || errorCode(error) === "EPERM") {
     return new NodeError("fault", `The node cannot use its files: ${errorMessage(error)}.`, { cause: error });
   }
   if (!(error instanceof FaultError)) {
