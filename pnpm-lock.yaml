@@ -298,6 +298,9 @@ importers:
       '@sealane/attestation':
         specifier: workspace:*
         version: link:../../packages/attestation
+      '@sealane/audit':
+        specifier: workspace:*
+        version: link:../../packages/audit
       '@sealane/channel':
         specifier: workspace:*
         version: link:../../packages/channel
@@ -346,6 +349,9 @@ importers:
       csv-parse:
         specifier: 'catalog:'
         version: 7.0.3
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
       pino:
         specifier: 'catalog:'
         version: 10.4.0
@@ -368,6 +374,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      '@types/pg':
+        specifier: 'catalog:'
+        version: 8.23.1
       axe-core:
         specifier: 'catalog:'
         version: 4.14.1
@@ -562,6 +571,9 @@ importers:
 
   bench:
     dependencies:
+      '@sealane/audit':
+        specifier: workspace:*
+        version: link:../packages/audit
       '@sealane/channel':
         specifier: workspace:*
         version: link:../packages/channel
@@ -590,9 +602,15 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      '@types/pg':
+        specifier: 'catalog:'
+        version: 8.23.1
       commander:
         specifier: 'catalog:'
         version: 14.0.3
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
       undici:
         specifier: 'catalog:'
         version: 7.30.2
@@ -856,6 +874,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       pg:
         specifier: 'catalog:'
         version: 8.23.1

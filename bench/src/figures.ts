@@ -64,6 +64,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const overload = await read<Report>("overload");
   const past = await read<Report>("past");
   const files = await read<Report>("files");
+  const audit = await read<Report>("audit");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [conditionsOf(etcd), ...comparisonTable(etcd)]],
@@ -72,6 +73,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     ["proofs", [proofs.conditions, ...verdictTable(verdictsOf(proofs))]],
     ["files", [files.conditions, ...verdictTable(verdictsOf(files))]],
     ["past", [past.conditions, ...verdictTable(verdictsOf(past))]],
+    ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);

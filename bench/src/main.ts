@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** The command line of the benchmarks. `pnpm bench --help` explains it. */
 import { Command, InvalidArgumentError } from "commander";
+import { benchAudit } from "./audit/index.js";
 import { benchChannel } from "./channel/index.js";
 import { conditionsNow, publish, writeFigures } from "./figures.js";
 import { benchFiles } from "./files/index.js";
@@ -56,6 +57,9 @@ bench("files", "auditors' files beside those of an earlier release, and a state 
   );
 bench("past", "a new node that fetches 2 GB of older entries, and proofs from an archive").action((options: Options) =>
   print(benchPast(options.quick), options),
+);
+bench("audit", "the audit log for PostgreSQL beside a plain trigger").action((options: Options) =>
+  print(benchAudit(options.quick), options),
 );
 bench("overload", "ten times what a service can do, for a minute; fails unless it stays steady")
   .option("--only <text...>", "measure only the lines whose name contains one of these texts")

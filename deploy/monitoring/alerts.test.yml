@@ -453,3 +453,19 @@ tests:
       - expr: *firing
         eval_time: 25m
         exp_samples: [{ labels: '{alertname="SealaneEntriesUnwitnessed"}', value: 1 }]
+  - name: the relay of an audit log falls behind, and a trigger was off
+    interval: 1m
+    input_series:
+      - { series: 'sealane_can_commit{job="pods", instance="a"}', values: 1x30 }
+      - { series: 'sealane_audit_waiting_seconds{log="shop"}', values: 0x10 60+60x19 }
+      - { series: 'sealane_audit_failing{log="shop"}', values: 0x10 1x19 }
+      - { series: 'sealane_audit_tables{log="shop", state="watched"}', values: 3x30 }
+      - { series: 'sealane_audit_tables{log="shop", state="gap"}', values: 0x10 1x19 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 10m, exp_samples: [] }
+      - expr: *firing
+        eval_time: 25m
+        exp_samples:
+          - { labels: '{alertname="SealaneAuditBacklog"}', value: 1 }
+          - { labels: '{alertname="SealaneAuditRelayFails"}', value: 1 }
+          - { labels: '{alertname="SealaneAuditGap"}', value: 1 }

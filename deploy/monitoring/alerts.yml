@@ -274,3 +274,31 @@ groups:
             Check with `sealane status` that the node which the publisher reads runs and follows the primary.
             If it does not, give --ledger another node. Otherwise the publisher's log names the witnesses
             that are missing. If you publish less often than every 15 minutes, change this rule.
+  # These are for `sealane audit run --monitor`, with the label job="sealane-audit".
+  - name: sealane-audit
+    rules:
+      - alert: SealaneAuditBacklog
+        expr: sealane_audit_waiting_seconds > 300
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: An event of the audit log {{ $labels.log }} has waited for {{ $value | humanizeDuration }}.
+          action: >-
+            The log of the relay has the reason. Until an event is in the ledger, the owner of the
+            database can change it without a trace.
+      - alert: SealaneAuditRelayFails
+        expr: sealane_audit_failing == 1 or up{job="sealane-audit"} == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The relay {{ $labels.instance }} sends no events.
+          action: Run `sealane audit status`. It says whether the database or the ledger is at fault.
+      - alert: SealaneAuditGap
+        expr: sealane_audit_tables{state=~"gap|unwatched"} > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The triggers of {{ $value }} tables in the audit log {{ $labels.log }} were or are off.
+          action: >-
+            `sealane audit check` names the rows that differ. When you know the cause, record that with
+            `sealane audit acknowledge`.

@@ -10,3 +10,7 @@ scrape_configs:
   # - job_name: sealane-checkpoints
   #   static_configs:
   #     - targets: ["10.0.0.1:9465"]
+  # If you keep an audit log for PostgreSQL:
+  # - job_name: sealane-audit
+  #   static_configs:
+  #     - targets: ["10.0.0.1:9466"]

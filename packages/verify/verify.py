@@ -7,9 +7,9 @@ This is a second verifier. It shares no code with `sealane verify`, and gives th
 and exit code. It needs Python 3.9 and the package `cryptography`. It opens no connection, and runs
 nothing that a file contains. `--help` lists the options.
 
-The comments cite the specifications in docs/spec: P is proofs.md, L is ledger.md, and W is
-witnesses.md. The file goes from the small to the large: formats, trees, signatures, witnesses,
-pages, kinds of file, and the command. Every check that fails raises `Refused`.
+The comments cite the specifications in docs/spec: P is proofs.md, L is ledger.md, W is
+witnesses.md, and A is audit-log.md. The file goes from the small to the large: formats, trees,
+signatures, witnesses, pages, kinds of file, and the command. Every check that fails raises `Refused`.
 """
 import argparse
 import base64
@@ -47,7 +47,7 @@ LINE_CHARS_MAX = 2**26  # The longest page has about 24 MiB (P 4).
 USER_RECORDS_MAX = 100_000  # They all stay in memory (P 5.8).
 DATA_START = "<div hidden><plaintext>"
 RECOVERIES_MAP = "public:sealane.service.former"
-FACT_NAMES = """map key prefix log since until at change changes keys events txId origin size root standing
+FACT_NAMES = """map key prefix log table since until at change changes keys events txId origin size root standing
 issuedAt viewer"""
 ROW_NAMES = "time txId caller user key value number state event"
 OTHER_KEY = "another key has signed it. If the service has changed its key, add --with"
@@ -1070,7 +1070,7 @@ def check_audit_file(stream, trust, policy, on_row):
     file = AuditFile(stream)
     file.checkpoint, is_witnessed = open_checkpoint(file.head.checkpoint, policy)
     opening = (file.ahead or {}).get("format")
-    if opening == "sealane/events/1":
+    if opening in ("sealane/events/1", "sealane/events/2"):
         facts = check_audit_log(file, trust, is_witnessed, on_row)
     else:
         facts = check_changes(file, trust, is_witnessed, on_row, opening == "sealane/callers/1")
@@ -1108,12 +1108,75 @@ def check_changes(file, trust, is_witnessed, on_row, has_callers):
     return facts
 
 
-def check_audit_log(file, trust, is_witnessed, on_row):
-    log = read(file.take(), {"format": text, "log": text}).log
-    need(re.fullmatch("[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}", log), "no log can have this name")
-    erasing, batches = Export(None, file.checkpoint), Export(trust, file.checkpoint)
-    erased = {each for row in file.rows(erasing) if row.key == log.encode() for each in parse_json(row.value)}
-    counts, expected = {"shown": 0, "erased": 0, "missing": 0}, None
+class Notices:
+    """What the ledger says about an audit log in plain text (A 2). Times are in ms."""
+
+    def __init__(self, rows, is_version_2):
+        self.all, self.spans = [], {}
+        for row in rows:
+            value = json.loads(row.value)
+            for given in value if is_version_2 else [{"what": "erase", "events": [[each, each] for each in value]}]:
+                self.add(given, row.time)
+        self.start = min((each.number for each in self.all if each.what == "start"), default=float("inf"))
+        for spans in self.spans.values():
+            spans.sort(key=lambda span: span[0])
+            for index in range(1, len(spans)):  # Each span takes the end of a wider one before it.
+                if spans[index - 1][1] > spans[index][1]:
+                    spans[index] = (spans[index][0], *spans[index - 1][1:])
+
+    def add(self, given, arrived):
+        notice = Record(number=given.get("number", 0), what=given.get("what"), table=given.get("table"),
+                        tableId=given.get("tableId"), arrived=arrived, given=given, before=time_in(given, "before", 0),
+                        since=time_in(given, "since", arrived))
+        self.all.append(notice)
+        self.spans.setdefault(notice.what, []).extend((*span, notice) for span in given.get("events", []))
+
+    def naming(self, what, index):
+        spans = self.spans.get(what, [])
+        found = bisect_left(spans, (index + 1,))
+        return spans[found - 1][2] if found and spans[found - 1][1] >= index else None
+
+    def fate(self, index, arrived, layers):
+        head = json.loads(layers[2]) if len(layers) > 2 else None
+        is_old, expiry = head is None and index < self.start, self.naming("expire", index)
+        if self.naming("erase", index) and (is_old or head and head["erasable"] is True):
+            return "erased"
+        if expiry and (is_old or head) and min(arrived, time_in(head or {}, "at", arrived)) < expiry.before:
+            return "expired"
+        return "lost" if head is None and self.naming("restore", index) else "missing"
+
+    def of_table(self, name, until=0):
+        """A restore before that time undoes the notices that it has lost."""
+        def is_valid(notice):
+            restore = self.naming("restore", notice.number)
+            return notice.tableId is not None and not (restore and restore.arrived < until)
+
+        valid = list(filter(is_valid, self.all))
+        ids = {each.tableId for each in valid if each.table == name}
+        return [each for each in valid if each.tableId in ids]
+
+    def gaps(self, since, until, table):
+        own = self.all if table is None else self.of_table(table)
+
+        def is_open(detach):
+            return not any(each.given.get("wasDetached") and each.table == detach.table
+                           for each in own if each.number > detach.number)
+
+        return [each for each in own if min(each.since, each.arrived) < until and (
+            each.what == "gap" and each.arrived >= since
+            or each.what == "detach" and (table is not None or each.arrived >= since) and is_open(each))]
+
+
+def time_in(members, name, otherwise):
+    try:
+        return date(members[name])
+    except (LookupError, TypeError, ValueError):
+        return otherwise
+
+
+def events_of(file, batches, log, is_version_2):
+    """Yields each event of the log with the layers that the file shows (A 1)."""
+    expected = None
     for row in file.rows(batches):
         if row.key != log.encode():
             continue
@@ -1121,24 +1184,121 @@ def check_audit_log(file, trust, is_witnessed, on_row):
         need(expected in (None, batch.first), "a batch does not follow the one before")
         expected = batch.first + len(batch.digests)
         for index, hashed in enumerate(batch.digests, batch.first):
-            line = file.take()
-            if line:
+            line, layers, event, found = file.take(), [], None, hashed
+            if is_version_2 and "layers" in line:
+                given = read(line, {"seed": from_hex, "layers": [text]})
+                layers, found = given.layers, given.seed
+                need(1 <= len(layers) <= 5, f"event {index} is damaged")
+                for layer in reversed(layers):
+                    found = sha(found, layer.encode(), b"\xff")
+                event = "{" + ",".join(filter(None, (each[1:-1] for each in layers[2:]))) + "}" if layers[4:] else None
+            elif line:
                 given = read(line, {"salt": from_hex, "event": text})
-                need(sha(given.salt, given.event.encode()) == hashed, f"event {index} was changed")
-            state = "shown" if line else "erased" if index in erased else "missing"
-            counts[state] += 1
-            on_row(Record(time=row.time, txId=row.txId, number=index, state=state, event=line.get("event")))
-    erasures, facts = erasing.end(), batches.end()
-    need((erasures.map, facts.map, facts.prefix) == ("audit.erased", "audit", b""), "the maps are not those of a log")
-    of_erasures = side_level(facts, erasures, True, is_witnessed)
+                event, found = given.event, sha(given.salt, given.event.encode())
+            need(found == hashed, f"event {index} was changed")
+            yield Record(time=row.time, txId=row.txId, number=index, event=event, layers=layers,
+                         is_full=len(batch.digests) >= 1000)
+
+
+def play_back(events, notices, own, lost):
+    """Yields the event with the last state of each row, and events that should not be absent (A 3)."""
+    rows, describing = {}, {each.number for each in own if each.what in ("watch", "alter")}
+    for event in events:
+        if not event.layers and notices.naming("restore", event.number):
+            lost.append(notices.naming("restore", event.number))
+        elif len(event.layers) < (4 if event.number in describing else 2):
+            event.layers = []
+            yield event, 1
+        else:
+            tags = json.loads(event.layers[1])
+            rows = {} if tags["clears"] else rows
+            for tag, copies in ((tags["from"], -1), (tags["to"], tags["copies"])):
+                rows.setdefault(tag, [0, None, None])[0] += copies if tag else 0
+            row = rows[tags["to"]]
+            if tags["to"] and (row[1] is None or tags["rank"] >= row[1]):
+                row[1:] = tags["rank"], event
+    for copies, _, event in rows.values():
+        if copies > 0:
+            event.event = event.layers[3] if event.layers[3:] else None
+            yield event, copies
+
+
+def check_audit_log(file, trust, is_witnessed, on_row):
+    scope = read(file.take(), {"format": text, "log": text, "table?": text, "tag?": text, "stateOf?": number})
+    log, table, is_version_2 = scope.log, scope.table, scope.format == "sealane/events/2"
+    need(re.fullmatch("[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}", log), "no log can have this name")
+    parts = [each for each in (scope.tag, scope.stateOf) if each is not None]
+    need(len(parts) <= (table is not None) <= is_version_2, "the first line is damaged")
+    noticing, batches = Export(None, file.checkpoint), Export(trust, file.checkpoint)
+    notices = Notices([row for row in file.rows(noticing) if row.key == log.encode()], is_version_2)
+    own = [] if table is None else notices.of_table(table)
+    watch = next((each for each in own if scope.stateOf in (None, each.number)), None)
+    need(table is None or watch, "the log has never watched that table")
+    own = [each for each in own if scope.stateOf is None or each.tableId == watch.tableId]
+    ids, seen, lost, key = {each.tableId for each in own}, [], [], None
+
+    def is_chosen(event):
+        seen[1:] = [event]
+        if table is None or event.number < watch.number or not event.layers:
+            return table is None or event.number >= watch.number
+        tags = json.loads(event.layers[1]) if scope.tag is not None and event.layers[1:] else None
+        is_of_row = tags is None or tags["clears"] or scope.tag in (tags["from"], tags["to"])
+        return json.loads(event.layers[0])["tableId"] in ids and is_of_row
+
+    events = filter(is_chosen, events_of(file, batches, log, is_version_2))
+    counts = {"shown": 0, "erased": 0, "missing": 0}
+    for event, copies in ((each, 1) for each in events) if scope.stateOf is None else play_back(events, notices, own, lost):
+        event.state = "shown" if event.event is not None else notices.fate(event.number, event.time, event.layers)
+        counts[event.state] = counts.get(event.state, 0) + copies
+        tags = json.loads(event.layers[1]) if scope.tag and key is None and event.layers[3:] else None
+        if tags and (tags["to"] or tags["from"]) == scope.tag:
+            key = json.loads(event.layers[3], parse_int=str, parse_float=str)["key"] or {}
+        on_row(event)
+    noticed, facts = noticing.end(), batches.end()
+    maps = ("audit.notices" if is_version_2 else "audit.erased", "audit", b"")
+    need((noticed.map, facts.map, facts.prefix) == maps, "the maps are not those of a log")
+    has_all = (noticed.since, noticed.prefix) == (0, b"") and noticed.until >= facts.until
+    need(has_all or not is_version_2, "some notices are left out")
+    of_notices = side_level(facts, noticed, not is_version_2 or noticed.lacks_no_change, is_witnessed)
     facts.level = "unconfirmed" if counts["missing"] else level_of(facts, is_witnessed)
-    if counts["erased"]:
-        facts.level = weakest(facts.level, of_erasures)
+    if counts["erased"] or is_version_2:
+        facts.level = weakest(facts.level, of_notices)
     del facts.map, facts.prefix  # The file has the events of one log, and not the whole map.
-    facts.log, facts.events = log, counts
     # Nothing signs the name of the log. Under another name, a file hides all its events.
-    facts.needs_log = facts.changes > 0 and not any(counts.values())
+    facts.log, facts.events, facts.needs_log = log, counts, facts.changes > 0 and not seen
+    if table is not None:
+        facts.table = table
+    if scope.tag is not None:
+        facts.key = ",".join(each if isinstance(each, str) else json.dumps(each) for each in (key or {}).values()).encode()
+    facts.doubts = ["A restore of the database has lost events."] if counts.get("lost") else []
+    if scope.stateOf is None:
+        facts.doubts += doubts_of_period(facts, notices, own, scope, key)
+    else:
+        facts.doubts += doubts_of_state(facts, notices, watch, seen, lost)
+        facts.at = facts.until - 1
+        del facts.since, facts.until
     return facts
+
+
+def doubts_of_period(facts, notices, own, scope, key):
+    doubts = [f"The table {each.table} may not have been watched after {iso(each.since)}."
+              for each in notices.gaps(facts.since, facts.until, scope.table)]
+    if own and facts.since < own[0].arrived:
+        doubts.append(f"The table was not watched before {iso(own[0].arrived)}.")
+    is_rekeyed = any(each.given.get("isRekeyed") or each.what == "watch" for each in own[1:] if each.arrived >= facts.since)
+    if scope.tag is not None and (is_rekeyed or key is None):
+        doubts.append("The key of the table has changed, or no event shows the key of this row.")
+    return doubts
+
+
+def doubts_of_state(facts, notices, watch, seen, lost):
+    own = [each for each in notices.of_table(facts.table, facts.until) if min(each.since, each.arrived) < facts.until]
+    last_watch = [each for each in own if each.what == "watch"][-1:]
+    need(last_watch == [watch] and seen and seen[0].number <= watch.number, "it does not begin with that table's log")
+    states = [each.what for each in own if each.tableId == watch.tableId]
+    is_whole = states[-1] == "settled" and not seen[-1].is_full and not facts.events.get("expired")
+    is_whole = is_whole and all(restore.arrived < facts.until for restore in lost)
+    return [] if is_whole else ["The log did not have every row of the table then, or no longer has."]
 
 
 def check_lone_receipt(given, trust):
@@ -1199,8 +1359,10 @@ def check_question(facts, asked):
     """A genuine file about something else is refused."""
     if asked and hasattr(facts, "prefix"):
         asked = {"prefix": b"", **asked}
+    if asked and hasattr(facts, "table"):
+        asked = {"table": None, "key": None, **asked}
     for name, wanted in asked.items():
-        is_answer = getattr(facts, name, None) == wanted
+        is_answer = getattr(facts, name, None) in (wanted, f"public.{wanted}" if name == "table" else wanted)
         if name == "at" and facts.kind == "proof" and facts.at is None and isinstance(wanted, int):
             is_answer = (facts.row.time if facts.row else 0) <= wanted < facts.issuedAt
         need(is_answer, f"the file answers another question: its {name} is not the one that you gave")
@@ -1213,6 +1375,7 @@ def limits_of(facts, asked):
         limits.append("Some entries are older than proofs, so the file cannot show them.")
     if getattr(facts, "events", {}).get("missing"):
         limits.append("Events are missing, and the ledger does not show that they were erased.")
+    limits += map(visible, getattr(facts, "doubts", []))
     if facts.level == "unconfirmed":
         limits.append(LEVELS["unconfirmed"])
     for each in getattr(facts, "recoveries", []):
@@ -1290,7 +1453,7 @@ def shown(facts, names):
 def verdict_of(options, on_row):
     if options.level == "witnessed" and options.policy is None:
         raise WrongOptions("--level witnessed needs --policy")
-    asked = {name: getattr(options, name) for name in ("map", "key", "prefix", "log", "since", "until", "at")}
+    asked = {name: getattr(options, name) for name in ("map", "key", "prefix", "log", "table", "since", "until", "at")}
     asked = {name: value for name, value in asked.items() if value is not None}
     trust = options.service_cert and Trust(read_option(options.service_cert, "a certificate", read_service_keys))
     policy = options.policy and read_option(options.policy, "a policy", lambda data: read_policy(unwrap(data)))
@@ -1371,6 +1534,7 @@ def parse_options(arguments):
     add("--key", type=str.encode, help="demand that the proof is about this key")
     add("--prefix", type=str.encode, help="demand that the file has this prefix")
     add("--log", help="demand that the file is about this audit log")
+    add("--table", help="demand that the file is about this table of the log, and with --key about one row")
     add("--from", dest="since", metavar="TIME", type=date, help="demand that the period begins with this day in UTC,"
         " or at this time with its zone")
     add("--to", dest="until", metavar="TIME", type=end_date,

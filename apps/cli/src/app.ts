@@ -7,9 +7,16 @@ import type { App } from "@sealane/node";
 import { errorCode, errorMessage } from "@sealane/wire";
 import { CliError } from "./cli-error.js";
 
+/** This name in the place of a file means the application of audit logs. */
+export const AUDIT_APP = "sealane/audit/app";
+
+export function appFileOf(given: string): string {
+  return given === AUDIT_APP ? createRequire(import.meta.url).resolve("@sealane/audit/app") : given;
+}
+
 /** @throws {CliError} unless the module exports an application. */
 export async function readApp(path: string): Promise<App> {
-  const app = await importDefault<App>(path);
+  const app = await importDefault<App>(appFileOf(path));
   if (app?.routes !== undefined && app.name !== undefined) return app as App; // `defineApp` made it
   throw new CliError(`${path} exports no application. Write: export default defineApp({ … })`);
 }

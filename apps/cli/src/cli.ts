@@ -12,6 +12,7 @@ import { asksForVersion, commandPath, SealaneCommand } from "./arguments.js";
 import { CliError, EXIT_FAILURE, EXIT_OK, EXIT_USAGE, exitCodeOf } from "./cli-error.js";
 import { addAppend } from "./commands/append.js";
 import { addAttestation } from "./commands/attestation.js";
+import { addAudit } from "./commands/audit.js";
 import { addBackup } from "./commands/backup.js";
 import { addBallot } from "./commands/ballot.js";
 import { addBoot } from "./commands/boot.js";
@@ -21,6 +22,7 @@ import { addConfig } from "./commands/config.js";
 import { addConsole } from "./commands/console.js";
 import { addDelete } from "./commands/delete.js";
 import { addDev } from "./commands/dev.js";
+import { addFollow } from "./commands/follow.js";
 import { addFound } from "./commands/found.js";
 import { addGet } from "./commands/get.js";
 import { addHistory } from "./commands/history.js";
@@ -52,8 +54,9 @@ import { applySettings } from "./settings.js";
 /** All commands, as the help lists them. */
 const COMMANDS: readonly (readonly [heading: string, additions: readonly ((program: Command, io: Io) => void)[]])[] = [
   ["Run nodes:", [addFound, addStart, addJoin, addStatus, addConsole, addRecover, addBoot, addConfig]],
-  ["Write and read records:", [addPut, addGet, addList, addDelete, addAppend, addHistory]],
+  ["Write and read records:", [addPut, addGet, addList, addDelete, addAppend, addHistory, addFollow]],
   ["Prove what was written:", [addVerify, addProof, addReceipt, addLedger, addCheckpoint, addWitness, addQuote]],
+  ["Watch a database:", [addAudit]],
   ["Keep a copy:", [addBackup, addRestore]],
   ["Write your own application:", [addInit, addDev, addCall, addSim]],
   ["Decide as a member:", [addVotes, addMember, addBallot, addUser, addAttestation]],

@@ -14,10 +14,12 @@ import { HOST, LISTEN } from "./listen.js";
 import { newDirectory, ok, run } from "./service.js";
 
 const LOST = /^sealane: the output is incomplete, because stdout cannot be written: the disk is full\./;
-/** These take long, or need another node, a ballot, a snapshot or a processor. They print help. */
+/** These take long, or need another node, a database or the like. They print help. */
 const ONLY_HELP = [
   ...["join", "recover", "restore", "trust", "remove", "transfer", "dev", "sim", "quote verify"],
   ...["ledger archive", "attestation show", "found", "init", "boot", "member check"],
+  ...["attach", "run", "status", "check", "acknowledge", "history"].map((name) => `audit ${name}`),
+  ...["audit export", "audit erase", "audit expire", "audit hold", "audit detach", "follow"],
   ...["member add", "member replace", "member remove", "ballot show", "ballot sign", "ballot withdraw"],
   ...["attestation allow", "attestation disallow", "attestation give-share", "channel listen", "channel connect"],
 ];

@@ -1,5 +1,5 @@
 /**
- * Entry point `@sealane/audit/app`: the application that the nodes run (docs/spec/proofs.md §8).
+ * Entry point `@sealane/audit/app`: the application that the nodes run (docs/spec/audit-log.md §2).
  * Each batch of digests replaces the one before under the name of its log. Earlier batches stay in
  * the ledger's files, so a node's memory does not grow with the events.
  */
@@ -14,10 +14,15 @@ const Batch = z.strictObject({
   digests: z.array(z.base64().length(44)).min(1).max(BATCH_EVENTS_MAX),
 });
 const Erased = z.array(z.int().positive()).max(BATCH_ERASED_MAX);
+/** The database chooses the facts of a notice (docs/spec/audit-log.md §2). */
+const Notices = z.array(z.looseObject({ number: z.int().positive() })).max(BATCH_EVENTS_MAX);
 const params = z.strictObject({ log: z.string().regex(LOG_NAME) });
 
 const batches = map("audit", { key: utf8Text, value: json((value) => Batch.parse(value)) });
 const erasures = map("audit.erased", { key: utf8Text, value: json((value) => Erased.parse(value)) });
+const noticed = map("audit.notices", { key: utf8Text, value: json((value) => Notices.parse(value)) });
+/** A database that lacks the mark of the last batch has another history. */
+const marks = map("audit.marks", { key: utf8Text, value: utf8Text });
 
 /**
  * The endpoints of audit logs, to add to an application of your own.
@@ -29,23 +34,38 @@ export function auditEndpoints(rules: { readonly record: Rule; readonly read: Ru
     "GET /audit/logs/:log": read({
       allow: rules.read,
       params,
-      handler: (state, { params: { log } }) => ({ count: countIn(state, log) }),
+      handler: (state, { params: { log } }) => ({
+        count: countIn(state, log),
+        mark: state.map(marks).get(log) ?? null,
+      }),
     }),
     /** A batch must continue its log. So the ledger refuses a batch that it already has. */
     "POST /audit/logs/:log": write({
       allow: rules.record,
       params,
-      body: Batch.extend({ erased: Erased }),
-      handler(tx, { params: { log }, body: { first, digests, erased } }) {
+      body: Batch.extend({ erased: Erased, mark: z.guid().optional(), notices: Notices.optional() }),
+      handler(tx, { params: { log }, body: { first, digests, erased, mark, notices = [] } }) {
         const count = countIn(tx, log);
         if (first !== count + 1) throw new RequestError("conflict", `The log has ${count} events. Send the next one.`);
         if (erased.some((number) => number >= first + digests.length))
           throw new RequestError("malformed", "An event must be recorded before it is erased.");
+        const isOld = mark === undefined;
+        if (isOld ? tx.map(marks).has(log) || notices.length > 0 : erased.length > 0)
+          throw new RequestError(
+            "malformed",
+            "Release 0.3.0 cannot continue a log of a later release. Upgrade this relay.",
+          );
+        if (notices.some(({ number }) => number < first || number >= first + digests.length))
+          throw new RequestError("malformed", "A notice must be an event of its batch.");
         tx.map(batches).put(log, { first, digests });
+        if (mark !== undefined) tx.map(marks).put(log, mark);
+        if (notices.length > 0) tx.map(noticed).put(log, notices);
         if (erased.length > 0) tx.map(erasures).put(log, erased);
       },
     }),
     "GET /audit/batches": changes({ allow: rules.read, map: batches, prefix: () => "" }),
+    "GET /audit/notices": changes({ allow: rules.read, map: noticed, prefix: () => "" }),
+    /** It has only the erasures that release 0.3.0 has made. */
     "GET /audit/erasures": changes({ allow: rules.read, map: erasures, prefix: () => "" }),
   };
 }

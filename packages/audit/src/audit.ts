@@ -1,176 +1,207 @@
-/** An audit log in a PostgreSQL database, which a ledger proves (docs/audit-log.md). */
-import { type Client, type ConnectOptions, connect, Proofs } from "@sealane/client";
-import { auditFileEnd, auditFilePage, auditFileStart, EVENTS_FORMAT } from "@sealane/receipt/audit";
+/** An audit log that is open. Each method leaves its work to the file of that subject. */
+import { Proofs } from "@sealane/client";
 import { errorMessage, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
-import { check, type Report } from "./check.js";
-import { compare, erasures } from "./compare.js";
-import { type Database, queryWithin } from "./database.js";
-import { LOG_NAME } from "./limits.js";
-import { countOf, flush, keepRelaying, type Log } from "./relay.js";
-import { INSTALL, SCHEMA_VERSION } from "./schema.js";
+import { ACKNOWLEDGEABLE, type Acknowledgeable, acknowledge, check, type Report } from "./check.js";
+import { type Database, queryAlone, queryWithin } from "./database.js";
+import { AuditError } from "./errors.js";
+import { type ExportOptions, exportFile, requireExportOptions } from "./export.js";
+import { type EraseOptions, type Expiry, erase, expire } from "./forget.js";
+import { ROW_BYTES_MAX } from "./limits.js";
+import { explainRefusal, type Log, type Note, type OpenLog, signed } from "./log.js";
+import type { AuditOptions } from "./options.js";
+import { flush, repeat } from "./relay.js";
+import type { Restored } from "./restore.js";
+import { type Status, statusOf } from "./status.js";
+import { findTable, type HistoryEvent, historyOf, type Key, type Subject } from "./subject.js";
+import { mend, settle } from "./upkeep.js";
 
-const TIMEOUT_MS_DEFAULT = 60_000;
+export const TIMEOUT_MS_DEFAULT = 60_000;
 const LATE_MS_DEFAULT = 3_600_000;
-
-export interface AuditOptions extends Omit<ConnectOptions, "serviceCertificate"> {
-  /** Its user must own the tables, and at first be allowed to create a schema. */
-  readonly database: Database;
-  /** In PEM. */
-  readonly serviceCertificate: string;
-  /** The key of a user of the service, who has the role `recorder`. */
-  readonly apiKey?: string;
-  /** The tables to watch, named as in SQL. A table stays watched until you drop its triggers. */
-  readonly tables?: Readonly<Record<string, Watched>>;
-  /** Each database needs a name of its own in the service. Default: the name of the database. */
-  readonly name?: string;
-  /** Whether this process sends events to the ledger by itself. Default: true. */
-  readonly relay?: boolean;
-  /** The longest wait for one statement. Default: one minute. */
-  readonly databaseTimeoutMs?: number;
-  /** Gets each failure of the relay, which then tries again. Default: a warning of the process. */
-  readonly onError?: (error: unknown) => void;
-}
-
-export interface Watched {
-  /** The column that says whose data a row is, for `erase`. */
-  readonly person?: string;
-  /** Columns that the log must not have, such as the hash of a password. */
-  readonly omit?: readonly string[];
-}
-
-export interface Note {
-  /** Default: the setting `audit.who` of the session, or else its user. */
-  readonly who?: string;
-  /** Any JSON. */
-  readonly data?: unknown;
-}
+const RELAY_EVERY_MS = 500;
+const UPKEEP_EVERY_MS = 10_000;
+/** A statement that reads a whole table may take this many times as long as another. */
+const SLOW_FACTOR = 60;
+const TIMER_MS_MAX = 2 ** 31 - 1;
 
 export interface AuditEvent extends Note {
   readonly what: string;
-  /** Whose data it holds, for `erase`. */
+  /** Whose data it holds, and what kind of person that is, for `erase`. */
   readonly person?: string;
+  readonly kind?: string;
 }
 
-/**
- * Creates the log if the database has none, watches the tables, and starts the relay. Call it at
- * each start of your program.
- * @throws if the database refuses, or the first time the service. The error is theirs.
- * @example
- * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} } });
- */
-export async function attach(options: AuditOptions): Promise<Audit> {
-  const { database, apiKey, tables = {}, name: given, relay: _relay, onError: _onError, ...rest } = options;
-  const { databaseTimeoutMs = TIMEOUT_MS_DEFAULT, ...client } = rest;
-  for (const [table, watched] of Object.entries(tables)) {
-    const isKnown =
-      typeof watched === "object" &&
-      watched !== null &&
-      Object.keys(watched).every((key) => key === "person" || key === "omit");
-    if (!isKnown) throw new TypeError(`the table "${safeText(table)}" takes { person?: column, omit?: [columns] }`);
-  }
-  const query = queryWithin(database, databaseTimeoutMs);
-  const sql = "select current_database() as name, to_regclass('sealane_audit.state') is null as is_new";
-  const [own] = await query<{ name: string; is_new: boolean }>(sql);
-  const name = given ?? own?.name ?? "";
-  if (!LOG_NAME.test(name)) throw new TypeError('give the log a "name" of 1 to 64 letters, digits and "_.-"');
-  const headers = (): Record<string, string> => ({
-    ...client.headers?.(),
-    ...(apiKey !== undefined && { "x-api-key": apiKey.trim() }),
-  });
-  const ledger: Client = connect({ ...client, headers });
-  try {
-    // A wrong address or key shows before the database is changed. Later, a program must be able to
-    // start while the ledger is down.
-    if (own?.is_new !== false) await countOf({ name, ledger }, new AbortController().signal);
-    await query(INSTALL);
-    const [state] = await query<{ version: number }>("select version from sealane_audit.state");
-    if (state?.version !== SCHEMA_VERSION) throw new Error("this audit log is damaged, or a newer Sealane has made it");
-    for (const [table, { person = null, omit = [] }] of Object.entries(tables))
-      await query("select sealane_audit.watch($1::text::regclass, $2, $3)", table, person, omit);
-  } catch (error) {
-    ledger.close();
-    throw error;
-  }
-  return new Audit({ name, query, ledger }, options);
+export interface CheckOptions {
+  /** An event that took longer to reach the ledger is `late`. Default: 1 h. */
+  readonly lateMs?: number | undefined;
+  /** Skips the events that reached the ledger before this time. */
+  readonly since?: Date | undefined;
+}
+
+/** A hold covers the events of a person, those of a table, or else all. */
+export interface Hold extends Note {
+  readonly person?: string | undefined;
+  readonly kind?: string | undefined;
+  readonly table?: string | undefined;
 }
 
 export class Audit {
-  readonly #log: Log;
+  /** What `attach` has found, if it was told of a restore. */
+  readonly restored: Restored | undefined;
+  readonly #log: OpenLog;
   readonly #options: AuditOptions;
-  readonly #proofs: Proofs;
+  readonly #timeoutMs: number;
   readonly #stop = new AbortController();
-  readonly #relaying: Promise<void> | undefined;
+  readonly #relaying: Promise<unknown> | undefined;
 
   /** @internal Use `attach`. */
-  constructor(log: Log, options: AuditOptions) {
-    const { serviceCertificate, relay = true, onError = warn } = options;
-    this.#log = log;
+  constructor(log: Log, options: AuditOptions, restored?: Restored) {
+    const { relay = true, onError = warn, databaseTimeoutMs = TIMEOUT_MS_DEFAULT } = options;
+    const { signal } = this.#stop;
+    this.restored = restored;
+    this.#log = openLog(log, options, signal);
     this.#options = options;
-    this.#proofs = new Proofs(log.ledger, { serviceCertificate });
-    this.#relaying = relay ? keepRelaying(log, this.#stop.signal, onError) : undefined;
+    this.#timeoutMs = databaseTimeoutMs;
+    if (!relay) return;
+    this.#relaying = Promise.all([
+      repeat(() => flush(log, signal), RELAY_EVERY_MS, signal, onError),
+      repeat(() => mend(this.#log).finally(() => settle(this.#log, 0)), UPKEEP_EVERY_MS, signal, onError),
+    ]);
   }
 
   /**
    * Notes an event of your application.
    * @param database - The client of your transaction, if the event must commit with it.
    */
-  async record({ what, who, person, data }: AuditEvent, database?: Database): Promise<void> {
+  async record({ what, who, person, kind, data = null }: AuditEvent, database?: Database): Promise<void> {
     if (typeof what !== "string" || what === "") throw new TypeError('an event needs a text in "what"');
-    const { databaseTimeoutMs = TIMEOUT_MS_DEFAULT } = this.#options;
-    const query = database === undefined ? this.#log.query : queryWithin(database, databaseTimeoutMs);
-    const sql = "select sealane_audit.note($1, $2, $3::text::json, array[$4::text])";
-    await query(sql, who ?? null, what, writeJson({ person, data }), person ?? null);
+    const json = writeJson(data);
+    if (Buffer.byteLength(json) > ROW_BYTES_MAX) throw new RangeError('the "data" of an event must not exceed 12 MiB');
+    const query = queryWithin(database ?? this.#options.database, this.#timeoutMs);
+    const sql = "select sealane_audit.record($1, $2, $3, $4, $5::text::json)";
+    await query(sql, what, who ?? null, person ?? null, kind ?? null, json).catch(explainRefusal);
+  }
+
+  /** Returns once the ledger has every event that the database committed before the call. */
+  flush(): Promise<void> {
+    return flush(this.#log, this.#stop.signal).catch(explainRefusal);
+  }
+
+  /**
+   * Returns once the log has the rows that the tables had before `attach`, and what migrations have
+   * done to them. The relay does the same by itself. `status` names a table that cannot be read.
+   * @param onStep - It is called after each step in a table.
+   */
+  async baseline(onStep?: (table: string) => void): Promise<void> {
+    await mend(this.#log).catch(explainRefusal);
+    await settle(this.#log, this.#timeoutMs, onStep).catch(explainRefusal);
+  }
+
+  status(): Promise<Status> {
+    return statusOf(this.#log).catch(explainRefusal);
+  }
+
+  /**
+   * Compares the events with the ledger, and the tables with the events. It blocks no writer. An
+   * event that is erased meanwhile counts as removed.
+   */
+  async check({ lateMs = LATE_MS_DEFAULT, since = new Date(0) }: CheckOptions = {}): Promise<Report> {
+    return (await check(this.#log, { since, until: await this.#now() }, lateMs)).report;
+  }
+
+  /**
+   * Checks the log, and records in the ledger that somebody has seen the findings of these
+   * problems.
+   * They stay visible to auditors. After `gap` or `differs`, the log takes the rows as they are.
+   * @returns How many findings that were.
+   */
+  async acknowledge(
+    problems: readonly Acknowledgeable[],
+    options: Note & Pick<CheckOptions, "lateMs"> = {},
+  ): Promise<number> {
+    if (!Array.isArray(problems) || problems.length === 0 || !problems.every((each) => ACKNOWLEDGEABLE.includes(each)))
+      throw new TypeError(`name one or more of these problems: ${ACKNOWLEDGEABLE.join(", ")}`);
+    return this.#changing(async () => {
+      const period = { since: new Date(0), until: await this.#now(true) };
+      const checked = await check(this.#log, period, options.lateMs ?? LATE_MS_DEFAULT);
+      const count = await acknowledge(this.#log, checked, problems, options);
+      await this.baseline();
+      return count;
+    });
+  }
+
+  /** Yields the events of one row as the database has them. `export` proves them. */
+  async *history(table: string, key: Key): AsyncGenerator<HistoryEvent, void> {
+    yield* historyOf(this.#log, await this.#find(table), key);
+  }
+
+  /**
+   * Yields the text of an auditor's file. A period has the events that reached the ledger in it.
+   * @example
+   * await writeFile("audit.html", audit.export({ since: new Date("2026-01-01") }));
+   * await writeFile("invoice.html", audit.export({ table: "invoices", key: 17 }));
+   */
+  async *export(options: ExportOptions = {}): AsyncGenerator<string, void> {
+    requireExportOptions(options);
+    const subject = options.table === undefined ? undefined : await this.#find(options.table);
+    yield* exportFile(this.#log, this.#options.serviceCertificate, await this.#now(), options, subject);
   }
 
   /**
    * Deletes the content and the salts of a person's events, and records that in the ledger. Delete
    * the person's own rows first, because that makes events too. The note stays for ever.
    * @returns How many events it has erased.
+   * @throws {AuditError} `ambiguous`, `held`.
    */
-  async erase(person: string, { who, data = null }: Note = {}): Promise<number> {
+  async erase(person: string, options: EraseOptions = {}): Promise<number> {
     if (typeof person !== "string") throw new TypeError("name the person as text, as the column shows it");
-    const sql = "select sealane_audit.erase($1, $2, $3::text::json)::text as count";
-    const [row] = await this.#log.query<{ count: string }>(sql, person, who ?? null, writeJson(data));
-    await this.flush();
-    return Number(row?.count);
-  }
-
-  /** Returns once the ledger has every event that the database committed before the call. */
-  flush(): Promise<void> {
-    return flush(this.#log, this.#stop.signal);
+    return this.#changing(() => erase(this.#log, person, options));
   }
 
   /**
-   * Compares the whole log with the ledger. An event that is erased meanwhile counts as removed.
-   * @param options.lateMs - An event that took longer to reach the ledger is `late`. Default: 1 h.
+   * Deletes the content of the events that the ledger got before a time, unless they are on hold.
    */
-  async check({ lateMs = LATE_MS_DEFAULT }: { readonly lateMs?: number } = {}): Promise<Report> {
-    const period = { since: new Date(0), until: await this.#now(), signal: this.#stop.signal };
-    return check(this.#log, this.#proofs, period, { tables: Object.keys(this.#options.tables ?? {}), lateMs });
+  async expire({ before, ...note }: Note & { readonly before: Date }): Promise<Expiry> {
+    if (!(before instanceof Date) || Number.isNaN(before.getTime())) throw new TypeError('"before" must be a Date');
+    return this.#changing(async () => expire(this.#log, before, await this.#now(true), note));
   }
 
   /**
-   * Yields the text of an auditor's file with all events that reached the ledger in a period.
-   * @param period - It ends before `until`. Default: from the first event until now. With `record`,
-   * the service writes into its ledger that no event is missing, so that witnesses can sign that.
-   * @example
-   * await writeFile("audit.html", audit.export({ since: new Date("2026-01-01") }));
+   * Keeps events from `expire` and `erase`, until `release`. The name stays in the ledger for ever.
    */
-  async *export(
-    period: { readonly since?: Date; readonly until?: Date; readonly record?: boolean } = {},
-  ): AsyncGenerator<string, void> {
-    const { name, query } = this.#log;
-    const now = await this.#now();
-    const { since = new Date(0), until = now, record } = period;
-    const { signal } = this.#stop;
-    yield auditFileStart(this.#options.serviceCertificate);
-    yield auditFilePage(JSON.stringify({ format: EVENTS_FORMAT, log: name }));
-    for await (const page of erasures(this.#proofs, name, { since, until: now, signal, record }, new Set()))
-      yield auditFilePage(page);
-    for await (const each of compare(this.#proofs, query, name, { since, until, signal, record }))
-      yield auditFilePage("page" in each ? each.page : JSON.stringify(each.found ?? {}));
-    yield auditFileEnd();
+  async hold(name: string, { person, kind, table, ...note }: Hold = {}): Promise<void> {
+    if (typeof name !== "string" || !/^.{1,200}$/u.test(name))
+      throw new TypeError("a hold needs a name of one short line");
+    if (person === undefined ? kind !== undefined : table !== undefined)
+      throw new TypeError("a hold covers a person with its kind, or a table");
+    const subject = table === undefined ? undefined : await this.#find(table);
+    const values = [name, subject?.table ?? null, kind ?? null, person ?? null, ...signed(note)];
+    await this.#changing(() => this.#log.query("select hold($1, $2, $3, $4, $5, $6)", ...values));
+  }
+
+  async release(name: string, note: Note = {}): Promise<void> {
+    await this.#changing(() => this.#log.query("select release($1, $2, $3)", name, ...signed(note)));
+  }
+
+  /**
+   * Removes the triggers of these tables, or of all. Their events stay, and so does the proof.
+   * @returns The names of the tables.
+   */
+  async detach(tables?: readonly string[]): Promise<string[]> {
+    const { query } = this.#log;
+    const chosen: Pick<Subject, "id" | "table">[] = [];
+    for (const subject of await Promise.all(tables?.map((table) => this.#find(table)) ?? [])) {
+      if (!subject.isWatched)
+        throw new AuditError("not-watched", `the log no longer watches ${safeText(subject.table)}`);
+      chosen.push(subject);
+    }
+    return this.#changing(async () => {
+      await mend(this.#log);
+      const all = "select id, settings->>'table' as table from tables where ended is null order by id";
+      if (tables === undefined) chosen.push(...(await query<Subject>(all)));
+      for (const { id } of chosen) await query("select detach($1::int)", id);
+      return chosen.map(({ table }) => table);
+    });
   }
 
   /** Stops the relay. Events that the ledger lacks stay in the database until the next `attach`. */
@@ -180,14 +211,36 @@ export class Audit {
     this.#log.ledger.close();
   }
 
-  /** A time of the service by which the ledger has all events so far. */
-  async #now(): Promise<Date> {
-    if (this.#relaying !== undefined) await this.flush();
-    return this.#proofs.endOfPeriod({ signal: this.#stop.signal });
+  #find(table: string): Promise<Subject> {
+    return findTable(this.#log.query, queryWithin(this.#options.database, this.#timeoutMs), table).catch(
+      explainRefusal,
+    );
   }
+
+  /** Only the owner changes the log, and only while the ledger can hear of it. */
+  async #changing<T>(work: () => Promise<T>): Promise<T> {
+    await this.#log.query("select require_owner()").catch(explainRefusal);
+    await this.flush();
+    const result = await work();
+    await this.flush();
+    return result;
+  }
+
+  /** A time of the service by which the ledger has all events so far. */
+  async #now(flushes = this.#relaying !== undefined): Promise<Date> {
+    await this.baseline();
+    if (flushes) await this.flush();
+    return this.#log.proofs.endOfPeriod({ signal: this.#stop.signal });
+  }
+}
+
+export function openLog(log: Log, options: AuditOptions, signal: AbortSignal): OpenLog {
+  const { database, serviceCertificate, databaseTimeoutMs = TIMEOUT_MS_DEFAULT } = options;
+  const slowQuery = queryAlone(database, Math.min(SLOW_FACTOR * databaseTimeoutMs, TIMER_MS_MAX));
+  return { ...log, slowQuery, proofs: new Proofs(log.ledger, { serviceCertificate }), signal };
 }
 
 function warn(error: unknown): void {
   const why = safeText(errorMessage(error));
-  process.emitWarning(`the audit log cannot reach its ledger, and tries again: ${why}`, "SealaneAudit");
+  process.emitWarning(`the relay of the audit log has failed, and tries again: ${why}`, "SealaneAudit");
 }

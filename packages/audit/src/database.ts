@@ -1,4 +1,7 @@
-/** What the audit log needs of a client for PostgreSQL. */
+/** What the audit log needs of a client for PostgreSQL, and how it stays out of transactions. */
+import { setTimeout as delay } from "node:timers/promises";
+import { errorCode, fieldsOf } from "@sealane/wire";
+import { AuditError } from "./errors.js";
 
 /** A `Pool` or a `Client` of `pg` fits, and so does PGlite. */
 export interface Database {
@@ -7,17 +10,75 @@ export interface Database {
 
 export type Query = <Row>(sql: string, ...values: unknown[]) => Promise<readonly Row[]>;
 
-/** A statement that is given up may still complete. */
+/** The setting lasts until the next statement only inside a transaction. */
+const PROBE = "select pg_catalog.set_config('sealane_audit.probe', 'open', true)";
+const ALONE = "call sealane_audit.alone($1::text, $2::text, null)";
+const IN_FAILED_TRANSACTION = "25P02";
+const RETRY_MS = 50;
+/** A character of UTF-8, or else one byte. */
+const CHARACTER = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/g;
+
+/** Runs a statement as it is, in the caller's transaction if there is one. */
 export function queryWithin(database: Database, timeoutMs: number): Query {
+  return async <Row>(sql: string, ...values: unknown[]) =>
+    (await within(database.query(sql, values), timeoutMs)).rows as Row[]; // as the SQL says
+}
+
+/**
+ * Runs a `select` at the level `read committed`, in a transaction of its own. If the application
+ * has one open on the same connection, this waits for its end. Each value arrives as text or JSON,
+ * and the names of the log need no schema.
+ */
+export function queryAlone(database: Database, timeoutMs: number): Query {
   return async <Row>(sql: string, ...values: unknown[]) => {
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => reject(new Error(`the database has not answered in ${timeoutMs} ms`)), timeoutMs);
-    });
-    try {
-      return (await Promise.race([database.query(sql, values), late])).rows as Row[]; // as the SQL says
-    } finally {
-      clearTimeout(timer);
+    const deadline = performance.now() + timeoutMs;
+    const given = JSON.stringify(
+      values.map((each) => (each && typeof each === "object" ? JSON.stringify(each) : each)),
+    );
+    for (; performance.now() < deadline; await delay(RETRY_MS)) {
+      const answer = await within(callAlone(database, sql, given), timeoutMs).catch((error: unknown) => {
+        if (errorCode(error) !== IN_FAILED_TRANSACTION) throw error;
+      });
+      if (typeof answer === "string") return JSON.parse(answer.startsWith("[") ? answer : textOf(answer)) as Row[];
     }
+    throw new AuditError(
+      "timeout",
+      `the connection has been in a transaction for ${timeoutMs} ms. Give the log a pool`,
+    );
   };
+}
+
+/** The last call on each single connection. `pg` warns of a queue with more than one statement. */
+const turns = new WeakMap<Database, Promise<unknown>>();
+
+async function callAlone(database: Database, sql: string, given: string): Promise<unknown> {
+  const call = async () => fieldsOf((await database.query(ALONE, [sql, given])).rows[0]).answer;
+  if ("idleCount" in database) return call(); // A pool lends no connection that is in a transaction.
+  // Both are sent at once, so no statement of the application comes between them.
+  const both = async () => (await Promise.all([database.query(PROBE, []), call()]))[1];
+  const turn = (turns.get(database) ?? Promise.resolve()).then(both, both);
+  turns.set(database, turn);
+  return turn;
+}
+
+/** A statement that is given up may still complete. */
+async function within<T>(work: Promise<T>, timeoutMs: number): Promise<T> {
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise<never>((_, reject) => {
+    timer = setTimeout(
+      () => reject(new AuditError("timeout", `the database has not answered in ${timeoutMs} ms`)),
+      timeoutMs,
+    );
+  });
+  return Promise.race([work, late]).finally(() => clearTimeout(timer));
+}
+
+/** A database in SQL_ASCII may hold any bytes. One that is no UTF-8 counts as Latin-1. */
+function textOf(base64: string): string {
+  return Buffer.from(base64, "base64")
+    .toString("latin1")
+    .replace(CHARACTER, (bytes) => {
+      const character = Buffer.from(bytes, "latin1").toString();
+      return Buffer.byteLength(character) === bytes.length && !character.includes("\ufffd") ? character : bytes;
+    });
 }

@@ -1,3 +1,12 @@
-export { Audit, type AuditEvent, type AuditOptions, attach, type Note, type Watched } from "./audit.js";
-export type { Finding, Report } from "./check.js";
+export { attach, attachSql } from "./attach.js";
+export { Audit, type AuditEvent, type CheckOptions, type Hold } from "./audit.js";
+export type { Acknowledgeable, Finding, Report } from "./check.js";
 export type { Database } from "./database.js";
+export { AuditError, type AuditErrorCode } from "./errors.js";
+export type { ExportOptions } from "./export.js";
+export type { EraseOptions, Expiry } from "./forget.js";
+export type { Note } from "./log.js";
+export type { AuditOptions, AuditSettings, Watched } from "./options.js";
+export type { Restored } from "./restore.js";
+export type { Status, TableStatus } from "./status.js";
+export type { HistoryEvent, Key } from "./subject.js";

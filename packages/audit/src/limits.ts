@@ -2,8 +2,14 @@
 
 /** The most events in one transaction of the ledger. Their digests take 47 kB. */
 export const BATCH_EVENTS_MAX = 1_000;
-/** One event says that at most this many others were erased. A larger erasure takes several. */
-export const EVENT_ERASED_MAX = 1_000;
-/** The most erased events that one transaction of the ledger names. */
-export const BATCH_ERASED_MAX = 10 * EVENT_ERASED_MAX;
+/** A batch ends once its notices have this size. One notice has at most 1,000 spans. */
+export const BATCH_NOTICE_BYTES_MAX = 128 * 1024;
+/** The most erased events that a relay of release 0.3.0 names in one transaction. */
+export const BATCH_ERASED_MAX = 10_000;
+/**
+ * In a larger row, digests replace the large values. An event holds two rows, and must fit into one
+ * line of an auditor's file.
+ */
+export const ROW_BYTES_MAX = 12 * 1024 * 1024;
 export const LOG_NAME = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}$/;
+export const NAME_RULE = 'give the log a "name" of 1 to 64 letters, digits and "_.-"';

@@ -2,55 +2,75 @@
  * Brings the digests of events into the ledger. It keeps no state: it asks the ledger how far the
  * log goes, and the database for what follows. It may be killed at any time, and several may run.
  */
-
 import { setTimeout as delay } from "node:timers/promises";
-import { type Client, ClientError } from "@sealane/client";
-import { fieldsOf } from "@sealane/wire";
+import { ClientError } from "@sealane/client";
+import { errorCode, fieldsOf } from "@sealane/wire";
 import type { Query } from "./database.js";
-import { BATCH_ERASED_MAX, BATCH_EVENTS_MAX } from "./limits.js";
+import { copyError } from "./errors.js";
+import { type Stored, seal } from "./event.js";
+import { type Head, headOf, type Log, spansOf } from "./log.js";
+import { NOT_THE_LOG } from "./sql/numbering.js";
+import { storedFrom } from "./stored.js";
 
-const POLL_MS = 500;
 const RETRY_MS_MAX = 30_000;
 /** Stands for an event that was deleted before it was sent. No event has this digest. */
 const NO_DIGEST = Buffer.alloc(32).toString("base64");
-
-export interface Log {
-  readonly name: string;
-  readonly query: Query;
-  readonly ledger: Client;
-}
+const WHO_CHARS_MAX = 200;
 
 /** Returns once the ledger has every event that was committed before the call. */
-export async function flush({ name: log, query, ledger }: Log, signal: AbortSignal): Promise<void> {
-  // The first batch may be one that got its numbers before this call.
-  for (let isFirst = true; ; isFirst = false) {
-    const count = await countOf({ name: log, ledger }, signal);
-    const sql = "select * from sealane_audit.take($1)";
-    const rows = await query<{ digest: string | null; erased: string | null }>(sql, count);
-    if (rows.length === 0) return;
-    const body = { first: count + 1, digests: [] as string[], erased: [] as number[] };
-    for (const row of rows) {
-      const erased: number[] = JSON.parse(row.erased ?? "[]");
-      if (body.erased.length + erased.length > BATCH_ERASED_MAX) break;
-      body.digests.push(row.digest ?? NO_DIGEST);
-      body.erased.push(...erased);
+export async function flush(log: Log, signal: AbortSignal): Promise<void> {
+  const { name, query, ledger } = log;
+  for (;;) {
+    const head = await headOf(log, signal);
+    const batch = await take(log, head);
+    if (batch === undefined) return;
+    const body = {
+      first: head.count + 1,
+      mark: batch.mark,
+      erased: [],
+      digests: [] as string[],
+      notices: [] as object[],
+    };
+    for await (const event of storedFrom(query, body.first, batch.last)) {
+      body.digests.push(seal(event)?.digest ?? NO_DIGEST);
+      if (event.notice !== null || event.oldErased !== null) body.notices.push(await noticeOf(query, event));
     }
     try {
-      await ledger.call("POST /audit/logs/:log", { params: { log }, body, signal });
+      await ledger.call("POST /audit/logs/:log", { params: { log: name }, body, signal });
     } catch (error) {
       if (error instanceof ClientError && error.code === "conflict") continue; // another relay was faster
       throw error;
     }
-    if (!isFirst && body.digests.length === rows.length && rows.length < BATCH_EVENTS_MAX) return;
+    // This call has made that batch, and left nothing out. Under load there is always one more.
+    if (batch.is_last) return;
   }
 }
 
-/** Relays until `signal` aborts. After a failure it reports the error, waits and tries again. */
-export async function keepRelaying(log: Log, signal: AbortSignal, onError: (error: unknown) => void): Promise<void> {
-  for (let pauseMs = POLL_MS; !signal.aborted; ) {
+/**
+ * @param mayNumber - With false, it only compares.
+ * @throws {AuditError} `copy` unless the ledger's events are the first ones of this database.
+ */
+export async function take({ name, query }: Log, { count, mark }: Head, mayNumber = true) {
+  const sql = "select * from take($1::bigint, $2::uuid, $3::boolean)";
+  const [batch] = await query<{ last: number; mark: string; is_last: boolean }>(sql, count, mark, mayNumber).catch(
+    (error: unknown) => {
+      throw errorCode(error) === NOT_THE_LOG ? copyError(name) : error;
+    },
+  );
+  return batch;
+}
+
+/** Runs until `signal` aborts. After a failure it reports the error, and waits longer. */
+export async function repeat(
+  work: () => Promise<unknown>,
+  everyMs: number,
+  signal: AbortSignal,
+  onError: (error: unknown) => void,
+): Promise<void> {
+  for (let pauseMs = everyMs; !signal.aborted; ) {
     try {
-      await flush(log, signal);
-      pauseMs = POLL_MS;
+      await work();
+      pauseMs = everyMs;
     } catch (error) {
       if (signal.aborted) return;
       onError(error);
@@ -60,9 +80,32 @@ export async function keepRelaying(log: Log, signal: AbortSignal, onError: (erro
   }
 }
 
-/** How many events the ledger has. */
-export async function countOf({ name: log, ledger }: Omit<Log, "query">, signal: AbortSignal): Promise<number> {
-  const { count } = fieldsOf(await ledger.call("GET /audit/logs/:log", { params: { log }, signal }));
-  if (typeof count === "number" && Number.isSafeInteger(count) && count >= 0) return count;
-  throw new TypeError("the service does not run the application of audit logs");
+async function noticeOf(query: Query, event: Stored): Promise<object> {
+  const { number, at, what, who, login, tableId, table, notice, oldErased } = event;
+  if (oldErased !== null) {
+    const sql =
+      "select number from numbered(1, $1::bigint) where id in (select json_array_elements_text($2::json)::bigint) order by 1";
+    const erased = await query<{ number: number }>(sql, number, oldErased);
+    return { number, what: "erase", events: spansOf(erased.map((each) => each.number)) };
+  }
+  // Release 0.3.0 did not record who had erased.
+  if ("isRepeated" in factsIn(notice)) return { ...factsIn(notice), number, what };
+  const subject = { ...(tableId !== null && { tableId: Number(tableId) }), ...(table !== null && { table }) };
+  return {
+    ...factsIn(notice),
+    number,
+    at,
+    what,
+    who: [...(who ?? login ?? "")].slice(0, WHO_CHARS_MAX).join(""),
+    ...subject,
+  };
+}
+
+/** A damaged notice must not stop the log. */
+function factsIn(notice: string | null): object {
+  try {
+    return fieldsOf(JSON.parse(notice ?? ""));
+  } catch {
+    return {};
+  }
 }

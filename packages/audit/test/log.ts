@@ -25,5 +25,6 @@ export async function readFile(html: string, serviceCertificate: string) {
   }
   for await (const line of readAuditFile(chunks())) rows.push(...(await check.add(line)));
   const facts = await check.end();
+  rows.push(...check.lastRows);
   return { facts, rows, events: rows.map(({ value, absent }) => (value ? JSON.parse(fromUtf8(value)) : absent)) };
 }

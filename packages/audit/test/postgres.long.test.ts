@@ -9,9 +9,8 @@ import { promisify } from "node:util";
 import { fieldsOf } from "@sealane/wire";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { type Audit, type AuditOptions, attach } from "../src/index.js";
+import { type Audit, type AuditOptions, attach, attachSql } from "../src/index.js";
 import { BATCH_EVENTS_MAX } from "../src/limits.js";
-import { INSTALL } from "../src/schema.js";
 import { fileOf, readFile as readEvents } from "./log.js";
 import { launch, POSTGRES, type Running, startPostgres } from "./processes.js";
 
@@ -92,6 +91,7 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
     const attached = await Promise.all([0, 1, 2, 3].map(() => attach({ ...options, database: pool, relay: false })));
     for (const other of attached.slice(1)) await other.close();
     audit = attached[0] as Audit;
+    await audit.baseline();
   });
   afterAll(async () => {
     await audit?.close();
@@ -111,8 +111,9 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
     await clerk.query("truncate early");
     await expect(clerk.query("delete from sealane_audit.events")).rejects.toThrow("permission denied");
     await clerk.end();
+    await audit.baseline();
     await audit.flush();
-    const found = (await events()).filter(({ what }) => what !== "watch");
+    const found = (await events()).filter(({ source, what }) => source === "table" && what !== "found");
     expect(found.map(({ who, what, after, table }) => [who, what, after?.id ?? table, after?.scan?.length])).toEqual([
       ["owner", "insert", 2, undefined],
       ["clerk", "insert", 1, undefined],
@@ -130,16 +131,17 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
     const database = new pg.Client({ ...connection, database: `plan${moment}` });
     await database.connect();
     onTestFinished(() => database.end());
-    await database.query(`${INSTALL}; alter table sealane_audit.events set (autovacuum_enabled = off)`);
-    const add = (number: string, count: number) =>
-      database.query(`insert into sealane_audit.events (number, digest)
-        select ${number}, sha256(n::text::bytea) from generate_series(1, ${count}) n`);
-    const sent = 10 * BATCH_EVENTS_MAX;
-    const waiting = 30 * BATCH_EVENTS_MAX;
+    await database.query(`${attachSql({})} alter table sealane_audit.events set (autovacuum_enabled = off)`);
+    const add = (count: number) =>
+      database.query(`insert into sealane_audit.events (what) select 'test' from generate_series(1, ${count})`);
+    const take = async (recorded: number) =>
+      Number((await database.query("select * from sealane_audit.take($1, null, true)", [recorded])).rows[0].last);
     if (moment === 1) await database.query("analyze");
-    await add("n", sent);
+    await add(10 * BATCH_EVENTS_MAX - 1);
+    let sent = 0;
+    while (sent < 10 * BATCH_EVENTS_MAX) sent = await take(sent);
     if (moment === 2) await database.query("analyze");
-    await add("null", waiting);
+    await add(30 * BATCH_EVENTS_MAX);
     // The counters also see the statements inside a function, which EXPLAIN does not show.
     const rowsRead = async () => {
       const { rows } = await database.query(`select sum(pg_stat_get_xact_tuples_returned(oid)) as count
@@ -147,11 +149,10 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
       return Number(rows[0].count);
     };
     // From the sixth call on, PostgreSQL may use a plan that does not look at the parameters.
-    for (let batch = 0; batch < 8; batch++) {
+    for (let batch = 0; batch < 8; batch++, sent += BATCH_EVENTS_MAX) {
       await database.query("begin");
       const before = await rowsRead();
-      const { rows } = await database.query("select * from sealane_audit.take($1)", [sent + batch * BATCH_EVENTS_MAX]);
-      expect(rows.filter(({ digest }) => digest !== null)).toHaveLength(BATCH_EVENTS_MAX);
+      expect(await take(sent)).toBe(sent + BATCH_EVENTS_MAX);
       const read = (await rowsRead()) - before;
       expect(read).toBeGreaterThanOrEqual(BATCH_EVENTS_MAX);
       expect(read).toBeLessThan(8 * BATCH_EVENTS_MAX);
@@ -216,7 +217,9 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
     expect(await sealane("proof", "verify", at("audit.html"))).toMatch(
       /^The period is complete: [\d,]+ events, 2,200 erased/,
     );
-    expect((await sealane("proof", "verify", at("audit.html"), "--list")).match(/" erased$/gm)).toHaveLength(2_200);
+    expect(
+      (await sealane("proof", "verify", at("audit.html"), "--list")).match(/" erased by "owner" at /g),
+    ).toHaveLength(2_200);
 
     const live = at(`node${nodes.findIndex(({ running }) => running.child.signalCode === null)}`);
     expect(await sealane("proof", "verify", at("audit.html"), "--with", live)).toContain("is complete");
@@ -225,7 +228,7 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
     const share = ["--encryption-key", at("node0/member0.encryption.private.pem")];
     await sealane("ledger", "recover-secrets", live, ...share, "--out", at("secrets.json"));
     const texts = [await sealane("ledger", "show", live, "--secrets", at("secrets.json"))];
-    expect(texts[0]).toContain("audit.erased");
+    expect(texts[0]).toContain("audit.notices");
     const dump = ["-h", String(fieldsOf(connection).host), "-U", "owner", "postgres"];
     texts.push((await promisify(execFile)(join(POSTGRES ?? "", "pg_dump"), dump, { maxBuffer: 1e9 })).stdout);
     const names = (await readdir(dir, { recursive: true })).filter((name) => !name.startsWith("postgres"));

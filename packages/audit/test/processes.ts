@@ -6,10 +6,12 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 
 const DEBIAN = "/usr/lib/postgresql";
-/** Undefined if no server is installed. */
-export const POSTGRES = (existsSync(DEBIAN) ? readdirSync(DEBIAN) : [])
-  .map((version) => join(DEBIAN, version, "bin"))
-  .findLast((bin) => existsSync(join(bin, "initdb")));
+/** Undefined if no server is installed. SEALANE_POSTGRES names the programs of another one. */
+export const POSTGRES =
+  process.env.SEALANE_POSTGRES ??
+  (existsSync(DEBIAN) ? readdirSync(DEBIAN) : [])
+    .map((version) => join(DEBIAN, version, "bin"))
+    .findLast((bin) => existsSync(join(bin, "initdb")));
 
 export interface Running {
   readonly child: ChildProcess;
@@ -54,7 +56,7 @@ export async function startPostgres(all: Running[], parent: string): Promise<str
   const options = { ...user, cwd: dir };
   const init = ["-D", dir, "-U", "owner", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"];
   execFileSync(join(POSTGRES ?? "", "initdb"), init, options);
-  const args = ["-D", dir, "-k", dir, "-c", "listen_addresses="];
+  const args = ["-D", dir, "-k", dir, "-c", "listen_addresses=", "-c", "wal_level=logical", "-c", "fsync=off"];
   await launch(all, /ready to accept/, join(POSTGRES ?? "", "postgres"), args, options);
   return dir;
 }

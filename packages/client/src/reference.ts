@@ -17,6 +17,7 @@ import { mapPath } from "./past.js";
 const AUDIT_ENDPOINTS = new Map([
   ["audit", "/audit/batches"],
   ["audit.erased", "/audit/erasures"],
+  ["audit.notices", "/audit/notices"],
 ]);
 /** With these the service does not answer this question. Any other error ends the check. */
 const REFUSALS: readonly ClientErrorCode[] = ["not-found", "malformed", "not-held", "too-large"];

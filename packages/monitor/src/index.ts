@@ -1,4 +1,5 @@
 /** Entry point `@sealane/monitor`: shows operators how a node is doing. */
+export { type AuditMonitorOptions, startAuditMonitor } from "./audit.js";
 export type { Logger } from "./log-lines.js";
 export { type Monitor, type MonitorOptions, startMonitor } from "./monitor.js";
 export {

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
+import { startAuditMonitor } from "./audit.js";
 import { Metrics, type Reading } from "./metrics.js";
 import { startPublisherMonitor } from "./publisher.js";
 
@@ -47,7 +48,11 @@ test.each(["alerts.yml", "grafana-dashboard.json"])("%s uses only metrics that e
     onError() {},
   });
   onTestFinished(publisher.stop);
-  const text = `${await new Metrics().text(READING)}\n${await (await fetch(`${publisher.url}/metrics`)).text()}`;
+  const status = async () => ({ problem: undefined, waiting: 0, oldestAgeMs: 0, tables: [] });
+  const relay = await startAuditMonitor({ listen: { host: "127.0.0.1", port: 0 }, log: "shop", status, onError() {} });
+  onTestFinished(relay.stop);
+  const others = await Promise.all([publisher, relay].map(async ({ url }) => (await fetch(`${url}/metrics`)).text()));
+  const text = [await new Metrics().text(READING), ...others].join("\n");
   const known = new Set(Array.from(text.matchAll(/^# TYPE (\w+)/gm), ([, metric]) => metric));
   const used = readFileSync(new URL(name, MONITORING), "utf8").match(/\b(sealane|process|nodejs)_\w+/g) ?? [];
   expect(used.length).toBeGreaterThan(10);

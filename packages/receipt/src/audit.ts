@@ -8,12 +8,17 @@ export {
   type AuditRow,
   auditFileEnd,
   auditFilePage,
+  DEPTH,
   type Description,
   describeExport,
   describeProof,
   EVENTS_FORMAT,
+  EVENTS_FORMAT_2,
+  eventText,
   isAuditFile,
+  Notices,
   readBatch,
   readErased,
+  type Span,
 } from "@sealane/verify/parts";
 export { type AuditFileStart, auditFileStart, isOwnViewer, readAuditFile } from "./audit-file.js";

@@ -1,5 +1,6 @@
 /** Compares what a file is about with what its reader has asked for. */
 import { equalBytes, formatTxId, utf8 } from "@sealane/wire";
+import { plainText, rawMembers } from "./audit-file/layers.js";
 import { iso } from "./describe/words.js";
 import { type Finding, KIND_NAMES } from "./kinds.js";
 import { shownBytes } from "./proof/bytes.js";
@@ -10,11 +11,14 @@ import { quoted } from "./visible-text.js";
 /** Keys are as the map stores them. Times are in ms since 1970. */
 export interface Asked {
   readonly map?: string | undefined;
+  /** For a row of an audit log, these are the values of its key, with commas between them. */
   readonly key?: string | Uint8Array | undefined;
   /** If you ask for anything, a missing prefix means the whole map. */
   readonly prefix?: string | Uint8Array | undefined;
   /** The name of an audit log. */
   readonly log?: string | undefined;
+  /** The one table of that log. If you ask for anything, a missing table means the whole log. */
+  readonly table?: string | undefined;
   readonly since?: number | undefined;
   /** The first time that is not part of the period. */
   readonly until?: number | undefined;
@@ -29,6 +33,7 @@ export const ASKED_NAMES: Readonly<Record<keyof Asked, string>> = {
   key: "key",
   prefix: "prefix",
   log: "audit log",
+  table: "table",
   since: "start",
   until: "end",
   at: "moment",
@@ -39,6 +44,11 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
   if (Object.values(given).every((value) => value === undefined)) return;
   const own = subjectOf(finding, given);
   const asked = { ...given, prefix: given.prefix ?? (own.prefix && "") };
+  for (const name of ["table", "key"] as const) {
+    const part = finding.kind === "audit-file" && given[name] === undefined ? own[name] : undefined;
+    if (part !== undefined)
+      throw new ReceiptError("other-question", `it is only about the ${name} ${shown(part)}, and you asked for more`);
+  }
   for (const name of Object.keys(ASKED_NAMES) as (keyof Asked)[]) {
     const [wanted, found] = [asked[name], own[name]];
     if (wanted === undefined || (found !== undefined && isSame(wanted, found))) continue;
@@ -57,7 +67,11 @@ function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
   if (kind !== "audit-file") return {};
   const { map, prefix, since, until, events } = facts;
   // The keys of that map name the logs, and the file has the events of only one.
-  return events === undefined ? { map, prefix, since, until } : { log: events.log, since, until };
+  if (events === undefined) return { map, prefix, since, until };
+  const { log, row, isState } = events;
+  const table = events.table === `public.${asked.table}` ? asked.table : events.table;
+  const key = row === undefined ? undefined : [...rawMembers(row ?? "").values()].map(plainText).join(",");
+  return isState ? { log, table, at: until - 1 } : { log, table, key, since, until };
 }
 
 /** The proof of a present value answers for each time since that value was written. */

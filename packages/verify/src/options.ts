@@ -15,7 +15,7 @@ type Rule = readonly [expected: string, fits: (value: unknown) => boolean, kinds
 const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   serviceCertificate: ["text or bytes", isContent],
   kinds: ["a list of kinds", (list) => Array.isArray(list) && list.every((kind) => Object.hasOwn(KIND_NAMES, kind))],
-  asked: ["{ map?, key?, prefix?, log?, since?, until?, at? }, with times in ms", isAsked],
+  asked: ["{ map?, key?, prefix?, log?, table?, since?, until?, at? }, with times in ms", isAsked],
   level: [`one of ${LEVELS.join(", ")}`, (value) => LEVELS.some((level) => level === value)],
   isKnownViewer: ["a function", isFunction],
   claims: ["bytes", ArrayBuffer.isView, ["receipt", "witness-proof"]],
@@ -73,11 +73,21 @@ function isFunction(value: unknown): boolean {
 }
 
 function isAsked(value: unknown): boolean {
-  const { map = "", key = "", prefix = "", log = "", since = 0, until = 0, at = 0, ...others } = fieldsOf(value);
+  const {
+    map = "",
+    key = "",
+    prefix = "",
+    log = "",
+    table = "",
+    since = 0,
+    until = 0,
+    at = 0,
+    ...others
+  } = fieldsOf(value);
   return (
     typeof value === "object" &&
     Object.keys(others).length === 0 &&
-    [map, log].every((text) => typeof text === "string") &&
+    [map, log, table].every((text) => typeof text === "string") &&
     [key, prefix].every(isContent) &&
     [since, until].every(Number.isFinite) &&
     (typeof at === "string" || Number.isFinite(at))

@@ -8,10 +8,12 @@ export {
   AuditFileCheck,
   type AuditRow,
   EVENTS_FORMAT,
+  EVENTS_FORMAT_2,
   readBatch,
   readErased,
 } from "./audit-file/events.js";
 export { CALLERS_LINE } from "./audit-file/file-check.js";
+export { DEPTH, eventText, rawMembers } from "./audit-file/layers.js";
 export {
   auditFileEnd,
   auditFilePage,
@@ -23,6 +25,7 @@ export {
   readAuditLines,
   readCertificate,
 } from "./audit-file/lines.js";
+export { type Notice, Notices, type Span } from "./audit-file/notices.js";
 export {
   COSE,
   COSE_ALGORITHMS,
@@ -31,8 +34,9 @@ export {
   coseSignedBytes,
   decodeCoseSign1,
 } from "./cose/cose-sign1.js";
+export { actorText, columnLines, keyText, nameText, type ShownEvent, showEvent } from "./describe/events.js";
 export { describeExport, describeProof, describeState } from "./describe/pages.js";
-export { type Description, iso, userFields } from "./describe/words.js";
+export { counted, type Description, iso, userFields } from "./describe/words.js";
 export { identify, KIND_NAMES } from "./kinds.js";
 export { LEVEL_TEXTS, LEVELS, type Level } from "./level.js";
 export { emptyLogRoot, ledgerJoin, logJoin, logLeaf } from "./merkle/hash-rules.js";

@@ -83,17 +83,23 @@ describe.each(RELEASES.filter(hasProofs))("%s", (release) => {
 
     // The event that waited is as old as the release.
     const check = () => audit.check({ lateMs: Number.POSITIVE_INFINITY });
-    expect(await check()).toEqual({ ...checked, events: checked.events + 1 });
+    // The migration adds four notices, and the baseline has both rows.
+    const migrated = checked.events + 1 + 4 + 2;
+    expect(await check()).toEqual({ ...checked, events: migrated });
+    await database.exec(
+      "alter table invoices rename pin to code; update invoices set code = 'top secret' where id = 1",
+    );
     await database.exec("delete from invoices where customer = 'Grace'");
-    expect(await audit.erase("Grace")).toBe(2);
-    // The deletion and the erasure are events too.
+    expect(await audit.erase("Grace")).toBe(3);
+    // The update, the deletion, the erasure and two notices of the new column are events too.
     expect(await check()).toEqual({
-      events: checked.events + 3,
-      erased: checked.erased + 2,
+      events: migrated + 5,
+      erased: checked.erased + 3,
       problems: 0,
       findings: [],
     });
     await writeFile(at("today.html"), audit.export());
+    expect(await readFile(at("today.html"), "utf8")).not.toMatch(/top secret|Grace/);
     await TODAY.run("proof", "verify", at("today.html"), "--service-cert", at("node0/service.pem"));
 
     await database.exec("update sealane_audit.events set event = replace(event, '950', '590')");

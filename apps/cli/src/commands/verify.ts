@@ -17,7 +17,7 @@ import { atOption, endpointPath } from "./subject.js";
 
 /** Every file that passes has one of these, so nobody needs to demand `unconfirmed`. */
 const DEMANDS: readonly Level[] = ["asserted", "recorded", "witnessed"];
-const QUESTION = ["--key", "--map", "--prefix", "--log", "--from", "--to", "--at"];
+const QUESTION = ["--key", "--map", "--prefix", "--log", "--table", "--from", "--to", "--at"];
 
 export function addVerify(program: Command, io: Io): void {
   const command = addCommand(program, "verify", {
@@ -37,6 +37,7 @@ export function addVerify(program: Command, io: Io): void {
     .option("--map <name>", "demand that the file is about this map")
     .option("--prefix <text>", "demand that the file has the keys that begin with this text")
     .option("--log <name>", "demand that the file is about this audit log")
+    .option("--table <name>", "demand that the file is about this table of the log, and with --key about one row")
     .option("--from <time>", "demand that the period begins with this day, or at this time", since)
     .option("--to <time>", "demand that the period ends with this day, or before this time", until)
     .addOption(atOption("demand that the file is about this moment"))
@@ -105,10 +106,14 @@ function questionOf(command: Command, io: Io): Question | undefined {
     io.warnLine(`sealane: ${variableOf(option)} does not count here. To demand it, type ${option.long}.`);
     command.setOptionValue(option.attributeName(), undefined);
   }
-  type Flags = Pick<Question, "key" | "map" | "prefix" | "log"> & { from?: Date; to?: Date; at?: Date | string };
-  const { key, map, prefix, log, from, to, at } = command.opts<Flags>();
+  type Flags = Pick<Question, "key" | "map" | "prefix" | "log" | "table"> & {
+    from?: Date;
+    to?: Date;
+    at?: Date | string;
+  };
+  const { key, map, prefix, log, table, from, to, at } = command.opts<Flags>();
   if (from !== undefined && to !== undefined && to <= from) throw usageError("--from must be before --to");
   const times = { since: from?.getTime(), until: to?.getTime(), at: at instanceof Date ? at.getTime() : at };
-  const question = { key, map, prefix, log, ...times };
+  const question = { key, map, prefix, log, table, ...times };
   return Object.values(question).some((value) => value !== undefined) ? question : undefined;
 }

@@ -15,6 +15,8 @@ export function whyLimited(verdict: Valid): string {
   if (level === "unconfirmed" && facts.standing === "former") return `${FORMER_KEY} ${howToConfirm(facts.rootTxId)}`;
   if (verdict.kind === "audit-file" && verdict.facts.events?.missing)
     return "events were changed or removed. --list shows which ones are missing";
+  if (verdict.kind === "audit-file" && (verdict.facts.events?.gaps || verdict.facts.events?.lost))
+    return "the events in the file are proven, but the log may lack changes. The output says of which time";
   if (facts.recoveries?.length) return `the changes in the file are proven, but ${LOST_IN_RECOVERY}`;
   const isOpen = [facts.basis, facts.recoveriesBasis].some((basis) => basis === "former-key" || basis === "none");
   const lack = "the changes in the file are proven, but it cannot show that nothing is missing";

@@ -7,7 +7,7 @@ import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files"
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
 import { errorCode, formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
-import { readApp } from "../app.js";
+import { AUDIT_APP, readApp } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import { newServiceOf } from "../commands/node-checks.js";
 import { apiKeyIn } from "../governance/users.js";
@@ -132,7 +132,7 @@ function settingsOf({ node, api }: PlannedNode, app: string | undefined): string
     "# of node and api, and keep these addresses as published-node and published-api.\n",
     line("node", formatAddress(node)),
     line("api", formatAddress(api)),
-    app === undefined ? "" : line("app", isThisMachine(api.host) ? resolve(app) : app),
+    app === undefined ? "" : line("app", isThisMachine(api.host) && app !== AUDIT_APP ? resolve(app) : app),
   ].join("");
 }
 

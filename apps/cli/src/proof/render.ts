@@ -75,7 +75,7 @@ export function stateJson(facts: StateFacts): object {
 }
 
 /** A key or a value is the text that the ledger has, or `{ hex }` if it is no text. */
-export function changeJson({ txId, time, caller, key, value, absent, user }: AuditRow): object {
+export function changeJson({ txId, time, caller, key, value, absent, user, head, removal, copies }: AuditRow): object {
   const what = value === undefined ? { [absent ?? "removed"]: true } : { value: shownBytes(value) };
   return {
     txId: formatTxId(txId),
@@ -85,20 +85,26 @@ export function changeJson({ txId, time, caller, key, value, absent, user }: Aud
     user: user && { ...user, txId: formatTxId(user.txId) },
     key: shownBytes(key),
     ...what,
+    ...{ head, removal: removal && { ...removal, time: iso(removal.time) }, copies },
   };
 }
 
 /** Keys and callers are in quotes, so that none can look like another column. */
-export function changeLine({ txId, time, caller, key, value, absent, user }: AuditRow): string {
+export function changeLine(row: AuditRow): string {
+  const { txId, time, caller, key, value, absent, user, head, removal, copies } = row;
   const by =
     caller === undefined
       ? []
       : [`by ${migrationOf(caller) === undefined ? JSON.stringify(caller) : callerText(caller)}`];
   const what = value === undefined ? (absent ?? "removed") : `= ${bytesText(value, (text) => text)}`;
   const as = user === undefined || caller === undefined ? [] : [userText(user)];
-  return visibleText(
-    [formatTxId(txId), iso(time), ...by, ...as, `${bytesText(key, JSON.stringify)} ${what}`].join("  "),
-  );
+  const more = [
+    removal && `by ${JSON.stringify(removal.who)} at ${iso(removal.time)}`,
+    head,
+    copies && `${copies} times`,
+  ];
+  const content = [bytesText(key, JSON.stringify), what, ...more.filter(Boolean)].join(" ");
+  return visibleText([formatTxId(txId), iso(time), ...by, ...as, content].join("  "));
 }
 
 function userText(user: NonNullable<AuditRow["user"]> | null): string {

@@ -51,5 +51,6 @@ function hasPassedBefore(verdict: Valid<(typeof KINDS)[number]>): boolean {
   if (verdict.kind === "proof") return true;
   const { isOver, hasOlder, events, recoveries, isLinkedFromZero } = verdict.facts;
   if (!isOver || hasOlder || events?.missing || recoveries?.length) return false;
+  if (events?.gaps || events?.lost || events?.table !== undefined) return false;
   return basis !== "former-key" || isLinkedFromZero === true;
 }

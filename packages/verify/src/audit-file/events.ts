@@ -2,56 +2,57 @@
  * Checks the lines of an auditor's file (docs/spec/proofs.md §7 and §8). They are the pages of an
  * export, or the events of an audit log. The ledger has only the digests of those:
  *
- *     {"format":"sealane/events/1","log":…}
- *     {…}                  the pages of the export of erasures
+ *     {"format":"sealane/events/2","log":…}
+ *     {…}                  the pages of the export of notices
  *     {…}                  a page of the export of batches, one or more times, each followed by
- *     {"salt","event"}     one line for each event of the log on it, or {} without its content
+ *     {"seed","layers"}    one line for each event of the log on it, or {} without its content
  */
 
-import { base64, concatBytes, equalBytes, fieldsOf, fromHex, fromUtf8, utf8 } from "@sealane/wire";
+import { equalBytes, fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
 import { membersIn } from "../proof/document.js";
 import { ExportCheck } from "../proof/export-check.js";
-import type { ExportFacts, ProvenChange, SidePart, UserRecord } from "../proof/facts.js";
+import type { ExportFacts, ProvenChange, SidePart } from "../proof/facts.js";
 import type { ProofOptions } from "../proof/page-check.js";
 import { blamePage, sideOptions, sidePart } from "../proof/side-part.js";
-import { ReceiptError } from "../receipt/errors.js";
+import { falseFile, openEvent, strictly } from "./layers.js";
+import { Notices } from "./notices.js";
+import { type AuditRow, type EventFacts, type Scope, Selection } from "./selection.js";
 
+export type { AuditRow };
+
+/** Release 0.3.0 wrote this format. It has neither layers nor notices other than erasures. */
 export const EVENTS_FORMAT = "sealane/events/1";
+export const EVENTS_FORMAT_2 = "sealane/events/2";
 const BATCHES = "audit";
+const NOTICES = "audit.notices";
 const ERASURES = "audit.erased";
+const BATCH_EVENTS_MAX = 1_000;
 const LOG_NAME = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}$/;
 
-/**
- * For an event, `key` is its number, `value` its text, and `caller` whom that text names. The time
- * and the transaction are those of its batch.
- */
-export interface AuditRow extends ProvenChange {
-  /** Why an event has no text. */
-  readonly absent?: "erased" | "missing";
-  /** Only in a file with callers. It is null if the file shows no record of this caller. */
-  readonly user?: UserRecord | null;
-}
-
 export interface AuditFacts extends ExportFacts {
-  /** Only for an audit log. `missing` events are gone without a record of their erasure. */
-  readonly events?: { readonly log: string; readonly count: number; readonly erased: number; readonly missing: number };
-  /** The records of the erasures, if an event is erased. */
+  /** Only for an audit log. */
+  readonly events?: EventFacts;
+  /** The records of the erasures and other notices. In format 1, only if an event is erased. */
   readonly erasures?: SidePart;
   /** The period has events of other logs only. So **nothing signs the name of this log.** */
   readonly hasOtherLogsOnly?: true;
 }
 
-/** Like `ExportCheck`, also for an audit log. It keeps the numbers of erased events. */
+/** Like `ExportCheck`, also for an audit log. It keeps its notices, and the rows of a state. */
 export class AuditFileCheck {
   readonly #options: ProofOptions;
   readonly #pages: ExportCheck;
-  #events: { log: string; count: number; erased: number; missing: number } | undefined;
-  #erasures: ExportCheck | undefined;
-  #erasedBy: ExportFacts | undefined;
-  readonly #erased = new Set<number>();
+  #scope: (Scope & { readonly isVersion2: boolean }) | undefined;
+  #noticePages: ExportCheck | undefined;
+  readonly #notices = new Notices();
+  readonly #noticeTexts: string[] = [];
+  /** Set once the notices have ended. */
+  #log: { readonly noticed: ExportFacts; readonly selection: Selection } | undefined;
   /** The events whose lines must follow, the last one first. */
   #awaited: { readonly number: number; readonly digest: string; readonly batch: ProvenChange }[] = [];
   #nextNumber: number | undefined;
+  #isBatchFull = false;
+  #lastRows: readonly AuditRow[] = [];
 
   constructor(options: ProofOptions) {
     this.#options = options;
@@ -67,57 +68,77 @@ export class AuditFileCheck {
     return this.#awaited.length > 0;
   }
 
+  /** The rows of a table at a date. Only `end` knows them. */
+  get lastRows(): readonly AuditRow[] {
+    return this.#lastRows;
+  }
+
   /** @returns Rows that **are not proven until `end` succeeds.** Add nothing after an error. */
   async add(line: string): Promise<readonly AuditRow[]> {
-    if (this.#events === undefined) {
-      const { format, log } = this.#pages.cursor === undefined ? membersIn(line) : {};
-      if (format !== EVENTS_FORMAT || typeof log !== "string") return this.#pages.add(line);
-      if (!LOG_NAME.test(log)) throw falseFile("no audit log can have the name that it gives");
-      this.#events = { log, count: 0, erased: 0, missing: 0 };
-    } else if (this.#erasedBy === undefined) await this.#addErasures(line);
-    else if (this.#awaited.length === 0) await this.#addBatches(line);
-    else return [await this.#addEvent(line, this.#events)];
+    if (this.#scope === undefined) {
+      this.#scope = this.#pages.cursor === undefined ? scopeIn(line) : undefined;
+      return this.#scope === undefined ? this.#pages.add(line) : [];
+    }
+    const awaited = this.#awaited.pop();
+    if (this.#log === undefined) await this.#addNotices(line, this.#scope);
+    else if (awaited === undefined) await this.#addBatches(line);
+    else {
+      const opened = await openEvent(line, awaited, this.#options.crypto, this.#scope.isVersion2);
+      return this.#log.selection.add({ ...awaited, ...opened });
+    }
     return [];
   }
 
   async end(): Promise<AuditFacts> {
     const facts = await this.#pages.end();
-    if (this.#events === undefined) return facts;
+    if (this.#scope === undefined) return facts;
     if (this.#awaited.length > 0) throw falseFile("an event is left out");
-    if (facts.map !== BATCHES || facts.prefix.length > 0 || this.#erasedBy === undefined)
+    if (facts.map !== BATCHES || facts.prefix.length > 0 || this.#log === undefined)
       throw falseFile("its parts are not from one audit log");
-    const erasures = await this.#confirmErasures(this.#erasedBy, facts);
-    const { erased, count } = this.#events;
+    const { noticed, selection } = this.#log;
+    const { isVersion2 } = this.#scope;
+    // A file must not choose which gaps it shows.
+    if (isVersion2 && (noticed.since > 0 || noticed.until < facts.until || noticed.prefix.length > 0))
+      throw falseFile("some of its notices are left out");
+    const erasures = await this.#confirmNotices(noticed, facts, isVersion2);
+    const { facts: events, rows } = selection.end(facts, this.#isBatchFull);
+    this.#lastRows = rows;
     return {
       ...facts,
-      events: this.#events,
-      ...(erased > 0 && { erasures }),
-      ...(count === 0 && facts.changes > 0 && { hasOtherLogsOnly: true }),
+      events,
+      ...((isVersion2 || events.erased > 0) && { erasures }),
+      ...(this.#nextNumber === undefined && facts.changes > 0 && { hasOtherLogsOnly: true }),
     };
   }
 
   /** Nothing has confirmed the root of those pages, so a thief of their key could invent them. */
-  async #confirmErasures(erasedBy: ExportFacts, facts: ExportFacts): Promise<SidePart> {
-    const part = sidePart(erasedBy, facts, true);
+  async #confirmNotices(noticed: ExportFacts, facts: ExportFacts, mustBeAll: boolean): Promise<SidePart> {
+    const part = sidePart(noticed, facts, !mustBeAll || noticed.basis === "ledger");
     const { reference } = this.#options;
-    if (reference === undefined || facts.standing === "former" || this.#erased.size === 0) return part;
-    const { map, prefix, since, until } = erasedBy;
-    const unseen = new Set(this.#erased);
+    const unseen = new Set(this.#noticeTexts);
+    if (reference === undefined || facts.standing === "former" || (unseen.size === 0 && !mustBeAll)) return part;
+    const { map, prefix, since, until } = noticed;
+    let hasOthers = false;
     const answer = await reference.period({ map, prefix, since, until }, (changes) => {
-      for (const { value } of this.#own(changes)) for (const number of readErased(value)) unseen.delete(number);
+      for (const change of this.#own(changes)) hasOthers = !unseen.delete(textOf(change)) || hasOthers;
     });
     if ("reason" in answer) return { ...part, unconfirmed: answer.reason };
-    if (unseen.size === 0) return { ...part, confirmedBy: reference.type };
-    throw falseFile(`the ${reference.type} has no record of the erasure of event ${[...unseen][0]}`);
+    if (unseen.size > 0) throw falseFile(`the ${reference.type} has no record of an erasure or notice in it`);
+    if (mustBeAll && hasOthers) throw falseFile(`the ${reference.type} has a notice that it lacks`);
+    return { ...part, confirmedBy: reference.type };
   }
 
-  async #addErasures(line: string): Promise<void> {
-    this.#erasures ??= new ExportCheck(sideOptions(this.#options, line));
-    const changes = await this.#erasures.add(line).catch(blamePage);
-    for (const { value } of this.#own(changes)) for (const number of readErased(value)) this.#erased.add(number);
-    if (this.#erasures.cursor !== null) return;
-    this.#erasedBy = await this.#erasures.end().catch(blamePage);
-    if (this.#erasedBy.map !== ERASURES) throw falseFile("its erasures are left out");
+  async #addNotices(line: string, scope: Scope & { readonly isVersion2: boolean }): Promise<void> {
+    this.#noticePages ??= new ExportCheck(sideOptions(this.#options, line));
+    for (const change of this.#own(await this.#noticePages.add(line).catch(blamePage))) {
+      if (!scope.isVersion2) readErased(change.value);
+      this.#notices.add(change.value, change.time);
+      this.#noticeTexts.push(textOf(change));
+    }
+    if (this.#noticePages.cursor !== null) return;
+    const noticed = await this.#noticePages.end().catch(blamePage);
+    if (noticed.map !== (scope.isVersion2 ? NOTICES : ERASURES)) throw falseFile("its erasures are left out");
+    this.#log = { noticed, selection: new Selection(scope, this.#notices) };
   }
 
   async #addBatches(line: string): Promise<void> {
@@ -125,37 +146,36 @@ export class AuditFileCheck {
       const { first, digests } = readBatch(batch.value);
       if (first !== (this.#nextNumber ?? first)) throw falseFile("the numbers of its events have a gap");
       this.#nextNumber = first + digests.length;
+      this.#isBatchFull = digests.length >= BATCH_EVENTS_MAX;
       for (const [index, digest] of digests.entries()) this.#awaited.push({ number: first + index, digest, batch });
     }
     this.#awaited = this.#awaited.reverse();
   }
 
-  async #addEvent(line: string, counts: { count: number; erased: number; missing: number }): Promise<AuditRow> {
-    const awaited = this.#awaited.pop();
-    const { salt, event, ...others } = fieldsOf(strictly(() => JSON.parse(line)));
-    if (awaited === undefined || Object.keys(others).length > 0) throw falseFile("an event is left out");
-    const { number, digest, batch } = awaited;
-    const row = { ...batch, key: utf8(`${number}`), caller: undefined, value: undefined };
-    counts.count += 1;
-    if (salt === undefined && event === undefined) {
-      const absent = this.#erased.has(number) ? "erased" : "missing";
-      counts[absent] += 1;
-      return { ...row, absent };
-    }
-    // With another length, the beginning of an event could pass as a part of its salt.
-    if (typeof salt !== "string" || !/^[0-9a-f]{64}$/.test(salt) || typeof event !== "string")
-      throw falseFile(`event ${number} is damaged`);
-    const value = utf8(event);
-    const found = await this.#options.crypto.sha256(concatBytes(fromHex(salt), value));
-    if (base64(found) !== digest) throw falseFile(`event ${number} is not the one in the ledger`);
-    const { who } = membersIn(fromUtf8(value));
-    return { ...row, value, caller: typeof who === "string" ? who : undefined };
-  }
-
   #own(changes: readonly ProvenChange[]): readonly ProvenChange[] {
-    const log = utf8(this.#events?.log ?? "");
+    const log = utf8(this.#scope?.log ?? "");
     return changes.filter(({ key }) => equalBytes(key, log));
   }
+}
+
+export function isEventsFormat(format: unknown): boolean {
+  return format === EVENTS_FORMAT || format === EVENTS_FORMAT_2;
+}
+
+function scopeIn(line: string): (Scope & { readonly isVersion2: boolean }) | undefined {
+  const { format, log, table, tag, stateOf, ...others } = membersIn(line);
+  if (!isEventsFormat(format) || typeof log !== "string") return undefined;
+  if (!LOG_NAME.test(log)) throw falseFile("no audit log can have the name that it gives");
+  if (format === EVENTS_FORMAT) return { log, isVersion2: false };
+  const scope = { log, isVersion2: true };
+  if (Object.keys(others).length === 0) {
+    if (table === undefined && tag === undefined && stateOf === undefined) return scope;
+    if (typeof table === "string" && stateOf === undefined && (tag === undefined || typeof tag === "string"))
+      return { ...scope, table, tag };
+    if (typeof table === "string" && tag === undefined && typeof stateOf === "number")
+      return { ...scope, table, stateOf };
+  }
+  throw falseFile("its first line is damaged");
 }
 
 /** Reads a value of the map of batches. @throws {ReceiptError} `false-proof`. */
@@ -166,7 +186,7 @@ export function readBatch(value: Uint8Array | undefined): { first: number; diges
   throw falseFile("the ledger has no batch of events here");
 }
 
-/** Reads a value of the map of erasures. @throws {ReceiptError} `false-proof`. */
+/** Reads the erasures that release 0.3.0 has written. @throws {ReceiptError} `false-proof`. */
 export function readErased(value: Uint8Array | undefined): readonly number[] {
   const numbers = jsonOf(value);
   if (Array.isArray(numbers) && numbers.every(Number.isSafeInteger)) return numbers;
@@ -177,14 +197,7 @@ function jsonOf(value: Uint8Array | undefined): unknown {
   return value && strictly(() => JSON.parse(fromUtf8(value)));
 }
 
-function strictly<T>(read: () => T): T {
-  try {
-    return read();
-  } catch {
-    throw falseFile("a line is damaged");
-  }
-}
-
-function falseFile(why: string): ReceiptError {
-  return new ReceiptError("false-proof", `the file is false: ${why}`);
+/** Two notices differ in their numbers. Two erasures of release 0.3.0 may be equal. */
+function textOf({ value, time }: ProvenChange): string {
+  return `${time} ${value && fromUtf8(value)}`;
 }

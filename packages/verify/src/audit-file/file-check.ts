@@ -8,7 +8,7 @@ import { StateCheck } from "../proof/state-check.js";
 import { ReceiptError } from "../receipt/errors.js";
 import type { VerifyOptions } from "../verdict.js";
 import { PagePaths, pathIn } from "../witness/page-paths.js";
-import { AuditFileCheck, type AuditRow, EVENTS_FORMAT } from "./events.js";
+import { AuditFileCheck, type AuditRow, isEventsFormat } from "./events.js";
 import { type AuditFileHead, readAuditLines } from "./lines.js";
 
 const CALLERS_FORMAT = "sealane/callers/1";
@@ -33,7 +33,9 @@ export async function checkFile(
     await onRows?.(rows, file?.time);
   }
   if (file === undefined) throw new TypeError("a file without a head has thrown before");
-  return { finding: await file.end(), checkpoint: file.head.checkpoint };
+  const finding = await file.end();
+  if (file.lastRows.length > 0) await onRows?.(file.lastRows, file.time);
+  return { finding, checkpoint: file.head.checkpoint };
 }
 
 class FileCheck {
@@ -55,6 +57,10 @@ class FileCheck {
     return this.#own?.time;
   }
 
+  get lastRows(): readonly AuditRow[] {
+    return this.#own instanceof AuditFileCheck ? this.#own.lastRows : [];
+  }
+
   async add(line: string): Promise<readonly AuditRow[]> {
     if (this.#own instanceof AuditFileCheck && this.#own.awaitsEvent) return this.#own.add(line);
     const path = pathIn(line);
@@ -65,7 +71,7 @@ class FileCheck {
       return [];
     }
     const { format } = this.#own === undefined ? membersIn(line) : {};
-    const isPage = format !== CALLERS_FORMAT && format !== EVENTS_FORMAT;
+    const isPage = format !== CALLERS_FORMAT && !isEventsFormat(format);
     if (this.#paths !== undefined && this.#hasPath !== isPage) throw malformed("a page has no path");
     this.#hasPath = false;
 

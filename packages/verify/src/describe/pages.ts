@@ -4,6 +4,7 @@ import type { AuditFacts } from "../audit-file/events.js";
 import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, sidePartsOf } from "../level.js";
 import type { ProofFacts, Recovery, SidePart, StateFacts } from "../proof/facts.js";
 import { quoted, visibleText } from "../visible-text.js";
+import { eventWords } from "./events.js";
 import {
   bytesField,
   callerField,
@@ -80,14 +81,9 @@ function isLinked({ change }: ProofFacts): boolean {
 /** Says whether the period is complete, and who vouches for that. */
 export function describeExport(facts: AuditFacts, checked: Checked = {}): Description {
   const { changes, isOver, hasOlder, prefix, events } = facts;
-  const { erased = 0, missing = 0 } = events ?? {};
-  const count = [
-    events === undefined ? counted(changes, "change") + withPrefix(prefix) : counted(events.count, "event"),
-    ...(erased > 0 ? [`${erased.toLocaleString("en-US")} erased`] : []),
-    ...(missing > 0 ? [`${missing.toLocaleString("en-US")} missing`] : []),
-  ].join(", ");
-  const source = events === undefined ? field("Map", facts.map) : field("Audit log", events.log);
-  const fields = [field("From", iso(facts.since)), field("Before", iso(facts.until)), source];
+  const log = events && eventWords(events, facts.until);
+  const period = events?.isState ? [] : [field("From", iso(facts.since)), field("Before", iso(facts.until))];
+  const fields = [...period, ...(log?.fields ?? [field("Map", facts.map)])];
   if (prefix.length > 0) fields.push(bytesField("Key prefix", prefix));
   const parts =
     events === undefined
@@ -100,8 +96,9 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
           vouching(facts, "it has no other event of this log in the period"),
           limit("An event says what the database said, also about who made the change."),
         ];
-  if (erased > 0) parts.push(sideWords(facts.erasures, facts, checked, "each erasure"));
-  if (missing > 0) parts.push(limit("Some events were changed or removed, and the ledger has no record of that."));
+  if (facts.erasures !== undefined) parts.push(sideWords(facts.erasures, facts, checked, "each erasure and notice"));
+  parts.push(...(log?.limits ?? []));
+  if (events?.missing) parts.push(limit("Some events were changed or removed, and the ledger has no record of that."));
   if (!isOver) parts.push(limit(`The period had not ended at ${iso(facts.issuedAt)}. More changes can follow.`));
   if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
   let state = isOver ? "is complete" : "is complete so far";
@@ -109,13 +106,13 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
   else if (facts.recoveries?.length) state = "may lack changes that a recovery has lost";
   else if (mayHideRecovery(facts)) state = "may lack changes, if a recovery has lost some";
   else if (levelOfPages(facts, checked.isWitnessed === true) === "unconfirmed") state = "may not be complete";
-  let title = `The period ${missing > 0 ? "is not complete" : state}: ${count}`;
+  let title = `${log?.subject ?? "The period"} ${log?.state ?? state}: ${log?.count ?? counted(changes, "change") + withPrefix(prefix)}`;
   const isNameOpen = facts.hasOtherLogsOnly === true && checked.isLogAsked !== true;
   if (isNameOpen) {
     title = `The period has events of other logs, and none of ${quoted(events?.log ?? "")}`;
     parts.push(limit("Nothing signs that name, so anyone can have changed it. Say which log you asked for."));
   }
-  return ended(facts, checked, { title, isWhole: isOver && !isNameOpen, fields, parts });
+  return ended(facts, checked, { title, isWhole: isOver && !isNameOpen && log?.state === undefined, fields, parts });
 }
 
 /** Says whether these are all values of the moment. */

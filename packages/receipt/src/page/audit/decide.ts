@@ -12,7 +12,7 @@ import {
 import { isOtherSigner, visibleText } from "@sealane/verify/parts";
 import { type Headline, headlineOf } from "../../headline.js";
 import { reasonOf, sentenceOf, witnessesOf } from "../../reader.js";
-import { type Row, rowOf } from "./rows.js";
+import { type LABELS, type Row, rowOf } from "./rows.js";
 
 /** Web Crypto needs a promise for each hash, which takes longer than the hash. */
 const crypto = suiteCrypto(nobleVerifier);
@@ -43,7 +43,7 @@ export interface Decision extends Headline {
   /** Only a genuine file has these. */
   readonly level?: Level;
   readonly serviceId?: string;
-  readonly table?: { readonly name: "Changes" | "Events" | "Values"; readonly rows: readonly Row[] };
+  readonly table?: { readonly name: keyof typeof LABELS; readonly rows: readonly Row[] };
 }
 
 export async function decide(file: FileContent, trusted: Trusted): Promise<Decision> {
@@ -87,7 +87,9 @@ function accepted(verdict: Valid<(typeof KINDS)[number]>, rows: readonly Row[], 
     own === undefined
       ? "The file brought its own certificate, and anybody can make one. Choose your own, or compare the fingerprint of the service's key:"
       : `The service of your certificate ${visibleText(own.name)} ${facts.isUnsigned ? "vouches for its root" : "signed it"}. This is the fingerprint of the service's key:`;
-  const ofPeriod = "events" in facts ? "Events" : "Changes";
+  const events = "events" in facts ? facts.events : undefined;
+  const ofLog = events?.isState ? "Rows" : "Events";
+  const ofPeriod = events === undefined ? "Changes" : ofLog;
   const table = { name: verdict.kind === "state-file" ? "Values" : ofPeriod, rows } as const;
   const { serviceId } = facts;
   return { ...headlineOf(verdict, own !== undefined), result, level, fields, parts, signer, serviceId, table };

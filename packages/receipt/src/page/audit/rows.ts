@@ -1,18 +1,41 @@
 /** The rows of the auditor's table, and the search in them. */
 
 import type { AuditRow, UserRecord } from "@sealane/verify";
-import { iso, shownBytes } from "@sealane/verify/parts";
-import { formatTxId, migrationOf } from "@sealane/wire";
+import {
+  actorText,
+  columnLines,
+  iso,
+  keyText,
+  nameText,
+  rawMembers,
+  showEvent,
+  shownBytes,
+} from "@sealane/verify/parts";
+import { formatTxId, fromUtf8, migrationOf } from "@sealane/wire";
 
 /** Plain text of a user, or a word of ours with the text that it explains. */
-export type Cell = string | { readonly mark: string; readonly text: string };
-/** Only a file with callers has the last cell. */
-export type Row = readonly [time: Cell, caller: Cell, key: Cell, value: Cell, txId: Cell, ...user: Cell[]];
+export type Line = string | { readonly mark: string; readonly text: string };
+export type Cell = Line | readonly Line[];
+export type Row = readonly Cell[];
 
-const NO_CALLER: Cell = { mark: "none", text: "" };
+/** The columns of each kind of table. Only a file with callers has the sixth. */
+export const LABELS = {
+  Changes: ["Time (UTC)", "Caller", "Key", "Value", "Transaction", "Caller had"],
+  Values: ["Time (UTC)", "Caller", "Key", "Value", "Transaction", "Caller had"],
+  Events: ["Time (UTC)", "Who", "Table and row", "What changed", "Event"],
+  Rows: ["In the ledger since", "Copies", "Key", "Columns", "Transaction"],
+} as const;
+
+const NO_CALLER: Line = { mark: "none", text: "" };
 const EMPTY: Cell = { mark: "empty", text: "" };
 
-export function rowOf({ time, caller, key, value, txId, absent, user }: AuditRow): Row {
+export function rowOf(row: AuditRow): Row {
+  const { type, time, caller, key, value, txId, absent, user, copies = 1 } = row;
+  if (type === "event") return eventRow(row);
+  if (type === "row") {
+    const columns = value === undefined ? absence(row) : columnLines(rawMembers(fromUtf8(value)));
+    return [iso(time), `${copies}`, keyText(fromUtf8(key)) ?? NO_CALLER, columns, formatTxId(txId)];
+  }
   const content = value === undefined ? { mark: absent ?? "removed", text: "" } : cellOf(value);
   const ofUser = user === undefined ? [] : [userCell(user)];
   return [iso(time), callerCell(caller), cellOf(key), content, formatTxId(txId), ...ofUser];
@@ -21,8 +44,30 @@ export function rowOf({ time, caller, key, value, txId, absent, user }: AuditRow
 /** The rows that contain every word of the query, in upper or lower case. */
 export function search(rows: readonly Row[], query: string): readonly Row[] {
   const words = (query.match(/\S+/g) ?? []).map((word) => new RegExp(word.replace(/[$(-+.?[-^{-}]/g, "\\$&"), "iu"));
-  const has = (cell: Cell, word: RegExp) => word.test(typeof cell === "string" ? cell : `${cell.mark} ${cell.text}`);
+  const has = (cell: Cell, word: RegExp) =>
+    [cell].flat().some((line) => word.test(typeof line === "string" ? line : `${line.mark} ${line.text}`));
   return rows.filter((row) => words.every((word) => row.some((cell) => has(cell, word))));
+}
+
+/** The time is the database's word. The last cell has the ledger's. */
+function eventRow(row: AuditRow): Row {
+  const { time, key, value, head } = row;
+  const event = showEvent(value === undefined ? (head ?? "") : fromUtf8(value));
+  const { at, what, source, table, lines } = event;
+  // The application chooses its own words, so they must not look like ours.
+  const action = source === "table" || source === "log" ? { mark: what, text: "" } : { mark: "event", text: what };
+  return [
+    [at, { mark: "in the ledger", text: iso(time) }].filter((line) => line !== ""),
+    value === undefined ? NO_CALLER : actorText(event, nameText),
+    [table, event.key].filter((line) => line !== undefined),
+    [...(what === "" ? [] : [action]), ...(value === undefined ? [absence(row)] : lines)],
+    fromUtf8(key),
+  ];
+}
+
+function absence({ absent = "missing", removal }: AuditRow): Line {
+  const text = removal === undefined ? "" : `by ${JSON.stringify(removal.who)} at ${iso(removal.time)}`;
+  return { mark: absent, text };
 }
 
 function callerCell(caller: string | undefined): Cell {

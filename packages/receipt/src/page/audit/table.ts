@@ -4,10 +4,9 @@ import { visibleText } from "@sealane/verify/parts";
 import { create } from "../../create.js";
 import { find } from "../find.js";
 import type { Decision } from "./decide.js";
-import { type Cell, type Row, search } from "./rows.js";
+import { type Cell, LABELS, type Line, type Row, search } from "./rows.js";
 
 const PAGE_ROWS = 100;
-const LABELS = ["Time (UTC)", "Caller", "Key", "Value", "Transaction", "Caller had"];
 /** A cell shows this much at first, and each press of its button shows `MORE_CHARS` more. */
 const FIRST_CHARS = 300;
 const MORE_CHARS = 20_000;
@@ -26,13 +25,17 @@ const BUTTONS = new Map([
 let all: readonly Row[] = [];
 let found: readonly Row[] = [];
 let page = 0;
+let labels: readonly string[] = LABELS.Changes;
 
 /** @param table - Proven rows. Without them, the table is hidden. */
 export function showRows(table: Decision["table"]): void {
   section.hidden = table === undefined;
   all = table?.rows ?? [];
   find("#changes-title", HTMLElement).textContent = table?.name ?? "Changes";
-  find("#users", HTMLElement).hidden = all[0]?.length !== LABELS.length;
+  labels = LABELS[table?.name ?? "Changes"];
+  for (const [column, heading] of [...section.querySelectorAll("th:not(#users)")].entries())
+    heading.textContent = labels[column] ?? "";
+  find("#users", HTMLElement).hidden = all[0]?.length !== LABELS.Changes.length;
   filter();
 }
 
@@ -54,8 +57,17 @@ function turnTo(wanted: number): void {
 }
 
 function cellOf(cell: Cell, column: number): HTMLElement {
-  const element = create("td", "", ...(typeof cell === "string" ? [] : [create("span", "mark", cell.mark)]));
-  element.dataset.label = LABELS[column];
+  const element = isLine(cell) ? lineOf(cell, "td") : create("td", "", ...cell.map((line) => lineOf(line, "div")));
+  element.dataset.label = labels[column];
+  return element;
+}
+
+function isLine(cell: Cell): cell is Line {
+  return !Array.isArray(cell);
+}
+
+function lineOf(cell: Line, tag: "td" | "div"): HTMLElement {
+  const element = create(tag, "", ...(typeof cell === "string" ? [] : [create("span", "mark", cell.mark)]));
   const text = typeof cell === "string" ? cell : cell.text;
   const more = create("button", "");
   let end = 0;

@@ -1,0 +1,72 @@
+/** Opens the audit log that the flags name, and turns its errors into those of a command. */
+import { type Audit, AuditError, type AuditErrorCode, type AuditOptions, attach, type Note } from "@sealane/audit";
+import { errorCode } from "@sealane/wire";
+import { CliError, usageError } from "../cli-error.js";
+import type { DatabaseFlags } from "../commands/database-options.js";
+import { type ServiceOptions, URL_DEFAULT } from "../commands/service-options.js";
+import { clientCertificateOf, headersOf } from "../connection.js";
+import { withDatabase } from "../database.js";
+import { readServicePem } from "../inputs.js";
+import type { Io } from "../io.js";
+import { sentenceOf } from "../sentence.js";
+
+export interface AuditFlags extends ServiceOptions, DatabaseFlags {
+  readonly who?: string;
+  readonly reason?: string;
+}
+
+const HINTS: Partial<Record<AuditErrorCode, string>> = { ambiguous: ". See --kind and --without-kind" };
+const SERVICE_HINTS: Readonly<Record<string, string>> = {
+  "not-found": "the service has no audit logs. Start its nodes with --app sealane/audit/app",
+  unauthenticated:
+    "the service does not know this caller. Give --user-api-key with the key of a user who has the role recorder",
+  forbidden: "the service refuses this user. It needs the role recorder",
+};
+
+/** By default it installs nothing, and runs no relay. */
+export async function withAudit<T>(
+  io: Io,
+  flags: AuditFlags,
+  work: (audit: Audit) => Promise<T>,
+  more: Partial<AuditOptions> = {},
+): Promise<T> {
+  const headers = await headersOf(flags);
+  const service = {
+    urls: flags.url ?? [URL_DEFAULT],
+    serviceCertificate: await readServicePem(flags.serviceCert),
+    clientCertificate: await clientCertificateOf(flags),
+    attested: flags.demand,
+    timeoutMs: flags.timeout,
+    headers: () => headers,
+  };
+  return withDatabase(io, flags, async (database) => {
+    let audit: Audit | undefined;
+    try {
+      audit = await attach({ ...service, database, install: false, relay: false, ...more });
+      return await work(audit);
+    } catch (cause) {
+      throw explained(cause);
+    } finally {
+      await audit?.close();
+    }
+  });
+}
+
+export function noteOf({ who, reason }: AuditFlags): Note {
+  return { ...(who !== undefined && { who }), ...(reason !== undefined && { data: { reason } }) };
+}
+
+/** For a failure that the relay outlives. */
+export function failureText(error: unknown): string {
+  const known = explained(error);
+  const isOfDatabase = known instanceof Error && ["error", "Error"].includes(known.name);
+  return isOfDatabase ? `PostgreSQL has failed: ${known.message || errorCode(known)}.` : sentenceOf(known);
+}
+
+function explained(cause: unknown): unknown {
+  if (cause instanceof AuditError) return new CliError(cause.message + (HINTS[cause.code] ?? ""), { cause });
+  if (cause instanceof TypeError || cause instanceof RangeError) return usageError(cause.message, { cause });
+  const hint =
+    cause instanceof Error && cause.name === "ClientError" ? SERVICE_HINTS[errorCode(cause) ?? ""] : undefined;
+  return hint === undefined ? cause : new CliError(hint, { cause });
+}

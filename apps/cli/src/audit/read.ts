@@ -1,0 +1,158 @@
+/** `sealane audit status`, `check`, `history` and `export`. */
+import type { Finding, Status, TableStatus } from "@sealane/audit";
+import { isOwnViewer } from "@sealane/receipt/audit";
+import { actorText, counted, keyText, nameText, showEvent, visibleText } from "@sealane/verify/parts";
+import { CliError, usageError } from "../cli-error.js";
+import { checkFile } from "../evidence/check.js";
+import { openEvidence } from "../evidence/evidence-file.js";
+import { whyLimited } from "../evidence/limits.js";
+import type { Io } from "../io.js";
+import { requireFree, writeNewFile } from "../proof/new-file.js";
+import { descriptionLines, factsJson } from "../proof/render.js";
+import { type AuditFlags, withAudit } from "./open.js";
+
+/** A relay that runs sends each event within a second. */
+const BACKLOG_MS_MAX = 60_000;
+const ADVICE: Partial<Record<TableStatus["state"], string>> = {
+  gap: "has a gap. See `sealane audit check`, and then `sealane audit acknowledge gap`",
+  unwatched: "is not watched. A running relay mends that, unless a transaction holds the table",
+  baseline:
+    "has no baseline yet. A running relay makes it, unless row-level security hides rows from the owner of the log",
+};
+const ROW_WORDS = {
+  changed: "differs from the log",
+  added: "is not in the log",
+  removed: "is in the log, but not in the table",
+};
+
+export async function printStatus(io: Io, flags: AuditFlags): Promise<void> {
+  const status = await withAudit(io, flags, (audit) => audit.status());
+  await io.printLine(flags.json === true ? JSON.stringify(status) : statusLines(status).join("\n"));
+  requireWell(status);
+}
+
+export function statusLines({ log, recorded, waiting, oldest, isGuarded, tables, holds }: Status): string[] {
+  const tableLines = tables.map(({ table, state, omit, person, kind }) => {
+    const ofPerson = person === null ? [] : [`person ${nameText(person)} of the kind ${nameText(kind ?? "")}`];
+    return `  ${table}: ${[state, ...ofPerson, ...(omit.length > 0 ? [`omits ${omit.map(nameText).join(" ")}`] : [])].join(", ")}`;
+  });
+  return [
+    `log:      ${log}`,
+    `recorded: ${recorded === undefined ? "unknown" : counted(recorded, "event")}`,
+    `waiting:  ${counted(waiting, "event")}${oldest === undefined ? "" : `, the oldest from ${oldest}`}`,
+    `guard:    ${isGuarded ? "an event trigger keeps the triggers on" : "none, so the owner of a table can switch its triggers off"}`,
+    ...(holds.length > 0 ? [`holds:    ${holds.map(nameText).join(", ")}`] : []),
+    "tables:",
+    ...tableLines,
+  ].map(visibleText);
+}
+
+/** @throws {CliError} with the first thing that needs a person. */
+export function requireWell({ problem, oldest, oldestAgeMs, tables }: Status): void {
+  if (problem !== undefined) throw new CliError(`no event can reach the ledger: ${problem}`);
+  for (const { table, state } of tables) if (state in ADVICE) throw new CliError(`${table} ${ADVICE[state]}`);
+  if (oldestAgeMs > BACKLOG_MS_MAX)
+    throw new CliError(`events have waited since ${oldest}. Start \`sealane audit run\``);
+}
+
+export async function printCheck(
+  io: Io,
+  flags: AuditFlags & { readonly from?: Date; readonly late?: number },
+): Promise<void> {
+  const report = await withAudit(io, flags, (audit) => audit.check({ since: flags.from, lateMs: flags.late }));
+  const { events, problems, findings, ...others } = report;
+  const counts = Object.entries(others).flatMap(([what, count]) => (count > 0 ? [`${count} ${what}`] : []));
+  const lines = [
+    ...findings.map((finding) => visibleText(`${finding.problem}: ${findingText(finding)}`)),
+    ...(problems > findings.length ? [`and ${problems - findings.length} more`] : []),
+    [counted(problems, "problem"), `${counted(events, "event")} in the ledger`, ...counts].join(", "),
+  ];
+  await io.printLine(flags.json === true ? JSON.stringify({ ok: problems === 0, ...report }) : lines.join("\n"));
+  if (problems > 0)
+    throw new CliError(
+      "the check has found problems. If you know their cause, `sealane audit acknowledge` records that",
+    );
+}
+
+function findingText(finding: Finding): string {
+  switch (finding.problem) {
+    case "changed":
+      return `event ${finding.number} does not fit the ledger`;
+    case "removed":
+      return `event ${finding.number} is gone, and the ledger has no record of that`;
+    case "added":
+      return `the event with the id ${finding.id} was put among those that were already sent`;
+    case "late":
+      return `event ${finding.number} reached the ledger long after the time that it names`;
+    case "unerased":
+      return `event ${finding.number} was erased, and is back. \`sealane audit attach --restored\` erases it again`;
+    case "gap":
+      return `${finding.table} was not watched at some time after ${finding.since}`;
+    case "differs":
+      return `the row ${keyText(finding.key)} of ${finding.table} ${ROW_WORDS[finding.how]}`;
+    case "unwatched":
+      return `${finding.table} has no working trigger`;
+    case "unread":
+      return `${finding.table} was not compared, because a lock or row-level security keeps the log from reading it`;
+    case "unerasable":
+      return `${finding.table} has lost the column of its person. Name another one in the settings, or null`;
+    case "waiting":
+      return `events have waited for a relay since ${finding.since}. Start \`sealane audit run\``;
+  }
+}
+
+export async function printHistory(io: Io, table: string, key: readonly string[], flags: AuditFlags): Promise<void> {
+  await withAudit(io, flags, async (audit) => {
+    let hasRow = false;
+    for await (const { text, hasContent } of audit.history(table, key)) {
+      const event = showEvent(text);
+      hasRow ||= event.what !== "truncate";
+      const head = `${event.at}  ${event.what}  ${hasContent ? `by ${actorText(event, nameText)}` : "(erased or expired)"}`;
+      const lines = [head, ...event.lines.map((line) => `  ${line}`)];
+      // A value of the type json may have line ends between its tokens.
+      const shown = flags.json === true ? [text.replace(/[\r\n]/g, " ")] : lines;
+      if (hasRow && !(await io.printLine(shown.map(visibleText).join("\n")))) return;
+    }
+    if (!hasRow) throw new CliError("the log has no event of this row. Check the key");
+  });
+}
+
+interface ExportFlags extends AuditFlags {
+  readonly out: string;
+  readonly from?: Date;
+  readonly to?: Date;
+  readonly table?: string;
+  readonly key?: readonly string[];
+  readonly at?: Date | "now";
+  readonly record?: boolean;
+  readonly force?: boolean;
+}
+
+/** @throws {CliError} also if the file is written, but does not show that it is complete. */
+export async function exportLog(io: Io, flags: ExportFlags): Promise<void> {
+  const { out, force = false, from: since, to, table, key, record, serviceCert } = flags;
+  if (table === undefined && (key ?? flags.at) !== undefined) throw usageError("--key and --at need --table");
+  if (flags.at !== undefined && (key ?? since ?? to) !== undefined) throw usageError("--at goes only with --table");
+  const now = new Date();
+  if (since !== undefined && since >= (to !== undefined && to < now ? to : now))
+    throw usageError("--from must be before --to, and in the past");
+  const isAhead = [to, flags.at].some((time) => time instanceof Date && time > now);
+  if (isAhead) io.warnLine("sealane: that time is in the future, so the file ends now.");
+  const [until, at] = isAhead ? [undefined, flags.at && ("now" as const)] : [to, flags.at];
+  await requireFree({ out, force });
+  await withAudit(io, flags, async (audit) => {
+    await audit.baseline();
+    await audit.flush();
+    await writeNewFile({ out, force }, audit.export({ since, until, table, key, at, record }));
+  });
+  const { verdict } = await checkFile(
+    await openEvidence(out, "the auditor's file"),
+    { serviceCert },
+    { isKnownViewer: isOwnViewer },
+  );
+  const { result, level } = verdict;
+  const json = JSON.stringify({ ok: result === "proven", level, ...factsJson(verdict), out });
+  const lines = flags.json === true ? [json] : [...descriptionLines(verdict), `written to ${out}`];
+  await io.printLine(lines.map(visibleText).join("\n"));
+  if (result !== "proven") throw new CliError(`the file is written, but ${whyLimited(verdict)}`);
+}

@@ -1,0 +1,192 @@
+/** `sealane audit`: an audit log for PostgreSQL, without a program of your own. */
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { duration } from "../durations.js";
+import type { Io } from "../io.js";
+import { instant, since, until } from "../times.js";
+import { collect, listenAddress } from "../values.js";
+import { addCommand, onDemand } from "./command.js";
+import { databaseOption } from "./database-options.js";
+import { addUserOptions } from "./service-options.js";
+
+const CENTURY_MS = 36_500 * 86_400_000;
+const PROBLEMS = ["changed", "removed", "added", "late", "gap", "differs"];
+const SERVICE =
+  "--database postgresql://admin@localhost/shop \\\n      --service-cert service.pem --user-api-key shop.key";
+
+export function addAudit(program: Command, io: Io): void {
+  const audit = program
+    .command("audit")
+    .summary("keep an audit log of PostgreSQL tables, and prove it")
+    .description(
+      "Keep an audit log of PostgreSQL tables. The nodes run with --app sealane/audit/app, and the user has the role recorder.",
+    )
+    .helpCommand(false);
+  const add = (name: string, summary: string, description: string, example: string): Command => {
+    const command = addCommand(audit, name, { summary, description, example: `audit ${name} ${example}${SERVICE}` });
+    return addUserOptions(command.addOption(databaseOption())).option("--json", "print JSON lines");
+  };
+  const setUp = () => import("../audit/set-up.js");
+  const read = () => import("../audit/read.js");
+  const change = () => import("../audit/change.js");
+
+  const attach = add(
+    "attach",
+    "install the log, and watch tables",
+    "Install the log, watch the tables of the settings, and record the rows that they have. Run it as an administrator, and again after " +
+      "you change the settings. It holds writers up for a tenth of a second at a time.",
+    "--settings audit.yaml ",
+  )
+    .option("--settings <file>", "the tables, the roles and the name of the log, in YAML")
+    .option("--print-sql", "only print the SQL, for a migration tool; this needs no database and no service")
+    .option("--restored", "declare that this database is a restored copy, and replaces the original");
+  for (const option of attach.options) option.mandatory = false; // `--print-sql` needs no service.
+  withNote(attach).action(onDemand(io, async () => (await setUp()).attachLog));
+
+  add(
+    "run",
+    "send events to the ledger until you stop it",
+    "Send new events to the ledger, and follow migrations. Several may run at once.",
+    "",
+  )
+    .option("--monitor <host:port>", "where to answer /live and /metrics, over plain HTTP", listenAddress)
+    .action(onDemand(io, async () => (await setUp()).runRelay));
+
+  add(
+    "status",
+    "show the backlog and the watched tables",
+    "Show what waits for the ledger, and how each table is watched. The exit code is 1 if something needs you. It compares no row.",
+    "",
+  ).action(onDemand(io, async () => (await read()).printStatus));
+
+  add(
+    "check",
+    "compare the tables with the log, and the log with the ledger",
+    "Name each row that differs from the log, each event that differs from the ledger, and each gap. The exit code is 1 if there is one.",
+    "",
+  )
+    .option("--from <time>", "skip the events that reached the ledger before this day or time", since)
+    .addOption(lateOption())
+    .action(onDemand(io, async () => (await read()).printCheck));
+
+  withNote(
+    add(
+      "acknowledge",
+      "record that you have seen findings of the check",
+      "Record in the ledger that you have seen the present findings of these problems. They stay visible to auditors. After a gap or a " +
+        "difference, the log takes the rows as they are, with an event for each difference.",
+      'gap differs --reason "ticket 512" ',
+    ),
+  )
+    .argument("<problem...>", `one or more of ${PROBLEMS.join(", ")}`, collect(problem))
+    .addOption(lateOption())
+    .action(onDemand(io, async () => (await change()).acknowledgeFindings));
+
+  add(
+    "history",
+    "print the changes of one row",
+    "Print the changes of one row, as the database has them. `export` proves them.",
+    "invoices 17 ",
+  )
+    .argument("<table>", "the table, named as in SQL")
+    .argument("<key...>", "the value of each column of its primary key")
+    .action(onDemand(io, async () => (await read()).printHistory));
+
+  add(
+    "export",
+    "write a file for an auditor",
+    "Write one HTML file that proves the events of a period, those of one table or row, or a table at a date. A date means that whole day in UTC.",
+    "--table invoices --at 2025-12-31 --out audit.html ",
+  )
+    .requiredOption("--out <file>", "the file to write")
+    .option("--from <time>", "the first day or time (default: the beginning)", since)
+    .option("--to <time>", "the last day, or the first time after the period (default: now)", until)
+    .option("--table <name>", "only this table")
+    .option("--key <value>", "with --table: only this row; repeat it for each column of the key", collect(String))
+    .option("--at <time>", 'with --table: its rows at the end of this day, at this time, or "now"', (text) =>
+      text === "now" ? text : instant(text),
+    )
+    .option("--record", "have the service write into its ledger that nothing is missing")
+    .option("--force", "replace the file if it exists")
+    .action(onDemand(io, async () => (await read()).exportLog));
+
+  withNote(
+    add(
+      "erase",
+      "delete the events of one person for ever",
+      "Delete the content of a person's events. All other events stay proven. First delete the person's rows, because that makes events too.",
+      "17 --kind customer ",
+    ),
+  )
+    .argument("<person>", "the value in the column of the person")
+    .option("--kind <kind>", "what the person is; you need it if the value names several")
+    .addOption(
+      new Option("--without-kind <what>", "what to do with events that name the person, but no kind").choices([
+        "erase",
+        "keep",
+      ]),
+    )
+    .action(onDemand(io, async () => (await change()).erasePerson));
+
+  withNote(
+    add(
+      "expire",
+      "delete old events for ever",
+      "Delete the content of old events, unless a hold covers them. The rows that the tables had at that time stay in the log.",
+      "--older-than 365d ",
+    ),
+  )
+    .option("--before <time>", "events that reached the ledger before this day or time", since)
+    .option("--older-than <duration>", "events that reached the ledger longer ago than this, such as 365d", age)
+    .action(onDemand(io, async () => (await change()).expireEvents));
+
+  withNote(
+    add(
+      "hold",
+      "keep events from expiry and erasure",
+      "Keep the events of a person, of a table, or all events, until you release the hold. Its name stays in the ledger for ever.",
+      "case-12 --person 17 --kind customer ",
+    ),
+  )
+    .argument("<name>", "the name of the hold")
+    .option("--person <person>", "only the events of this person")
+    .option("--kind <kind>", "with --person: what the person is")
+    .option("--table <name>", "only the events of this table")
+    .addOption(new Option("--release", "end the hold").conflicts(["person", "kind", "table"]))
+    .action(onDemand(io, async () => (await change()).holdEvents));
+
+  add(
+    "detach",
+    "stop watching tables",
+    "Remove the triggers of tables. Their events stay, and auditors see when the watch has ended.",
+    "invoices ",
+  )
+    .argument("[table...]", "the tables, named as in SQL")
+    .option("--all", "all tables")
+    .action(onDemand(io, async () => (await setUp()).detachTables));
+}
+
+function withNote(command: Command): Command {
+  return command
+    .option("--who <name>", "who has decided this; it stays in the ledger for ever (default: the role)")
+    .option("--reason <text>", "why; it stays in the log for ever, so name no person");
+}
+
+function lateOption(): Option {
+  return new Option(
+    "--late <duration>",
+    "an event that took longer to reach the ledger is late (default: 1h)",
+  ).argParser(age);
+}
+
+/** Nobody means milliseconds here, so a number needs its unit. */
+function age(text: string): number {
+  if (/^\d+$/.test(text)) throw new InvalidArgumentError("Expected a time with its unit, such as 12h or 365d.");
+  return duration(1, CENTURY_MS)(text);
+}
+
+function problem(text: string): string {
+  if (PROBLEMS.includes(text)) return text;
+  throw new InvalidArgumentError(
+    `Expected one of ${PROBLEMS.join(", ")}. Other problems end when you mend their cause.`,
+  );
+}

@@ -1,0 +1,146 @@
+/** From an existing database to an auditor's file, with commands alone. */
+import { execFile, spawnSync } from "node:child_process";
+import { chmod, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { POSTGRES, type Running, startPostgres } from "../../../packages/audit/test/processes.js";
+import { finished, launch, started } from "./command.js";
+import { command } from "./fake-io.js";
+import { HOST, LISTEN } from "./listen.js";
+import { newDirectory } from "./service.js";
+
+const VERIFY_PY = fileURLToPath(new URL("../../../packages/verify/verify.py", import.meta.url));
+const hasPython = spawnSync("python3", ["-c", "import cryptography"]).status === 0;
+const SETTINGS = `tables:
+  customers: { person: id, omit: password }
+  invoices:
+    person: customer
+`;
+
+describe.skipIf(POSTGRES === undefined)("sealane audit", () => {
+  test("takes a database from attach to detach, and both verifiers agree on each file", async () => {
+    const at = await newDirectory();
+    await chmod(at("."), 0o755);
+    const servers: Running[] = [];
+    const host = await startPostgres(servers, at("."));
+    onTestFinished(() => servers[0].kill("SIGQUIT"));
+    const psql = (...args: string[]) =>
+      promisify(execFile)(join(POSTGRES, "psql"), [
+        "-h",
+        host,
+        "-U",
+        "owner",
+        "-Atq",
+        "-v",
+        "ON_ERROR_STOP=1",
+        "postgres",
+        ...args,
+      ]);
+    await psql(
+      "-c",
+      `create table customers (id int primary key, name text, password text);
+      create table invoices (id int primary key, customer int references customers, total numeric(8, 2));
+      insert into customers values (17, 'Zoe', 'secret'), (18, 'Kim', 'secret'); insert into invoices values (1, 17, 900), (2, 18, 5)`,
+    );
+
+    const node = await started(
+      launch(["start", "--app", "sealane/audit/app", "--data-dir", at("node"), "--json", ...LISTEN]),
+    );
+    onTestFinished(() => void node.process.kill("SIGKILL"));
+    const trust = ["--service-cert", at("node/service.pem")];
+    const member = ["--url", node.apiUrl, ...trust, "--member-key", at("node/member0.private.pem")];
+    await command(["user", "add", "shop", "--role", "recorder", "--api-key", at("key"), ...member]);
+    const database = ["--database", `postgresql://owner:hunter2@/postgres?host=${host}`];
+    const flags = [...database, "--url", node.apiUrl, ...trust, "--user-api-key", at("key")];
+    async function audit(code: number, ...args: string[]): Promise<string> {
+      const ended = await command(["audit", args[0], ...flags, ...args.slice(1)]);
+      const text = [ended.out, ended.err].flat().join("\n").trim();
+      expect(ended.code, text).toBe(code);
+      expect(text).not.toMatch(/hunter2|unexpected/);
+      return text;
+    }
+    let files = 0;
+    async function exported(
+      code: number,
+      choice: string[],
+      demands: string[] = [],
+      demandsCode = code,
+    ): Promise<string> {
+      const file = at(`${files++}.html`);
+      const text = await audit(code, "export", "--out", file, ...choice);
+      const ours = await command(["verify", file, ...trust, "--json", ...demands]);
+      expect(ours.code, ours.err).toBe(demandsCode);
+      if (!hasPython) return text;
+      const theirs = spawnSync("python3", [VERIFY_PY, file, ...trust, "--json", ...demands], { encoding: "utf8" });
+      const [{ result, level = null, events }, verdict] = [JSON.parse(theirs.stdout), JSON.parse(ours.out[0])];
+      expect([theirs.status, result, level, events?.erased]).toEqual([
+        demandsCode,
+        verdict.result,
+        verdict.level,
+        verdict.events?.erased,
+      ]);
+      return text;
+    }
+
+    expect(await audit(1, "status")).toContain("no audit log");
+    await writeFile(at("wrong.yaml"), SETTINGS.replace("password", "pasword"));
+    expect(await audit(1, "attach", "--settings", at("wrong.yaml"))).toContain('no column "pasword"');
+    await writeFile(at("audit.yaml"), SETTINGS);
+    await writeFile(
+      at("audit.sql"),
+      (await command(["audit", "attach", "--settings", at("audit.yaml"), "--print-sql"])).out.join("\n"),
+    );
+    await psql("--single-transaction", "-f", at("audit.sql"));
+    expect(await audit(0, "attach", "--settings", at("audit.yaml"))).toContain(
+      "public.invoices: watched, person customer of the kind customers",
+    );
+
+    const relay = await started(launch(["audit", "run", ...flags, "--monitor", `${HOST}:0`, "--json"]));
+    onTestFinished(() => void relay.process.kill("SIGKILL"));
+    const metrics = async () => (await fetch(`${relay.monitorUrl}/metrics`)).text();
+    await psql("-c", "select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'sealane'");
+    await psql("-c", "set audit.who = 'ada'; update invoices set total = 950 where id = 1");
+    await expect.poll(metrics).toMatch(/sealane_audit_failing\S* 0\n[\s\S]*sealane_audit_waiting_events\S* 0\n/);
+    relay.process.kill("SIGTERM");
+    expect((await relay.end).code).toBe(0);
+
+    expect(await audit(0, "history", "invoices", "1")).toMatch(
+      /baseline[\s\S]*update {2}by ada \(login "owner"\)\n {2}total: 900.00 → 950.00$/,
+    );
+    expect(await audit(1, "history", "invoices", "9")).toContain("no event of this row");
+    expect(await exported(0, ["--table", "invoices", "--key", "1"], ["--table", "invoices", "--key", "1"])).toContain(
+      "is complete: 2 events",
+    );
+    await exported(0, ["--table", "invoices"], ["--log", "postgres"], 1);
+
+    await psql("-c", "delete from invoices where customer = 17; delete from customers where id = 17");
+    expect(await audit(1, "erase", "71")).toContain("nothing was erased");
+    await audit(0, "hold", "case", "--person", "17");
+    expect(await audit(1, "erase", "17")).toContain('the hold "case"');
+    await audit(0, "hold", "case", "--release");
+    expect(await audit(0, "erase", "17", "--who", "dpo")).toBe("erased 5 events");
+    expect(await exported(0, ["--record"], ["--level", "recorded"])).toContain("5 erased");
+    expect(await readFile(at(`${files - 1}.html`), "utf8")).not.toMatch(/Zoe|secret\\/);
+
+    await psql("-c", "alter table invoices disable trigger all; update invoices set total = 0");
+    expect(await audit(1, "status")).toContain("public.invoices is not watched");
+    expect(await audit(1, "check")).toMatch(
+      /^gap: .*\ndiffers: the row id = 2 of public.invoices differs from the log\n2 problems/,
+    );
+    await exported(1, ["--table", "invoices", "--at", "now"]);
+    await audit(0, "acknowledge", "gap", "--reason", "a repair");
+    await audit(0, "check");
+    expect(await audit(0, "expire", "--older-than", "1s")).toMatch(/^[1-9]\d* events from before/);
+    expect(await exported(0, ["--table", "invoices", "--at", "now"])).toContain("is complete: 1 row");
+    expect(await exported(1, [])).toMatch(/a table was not watched: .* expired/);
+    expect(await audit(0, "detach", "--all")).toBe("detached: public.customers, public.invoices");
+
+    const follow = ["follow", "--once", "--table", "batches", "--endpoint", "/audit/batches", ...flags];
+    for (const _ of ["first run", "second run"]) expect((await finished(launch(follow))).code).toBe(0);
+    expect((await psql("-c", "select count(*) > 5 and count(*) = count(distinct seqno) from batches")).stdout).toBe(
+      "t\n",
+    );
+  });
+});

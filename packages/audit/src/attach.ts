@@ -1,0 +1,142 @@
+/** Installs an audit log in a PostgreSQL database, and opens it (docs/audit-log.md). */
+import { type Client, connect } from "@sealane/client";
+import { errorCode, safeText } from "@sealane/wire";
+import { Audit, openLog, TIMEOUT_MS_DEFAULT } from "./audit.js";
+import { type Query, queryAlone, queryWithin } from "./database.js";
+import { AuditError, copyError } from "./errors.js";
+import { LOG_NAME, NAME_RULE } from "./limits.js";
+import { explainRefusal, headOf } from "./log.js";
+import { type AuditOptions, type AuditSettings, requireSettings, rolesOf, wishesOf } from "./options.js";
+import { declareRestore } from "./restore.js";
+import { INSTALL, SCHEMA_VERSION, VERSION_FOUND } from "./sql/install.js";
+import { TRIES } from "./sql/watching.js";
+import { mend } from "./upkeep.js";
+
+/** With an older snapshot, the loser of two installations gets one of these. */
+const RACE_CODES = ["40001", "40P01", "23505", "42P06", "42P07", "42723"];
+
+/**
+ * Creates the log if the database has none, watches the tables, and starts the relay. Call it at
+ * each start of your program. If an administrator has done all that, it needs only the rights of a
+ * writer or a relay.
+ * @throws {AuditError}, and the errors of the database, or the first time of the service.
+ * @example
+ * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} } });
+ */
+export async function attach(options: AuditOptions): Promise<Audit> {
+  requireSettings(options);
+  const {
+    database,
+    apiKey,
+    databaseTimeoutMs = TIMEOUT_MS_DEFAULT,
+    relay = true,
+    install = true,
+    restored,
+    ...rest
+  } = options;
+  const { name: _name, tables: _tables, writers: _writers, relays: _relays, onError: _onError, ...client } = rest;
+  const headers = (): Record<string, string> => ({
+    ...client.headers?.(),
+    ...(apiKey !== undefined && { "x-api-key": apiKey.trim() }),
+  });
+  const ledger: Client = connect({ ...client, headers });
+  const [plainQuery, query] = [queryWithin(database, databaseTimeoutMs), queryAlone(database, databaseTimeoutMs)];
+  try {
+    const name = await begin({ plainQuery, query, ledger }, options);
+    const log = openLog({ name, query, ledger }, options, new AbortController().signal);
+    const restore = restored && (await declareRestore(log, restored));
+    if (install) await apply(plainQuery, query, options);
+    const [{ mayRelay = false } = {}] = await query<{ mayRelay: boolean }>(
+      `select has_function_privilege('take'::regproc, 'execute') as "mayRelay"`,
+    );
+    if (relay && !mayRelay)
+      throw new AuditError("forbidden", 'this role is not among the "relays" of the log. Attach with relay: false');
+    if (install && mayRelay) await mend(log);
+    return new Audit({ name, query, ledger }, options, restore);
+  } catch (error) {
+    ledger.close();
+    return explainRefusal(error);
+  }
+}
+
+/**
+ * Returns the SQL that `attach` would run, for a migration tool. It may run again, and in one
+ * transaction. That transaction holds writers up until it ends.
+ * @example
+ * await writeFile("0042_audit.sql", attachSql({ tables: { invoices: {} }, relays: ["shop"] }));
+ */
+export function attachSql(settings: AuditSettings): string {
+  requireSettings(settings);
+  const literal = (text: string): string => `E'${text.replace(/['\\]/g, "$&$&")}'`;
+  const { name, tables = {} } = settings;
+  const calls = [
+    `begin_log(${name === undefined ? "null" : literal(name)})`,
+    ...Object.entries(tables).map(([table, watched]) => `watch(${literal(table)}, ${literal(wishesOf(watched))})`),
+    ...rolesOf(settings).map(([role, mayRelay]) => `allow(${literal(role)}, ${mayRelay})`),
+  ];
+  return [INSTALL, ...calls.map((call) => `select sealane_audit.${call}`), ""].join(";\n");
+}
+
+/** @returns the name of the log. */
+async function begin(
+  { plainQuery, query, ledger }: { plainQuery: Query; query: Query; ledger: Client },
+  options: AuditOptions,
+): Promise<string> {
+  const { name: given, install = true, restored } = options;
+  const look = async () => {
+    const [row] = await plainQuery<{ own: string; found: string }>(
+      `select current_database() as own, ${VERSION_FOUND} as found`,
+    );
+    return { own: row?.own ?? "", version: Number(/\d+/.exec(row?.found ?? "")) };
+  };
+  const standing = async () => (await query<{ name: string | null; is_copy: boolean }>("select * from standing()"))[0];
+  const { own, version } = await look();
+  if (version > SCHEMA_VERSION) throw new AuditError("other-release", "a newer Sealane has made this audit log");
+  let found = version === SCHEMA_VERSION ? await standing() : undefined;
+  if (typeof found?.name !== "string") {
+    if (!install)
+      throw new AuditError("no-log", "this database has no audit log of this release. Run `sealane audit attach`");
+    const name = given ?? own;
+    if (!LOG_NAME.test(name)) throw new TypeError(NAME_RULE);
+    // A wrong address, key or name shows before the database is changed. Later, a program must be
+    // able to start while the ledger is down.
+    const { count } = version === 1 ? { count: 0 } : await headOf({ name, ledger }, new AbortController().signal);
+    // Another program may have begun this very log meanwhile.
+    if (count > 0 && restored === undefined && !((await look()).version === SCHEMA_VERSION && (await standing())?.name))
+      throw takenError(name);
+    await plainQuery(INSTALL).catch((error: unknown) => {
+      if (!RACE_CODES.includes(errorCode(error) ?? "")) throw error;
+      return plainQuery(INSTALL);
+    });
+    await query("select begin_log($1)", name);
+    found = await standing();
+  }
+  const name = found?.name ?? "";
+  if (given !== undefined && given !== name)
+    throw new AuditError(
+      "other-log",
+      `this database has the log "${safeText(name)}". Leave "name" out, or give that one`,
+    );
+  if (found?.is_copy && restored === undefined) throw copyError(name);
+  return name;
+}
+
+function takenError(name: string): AuditError {
+  const what = `the service already has a log "${name}" of another database. Choose another name`;
+  return new AuditError(
+    "copy",
+    `${what}. If this database replaces that one, declare a restore with \`sealane audit attach --restored\``,
+  );
+}
+
+/** A mistake in any table shows before the first one is changed. */
+async function apply(plainQuery: Query, query: Query, settings: AuditSettings): Promise<void> {
+  const due: [oid: string | undefined, wishes: string][] = [];
+  for (const [table, watched] of Object.entries(settings.tables ?? {})) {
+    const [found] = await plainQuery<{ oid: string }>("select $1::text::regclass::oid::text as oid", table);
+    const [row] = await query<{ is_met: boolean }>("select is_met($1::oid, $2::jsonb)", found?.oid, wishesOf(watched));
+    if (row?.is_met !== true) due.push([found?.oid, wishesOf(watched)]);
+  }
+  for (const [role, mayRelay] of rolesOf(settings)) await query("select allow($1, $2::boolean)", role, mayRelay);
+  for (const [oid, wishes] of due) await query("select watch($1::oid, $2::jsonb, $3::int)", oid, wishes, TRIES);
+}

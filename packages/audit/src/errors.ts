@@ -1,0 +1,41 @@
+export type AuditErrorCode =
+  /**
+   * The database is a copy, or is behind its ledger. If it replaces the original, say `restored`.
+   */
+  | "copy"
+  /** The database has no log of this release. Attach as its administrator. */
+  | "no-log"
+  /** The database has a log with another name. Leave the name out. */
+  | "other-log"
+  /** This role may not do that. Use the role that has installed the log. */
+  | "forbidden"
+  /** The nodes run the application of release 0.3.0, or a later release has made the log. */
+  | "other-release"
+  /** The person could be several. Nothing was erased. Say the kind. */
+  | "ambiguous"
+  /** A hold covers events of the person. Nothing was erased. */
+  | "held"
+  /** The log has never watched that table or row. */
+  | "not-watched"
+  /** The database has not answered. The statement may still complete. */
+  | "timeout";
+
+/** Errors of the database and of the service stay their own. */
+export class AuditError extends Error {
+  override readonly name = "AuditError";
+  readonly code: AuditErrorCode;
+
+  constructor(code: AuditErrorCode, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
+export function copyError(log: string): AuditError {
+  const what = `this database is a copy of the one with the log "${log}", or it is behind that log, so it must not continue it`;
+  const restore = "If it replaces that database, declare a restore with `sealane audit attach --restored`";
+  return new AuditError(
+    "copy",
+    `${what}. ${restore}. For a log of its own, drop the schema sealane_audit and choose another name`,
+  );
+}

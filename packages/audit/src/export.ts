@@ -1,0 +1,106 @@
+/** Writes the auditor's file of a log, of one table or of one row (docs/spec/audit-log.md §4). */
+import { auditFileEnd, auditFilePage, auditFileStart, DEPTH, EVENTS_FORMAT_2, Notices } from "@sealane/receipt/audit";
+import { type Compared, compare, isBack, lastBefore, noticePages, readNotices } from "./compare.js";
+import { AuditError } from "./errors.js";
+import { isWhole } from "./event.js";
+import type { OpenLog } from "./log.js";
+import { type Key, type Subject, tagOf } from "./subject.js";
+
+export interface ExportOptions {
+  /** The period ends before `until`. Default: from the first event until now. */
+  readonly since?: Date | undefined;
+  readonly until?: Date | undefined;
+  /**
+   * The service writes into its ledger that no event is missing, so that witnesses can sign that.
+   */
+  readonly record?: boolean | undefined;
+  /** The file has only the events of this table, and with `key` only those of one row. */
+  readonly table?: string | undefined;
+  readonly key?: Key | undefined;
+  /** With `table`, and in place of a period: the file has the rows that the table had then. */
+  readonly at?: Date | "now" | undefined;
+}
+
+/** What a file is about. */
+interface Choice {
+  readonly scope: object;
+  readonly since: Date;
+  /** How many layers of the event the file shows. */
+  depthOf(event: Compared): number;
+}
+
+export function requireExportOptions({ since, until, table, key, at }: ExportOptions): void {
+  if (table === undefined && (key !== undefined || at !== undefined))
+    throw new TypeError('"key" and "at" need "table"');
+  if (at !== undefined && (key ?? since ?? until) !== undefined) throw new TypeError('"at" goes only with "table"');
+}
+
+export async function* exportFile(
+  log: OpenLog,
+  serviceCertificate: string,
+  now: Date,
+  options: ExportOptions,
+  subject: Subject | undefined,
+): AsyncGenerator<string, void> {
+  const { record, at } = options;
+  const until = at instanceof Date ? new Date(at.getTime() + 1) : (options.until ?? now);
+  const choice = subject && (await choose(log, subject, options, until, await readNotices(log, now)));
+  yield auditFileStart(serviceCertificate);
+  yield auditFilePage(JSON.stringify({ format: EVENTS_FORMAT_2, log: log.name, ...choice?.scope }));
+  const notices = new Notices();
+  for await (const page of noticePages(log, { until: until > now ? until : now, record }, notices))
+    yield auditFilePage(page);
+  for await (const each of compare(log, { since: choice?.since ?? options.since ?? new Date(0), until, record })) {
+    if ("page" in each) yield auditFilePage(each.page);
+    else yield auditFilePage(JSON.stringify(lineOf(each, choice?.depthOf(each) ?? DEPTH.whole, notices)));
+  }
+  yield auditFileEnd();
+}
+
+function lineOf(event: Compared, wanted: number, notices: Notices): object {
+  const { stored, sealed } = event;
+  if (stored === undefined || sealed === undefined || wanted === 0) return {};
+  // What a restore has brought back stays out of the file.
+  const hasAll = isWhole(stored) && !isBack(event, notices);
+  if (stored.oldDigest !== null)
+    return hasAll && wanted === DEPTH.whole ? { salt: stored.salt, event: stored.oldText } : {};
+  const canShowRow = wanted === DEPTH.row && sealed.layers.length === DEPTH.row;
+  const depth = hasAll || canShowRow ? wanted : Math.min(wanted, DEPTH.head);
+  return { seed: sealed.seeds[depth], layers: sealed.layers.slice(0, depth) };
+}
+
+async function choose(
+  log: OpenLog,
+  subject: Subject,
+  options: ExportOptions,
+  until: Date,
+  notices: Notices,
+): Promise<Choice> {
+  const { table } = subject;
+  const own = notices.ofTable(table);
+  const watch = options.at === undefined ? own[0] : notices.watchAt(table, until.getTime());
+  if (watch === undefined || watch.arrived >= until.getTime())
+    throw new AuditError("not-watched", `the ledger knew nothing of ${table} before ${until.toISOString()}`);
+  const ids = new Set((options.at === undefined ? own : [watch]).map(({ tableId }) => `${tableId}`));
+  const since = options.since ?? new Date(watch.arrived);
+  const among = (inside: (event: Compared) => number) => (event: Compared) => {
+    if (event.number < watch.number) return 0;
+    return ids.has(`${event.stored?.tableId}`) ? inside(event) : DEPTH.table;
+  };
+  if (options.at !== undefined) {
+    const sql = "select array(select versions($1::int, $2::bigint)) as numbers";
+    const [row] = await log.slowQuery<{ numbers: number[] }>(sql, watch.tableId, await lastBefore(log, until));
+    const versions = new Set(row?.numbers);
+    const isShown = ({ number, stored }: Compared) => versions.has(number) || stored?.notice !== null;
+    return {
+      scope: { table, stateOf: watch.number },
+      since,
+      depthOf: among((each) => (isShown(each) ? DEPTH.row : DEPTH.tags)),
+    };
+  }
+  if (options.key === undefined) return { scope: { table }, since, depthOf: among(() => DEPTH.whole) };
+  const tag = await tagOf(log.query, subject, options.key);
+  const isOfRow = ({ stored }: Compared) =>
+    stored?.from === tag || stored?.to === tag || (stored?.what === "truncate" && stored.copies === "0");
+  return { scope: { table, tag }, since, depthOf: among((each) => (isOfRow(each) ? DEPTH.whole : DEPTH.tags)) };
+}

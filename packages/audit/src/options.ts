@@ -1,0 +1,94 @@
+/** What `attach` takes. */
+import type { ConnectOptions } from "@sealane/client";
+import { safeText } from "@sealane/wire";
+import type { Database } from "./database.js";
+import { LOG_NAME, NAME_RULE } from "./limits.js";
+import type { Note } from "./log.js";
+
+export interface Watched {
+  /** The column that says whose data a row is, for `erase`. Only null takes an earlier one away. */
+  readonly person?: string | null;
+  /**
+   * What those persons are, such as "customer". Tables with the same kind have the same persons.
+   * Default: the table that the column refers to or is the key of, or else the column's name.
+   */
+  readonly kind?: string;
+  /** Columns that the log must not have, such as the hash of a password. They stay omitted. */
+  readonly omit?: readonly string[];
+  /** Omitted columns that the log shall have from now on. */
+  readonly reveal?: readonly string[];
+}
+
+/**
+ * What an administrator decides. It stays in the database, so other programs need not repeat it.
+ */
+export interface AuditSettings {
+  /** Each database needs a name of its own in the service. Default: the name of the database. */
+  readonly name?: string;
+  /** The tables to watch, named as in SQL. A table stays watched until you detach it. */
+  readonly tables?: Readonly<Record<string, Watched>>;
+  /**
+   * Roles that may `attach` with `relay: false`, and `record`. To write a table, a role needs none.
+   */
+  readonly writers?: readonly string[];
+  /** Roles that may also relay, check and export. They can read all events. */
+  readonly relays?: readonly string[];
+}
+
+export interface AuditOptions extends AuditSettings, Omit<ConnectOptions, "serviceCertificate"> {
+  /**
+   * To install the log or to change its settings, its role must own the tables or be a superuser.
+   */
+  readonly database: Database;
+  /** In PEM. */
+  readonly serviceCertificate: string;
+  /** The key of a user of the service, who has the role `recorder`. */
+  readonly apiKey?: string;
+  /** Whether this process sends events to the ledger and follows migrations. Default: true. */
+  readonly relay?: boolean;
+  /** With false, it fails unless the database has a log of this release, and changes nothing. */
+  readonly install?: boolean;
+  /**
+   * Declares that this database is a restored copy, and replaces the original. Never leave it in a
+   * program, because any copy could then take the log over.
+   */
+  readonly restored?: Note | undefined;
+  /**
+   * The longest wait for one statement, or 60 times that for a whole table. Default: one minute.
+   */
+  readonly databaseTimeoutMs?: number;
+  /** Gets each failure of the relay, which then tries again. Default: a warning of the process. */
+  readonly onError?: (error: unknown) => void;
+}
+
+/** @throws {TypeError} */
+export function requireSettings({ name, tables = {}, writers = [], relays = [] }: AuditSettings): void {
+  const isText = (value: unknown): value is string =>
+    typeof value === "string" && value !== "" && !value.includes("\0");
+  const isList = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+  if (name !== undefined && !(isText(name) && LOG_NAME.test(name))) throw new TypeError(NAME_RULE);
+  if (!isList(writers) || !isList(relays)) throw new TypeError('"writers" and "relays" are lists of roles');
+  for (const [table, watched] of Object.entries(tables)) {
+    const isObject = typeof watched === "object" && watched !== null && !Array.isArray(watched);
+    const { person, kind, omit = [], reveal = [], ...others } = isObject ? watched : { omit: undefined, unknown: true };
+    const hasNames =
+      (person === undefined || person === null || person === "" || isText(person)) &&
+      (kind === undefined || isText(kind));
+    if (!hasNames || !isList(omit) || !isList(reveal) || Object.keys(others).length > 0) {
+      const form = "{ person?: column, kind?: text, omit?: [columns], reveal?: [columns] }";
+      throw new TypeError(`the table "${safeText(table)}" takes ${form}`);
+    }
+    const both = omit.find((column) => reveal.includes(column));
+    if (both !== undefined)
+      throw new TypeError(`the table "${safeText(table)}" both omits and reveals "${safeText(both)}"`);
+  }
+}
+
+/** Release 0.3.0 took an empty name for no person. */
+export function wishesOf({ person, ...others }: Watched): string {
+  return JSON.stringify(person === "" ? others : { person, ...others });
+}
+
+export function rolesOf({ writers = [], relays = [] }: AuditSettings): (readonly [role: string, mayRelay: boolean])[] {
+  return [...writers.map((role) => [role, false] as const), ...relays.map((role) => [role, true] as const)];
+}

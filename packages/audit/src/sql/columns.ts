@@ -1,0 +1,173 @@
+/**
+ * Follows the columns of a table through migrations, and writes the SQL that reads a row.
+ *
+ * An event stores a row as an array of JSON texts. Each column has a _slot_ in it for life, so a
+ * renamed, added or dropped column changes no earlier event. The _settings_ of a table are:
+ *
+ *     oid, place, table    which relation it is
+ *     columns              [{ slot, attnum, name, type, omit, person, virtual, fill }]
+ *     top, topAttnum       the highest slot, and the number of the attribute that has it
+ *     key                  the slots of the primary key
+ *     omit, person         all names that such columns have had
+ *     kind, aliases        the kind of its persons, and what earlier kinds are called now
+ *     secret               makes the tags of its rows
+ */
+import { ROW_BYTES_MAX } from "../limits.js";
+import { PRINTING } from "./settings.js";
+
+/** With 1,600 columns, the values that stay are about as large as a row may be. */
+const LARGE_BYTES = 8_000;
+
+export const COLUMNS = `
+  create type sealane_audit.known_column as (
+    slot int, attnum int, name text, type oid, omit boolean, person boolean, virtual boolean, fill text
+  );
+  create function sealane_audit.columns_in(s jsonb) returns setof known_column language sql immutable as $$
+    select * from jsonb_populate_recordset(null::known_column, s->'columns') order by slot
+  $$;
+  create function sealane_audit.logged_in(s jsonb) returns setof known_column language sql immutable as $$
+    select * from columns_in(s) where not omit and virtual is not true
+  $$;
+  -- Without a key in the log, the whole row is its key.
+  create function sealane_audit.key_in(s jsonb) returns int[] language sql immutable as $$
+    select case when k <@ array(select slot from logged_in(s)) then k else '{}' end
+    from (select array(select jsonb_array_elements_text(s->'key')::int)) as given (k)
+  $$;
+
+  -- A dump has other oids, so its copy is at another place.
+  create function sealane_audit.place() returns text language sql stable as $$
+    select concat_ws(' ', system_identifier, oid, 'sealane_audit.state'::regclass::oid)
+    from pg_control_system(), pg_database where datname = current_database()
+  $$;
+
+  -- It reads no catalog table, because the snapshot of a transaction can be older than a migration.
+  -- A dropped attribute has no type.
+  create function sealane_audit.attributes(rel oid) returns table (attnum int, name text, type oid)
+  language plpgsql stable as $$
+  declare
+    names text[] := '{}'; types oid[]; questions text[] := '{}';
+  begin
+    loop
+      name := (pg_identify_object_as_address('pg_class'::regclass, rel, cardinality(names) + 1)).object_names[3];
+      exit when name is null;
+      names := names || name;
+      questions := questions || case when name like '........pg.dropped.%' then 'null'
+        else format('pg_typeof((null::%s).%I)', rel::regclass, name) end;
+    end loop;
+    execute format('select array[%s]::oid[]', array_to_string(questions, ', ')) into types;
+    return query select n::int, names[n], types[n] from generate_subscripts(names, 1) as n;
+  end $$;
+
+  -- It is declared immutable, so a trigger asks only when it plans. PostgreSQL plans again after
+  -- each change of a table that a constant names.
+  create function sealane_audit.shape(rel regclass) returns text language plpgsql immutable as $$
+  begin
+    return (select rel::text || string_agg(a::text, '' order by attnum) from attributes(rel) as a);
+  end $$;
+
+  -- Brings settings up to date. In a restored or rebuilt table only the names are left. If an
+  -- omitted one is gone there, any new column could be that one.
+  create function sealane_audit.resolve(rel regclass, s jsonb) returns jsonb language sql stable as $$
+    with here as (select * from attributes(rel)),
+    facts as (
+      select is_same, (s->>'top')::int - case when is_same then (s->>'topAttnum')::int else 0 end as shift,
+        not is_same and exists (select from columns_in(s) where omit and name not in (select name from here)) as is_lost
+      from (select (s->>'oid')::oid is not distinct from rel::oid and s->>'place' = place()) as same (is_same)
+    ), matched as (
+      select coalesce(known.slot, here.attnum + shift) as slot, here.attnum, here.name, here.type,
+        coalesce(known.omit, is_lost) or s->'omit' ? here.name as omit, known.person, known.virtual, known.fill
+      from facts cross join here
+      left join columns_in(s) as known on case when is_same then known.attnum = here.attnum else known.name = here.name end
+      where here.type is not null
+    ), person as (
+      select name from matched where person or s->'person' ? name order by person is not true, slot limit 1
+    )
+    select s || jsonb_build_object(
+      'oid', rel::oid, 'place', place(), 'table', rel::text,
+      'topAttnum', (select count(*) from here),
+      'top', case when is_same then shift + (select count(*) from here)
+        else greatest(shift, (select max(slot) from matched)) end,
+      'columns', coalesce((select jsonb_agg(to_jsonb(m) || jsonb_build_object('person', name in (table person)) order by slot)
+        from matched as m), '[]'),
+      'omit', array(select jsonb_array_elements_text(s->'omit') union select name from matched where omit order by 1),
+      'person', array(select jsonb_array_elements_text(s->'person') union table person order by 1))
+    from facts
+  $$;
+
+  -- The type below a domain or an array, if PostgreSQL itself has defined that one.
+  create function sealane_audit.builtin(type oid) returns oid language sql stable as $$
+    with recursive below (oid) as (
+      select type union all
+      select case when typtype = 'd' then typbasetype else typelem end from below join pg_type using (oid)
+      where oid >= 16384 and (typtype = 'd' or typcategory = 'A')
+    ) select oid from below where oid between 1 and 16383
+  $$;
+
+  create function sealane_audit.digest_of(large anyelement) returns text language plpgsql strict as $$
+  declare
+    bytes bytea;
+  begin
+    if pg_typeof(large) = 'bytea'::regtype then bytes := large; else bytes := convert_to(large::text, 'SQL_ASCII'); end if;
+    return format('{"sha256":"%s","bytes":%s}', encode(sha256(bytes), 'hex'), length(bytes));
+  end $$;
+  create function sealane_audit.bounded(vals text[]) returns text[] language plpgsql strict as $$
+  begin
+    if pg_column_size(vals) <= ${ROW_BYTES_MAX} then return vals; end if;
+    return array(select case when octet_length(one) > ${LARGE_BYTES} then digest_of(one) else one end from unnest(vals) as one);
+  end $$;
+
+  -- The owner of a type can give it a cast to JSON, which would run with the rights of the log. So
+  -- such a value is only printed.
+  create function sealane_audit.value_sql(ref text, type oid) returns text language sql stable as $$
+    select format(case
+      when type in ('bytea'::regtype, 'text'::regtype, 'varchar'::regtype)
+        then 'case when octet_length(%1$s) > ${ROW_BYTES_MAX} then digest_of(%1$s) else to_json(%1$s)::text end'
+      when builtin(type) is not null then 'to_json(%s)::text'
+      else 'case when num_nulls(%1$s) = 0 then to_json(concat(%1$s))::text end' end, ref)
+  $$;
+  -- It names no omitted column, so PostgreSQL never reads one.
+  create function sealane_audit.row_sql(s jsonb, source text) returns text language sql stable as $$
+    select format('array[%s]::text[]', string_agg(
+      case when name is null then 'null' else value_sql(format('%s.%I', source, name), type) end, ', ' order by n))
+    from generate_series(1, (s->>'top')::int) as n left join logged_in(s) on slot = n
+  $$;
+  -- A tag stands for the key of a row, and tells an auditor nothing about it.
+  create function sealane_audit.tag_sql(s jsonb, vals text) returns text language sql stable as $$
+    select format('case when %s is not null then substr(sha256(convert_to(%L || %s::text, ''SQL_ASCII'')), 1, 12) end',
+      vals, s->>'secret', coalesce('array[' || string_agg(format('%s[%s]', vals, slot), ', ' order by n) || ']', vals))
+    from unnest(key_in(s)) with ordinality as key (slot, n)
+  $$;
+  create function sealane_audit.person_sql(s jsonb, source text) returns text language sql stable as $$
+    select coalesce((
+      select format(case when builtin(type) is null then 'case when num_nulls(%1$s) = 0 then concat(%1$s) end' else '%s::text' end,
+        format('%s.%I', source, name)) from columns_in(s) where person), 'null::text')
+  $$;
+  -- Each event names its columns: [slots, names, slots of the key].
+  create function sealane_audit.layout_of(s jsonb) returns text language sql immutable as $$
+    select format('[%s,%s,%s]', to_json(array(select slot from logged_in(s))), to_json(array(select name from logged_in(s))), to_json(key_in(s)))
+  $$;
+
+  -- The tag of a row whose key a person has typed.
+  create function sealane_audit.tag_of(s jsonb, key text[]) returns bytea language plpgsql ${PRINTING} as $$
+  declare
+    vals text[] := array_fill(null::text, array[(s->>'top')::int]); one record; tag bytea; value text;
+  begin
+    if cardinality(key) <> cardinality(key_in(s)) then
+      raise exception 'the table % has %', s->>'table', coalesce('the key (' || (
+        select string_agg(name, ', ' order by array_position(key_in(s), slot)) from logged_in(s) where slot = any(key_in(s))
+      ) || '). Give one value for each of its columns', 'no primary key in the log, so its rows have no names');
+    end if;
+    for one in
+      select slot, array_position(key_in(s), slot) as n, coalesce(builtin(type), 'text'::regtype) as base,
+        (select greatest(atttypmod, typtypmod) from pg_attribute, pg_type as own
+         where attrelid = (s->>'oid')::oid and attname = name and own.oid = type) as typmod
+      from logged_in(s) where slot = any(key_in(s))
+    loop
+      -- A cast to a shorter type would cut the text, and find another row.
+      execute format('select to_json($1::%1$s)::text where $1::%1$s = $1::%2$s', format_type(one.base, one.typmod), format_type(one.base, -1))
+        into value using key[one.n];
+      vals[one.slot] := value;
+    end loop;
+    execute 'select ' || tag_sql(s, '($1)') into tag using vals;
+    return tag;
+  end $$;`;

@@ -1,0 +1,60 @@
+/**
+ * Erasure, expiry, holds and acknowledgements. Only the owner of the log has the rights for them.
+ */
+
+export const FORGETTING = String.raw`
+  create function sealane_audit.require_owner() returns void language sql as $$ update holds set name = name where false $$;
+
+  -- An event of release 0.3.0 has no kind, but it names its table or partition.
+  create function sealane_audit.table_of(e events) returns int language sql stable as $$
+    select coalesce(e.table_id, (
+      select max(id) from tables as t,
+        (select substring(coalesce(e.event, e.data) from E'^\\{(?:"at" : .*?"what" : "[a-z]+", )?"table" : ("(?:[^"\\\\]|\\\\.)*")')::json #>> '{}') as own (name)
+      where name = any(names) or (name is not null and is_below(table_named(name), relation_of(t)))))
+  $$;
+  create function sealane_audit.kind_of(e events) returns text language sql stable as $$
+    select coalesce((select coalesce(settings->'aliases'->>e.kind, e.kind, settings->>'kind') from tables where id = table_of(e)), e.kind)
+  $$;
+  -- A hold of a person without a kind covers every kind, and an event without a kind is of each.
+  create function sealane_audit.hold_on(e events) returns text language sql stable as $$
+    select min(name) from holds as h where case
+      when person is not null then person = any(e.persons) and (h.kind = kind_of(e)) is not false
+      else table_name is null or table_name = e.table_name or table_name in (select unnest(names) from tables where id = table_of(e)) end
+  $$;
+
+  -- Takes the inner layers off events. The seed is the digest of what goes, so the rest stays proven.
+  create function sealane_audit.strip(stripped json, action text, facts jsonb, actor text, more text) returns void
+  language plpgsql as $$
+  begin
+    update events as e set salt = decode(given.seed, 'hex'), depth = given.depth,
+      event = null, who = null, login = null, role = null, tx = null, before = null, data = null,
+      persons = case given.depth when 4 then persons[:1] end, kind = case given.depth when 4 then kind end,
+      after = case given.depth when 4 then after end, layout = case given.depth when 4 then layout end,
+      bytes = case given.depth when 4 then bytes end
+    from json_to_recordset(stripped) as given (id bigint, seed text, depth int)
+    where e.id = given.id and coalesce(e.depth, 5) > given.depth;
+    if action is not null then perform announce(action, facts, actor => actor, more => more); end if;
+  end $$;
+
+  -- The notice names no person, because it stays for ever.
+  create function sealane_audit.hold(given text, held_table text, held_kind text, held_person text, actor text, more text)
+  returns void language plpgsql as $$
+  begin
+    insert into holds values (given, held_table, held_kind, held_person) on conflict do nothing;
+    if found then
+      perform announce('hold', jsonb_build_object('hold', given), name => held_table, actor => actor, more => more);
+    elsif not exists (select from holds as h where h is not distinct from (given, held_table, held_kind, held_person)::holds) then
+      raise exception 'the hold "%" exists, and covers something else. Choose another name', given;
+    end if;
+  end $$;
+  create function sealane_audit.release(given text, actor text, more text) returns void language plpgsql as $$
+  begin
+    delete from holds where name = given;
+    if not found then raise exception 'there is no hold "%"', given; end if;
+    perform announce('release', jsonb_build_object('hold', given), actor => actor, more => more);
+  end $$;
+
+  -- The next step of settle then records how the table differs from the log.
+  create function sealane_audit.accept(which int) returns void language sql as $$
+    update tables set has_gap = false, revision = revision + 1 where id = which
+  $$;`;

@@ -1,0 +1,62 @@
+/** The statements that make the schema `sealane_audit`, or migrate it from release 0.3.0. */
+import { COLUMNS } from "./columns.js";
+import { COMPARING } from "./comparing.js";
+import { FORGETTING } from "./forgetting.js";
+import { MENDING } from "./mending.js";
+import { NOTING } from "./noting.js";
+import { NUMBERING } from "./numbering.js";
+import { LOCK_BRIEFLY, SESSION } from "./session.js";
+import { REFUSE_REPLICATED, TO_VERSION_2, VERSION_1 } from "./tables.js";
+import { WATCHING } from "./watching.js";
+
+/** The version of the tables and functions. A change of them needs a new one, and a migration. */
+export const SCHEMA_VERSION = 2;
+
+/**
+ * 0 if there is no log. It needs no rights, and no row, which a dump of the schema alone lacks.
+ * `to_regclass` would not hear what another session did while this one waited.
+ */
+export const VERSION_FOUND = `coalesce(
+    (select prosrc::text from pg_catalog.pg_proc join pg_catalog.pg_namespace as n on n.oid = pronamespace
+     where nspname = 'sealane_audit' and proname = 'schema_version'),
+    (select 'select 1' from pg_catalog.pg_tables where schemaname = 'sealane_audit' and tablename = 'state'),
+    'select 0')`;
+
+/** Default privileges of the database must not give the application a way into the log. */
+const RIGHTS = `
+  for own in
+    select format('revoke all on %s from %s', what, coalesce(nullif(grantee, 0)::regrole::text, 'public')) from (
+      select 'schema sealane_audit', nspowner, nspacl from pg_namespace where nspname = 'sealane_audit'
+      union all select 'table ' || oid::regclass, relowner, relacl from pg_class
+      where relnamespace = 'sealane_audit'::regnamespace and oid not in ('echo'::regclass, 'events'::regclass)
+      union all select 'table events', relowner, relacl from pg_class where oid = 'events'::regclass and is_new
+      union all select 'function ' || oid::regprocedure, proowner, coalesce(proacl, acldefault('f', proowner)) from pg_proc
+      where pronamespace = 'sealane_audit'::regnamespace and prosecdef and prorettype <> 'trigger'::regtype
+    ) as objects (what, owner, acl), aclexplode(acl) where grantee <> owner and (is_new or what not like 'schema %')
+  loop execute own; end loop;
+  -- The other functions run with the rights of their caller.
+  for own in select oid::regprocedure from pg_proc where pronamespace = 'sealane_audit'::regnamespace and not prosecdef
+  loop execute format('grant execute on routine %s to public', own); end loop;`;
+
+/** One statement, so it is atomic with a pool too. It does nothing if the log is up to date. */
+export const INSTALL = `do $install$
+declare
+  names text[] := array['search_path', 'check_function_bodies', 'client_min_messages'];
+  earlier text[] := array(select pg_catalog.current_setting(pg_catalog.unnest(names)));
+  found_version text; is_new boolean; own text;
+begin
+  perform pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('sealane_audit'));
+  found_version := ${VERSION_FOUND};
+  if found_version not in ('select 0', 'select 1') then return; end if;
+  is_new := found_version = 'select 0';
+  set local search_path = pg_catalog, sealane_audit, pg_temp;
+  set local check_function_bodies = off;
+  set local client_min_messages = warning;
+  if is_new then ${VERSION_1}
+  end if;
+  ${[LOCK_BRIEFLY, TO_VERSION_2, REFUSE_REPLICATED, SESSION, COLUMNS, NOTING, MENDING, WATCHING, NUMBERING, COMPARING, FORGETTING].join("\n")}
+  create function sealane_audit.schema_version() returns int language sql as 'select ${SCHEMA_VERSION}';
+  insert into state (version) values (${SCHEMA_VERSION});
+  ${RIGHTS}
+  perform set_config(name, value, true) from unnest(names, earlier) as setting (name, value);
+end $install$`;

@@ -1,0 +1,231 @@
+/**
+ * Keeps the triggers in step with the tables, and records each time in which they were not.
+ *
+ * `inspect` describes a table. It has the `xmin` of each trigger's row in the catalog, so a trigger
+ * that was switched off and on again still shows. The relay compares that with the last result. If
+ * a superuser has installed the log, an event trigger also does so after each migration.
+ */
+import { OWN_PATH, SHORT_WAITS } from "./settings.js";
+
+export const MENDING = `
+  -- A table and its partitions. Unlike pg_partition_tree, it waits for no lock.
+  create function sealane_audit.parts_of(rel oid) returns table (part oid, kind "char", file oid) language sql stable as $$
+    with recursive parts as (
+      select oid, relkind, relfilenode from pg_class where oid = rel union all
+      select c.oid, c.relkind, c.relfilenode from parts join pg_inherits on inhparent = parts.oid
+      join pg_class as c on c.oid = inhrelid and c.relispartition
+    ) table parts
+  $$;
+  create function sealane_audit.function_of(which int) returns oid language sql stable as $$
+    select to_regprocedure(format('sealane_audit.note_%s()', which))
+  $$;
+  create function sealane_audit.table_named(name text) returns oid language sql stable as $$
+    select c.oid from pg_class as c join pg_namespace as n on n.oid = relnamespace
+    where nspname = (parse_ident(name))[1] and relname = (parse_ident(name))[2] and relkind in ('r', 'p')
+  $$;
+  create function sealane_audit.relation_of(t tables) returns oid language sql stable as $$
+    select case when t.settings->>'place' = place() then (select oid from pg_class where oid = (t.settings->>'oid')::oid)
+      else coalesce((select min(tgrelid) from pg_trigger where tgname = trigger_name(t.id) and tgparentid = 0),
+        table_named(t.settings->>'table')) end
+  $$;
+
+  -- The triggers that are missing or off. "A" means that session_replication_role cannot stop them.
+  -- Each partition can be truncated alone. Without its trigger, its new file shows that.
+  create function sealane_audit.lacking(rel oid, which int) returns table (part regclass, name text, is_needed boolean)
+  language sql stable as $$
+    select part, trigger_name(which) || suffix, suffix = '' or part = rel
+    from parts_of(rel), unnest(array['', '_truncate']) as suffix
+    where (suffix = '' or kind <> 'f') and not exists (
+      select from pg_trigger where tgrelid = part and tgname = trigger_name(which) || suffix and tgenabled = 'A'
+        and tgfoid = function_of(which) and tgqual is null and tgattr = '' and tgtype = case suffix when '' then 29 else 32 end)
+  $$;
+
+  create function sealane_audit.inspect(rel oid, which int) returns jsonb language sql stable as $$
+    with recursive types (oid) as (
+      select atttypid from pg_attribute where attrelid = rel and atttypid >= 16384 union
+      select below from types join pg_type using (oid), lateral (
+        values (typbasetype), (typelem) union all select atttypid from pg_attribute where attrelid = typrelid
+      ) as parts (below) where below >= 16384
+    ) select jsonb_build_object(
+      'relation', concat_ws(' ', place(), rel),
+      'function', (select xmin::text from pg_proc where oid = function_of(which)),
+      'triggers', (select jsonb_object_agg(concat_ws(' ', part, tgname), concat_ws(' ', t.oid, t.xmin))
+        from parts_of(rel) join pg_trigger as t on tgrelid = part
+        where tgfoid = function_of(which) and (tgname = trigger_name(which) or part = rel)),
+      'files', coalesce((select jsonb_object_agg(part, file) from parts_of(rel) where kind <> 'p'), '{}'),
+      'shape', jsonb_build_array(rel::regclass::text,
+        (select conkey from pg_constraint where conrelid = rel and contype = 'p'),
+        array(select concat_ws(' ', attnum, attname, atttypid, atttypmod) from pg_attribute
+          where attrelid = rel and attnum > 0 order by attnum),
+        -- A new label or attribute of a type changes how its values are printed.
+        array(select concat_ws(' ', e.oid, enumlabel) from types join pg_enum as e on enumtypid = types.oid union all
+          select concat_ws(' ', attrelid, attnum, atttypid) from types join pg_type using (oid)
+          join pg_attribute on attrelid = typrelid and attnum > 0 order by 1)))
+  $$;
+
+  -- Adds what only the catalog tables know. A column that was added with a constant has that value
+  -- in all earlier rows.
+  create function sealane_audit.completed(s jsonb, earlier_top int) returns jsonb language sql stable as $$
+    select s || jsonb_build_object(
+      'key', array(select slot from pg_constraint, unnest(conkey) with ordinality as key (attnum, n)
+        join columns_in(s) using (attnum) where conrelid = (s->>'oid')::oid and contype = 'p' order by n),
+      'columns', coalesce((
+        select jsonb_agg(to_jsonb(c) || jsonb_build_object('virtual', attgenerated = 'v', 'fill', case
+          when omit then null when slot <= earlier_top then fill
+          else (select left(substr(array_to_json(own.attmissingval)::text, 2), -1) from parts_of(a.attrelid)
+            join pg_attribute as own on own.attrelid = part and own.attname = name
+            where own.atthasmissing and builtin(type) is not null limit 1) end) order by slot)
+        from columns_in(s) as c join pg_attribute as a on attrelid = (s->>'oid')::oid and a.attnum = c.attnum), '[]'))
+  $$;
+
+  create function sealane_audit.description(s jsonb) returns text language sql immutable as $$
+    select jsonb_build_object(
+      'columns', array(select jsonb_strip_nulls(jsonb_build_object('slot', slot, 'name', name, 'fill', fill)) from logged_in(s)),
+      'primaryKey', array(select name from unnest(key_in(s)) with ordinality as key (slot, n) join logged_in(s) using (slot) order by n),
+      'omitted', array(select name from columns_in(s) where omit),
+      'personColumn', (select name from columns_in(s) where person), 'kind', s->'kind')::text
+  $$;
+
+  -- With 0 tries it changes no trigger, because a statement on that table may be running.
+  create function sealane_audit.mend(which int, tries int, wishes jsonb default '{}') returns void
+  language plpgsql ${OWN_PATH} set timezone = utc set extra_float_digits = 3 as $$
+  declare
+    t tables; rel regclass; s jsonb; found_now jsonb; since text; source text; lack record;
+    is_broken boolean; is_gap boolean; is_altered boolean;
+  begin
+    select * into t from tables where id = which and ended is null for update;
+    if not found then return; end if;
+    since := iso(greatest(t.seen_at, (select seen_at from state)));
+    rel := relation_of(t);
+    if rel is null then perform finish(t, 'drop', since); return; end if;
+    perform lock_briefly(rel, 'access share', tries);
+    is_broken := exists (select from lacking(rel, which) where is_needed);
+    if is_broken or t.seen is null then
+      if tries = 0 then return; end if;
+      perform lock_briefly(rel, 'share row exclusive', tries);
+    end if;
+    found_now := inspect(rel, which);
+    is_gap := t.seen is not null and (is_broken
+      or (found_now->'relation', found_now->'function') is distinct from (t.seen->'relation', t.seen->'function')
+      or exists (select from jsonb_each(t.seen->'triggers') where value <> found_now->'triggers'->key));
+    s := completed(wished(resolve(rel, t.settings), wishes), (t.settings->>'top')::int);
+    is_altered := description(s) <> description(t.settings) or found_now->'shape' <> t.seen->'shape'
+      or not (found_now->'files') @> (t.seen->'files')
+      or exists (select from jsonb_object_keys(found_now->'files') as part
+                 where not t.seen->'files' ? part and pg_relation_size(part::oid) > 0);
+
+    update tables set is_mending = true where id = which;
+    source := trigger_source(which, s);
+    if is_gap or source is distinct from (select prosrc from pg_proc where oid = function_of(which)) then
+      perform write_function(which, s, source);
+    end if;
+    if is_broken then
+      execute format('create or replace trigger %I after insert or update or delete on %s
+                      for each row execute function note_%s()', trigger_name(which), rel, which);
+    end if;
+    for lack in select * from lacking(rel, which) where tries > 0 loop
+      perform lock_briefly(lack.part, 'share row exclusive', tries);
+      if lack.name <> trigger_name(which) then
+        execute format('create or replace trigger %I after truncate on %s
+                        for each statement execute function note_%s()', lack.name, lack.part, which);
+      end if;
+      execute format('alter table %s enable always trigger %I', lack.part, lack.name);
+    end loop;
+
+    if t.seen is null then
+      t.floor := announce('watch', '{}', which, rel::text, description(s));
+      t.parts := array(select part from parts_of(rel) where kind = 'r');
+      t.page := 0;
+      t.since_xid := pg_current_xact_id()::xid;
+    elsif is_altered then
+      perform announce('alter', jsonb_build_object('since', since, 'isRekeyed', key_in(s) <> key_in(t.settings)),
+        which, rel::text, description(s));
+    end if;
+    if is_gap then perform announce('gap', jsonb_build_object('since', since), which, rel::text); end if;
+    update tables set is_mending = false, settings = s, floor = t.floor, parts = t.parts, page = t.page,
+      since_xid = t.since_xid, names = array(select unnest(names) union select rel::text),
+      has_gap = has_gap or is_gap, revision = revision + (t.seen is null or is_altered or is_gap)::int,
+      seen_at = clock_timestamp(),
+      seen = case when is_broken then inspect(rel, which)
+        else found_now || jsonb_build_object('function', inspect(rel, which)->'function') end
+    where id = which;
+  end $$;
+
+  create function sealane_audit.finish(t tables, action text, since text) returns void language plpgsql
+  set client_min_messages = warning as $$
+  begin
+    update tables set is_mending = true, ended = action, ended_at = clock_timestamp() where id = t.id;
+    execute format('drop function if exists note_%s cascade', t.id);
+    perform announce(action, jsonb_build_object('since', since), t.id, t.settings->>'table');
+    update tables set is_mending = false where id = t.id;
+  end $$;
+
+  -- Tables that nobody has named, and that must be watched all the same. Each takes the settings of
+  -- its source: it inherits from that table, or has taken its name. Tables with a trigger of
+  -- release 0.3.0 have no source.
+  create function sealane_audit.newcomers() returns table (source int, rel oid) language sql stable as $$
+    select distinct on (rel) source, rel from (
+      select id, inhrelid from tables as t join pg_inherits on inhparent = relation_of(t)
+      join pg_class on oid = inhrelid and relkind = 'r' and not relispartition and relpersistence <> 't'
+      where ended is null
+      union all select id, table_named(name) from tables, unnest(names) as name where ended is distinct from 'detach'
+      union all select null, tgrelid from pg_trigger
+      where tgfoid = to_regproc('sealane_audit.note_change') and tgname = 'sealane_audit' and tgparentid = 0
+    ) as found (source, rel)
+    where rel not in (select coalesce(relation_of(t), 0) from tables as t where ended is distinct from 'drop')
+    order by rel, source desc
+  $$;
+
+  -- What must be done: a table to mend, or a relation to watch.
+  create function sealane_audit.chores(locked oid[] default null) returns table (which int, rel oid, is_broken boolean)
+  language sql stable as $$
+    select id, null::oid, exists (select from lacking(own, id) where is_needed)
+    from (select id, seen, relation_of(t) as own from tables as t where ended is null offset 0) as watched
+    where case when own is null then true
+      when locked is null or exists (select from parts_of(own) where part = any(locked))
+      then inspect(own, id) is distinct from seen or exists (select from lacking(own, id)) end
+    union all select source, rel, false from newcomers() where locked is null or rel = any(locked)
+  $$;
+
+  create function sealane_audit.find_chores() returns table (which int, rel oid) language plpgsql
+  security definer ${OWN_PATH} as $$
+  declare
+    began timestamptz := clock_timestamp();
+  begin
+    return query select c.which, c.rel from chores() as c;
+    if not found then update state set seen_at = greatest(seen_at, began); end if;
+  end $$;
+
+  create function sealane_audit.do_chore(which int, newcomer oid, tries int) returns void language plpgsql
+  security definer ${OWN_PATH} ${SHORT_WAITS} as $$
+  begin
+    if newcomer is null then perform mend(which, tries);
+    elsif newcomer in (select rel from newcomers()) then perform watch(newcomer, '{}', tries);
+    end if;
+  end $$;
+
+  -- The owner of the log may switch a trigger off, as a restore does. For anybody else it is on
+  -- again at the end of the statement. Either way the log shows a gap.
+  create function sealane_audit.after_ddl() returns event_trigger language plpgsql
+  security definer ${OWN_PATH} set lock_timeout = 1000 as $$
+  declare
+    is_owner boolean := pg_has_role(session_user, current_user, 'member'); chore record;
+  begin
+    if not exists (select from state where name is not null) or exists (select from tables where is_mending)
+      or (select bool_and(schema_name is not distinct from 'pg_temp') from pg_event_trigger_ddl_commands())
+    then return; end if;
+    -- The snapshot of this transaction has its own migration, which no relay can see yet.
+    for chore in
+      select * from chores(array(select relation from pg_locks where pid = pg_backend_pid() and relation is not null
+        and mode in ('ShareUpdateExclusiveLock', 'ShareRowExclusiveLock', 'AccessExclusiveLock')))
+      where not (is_broken and is_owner)
+    loop
+      begin
+        if chore.rel is null then perform mend(chore.which, 1); else perform watch(chore.rel, '{}', 1, true); end if;
+      exception when others then
+        if chore.is_broken then
+          raise insufficient_privilege using message = 'only the owner of the audit log may switch its triggers off';
+        end if; -- The relay does the rest.
+      end;
+    end loop;
+  end $$;`;

@@ -1,0 +1,103 @@
+/**
+ * Gives events their numbers. An event gets one only after its transaction has committed. So
+ * transactions may commit in any order, and no number is ever skipped.
+ *
+ * A batch takes the visible events by their ids. The ids that it skips are a _hole_, which later
+ * batches look into. A hole is closed when each transaction that could fill it has ended.
+ */
+import { BATCH_EVENTS_MAX, BATCH_NOTICE_BYTES_MAX } from "../limits.js";
+import { OWN_PATH } from "./settings.js";
+
+/** The SQLSTATE with which a database says that the ledger has another history of its log. */
+export const NOT_THE_LOG = "SL001";
+
+export const NUMBERING = `
+  create function sealane_audit.numbered(low bigint, high bigint) returns table (number bigint, id bigint)
+  language sql stable as $$
+    select last - cardinality(ids) + n, id from batches, unnest(ids) with ordinality as one (id, n)
+    where last between low and high + ${BATCH_EVENTS_MAX - 1} and last - cardinality(ids) + n between low and high
+  $$;
+
+  -- The ids of the first events without a number. The statistics of that table are often outdated,
+  -- so the planner gets no choice.
+  create function sealane_audit.waiting(most bigint) returns setof bigint language sql stable
+  set enable_seqscan = off set enable_bitmapscan = off as $$
+    (select e.id from holes, unnest(ids) as span,
+       lateral (select id from events where id >= lower(span) and id < upper(span) order by id limit most) as e)
+    union all (select id from events where id > (select high from state) order by id limit most)
+    order by 1 limit most
+  $$;
+
+  -- Returns the batch after the ledger's last event. It is durable before anybody sends it, so every
+  -- relay sends the same.
+  create function sealane_audit.take(recorded bigint, recorded_mark uuid, may_number boolean)
+  returns table (last bigint, mark uuid, is_last boolean)
+  language plpgsql security definer ${OWN_PATH} as $$
+  declare
+    own state; fresh bigint[]; oldest xid8; found_ids bigint[]; taken bigint[]; spans int8multirange;
+  begin
+    select * into own from state;
+    if own.place is distinct from place() or recorded > own.numbered or (recorded_mark is not null
+      and not exists (select from batches as b where b.last = recorded and b.mark = recorded_mark)) then
+      raise sqlstate '${NOT_THE_LOG}';
+    end if;
+    -- This transaction gets its id after these holes were made. So all their writers have lower ids.
+    fresh := array(select batch from holes where horizon is null);
+    if may_number and recorded = own.numbered and (exists (select from holes) or exists (select from waiting(1))) then
+      set local synchronous_commit = on;
+      select * into own from state for update;
+    end if;
+    if recorded = own.numbered and pg_current_xact_id_if_assigned() is not null then
+      update holes set horizon = pg_current_xact_id() where batch = any(fresh) and horizon is null;
+      oldest := pg_snapshot_xmin(pg_current_snapshot());
+      found_ids := array(select waiting(${BATCH_EVENTS_MAX}));
+      taken := array(select id from (
+        select id, sum(size) over (order by id) - size as earlier from unnest(found_ids) as found_id,
+          lateral (select id, coalesce(octet_length(notice) + 1000, 0) as size from events where id = found_id limit 1) as e
+      ) as sized where earlier < ${BATCH_NOTICE_BYTES_MAX} order by id);
+      if taken <> '{}' then
+        spans := (select range_agg(int8range(id, id + 1)) from unnest(taken) as id);
+        update holes set ids = ids - spans where ids && spans;
+        update state set numbered = numbered + cardinality(taken), high = greatest(high, upper(spans) - 1);
+        insert into batches (last, ids) values (recorded + cardinality(taken), taken);
+        insert into holes (batch, ids) select recorded + cardinality(taken), skipped
+          from (select int8multirange(int8range(own.high + 1, greatest(own.high + 1, upper(spans)))) - spans) as s (skipped)
+          where not isempty(skipped);
+      end if;
+      is_last := taken = found_ids and cardinality(taken) < ${BATCH_EVENTS_MAX};
+      delete from holes where isempty(ids) or (horizon < oldest and is_last);
+    end if;
+    return query select b.last, b.mark, is_last is true from batches as b where b.last > recorded order by b.last limit 1;
+  end $$;
+
+  -- After a migration or a restore, each event that is in no batch waits.
+  create function sealane_audit.renumbered() returns void language sql as $$
+    update state set numbered = (select coalesce(max(last), 0) from batches),
+      high = (select coalesce(max(id), 0) from batches, unnest(ids) as id);
+    delete from holes;
+    insert into holes (batch, ids)
+      select 0, range_agg(int8range(earlier + 1, id)) from (
+        select id, lag(id, 1, 0::bigint) over (order by id) as earlier from batches, unnest(ids) as id where id > 0
+      ) as pairs where id > earlier + 1 having count(*) > 0;
+  $$;
+
+  -- The ledger's events up to "agreed" are this database's too. Its later ones are the given events
+  -- of this database, or are lost.
+  create function sealane_audit.restore(
+    agreed bigint, recorded bigint, recorded_mark uuid, matched jsonb, lost jsonb, actor text, more text
+  ) returns void language plpgsql as $$
+  declare
+    straddling bigint[];
+  begin
+    perform from state for update;
+    straddling := array(select id from numbered((select coalesce(max(last), 0) + 1 from batches where last <= agreed), agreed) order by number);
+    delete from batches where last > agreed;
+    if straddling <> '{}' then insert into batches (last, ids) values (agreed, straddling); end if;
+    insert into batches (last, ids) select max(n), array_agg((matched->>n::text)::bigint order by n)
+      from generate_series(agreed + 1, recorded) as n group by (n - 1) / ${BATCH_EVENTS_MAX};
+    update batches set mark = coalesce(recorded_mark, mark) where last = recorded;
+    update state set place = place();
+    perform renumbered();
+    perform announce('restore', jsonb_build_object('events', spans), actor => actor, more => more)
+      from jsonb_array_elements(lost) as spans;
+  end $$;`;

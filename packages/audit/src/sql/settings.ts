@@ -1,0 +1,11 @@
+/** The settings under which the functions of the log run, whatever their caller has chosen. */
+
+/** Functions without this clause are helpers, and have the path of their caller. */
+export const OWN_PATH = "set search_path = pg_catalog, sealane_audit, pg_temp set quote_all_identifiers = off";
+
+/** Each setting that changes how PostgreSQL prints a value. */
+export const PRINTING = `${OWN_PATH} set extra_float_digits = 3 set datestyle = iso set intervalstyle = postgres
+  set timezone = utc set bytea_output = hex set lc_monetary = "C"`;
+
+/** Writers queue behind a request for a lock. So no request waits for longer than this. */
+export const SHORT_WAITS = "set lock_timeout = 100";

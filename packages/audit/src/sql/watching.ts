@@ -1,0 +1,196 @@
+/** What an administrator does: begin the log, choose its tables and roles, and detach. */
+import { LOG_NAME, NAME_RULE } from "../limits.js";
+import { OWN_PATH, SHORT_WAITS } from "./settings.js";
+
+/** About half a minute. */
+export const TRIES = 75;
+
+export const WATCHING = `
+  create function sealane_audit.begin_log(given text) returns void language plpgsql ${OWN_PATH} as $$
+  declare
+    top bigint;
+  begin
+    insert into state (version) values (2) on conflict do nothing;
+    update state set name = coalesce(given, current_database()), place = place() where name is null;
+    if not found then return; end if;
+    if (select name !~ '${LOG_NAME.source}' from state) then raise exception '${NAME_RULE}'; end if;
+    perform renumbered();
+    perform announce('start', '{}');
+    -- A file has only notices, so they repeat the erasures of release 0.3.0.
+    perform announce('erase', jsonb_build_object('isRepeated', true, 'events',
+        array(select jsonb_build_array(number, number) from events where id = any(own.erased) and number is not null order by number)))
+      from events as own where erased is not null and number is not null;
+    -- A dump of the schema alone has the functions of the tables, but no rows.
+    insert into tables (id, settings)
+      select substr(proname, 6)::int, substr(split_part(prosrc, chr(10), 1), 4)::jsonb from pg_proc
+      where pronamespace = 'sealane_audit'::regnamespace and proname ~ '^note_[0-9]+$';
+    top := (select max(id) from tables);
+    if top is not null then perform setval(pg_get_serial_sequence('sealane_audit.tables', 'id'), top); end if;
+  end $$;
+
+  create function sealane_audit.standing() returns table (name text, is_copy boolean)
+  language sql security definer ${OWN_PATH} as $$ select name, place <> place() from state $$;
+
+  -- The table that a foreign key leads to, or the table whose key this is, or the column's name.
+  create function sealane_audit.likely_kind(rel oid, own int) returns text language sql stable as $$
+    select coalesce(
+      (select relname from pg_constraint join pg_class as c on c.oid = case contype when 'f' then confrelid else conrelid end
+       where conrelid = rel and contype in ('f', 'p') and conkey = array[own::smallint] and conparentid = 0
+       order by contype, conname limit 1),
+      (select attname from pg_attribute where attrelid = rel and attnum = own))
+  $$;
+
+  -- Wishes only add to the settings, unless they say "reveal" or a person of null. A program may
+  -- still use the name that a column had before a migration.
+  create function sealane_audit.wished(s jsonb, wishes jsonb) returns jsonb language plpgsql stable as $$
+  declare
+    present text[] := array(select name from columns_in(s));
+    omitted text[] := array(select jsonb_array_elements_text(wishes->'omit'));
+    revealed text[] := array(select jsonb_array_elements_text(wishes->'reveal'));
+    was text := (select name from columns_in(s) where person);
+    chosen text := wishes->>'person';
+    new_kind text := coalesce(wishes->>'kind', s->>'kind');
+    unknown text;
+  begin
+    unknown := (select min(name) from (
+      select unnest(omitted) except select jsonb_array_elements_text(s->'omit')
+      union select unnest(revealed) except select jsonb_array_elements_text(s->'omit')
+      union select chosen where not s->'person' ? chosen) as named (name) where name <> all(present));
+    if unknown is not null then raise exception 'the table % has no column "%"', s->>'table', unknown; end if;
+    if not wishes ? 'person' or (chosen is not null and not chosen = any(present)) then
+      chosen := was;
+    elsif chosen is null or chosen is distinct from was then
+      s := s || jsonb_build_object('person', array_remove(array[chosen], null));
+      new_kind := coalesce(wishes->>'kind', (select likely_kind((s->>'oid')::oid, attnum) from columns_in(s) where name = chosen));
+    end if;
+    if s->'person' = '[]' then
+      if wishes ? 'kind' then raise exception 'the table % has no "person", so it can have no "kind"', s->>'table'; end if;
+      new_kind := null;
+    elsif chosen is not distinct from was and new_kind <> s->>'kind' then
+      s := s || jsonb_build_object('aliases', (select jsonb_object_agg(key, case value when s->>'kind' then new_kind else value end)
+        from jsonb_each_text(s->'aliases' || jsonb_build_object(s->>'kind', new_kind))) - new_kind);
+    end if;
+    return s || jsonb_build_object('kind', new_kind,
+      'omit', array(select jsonb_array_elements_text(s->'omit') except select unnest(revealed) union select unnest(omitted) order by 1),
+      'columns', array(select to_jsonb(c) || jsonb_build_object('person', name is not distinct from chosen,
+        'omit', name = any(omitted) or (omit and name <> all(revealed))) from columns_in(s) as c));
+  end $$;
+
+  create function sealane_audit.watched(rel oid) returns tables language sql stable as $$
+    select t from tables as t where ended is null and relation_of(t) = rel
+  $$;
+
+  create function sealane_audit.source_of(own regclass) returns tables language sql stable as $$
+    select t from tables as t
+    where id = (select source from newcomers() where rel = own) or own::text = any(names) or (ended = 'detach' and relation_of(t) = own)
+    order by own::text = any(names) desc, id desc limit 1
+  $$;
+  create function sealane_audit.first_settings(rel regclass) returns jsonb language sql as $$
+    select jsonb_build_object('secret', gen_random_uuid(), 'top', 0, 'topAttnum', 0, 'columns', '[]'::jsonb,
+        'omit', '[]'::jsonb, 'person', '[]'::jsonb, 'aliases', '{}'::jsonb)
+      || coalesce((source_of(rel)).settings, '{}')
+      || coalesce((select from_version_1(rel, tgargs) from pg_trigger where tgrelid = rel and tgname = 'sealane_audit' and tgparentid = 0), '{}')
+  $$;
+
+  -- A program whose wishes are met needs no rights of an administrator.
+  create function sealane_audit.is_met(rel regclass, wishes jsonb) returns boolean language sql
+  security definer ${OWN_PATH} as $$
+    select description(wanted) = description(s) and t.seen is not null
+    from watched(rel) as t, resolve(rel, coalesce(t.settings, first_settings(rel))) as s, wished(s, wishes) as wanted
+  $$;
+
+  create function sealane_audit.watch(rel regclass, wishes jsonb, tries int default ${TRIES}, is_at_once boolean default false)
+  returns void language plpgsql ${OWN_PATH} as $$
+  declare
+    which int := (watched(rel)).id; source tables; s jsonb; old record; child oid; since timestamptz; is_heir boolean;
+  begin
+    if not exists (select from pg_class where oid = rel and relkind in ('r', 'p') and relpersistence <> 't') then
+      raise exception '% is not an ordinary table, so the audit log cannot watch it', rel;
+    elsif (select relnamespace = 'sealane_audit'::regnamespace from pg_class where oid = rel) then
+      raise exception 'the audit log cannot watch itself';
+    end if;
+    select * into old from pg_trigger where tgrelid = rel and tgname = 'sealane_audit' and tgparentid = 0;
+    if which is null then
+      perform lock_briefly(rel, case when old.oid is null then 'share row exclusive' else 'access exclusive' end, tries);
+      which := (watched(rel)).id; -- Another program may have been faster.
+    end if;
+    if which is null then
+      source := source_of(rel);
+      s := first_settings(rel);
+      is_heir := source.ended is not null or rel::text = any(source.names);
+      if is_heir or not is_at_once then
+        since := coalesce(source.ended_at, (select greatest(seen_at, source.seen_at) from state where source.id is not null));
+      end if;
+      if old.tgenabled <> 'A' then since := 'epoch'; end if;
+      update tables set names = array_remove(names, rel::text) where rel::text = any(names);
+      insert into tables (settings, is_mending) values (resolve(rel, s), true) returning id into which;
+      for child in select part from parts_of(rel) where old.oid is not null loop
+        if child = rel then execute format('drop trigger sealane_audit on %s', rel); end if;
+        execute format('drop trigger if exists sealane_audit_truncate on %s', child::regclass);
+      end loop;
+    end if;
+    perform mend(which, tries, wishes);
+    if since is not null then
+      perform announce('gap', jsonb_build_object('since', iso(since), 'wasDetached', source.ended is not distinct from 'detach'), which, rel::text);
+    end if;
+    -- The lock of a new table covers its children.
+    for child in select inhrelid from pg_inherits join newcomers() as n on n.rel = inhrelid where inhparent = watch.rel and s is not null loop
+      perform watch(child, '{}', tries, true);
+    end loop;
+    -- An omission holds for the tables that inherit from this one too.
+    for child in select inhrelid from pg_inherits where inhparent = rel and wishes ? 'omit' and (watched(inhrelid)).id is not null loop
+      perform watch(child, jsonb_build_object('omit', array(select name from columns_in((watched(rel)).settings) where omit)), tries);
+    end loop;
+    perform guard();
+  end $$;
+
+  -- The arguments of such a trigger are the person's column or '', and the omitted columns.
+  create function sealane_audit.from_version_1(rel oid, args bytea) returns jsonb language plpgsql stable as $$
+  declare
+    names text[] := '{}'; ends int;
+  begin
+    while length(args) > 0 loop
+      ends := position(decode('00', 'hex') in args);
+      names := names || convert_from(substr(args, 1, ends - 1), getdatabaseencoding());
+      args := substr(args, ends + 1);
+    end loop;
+    return jsonb_build_object('omit', names[2:], 'person', array_remove(names[:1], ''), 'kind', coalesce(
+      (select likely_kind(rel, attnum) from attributes(rel) where name = names[1]), nullif(names[1], '')));
+  end $$;
+
+  -- Only a superuser may make an event trigger.
+  create function sealane_audit.guard() returns void language plpgsql as $$
+  begin
+    if exists (select from pg_event_trigger where evtname = 'sealane_audit') then return; end if;
+    create event trigger sealane_audit on ddl_command_end when tag in (
+      'CREATE TABLE', 'CREATE TABLE AS', 'SELECT INTO', 'ALTER TABLE', 'DROP TABLE', 'DROP SCHEMA',
+      'CREATE TRIGGER', 'ALTER TRIGGER', 'DROP TRIGGER') execute function after_ddl();
+    alter event trigger sealane_audit enable always;
+  exception when insufficient_privilege or duplicate_object or unique_violation then null;
+  end $$;
+
+  create function sealane_audit.detach(which int) returns void language plpgsql ${OWN_PATH} as $$
+  declare
+    t tables;
+  begin
+    perform mend(which, ${TRIES}); -- A gap before this moment must not be forgotten.
+    select * into t from tables where id = which and ended is null;
+    if not found then return; end if;
+    perform lock_briefly(relation_of(t), 'access exclusive', ${TRIES});
+    perform finish(t, 'detach', iso(clock_timestamp()));
+    if not exists (select from tables where ended is null) and exists (select from pg_event_trigger where evtname = 'sealane_audit') then
+      drop event trigger sealane_audit;
+    end if;
+  end $$;
+
+  -- Neither kind of role can change an event or a setting.
+  create function sealane_audit.allow(grantee name, may_relay boolean) returns void language plpgsql ${OWN_PATH} ${SHORT_WAITS} as $$
+  begin
+    if has_function_privilege(grantee, case when may_relay then 'take' else 'record' end::regproc, 'execute') then return; end if;
+    execute format('grant usage on schema sealane_audit to %I', grantee);
+    execute format('grant execute on function record, note, standing, is_met to %I', grantee);
+    if may_relay then
+      execute format('grant select on all tables in schema sealane_audit to %I', grantee);
+      execute format('grant execute on function take, find_chores, do_chore, settle, differences to %I', grantee);
+    end if;
+  end $$;`;

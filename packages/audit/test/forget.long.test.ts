@@ -1,0 +1,211 @@
+/** Erasure, expiry and restores. */
+import { readFile } from "node:fs/promises";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { POSTGRES } from "./processes.js";
+import { useServer } from "./server.js";
+
+const SHOP = `create table customers (id int primary key, name text); create table staff (id int primary key, name text);
+  create table orders (id int primary key, buyer int references customers on delete cascade, name text); create table prices (name text)`;
+const WATCHED = {
+  tables: { customers: { person: "id" }, staff: { person: "id" }, orders: { person: "buyer" }, prices: {} },
+};
+const CLEAN = { problems: 0, findings: [] };
+
+describe.skipIf(POSTGRES === undefined)("forgetting", () => {
+  const { newDatabase, restored, dumpOf, exported, checked } = useServer();
+  const textOf = async (name: string) => readFile(await dumpOf(name, "--schema", "sealane_audit"), "utf8");
+
+  test("erase removes all of one person and nothing else", async () => {
+    const { app, owner, open } = await newDatabase(SHOP);
+    const audit = await open(WATCHED);
+    const person = fc.record({ kind: fc.constantFrom("customers", "staff"), n: fc.nat(2) });
+    const step = fc.record({
+      who: person,
+      other: fc.nat(2),
+      action: fc.constantFrom("rename", "order", "pass", "note", "price"),
+    });
+    let base = 0;
+    await fc.assert(
+      fc.asyncProperty(fc.array(step, { maxLength: 12 }), person, async (steps, victim) => {
+        base += 10;
+        // Each value names its person, so the texts show whose data is left.
+        const nameOf = ({ kind, n }) => `<${kind} ${base + n}>`;
+        for (const kind of ["customers", "staff"])
+          for (const n of [0, 1, 2])
+            await app.query(`insert into ${kind} values (${base + n}, '${nameOf({ kind, n })}')`);
+        for (const { who, other, action } of steps) {
+          const [id, buyer] = [base + who.n, nameOf({ kind: "customers", n: who.n })];
+          if (action === "note")
+            await audit.record({ what: "login", person: `${id}`, kind: who.kind, data: nameOf(who) });
+          const sql = {
+            rename: `update ${who.kind} set name = name where id = ${id}`,
+            order: `insert into orders values (${base + other}, ${id}, '${buyer}') on conflict do nothing`,
+            pass: `update orders set buyer = ${id}, name = '${buyer}' where id = ${base + other}`,
+            price: `insert into prices values ('${id}')`,
+          }[action];
+          if (sql !== undefined) await app.query(sql);
+        }
+        await app.query(`delete from ${victim.kind} where id = ${base + victim.n}`);
+        const all = async () =>
+          (
+            await owner.query(
+              "select id, e::text as text, after::text from sealane_audit.events as e where notice is null order by id",
+            )
+          ).rows;
+        const before = await all();
+        const count = await audit.erase(`${base + victim.n}`, { kind: victim.kind });
+        const after = await all();
+        const isOwn = (text) => text?.includes(nameOf(victim)) === true;
+        expect(count).toBe(before.filter(({ text }) => isOwn(text)).length);
+        for (const [index, event] of before.entries()) {
+          if (!isOwn(event.text)) expect(after[index]).toEqual(event);
+          else
+            expect([isOwn(after[index].text), after[index].after]).toEqual([
+              false,
+              isOwn(event.after) ? null : event.after,
+            ]);
+        }
+      }),
+      { numRuns: 25 },
+    );
+    expect(await checked(audit)).toMatchObject(CLEAN);
+    expect((await exported(audit)).isWhole).toBe(true);
+  });
+
+  test("erase refuses to guess, follows a new name of a kind, and respects a hold", async () => {
+    const { app, open } = await newDatabase(SHOP);
+    const audit = await open(WATCHED);
+    await app.query(
+      "insert into customers values (17), (18); insert into staff values (17); insert into orders values (1, 17), (2, 18)",
+    );
+    await audit.record({ what: "login", person: "17" });
+    for (const options of [{}, { kind: "customer" }, { kind: "customers" }])
+      await expect(audit.erase("17", options)).rejects.toMatchObject({ code: "ambiguous" });
+    await audit.hold("case 1", { person: "17", kind: "staff" });
+    await expect(audit.erase("17", { kind: "staff", withoutKind: "keep" })).rejects.toMatchObject({ code: "held" });
+    await open({ tables: { customers: { kind: "buyer" }, orders: { kind: "buyer" } } });
+    expect(await audit.erase("17", { kind: "buyer", withoutKind: "keep" })).toBe(2);
+    expect(await audit.erase("18")).toBe(2);
+  });
+
+  test("not even the owner can make an event without a person pass for erased", async () => {
+    const { app, owner, open } = await newDatabase(SHOP);
+    const audit = await open(WATCHED);
+    await app.query("insert into prices values ('a'), ('b')");
+    await audit.flush();
+    await owner.query("update sealane_audit.events set persons = '{x}' where what = 'insert'");
+    expect(await audit.erase("x")).toBe(0);
+    // It takes the right seed, and writes a notice of its own.
+    await owner.query("update sealane_audit.events set persons = null");
+    const { data } = await exported(audit, { table: "prices", at: "now" });
+    const { seed, layers } = data
+      .split("\n")
+      .flatMap((line) => (line.includes('\\"a\\"') ? [JSON.parse(line)] : []))[0];
+    const { createHash } = await import("node:crypto");
+    const inner = createHash("sha256").update(seed, "hex").update(layers[3]).update(Uint8Array.of(255)).digest("hex");
+    const { id } = (await owner.query("select min(id) as id from sealane_audit.events where what = 'insert'")).rows[0];
+    await owner.query(
+      `set search_path = sealane_audit; select strip('[{"id":${id},"seed":"${inner}","depth":3}]', 'erase', '{"events":[[${id},${id}]]}', null, null)`,
+    );
+    expect((await checked(audit)).findings).toEqual([{ problem: "removed", number: Number(id) }]);
+    expect((await exported(audit)).title).toMatch(/is not complete: .* 1 missing/);
+  });
+
+  test("old events expire, but not the rows that the tables need, nor those on hold", async () => {
+    const { name, app, owner, open } = await newDatabase(SHOP);
+    const audit = await open(WATCHED);
+    await app.query(`set audit.who = 'old clerk';
+      insert into customers values (1, 'old name'), (2, 'gone'), (3, 'held'), (4, 'then'); update customers set name = 'kept' where id = 1;
+      delete from customers where id in (2, 3); insert into prices values ('by hand'); delete from prices; reset audit.who`);
+    await audit.hold("case 1", { person: "3" });
+    const before = new Date((await exported(audit)).facts.until);
+    await app.query("update customers set name = 'now' where id = 4");
+    await owner.query("delete from sealane_audit.events where table_name = 'public.prices' and notice is null");
+    await expect(audit.expire({ before: new Date(Date.now() + 60_000) })).rejects.toThrow("future");
+    expect(await audit.expire({ before, who: "job" })).toEqual({ expired: 5, held: 2 });
+    const dump = await textOf(name);
+    expect([/old name|\bgone\\/.test(dump), /held/.test(dump), dump.match(/old clerk/g).length]).toEqual([
+      false,
+      true,
+      2,
+    ]);
+    expect(await checked(audit)).toMatchObject({
+      expired: 5,
+      findings: [{ problem: "removed" }, { problem: "removed" }],
+    });
+    expect(await audit.check({ since: before })).toMatchObject(CLEAN);
+    const namesAt = async (at) =>
+      (await exported(audit, { table: "customers", at })).events.flatMap((row) => row.name ?? []);
+    expect([await namesAt(new Date(before - 1)), await namesAt("now")]).toEqual([
+      ["kept", "then"],
+      ["kept", "now"],
+    ]);
+    await audit.release("case 1");
+    expect(await audit.expire({ before })).toEqual({ expired: 2, held: 0 });
+    expect((await exported(audit)).title).toContain("7 expired, 2 missing");
+  });
+
+  test("a copy cannot touch the live log. Declared as a restore, it erases again and shows the loss", async () => {
+    const live = await newDatabase(SHOP);
+    const audit = await live.open(WATCHED);
+    await live.app.query("insert into customers values (1, 'Zoe sent'), (2, 'Kim')");
+    await checked(audit);
+    const current = await restored(await dumpOf(live.name));
+    await expect(current.open(WATCHED)).rejects.toMatchObject({ code: "copy" });
+    await expect((await newDatabase(SHOP)).open({ ...WATCHED, name: live.name })).rejects.toMatchObject({
+      code: "copy",
+    });
+
+    await live.app.query("update customers set name = 'Zoe waiting' where id = 1; delete from customers where id = 1");
+    const dump = await dumpOf(live.name);
+    await live.app.query("update customers set name = 'lost'");
+    expect(await audit.erase("1")).toBe(3);
+
+    const copy = await restored(dump);
+    await copy.app.query("insert into staff values (5, 'after the restore')");
+    const next = await copy.open({ restored: { who: "dba" } });
+    expect(next.restored).toEqual({ lost: 2, erasedAgain: 3 });
+    expect(await textOf(copy.name)).not.toContain("Zoe");
+    const { title, data, changes } = await exported(next);
+    expect([title, data.includes("Zoe"), changes.at(-1).after.id]).toEqual([
+      expect.stringMatching(/a restore has lost: .* 3 erased, 2 lost/),
+      false,
+      5,
+    ]);
+    await next.acknowledge(["gap"]);
+    expect(await checked(next)).toMatchObject({ ...CLEAN, erased: 3, lost: 2 });
+    expect(await exported(next, { table: "customers", at: "now" })).toMatchObject({
+      isWhole: true,
+      events: [{ name: "Kim" }],
+    });
+    // The original is now the one that is behind.
+    await expect(audit.flush()).rejects.toMatchObject({ code: "copy" });
+  });
+
+  test("a ledger that has lost events gets them again, with the same numbers", async () => {
+    const { app, owner, open } = await newDatabase(SHOP);
+    await app.query("insert into customers values (1)");
+    const { events } = await checked(await open(WATCHED));
+    await owner.query("update sealane_audit.state set name = 'empty'");
+    expect(await checked(await open())).toMatchObject({ ...CLEAN, events });
+  });
+
+  test("a detached table is a visible gap, and keeps its settings for the next attach", async () => {
+    const { app, owner, open } = await newDatabase(SHOP);
+    const audit = await open({ tables: { customers: { omit: ["name"] } } });
+    expect(await audit.detach()).toEqual(["public.customers"]);
+    expect(
+      (await owner.query("select from pg_trigger where tgname like '%sealane%' union all select from pg_event_trigger"))
+        .rowCount,
+    ).toBe(0);
+    await app.query("insert into customers values (1, 'Zoe')");
+    expect((await exported(audit)).facts.events.gaps).toEqual([
+      { table: "public.customers", since: expect.any(Number) },
+    ]);
+    await open({ tables: { customers: {} } });
+    expect(await checked(audit)).toMatchObject(CLEAN);
+    const { facts, data } = await exported(audit);
+    expect([facts.events.gaps, data.includes("Zoe")]).toMatchObject([[{ until: expect.any(Number) }], false]);
+  });
+});

@@ -1,0 +1,232 @@
+/**
+ * Chooses the rows of a file for an audit log, and counts them (docs/spec/audit-log.md §4). A file
+ * for one table or row still has a line for every event. It must show enough of each to prove that
+ * the event is about something else.
+ */
+import { fieldsOf, utf8 } from "@sealane/wire";
+import type { ProvenChange, UserRecord } from "../proof/facts.js";
+import { DEPTH, falseFile, type Opened, plainText, rawMembers, strictly } from "./layers.js";
+import type { Absence, Gap, Notice, Notices } from "./notices.js";
+
+/**
+ * For an event, `key` is its number, `value` its text, and `caller` whom that text names. For a row
+ * of a table, they are its key and its columns in JSON. The time and the transaction are those of
+ * the batch.
+ */
+export interface AuditRow extends ProvenChange {
+  /** Only in the file of an audit log. */
+  readonly type?: "event" | "row";
+  /** Why an event has no text. */
+  readonly absent?: Absence;
+  /** What is left of such an event: a JSON text with its time, its action and its table. */
+  readonly head?: string;
+  /**
+   * Who has erased it, let it expire or declared the restore, and when the ledger heard of that.
+   */
+  readonly removal?: { readonly who: string | undefined; readonly time: number };
+  /** A table without a key can have a row several times. */
+  readonly copies?: number;
+  /** Only in a file with callers. It is null if the file shows no record of this caller. */
+  readonly user?: UserRecord | null;
+}
+
+/** The optional members are there only if they say something. */
+export interface EventFacts {
+  readonly log: string;
+  /** The events that the file is about, or the rows of a table. The next four are among them. */
+  readonly count: number;
+  readonly erased: number;
+  /** These are gone, and the ledger has no record of that. */
+  readonly missing: number;
+  readonly expired?: number;
+  /** A restore of the database has lost these. */
+  readonly lost?: number;
+  readonly gaps?: readonly Gap[];
+  /** The file is only about this table. */
+  readonly table?: string;
+  /** It is only about the row with this key, in JSON. Null if no event shows the key. */
+  readonly row?: string | null;
+  /** It shows the rows of the table at the end of the period. */
+  readonly isState?: true;
+  /** Why the file may lack a part of that table or row. */
+  readonly doubt?: "unsettled" | "behind" | "rekeyed";
+}
+
+/** What the first line says about the subject of the file. */
+export interface Scope {
+  readonly log: string;
+  readonly table?: string | undefined;
+  readonly tag?: string | undefined;
+  readonly stateOf?: number | undefined;
+}
+
+export interface Arrived extends Opened {
+  readonly number: number;
+  readonly batch: ProvenChange;
+}
+
+interface Version {
+  copies: number;
+  rank: number;
+  event: Arrived | undefined;
+}
+
+export class Selection {
+  readonly #scope: Scope;
+  readonly #notices: Notices;
+  readonly #counts = { count: 0, erased: 0, missing: 0, expired: 0, lost: 0 };
+  /** The notices of the table, its ids, and the number before which no event is about it. */
+  readonly #own: readonly Notice[];
+  readonly #ids: ReadonlySet<unknown>;
+  readonly #describing: ReadonlySet<number>;
+  readonly #floor: number;
+  #first: number | undefined;
+  #key: string | null = null;
+  /**
+   * For a state: the rows by their tags, the last columns, and the restores that have lost events.
+   */
+  readonly #versions = new Map<unknown, Version>();
+  #columns: unknown;
+  readonly #losses = new Map<Notice, number>();
+
+  constructor(scope: Scope, notices: Notices) {
+    const { table, stateOf } = scope;
+    const named = table === undefined ? [] : notices.ofTable(table);
+    const watch = stateOf === undefined ? named[0] : named.find(({ number }) => number === stateOf);
+    if (table !== undefined && watch === undefined)
+      throw falseFile("its log has never watched the table that it names");
+    this.#scope = scope;
+    this.#notices = notices;
+    this.#own = named.filter(({ tableId }) => stateOf === undefined || tableId === watch?.tableId);
+    this.#ids = new Set(this.#own.map(({ tableId }) => tableId));
+    const describing = this.#own.filter(({ what }) => what === "watch" || what === "alter");
+    this.#describing = new Set(describing.map(({ number }) => number));
+    this.#floor = watch?.number ?? 0;
+  }
+
+  add(event: Arrived): AuditRow[] {
+    const { table, tag, stateOf } = this.#scope;
+    this.#first ??= event.number;
+    if (table === undefined) return [this.#count(event, event.text)];
+    const [ofTable, tags, , row] = event.layers.map((layer, index) => (index < DEPTH.tags ? parsed(layer) : layer));
+    if (event.number < this.#floor) return [];
+    if (ofTable !== undefined && !this.#ids.has(fieldsOf(ofTable).tableId)) return [];
+    if (stateOf !== undefined) return this.#play(event, tags);
+    const { from, to, clears } = fieldsOf(tags);
+    if (tag !== undefined && tags !== undefined && from !== tag && to !== tag && clears !== true) return [];
+    if (typeof row === "string" && (to ?? from) === tag) this.#key ??= rawMembers(row).get("key") ?? null;
+    return [this.#count(event, event.text)];
+  }
+
+  /** @param isBatchFull - Whether the last batch had no room for another event. */
+  end(period: { since: number; until: number }, isBatchFull: boolean): { facts: EventFacts; rows: AuditRow[] } {
+    const { log, table, tag, stateOf } = this.#scope;
+    const { rows, doubt } =
+      stateOf === undefined ? { rows: [], doubt: this.#rekeyed(period) } : this.#state(period.until, isBatchFull);
+    const gaps = stateOf === undefined ? this.#notices.gapsIn(period.since, period.until, table) : [];
+    const [watch] = this.#own;
+    if (stateOf === undefined && watch !== undefined && period.since < watch.arrived)
+      gaps.unshift({ table: watch.table, since: period.since, until: watch.arrived });
+    const { expired, lost, ...counts } = this.#counts;
+    const facts: EventFacts = {
+      log,
+      ...counts,
+      ...(expired > 0 && { expired }),
+      ...(lost > 0 && { lost }),
+      ...(gaps.length > 0 && { gaps }),
+      ...(table !== undefined && { table }),
+      ...(tag !== undefined && { row: this.#key }),
+      ...(stateOf !== undefined && { isState: true }),
+      ...(doubt !== undefined && { doubt }),
+    };
+    return { facts, rows };
+  }
+
+  #count({ number, batch, layers }: Arrived, text: string | undefined, key = `${number}`, copies = 1): AuditRow {
+    const type = this.#scope.stateOf === undefined ? "event" : "row";
+    const row: AuditRow = {
+      ...batch,
+      type,
+      key: utf8(key),
+      caller: undefined,
+      value: undefined,
+      ...(copies > 1 && { copies }),
+    };
+    this.#counts.count += copies;
+    if (text !== undefined) {
+      const who = type === "event" ? rawMembers(text).get("who") : undefined;
+      return { ...row, value: utf8(text), caller: who?.startsWith('"') ? plainText(who) : undefined };
+    }
+    const head = layers[DEPTH.head - 1];
+    const { absent, by } = this.#notices.fateOf(number, batch.time, head);
+    this.#counts[absent] += copies;
+    const removal = by?.who === undefined ? undefined : { who: by.who, time: by.arrived };
+    return { ...row, absent, ...(head !== undefined && { head }), ...(removal && { removal }) };
+  }
+
+  /** Events add and remove copies of a key. The one with the highest rank has its last state. */
+  #play(event: Arrived, tags: unknown): AuditRow[] {
+    const row = event.layers[DEPTH.row - 1];
+    const restore = event.layers.length === 0 ? this.#notices.naming("restore", event.number) : undefined;
+    if (restore !== undefined) {
+      this.#losses.set(restore, (this.#losses.get(restore) ?? 0) + 1);
+      return [];
+    }
+    if (tags === undefined || (this.#describing.has(event.number) && row === undefined))
+      return [this.#count({ ...event, layers: [] }, undefined)];
+    if (this.#describing.has(event.number)) this.#columns = parsed(row ?? "").columns;
+    const { from, to, copies, rank, clears } = fieldsOf(tags);
+    if (clears === true) this.#versions.clear();
+    if (typeof from === "string") this.#versionOf(from).copies -= 1;
+    if (typeof to !== "string" || typeof copies !== "number" || typeof rank !== "number") return [];
+    const version = this.#versionOf(to);
+    version.copies += copies;
+    if (rank >= version.rank) Object.assign(version, { rank, event });
+    return [];
+  }
+
+  #versionOf(tag: string): Version {
+    const version = this.#versions.get(tag) ?? { copies: 0, rank: Number.NEGATIVE_INFINITY, event: undefined };
+    this.#versions.set(tag, version);
+    return version;
+  }
+
+  #state(until: number, isBatchFull: boolean): { rows: AuditRow[]; doubt: EventFacts["doubt"] } {
+    const watch = this.#notices.watchAt(this.#scope.table ?? "", until);
+    if (watch?.number !== this.#floor || (this.#first ?? Number.POSITIVE_INFINITY) > this.#floor)
+      throw falseFile("it does not begin where the log of that table does");
+    // After a restore, the events that are left are again those of the table.
+    for (const [restore, count] of this.#losses) if (restore.arrived >= until) this.#counts.lost += count;
+    const rows = [...this.#versions.values()].flatMap(({ copies, event }) => {
+      if (copies <= 0 || event === undefined) return [];
+      const layer = event.layers[DEPTH.row - 1];
+      const members = rawMembers(layer);
+      return [this.#count(event, layer && rowText(members, this.#columns), members.get("key") ?? "", copies)];
+    });
+    if (!this.#notices.isSettledAt(watch, until)) return { rows, doubt: "unsettled" };
+    return { rows, doubt: isBatchFull ? "behind" : undefined };
+  }
+
+  /** With another key, or in another table of that name, the same row has another tag. */
+  #rekeyed({ since }: { since: number }): EventFacts["doubt"] {
+    const isNew = (notice: Notice, index: number) => notice.isRekeyed || (notice.what === "watch" && index > 0);
+    const hasChanged = this.#own.some((notice, index) => isNew(notice, index) && notice.arrived >= since);
+    return this.#scope.tag !== undefined && hasChanged ? "rekeyed" : undefined;
+  }
+}
+
+/** Gives a row the columns that its table has now. */
+function rowText(layer: ReadonlyMap<string, string>, columns: unknown): string {
+  const slots: unknown = strictly(() => JSON.parse(layer.get("slots") ?? "[]"));
+  const values = [...rawMembers(layer.get("after")).values()];
+  const bySlot = new Map(values.map((value, index) => [Array.isArray(slots) ? slots[index] : undefined, value]));
+  const members = (Array.isArray(columns) ? columns : []).map((column) => {
+    const { slot, name, fill = "null" } = fieldsOf(column);
+    return `${JSON.stringify(name)}:${bySlot.get(slot) ?? fill}`;
+  });
+  return `{${members.join(",")}}`;
+}
+
+function parsed(layer: string): Readonly<Record<string, unknown>> {
+  return fieldsOf(strictly(() => JSON.parse(layer)));
+}
