@@ -63,9 +63,14 @@ export class Audit {
     this.#options = options;
     this.#timeoutMs = databaseTimeoutMs;
     if (!relay) return;
+    // A table that cannot be mended must not keep the others from their baselines.
+    const upkeep = () =>
+      mend(this.#log)
+        .catch((error: unknown) => (signal.aborted ? undefined : onError(error)))
+        .then(() => settle(this.#log, 0));
     this.#relaying = Promise.all([
       repeat(() => flush(log, signal), RELAY_EVERY_MS, signal, onError),
-      repeat(() => mend(this.#log).finally(() => settle(this.#log, 0)), UPKEEP_EVERY_MS, signal, onError),
+      repeat(upkeep, UPKEEP_EVERY_MS, signal, onError),
     ]);
   }
 

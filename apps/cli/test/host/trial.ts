@@ -100,11 +100,14 @@ async function letIn(
 /** Asks as a stranger, who has no key. Gives no answer if the node ends the connection. */
 function fetchFrom({ apiUrl }: RunningNode, path: string): Promise<{ status?: number; body?: Buffer }> {
   return new Promise((resolve) => {
-    get(`${apiUrl}${path}`, { rejectUnauthorized: false, agent: false }, (answer) =>
-      buffer(answer).then(
-        (body) => resolve({ status: answer.statusCode, body }),
-        () => resolve({}),
-      ),
+    get(
+      `${apiUrl}${path}`,
+      { rejectUnauthorized: false, agent: false },
+      (answer) =>
+        void buffer(answer).then(
+          (body) => resolve({ status: answer.statusCode, body }),
+          () => resolve({}),
+        ),
     ).on("error", () => resolve({}));
   });
 }
@@ -192,16 +195,16 @@ export async function runTrial({ way, moves, atCall }: Trial, world: World): Pro
   }
   const deadline = new AbortController();
   const hangs = delay(TRIAL_MS_MAX, undefined, deadline).then(() => expect.fail("the node neither serves nor refuses"));
-  const refusal = await Promise.race([serve(), hangs])
-    .catch(asRefusal)
-    .finally(async () => {
-      deadline.abort();
-      // The next node needs the addresses.
-      if (node !== undefined && trusted.delete(node.nodeId))
-        await decide(founder, [world.alice], "remove", node.nodeId);
-      await node?.stop();
-      endWatch();
-    });
+  let refusal: string | undefined;
+  try {
+    refusal = await Promise.race([serve(), hangs]).catch(asRefusal);
+  } finally {
+    deadline.abort();
+    // The next node needs the addresses.
+    if (node !== undefined && trusted.delete(node.nodeId)) await decide(founder, [world.alice], "remove", node.nodeId);
+    await node?.stop();
+    endWatch();
+  }
 
   // Secrets and shares go only to a key that has a quote.
   expect(quoted).not.toContain(world.knownId);
