@@ -92,6 +92,9 @@ const COMMANDS = [
   "attestation allow",
   "attestation disallow",
   "attestation give-share",
+  "follow",
+  ...["attach", "run", "status", "check", "acknowledge", "history"].map((name) => `audit ${name}`),
+  ...["export", "erase", "expire", "hold", "detach"].map((name) => `audit ${name}`),
   "config check",
   "config example",
 ];
