@@ -23,7 +23,7 @@ const CONTESTANTS: Readonly<Record<string, string | Watched>> = {
   "no trigger": "select",
   [PLAIN]: PLAIN_SQL,
   sealane: {},
-  "sealane with person and omit": { person: "bid", omit: ["filler"] },
+  "sealane, with person and omit": { person: "bid", omit: ["filler"] },
 };
 const LOG_BYTES = `select coalesce(sum(pg_total_relation_size(oid)), 0)::float8 as bytes from pg_class
   where relkind = 'r' and relnamespace::regnamespace::text like '%audit'`;
