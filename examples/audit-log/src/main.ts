@@ -34,7 +34,7 @@ try {
   await writeFile(file, audit.export());
   say(`This is what an auditor gets: ${file}`);
 
-  await database.exec("update sealane_audit.events set event = replace(event, 'grace', 'ada')");
+  await database.exec("update sealane_audit.events set who = 'ada' where who = 'grace'");
   say("An operator of the database blames Ada for the change.");
   for (const finding of (await audit.check()).findings) say(`The check finds: ${JSON.stringify(finding)}`);
 } finally {
