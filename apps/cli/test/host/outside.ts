@@ -16,7 +16,7 @@ export class Outside {
     return join(this.path, `${this.#made++}`);
   }
 
-  /** Returns the path of a copy of this file or folder, or of a secret file if there is none. */
+  /** Copies a file or folder, and returns the new path. A missing one becomes a secret file. */
   copyOf(original: string): string {
     const path = this.freePath();
     if (existsSync(original)) cpSync(original, path, { recursive: true });

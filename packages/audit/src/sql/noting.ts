@@ -74,7 +74,7 @@ export const NOTING = `
       values (next_id(), which, part::text, op, case when part = rel then 0 end);
       return;
     end if;
-    -- A migration often goes on to change every row.
+    -- A migration often changes every row next, so the function is written again now.
     if current_setting('transaction_isolation') = 'read committed' then
       begin
         perform from tables where id = which and ended is null for update skip locked;
