@@ -11,7 +11,10 @@ import { CliError } from "./cli-error.js";
 export const AUDIT_APP = "sealane/audit/app";
 
 export function appFileOf(given: string): string {
-  return given === AUDIT_APP ? createRequire(import.meta.url).resolve("@sealane/audit/app") : given;
+  if (given !== AUDIT_APP) return given;
+  // In the package `sealane`, the parts have no names of their own.
+  const own = fileURLToPath(import.meta.url);
+  return find("@sealane/audit/app", own) ?? fileURLToPath(new URL("../../audit/dist/app.js", import.meta.url));
 }
 
 /** @throws {CliError} unless the module exports an application. */

@@ -117,6 +117,7 @@ describe.skipIf(POSTGRES === undefined)("sealane audit", () => {
 
     await psql("-c", "delete from invoices where customer = 17; delete from customers where id = 17");
     expect(await audit(1, "erase", "71")).toContain("nothing was erased");
+    expect(await audit(1, "hold", "case", "--person", "17", "--kind", "customer")).toContain('kind "customers"');
     await audit(0, "hold", "case", "--person", "17");
     expect(await audit(1, "erase", "17")).toContain('the hold "case"');
     await audit(0, "hold", "case", "--release");

@@ -6,7 +6,7 @@ import { ACKNOWLEDGEABLE, type Acknowledgeable, acknowledge, check, type Report 
 import { type Database, queryAlone, queryWithin } from "./database.js";
 import { AuditError } from "./errors.js";
 import { type ExportOptions, exportFile, requireExportOptions } from "./export.js";
-import { type EraseOptions, type Expiry, erase, expire } from "./forget.js";
+import { type EraseOptions, type Expiry, erase, expire, requirePerson } from "./forget.js";
 import { ROW_BYTES_MAX } from "./limits.js";
 import { explainRefusal, type Log, type Note, type OpenLog, signed } from "./log.js";
 import type { AuditOptions } from "./options.js";
@@ -163,6 +163,14 @@ export class Audit {
     return this.#changing(() => erase(this.#log, person, options));
   }
 
+  /** Names the tables that still have a row of this person. `erase` does not change them. */
+  async tablesWith(person: string, kind?: string): Promise<string[]> {
+    const rows = await this.#log
+      .slowQuery<{ name: string }>("select tables_with($1, $2) as name", person, kind ?? null)
+      .catch(explainRefusal);
+    return rows.map(({ name }) => name);
+  }
+
   /**
    * Deletes the content of the events that the ledger got before a time, unless they are on hold.
    */
@@ -173,6 +181,7 @@ export class Audit {
 
   /**
    * Keeps events from `expire` and `erase`, until `release`. The name stays in the ledger for ever.
+   * @throws {AuditError} `ambiguous` if no event names this person with this kind.
    */
   async hold(name: string, { person, kind, table, ...note }: Hold = {}): Promise<void> {
     if (typeof name !== "string" || !/^.{1,200}$/u.test(name))
@@ -181,7 +190,10 @@ export class Audit {
       throw new TypeError("a hold covers a person with its kind, or a table");
     const subject = table === undefined ? undefined : await this.#find(table);
     const values = [name, subject?.table ?? null, kind ?? null, person ?? null, ...signed(note)];
-    await this.#changing(() => this.#log.query("select hold($1, $2, $3, $4, $5, $6)", ...values));
+    await this.#changing(async () => {
+      if (person !== undefined) await requirePerson(this.#log, person, kind);
+      await this.#log.query("select hold($1, $2, $3, $4, $5, $6)", ...values);
+    });
   }
 
   async release(name: string, note: Note = {}): Promise<void> {

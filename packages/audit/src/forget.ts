@@ -49,6 +49,20 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   return strip(log, chosen, keepsRow, { what: "erase", facts: {}, note: options });
 }
 
+/** A hold with a typo would protect nothing. @throws {AuditError} `ambiguous`. */
+export async function requirePerson({ query }: OpenLog, person: string, kind: string | undefined): Promise<void> {
+  const sql = { columns: "kind_of(e) as kind", where: "$3 = any(e.persons)" };
+  const kinds = new Set<string | null>();
+  for await (const found of search<{ kind: string | null }>(query, await numberedIn(query), sql, person)) {
+    for (const each of found) kinds.add(each.kind);
+    if (kind === undefined ? kinds.size > 0 : kinds.has(kind)) return;
+  }
+  if (kinds.delete(null) && kinds.size === 0) return; // An event without a kind is of each.
+  const others = safeText([...kinds].map((each) => JSON.stringify(each)).join(", "));
+  const why = kinds.size === 0 ? "no event names this person" : `events name this person only with the kind ${others}`;
+  throw new AuditError("ambiguous", `${why}. No hold was made`);
+}
+
 function choose<Match extends { kind: string | null }>(
   matches: readonly Match[],
   known: readonly string[],

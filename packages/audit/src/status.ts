@@ -17,6 +17,8 @@ export interface TableStatus {
    */
   readonly state: "watched" | "baseline" | "gap" | "unwatched" | "detached" | "dropped";
   readonly omit: readonly string[];
+  /** Whether `omit` has a column of the primary key. The log then knows a row only as a whole. */
+  readonly omitsKey: boolean;
   readonly person: string | null;
   readonly kind: string | null;
 }
@@ -82,10 +84,11 @@ export function tablesOf(
          when ended = 'detach' then 'detached' when ended = 'drop' or relation_of(t) is null then 'dropped'
          when exists (select from lacking(relation_of(t), id) where is_needed) then 'unwatched'
          when settled = 0 then 'baseline' when has_gap then 'gap' else 'watched' end as state,
-       array(select name from columns_in(settings) where omit) as omit, person, settings->>'kind' as kind,
+       array(select name from columns_in(settings) where omit) as omit,
+       settings->'key' <> '[]' and key_in(settings) = '{}' as "omitsKey", person, settings->>'kind' as kind,
        ended is null and person is null and settings->'person' <> '[]' as "isUnerasable"
      from tables as t left join lateral (select name from columns_in(settings) where person) as own (person) on true
      where ended is null or settings->>'table' = any(names)
-     union all select null, rel::regclass::text, 'unwatched', '{}', null, null, false from newcomers() order by 2`,
+     union all select null, rel::regclass::text, 'unwatched', '{}', false, null, null, false from newcomers() order by 2`,
   );
 }

@@ -82,11 +82,15 @@ describe.skipIf(POSTGRES === undefined)("forgetting", () => {
     await audit.record({ what: "login", person: "17" });
     for (const options of [{}, { kind: "customer" }, { kind: "customers" }])
       await expect(audit.erase("17", options)).rejects.toMatchObject({ code: "ambiguous" });
+    for (const typo of [{ person: "17", kind: "stuff" }, { person: "017" }])
+      await expect(audit.hold("case 1", typo)).rejects.toMatchObject({ code: "ambiguous" });
     await audit.hold("case 1", { person: "17", kind: "staff" });
     await expect(audit.erase("17", { kind: "staff", withoutKind: "keep" })).rejects.toMatchObject({ code: "held" });
     await open({ tables: { customers: { kind: "buyer" }, orders: { kind: "buyer" } } });
     expect(await audit.erase("17", { kind: "buyer", withoutKind: "keep" })).toBe(2);
     expect(await audit.erase("18")).toBe(2);
+    expect((await audit.tablesWith("17", "buyer")).sort()).toEqual(["public.customers", "public.orders"]);
+    expect(await audit.tablesWith("19")).toEqual([]);
   });
 
   test("not even the owner can make an event without a person pass for erased", async () => {

@@ -74,6 +74,11 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       expect(await sh("sealane sim simulation/votes.js --seeds 4..5", project)).toBe("seed 4 passed\nseed 5 passed\n");
     });
 
+    test("the command finds the application of audit logs", async () => {
+      const ports = "--node 127.0.0.1:0 --api 127.0.0.1:0";
+      await start(`sealane start --app sealane/audit/app --data-dir audit-node ${ports}`, user)(/The node runs/);
+    });
+
     test("every entry point and program loads", async () => {
       // These need a page or a running test, and their files are enough.
       const onlyFound = /\.(html|js|json|py)$|^\.\/(receipt|sim\/vitest|(crypto|transport)\/testing)$/;

@@ -1,6 +1,6 @@
 /** `sealane audit acknowledge`, `erase`, `expire` and `hold`. */
 import type { Acknowledgeable, EraseOptions } from "@sealane/audit";
-import { counted } from "@sealane/verify/parts";
+import { counted, visibleText } from "@sealane/verify/parts";
 import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
@@ -28,8 +28,15 @@ export async function erasePerson(
   requireTyped(command, "kind", "withoutKind");
   const { kind, withoutKind } = flags;
   const options = { ...noteOf(flags), ...(kind !== undefined && { kind }), ...(withoutKind && { withoutKind }) };
-  const erased = await withAudit(io, flags, (audit) => audit.erase(person, options));
-  if (flags.json === true) await io.printLine(JSON.stringify({ erased }));
+  const { erased, stillIn } = await withAudit(io, flags, async (audit) => ({
+    erased: await audit.erase(person, options),
+    stillIn: await audit.tablesWith(person, kind),
+  }));
+  if (flags.json === true) await io.printLine(JSON.stringify({ erased, stillIn }));
+  if (stillIn.length > 0) {
+    const what = `these tables still have rows of this person: ${visibleText(stillIn.join(", "))}`;
+    io.warnLine(`sealane: ${what}. The log no longer proves those rows. If you delete them, erase again.`);
+  }
   // A mistyped person must not look like an erasure.
   if (erased === 0)
     throw new CliError("no event names this person, so nothing was erased. Check the value and its kind");

@@ -154,5 +154,5 @@ export async function exportLog(io: Io, flags: ExportFlags): Promise<void> {
   const json = JSON.stringify({ ok: result === "proven", level, ...factsJson(verdict), out });
   const lines = flags.json === true ? [json] : [...descriptionLines(verdict), `written to ${out}`];
   await io.printLine(lines.map(visibleText).join("\n"));
-  if (result !== "proven") throw new CliError(`the file is written, but ${whyLimited(verdict)}`);
+  if (result !== "proven") throw new CliError(`the file is written. Mind that ${whyLimited(verdict)}`);
 }

@@ -1,6 +1,7 @@
 /** `sealane audit attach`, `run` and `detach`. */
-import { type Audit, attachSql } from "@sealane/audit";
+import { type Audit, attachSql, type Status } from "@sealane/audit";
 import { startAuditMonitor } from "@sealane/monitor";
+import { visibleText } from "@sealane/verify/parts";
 import { errorMessage } from "@sealane/wire";
 import { CliError, usageError } from "../cli-error.js";
 import { type Io, untilStopped } from "../io.js";
@@ -33,6 +34,8 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
     throw usageError("--settings is missing. It names the tables to watch");
   const flags = { ...given, serviceCert };
   const restored = flags.restored === true ? noteOf(flags) : undefined;
+  // Without a log, or in a restored copy, the next step says what is to say.
+  const before = await withAudit(io, flags, (audit) => audit.status()).catch(() => undefined);
   async function work(audit: Audit): Promise<void> {
     let current = "";
     await audit.baseline((table) => {
@@ -49,11 +52,23 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
     ];
     const lines = [...statusLines(status), ...(ofRestore ?? [])];
     await io.printLine(flags.json === true ? JSON.stringify({ ...status, restored: restore }) : lines.join("\n"));
+    for (const warning of omissionWarnings(before, status)) io.warnLine(`sealane: ${visibleText(warning)}.`);
     requireWell(status);
     if (flags.json !== true)
       await io.printLine("Keep `sealane audit run` running, so that new events reach the ledger.");
   }
   await withAudit(io, flags, work, { ...settings, install: true, restored });
+}
+
+function omissionWarnings(before: Status | undefined, { tables }: Status): string[] {
+  return tables.flatMap(({ table, omit, omitsKey }) => {
+    const late = omit.filter((column) =>
+      before?.tables.some((old) => old.table === table && !old.omit.includes(column)),
+    );
+    const kept = `earlier events of ${table} keep the values of ${late.join(", ")}, and so does each auditor's file with such an event or its row`;
+    const keyless = `the primary key of ${table} is omitted, so the log has no history of single rows`;
+    return [...(late.length > 0 ? [kept] : []), ...(omitsKey ? [keyless] : [])];
+  });
 }
 
 export function runRelay(io: Io, flags: AuditFlags & { readonly monitor?: ListenAddress }): Promise<void> {

@@ -114,7 +114,7 @@ export function addAudit(program: Command, io: Io): void {
       "erase",
       "delete the events of one person for ever",
       "Delete the content of a person's events. All other events stay proven. First delete the person's rows, because that makes events too.",
-      "17 --kind customer ",
+      "17 --kind customers ",
     ),
   )
     .argument("<person>", "the value in the column of the person")
@@ -144,7 +144,7 @@ export function addAudit(program: Command, io: Io): void {
       "hold",
       "keep events from expiry and erasure",
       "Keep the events of a person, of a table, or all events, until you release the hold. Its name stays in the ledger for ever.",
-      "case-12 --person 17 --kind customer ",
+      "case-12 --person 17 --kind customers ",
     ),
   )
     .argument("<name>", "the name of the hold")

@@ -1,6 +1,7 @@
 /**
  * `sealane follow`: delivers each change of a service to a table of PostgreSQL, or to a webhook.
  */
+import { errorCode } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import { type Io, untilStopped } from "../io.js";
@@ -79,6 +80,10 @@ async function follow(io: Io, flags: FollowFlags): Promise<void> {
       if (once && signal.aborted) throw new CliError("the follower was stopped before it had all changes");
     }),
   ).catch((cause: unknown) => {
+    if (errorCode(cause) === "not-found" && endpoint === undefined)
+      throw new CliError("this service has no records. Name a changes endpoint of its application with --endpoint", {
+        cause,
+      });
     throw explained(cause);
   });
 }

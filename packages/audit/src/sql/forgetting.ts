@@ -22,6 +22,19 @@ export const FORGETTING = String.raw`
       else table_name is null or table_name = e.table_name or table_name in (select unnest(names) from tables where id = table_of(e)) end
   $$;
 
+  -- The tables that still have a row of this person.
+  create function sealane_audit.tables_with(given text, given_kind text) returns setof text language plpgsql as $$
+  declare
+    s jsonb; rel regclass; has_row boolean;
+  begin
+    for rel, s in select relation_of(t), settings from tables as t
+      where ended is null and settings->>'kind' = coalesce(given_kind, settings->>'kind') and relation_of(t) is not null
+    loop
+      execute format('select exists (select from %s as r where %s = $1)', rel, person_sql(resolve(rel, s), 'r')) into has_row using given;
+      if has_row then return next rel::text; end if;
+    end loop;
+  end $$;
+
   -- Takes the inner layers off events. The seed is the digest of what goes, so the rest stays proven.
   create function sealane_audit.strip(stripped json, action text, facts jsonb, actor text, more text) returns void
   language plpgsql as $$
