@@ -78,6 +78,9 @@ catalogs:
     ajv-formats:
       specifier: 3.0.1
       version: 3.0.1
+    asn1js:
+      specifier: 3.1.0
+      version: 3.1.0
     axe-core:
       specifier: 4.14.1
       version: 4.14.1
@@ -141,6 +144,9 @@ catalogs:
     qrcode-generator:
       specifier: 2.0.4
       version: 2.0.4
+    rolldown:
+      specifier: 1.2.19
+      version: 1.2.19
     standardwebhooks:
       specifier: 1.4.2
       version: 1.4.2
@@ -219,6 +225,9 @@ importers:
       '@preact/signals':
         specifier: 2.11.4
         version: 2.11.4(preact@11.2.0)
+      asn1js:
+        specifier: 3.1.0
+        version: 3.1.0
       cborg:
         specifier: 6.1.5
         version: 6.1.5
@@ -316,6 +325,9 @@ importers:
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../../packages/crypto
+      '@sealane/embedded':
+        specifier: workspace:*
+        version: link:../../packages/embedded
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../../packages/ledger
@@ -868,6 +880,9 @@ importers:
       '@electric-sql/pglite':
         specifier: 'catalog:'
         version: 0.6.3
+      '@sealane/embedded':
+        specifier: workspace:*
+        version: link:../embedded
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../ledger
@@ -1016,6 +1031,40 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
+  packages/embedded:
+    dependencies:
+      '@sealane/client':
+        specifier: workspace:*
+        version: link:../client
+      '@sealane/node':
+        specifier: workspace:*
+        version: link:../node
+      '@sealane/operate':
+        specifier: workspace:*
+        version: link:../operate
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../verify
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../wire
+    devDependencies:
+      '@sealane/kv':
+        specifier: workspace:*
+        version: link:../kv
+      '@sealane/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../../tools/tidy
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
@@ -1203,6 +1252,9 @@ importers:
       '@sealane/node':
         specifier: workspace:*
         version: link:../node
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../verify
       '@sealane/wire':
         specifier: workspace:*
         version: link:../wire
@@ -1372,6 +1424,9 @@ importers:
       '@sealane/wire':
         specifier: workspace:*
         version: link:../wire
+      asn1js:
+        specifier: 'catalog:'
+        version: 3.1.0
     devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
@@ -1500,6 +1555,9 @@ importers:
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../../packages/crypto
+      '@sealane/embedded':
+        specifier: workspace:*
+        version: link:../../packages/embedded
       '@sealane/kv':
         specifier: workspace:*
         version: link:../../packages/kv
@@ -1549,6 +1607,9 @@ importers:
       playwright-core:
         specifier: 'catalog:'
         version: 1.65.1
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))

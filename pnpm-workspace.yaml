@@ -43,6 +43,7 @@ catalog:
   "@types/ws": 8.18.2
   ajv: 8.20.0
   ajv-formats: 3.0.1
+  asn1js: 3.1.0
   axe-core: 4.14.1
   cborg: 6.1.5
   cli-progress: 3.12.0
@@ -66,6 +67,7 @@ catalog:
   proxy-from-env: 2.1.0
   qr: 0.7.0
   qrcode-generator: 2.0.4
+  rolldown: 1.2.19
   standardwebhooks: 1.4.2
   typedoc: 0.28.20
   typedoc-plugin-markdown: 4.14.1

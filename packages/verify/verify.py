@@ -605,7 +605,7 @@ class Checkpoint:
         self.origin, size, root = body.split("\n")[:3]
         need(re.fullmatch("0|[1-9][0-9]*", size), "the size of a checkpoint is malformed")
         self.size, self.root = number(int(size)), digest(root)
-        self.signatures = []
+        self.signatures, self.may_end_early = [], False
         for dash, name, encoded in (line.split(" ") for line in lines[:-1].split("\n")):
             need(dash == "\u2014" and len(self.signatures) < 100, "a checkpoint is malformed")
             self.signatures.append((name, from_base64(encoded)))
@@ -640,7 +640,7 @@ class Checkpoint:
     def check_path(self, leaves, path):
         """The path covers all entries of the log except these leaves, which are by seqno (P 10)."""
         tree, hashes_left = Tree(b"\1"), iter(read(path, [digest]))
-        for seqno in sorted(leaves):
+        for seqno in sorted(each for each in leaves if each < self.size or not self.may_end_early):
             tree.take(seqno, hashes_left)
             tree.add(sha(b"\0", leaves[seqno]))
         tree.cover(self.size, hashes_left)
@@ -984,11 +984,16 @@ def user_of(record):
     return {"roles": read(user["roles"], [text]), "credentials": user["credentials"], "txId": record.txId.text}
 
 
-def open_checkpoint(note, policy):
+TIMESTAMPS = [{"checkpoint": text, "token": from_base64, "path": [digest]}]
+
+
+def open_checkpoint(note, policy, timestamps=None):
     """Returns the file's checkpoint, and whether the reader's witnesses have signed it."""
     if note is None:
+        need(timestamps is None, "the time stamps have no checkpoint")
         return None, False
     checkpoint = Checkpoint(note)
+    checkpoint.may_end_early = timestamps is not None and policy is None
     return checkpoint, policy is not None and checkpoint.check_quorum(policy)
 
 
@@ -997,11 +1002,12 @@ def check_bundle(given, trust, policy):
     def page(value):
         return value
 
-    shape = {"format?": text, "proof": page, "salt?": from_hex, "callers?": page, "checkpoint?": text, "paths?": [page]}
+    shape = {"format?": text, "proof": page, "salt?": from_hex, "callers?": page, "checkpoint?": text, "paths?": [page],
+             "timestamps?": TIMESTAMPS}
     bundle = read(given if "proof" in given else {"proof": given}, shape)
     is_older_form = "proof" not in given or set(given) == {"salt", "proof"}
     need(is_older_form or bundle.format == "sealane/bundle/1", "the file has an unknown format")
-    checkpoint, is_witnessed = open_checkpoint(bundle.checkpoint, policy)
+    checkpoint, is_witnessed = open_checkpoint(bundle.checkpoint, policy, bundle.timestamps)
     count = 1 if bundle.callers is None else 2
     need(len(bundle.paths or []) == (count if checkpoint else 0), "the paths do not fit the checkpoint")
     paths = bundle.paths or [None, None]
@@ -1013,7 +1019,7 @@ def check_bundle(given, trust, policy):
         need(is_own, "the proof of the caller is about somebody else")
         facts.level = weakest(facts.level, side_level(facts, callers, callers.lacks_no_change, is_witnessed))
         row.user = user_of(callers.row if callers.row and callers.row.txId != row.txId else None)
-    facts.has_salt = bundle.salt is not None
+    facts.has_salt, facts.has_timestamps = bundle.salt is not None, bundle.timestamps is not None
     facts.change = row and shown(row, ROW_NAMES)
     return facts
 
@@ -1027,7 +1033,8 @@ class AuditFile:
         for index, line in enumerate(iter(self.line, DATA_START)):
             viewer.update((f"\n{line}" if index else line).encode())
         self.viewer = viewer.hexdigest()
-        self.head = read(self.value(), {"version": number, "serviceCertificate": text, "checkpoint?": text})
+        self.head = read(self.value(), {"version": number, "serviceCertificate": text, "checkpoint?": text,
+                                        "timestamps?": TIMESTAMPS})
         need(self.head.version in ((1, 2) if self.head.checkpoint is None else (2,)), "the version is unknown")
         self.checkpoint = None
         self.ahead = self.value()
@@ -1068,7 +1075,7 @@ class AuditFile:
 
 def check_audit_file(stream, trust, policy, on_row):
     file = AuditFile(stream)
-    file.checkpoint, is_witnessed = open_checkpoint(file.head.checkpoint, policy)
+    file.checkpoint, is_witnessed = open_checkpoint(file.head.checkpoint, policy, file.head.timestamps)
     opening = (file.ahead or {}).get("format")
     if opening in ("sealane/events/1", "sealane/events/2"):
         facts = check_audit_log(file, trust, is_witnessed, on_row)
@@ -1076,6 +1083,7 @@ def check_audit_file(stream, trust, policy, on_row):
         facts = check_changes(file, trust, is_witnessed, on_row, opening == "sealane/callers/1")
     need(file.ahead is None, "a line follows the last page")
     facts.viewer, facts.has_checkpoint = file.viewer, bool(file.checkpoint)
+    facts.has_timestamps = file.head.timestamps is not None
     return facts
 
 
@@ -1402,7 +1410,9 @@ def notes_of(facts, policy):
         notes.append("The viewer in the file was not checked, so a browser may show something else.")
         notes.append("The member viewer is its SHA-256, and `sealane verify` knows that of each release.")
     if getattr(facts, "has_checkpoint", False) and policy is None:
-        notes.append("The file has signatures of witnesses. They count only with --policy.")
+        notes.append("The file has a checkpoint. Signatures of witnesses on it count only with --policy.")
+    if getattr(facts, "has_timestamps", False):
+        notes.append("The file has time stamps, which were not checked. `sealane verify --timestamp-ca` does that.")
     for name in policy.unsupported if policy else []:
         notes.append(visible(f"The witness {name} counts as not having signed, because its key is not Ed25519."))
     if getattr(facts, "has_salt", False):

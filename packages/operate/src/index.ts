@@ -25,6 +25,7 @@ export {
   memberKeysOf,
 } from "./members/check-consortium.js";
 export type { ExpectedMember } from "./members/fingerprints.js";
+export type { TimestampAnswer } from "./publisher/ask-authority.js";
 export type { WitnessAnswer } from "./publisher/ask-witness.js";
 export { openPublisher, type Publisher, type PublisherOptions } from "./publisher/open-publisher.js";
 export type { Round } from "./publisher/round.js";

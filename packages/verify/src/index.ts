@@ -10,6 +10,7 @@ export { ContradictionError } from "./receipt/contradiction.js";
 export { ReceiptError } from "./receipt/errors.js";
 export { type ReceiptCrypto, suiteCrypto } from "./receipt/receipt-crypto.js";
 export type { KeyHistory, Standing } from "./standing.js";
+export type { Dated, TimestampOptions } from "./timestamp/dating.js";
 export type { Invalid, Valid, Verdict, VerifyOptions } from "./verdict.js";
 export { verify } from "./verify.js";
 export { WitnessError } from "./witness/errors.js";

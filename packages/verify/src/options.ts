@@ -25,6 +25,11 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
     isWitnesses,
     [...WITH_ROOT, "witness-proof", "checkpoint"],
   ],
+  timestamps: [
+    "{ authority: timestampAuthority(pem), delayMsMax? }",
+    isTimestamps,
+    ["proof", "audit-file", "state-file"],
+  ],
   consistency: ["text or bytes", isContent, WITH_ROOT],
   identities: ["text or bytes", isContent, WITH_ROOT],
   ledger: ["{ root, serviceIds }", isLedger, WITH_ROOT],
@@ -102,6 +107,11 @@ function isLedger(value: unknown): boolean {
 function isReference(value: unknown): boolean {
   const { type, key, period } = fieldsOf(value);
   return (type === "service" || type === "ledger") && isFunction(key) && isFunction(period);
+}
+
+function isTimestamps(value: unknown): boolean {
+  const { authority, delayMsMax = 0, ...others } = fieldsOf(value);
+  return isFunction(authority) && typeof delayMsMax === "number" && delayMsMax >= 0 && Object.keys(others).length === 0;
 }
 
 function isWitnesses(value: unknown): boolean {

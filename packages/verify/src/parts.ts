@@ -134,8 +134,15 @@ export {
 } from "./receipt/receipt-crypto.js";
 export { type ReceiptStatement, statementOf } from "./receipt/statement.js";
 export { type VerifyReceiptOptions, verifyReceipt } from "./receipt/verify-receipt.js";
+export {
+  type FileTimestamp,
+  listTimestamps,
+  TIMESTAMP_INDEX,
+  TOKEN_BYTES_MAX,
+  timestampName,
+} from "./timestamp/stamps.js";
 export { quoted, visibleText } from "./visible-text.js";
-export { addWitnesses, lastSeqnoOf } from "./witness/add-witnesses.js";
+export { addWitnesses, lastSeqnoOf, timestampsFor } from "./witness/add-witnesses.js";
 export {
   type Cosignature,
   cosign,

@@ -10,6 +10,7 @@ import type { ContradictionError } from "./receipt/contradiction.js";
 import type { ReceiptError } from "./receipt/errors.js";
 import type { ReceiptCrypto } from "./receipt/receipt-crypto.js";
 import type { KeyHistory } from "./standing.js";
+import type { Dated, TimestampOptions } from "./timestamp/dating.js";
 import type { WitnessError } from "./witness/errors.js";
 import type { QuorumOptions, WitnessedCheckpoint } from "./witness/proof.js";
 import type { LogSource } from "./witness/tiles.js";
@@ -31,6 +32,8 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
   readonly isKnownViewer?: ((viewer: string) => boolean) | undefined;
   /** Demands the level `witnessed`. A file without a checkpoint needs the published `log` too. */
   readonly witnesses?: (QuorumOptions & { readonly log?: LogSource | undefined }) | undefined;
+  /** Demands a time stamp of RFC 3161 for each change that a proof or an auditor's file shows. */
+  readonly timestamps?: TimestampOptions | undefined;
   /** Answers the file's question again. It confirms or refutes what the root does not show. */
   readonly reference?: Reference | undefined;
   /** Demands that the application attached these claims to the transaction of a receipt. */
@@ -62,6 +65,8 @@ export type Valid<K extends Kind = Kind> = Extract<Finding, { readonly kind: K }
     readonly result: "proven" | "limited";
     /** What the witnesses have signed, if you demanded them. */
     readonly witnessed: WitnessedCheckpoint | undefined;
+    /** What the time stamps show, if you demanded them. */
+    readonly dated?: Dated;
     readonly error?: undefined;
   };
 

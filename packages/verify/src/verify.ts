@@ -19,8 +19,8 @@ import { ReceiptError } from "./receipt/errors.js";
 import { type ReceiptCrypto, webCrypto } from "./receipt/receipt-crypto.js";
 import { compareRecord } from "./record.js";
 import type { Invalid, Valid, Verdict, VerifyOptions } from "./verdict.js";
+import { Anchors } from "./witness/anchors.js";
 import { WitnessError } from "./witness/errors.js";
-import { PagePaths } from "./witness/page-paths.js";
 import { verifyQuorum, verifyWitnessedLeaf, verifyWitnessProof, type WitnessedCheckpoint } from "./witness/proof.js";
 import { verifyWitnessedRoots } from "./witness/witnessed-root.js";
 
@@ -28,11 +28,13 @@ type Checks = VerifyOptions & { readonly crypto: ReceiptCrypto };
 
 interface Found {
   readonly finding: Finding;
-  /** The note in the file. It has all entries of the file, but its signers are not checked. */
-  readonly checkpoint?: string | undefined;
+  readonly anchors?: Anchors;
 }
 
 const VIEWER_UNCHECKED = limit("The page in this file was not checked, so a browser may show anything.");
+const TIMESTAMPS_UNCHECKED = limit(
+  "The file has time stamps. They count only if `sealane verify` gets the authority's certificate from you.",
+);
 const WITNESSES_UNCHECKED = limit("The file has signatures of witnesses. They count only with a policy of your own.");
 
 /**
@@ -77,7 +79,7 @@ export async function verify<K extends Kind = Kind>(file: FileContent, options: 
 }
 
 async function check(evidence: Evidence, checks: Checks): Promise<Found> {
-  const { claims, witnesses, onRows, serviceCertificate, ...trust } = checks;
+  const { claims, witnesses, timestamps, onRows, serviceCertificate, ...trust } = checks;
   const { kind, content } = evidence;
   if (kind === "checkpoint") return { finding: { kind, facts: verifyQuorum(content, needed(witnesses, "witnesses")) } };
   const options = {
@@ -90,10 +92,12 @@ async function check(evidence: Evidence, checks: Checks): Promise<Found> {
       return { finding: { kind, ...(await checkReceipt(content, options)) } };
     case "consistency-receipt":
       return { finding: { kind, facts: await verifyConsistencyReceipt(content, options) } };
-    case "proof":
-      return { finding: { kind, facts: await checkBundle(evidence, options) }, checkpoint: evidence.checkpoint };
+    case "proof": {
+      const anchors = new Anchors(evidence, { witnesses, timestamps });
+      return { finding: { kind, facts: await checkBundle(evidence, options, anchors) }, anchors };
+    }
     case "audit-file":
-      return checkFile(content, { ...options, onRows });
+      return checkFile(content, { ...options, onRows }, { witnesses, timestamps });
     case "witness-proof":
       return {
         finding: { kind, facts: await verifyWitnessProof(content, { ...options, ...needed(witnesses, "witnesses") }) },
@@ -102,10 +106,11 @@ async function check(evidence: Evidence, checks: Checks): Promise<Found> {
 }
 
 async function checkBundle(
-  { content, callers, checkpoint, paths = [] }: Extract<Evidence, { kind: "proof" }>,
+  { content, callers, paths = [] }: Extract<Evidence, { kind: "proof" }>,
   trust: ProofOptions,
+  anchors: Anchors,
 ): Promise<ProofFacts> {
-  const inLog = checkpoint === undefined ? undefined : new PagePaths(checkpoint);
+  const inLog = anchors.paths;
   const options = { ...trust, onLeaf: inLog?.onLeaf };
   inLog?.begin(paths[0] ?? []);
   let facts = await verifyProof(content, options);
@@ -114,21 +119,37 @@ async function checkBundle(
     facts = await withCaller(facts, callers, options);
   }
   inLog?.end();
+  anchors.date(facts.change === undefined ? [] : [facts.change]);
   return facts;
 }
 
 /** Compares a genuine file with the reader's demands. */
 async function judge(found: Found, salt: Uint8Array | undefined, checks: Checks): Promise<Verdict> {
-  const { finding, checkpoint } = found;
+  const { finding, anchors: { checkpoint, hasTimestamps, dated } = {} } = found;
+  // The first signature under a checkpoint is that of its log.
+  const hasWitnesses = checkpoint !== undefined && (!hasTimestamps || checkpoint.split("\n\u2014 ").length > 2);
   requireAsked(finding, checks.asked);
   const witnessed = await checkWitnesses(found, checks);
   const limits = [
     ...("viewer" in finding && checks.isKnownViewer === undefined ? [VIEWER_UNCHECKED] : []),
-    ...(checkpoint !== undefined && witnessed === undefined ? [WITNESSES_UNCHECKED] : []),
+    ...(hasWitnesses && witnessed === undefined ? [WITNESSES_UNCHECKED] : []),
+    ...(hasTimestamps && dated === undefined ? [TIMESTAMPS_UNCHECKED] : []),
   ];
   const isLogAsked = checks.asked?.log !== undefined;
-  const { isWhole, ...description } = describeFinding(finding, { witnessed, isLogAsked, now: checks.now, limits });
-  const valid: Valid = { result: isWhole ? "proven" : "limited", ...description, ...finding, witnessed };
+  const { isWhole, ...description } = describeFinding(finding, {
+    witnessed,
+    isLogAsked,
+    now: checks.now,
+    limits,
+    dated,
+  });
+  const valid: Valid = {
+    result: isWhole ? "proven" : "limited",
+    ...description,
+    ...finding,
+    witnessed,
+    ...(dated && { dated }),
+  };
   const verdict = await compareRecord(valid, salt, checks);
   if (verdict.error !== undefined) return verdict;
   const ofPolicy: Level | undefined = witnessed && (witnessed.quorumTime === undefined ? "recorded" : "witnessed");
@@ -137,7 +158,7 @@ async function judge(found: Found, salt: Uint8Array | undefined, checks: Checks)
 }
 
 async function checkWitnesses(
-  { finding: { kind, facts }, checkpoint }: Found,
+  { finding: { kind, facts }, anchors }: Found,
   { witnesses, crypto }: Checks,
 ): Promise<WitnessedCheckpoint | undefined> {
   if (kind === "witness-proof" || kind === "checkpoint") return facts;
@@ -150,7 +171,7 @@ async function checkWitnesses(
       `it shows the value of ${iso(facts.issuedAt)}, which is more than ${recent.ageMax} s ago`,
     );
   if (log === undefined) {
-    if (checkpoint !== undefined) return verifyQuorum(checkpoint, witnesses);
+    if (anchors?.checkpoint !== undefined) return verifyQuorum(anchors.checkpoint, witnesses);
     throw cannotCheck('this file has no checkpoint, so it needs the published log in the option "witnesses.log"');
   }
   if (kind === "receipt") return verifyWitnessedLeaf(facts, log, witnesses);
@@ -190,5 +211,6 @@ function titleOf(error: Invalid["error"]): string {
   if (error instanceof ContradictionError) return "The history of the service contradicts this";
   if (error.code === "other-question") return "The file is not about what you asked for";
   if (error.code === "other-viewer") return "The page in this file is not one of Sealane's";
+  if (error.code === "bad-timestamp") return "No time stamp confirms this";
   return error instanceof WitnessError ? "The witnesses do not confirm this" : "This proves nothing";
 }

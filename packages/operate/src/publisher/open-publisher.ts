@@ -10,6 +10,7 @@ import { StateDirectory } from "../state-directory.js";
 import { stoppable } from "../stoppable.js";
 import { backupIn } from "../store/ledger-files.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
+import { requireAuthorities } from "./ask-authority.js";
 import { publishRound, type Round } from "./round.js";
 
 export interface PublisherOptions {
@@ -30,11 +31,17 @@ export interface Publisher {
   readonly key: string;
   /**
    * Adds the new entries to the log, signs its checkpoint, and asks the witnesses of the policy.
-   * The signal stops it before its next read of the ledger.
-   * @returns undefined while nothing is committed. A witness that fails is a part of the result.
+   * It also asks each time-stamp authority of `timestamp`, if the log has grown since its last
+   * answer. The signal stops it before its next read of the ledger.
+   * @returns undefined while nothing is committed. A witness or an authority that fails is a part
+   * of the result.
    * @throws {WitnessError} `fork` or `cut-off` if the ledger contradicts the log, and `bad-tile`.
    */
-  publish(options?: { policy?: WitnessPolicy | string; signal?: AbortSignal }): Promise<Round | undefined>;
+  publish(options?: {
+    policy?: WitnessPolicy | string;
+    timestamp?: readonly string[];
+    signal?: AbortSignal;
+  }): Promise<Round | undefined>;
   /** Waits for a running round, and frees the state directory. */
   close(): Promise<void>;
 }
@@ -58,12 +65,20 @@ export async function openPublisher(options: PublisherOptions): Promise<Publishe
   return {
     key: formatKey(directory.signer.key),
     async publish(round = {}) {
-      requireOptions(round, [], ["policy", "signal"]);
-      const { policy: given = "quorum none", signal } = round;
+      requireOptions(round, [], ["policy", "timestamp", "signal"]);
+      const { policy: given = "quorum none", timestamp: authorities = [], signal } = round;
+      requireAuthorities(authorities);
       // Two rounds at once could sign checkpoints that the state directory does not remember.
       if (running ?? closing) throw new OperateError("in-use", "the publisher is closed, or its last round still runs");
       const policy = typeof given === "string" ? parsePolicy(given) : given;
-      const parts = { source: { ledger: stoppable(ledger, signal), committedSeqno }, store, directory, policy, sizes };
+      const parts = {
+        source: { ledger: stoppable(ledger, signal), committedSeqno },
+        store,
+        directory,
+        policy,
+        authorities,
+        sizes,
+      };
       running = withCertificate(certificate, (pem) => publishRound(parts, pem));
       return running.finally(() => {
         running = undefined;

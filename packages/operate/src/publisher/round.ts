@@ -1,6 +1,7 @@
 /**
  * One round of publishing, in the order that makes a kill at any moment harmless
- * (docs/spec/witnesses.md §5): tiles, our own memory, the witnesses, the checkpoint.
+ * (docs/spec/witnesses.md §5): tiles, our own memory, the witnesses, the checkpoint, and its
+ * time stamps.
  */
 import { nativeSuite } from "@sealane/crypto/native";
 import type { BackupSource, FileStore } from "@sealane/ledger/backup";
@@ -19,6 +20,7 @@ import { utf8 } from "@sealane/wire";
 import { OperateError } from "../errors.js";
 import type { StateDirectory } from "../state-directory.js";
 import { logPlace } from "../store/log-place.js";
+import { stampAll, type TimestampAnswer } from "./ask-authority.js";
 import { askWitness, type Offer, type WitnessAnswer } from "./ask-witness.js";
 
 export interface RoundParts {
@@ -26,6 +28,7 @@ export interface RoundParts {
   readonly store: FileStore;
   readonly directory: StateDirectory<LogProgress>;
   readonly policy: WitnessPolicy;
+  readonly authorities: readonly string[];
   /** What each witness has cosigned last, by its address. Knowing it saves a request. */
   readonly sizes: Map<string, number>;
 }
@@ -40,6 +43,8 @@ export interface Round {
   readonly hasQuorum: boolean;
   /** False if the log keeps its older checkpoint, because only that one has a quorum. */
   readonly isPublished: boolean;
+  /** One for each time-stamp authority, in their order. */
+  readonly timestamps?: readonly TimestampAnswer[];
 }
 
 /**
@@ -64,7 +69,8 @@ export async function publishRound(parts: RoundParts, serviceCertificate: string
   const isPublished = hasQuorum || before?.hasQuorum !== true;
   if (isPublished) await place.write("checkpoint", utf8(`${note}${cosignatures.map(({ line }) => line).join("")}`));
   for (const folder of log.outgrown) await store.removeFolder(folder);
-  return { size, root, answers, hasQuorum, isPublished };
+  const timestamps = await stampAll(parts.authorities, note, size, place);
+  return { size, root, answers, hasQuorum, isPublished, ...(timestamps.length > 0 && { timestamps }) };
 }
 
 function published(file: Uint8Array | undefined, { directory, policy }: RoundParts) {

@@ -15,11 +15,12 @@ export async function openLogSource(location: StoreLocation): Promise<LogSource>
 
 export function logPlace(store: FileStore): LogPlace {
   return {
-    async read(name) {
-      const bytes = await store.read(name, NOTE_BYTES_MAX + 1);
-      if (bytes === undefined || bytes.length <= NOTE_BYTES_MAX) return bytes;
+    async read(name, bytesMax = 0) {
+      const limit = Math.max(bytesMax, NOTE_BYTES_MAX + 1);
+      const bytes = await store.read(name, limit);
+      if (bytes === undefined || bytes.length < limit) return bytes;
       throw new OperateError("bad-log", `"${name}" in "${store.location}" is too long to be a file of a log`);
     },
-    write: (name, bytes) => store.write(name, bytes, name === "checkpoint" ? CHECKPOINT : TILE),
+    write: (name, bytes) => store.write(name, bytes, /^checkpoint$|\/index$/.test(name) ? CHECKPOINT : TILE),
   };
 }

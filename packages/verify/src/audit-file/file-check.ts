@@ -7,7 +7,8 @@ import type { ProofOptions } from "../proof/page-check.js";
 import { StateCheck } from "../proof/state-check.js";
 import { ReceiptError } from "../receipt/errors.js";
 import type { VerifyOptions } from "../verdict.js";
-import { PagePaths, pathIn } from "../witness/page-paths.js";
+import { type AnchorDemands, Anchors } from "../witness/anchors.js";
+import { type PagePaths, pathIn } from "../witness/page-paths.js";
 import { AuditFileCheck, type AuditRow, isEventsFormat } from "./events.js";
 import { type AuditFileHead, readAuditLines } from "./lines.js";
 
@@ -22,24 +23,28 @@ const OTHER_VIEWER =
 export async function checkFile(
   chunks: AsyncIterable<Uint8Array>,
   { onRows, isKnownViewer, ...trust }: ProofOptions & Pick<VerifyOptions, "onRows" | "isKnownViewer">,
-): Promise<{ readonly finding: Finding; readonly checkpoint: string | undefined }> {
+  demands: AnchorDemands,
+): Promise<{ readonly finding: Finding; readonly anchors: Anchors }> {
   let file: FileCheck | undefined;
   const lines = readAuditLines(chunks, (head) => {
     if (isKnownViewer?.(head.viewer) === false) throw new ReceiptError("other-viewer", OTHER_VIEWER);
-    file = new FileCheck(head, trust);
+    file = new FileCheck(head, trust, new Anchors(head, demands));
   });
   for await (const line of lines) {
     const rows = (await file?.add(line)) ?? [];
+    file?.anchors.date(rows);
     await onRows?.(rows, file?.time);
   }
   if (file === undefined) throw new TypeError("a file without a head has thrown before");
   const finding = await file.end();
+  file.anchors.date(file.lastRows);
   if (file.lastRows.length > 0) await onRows?.(file.lastRows, file.time);
-  return { finding, checkpoint: file.head.checkpoint };
+  return { finding, anchors: file.anchors };
 }
 
 class FileCheck {
   readonly head: AuditFileHead;
+  readonly anchors: Anchors;
   readonly #options: ProofOptions;
   readonly #paths: PagePaths | undefined;
   #callers: CallersCheck | undefined;
@@ -47,9 +52,10 @@ class FileCheck {
   /** Whether the last line was a path. */
   #hasPath = false;
 
-  constructor(head: AuditFileHead, trust: ProofOptions) {
+  constructor(head: AuditFileHead, trust: ProofOptions, anchors: Anchors) {
     this.head = head;
-    this.#paths = head.checkpoint === undefined ? undefined : new PagePaths(head.checkpoint);
+    this.anchors = anchors;
+    this.#paths = anchors.paths;
     this.#options = { ...trust, onLeaf: this.#paths?.onLeaf };
   }
 

@@ -13,8 +13,10 @@
  * so a browser cannot be made to begin at a later place.
  */
 import { decodeAscii, decodeTextStream, InputError } from "@sealane/crypto/input";
+import { WireError } from "@sealane/wire";
 import { membersIn, PROOF_BYTES_MAX } from "../proof/document.js";
 import { ReceiptError } from "../receipt/errors.js";
+import { type FileTimestamp, fileTimestamps } from "../timestamp/stamps.js";
 
 export const DATA_START = "<div hidden><plaintext>";
 const DATA_END = "end";
@@ -37,6 +39,7 @@ export interface AuditFileHead {
   readonly serviceCertificate: string;
   /** A note with its cosignatures. The line before each page then has the path to it. */
   readonly checkpoint?: string | undefined;
+  readonly timestamps?: readonly FileTimestamp[] | undefined;
 }
 
 /** Whether a file begins as a web page does, and so is no other kind of proof. Give 64 bytes. */
@@ -69,9 +72,14 @@ export async function* readAuditLines(
 
 export function firstLine(
   serviceCertificate: string,
-  { version = 1, checkpoint }: { readonly version?: 1 | 2 | undefined; readonly checkpoint?: string | undefined } = {},
+  {
+    version = 1,
+    checkpoint,
+    timestamps,
+  }: { readonly version?: 1 | 2 | undefined } & Pick<AuditFileHead, "checkpoint" | "timestamps"> = {},
 ): string {
-  return auditFilePage(JSON.stringify({ version, serviceCertificate, checkpoint }));
+  const stamps = timestamps && fileTimestamps.write(timestamps);
+  return auditFilePage(JSON.stringify({ version, serviceCertificate, checkpoint, timestamps: stamps }));
 }
 
 /** @param json - One page of an export. Its spelling may change, but never its value. */
@@ -135,14 +143,21 @@ export async function readCertificate(lines: AsyncIterator<string>): Promise<str
 async function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<AuditFileHead, "viewer">> {
   const line = await lines.next();
   if (line.done === true) throw cutOff();
-  const { version, serviceCertificate, checkpoint, ...others } = membersIn(line.value);
+  const { version, serviceCertificate, checkpoint, timestamps, ...others } = membersIn(line.value);
   if (typeof version === "number" && version > VERSION)
     throw new ReceiptError("malformed", `the file has version ${version}. Use a newer release of Sealane`);
   const isKnown =
     (version === VERSION || (version === 1 && checkpoint === undefined)) && Object.keys(others).length === 0;
   const hasText =
     typeof serviceCertificate === "string" && (checkpoint === undefined || typeof checkpoint === "string");
-  if (isKnown && hasText && !line.value.includes("<")) return { serviceCertificate, checkpoint };
+  try {
+    const isWhole = isKnown && hasText && !line.value.includes("<");
+    if (isWhole && timestamps === undefined) return { serviceCertificate, checkpoint };
+    if (isWhole && checkpoint !== undefined)
+      return { serviceCertificate, checkpoint, timestamps: fileTimestamps.read(timestamps) };
+  } catch (error) {
+    if (!(error instanceof TypeError || error instanceof WireError)) throw error;
+  }
   throw new ReceiptError("malformed", "the first line of the file's data is damaged");
 }
 

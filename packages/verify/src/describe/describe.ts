@@ -3,13 +3,16 @@ import { formatTxId } from "@sealane/wire";
 import type { Finding } from "../kinds.js";
 import { type Level, levelOf } from "../level.js";
 import type { CheckedReceipt } from "../receipt/confirm-receipt.js";
+import type { Dated } from "../timestamp/dating.js";
 import { visibleText } from "../visible-text.js";
 import type { WitnessedCheckpoint } from "../witness/proof.js";
 import { type Checked, describeExport, describeProof, describeState, FORMER_KEY, levelPart } from "./pages.js";
+import { withTimestamps } from "./timestamps.js";
 import { type Description, holds, iso, limit, type Part } from "./words.js";
 
 export interface Circumstances {
   readonly witnessed: WitnessedCheckpoint | undefined;
+  readonly dated?: Dated | undefined;
   readonly isLogAsked: boolean;
   readonly now?: number | undefined;
   /** What else was not checked. */
@@ -19,11 +22,12 @@ export interface Circumstances {
 /** `isWhole` decides whether a verdict is `proven` or `limited`. The last part names the level. */
 export function describeFinding(
   finding: Finding,
-  { witnessed, isLogAsked, now, limits }: Circumstances,
+  { witnessed, dated, isLogAsked, now, limits }: Circumstances,
 ): Description & { readonly level: Level } {
   const isWitnessed = witnessed?.quorumTime !== undefined;
   const level = levelOf(finding, isWitnessed);
-  const own = describeAlone(finding, level, { isWitnessed, isLogAsked, now });
+  const alone = describeAlone(finding, level, { isWitnessed, isLogAsked, now });
+  const own = dated === undefined ? alone : withTimestamps(alone, dated);
   const parts = [...own.parts.filter(({ text }) => text !== levelPart(level).text), ...limits];
   if (witnessed !== undefined) {
     parts.push(holds(`The log ${visibleText(witnessed.checkpoint.origin)} has the entries that this file shows.`));

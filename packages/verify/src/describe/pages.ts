@@ -1,5 +1,5 @@
 /** Puts proofs, periods and states into words. Each headline ends with its level. */
-import { formatTxId } from "@sealane/wire";
+import { formatTxId, PROGRAM_SUFFIX } from "@sealane/wire";
 import type { AuditFacts } from "../audit-file/events.js";
 import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, sidePartsOf } from "../level.js";
 import type { ProofFacts, Recovery, SidePart, StateFacts } from "../proof/facts.js";
@@ -56,6 +56,8 @@ export function describeProof(facts: ProofFacts, checked: Checked = {}): Descrip
     fields.push(callerField(change.caller), field("Time", iso(change.time)), field("Transaction", txId));
     if (facts.user !== undefined) fields.push(...userFields(facts.user));
     parts.push(holds("The signed ledger commits to this change, its caller and its time by the primary's clock."));
+    if (change.caller?.endsWith(PROGRAM_SUFFIX))
+      parts.push(limit("The program that wrote this has named the caller. Nothing has checked that name."));
   } else if (older !== undefined) {
     title = `Transaction ${formatTxId(older)} is committed, but its content cannot be shown`;
     parts.push(limit("An earlier release wrote this entry, so no proof can show its key, value, caller or time."));

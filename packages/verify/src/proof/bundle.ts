@@ -1,5 +1,6 @@
 /** One proof, together with what a client has added to it (docs/spec/proofs.md §10). */
 import { fromHex, hex, WireError } from "@sealane/wire";
+import { type FileTimestamp, fileTimestamps } from "../timestamp/stamps.js";
 import { BUNDLE_FORMAT as FORMAT, membersIn } from "./document.js";
 import { type Field, hashes, invalid, list, objectInOrder, optional, text, textField } from "./fields.js";
 
@@ -14,6 +15,7 @@ export interface Bundle {
   /** A note with its cosignatures, and the path to it from `proof` and from `callers`. */
   readonly checkpoint?: string | undefined;
   readonly paths?: readonly (readonly Uint8Array[])[] | undefined;
+  readonly timestamps?: readonly FileTimestamp[] | undefined;
 }
 
 const page: Field<string> = {
@@ -31,6 +33,7 @@ const bundle = objectInOrder({
   callers: optional(page),
   checkpoint: optional(text),
   paths: optional(list(hashes)),
+  timestamps: optional(fileTimestamps),
 });
 
 export function bundleText({
@@ -48,6 +51,7 @@ export function bundleIn(file: Uint8Array | string): Bundle | undefined {
   try {
     if (json.format !== FORMAT) return salted.read(json);
     const read = bundle.read(json);
+    if (read.timestamps !== undefined && read.checkpoint === undefined) return invalid();
     const pages = read.callers === undefined ? 1 : 2;
     return read.paths?.length === (read.checkpoint === undefined ? undefined : pages) ? read : invalid();
   } catch (error) {

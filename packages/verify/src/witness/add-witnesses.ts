@@ -7,22 +7,34 @@ import { type Evidence, evidenceIn, type FileContent } from "../kinds.js";
 import { bundleText } from "../proof/bundle.js";
 import { membersIn } from "../proof/document.js";
 import { malformed } from "../proof/errors.js";
+import { type FileTimestamp, type Listed, listTimestamps, TOKEN_BYTES_MAX } from "../timestamp/stamps.js";
 import { parseCheckpoint } from "./checkpoint.js";
 import { WitnessError } from "./errors.js";
 import { pathIn, pathText } from "./page-paths.js";
 import { type LogSource, TileReader } from "./tiles.js";
 
+/** A file has at most this many time stamps of each authority. That is one a day for a year. */
+const TIMESTAMPS_MAX = 400;
+
 /**
  * Yields the new text of a proof or an auditor's file, and holds only one page at a time.
  * @param note - The checkpoint with its cosignatures.
+ * @param stamps - From `timestampsFor`. With one, the checkpoint may end before the file does.
  * @throws {WitnessError} `not-published`, `bad-tile`, `malformed`.
  * @throws {ReceiptError} `malformed`, `too-large`.
  */
-export async function* addWitnesses(file: FileContent, log: LogSource, note: string): AsyncGenerator<string, void> {
+export async function* addWitnesses(
+  file: FileContent,
+  log: LogSource,
+  note: string,
+  stamps: readonly FileTimestamp[] = [],
+): AsyncGenerator<string, void> {
+  const timestamps = stamps.length === 0 ? undefined : stamps;
   const checkpoint = parseCheckpoint(note);
   const pathOf = (seqnos: readonly number[]): Promise<Uint8Array[]> => {
     const last = seqnos.at(-1) ?? 0;
-    if (last < checkpoint.size) return new TileReader(log, checkpoint).hashesAround(seqnos);
+    if (last < checkpoint.size || timestamps !== undefined)
+      return new TileReader(log, checkpoint).hashesAround(seqnos.filter((seqno) => seqno < checkpoint.size));
     const what = `the checkpoint ends with entry ${checkpoint.size - 1}, before entry ${last}`;
     throw new WitnessError("not-published", `${what}. Try again when the next one is published`);
   };
@@ -33,12 +45,12 @@ export async function* addWitnesses(file: FileContent, log: LogSource, note: str
     const paths: Uint8Array[][] = [];
     for (const page of callers === undefined ? [proof] : [proof, callers])
       paths.push(await pathOf(seqnosIn(page) ?? []));
-    yield `${bundleText({ proof, salt, callers, checkpoint: note, paths })}\n`;
+    yield `${bundleText({ proof, salt, callers, checkpoint: note, paths, timestamps })}\n`;
     return;
   }
   let start = "";
   const lines = readAuditLines(evidence.content, ({ viewer, serviceCertificate }) => {
-    start = `${viewer}\n${DATA_START}\n${firstLine(serviceCertificate, { version: 2, checkpoint: note })}`;
+    start = `${viewer}\n${DATA_START}\n${firstLine(serviceCertificate, { version: 2, checkpoint: note, timestamps })}`;
   });
   for await (const line of lines) {
     if (pathIn(line) !== undefined) continue;
@@ -51,12 +63,58 @@ export async function* addWitnesses(file: FileContent, log: LogSource, note: str
 
 /** The last entry that a file shows, or 0. A checkpoint for it must have a greater size. */
 export async function lastSeqnoOf(file: FileContent): Promise<number> {
+  let last = 0;
+  for await (const seqnos of seqnosOf(file)) last = Math.max(last, seqnos.at(-1) ?? 0);
+  return last;
+}
+
+/**
+ * Finds each authority's first time stamp for each entry of a file. It verifies none.
+ * @throws {WitnessError} `bad-tile`, `malformed`.
+ */
+export async function timestampsFor(file: FileContent, log: LogSource, note: string): Promise<FileTimestamp[]> {
+  const checkpoint = parseCheckpoint(note);
+  const listed = (await listTimestamps(log)).filter(({ size }) => size <= checkpoint.size);
+  const authorities = [...new Set(listed.map(({ authority }) => authority))].map((number) => ({
+    all: listed.filter(({ authority }) => authority === number),
+    chosen: new Set<Listed>(),
+  }));
+  if (authorities.length === 0) return [];
+  for await (const seqnos of seqnosOf(file)) {
+    for (const { all, chosen } of authorities) {
+      let at = 0;
+      for (const seqno of seqnos) {
+        while ((all[at]?.size ?? Number.POSITIVE_INFINITY) <= seqno) at++;
+        const first = all[at];
+        if (first !== undefined) chosen.add(first);
+      }
+    }
+  }
+  const tiles = new TileReader(log, checkpoint);
+  const read = async (name: string): Promise<Uint8Array> => {
+    const bytes = await log.read(`timestamps/${name}`, TOKEN_BYTES_MAX + 1);
+    if (bytes === undefined) throw new WitnessError("bad-tile", `the published file timestamps/${name} is missing`);
+    return bytes;
+  };
+  const stamps: FileTimestamp[] = [];
+  for (const { name, size } of authorities.flatMap(({ chosen }) => thinned([...chosen]))) {
+    const text = new TextDecoder().decode(await read(`${size}.txt`));
+    stamps.push({ checkpoint: text, token: await read(name), path: await tiles.consistencyProof(size) });
+  }
+  return stamps;
+}
+
+/** It keeps the newest, which covers all that the others do. */
+function thinned(stamps: Listed[]): Listed[] {
+  const step = Math.ceil(stamps.length / TIMESTAMPS_MAX);
+  return stamps.sort((a, b) => b.size - a.size).filter((_, index) => index % step === 0);
+}
+
+async function* seqnosOf(file: FileContent): AsyncGenerator<readonly number[], void> {
   const evidence = await pagedEvidence(file);
   const pages =
     evidence.kind === "proof" ? [evidence.content, evidence.callers ?? ""] : readAuditLines(evidence.content);
-  let last = 0;
-  for await (const page of pages) last = Math.max(last, seqnosIn(page)?.at(-1) ?? 0);
-  return last;
+  for await (const page of pages) yield seqnosIn(page) ?? [];
 }
 
 async function pagedEvidence(file: FileContent): Promise<Extract<Evidence, { kind: "proof" | "audit-file" }>> {

@@ -19,6 +19,8 @@ export type WitnessErrorCode =
   | "no-quorum"
   /** The quorum holds only with cosignatures that are older than the verifier allows. */
   | "stale"
+  /** No time stamp is valid and from an authority that the reader trusts. */
+  | "bad-timestamp"
   /** The ledger has another entry than the log. */
   | "fork"
   /** The ledger ends before the log. */

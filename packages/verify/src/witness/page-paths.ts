@@ -15,14 +15,18 @@ const pathLine = object({ path: hashes });
 /** It does not check who has signed the checkpoint. Its methods throw `WitnessError`. */
 export class PagePaths {
   readonly #checkpoint: LogCheckpoint;
+  readonly #mayEndEarly: boolean;
   readonly #leaves = new Map<number, Uint8Array>();
   #path: readonly Uint8Array[] | undefined;
 
-  constructor(note: string) {
+  /** @param mayEndEarly - Skips the leaves after the checkpoint. A time stamp covers none of them. */
+  constructor(note: string, mayEndEarly = false) {
     this.#checkpoint = parseCheckpoint(note);
+    this.#mayEndEarly = mayEndEarly;
   }
 
   readonly onLeaf: OnLeaf = (seqno, leaf) => {
+    if (this.#mayEndEarly && seqno >= this.#checkpoint.size) return;
     if (!equalBytes(this.#leaves.get(seqno) ?? leaf, leaf)) throw notIncluded();
     this.#leaves.set(seqno, leaf);
   };

@@ -1,0 +1,85 @@
+/** Gets time stamps for a checkpoint, and keeps them beside the log (docs/spec/witnesses.md §11). */
+import { randomBytes } from "node:crypto";
+import { WitnessError } from "@sealane/verify";
+import { type LogPlace, listTimestamps, TIMESTAMP_INDEX, TOKEN_BYTES_MAX, timestampName } from "@sealane/verify/parts";
+import { readTimestamp, timestampRequest } from "@sealane/verify/timestamps";
+import { equalBytes, utf8 } from "@sealane/wire";
+import { request } from "../bodies.js";
+import { OperateError } from "../errors.js";
+
+const AUTHORITIES_MAX = 9;
+const NONCE_BYTES = 8;
+/** A token with a wrong time would spoil the proof of each entry that it is the first to cover. */
+const CLOCKS_DIFFER_MS_MAX = 300_000;
+
+/** `host` stands for the address, which may hold a secret. */
+export type TimestampAnswer = { readonly host: string } & (
+  | { readonly type: "stamped"; readonly timeMs: number }
+  /** The log has not grown since this authority has stamped it. */
+  | { readonly type: "unchanged" }
+  /** `reason` continues a sentence that begins with the authority. */
+  | { readonly type: "failed"; readonly reason: string }
+);
+
+/** @throws {OperateError} `bad-option`. */
+export function requireAuthorities(urls: readonly string[]): void {
+  if (
+    Array.isArray(urls) &&
+    urls.length <= AUTHORITIES_MAX &&
+    urls.every((url) => URL.canParse(url) && /^https?:/.test(url))
+  )
+    return;
+  const message = `expected up to ${AUTHORITIES_MAX} http or https addresses of time-stamp authorities`;
+  throw new OperateError("bad-option", message, { option: "timestamp" });
+}
+
+/** @param note - Only its text is stamped, because its signatures change. */
+export async function stampAll(
+  urls: readonly string[],
+  note: string,
+  size: number,
+  place: LogPlace,
+): Promise<TimestampAnswer[]> {
+  if (urls.length === 0) return [];
+  const text = utf8(note.slice(0, note.indexOf("\n\n") + 1));
+  const names = (await listTimestamps(place)).map(({ name }) => name);
+  const asking = urls.map(async (url, index) => {
+    const name = timestampName(size, index + 1);
+    return { name, host: new URL(url).host, asked: names.includes(name) ? undefined : await ask(new URL(url), text) };
+  });
+  const answers: TimestampAnswer[] = [];
+  for (const { name, host, asked } of await Promise.all(asking)) {
+    if (typeof asked === "object") {
+      // The index comes last, so that it names only whole files.
+      await place.write(`timestamps/${size}.txt`, text);
+      await place.write(`timestamps/${name}`, asked.body);
+      names.push(name);
+      await place.write(TIMESTAMP_INDEX, utf8(`${names.join("\n")}\n`));
+      answers.push({ host, type: "stamped", timeMs: asked.timeMs });
+    } else answers.push(asked === undefined ? { host, type: "unchanged" } : { host, type: "failed", reason: asked });
+  }
+  return answers;
+}
+
+/** @returns the token, or why there is none. */
+async function ask(url: URL, text: Uint8Array): Promise<{ body: Uint8Array; timeMs: number } | string> {
+  const nonce = Uint8Array.of(1, ...randomBytes(NONCE_BYTES));
+  const headers: Record<string, string> = { "content-type": "application/timestamp-query" };
+  // `fetch` refuses a login in the address, and would print it.
+  if (url.username !== "")
+    headers.authorization = `Basic ${Buffer.from(decodeURIComponent(`${url.username}:${url.password}`)).toString("base64")}`;
+  try {
+    const init = { method: "POST", headers, body: timestampRequest(text, nonce), redirect: "manual" } as const;
+    const { status, body } = await request(url.origin + url.pathname + url.search, TOKEN_BYTES_MAX + 1, init);
+    if (status !== 200) return `answers with HTTP ${status}`;
+    if (body.length > TOKEN_BYTES_MAX) return "sends an answer that is too long";
+    const { timeMs, nonce: theirs = new Uint8Array() } = readTimestamp(body, text);
+    if (!equalBytes(theirs, nonce)) return "sends the answer to another request";
+    if (Math.abs(timeMs - Date.now()) <= CLOCKS_DIFFER_MS_MAX) return { body, timeMs };
+    return `says that it is ${new Date(timeMs).toISOString()}. Either its clock or that of this machine is wrong`;
+  } catch (error) {
+    if (error instanceof OperateError) return `does not answer: ${error.message}`;
+    if (error instanceof WitnessError) return `sends no valid time stamp: ${error.message}`;
+    throw error;
+  }
+}

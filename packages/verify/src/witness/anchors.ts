@@ -1,0 +1,39 @@
+/** What a file has brought along to tie it to a published log. */
+import type { ProvenChange } from "../proof/facts.js";
+import { type Dated, Dating } from "../timestamp/dating.js";
+import type { FileTimestamp } from "../timestamp/stamps.js";
+import type { VerifyOptions } from "../verdict.js";
+import { PagePaths } from "./page-paths.js";
+
+export type AnchorDemands = Pick<VerifyOptions, "witnesses" | "timestamps">;
+
+export class Anchors {
+  /** The note in the file. Its signers are not checked. */
+  readonly checkpoint: string | undefined;
+  readonly hasTimestamps: boolean;
+  readonly paths: PagePaths | undefined;
+  readonly #dating: Dating | undefined;
+
+  /** @throws {WitnessError}, {ReceiptError} `cannot-check`. */
+  constructor(
+    file: { readonly checkpoint?: string | undefined; readonly timestamps?: readonly FileTimestamp[] | undefined },
+    { witnesses, timestamps }: AnchorDemands,
+  ) {
+    this.checkpoint = file.checkpoint;
+    this.hasTimestamps = file.timestamps !== undefined;
+    // Witnesses count only if the checkpoint that they have signed has every entry of the file.
+    const restsOnNote = witnesses !== undefined && witnesses.log === undefined;
+    this.paths =
+      file.checkpoint === undefined ? undefined : new PagePaths(file.checkpoint, this.hasTimestamps && !restsOnNote);
+    this.#dating = timestamps && new Dating(file, timestamps);
+  }
+
+  /** Undefined unless the reader has demanded time stamps. It holds once all paths are checked. */
+  get dated(): Dated | undefined {
+    return this.#dating?.dated;
+  }
+
+  date(changes: readonly ProvenChange[]): void {
+    if (this.#dating !== undefined) for (const change of changes) this.#dating.add(change);
+  }
+}
