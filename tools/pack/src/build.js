@@ -23,7 +23,7 @@ export function build(root) {
     fs.cpSync(root, copy, { recursive: true, filter });
     const parts = readParts(copy);
     const filters = parts.map(({ manifest }) => `--filter=${manifest.name}`);
-    pnpm(copy, "install", "--frozen-lockfile", "--filter=sealane", ...filters);
+    pnpm(copy, "install", "--frozen-lockfile", "--filter=sealane", "--filter=@sealane/pack", ...filters);
     pnpm(
       copy,
       "--config.verify-deps-before-run=false",
@@ -36,6 +36,12 @@ export function build(root) {
     );
     fs.rmSync(join(root, "dist"), { recursive: true, force: true });
     for (const part of parts) addPart(part, parts, copy, root);
+    const bundling = spawnSync(process.execPath, [join(copy, "tools/pack/src/bundle.js"), root], {
+      stdio: ["ignore", process.stderr, process.stderr],
+      timeout: STEP_MS_MAX,
+    });
+    if (bundling.status !== 0)
+      throw new Error("Sealane cannot be built: its modules cannot be bundled", { cause: bundling.error });
     for (const name of readManifest(root).bundleDependencies ?? []) {
       const folder = join("node_modules", name);
       if (fs.existsSync(join(root, folder))) continue;

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 
 /**
- * @typedef {string | { readonly default: string, readonly types?: string, readonly browser?: Target }} Target
+ * @typedef {string | { readonly default: string, readonly types?: string, readonly node?: string, readonly browser?: Target }} Target
  *
  * @typedef {object} Manifest
  * @property {string} name
@@ -27,6 +27,11 @@ import { join, posix } from "node:path";
  * @property {string} target - Its folder in the package `sealane`, such as `dist/node`.
  * @property {Manifest} manifest
  */
+
+/** Where Node.js finds the entry points, see `bundle.js`. */
+export const BUNDLE = "dist/bundle";
+/** Their entry points need no second name: `sealane` is `@sealane/embedded`. */
+const AT_THE_TOP = ["@sealane/cli", "@sealane/embedded"];
 
 /** @param {string} folder @returns {Manifest} */
 export function readManifest(folder) {
@@ -59,7 +64,7 @@ export function entryPoints(parts) {
   const bin = {};
   for (const { target, manifest } of parts) {
     if (!manifest.name.startsWith("@sealane/")) continue; // `sealane init` stands for `create-sealane`
-    const prefix = manifest.name === "@sealane/cli" ? "." : manifest.name.replace("@sealane", ".");
+    const prefix = AT_THE_TOP.includes(manifest.name) ? "." : manifest.name.replace("@sealane", ".");
     for (const [path, entry] of Object.entries(manifest.exports ?? {})) {
       // Only pages of the workspace import sources.
       if (path !== "./package.json" && !fileOf(entry).startsWith("./src/"))
@@ -73,10 +78,41 @@ export function entryPoints(parts) {
 /** @param {Target} entry @param {string} folder @returns {Target} */
 function moved(entry, folder) {
   const inFolder = (/** @type {string} */ file) => `./${posix.join(folder, file)}`;
-  // The compiler finds the types beside the file.
-  if (typeof entry === "string" || entry.browser === undefined) return inFolder(fileOf(entry));
+  if (typeof entry === "string") return inFolder(entry);
   const { types = entry.default, browser } = entry;
-  return { types: inFolder(types), browser: inFolder(fileOf(browser)), default: inFolder(entry.default) };
+  return {
+    types: inFolder(types),
+    ...(browser && { browser: inFolder(fileOf(browser)) }),
+    node: `./${BUNDLE}/${bundledName(folder, entry.default)}.js`,
+    default: inFolder(entry.default),
+  };
+}
+
+/**
+ * Lists what `bundle.js` starts from. `program` is the place of a program in the package.
+ * @param {readonly Part[]} parts
+ * @returns {{ name: string, source: string, program?: string }[]}
+ */
+export function bundledEntries(parts) {
+  return parts.flatMap(({ source, target, manifest: { exports = {}, bin = {} } }) => {
+    const entryOf = (/** @type {string} */ file) => ({
+      name: bundledName(target, file),
+      source: posix.join(source, file),
+    });
+    const libraries = Object.values(exports).flatMap((entry) => (typeof entry === "string" ? [] : entry.default));
+    return [
+      ...libraries.filter((file) => !file.startsWith("./src/")).map(entryOf),
+      ...Object.values(bin).map((file) => ({ ...entryOf(file), program: posix.join(target, file) })),
+    ];
+  });
+}
+
+/** `dist/audit` and `./dist/app.js` give `audit-app`. @param {string} folder @param {string} file */
+function bundledName(folder, file) {
+  return posix
+    .join(folder, file)
+    .replace(/dist\/|\.js$/g, "")
+    .replaceAll("/", "-");
 }
 
 /** @param {Target} entry */
@@ -104,7 +140,9 @@ export function withRelativeImports(code, file, parts) {
     .split("\n")
     .filter((line) => !line.startsWith("//# sourceMappingURL=")) // the package has no sources
     .map((line) =>
-      /^\s*(\/?\*|\/\/)/.test(line) ? line.replaceAll("@sealane/", "sealane/") : line.replace(IMPORT, relative),
+      /^\s*(\/?\*|\/\/)/.test(line)
+        ? line.replaceAll("@sealane/embedded", "sealane").replaceAll("@sealane/", "sealane/")
+        : line.replace(IMPORT, relative),
     )
     .join("\n");
 }

@@ -74,6 +74,17 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       expect(await sh("sealane sim simulation/votes.js --seeds 4..5", project)).toBe("seed 4 passed\nseed 5 passed\n");
     });
 
+    test("the embedded example runs without a network, and ends by itself", async () => {
+      const manual = await readFile(join(ROOT, "docs/embedded.md"), "utf8");
+      await writeFile(join(project.cwd, "example.mjs"), /```js\n(.*?)```/s.exec(manual)[1]);
+      // A new network namespace has its loopback down. Some containers allow none.
+      const alone = await sh("unshare -rn true && echo unshare -rn || true", project);
+      expect(await sh(`${alone.trim()} node example.mjs 2>&1`, project)).toMatch(
+        /^Transaction \S+ wrote this value.*\n$/,
+      );
+      expect(await sh("sealane get invoice-1 --data-dir ledger", project)).toBe('{"total":900}\n');
+    });
+
     test("the command finds the application of audit logs", async () => {
       const ports = "--node 127.0.0.1:0 --api 127.0.0.1:0";
       await start(`sealane start --app sealane/audit/app --data-dir audit-node ${ports}`, user)(/The node runs/);
