@@ -65,6 +65,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const past = await read<Report>("past");
   const files = await read<Report>("files");
   const audit = await read<Report>("audit");
+  const embedded = await read<Report>("embedded");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [conditionsOf(etcd), ...comparisonTable(etcd)]],
@@ -74,6 +75,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     ["files", [files.conditions, ...verdictTable(verdictsOf(files))]],
     ["past", [past.conditions, ...verdictTable(verdictsOf(past))]],
     ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
+    ["embedded", [embedded.conditions, ...verdictTable(verdictsOf(embedded))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);

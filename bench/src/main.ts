@@ -3,6 +3,7 @@
 import { Command, InvalidArgumentError } from "commander";
 import { benchAudit } from "./audit/index.js";
 import { benchChannel } from "./channel/index.js";
+import { benchEmbedded } from "./embedded/index.js";
 import { conditionsNow, publish, writeFigures } from "./figures.js";
 import { benchFiles } from "./files/index.js";
 import { benchLedger } from "./ledger/index.js";
@@ -61,6 +62,11 @@ bench("past", "a new node that fetches 2 GB of older entries, and proofs from an
 bench("audit", "the audit log for PostgreSQL beside a plain trigger").action((options: Options) =>
   print(benchAudit(options.quick), options),
 );
+bench("embedded", "a ledger inside one program beside SQLite")
+  .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
+  .action((options: Options & { readonly project: string }) =>
+    print(benchEmbedded(options.quick, options.project), options),
+  );
 bench("overload", "ten times what a service can do, for a minute; fails unless it stays steady")
   .option("--only <text...>", "measure only the lines whose name contains one of these texts")
   .action(async (options: Options & OverloadOptions) => {

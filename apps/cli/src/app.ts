@@ -14,7 +14,7 @@ export function appFileOf(given: string): string {
   if (given !== AUDIT_APP) return given;
   // In the package `sealane`, the parts have no names of their own.
   const own = fileURLToPath(import.meta.url);
-  return find("@sealane/audit/app", own) ?? fileURLToPath(new URL("../../audit/dist/app.js", import.meta.url));
+  return find("@sealane/audit/app", own) ?? fileURLToPath(new URL("../../bundle/audit-app.js", import.meta.url));
 }
 
 /** @throws {CliError} unless the module exports an application. */
@@ -60,7 +60,8 @@ function faultOf(cause: unknown, file: string): string {
  * @param own - Imports the copy of this command.
  */
 export async function importLike<Entry>(file: string, name: string, own: () => Promise<Entry>): Promise<Entry> {
-  const theirs = find(`${await prefixOf(file)}/${name}`, file);
+  const entry = `${await prefixOf(file)}/${name}`;
+  const theirs = find(entry === "sealane/embedded" ? "sealane" : entry, file);
   // Both have the same entry points. Their versions may differ, as between two nodes.
   if (theirs === undefined || theirs === find(`@sealane/${name}`, fileURLToPath(import.meta.url))) return own();
   return (await import(pathToFileURL(theirs).href)) as Entry;

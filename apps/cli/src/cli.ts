@@ -22,6 +22,7 @@ import { addConfig } from "./commands/config.js";
 import { addConsole } from "./commands/console.js";
 import { addDelete } from "./commands/delete.js";
 import { addDev } from "./commands/dev.js";
+import { resolveFolder } from "./commands/folder-options.js";
 import { addFollow } from "./commands/follow.js";
 import { addFound } from "./commands/found.js";
 import { addGet } from "./commands/get.js";
@@ -111,6 +112,7 @@ export function createProgram(argv: readonly string[], io: Io): Command {
     group.hook("preSubcommand", (_group, command) => applySettings(command, argv, io.env));
   }
   program.hook("preAction", (_program, command) => checkPaths(command));
+  program.hook("preAction", (_program, command) => resolveFolder(command));
   program.hook("preAction", (_program, command) => loadDemand(command, io));
   addDeprecated(program, argv, io);
   // Otherwise the program would take each word that begins with `-V`, wherever it stands.

@@ -2,12 +2,13 @@
 import { ClientError, type ConnectOptions, connect, type ProvingClient } from "@sealane/client";
 import { shownPath } from "@sealane/crypto/files";
 import { CliError, usageError } from "./cli-error.js";
+import type { FolderFlags } from "./commands/folder-options.js";
 import { durationText } from "./durations.js";
 import { type CertificateFile, nativeSuite, readCertificate, readClientCertificate, readText } from "./inputs.js";
 import { sentenceOf } from "./sentence.js";
 import { DIAGNOSIS_MS, diagnosisOf, explainingWaits } from "./waiting.js";
 
-export interface ServiceOptions {
+export interface ServiceOptions extends FolderFlags {
   readonly url?: readonly string[];
   readonly serviceCert: string;
   readonly timeout: number;

@@ -11,7 +11,7 @@ import { sentenceOf } from "./sentence.js";
 export async function openConsole(
   io: Io,
   flags: ServiceOptions,
-  more: Pick<ConsoleOptions, "port" | "secret" | "backup" | "checkpoints">,
+  more: Pick<ConsoleOptions, "port" | "secret" | "backup" | "checkpoints" | "ledger">,
 ): Promise<RunningConsole> {
   const signPass = (pem: string, endMs: number) =>
     signedPass(flags, parseCertificate(nativeSuite, pemDecode("CERTIFICATE", pem)), endMs);

@@ -55,6 +55,7 @@ const OUR_ERRORS = new Set([
   "FaultError",
   "WitnessError",
   "AttestationError",
+  "FolderError",
 ]);
 
 /** What the user can do. The node's own messages do not name the flags of the CLI. */

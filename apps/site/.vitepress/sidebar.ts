@@ -18,6 +18,7 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
         "README.md",
         ...docs(
           "install",
+          "embedded",
           "applications",
           "operations",
           "console",

@@ -6,7 +6,15 @@ import { type Query, queryAlone, queryWithin } from "./database.js";
 import { AuditError, copyError } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
 import { explainRefusal, headOf } from "./log.js";
-import { type AuditOptions, type AuditSettings, requireSettings, rolesOf, wishesOf } from "./options.js";
+import {
+  type AuditOptions,
+  type AuditSettings,
+  type CommonOptions,
+  type EmbeddedAuditOptions,
+  requireSettings,
+  rolesOf,
+  wishesOf,
+} from "./options.js";
 import { declareRestore } from "./restore.js";
 import { INSTALL, SCHEMA_VERSION, VERSION_FOUND } from "./sql/install.js";
 import { TRIES } from "./sql/watching.js";
@@ -23,23 +31,13 @@ const RACE_CODES = ["40001", "40P01", "23505", "42P06", "42P07", "42723"];
  * @example
  * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} } });
  */
-export async function attach(options: AuditOptions): Promise<Audit> {
-  requireSettings(options);
-  const {
-    database,
-    apiKey,
-    databaseTimeoutMs = TIMEOUT_MS_DEFAULT,
-    relay = true,
-    install = true,
-    restored,
-    ...rest
-  } = options;
-  const { name: _name, tables: _tables, writers: _writers, relays: _relays, onError: _onError, ...client } = rest;
-  const headers = (): Record<string, string> => ({
-    ...client.headers?.(),
-    ...(apiKey !== undefined && { "x-api-key": apiKey.trim() }),
-  });
-  const ledger: Client = connect({ ...client, headers });
+export async function attach(given: AuditOptions | EmbeddedAuditOptions): Promise<Audit> {
+  requireSettings(given);
+  const { database, databaseTimeoutMs = TIMEOUT_MS_DEFAULT, relay = true, install = true, restored } = given;
+  // A typed client has `call` too.
+  const ledger = "ledger" in given ? (given.ledger as Client) : connectTo(given);
+  const { serviceCertificate } = "ledger" in given ? given.ledger : given;
+  const options = { ...given, serviceCertificate, onClose: () => ("ledger" in given ? undefined : ledger.close()) };
   const [plainQuery, query] = [queryWithin(database, databaseTimeoutMs), queryAlone(database, databaseTimeoutMs)];
   try {
     const name = await begin({ plainQuery, query, ledger }, options);
@@ -54,9 +52,16 @@ export async function attach(options: AuditOptions): Promise<Audit> {
     if (install && mayRelay) await mend(log);
     return new Audit({ name, query, ledger }, options, restore);
   } catch (error) {
-    ledger.close();
+    options.onClose();
     return explainRefusal(error);
   }
+}
+
+function connectTo({ apiKey, headers, ...options }: AuditOptions): Client {
+  return connect({
+    ...options,
+    headers: () => ({ ...headers?.(), ...(apiKey !== undefined && { "x-api-key": apiKey.trim() }) }),
+  });
 }
 
 /**
@@ -80,7 +85,7 @@ export function attachSql(settings: AuditSettings): string {
 /** @returns the name of the log. */
 async function begin(
   { plainQuery, query, ledger }: { plainQuery: Query; query: Query; ledger: Client },
-  options: AuditOptions,
+  options: CommonOptions,
 ): Promise<string> {
   const { name: given, install = true, restored } = options;
   const look = async () => {

@@ -9,7 +9,7 @@ import { type ExportOptions, exportFile, requireExportOptions } from "./export.j
 import { type EraseOptions, type Expiry, erase, expire, requirePerson } from "./forget.js";
 import { ROW_BYTES_MAX } from "./limits.js";
 import { explainRefusal, type Log, type Note, type OpenLog, signed } from "./log.js";
-import type { AuditOptions } from "./options.js";
+import type { CommonOptions } from "./options.js";
 import { flush, repeat } from "./relay.js";
 import type { Restored } from "./restore.js";
 import { type Status, statusOf } from "./status.js";
@@ -45,17 +45,19 @@ export interface Hold extends Note {
   readonly table?: string | undefined;
 }
 
+type OpenOptions = CommonOptions & { readonly serviceCertificate: string; readonly onClose: () => void };
+
 export class Audit {
   /** What `attach` has found, if it was told of a restore. */
   readonly restored: Restored | undefined;
   readonly #log: OpenLog;
-  readonly #options: AuditOptions;
+  readonly #options: OpenOptions;
   readonly #timeoutMs: number;
   readonly #stop = new AbortController();
   readonly #relaying: Promise<unknown> | undefined;
 
   /** @internal Use `attach`. */
-  constructor(log: Log, options: AuditOptions, restored?: Restored) {
+  constructor(log: Log, options: OpenOptions, restored?: Restored) {
     const { relay = true, onError = warn, databaseTimeoutMs = TIMEOUT_MS_DEFAULT } = options;
     const { signal } = this.#stop;
     this.restored = restored;
@@ -225,7 +227,7 @@ export class Audit {
   async close(): Promise<void> {
     this.#stop.abort();
     await this.#relaying;
-    this.#log.ledger.close();
+    this.#options.onClose();
   }
 
   #find(table: string): Promise<Subject> {
@@ -251,7 +253,7 @@ export class Audit {
   }
 }
 
-export function openLog(log: Log, options: AuditOptions, signal: AbortSignal): OpenLog {
+export function openLog(log: Log, options: OpenOptions, signal: AbortSignal): OpenLog {
   const { database, serviceCertificate, databaseTimeoutMs = TIMEOUT_MS_DEFAULT } = options;
   const slowQuery = queryAlone(database, Math.min(SLOW_FACTOR * databaseTimeoutMs, TIMER_MS_MAX));
   return { ...log, slowQuery, proofs: new Proofs(log.ledger, { serviceCertificate }), signal };

@@ -6,7 +6,7 @@ export { AuditError, type AuditErrorCode } from "./errors.js";
 export type { ExportOptions } from "./export.js";
 export type { EraseOptions, Expiry } from "./forget.js";
 export type { Note } from "./log.js";
-export type { AuditOptions, AuditSettings, Watched } from "./options.js";
+export type { AuditOptions, AuditSettings, EmbeddedAuditOptions, Watched } from "./options.js";
 export type { Restored } from "./restore.js";
 export type { Status, TableStatus } from "./status.js";
 export type { HistoryEvent, Key } from "./subject.js";

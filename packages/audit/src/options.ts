@@ -1,5 +1,5 @@
 /** What `attach` takes. */
-import type { ConnectOptions } from "@sealane/client";
+import type { Client, ConnectOptions } from "@sealane/client";
 import { safeText } from "@sealane/wire";
 import type { Database } from "./database.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
@@ -35,15 +35,23 @@ export interface AuditSettings {
   readonly relays?: readonly string[];
 }
 
-export interface AuditOptions extends AuditSettings, Omit<ConnectOptions, "serviceCertificate"> {
-  /**
-   * To install the log or to change its settings, its role must own the tables or be a superuser.
-   */
-  readonly database: Database;
+export interface AuditOptions extends CommonOptions, Omit<ConnectOptions, "serviceCertificate"> {
   /** In PEM. */
   readonly serviceCertificate: string;
   /** The key of a user of the service, who has the role `recorder`. */
   readonly apiKey?: string;
+}
+
+export interface EmbeddedAuditOptions extends CommonOptions {
+  /** From `open`, with the application of audit logs and the role `recorder`. You close it. */
+  readonly ledger: Omit<Client, "call"> & { readonly serviceCertificate: string };
+}
+
+export interface CommonOptions extends AuditSettings {
+  /**
+   * To install the log or to change its settings, its role must own the tables or be a superuser.
+   */
+  readonly database: Database;
   /** Whether this process sends events to the ledger and follows migrations. Default: true. */
   readonly relay?: boolean;
   /** With false, it fails unless the database has a log of this release, and changes nothing. */

@@ -1,9 +1,14 @@
 /** PostgreSQL inside this process, and a real node. */
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { PGlite } from "@electric-sql/pglite";
 import { connect } from "@sealane/client";
+import { followToTable } from "@sealane/client/follow";
+import { open } from "@sealane/embedded";
 import { startCluster } from "@sealane/node/testing";
 import { describeExport } from "@sealane/receipt/audit";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { auditApp } from "../src/app.js";
 import { type Audit, type AuditOptions, attach } from "../src/index.js";
 import { apiKey, fileOf, readFile, users } from "./log.js";
@@ -198,4 +203,30 @@ test("the check finds events that were changed, removed or added, until somebody
   ]);
   expect(await audit.acknowledge(["changed", "late", "added"])).toBe(3);
   expect(await audit.check()).toMatchObject({ acknowledged: 3, problems: 1, findings: [{ problem: "removed" }] });
+});
+
+test("an embedded ledger serves the log and a follower", { timeout: 60_000 }, async () => {
+  const folder = await mkdtemp(join(tmpdir(), "sealane-audit-"));
+  const ledger = await open(folder, { app: auditApp, as: { id: "shop", roles: ["recorder"] } });
+  onTestFinished(() => ledger.close().then(() => rm(folder, { recursive: true })));
+  await audit.close();
+  await database.exec("drop schema sealane_audit cascade; delete from invoices");
+  const own = await attach({ database, ledger, tables, relay: false });
+  await own.baseline();
+  await database.exec("insert into invoices values (7, 'kim', 1, 'secret')");
+  await own.flush();
+  const { events } = await readFile(await fileOf(own), ledger.serviceCertificate);
+  expect(events.at(-1)).toMatchObject({ what: "insert", after: { id: 7 } });
+  await own.close(); // The ledger stays open.
+  const { serviceCertificate } = ledger;
+  await followToTable(ledger, {
+    serviceCertificate,
+    database,
+    table: "copy",
+    endpoint: "/audit/batches",
+    watch: false,
+  });
+  expect((await database.query("select distinct caller from copy")).rows).toEqual([
+    { caller: "shop (program's word)" },
+  ]);
 });

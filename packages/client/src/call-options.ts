@@ -4,4 +4,9 @@ export interface CallOptions {
   readonly signal?: AbortSignal | undefined;
   /** Replaces the client's timeout for this call. */
   readonly timeoutMs?: number | undefined;
+  /** Names the caller of this call. Only an embedded ledger takes the program's word for that. */
+  readonly as?: NamedCaller | undefined;
 }
+
+/** A name, or a name with the roles that the rules of the application see. */
+export type NamedCaller = string | { readonly id: string; readonly roles?: readonly string[] | undefined };

@@ -86,23 +86,28 @@ export const ATTEMPT_TIMEOUT_MS_DEFAULT = 15_000;
 /** The most URLs that a client accepts. */
 export const URLS_MAX = 64;
 
+const NO_NAMES = "only an embedded ledger takes `as`. A service needs the credentials of a user";
+
 export class ServiceClient implements ProvingClient {
   readonly #exchange: Exchange;
   readonly #writer: Writer;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #readNumber: NumberReader;
+  readonly #folder: Platform["folder"];
   readonly serviceCertificate: string | undefined;
 
   /** @throws {ClientError} `malformed` when a URL or a timeout is invalid. */
   constructor(options: ConnectOptions, platform: Platform) {
     if (options.attested && !platform.attests) throw malformed("`attested` needs Node.js");
+    if (fieldsOf(options).as !== undefined) throw malformed(NO_NAMES);
     this.#clock = options.clock ?? systemClock;
     const random = options.random ?? systemRandom;
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
     this.#readNumber = options.numbers === "exact" ? exactNumber : plainNumber;
     this.serviceCertificate = options.serviceCertificate;
-    const origins = originsOf(options.urls, platform.pageOrigin);
+    this.#folder = platform.folder;
+    const origins = platform.folder ? [platform.folder.path] : originsOf(options.urls, platform.pageOrigin);
     const attemptTimeoutMs = duration(options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS_DEFAULT);
     this.#exchange = new Exchange({
       origins,
@@ -286,8 +291,10 @@ export class ServiceClient implements ProvingClient {
     return { timeoutMs: Math.max(1, atMs - this.#clock.nowMs()), signal };
   }
 
-  #deadline({ signal, timeoutMs }: CallOptions): Deadline {
-    return { atMs: this.#clock.nowMs() + duration(timeoutMs ?? this.#timeoutMs), signal };
+  #deadline({ signal, timeoutMs, as: caller }: CallOptions): Deadline {
+    const headers = caller === undefined ? undefined : this.#folder?.headersFor(caller);
+    if (caller !== undefined && headers === undefined) throw malformed(NO_NAMES);
+    return { atMs: this.#clock.nowMs() + duration(timeoutMs ?? this.#timeoutMs), signal, headers };
   }
 }
 

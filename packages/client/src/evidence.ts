@@ -43,10 +43,10 @@ export async function checkReceipt(txId: string, receipt: Uint8Array, checks: Re
 /** @throws {ClientError} `bad-receipt` when the proof is false, or answers another question. */
 export async function getProof(client: Client, subject: Subject, request: ProofRequest): Promise<VerifiedProof> {
   if (typeof request !== "object" || request instanceof Date) throw malformed("give the moment as { at }");
-  const { at, record, callers, signal, timeoutMs } = request;
+  const { at, record, callers, signal, timeoutMs, as } = request;
   const trust = trustOf(client, request);
   const query = { at: at === undefined ? undefined : momentText(at) };
-  const proof = writeJson(await askProof(client, historyPath(subject), { signal, timeoutMs, query }, record));
+  const proof = writeJson(await askProof(client, historyPath(subject), { signal, timeoutMs, as, query }, record));
   const verdict = await verify(proof, { ...trust, kinds: ["proof"] });
   if (verdict.error !== undefined) throw refusal("a node's proof", verdict.error);
   const { facts } = verdict;

@@ -249,7 +249,7 @@ export class Exchange {
     const { atMs, signal } = deadline;
     const request = {
       ...question,
-      headers: { ...headersOf(headers?.()), ...writeId?.nextHeaders(), ...question.headers },
+      headers: { ...headersOf(headers?.()), ...deadline.headers, ...writeId?.nextHeaders(), ...question.headers },
     };
     // A session encodes the request in a later turn, where nobody could catch an error.
     const problem = checkCall(request);

@@ -26,7 +26,7 @@ export function connect(options: ConnectOptions): ProvingClient {
 
 export { Decimal, isRecordKey, migrationOf } from "@sealane/wire/api";
 export { Auditor, type AuditorOptions, ContradictionError } from "./auditor.js";
-export type { CallOptions } from "./call-options.js";
+export type { CallOptions, NamedCaller } from "./call-options.js";
 export type { Fetch, FetchAnswer, FetchInit } from "./carriers/platform.js";
 export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT, URLS_MAX } from "./client.js";
 export type { Clock } from "./clock.js";

@@ -199,7 +199,7 @@ export interface ApplicationClient<App> extends Omit<ProvingClient, "call"> {
 
 /** What an endpoint takes. The parts that it does not need may be left out. */
 export type RequestTo<Endpoint> = Endpoint extends EndpointTypes
-  ? Pick<CallRequest, "headers" | "signal" | "timeoutMs"> &
+  ? Pick<CallRequest, "headers" | keyof CallOptions> &
       Part<"params", Endpoint["params"]> &
       Part<"query", Endpoint["query"]> &
       Part<"body", Endpoint["body"]>

@@ -9,6 +9,8 @@ import { ClientError } from "./errors.js";
 export interface Deadline {
   readonly atMs: number;
   readonly signal: AbortSignal | undefined;
+  /** Each request of the call has these. */
+  readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
 /** What `Waits` knows of a wait. */

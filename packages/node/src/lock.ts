@@ -1,6 +1,8 @@
 /** Entry point `@sealane/node/lock`: keeps other processes out of a directory, as a node does. */
 import { Occupancy } from "./host/directory/occupancy.js";
 
+export { withShortPath } from "./host/directory/directory-lock.js";
+
 export interface HeldDirectory {
   /**
    * Call this before each write.

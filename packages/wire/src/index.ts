@@ -20,6 +20,7 @@ export {
   VIEW_MAX,
   view,
 } from "./ids.js";
+export { PROGRAM_SUFFIX } from "./program-caller.js";
 export { remoteNetwork } from "./remote-network.js";
 export { safeLines, safeText, shellWord } from "./safe-text.js";
 export { isStatementCaller, STATEMENT_PREFIX } from "./statement-caller.js";

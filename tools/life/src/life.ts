@@ -18,6 +18,8 @@ export interface LifeOptions {
   readonly seed: number;
   /** The release that founds the service. Default: the seed decides. */
   readonly release?: string | undefined;
+  /** Today's release begins with `open` in a folder, which then grows. Only on real processes. */
+  readonly isEmbedded?: boolean | undefined;
   /** The operations after the founding and the upgrade. Default: all, in the order of the seed. */
   readonly steps?: readonly string[] | undefined;
   /** Checks only these promises. Default: all. */
@@ -44,7 +46,7 @@ export interface Failure {
 /** Closes the world at the end. A broken promise is a result. */
 export async function live(world: World, options: LifeOptions): Promise<Life> {
   const { seed, table = readTable(), promises = Object.keys(PROMISES) } = options;
-  const releases = [TODAY, ...RELEASES];
+  const releases = options.isEmbedded ? [TODAY] : [TODAY, ...RELEASES];
   const { release = releases[seed % releases.length] ?? TODAY, steps: planned = stepsOf(world, seed) } = options;
   const service = new Service(world, new Model(table), new SeededRandom(seed));
   const checks = Object.entries(PROMISES)
@@ -81,7 +83,7 @@ export async function live(world: World, options: LifeOptions): Promise<Life> {
   }
 
   try {
-    await found(service, release);
+    await found(service, release, options.isEmbedded);
     await world.age();
     if (hasProofs(release)) await look(service.anyNode());
     for (const name of release === TODAY ? planned : [UPGRADE, ...planned]) await step(name);

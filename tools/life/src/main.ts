@@ -19,6 +19,7 @@ Takes a service through years of operation, and checks every promise after each 
   --seeds N or A..B   default: 1..300 in the simulator, and 1..3 on real processes
   --release NAME      the release that founds the service (default: by the seed)
                       ${[TODAY, ...RELEASES].join(", ")}
+  --embedded          on real processes: one program has the ledger on its first day
   --steps A,B         the operations (default: all, in the order of the seed)
                       ${STEPS.join(", ")}
   --promises A,B      check only these (default: all)
@@ -60,14 +61,14 @@ function readSettings() {
   const text = { type: "string" } as const;
   const flag = { type: "boolean" } as const;
   const { values } = parseArgs({
-    options: { seeds: text, release: text, steps: text, promises: text, real: flag, help: flag },
+    options: { seeds: text, release: text, steps: text, promises: text, real: flag, embedded: flag, help: flag },
   });
   if (values.help === true) return undefined;
   const { real: isReal = false, seeds = isReal ? "1..3" : "1..300" } = values;
   const [, first, last = first] = /^(\d{1,9})(?:\.\.(\d{1,9}))?$/.exec(seeds) ?? [];
   if (!(Number(first) <= Number(last))) throw new RangeError("--seeds takes a number, or a range such as 1..20.");
   return {
-    ...{ first: Number(first), last: Number(last), isReal },
+    ...{ first: Number(first), last: Number(last), isReal, isEmbedded: values.embedded },
     release: values.release === undefined ? undefined : known("--release", values.release, [TODAY, ...RELEASES]),
     steps: listIn(values.steps)?.map((name) => known("--steps", name, STEPS)),
     promises: listIn(values.promises)?.map((name) => known("--promises", name, Object.keys(PROMISES))),

@@ -4,7 +4,11 @@ import type { Life, LifeOptions } from "./life.js";
 import { UPGRADE } from "./operations.js";
 
 /** @returns undefined if every promise has held. */
-export function failureText(life: Life, { seed, promises }: LifeOptions, isReal: boolean): string | undefined {
+export function failureText(
+  life: Life,
+  { seed, promises, isEmbedded }: LifeOptions,
+  isReal: boolean,
+): string | undefined {
   const { release, steps, failure } = life;
   if (failure === undefined) return undefined;
   const step = steps.at(-1) ?? "founding";
@@ -12,6 +16,7 @@ export function failureText(life: Life, { seed, promises }: LifeOptions, isReal:
     failure.promise === undefined ? `"${step}" has failed` : `"${failure.promise}" is broken after "${step}"`;
   const flags = [
     `--seeds ${seed} --release ${release} --steps "${steps.filter((each) => each !== UPGRADE).join()}"`,
+    ...(isEmbedded ? ["--embedded"] : []),
     ...(promises === undefined ? [] : [`--promises "${promises.join()}"`]),
   ];
   return [

@@ -6,8 +6,8 @@ import { expectGoodLife, simulate } from "./support.js";
 /** Each release founds one of these services. */
 test.each([1, 2, 3, 4])("a simulated service keeps every promise with seed %i", (seed) => expectGoodLife({ seed }));
 
-test("real processes keep every promise through an archive and a restore", () =>
-  expectGoodLife({ seed: 4, release: "today", steps: ["archive", "restore"] }, true));
+test("a ledger that began embedded keeps every promise through an archive and a restore", () =>
+  expectGoodLife({ seed: 4, isEmbedded: true, steps: ["archive", "restore"] }, true));
 
 const table = readTable();
 const all = [...table].flatMap(([operation, { cells }]) =>

@@ -1,6 +1,15 @@
 /** Opens the audit log that the flags name, and turns its errors into those of a command. */
-import { type Audit, AuditError, type AuditErrorCode, type AuditOptions, attach, type Note } from "@sealane/audit";
+import {
+  type Audit,
+  AuditError,
+  type AuditErrorCode,
+  type AuditOptions,
+  attach,
+  type EmbeddedAuditOptions,
+  type Note,
+} from "@sealane/audit";
 import { errorCode } from "@sealane/wire";
+import { AUDIT_APP, appFileOf } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import type { DatabaseFlags } from "../commands/database-options.js";
 import { type ServiceOptions, URL_DEFAULT } from "../commands/service-options.js";
@@ -28,27 +37,33 @@ export async function withAudit<T>(
   io: Io,
   flags: AuditFlags,
   work: (audit: Audit) => Promise<T>,
-  more: Partial<AuditOptions> = {},
+  more: Partial<Omit<EmbeddedAuditOptions, "ledger">> = {},
 ): Promise<T> {
+  const run = (service: Omit<AuditOptions, "database"> | Pick<EmbeddedAuditOptions, "ledger">) =>
+    withDatabase(io, flags, async (database) => {
+      let audit: Audit | undefined;
+      try {
+        audit = await attach({ ...service, database, install: false, relay: false, ...more });
+        return await work(audit);
+      } catch (cause) {
+        throw explained(cause);
+      } finally {
+        await audit?.close();
+      }
+    });
+  if (flags.dataDir !== undefined) {
+    const { withFolder } = await import("../folder.js");
+    const relay = { app: appFileOf(AUDIT_APP), as: "sealane audit", asRole: ["recorder"] };
+    return withFolder(flags.dataDir, { ...relay, ...flags }, (ledger) => run({ ledger }));
+  }
   const headers = await headersOf(flags);
-  const service = {
+  return run({
     urls: flags.url ?? [URL_DEFAULT],
     serviceCertificate: await readServicePem(flags.serviceCert),
     clientCertificate: await clientCertificateOf(flags),
     attested: flags.demand,
     timeoutMs: flags.timeout,
     headers: () => headers,
-  };
-  return withDatabase(io, flags, async (database) => {
-    let audit: Audit | undefined;
-    try {
-      audit = await attach({ ...service, database, install: false, relay: false, ...more });
-      return await work(audit);
-    } catch (cause) {
-      throw explained(cause);
-    } finally {
-      await audit?.close();
-    }
   });
 }
 

@@ -2,13 +2,16 @@
 import type { Finding, Status, TableStatus } from "@sealane/audit";
 import { isOwnViewer } from "@sealane/receipt/audit";
 import { actorText, counted, keyText, nameText, showEvent, visibleText } from "@sealane/verify/parts";
+import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import { checkFile } from "../evidence/check.js";
 import { openEvidence } from "../evidence/evidence-file.js";
 import { whyLimited } from "../evidence/limits.js";
 import type { Io } from "../io.js";
 import { requireFree, writeNewFile } from "../proof/new-file.js";
+import { timestampFlagsOf } from "../proof/record-options.js";
 import { descriptionLines, factsJson } from "../proof/render.js";
+import { firstTarget, openWitnessing, witnessFile } from "../proof/witnessing.js";
 import { type AuditFlags, withAudit } from "./open.js";
 
 /** A relay that runs sends each event within a second. */
@@ -129,7 +132,7 @@ interface ExportFlags extends AuditFlags {
 }
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
-export async function exportLog(io: Io, flags: ExportFlags): Promise<void> {
+export async function exportLog(io: Io, flags: ExportFlags, command: Command): Promise<void> {
   const { out, force = false, from: since, to, table, key, record, serviceCert } = flags;
   if (table === undefined && (key ?? flags.at) !== undefined) throw usageError("--key and --at need --table");
   if (flags.at !== undefined && (key ?? since ?? to) !== undefined) throw usageError("--at goes only with --table");
@@ -140,11 +143,14 @@ export async function exportLog(io: Io, flags: ExportFlags): Promise<void> {
   if (isAhead) io.warnLine("sealane: that time is in the future, so the file ends now.");
   const [until, at] = isAhead ? [undefined, flags.at && ("now" as const)] : [to, flags.at];
   await requireFree({ out, force });
+  const stamping = await openWitnessing(timestampFlagsOf(command));
+  const plain = firstTarget({ out, force }, stamping);
   await withAudit(io, flags, async (audit) => {
     await audit.baseline();
     await audit.flush();
-    await writeNewFile({ out, force }, audit.export({ since, until, table, key, at, record }));
+    await writeNewFile(plain, audit.export({ since, until, table, key, at, record }));
   });
+  if (stamping !== undefined) await witnessFile(io, plain, { out, force }, stamping);
   const { verdict } = await checkFile(
     await openEvidence(out, "the auditor's file"),
     { serviceCert },

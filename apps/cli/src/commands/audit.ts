@@ -2,6 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
+import { CHECKPOINTS } from "../proof/record-options.js";
 import { instant, since, until } from "../times.js";
 import { collect, listenAddress } from "../values.js";
 import { addCommand, onDemand } from "./command.js";
@@ -105,6 +106,7 @@ export function addAudit(program: Command, io: Io): void {
     .option("--at <time>", 'with --table: its rows at the end of this day, at this time, or "now"', (text) =>
       text === "now" ? text : instant(text),
     )
+    .option("--checkpoints <place>", CHECKPOINTS)
     .option("--record", "have the service write into its ledger that nothing is missing")
     .option("--force", "replace the file if it exists")
     .action(onDemand(io, async () => (await read()).exportLog));

@@ -1,4 +1,5 @@
 /** `sealane backup`: copies what is new in a node's ledger to a backup. */
+import { join } from "node:path";
 import type { NodeBackedUp } from "@sealane/operate";
 import { formatTxId } from "@sealane/wire";
 import type { Command } from "commander";
@@ -40,6 +41,8 @@ export function addBackup(program: Command, io: Io): void {
       const { openStore } = await import("@sealane/operate/store");
       const { readServicePem } = await import("../inputs.js");
       const serviceCertificate = serviceCert === undefined ? undefined : () => readServicePem(serviceCert);
+      const isEmbedded =
+        (await (await import("@sealane/node/embedded")).readFolder(dataDir))?.embeddedApp !== undefined;
       const options = { dataDir, to: await openStore(place), serviceCertificate, snapshotsKept };
       const repeats = new Repeats(io);
       const runOnce = async (): Promise<void> => {
@@ -49,6 +52,7 @@ export function addBackup(program: Command, io: Io): void {
       };
       // Only the first run ends the command if it fails.
       await runOnce();
+      if (isEmbedded) io.warnLine(`sealane: ${keyAdvice(dataDir)}`);
       if (every !== undefined) await repeatEvery(io, every, runOnce);
     });
 }
@@ -62,6 +66,12 @@ async function report(io: Io, done: NodeBackedUp, isJson: boolean): Promise<void
     leftOut.first === leftOut.last ? `entry ${leftOut.first}` : `the entries ${leftOut.first} to ${leftOut.last}`;
   const advice = "Back up again when the node is running and has a quorum.";
   io.warnLine(`sealane: this run left out ${what}, whose commit the node has not noted. ${advice}`);
+}
+
+/** The user of an embedded ledger has never heard of its member. */
+function keyAdvice(dataDir: string): string {
+  const [key, certificate] = ["member0.encryption.private.pem", "service.pem"].map((name) => join(dataDir, name));
+  return `the backup is encrypted, and only the key ${key} opens it. Keep that file and ${certificate} in another safe place.`;
 }
 
 function lackOf(startsAt: number): string {

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import { everyOption } from "../repeats.js";
-import { listenAddress } from "../values.js";
+import { collect, listenAddress } from "../values.js";
 import { addCommand, onDemand } from "./command.js";
 import { serviceCertOption } from "./service-options.js";
 
@@ -31,6 +31,11 @@ export function addCheckpoint(program: Command, io: Io): void {
     .requiredOption("--state-dir <dir>", "where it keeps the log's private key and what it has signed")
     .option("--origin <name>", "the first time: the log's name for ever, such as example.com/deeds")
     .option("--policy <file>", "the witnesses to ask, with their addresses (default: none)")
+    .option(
+      "--timestamp <url>",
+      "a time-stamp authority (RFC 3161) to ask whenever the log has grown; repeat it for several (default: none)",
+      collect(String),
+    )
     .addOption(serviceCertOption("the certificate of the service in PEM (default: service.pem of the node)"))
     .addOption(everyOption())
     .option("--monitor <host:port>", "with --every: where to answer /live and /metrics, over plain HTTP", listenAddress)

@@ -1,4 +1,5 @@
 /** `sealane console`: serves a page on this machine that shows a service. */
+import type { ProvingClient } from "@sealane/client";
 import type { Command } from "commander";
 import { usageError } from "../cli-error.js";
 import type { ServiceOptions } from "../connection.js";
@@ -38,12 +39,16 @@ export function addConsole(program: Command, io: Io): void {
     const { port = 0, backup, checkpoints: log, policy: path } = options;
     const checkpoints =
       log !== undefined && path !== undefined ? { log, policy: await readText(path, "the policy") } : undefined;
-    const running = await openConsole(io, options, { port, backup, checkpoints });
-    await untilStopped(io, async (stopped) => {
-      await io.printLine(`console: ${running.url}`);
-      await io.printLine("Keep this address to yourself. The console runs until you press Ctrl-C.");
-      await stopped;
-    });
-    await running.stop();
+    async function serve(ledger?: ProvingClient): Promise<void> {
+      const running = await openConsole(io, options, { port, backup, checkpoints, ledger });
+      await untilStopped(io, async (stopped) => {
+        await io.printLine(`console: ${running.url}`);
+        await io.printLine("Keep this address to yourself. The console runs until you press Ctrl-C.");
+        await stopped;
+      });
+      await running.stop();
+    }
+    if (options.dataDir === undefined) await serve();
+    else await (await import("../folder.js")).withFolder(options.dataDir, options, serve);
   });
 }

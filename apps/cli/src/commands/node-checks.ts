@@ -24,6 +24,7 @@ export interface NodeFlags {
   readonly upgradeAfter?: number;
   readonly replaceAfter?: number;
   readonly archive?: readonly string[];
+  readonly public?: boolean;
   readonly oldClients?: boolean;
   readonly json?: boolean;
   readonly web?: ListenAddress;

@@ -81,6 +81,7 @@ export function addNodeOptions(command: Command): Command {
       "a folder of old ledger files, a backup, or s3://BUCKET/PREFIX, where the node reads what its disk lacks; repeat it for each place",
       paths,
     )
+    .option("--public", "confirm that an embedded ledger gets ports, although its application lets everyone in")
     .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")
     .option(
       "--app <file>",
@@ -302,6 +303,7 @@ function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOptions, "ser
     ...(flags.snapshotEvery !== undefined && { snapshotEvery: flags.snapshotEvery }),
     ...(flags.upgradeAfter !== undefined && { upgradeAfterMs: flags.upgradeAfter }),
     ...(flags.replaceAfter !== undefined && { replaceAfterMs: flags.replaceAfter }),
+    ...(flags.public === true && { public: true }),
     ...(flags.oldClients === true && { oldClients: true }),
   };
 }

@@ -5,6 +5,7 @@ import type { Service, ServiceOptions } from "../connection.js";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import { collect, nodeUrl } from "../values.js";
+import { addFolderOptions } from "./folder-options.js";
 
 export type { ServiceOptions };
 
@@ -25,7 +26,7 @@ export function addUserOptions(command: Command): Command {
       serviceCertOption("the service certificate in PEM; the command trusts only its nodes").makeOptionMandatory(),
     )
     .addOption(attestedOption());
-  return addCredentialOptions(command).addOption(
+  return addCredentialOptions(addFolderOptions(command)).addOption(
     timeoutOption("give up on a request after this time, including all retries"),
   );
 }
@@ -87,6 +88,7 @@ export async function withService<T>(
   options: ServiceOptions,
   work: (client: ProvingClient, service: Service) => Promise<T>,
 ): Promise<T> {
+  if (options.dataDir !== undefined) return (await import("../folder.js")).withFolder(options.dataDir, options, work);
   const { withConnection } = await import("../connection.js");
   return withConnection(options.url ?? [URL_DEFAULT], options, work);
 }

@@ -51,6 +51,8 @@ export function addStatus(program: Command, io: Io): void {
     );
     const warning = isCurrentService(pem, network) ? endingCertificate(pem, Date.now()) : NEW_SERVICE_KEY;
     if (warning !== undefined) io.warnLine(`sealane: ${warning}.`);
+    if (options.dataDir !== undefined)
+      io.warnLine("sealane: this ledger is embedded, so nothing listens at its addresses.");
     warnOfLedgerTime(io, time?.aheadMs);
     const fingerprint = serviceIdOf(network.serviceCertificate);
     if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade, past, time, fingerprint }));

@@ -81,6 +81,12 @@ export function addCheckOptions(command: Command): Command {
       "with --policy: the quorum must have signed within this time",
       duration(1, AGE_S_MAX, "s"),
     )
+    .option("--timestamp-ca <file>", "demand a time stamp from an authority with this certificate for each change")
+    .option(
+      "--timestamp-within <duration>",
+      "with --timestamp-ca: how long after its write a change may have been stamped (default: 2d)",
+      duration(1, AGE_S_MAX, "s"),
+    )
     .option("--json", "print the result as one JSON line, and one more for each row with --list");
 }
 
@@ -91,6 +97,8 @@ export function checkFlagsOf(command: Command): JudgeFlags {
   const isFile = (name: string): boolean => existsSync(name) && statSync(name).isFile();
   if (flags.checkpoints !== undefined && flags.policy === undefined) throw usageError("--checkpoints needs --policy");
   if (flags.maxAge !== undefined && flags.policy === undefined) throw usageError("--max-age needs --policy");
+  if (flags.timestampWithin !== undefined && flags.timestampCa === undefined)
+    throw usageError("--timestamp-within needs --timestamp-ca");
   const url = flags.with === undefined ? undefined : addressIn(flags.with);
   if (isTyped("secrets") && (flags.with === undefined || url !== undefined || isFile(flags.with)))
     throw usageError("--secrets needs --with and a ledger");

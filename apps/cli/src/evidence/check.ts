@@ -78,9 +78,10 @@ export function howToConfirm(rootTxId?: TxId): string {
 function refusalText(
   { kind, path }: EvidenceFile,
   { error, reason }: Invalid,
-  { witnesses }: Pick<VerifyOptions, "witnesses">,
+  { witnesses, timestamps }: Pick<VerifyOptions, "witnesses" | "timestamps">,
 ): string {
   const why = `${reason} (${error.code})`;
+  if (error.code === "cannot-check" && timestamps !== undefined) return reason;
   if (error.code === "cannot-check" && witnesses !== undefined && witnesses.log === undefined)
     return `"${path}" has no signatures of witnesses. Add --checkpoints with the place of the published log`;
   if (error.code === "below-level") return `the file is not accepted: ${why}`;

@@ -3,7 +3,7 @@ import { isOwnViewer } from "@sealane/receipt/audit";
 import type { Kind, Level, VerifyOptions } from "@sealane/verify";
 import { KIND_NAMES } from "@sealane/verify/parts";
 import { CliError, usageError } from "../cli-error.js";
-import { readClaims } from "../inputs.js";
+import { readClaims, readInput } from "../inputs.js";
 import type { Io } from "../io.js";
 import { progress } from "../proof/progress.js";
 import { saltedDigest } from "../proof/salt.js";
@@ -19,6 +19,9 @@ export type JudgeFlags = CheckFlags & {
   readonly policy?: string;
   readonly checkpoints?: string;
   readonly maxAge?: number;
+  readonly timestampCa?: string;
+  /** In seconds. */
+  readonly timestampWithin?: number;
   readonly file?: string;
   readonly claims?: string;
   readonly list?: boolean;
@@ -51,7 +54,7 @@ export async function judgeFile<K extends Kind = Kind>(
   const shown = file.kind === "audit-file" ? progress(io) : undefined;
   try {
     return await checkFile(file, flags, {
-      ...{ kinds, level, asked, witnesses, claims },
+      ...{ kinds, level, asked, witnesses, claims, timestamps: await timestampsOf(flags) },
       isKnownViewer: isOwnViewer,
       record: record === undefined ? undefined : (salt) => saltedDigest(record, salt),
       onRows: (rows, timeMs) => shown?.advance(rows.length, timeMs),
@@ -65,11 +68,20 @@ export async function judgeFile<K extends Kind = Kind>(
   }
 }
 
+async function timestampsOf({ timestampCa, timestampWithin }: JudgeFlags): Promise<VerifyOptions["timestamps"]> {
+  if (timestampCa === undefined) return undefined;
+  const { timestampAuthority } = await import("@sealane/verify/timestamps");
+  const authority = await readInput(timestampCa, "the certificate of the time-stamp authority", timestampAuthority);
+  return { authority, delayMsMax: timestampWithin && 1_000 * timestampWithin };
+}
+
 function requireFitting({ path, kind, isSalted }: EvidenceFile, flags: JudgeFlags): void {
   if (kind === undefined) return;
   const what = `"${path}" is ${KIND_NAMES[kind]}`;
   const [misfit] = FITTING.find(([flag, kinds]) => flags[flag] !== undefined && !kinds.includes(kind)) ?? [];
   if (misfit !== undefined) throw usageError(`${what}, and --${misfit} is not for such a file`);
+  if (flags.timestampCa !== undefined && kind !== "proof" && kind !== "audit-file")
+    throw usageError(`${what}, and --timestamp-ca is not for such a file`);
   if (flags.policy === undefined && (kind === "witness-proof" || kind === "checkpoint"))
     throw usageError(`${what}. Name the witnesses that you trust with --policy`);
   if (flags.serviceCert === undefined && kind !== "checkpoint")

@@ -12,6 +12,10 @@ export function whyLimited(verdict: Valid): string {
   if (verdict.kind === "receipt" && verdict.facts.standing === "former") return `${FORMER_KEY} ${howToConfirm()}`;
   if (verdict.kind !== "proof" && verdict.kind !== "audit-file" && verdict.kind !== "state-file") return OTHER_LIMIT;
   const { facts, level } = verdict;
+  const { slowest, delayMsMax = 0, unstamped = 0 } = verdict.dated ?? {};
+  if (slowest !== undefined && slowest.delayMs > delayMsMax)
+    return "the time stamp came later than --timestamp-within allows, so it proves little";
+  if (unstamped > 0) return "a change has no time stamp. Ask the operators for a newer file";
   if (level === "unconfirmed" && facts.standing === "former") return `${FORMER_KEY} ${howToConfirm(facts.rootTxId)}`;
   if (verdict.kind === "audit-file" && verdict.facts.events?.missing)
     return "events were changed or removed. --list shows which ones are missing";

@@ -25,7 +25,13 @@ export async function verifyFile(io: Io, path: string, flags: JudgeFlags): Promi
   const witnessed = verdict.witnessed && renderWitnessed(verdict.witnessed);
   if (flags.json === true) {
     const head = { ok: result === "proven", result, kind, level, title, fingerprint };
-    await printJson({ ...head, ...factsJson(verdict), ...witnessed?.json, parts: verdict.parts });
+    await printJson({
+      ...head,
+      ...factsJson(verdict),
+      ...witnessed?.json,
+      timestamps: verdict.dated,
+      parts: verdict.parts,
+    });
   } else {
     const own = fingerprint === undefined ? [] : [{ label: "Fingerprint", text: fingerprint }];
     const lines = descriptionLines({ ...verdict, fields: [...verdict.fields, ...own] });

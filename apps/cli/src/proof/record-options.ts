@@ -1,4 +1,6 @@
 /** The flags that ask for a proof of a higher level, or for its callers. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { type Command, Option } from "commander";
 import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
@@ -7,9 +9,15 @@ import { duration } from "../durations.js";
 const WAIT_MS_DEFAULT = 300_000;
 const WAIT_MS_MAX = 86_400_000;
 
+export const CHECKPOINTS =
+  "what `sealane checkpoint publish` writes, or its web address; the file gets its time stamps";
+
 export interface WitnessFlags {
-  readonly policy: string;
+  /** Without it, the file gets only the time stamps that the log has now. */
+  readonly policy: string | undefined;
   readonly checkpoints: string;
+  /** Nobody has asked for them, so a file without any is no failure. */
+  readonly isOptional?: boolean;
   readonly waitMs: number;
   readonly serviceCert: string;
 }
@@ -28,7 +36,7 @@ export function addRecordOptions(
     .option("--record", record)
     .option("--callers", "add the roles and credentials that each caller had at the time of the change")
     .option("--policy <file>", "record, wait for a quorum of these witnesses, and put their signatures into the file")
-    .option("--checkpoints <place>", "with --policy: what `sealane checkpoint publish` writes, or its web address")
+    .option("--checkpoints <place>", CHECKPOINTS)
     .addOption(
       new Option("--wait <duration>", "with --policy: give up waiting after this time")
         .argParser(duration(0, WAIT_MS_MAX))
@@ -45,10 +53,18 @@ export function recordFlagsOf(command: Command): RecordFlags {
   const { record = false, callers = false, policy, checkpoints, wait: waitMs, serviceCert } = command.opts<Flags>();
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
   if (policy === undefined || !isTyped("policy")) {
-    const alone = ["checkpoints", "wait"].find(isTyped);
-    if (alone !== undefined) throw usageError(`--${alone} needs --policy on the command line`);
-    return { record, callers, witnesses: undefined };
+    if (isTyped("wait")) throw usageError("--wait needs --policy on the command line");
+    return { record, callers, witnesses: timestampFlagsOf(command) };
   }
   if (checkpoints === undefined) throw usageError("--policy needs --checkpoints, the place of the published log");
   return { record: true, callers, witnesses: { policy, checkpoints, waitMs, serviceCert } };
+}
+
+/** An embedded ledger keeps its log in its folder. @returns undefined if there is no log to use. */
+export function timestampFlagsOf(command: Command): WitnessFlags | undefined {
+  const { checkpoints, dataDir, serviceCert } = command.opts<WitnessFlags & { readonly dataDir?: string }>();
+  const common = { policy: undefined, waitMs: 0, serviceCert };
+  if (command.getOptionValueSource("checkpoints") === "cli") return { ...common, checkpoints };
+  if (dataDir === undefined || !existsSync(join(dataDir, "log/timestamps/index"))) return undefined;
+  return { ...common, checkpoints: join(dataDir, "log"), isOptional: true };
 }

@@ -1,12 +1,20 @@
-/** Waits for the witnesses, and puts their signatures into a file that a command has just made. */
+/** Puts the signatures of witnesses and the time stamps of a log into a file that was just made. */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join, parse } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { decodeText, decodeTextStream } from "@sealane/crypto/input";
 import { isOwnViewer } from "@sealane/receipt/audit";
 import { type FileContent, type LogSource, type Valid, type VerifyOptions, WitnessError } from "@sealane/verify";
-import { addWitnesses, lastSeqnoOf, readNote, verifyQuorum, type WitnessPolicy } from "@sealane/verify/parts";
+import {
+  addWitnesses,
+  lastSeqnoOf,
+  readNote,
+  timestampsFor,
+  verifyQuorum,
+  type WitnessPolicy,
+} from "@sealane/verify/parts";
 import { errorMessage, shellWord, utf8 } from "@sealane/wire";
 import { CliError, exitCodeOf } from "../cli-error.js";
 import { durationText } from "../durations.js";
@@ -23,13 +31,15 @@ const PAUSE_MS_MAX = 5_000;
 
 export interface Witnessing {
   readonly flags: WitnessFlags;
-  readonly policy: WitnessPolicy;
+  readonly policy: WitnessPolicy | undefined;
   readonly log: LogSource;
 }
 
 /** A command calls this before its work, so that a wrong policy shows at once. */
 export async function openWitnessing(flags: WitnessFlags | undefined): Promise<Witnessing | undefined> {
-  return flags && { flags, policy: await openPolicy(flags.policy), log: await openPublishedLog(flags.checkpoints) };
+  if (flags === undefined) return undefined;
+  const policy = flags.policy === undefined ? undefined : await openPolicy(flags.policy);
+  return { flags, policy, log: await openPublishedLog(flags.checkpoints) };
 }
 
 /**
@@ -87,14 +97,25 @@ async function verdictOf(
   { flags: { serviceCert }, policy }: Witnessing,
   record?: VerifyOptions["record"],
 ): Promise<Valid> {
-  return (await checkFile(file, { serviceCert }, { witnesses: { policy }, record, isKnownViewer: isOwnViewer }))
-    .verdict;
+  return (
+    await checkFile(file, { serviceCert }, { witnesses: policy && { policy }, record, isKnownViewer: isOwnViewer })
+  ).verdict;
 }
 
 async function withWitnesses(io: Io, content: () => FileContent, witnessing: Witnessing, signal: AbortSignal) {
-  const note = await coveringNote(io, await lastSeqnoOf(content()), witnessing, signal);
+  const { flags, policy, log } = witnessing;
+  const note = policy
+    ? await coveringNote(io, await lastSeqnoOf(content()), { flags, policy, log }, signal)
+    : await readNote(log);
+  const stamps = await timestampsFor(content(), log, note);
+  if (policy === undefined && stamps.length === 0) {
+    if (flags.isOptional !== true) throw new CliError("the log has no time stamp for these entries yet");
+    io.warnLine("sealane: no time stamp covers these entries yet, so the file has none.");
+    const plain = content();
+    return typeof plain === "string" || plain instanceof Uint8Array ? [decodeText(plain)] : decodeTextStream(plain);
+  }
   return (async function* () {
-    for await (const part of addWitnesses(content(), witnessing.log, note)) {
+    for await (const part of addWitnesses(content(), log, note, stamps)) {
       signal.throwIfAborted();
       yield part;
     }
@@ -102,7 +123,12 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
 }
 
 /** Returns the first checkpoint that has this entry and a quorum. */
-async function coveringNote(io: Io, seqno: number, { flags, policy, log }: Witnessing, signal: AbortSignal) {
+async function coveringNote(
+  io: Io,
+  seqno: number,
+  { flags, policy, log }: Witnessing & { readonly policy: WitnessPolicy },
+  signal: AbortSignal,
+) {
   const deadlineMs = performance.now() + flags.waitMs;
   for (let pauseMs = PAUSE_MS_MIN; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
     let lack: string;
@@ -133,9 +159,12 @@ async function explained<T>(io: Io, name: string, { flags }: Witnessing, work: (
     return await work(stop.signal);
   } catch (error) {
     const cause: unknown = stop.signal.aborted ? stop.signal.reason : error;
-    const words = ["sealane verify", shellWord(name), "--policy", shellWord(flags.policy)];
+    const words = ["sealane verify", shellWord(name), "--policy", shellWord(flags.policy ?? "")];
     const command = [...words, "--checkpoints", shellWord(flags.checkpoints)].join(" ");
-    const advice = `The proof is written, but without witnesses. When the log has it, check it with \`${command}\``;
+    const advice =
+      flags.policy === undefined
+        ? `"${name}" is written, but without time stamps`
+        : `The proof is written, but without witnesses. When the log has it, check it with \`${command}\``;
     throw new CliError(`${errorMessage(cause).replace(/\.$/, "")}. ${advice}`, { cause, exitCode: exitCodeOf(cause) });
   } finally {
     restoreSignals();

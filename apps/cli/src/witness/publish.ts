@@ -23,6 +23,7 @@ export interface PublishFlags {
   readonly stateDir: string;
   readonly origin?: string;
   readonly policy?: string;
+  readonly timestamp?: readonly string[];
   readonly serviceCert?: string;
   readonly every?: number;
   readonly monitor?: ListenAddress;
@@ -46,12 +47,12 @@ export async function publish(io: Io, target: string, flags: PublishFlags): Prom
     monitor = await openMonitor(io, flags, policy);
     const report = reporter(io, publisher.key, flags, monitor);
     const runOnce = async (): Promise<Round | undefined> => {
-      const round = await publisher.publish({ policy }).catch((cause: unknown) => {
+      const round = await publisher.publish({ policy, timestamp: flags.timestamp ?? [] }).catch((cause: unknown) => {
         const code = errorCode(cause) ?? "";
         monitor?.handleRun(code === "fork" || code === "cut-off" ? "contradicted" : "failed");
         throw ADVICE[code] === undefined ? cause : new CliError(`${sentenceOf(cause)} ${ADVICE[code]}`, { cause });
       });
-      monitor?.handleRun("done");
+      monitor?.handleRun(lacksTimestamp(round) ? "failed" : "done");
       await report(round);
       return round;
     };
@@ -60,10 +61,15 @@ export async function publish(io: Io, target: string, flags: PublishFlags): Prom
     else if ([...(round?.answers.values() ?? [])].some(({ type }) => type === "refused"))
       throw new CliError("a witness has refused the checkpoint");
     else if (round?.hasQuorum === false) throw new CliError("too few witnesses have cosigned the checkpoint");
+    else if (lacksTimestamp(round)) throw new CliError("the checkpoint is published, but it lacks a time stamp");
   } finally {
     monitor?.stop();
     await publisher.close();
   }
+}
+
+function lacksTimestamp(round: Round | undefined): boolean {
+  return round?.timestamps?.some(({ type }) => type === "failed") === true;
 }
 
 async function readPolicy(path: string | undefined): Promise<WitnessPolicy> {
@@ -96,6 +102,12 @@ function reporter(io: Io, key: string, { json }: PublishFlags, monitor: Publishe
       if (asked.type === "cosigned") said.handleSuccess();
       else said.warn(sentenceOf(new CliError(`the witness ${name} ${asked.reason}`)));
     }
+    for (const [index, asked] of (round?.timestamps ?? []).entries()) {
+      const said = repeats.get(` ${index}`) ?? new Repeats(io); // No witness has a space in its name.
+      repeats.set(` ${index}`, said);
+      if (asked.type !== "failed") said.handleSuccess();
+      else said.warn(sentenceOf(new CliError(`the time-stamp authority ${asked.host} ${asked.reason}`)));
+    }
     const result = { key, ...jsonOf(round), monitorUrl: monitor?.url ?? null };
     await io.printLine(json === true ? JSON.stringify(result) : `${heading}${lineOf(round)}`);
     heading = "";
@@ -111,12 +123,15 @@ function jsonOf(round: Round | undefined): object {
     published: round.isPublished,
     quorum: round.hasQuorum,
     witnesses,
+    timestamps: round.timestamps,
   };
 }
 
 function lineOf(round: Round | undefined): string {
   if (round === undefined) return "nothing to publish: the ledger has no committed entries yet";
   const names = [...round.answers].filter(([, { type }]) => type === "cosigned").map(([name]) => name);
-  const what = `up to entry ${round.size - 1}, cosigned by ${names.join(", ") || "no witness"}`;
+  const hosts = round.timestamps?.flatMap(({ type, host }) => (type === "failed" ? [] : host)) ?? [];
+  const stamped = hosts.length === 0 ? "" : `, time-stamped by ${hosts.join(", ")}`;
+  const what = `up to entry ${round.size - 1}, cosigned by ${names.join(", ") || "no witness"}${stamped}`;
   return round.isPublished ? `published ${what}` : `held back for lack of a quorum: the checkpoint ${what}`;
 }

@@ -23,6 +23,8 @@ export interface Credentials {
 export interface LinkOptions extends Pick<ConnectOptions, "attested" | "clientCertificate" | "timeoutMs"> {
   /** The addresses of some nodes. The console finds the others. */
   readonly urls: readonly string[];
+  /** An embedded ledger, which the console asks in the place of `urls`. You close it. */
+  readonly ledger?: ProvingClient | undefined;
   /** The console calls it again from time to time, so that it learns of new tokens. */
   readonly credentials: () => Credentials | Promise<Credentials>;
   /** Signs a member's pass that ends at `endMs`. It is called only if the service demands one. */
@@ -81,6 +83,7 @@ export class Link {
 
   /** The addresses of all nodes that may answer. */
   get urls(): readonly string[] {
+    if (this.#options.ledger !== undefined) return ["embedded"];
     return [...new Set([...this.#options.urls, ...this.#learned])].slice(0, URLS_MAX);
   }
 
@@ -145,6 +148,7 @@ export class Link {
 
   #connect(name: string, options: Pick<ConnectOptions, "urls" | "follow">): ProvingClient {
     if (this.#isClosed) throw new ConsoleError("stopped", "the console has stopped");
+    if (this.#options.ledger !== undefined) return this.#options.ledger;
     const client =
       this.#clients.get(name) ??
       connect({

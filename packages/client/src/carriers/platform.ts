@@ -1,4 +1,5 @@
 /** What the client needs from the platform that it runs on. `node/` and `browser/` provide it. */
+import type { NamedCaller } from "../call-options.js";
 import type { Distrust } from "../errors.js";
 
 export interface Socket {
@@ -45,6 +46,8 @@ export interface Platform {
   readonly distrust: (error: unknown) => Distrust | undefined;
   /** Whether its connections obey the option `attested`. */
   readonly attests?: boolean;
+  /** Only an embedded ledger has this. Its `path` stands in the place of the URLs. */
+  readonly folder?: { readonly path: string; headersFor(caller: NamedCaller): Record<string, string> };
   close(): void;
 }
 

@@ -6,7 +6,7 @@
  */
 import type { CryptoSuite, TokenSignatures } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
-import { isStatementCaller } from "@sealane/wire";
+import { isStatementCaller, PROGRAM_SUFFIX } from "@sealane/wire";
 import { migrationOf } from "@sealane/wire/api";
 import type { Headers } from "@sealane/wire/session";
 import { RequestError } from "../base/errors.js";
@@ -16,6 +16,13 @@ import { atOnce } from "./at-once.js";
 export interface Caller {
   readonly id: string;
   readonly roles: readonly string[];
+  /** Set if the program that has opened an embedded ledger names this caller, without a proof. */
+  readonly isProgramsWord?: true;
+}
+
+/** The ledger keeps a name that nothing has proven apart from the user with the same id. */
+export function recordedId(caller: Caller | undefined): string | undefined {
+  return caller?.isProgramsWord === true ? caller.id + PROGRAM_SUFFIX : caller?.id;
 }
 
 /** What a request contains that can prove who sent it. */
@@ -117,8 +124,9 @@ export function identify(
       const caller = atOnce(authenticator.identify(credentials, context));
       if (caller === undefined) continue;
       const id = String(caller.id);
-      if (migrationOf(id) === undefined && !isStatementCaller(id)) return caller;
-      const use = isStatementCaller(id) ? "statements" : "migrations";
+      if (migrationOf(id) === undefined && !isStatementCaller(id) && !id.endsWith(PROGRAM_SUFFIX)) return caller;
+      let use = isStatementCaller(id) ? "statements" : "migrations";
+      if (id.endsWith(PROGRAM_SUFFIX)) use = "embedded programs";
       throw new RequestError("unauthenticated", `The ledger keeps this caller's id for ${use}. Use another id.`);
     } catch (error) {
       if (!(error instanceof NotMine)) throw error;

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { errorCode, errorMessage, fieldsOf } from "@sealane/wire";
 import { type IssuerKeys, parseIssuerKeys } from "@sealane/wire/api";
-import { Agent, type Dispatcher, EnvHttpProxyAgent, fetch } from "undici";
+import type { Dispatcher } from "undici";
 import { causesOf } from "../base/errors.js";
 import type { NodeEvent } from "../base/events.js";
 import type { Input } from "../core/input.js";
@@ -82,6 +82,7 @@ export async function fetchIssuerKeys(issuer: string, signal: AbortSignal): Prom
   const address = `${issuer.replace(/\/$/, "")}/.well-known/openid-configuration`;
   const isLocal = URL.canParse(issuer) && THIS_MACHINE.includes(new URL(issuer).hostname);
   const limits = { maxResponseSize: ANSWER_BYTES_MAX };
+  const { Agent, EnvHttpProxyAgent } = await import("undici"); // It takes long to load.
   const dispatcher = isLocal ? new Agent(limits) : new EnvHttpProxyAgent(limits);
   try {
     const asking = { dispatcher, isLocal, signal };
@@ -124,6 +125,7 @@ async function read<T>(
 
 /** Anyone on the way could change an answer without TLS. So each step of a redirect needs it. */
 async function getJson(first: URL, { dispatcher, isLocal, signal }: Asking): Promise<unknown> {
+  const { fetch } = await import("undici");
   let url = first;
   for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
     if (url.protocol !== "https:" && !(isLocal && THIS_MACHINE.includes(url.hostname))) {

@@ -15,7 +15,7 @@ import { NodeRecord } from "./directory/node-record.js";
 import { announceAddresses } from "./joining/announce-addresses.js";
 import { watchForFirstRelease } from "./joining/first-release.js";
 import { NodeHost } from "./node-host.js";
-import { type PortOptions, Ports } from "./ports.js";
+import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
 import type { CertificateName, RunningNode } from "./running-node.js";
 import { nowMs } from "./shared/clock.js";
@@ -41,7 +41,7 @@ export class LocalNode implements RunningNode {
   readonly #stopping = new AbortController();
   readonly #startedMs = nowMs();
   readonly #site: Site;
-  readonly #ports: Ports;
+  readonly #ports: NodePorts;
   readonly nodeId: NodeId;
   readonly nodeAddress: string;
   readonly apiAddress: string;
@@ -59,7 +59,7 @@ export class LocalNode implements RunningNode {
   #notingRetired: Promise<void> | undefined;
   #stop: Promise<void> | undefined;
 
-  private constructor(setup: Setup, ports: Ports) {
+  private constructor(setup: Setup, ports: NodePorts) {
     const { signal } = this.#stopping;
     this.#site = { ...setup, record: new NodeRecord(setup.dataDir, ports.whereabouts), signal };
     this.#ports = ports;
@@ -74,14 +74,18 @@ export class LocalNode implements RunningNode {
 
   /**
    * Opens the ports, and starts in the given way.
-   * @throws NodeError `aborted`, and those of `Ports.open` and of the way. Nothing runs then.
+   * @throws NodeError `aborted`, and those of the ports and of the way. Nothing runs then.
    */
-  static async start(setup: Setup, listening: PortOptions, way: Starter): Promise<LocalNode> {
+  static async start(
+    setup: Setup,
+    openPorts: (handlers: PortHandlers) => Promise<NodePorts>,
+    way: Starter,
+  ): Promise<LocalNode> {
     const { settings } = setup;
     if (settings.signal?.aborted) throw new NodeError("aborted", "The node was stopped before it listened.");
     let node: LocalNode | undefined;
     const host = (): NodeHost | undefined => (node === undefined ? undefined : node.#host);
-    const ports = await Ports.open(setup, listening, {
+    const ports = await openPorts({
       ...apiHandlers(settings, host, () => node?.state(), setup.desk),
       handleFrame: (frame) => host()?.handleFrame(frame) ?? "unproven",
       handlePeerDown: (peer) => host()?.handle({ type: "peer-down", node: peer }),
@@ -174,7 +178,8 @@ export class LocalNode implements RunningNode {
     if (type === "resume" && host.state.phase === "retired") throw retiredError(this.nodeId);
     // This ends a recovery, or records where a node that comes back listens.
     if (type === "recover" || type === "resume") await host.noteKeyring();
-    if (type === "resume") announceAddresses(host, record.whereabouts, settings.otherUrl).catch(this.#fail);
+    if (type === "resume" && !settings.isEmbedded)
+      announceAddresses(host, record.whereabouts, settings.otherUrl).catch(this.#fail);
   }
 
   /**

@@ -26,7 +26,7 @@ import { askNetwork, otherUrls } from "./joining/ask-network.js";
 import type { Asker } from "./joining/node-client.js";
 import { pastEndpoint } from "./past/past-endpoint.js";
 import { PastHost } from "./past/past-host.js";
-import type { Ports } from "./ports.js";
+import type { NodePorts } from "./ports.js";
 import { nowMs, sleepMeter } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
 import { type Keyring, renewedKeyring, tlsIdentity } from "./shared/keyring.js";
@@ -45,7 +45,7 @@ export class NodeHost {
   /** Resolves when the service has removed the node and no longer needs it. */
   readonly retired = new Deferred<void>();
   readonly #site: Site;
-  readonly #ports: Ports;
+  readonly #ports: NodePorts;
   readonly #snapshotFiles: Beginning["snapshots"];
   readonly #onFailed: (error: unknown) => void;
   readonly #stopping = new AbortController();
@@ -85,7 +85,7 @@ export class NodeHost {
   });
 
   /** @param onFailed - Must stop this host at once, because the core must get no more input. */
-  constructor(site: Site, ports: Ports, beginning: Beginning, onFailed: (error: unknown) => void) {
+  constructor(site: Site, ports: NodePorts, beginning: Beginning, onFailed: (error: unknown) => void) {
     const { core, keyring, start, ledger, snapshots } = beginning;
     const { app, observer } = site.settings;
     this.core = core;
@@ -325,6 +325,7 @@ export class NodeHost {
       this.#timerMs = Number.POSITIVE_INFINITY;
       this.#wait();
     }, delayMs);
+    if (this.#site.settings.isEmbedded) this.#timer.unref();
   }
 
   /** @returns the time at which the core wants the next input, if nothing happens before. */

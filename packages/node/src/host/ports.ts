@@ -38,6 +38,15 @@ export interface PortOptions {
 
 type Setup = Pick<Site, "settings" | "keys" | "problems" | "dataDir">;
 
+/** What a node needs of its ports. An embedded node has none. */
+export interface NodePorts
+  extends Pick<
+    Ports,
+    "whereabouts" | "webAddress" | "certificateEnds" | "queues" | "setPeer" | "setCertificate" | "close"
+  > {
+  readonly transport: Pick<TcpTransport, "send">;
+}
+
 export class Ports {
   readonly transport: TcpTransport;
   readonly whereabouts: Whereabouts;

@@ -6,7 +6,10 @@ import { type Address, formatAddress } from "@sealane/wire";
 import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
 import { type AttestedNode, type HeldNode, keylessError, survey } from "./directory/survey.js";
+import { requireMayGrow } from "./embedded/growing.js";
+import { endorseOwnHost } from "./embedded/own-host.js";
 import { LocalNode } from "./local-node.js";
+import { type PortHandlers, Ports } from "./ports.js";
 import { guardProcess } from "./protected/guard-process.js";
 import type { RunningNode } from "./running-node.js";
 import { NodeError, retiredError } from "./shared/errors.js";
@@ -48,6 +51,7 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
   try {
     // Another node may have used the directory in the meantime.
     const { way, held, curve = "P-256" } = await planFor(dataDir, options.service);
+    const isGrowing = await requireMayGrow(dataDir, settings.app, options.public === true);
     const file = held?.file;
     const own = held?.type === "node" ? held : undefined;
     const keys = attestation
@@ -61,11 +65,20 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
       keyring: isRecovery ? undefined : own?.keyring,
       awaitsShares: isRecovery && attestation !== undefined,
     };
-    return await LocalNode.start(
-      { settings, dataDir, keys, problems: new Problems(settings.observer), desk: new ShareDesk() },
-      listening,
-      way,
-    );
+    const setup = { settings, dataDir, keys, problems: new Problems(settings.observer), desk: new ShareDesk() };
+    let api: PortHandlers | undefined;
+    const openPorts = (handlers: PortHandlers): Promise<Ports> => {
+      api = handlers;
+      return Ports.open(setup, listening, handlers);
+    };
+    const node = await LocalNode.start(setup, openPorts, async (site) => {
+      const begun = await way(site);
+      await dataDir.noteEmbedded(undefined);
+      return begun;
+    });
+    if (isGrowing && api !== undefined)
+      await setup.problems.watch("endorse its new host", endorseOwnHost(node, dataDir, api));
+    return node;
   } catch (cause) {
     await dataDir.release();
     throw cause;

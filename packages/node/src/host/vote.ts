@@ -18,10 +18,7 @@ export async function vote(
   action: GovernanceAction,
   asker: Pick<Asker, "signal" | "standIns"> = { signal: AbortSignal.timeout(BALLOT_MS_MAX) },
 ): Promise<void> {
-  const { privateKey, publicKey } = suite.importPrivateKey(pemDecode("PRIVATE KEY", memberKey));
-  const content = { action, signedAtMs: Date.now() };
-  const signature = suite.sign(privateKey, ballotBytes(readService(suite, serviceCertificate).id, content));
-  const ballot: Ballot = { ...content, memberId: spkiHash(suite, publicKey.spki), signature: base64(signature) };
+  const ballot = signedBallot(serviceCertificate, memberKey, action);
   const { signal } = asker;
   const client = new NodeClient({ ...asker, serviceCertificate });
   try {
@@ -34,7 +31,15 @@ export async function vote(
       await delay(RETRY_MS, undefined, { signal });
     }
   } finally {
-    suite.wipe(privateKey);
     await client.destroy();
   }
+}
+
+/** @param memberKey - PKCS#8 in PEM. */
+export function signedBallot(serviceCertificate: string, memberKey: string, action: GovernanceAction): Ballot {
+  const { privateKey, publicKey } = suite.importPrivateKey(pemDecode("PRIVATE KEY", memberKey));
+  const content = { action, signedAtMs: Date.now() };
+  const signature = suite.sign(privateKey, ballotBytes(readService(suite, serviceCertificate).id, content));
+  suite.wipe(privateKey);
+  return { ...content, memberId: spkiHash(suite, publicKey.spki), signature: base64(signature) };
 }

@@ -10,12 +10,14 @@ import { setTimeout as delay } from "node:timers/promises";
 import { connect, type ProvingClient } from "@sealane/client";
 import type { CryptoSuite } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
+import { open } from "@sealane/embedded";
 import type { BackupPlace } from "@sealane/ledger/backup";
 import { backupDirectory } from "@sealane/ledger/files";
 import { ask, type Server } from "@sealane/release-data/ask";
 import { type Command, PATIENCE_MS, until, untilActive } from "@sealane/release-data/programs";
 import { errorMessage, fieldsOf } from "@sealane/wire";
-import { ROLE } from "../app.js";
+import { accountsApp, ROLE } from "../app.js";
+import * as library from "../library.js";
 import { headersOf, type NodeNumber, Refusal, type Shell, TODAY, type User, type World } from "../world.js";
 import { type Installation, install } from "./installation.js";
 import { API_PORT, Machine, NODE_PORT } from "./machine.js";
@@ -108,6 +110,19 @@ export class ProcessWorld implements World {
     await this.start(nodes);
     await this.#takeCertificate(0);
     for (const node of nodes) await untilActive(this.#server(node));
+    while (nodes.length < 3) nodes.push(await this.join(0, "voter"));
+    return nodes;
+  }
+
+  async grow(id: string, firstDay: (client: ProvingClient) => Promise<void>): Promise<NodeNumber[]> {
+    const folder = join(this.#dir, "ledger");
+    const ledger = await open(folder, { app: accountsApp(library, 0), as: { id, roles: [ROLE] } });
+    await firstDay(ledger as ProvingClient).finally(() => ledger.close()); // It names its endpoints as text.
+    const keys = join(folder, "member0");
+    this.#members = [{ signing: `${keys}.private.pem`, encryption: `${keys}.encryption.private.pem` }];
+    const nodes = [this.#addMachine(folder)];
+    await this.#machine(0).run(this.#installed, "start", "--public"); // Everyone may inspect it.
+    await this.#takeCertificate(0);
     while (nodes.length < 3) nodes.push(await this.join(0, "voter"));
     return nodes;
   }

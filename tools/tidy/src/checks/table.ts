@@ -169,7 +169,11 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
   ],
   "packages/consensus": [pure(WIRE)],
   "packages/kv": [pure(WIRE)],
-  "packages/verify": [verify, { ...verify, entry: "src/parts.ts" }],
+  "packages/verify": [
+    verify,
+    { ...verify, entry: "src/parts.ts" },
+    beside(verify, "src/timestamps.ts", { npm: [...verify.npm, "asn1js"], node: ["node:crypto"] }),
+  ],
   "packages/ledger": [
     ledger,
     { ...ledger, entry: "src/append.ts" },
@@ -189,7 +193,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(transport, "src/deprecated/testing.ts", { npm: ["vitest"] }),
   ],
   "packages/node": [
-    ...["index", "lock", "testing"].map((entry) => ({
+    ...["embedded", "index", "lock", "testing"].map((entry) => ({
       entry: `src/${entry}.ts`,
       workspace: [
         ...PURE_PACKAGES,
@@ -254,9 +258,30 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/ledger/receipt",
         "@sealane/node",
         "@sealane/node/lock",
+        "@sealane/verify/timestamps",
+        ...VERIFY,
       ],
     },
     store,
+  ],
+  "packages/embedded": [
+    {
+      entry: "src/index.ts",
+      workspace: [
+        "@sealane/client",
+        "@sealane/client/platform",
+        "@sealane/node",
+        "@sealane/node/embedded",
+        "@sealane/node/lock",
+        "@sealane/operate",
+        "@sealane/operate/store",
+        ...VERIFY,
+        ...WIRE,
+      ],
+      npm: [],
+      node: "all",
+      pure: false,
+    },
   ],
   "packages/client": [
     beside(client, "src/index.ts", {
@@ -267,6 +292,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(client, "src/browser.ts", {}),
     beside(client, "src/auditor.ts", {}),
     beside(client, "src/follow.ts", { workspace: [...client.workspace, "@sealane/ledger/files"], node: "all" }),
+    beside(client, "src/platform.ts", {}),
     beside(client, "src/proofs.ts", {}),
   ],
   "packages/sim": [
@@ -306,16 +332,19 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/client/proofs",
         "@sealane/console",
         "@sealane/console/wording",
+        "@sealane/embedded",
         "@sealane/ledger/proof",
         "@sealane/ledger/witness",
         "@sealane/monitor",
         "@sealane/node/defaults",
+        "@sealane/node/embedded",
         "@sealane/node/testing",
         "@sealane/operate",
         "@sealane/operate/store",
         "@sealane/receipt/audit",
         "@sealane/sim",
         "@sealane/sim/files",
+        "@sealane/verify/timestamps",
       ],
       npm: ["cli-progress", "commander", "create-sealane", "csv-parse", "pg", "pino", "yaml"],
       node: "all",

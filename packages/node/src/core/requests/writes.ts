@@ -13,6 +13,7 @@ import type { Transaction } from "@sealane/kv";
 import { fieldsOf, formatTxId, type TxId } from "@sealane/wire";
 import type { Circumstances, RoutedRequest } from "../../app/accept.js";
 import type { GuardedRoute } from "../../app/app.js";
+import { recordedId } from "../../app/callers.js";
 import type { WriteEndpoint } from "../../app/endpoint.js";
 import { beginWithEnds } from "../../app/expiry.js";
 import type { KeyedRequest } from "../../app/first-answers.js";
@@ -94,7 +95,7 @@ export class Writes {
       throw write !== undefined && log.state.writeIds.find(write, undefined) === "unknown" ? CANNOT_TELL : error;
     }
     const keyed = isApplication ? keyedRequest(request, circumstances, this.#parts.machine.hasRightClock) : undefined;
-    const fate = write && log.state.writeIds.find(write, circumstances.caller?.id);
+    const fate = write && log.state.writeIds.find(write, recordedId(circumstances.caller));
     // This comes before the endpoint's rule, because a write may take its caller's right away.
     const first = keyed && firstAnswer(tx, keyed, fate !== undefined);
     const hasForgotten = write !== undefined && log.state.writeIds.needsOtherSeqno(write);
@@ -112,7 +113,7 @@ export class Writes {
 
   #run(route: WriteRoute, request: RoutedRequest, attempt: Attempt, listener: WriteListener, nowMs: number): void {
     const { tx, circumstances, write, keyed } = attempt;
-    const callerId = circumstances.caller?.id;
+    const callerId = recordedId(circumstances.caller);
     // An earlier attempt may still arrive. So a repeated write leaves its id whatever it does.
     const isRepeated = write?.after !== undefined;
     let returned: unknown;

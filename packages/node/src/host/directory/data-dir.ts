@@ -6,6 +6,8 @@
  *     node.json           addresses and certificates
  *     state.json          the view, the vote, and a seqno that is committed
  *     lease.json          how long the node promises to refuse votes, if it has ever used a lease
+ *     embedded.json       exists while programs use the directory with `open`
+ *     guests/             the socket of the program that holds such a directory
  *     service.pem         the service certificate, for clients and for nodes that join
  *     ledger/             the ledger
  *     archives.json       where `sealane ledger archive` has moved old chunks
@@ -32,11 +34,13 @@ import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
 import { KeyFiles, PRIVATE_FILE } from "./key-files.js";
-import { LeaseFile, NodeFile, StateFile, StateNeeds } from "./node-files.js";
+import { EmbeddedFile, LeaseFile, NodeFile, StateFile, StateNeeds } from "./node-files.js";
 import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
 import { Room } from "./room.js";
 import { cannotUse, SmallFiles } from "./small-files.js";
 import { SnapshotStore } from "./snapshot-store.js";
+
+const EMBEDDED = "embedded.json";
 
 export class DataDir {
   readonly path: string;
@@ -148,6 +152,19 @@ export class DataDir {
 
   readNode(): Promise<NodeFile> {
     return this.#files.readJson("node.json", NodeFile);
+  }
+
+  /** @returns the name of its application, if the directory is that of an embedded ledger. */
+  async readEmbedded(): Promise<string | undefined> {
+    if (this.attestation !== undefined || !(await this.names()).includes(EMBEDDED)) return undefined;
+    return (await this.#files.readJson(EMBEDDED, EmbeddedFile)).app;
+  }
+
+  /** @param app - With undefined, the directory is that of a node with ports from now on. */
+  async noteEmbedded(app: string | undefined): Promise<void> {
+    if (app === (await this.readEmbedded())) return;
+    if (app === undefined) await this.disk.remove(join(this.path, EMBEDDED));
+    else await this.#files.writeJson(EMBEDDED, { version: 1, app });
   }
 
   async writeNode(file: NodeFile): Promise<void> {

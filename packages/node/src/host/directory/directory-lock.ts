@@ -157,7 +157,7 @@ function ask(path: string, hasPriority: boolean): Promise<"held" | "gone" | "ref
  * Calls `use` with a path of the directory that is short enough for a socket. If the real path is
  * too long, `use` gets a link in the system's temporary directory.
  */
-async function withShortPath<T>(directory: string, use: (path: string) => Promise<T>): Promise<T> {
+export async function withShortPath<T>(directory: string, use: (path: string) => Promise<T>): Promise<T> {
   if (Buffer.byteLength(directory) + NAME_BYTES_MAX <= ADDRESS_BYTES_MAX) return use(directory);
   const place = await mkdtemp(join(tmpdir(), "sealane-"));
   const link = join(place, "d");

@@ -82,6 +82,13 @@ export const StateFile = z.strictObject({
 });
 export type StateFile = z.infer<typeof StateFile>;
 
+/** `embedded.json`. */
+export const EmbeddedFile = z.strictObject({
+  version: z.literal(1),
+  /** The name of the application. */
+  app: z.string(),
+});
+
 /** `lease.json`. Release 0.2.0 would refuse a new field in any other file. */
 export const LeaseFile = z.strictObject({
   version: z.literal(1),

@@ -17,7 +17,6 @@ import {
   verifySnapshotFile,
 } from "@sealane/ledger/snapshot";
 import { errorMessage, type Seqno } from "@sealane/wire";
-import { type Dispatcher, request } from "undici";
 import { PieceDigests } from "../directory/piece-digests.js";
 import type { KnownSnapshot, SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
@@ -91,8 +90,8 @@ interface Part {
  *   `aborted`.
  */
 export async function fetchSnapshot(options: FetchOptions): Promise<FetchedSnapshot | undefined> {
-  const dispatcher = new NodeClient(options, -1);
-  const fetching = download(options, dispatcher);
+  const client = new NodeClient(options, -1);
+  const fetching = download(options, client);
   try {
     return await fetching.run();
   } catch (cause) {
@@ -100,11 +99,11 @@ export async function fetchSnapshot(options: FetchOptions): Promise<FetchedSnaps
     throw cause;
   } finally {
     await fetching.forget();
-    await dispatcher.destroy();
+    await client.destroy();
   }
 }
 
-function download(options: FetchOptions, dispatcher: Dispatcher) {
+function download(options: FetchOptions, client: NodeClient) {
   const { suite, serviceCertificate, urls, since, snapshots, signal, problems } = options;
   const limits = { ...LIMITS, ...options.limits };
   const { rangeBytes, rangeTimeoutMs, fileBytesMax, triesMax, patienceMs, retryMsMax } = limits;
@@ -247,7 +246,9 @@ function download(options: FetchOptions, dispatcher: Dispatcher) {
   }
 
   async function ask(method: "GET" | "HEAD", url: string, headers: Record<string, string>) {
-    const response = await request(url, { method, headers, dispatcher, signal: deadline(signal, rangeTimeoutMs) });
+    const { origin, pathname, search } = new URL(url);
+    const limit = deadline(signal, rangeTimeoutMs);
+    const response = await client.request({ origin, path: pathname + search, method, headers, signal: limit });
     // Destroying an unread body emits an error, which does not matter.
     response.body.on("error", () => {});
     return response;

@@ -1,8 +1,8 @@
 /** The HTTPS client with which a node asks others. It trusts only servers of its own service. */
-import { checkServerIdentity, type PeerCertificate } from "node:tls";
+import type { PeerCertificate } from "node:tls";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import { parseErrorAnswer } from "@sealane/wire/api";
-import { Agent, buildConnector, fetch } from "undici";
+import type { Agent, buildConnector, Dispatcher } from "undici";
 import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/keyring.js";
@@ -41,27 +41,14 @@ export interface NodeAnswer {
 }
 
 /** It keeps its connections until `destroy`. */
-export class NodeClient extends Agent {
-  readonly #seen: { certificate?: Uint8Array };
+export class NodeClient {
+  readonly #agent: Promise<Agent>;
+  /** The certificate of the last server. */
+  #seen: Uint8Array | undefined;
 
   /** @param maxResponseSize - In bytes. -1 if the caller limits what it reads. */
-  constructor({ serviceCertificate, identity, standIns }: Asker, maxResponseSize = ANSWER_BYTES_MAX) {
-    const seen: { certificate?: Uint8Array } = {};
-    const check = (host: string, certificate: PeerCertificate) => {
-      seen.certificate = certificate.raw;
-      return checkServerIdentity(host, certificate);
-    };
-    const own = identity && { cert: identity.certificate, key: identity.privateKey };
-    const tls = { ca: serviceCertificate, ...own, checkServerIdentity: check };
-    const toStandIn: buildConnector.connector | undefined =
-      standIns &&
-      ((target, callback) => {
-        const { host, port } = standIns.of({ host: target.hostname, port: Number(target.port || 443) });
-        const connect = buildConnector({ ...tls, checkServerIdentity: (_, shown) => check(target.hostname, shown) });
-        connect({ ...target, hostname: host, port: `${port}` }, callback);
-      });
-    super({ connect: toStandIn ?? tls, maxResponseSize });
-    this.#seen = seen;
+  constructor(asker: Asker, maxResponseSize = ANSWER_BYTES_MAX) {
+    this.#agent = this.#newAgent(asker, maxResponseSize);
   }
 
   /** Sends a `POST` if there is a body, and otherwise a `GET`. A backup may redirect it. */
@@ -76,9 +63,45 @@ export class NodeClient extends Agent {
       headers: { "content-type": "application/json" },
       body: JSON.stringify(body),
     };
-    const response = await fetch(url, { ...post, dispatcher: this, signal, redirect });
+    const { fetch } = await import("undici");
+    const response = await fetch(url, { ...post, dispatcher: await this.#agent, signal, redirect });
     const { status, headers } = response;
-    return { status, json: await response.json(), certificate: this.#seen.certificate, date: headers.get("date") };
+    return { status, json: await response.json(), certificate: this.#seen, date: headers.get("date") };
+  }
+
+  async request(options: Dispatcher.RequestOptions): Promise<Dispatcher.ResponseData> {
+    return (await this.#agent).request(options);
+  }
+
+  /** Lets its requests end first. */
+  async close(): Promise<void> {
+    await (await this.#agent).close();
+  }
+
+  async destroy(): Promise<void> {
+    await (await this.#agent).destroy();
+  }
+
+  /** undici takes long to load, and a node without peers never needs it. */
+  async #newAgent({ serviceCertificate, identity, standIns }: Asker, maxResponseSize: number): Promise<Agent> {
+    const [undici, { checkServerIdentity }] = await Promise.all([import("undici"), import("node:tls")]);
+    const check = (host: string, certificate: PeerCertificate) => {
+      this.#seen = certificate.raw;
+      return checkServerIdentity(host, certificate);
+    };
+    const own = identity && { cert: identity.certificate, key: identity.privateKey };
+    const tls = { ca: serviceCertificate, ...own, checkServerIdentity: check };
+    const toStandIn: buildConnector.connector | undefined =
+      standIns &&
+      ((target, callback) => {
+        const { host, port } = standIns.of({ host: target.hostname, port: Number(target.port || 443) });
+        const connect = undici.buildConnector({
+          ...tls,
+          checkServerIdentity: (_, shown) => check(target.hostname, shown),
+        });
+        connect({ ...target, hostname: host, port: `${port}` }, callback);
+      });
+    return new undici.Agent({ connect: toStandIn ?? tls, maxResponseSize });
   }
 }
 

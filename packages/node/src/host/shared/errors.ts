@@ -13,6 +13,12 @@ export type NodeErrorCode =
    * directory.
    */
   | "data-dir-in-use"
+  /** The folder belongs to another application. Give that one. */
+  | "other-app"
+  /** The folder belongs to a service with ports. Use `connect` in place of `open`. */
+  | "not-embedded"
+  /** Ports would show the data of an embedded ledger to everybody. Confirm that with `public`. */
+  | "not-public"
   /** A node on another machine has taken over the directory. Run only one node in a directory. */
   | "data-dir-taken"
   /** The directory holds no node to resume. Start a new service, or join one. */

@@ -202,6 +202,11 @@ export interface NodeOptions extends Voting {
   readonly observeTraffic?: boolean;
   /** Stops the node when it is aborted. */
   readonly signal?: AbortSignal;
+  /**
+   * Confirms that a folder which `open` has used gets ports now. Everybody who reaches them can do
+   * what the application allows to `everyone`. It is needed once, and only for such an application.
+   */
+  readonly public?: boolean;
   /** Only `foundNodes` sets this. */
   readonly standIns?: StandIns;
 }
@@ -214,6 +219,8 @@ export interface Settings
   readonly otherUrl: string | undefined;
   /** Whether the node runs under SEV-SNP, where its host must learn none of its data. */
   readonly isProtected: boolean;
+  /** Whether the node has no ports, and lets its process end. */
+  readonly isEmbedded?: boolean;
 }
 
 /**

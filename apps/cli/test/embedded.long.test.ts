@@ -1,0 +1,100 @@
+/** The commands on the folder of an embedded ledger. */
+import { spawnSync } from "node:child_process";
+import { readFile, rm } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+import { open } from "@sealane/embedded";
+import { expect, onTestFinished, test } from "vitest";
+import { startAuthority } from "../../../packages/embedded/test/authority.js";
+import { launch, started } from "./command.js";
+import { command } from "./fake-io.js";
+import { LISTEN } from "./listen.js";
+import { newDirectory } from "./service.js";
+
+const VERIFY_PY = fileURLToPath(new URL("../../../packages/verify/verify.py", import.meta.url));
+const hasPython = spawnSync("python3", ["-c", "import cryptography"]).status === 0;
+
+async function run(code: number, ...args: string[]): Promise<string> {
+  const ended = await command(args);
+  const text = [ended.out, ended.err].flat().join("\n").trim();
+  expect(ended.code, text).toBe(code);
+  expect(text).not.toContain("unexpected");
+  return text;
+}
+
+test("commands use a folder with and without its program, and after a restore", { timeout: 120_000 }, async () => {
+  const at = await newDirectory();
+  const folder = ["--data-dir", at("ledger")];
+  expect(await run(1, "get", "a", ...folder)).toContain("there is no ledger");
+  await run(0, "put", "a", "1", "--as", "ada", ...folder);
+  expect(await run(2, "get", "a", "--url", "https://127.0.0.1:1", ...folder)).toContain("does not go with");
+  const program = await open(at("ledger"));
+  await program.put("a", 2);
+  expect(await run(0, "get", "a", ...folder)).toBe("2");
+  await program.close();
+  expect(await run(0, "history", "a", "--times", ...folder)).toContain("ada (program's word)");
+  expect(await run(0, "list", ...folder)).toMatch(/^a .* 2$/m);
+  await run(0, "proof", "get", "a", "--out", at("first.json"), ...folder);
+  expect(await run(1, "start", ...folder, ...LISTEN)).toContain("--public");
+
+  await run(0, "rotate-service-key", "--member-key", at("ledger/member0.private.pem"), ...folder);
+  const confirm = ["verify", at("first.json"), "--service-cert", at("ledger/service.pem"), "--with", at("ledger")];
+  await run(0, "put", "b", "3", ...folder);
+  const key = at("ledger/member0.encryption.private.pem");
+  expect(await run(0, "backup", at("backup"), ...folder)).toContain(key);
+  await run(0, "ledger", "recover-secrets", at("backup"), "--encryption-key", key, "--out", at("secrets"));
+  await run(0, ...confirm, "--secrets", at("secrets"));
+
+  const trust = ["--service-cert", at("ledger/service.pem")];
+  const again = ["--data-dir", at("again")];
+  const node = await started(
+    launch(["restore", at("backup"), "--secrets", at("secrets"), ...trust, ...again, "--json", ...LISTEN]),
+  );
+  onTestFinished(() => void node.process.kill("SIGKILL"));
+  expect(await run(0, "get", "b", ...again)).toBe("3"); // It has ports now.
+  await new Promise((resolve) => node.process.once("close", resolve).kill("SIGTERM"));
+  const restored = await open(at("again"));
+  expect((await restored.get("b")).value).toBe(3);
+  await restored.close();
+});
+
+test("proofs and files carry the time stamps of the folder's log", { timeout: 120_000 }, async () => {
+  const at = await newDirectory();
+  const folder = ["--data-dir", at("ledger")];
+  const authority = await startAuthority(at("tsa"), { key: "rsa" });
+  const log = [at("ledger/log"), "--ledger", at("ledger"), "--state-dir", at("ledger/publisher")];
+  const publish = (code: number) =>
+    run(code, "checkpoint", "publish", ...log, "--origin", "test/log", "--timestamp", authority.url);
+  const trust = ["--service-cert", at("ledger/service.pem")];
+  const verify = (code: number, file: string, ...more: string[]) =>
+    run(code, "verify", at(file), ...trust, "--timestamp-ca", authority.rootFile, ...more);
+  const exported = () =>
+    run(0, "proof", "export", "--from", "2020-01-01", "--record", "--out", at("audit.html"), "--force", ...folder);
+  for (const key of ["a", "b"]) {
+    await run(0, "put", key, "1", ...folder);
+    expect(await publish(0)).toContain("time-stamped by 127.0.0.1");
+  }
+  await publish(0);
+  expect(authority.requests).toBe(2);
+  await run(0, "proof", "get", "a", "--out", at("a.json"), ...folder);
+  expect(await verify(0, "a.json")).toMatch(/^Transaction .*, time-stamped \d+ seconds? later/);
+  expect(await verify(1, "a.json", "--timestamp-within", "1s")).toContain("proves little");
+  await exported();
+  expect(await verify(0, "audit.html")).toContain("time-stamped up to");
+  expect((await readFile(at("audit.html"), "utf8")).match(/"token":"/g)).toHaveLength(2);
+
+  await run(0, "put", "c", "1", ...folder);
+  expect(await run(0, "proof", "get", "c", "--out", at("c.json"), ...folder)).toContain("no time stamp covers");
+  expect(await verify(1, "c.json")).toContain("has no time stamp");
+  await exported();
+  expect(await verify(1, "audit.html")).toContain("1 change without a time stamp");
+  for (const file of hasPython ? ["a.json", "audit.html"] : []) {
+    const { status, stdout } = spawnSync("python3", [VERIFY_PY, at(file), ...trust], { encoding: "utf8" });
+    expect([status, stdout]).toEqual([0, expect.stringContaining("time stamps, which were not checked")]);
+  }
+  authority.answer = () => "garbage";
+  expect(await publish(1)).toContain("sends no valid time stamp");
+  await rm(at("ledger/log/timestamps"), { recursive: true });
+  expect(await run(1, "proof", "get", "a", "--checkpoints", at("ledger/log"), ...folder)).toContain(
+    "has no time stamp",
+  );
+});

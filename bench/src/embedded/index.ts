@@ -1,0 +1,92 @@
+/** An embedded ledger beside SQLite. Both run from an installed package, as a user's program does. */
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { withDirectory } from "../measure/directory.js";
+import { type Measure, type Section, verdict } from "../measure/report.js";
+import { Rounds } from "../measure/rounds.js";
+
+const SQLITE = "SQLite";
+const EMPTY = "an empty Node.js";
+/** Each program gets a path, and defines `put`. */
+const OPENING = {
+  sealane: `import { open } from "sealane";
+    const ledger = await open(process.argv[1], { as: "ada" });
+    const [put, close] = [(key, value) => ledger.put(key, value), () => ledger.close()];`,
+  [SQLITE]: `import Database from "better-sqlite3";
+    const database = new Database(process.argv[1]);
+    database.exec("pragma journal_mode = wal; pragma synchronous = full");
+    database.exec("create table if not exists records (key text primary key, value text)");
+    const statement = database.prepare("insert or replace into records values (?, ?)");
+    const [put, close] = [(key, value) => statement.run(key, JSON.stringify(value)), () => database.close()];`,
+  [EMPTY]: "const [put, close] = [() => {}, () => {}];",
+};
+const ONCE = `await put("key", Math.random()); await close(); console.log(process.resourceUsage().maxRSS / 1024);`;
+
+/** @param project - A folder in which `sealane` and `better-sqlite3` are installed. */
+export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGenerator<Section> {
+  yield await withDirectory(async (directory) => {
+    async function run(name: keyof typeof OPENING, program: string, path: string) {
+      const args = ["--input-type=module", "-e", `${OPENING[name]}\n${program}`, join(directory, `${name}-${path}`)];
+      // A variable such as NODE_EXTRA_CA_CERTS can triple the time of an empty program.
+      const options = { cwd: project, env: {} };
+      const beganMs = performance.now();
+      const { stdout } = await promisify(execFile)(process.execPath, args, options);
+      return { ms: performance.now() - beganMs, printed: Number(stdout) };
+    }
+    const rounds = isQuick ? 3 : 7;
+    let runs = 0;
+    const writes = (inFlight: number) =>
+      Rounds.cold(["sealane", SQLITE], rounds, async (name) => {
+        return (await run(name, load(name === SQLITE ? 1 : inFlight), `${runs++}`)).printed;
+      });
+    const [lone, many] = [await writes(1), await writes(256)];
+    const starts = await Rounds.run(["sealane", SQLITE, EMPTY], 3 * rounds, (name) => run(name, ONCE, "small"));
+    const measures: Measure[] = [
+      ...lone.names.flatMap((contestant) => [
+        { what: "a lone write", unit: "µs", contestant, value: lone.spread(contestant) },
+        { what: "writes with 256 in flight", unit: "1/s", contestant, value: many.spread(contestant, perSecond) },
+      ]),
+      ...starts.names.map((contestant) => ({
+        what: "a short program",
+        unit: "ms",
+        contestant,
+        value: starts.spread(contestant, ({ ms }) => ms),
+      })),
+    ];
+    const verdicts = [
+      verdict("time of a lone write", SQLITE, lone.ratio("sealane", SQLITE)),
+      verdict("writes a second with 256 in flight", `${SQLITE} one by one`, many.ratio("sealane", SQLITE, perSecond)),
+      verdict(
+        "time to open, write and end",
+        EMPTY,
+        starts.ratio("sealane", EMPTY, ({ ms }) => ms),
+      ),
+      {
+        what: "MB of memory for that",
+        contestant: "sealane",
+        result: starts.spread("sealane", ({ printed }) => printed),
+      },
+    ];
+    return { title: "An embedded ledger", measures, verdicts, remarks: [] };
+  });
+}
+
+function perSecond(microseconds: number): number {
+  return 1e6 / microseconds;
+}
+
+/** Writes for two seconds to warm up, and prints the µs for each write of the next two. */
+function load(inFlight: number): string {
+  return `let count = 0;
+    async function measure() {
+      const [before, began] = [count, performance.now()];
+      await Promise.all(Array.from({ length: ${inFlight} }, async () => {
+        while (performance.now() < began + 2000) await put("key-" + (count % 10000), String(count++).padEnd(100));
+      }));
+      return 1000 * (performance.now() - began) / (count - before);
+    }
+    await measure();
+    console.log(await measure());
+    await close();`;
+}

@@ -1,0 +1,154 @@
+/** Publishes checkpoints of an embedded ledger into its folder. No write waits for this. */
+
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import type { Publisher, Round } from "@sealane/operate";
+import type { WitnessPolicy } from "@sealane/verify/parts";
+import { errorCode, errorMessage, safeText } from "@sealane/wire";
+import { atIdleEnd } from "./idle-end.js";
+
+const EVERY_MS_DEFAULT = 3_600_000;
+/** A program that is killed often still gets its rounds. */
+const FIRST_MS_MAX = 60_000;
+const TIMER_MS_MAX = 2 ** 31 - 1;
+/** Another process of the folder may be in a round, which waits up to 10 s for each answer. */
+const IN_USE_MS_MAX = 30_000;
+const IN_USE_PAUSE_MS = 100;
+
+export interface CheckpointOptions {
+  /** The address of a time-stamp authority (RFC 3161), or those of several. There is no default. */
+  readonly timestamp?: string | readonly string[] | undefined;
+  /** The text of a policy, which names witnesses and their addresses. */
+  readonly policy?: string | undefined;
+  /** The log's name for ever, such as `example.com/invoices`. Default: a random one. */
+  readonly origin?: string | undefined;
+  /** The time between two rounds. `proof` and `close` also run one if it is due. Default: 1 h. */
+  readonly everyMs?: number | undefined;
+  /** Hears of each authority or witness that fails. Default: a warning of the process. */
+  readonly onError?: ((error: Error) => void) | undefined;
+}
+
+export class Checkpoints {
+  readonly #folder: string;
+  readonly #options: CheckpointOptions;
+  readonly #authorities: readonly string[];
+  readonly #policy: WitnessPolicy | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #cancelLast = (): void => {};
+  /** The last round, and the one that has not begun yet. All who come meanwhile share that one. */
+  #last: Promise<void> = Promise.resolve();
+  #next: Promise<void> | undefined;
+
+  private constructor(folder: string, options: CheckpointOptions, policy: WitnessPolicy | undefined) {
+    this.#folder = folder;
+    this.#options = options;
+    this.#authorities = [options.timestamp ?? []].flat();
+    this.#policy = policy;
+  }
+
+  /** Checks the options. @throws {TypeError}, {WitnessError} `bad-policy`. */
+  static async begin(folder: string, options: CheckpointOptions): Promise<Checkpoints> {
+    const { timestamp = [], policy, origin: _, everyMs = EVERY_MS_DEFAULT, onError: __, ...others } = options;
+    const urls = [timestamp].flat();
+    const isUrl = (url: string): boolean => URL.canParse(url) && /^https?:/.test(url);
+    if (Object.keys(others).length > 0 || (urls.length === 0 && policy === undefined) || !urls.every(isUrl))
+      throw new TypeError('"checkpoints" needs "timestamp" with an http or https address, or a "policy"');
+    if (!(everyMs >= 1 && everyMs <= TIMER_MS_MAX)) throw new TypeError(`"everyMs" must be 1 to ${TIMER_MS_MAX}`);
+    const parsed = policy === undefined ? undefined : (await import("@sealane/verify/parts")).parsePolicy(policy);
+    return new Checkpoints(folder, options, parsed);
+  }
+
+  start(): void {
+    const { everyMs = EVERY_MS_DEFAULT } = this.#options;
+    const repeat = (pauseMs: number): void => {
+      const run = (): void => void this.#round().then(() => this.#timer && repeat(everyMs));
+      this.#timer = setTimeout(run, pauseMs).unref();
+    };
+    repeat(Math.min(everyMs, FIRST_MS_MAX));
+    this.#cancelLast = atIdleEnd(() => this.#round());
+  }
+
+  close(): Promise<void> {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#cancelLast();
+    return this.#round();
+  }
+
+  /** @returns the proof with what the log has for it. After a failure, it is the proof alone. */
+  async addTo(proof: string): Promise<string> {
+    const { addWitnesses, lastSeqnoOf, parseCheckpoint, readNote, timestampsFor } = await import(
+      "@sealane/verify/parts"
+    );
+    const log = await (await import("@sealane/operate/store")).openLogSource(join(this.#folder, "log"));
+    const last = await lastSeqnoOf(proof);
+    const look = async () => {
+      const note = await readNote(log);
+      const timestamps = await timestampsFor(proof, log, note);
+      const covers = (text: string): boolean => Number(text.split("\n")[1]) > last;
+      const isStamped = this.#authorities.length === 0 || timestamps.some(({ checkpoint }) => covers(checkpoint));
+      return { note, timestamps, isWhole: isStamped && parseCheckpoint(note).size > last };
+    };
+    try {
+      const first = await look().catch(() => undefined); // The round mends that, or reports it.
+      const found = first?.isWhole === true ? first : await this.#round().then(look);
+      let text = "";
+      for await (const part of addWitnesses(proof, log, found.note, found.timestamps)) text += part;
+      return text.trimEnd();
+    } catch (cause) {
+      this.#report(`a proof has no checkpoint: ${errorMessage(cause)}`, cause);
+      return proof;
+    }
+  }
+
+  /** Never rejects. */
+  #round(): Promise<void> {
+    this.#next ??= this.#last.then(async () => {
+      this.#next = undefined;
+      await this.#publish().catch((cause: unknown) =>
+        this.#report(`no checkpoint was made: ${errorMessage(cause)}`, cause),
+      );
+    });
+    this.#last = this.#next;
+    return this.#next;
+  }
+
+  async #publish(): Promise<void> {
+    const publisher = await this.#openPublisher();
+    let round: Round | undefined;
+    try {
+      round = await publisher.publish({ timestamp: this.#authorities, ...(this.#policy && { policy: this.#policy }) });
+    } finally {
+      await publisher.close();
+    }
+    for (const [name, answer] of round?.answers ?? []) {
+      if (answer.type !== "cosigned")
+        this.#report(`the witness ${name} ${answer.reason}. The log's key is ${publisher.key}`);
+    }
+    for (const answer of round?.timestamps ?? []) {
+      if (answer.type === "failed") this.#report(`the time-stamp authority ${answer.host} ${answer.reason}`);
+    }
+  }
+
+  async #openPublisher(): Promise<Publisher> {
+    const { openPublisher } = await import("@sealane/operate");
+    const [ledger, stateDir] = [this.#folder, join(this.#folder, "publisher")];
+    for (const untilMs = performance.now() + IN_USE_MS_MAX; ; await delay(IN_USE_PAUSE_MS)) {
+      const isNew = !existsSync(join(stateDir, "log.private.key"));
+      const { origin = isNew ? `sealane/${randomBytes(8).toString("hex")}` : undefined } = this.#options;
+      try {
+        return await openPublisher({ ledger, stateDir, to: join(ledger, "log"), origin });
+      } catch (error) {
+        const hasLostRace = isNew && existsSync(join(stateDir, "log.private.key"));
+        if (!(errorCode(error) === "in-use" || hasLostRace) || performance.now() > untilMs) throw error;
+      }
+    }
+  }
+
+  #report(text: string, cause?: unknown): void {
+    const { onError = ({ message }) => process.emitWarning(message, "Sealane") } = this.#options;
+    onError(new Error(safeText(text), { cause }));
+  }
+}

@@ -1,0 +1,12 @@
+/** The package's own error. Those of a node and of a client pass through it unchanged. */
+import { CodedError } from "@sealane/wire";
+
+export type FolderErrorCode =
+  /** The holder runs another application or release. Only its handlers would run, so end it. */
+  | "other-app"
+  /** A node with ports runs in the folder. Use `connect`. */
+  | "not-embedded";
+
+export class FolderError extends CodedError<FolderErrorCode> {
+  override readonly name = "FolderError";
+}

@@ -1,0 +1,35 @@
+/** Decides whether the folder of an embedded ledger may get ports. */
+import { safeText } from "@sealane/wire";
+import type { App } from "../../app/app.js";
+import { recordsApp } from "../../app/records-app.js";
+import { nameOf } from "../../base/routing.js";
+import type { DataDir } from "../directory/data-dir.js";
+import { NodeError } from "../shared/errors.js";
+
+const NAMED_MAX = 3;
+
+/** @returns whether the directory was embedded so far. @throws NodeError `other-app`, `not-public`. */
+export async function requireMayGrow(dataDir: DataDir, app: App, isConfirmed: boolean): Promise<boolean> {
+  const before = await dataDir.readEmbedded();
+  if (before === undefined) return false;
+  requireSameApp(dataDir, before, app);
+  const open = openPartsOf(app);
+  if (isConfirmed || open.length === 0) return true;
+  const more = open.length > NAMED_MAX ? ` and ${open.length - NAMED_MAX} more` : "";
+  const what = `So far only its owner could use the ledger in ${dataDir.path}. With ports, everybody who reaches them`;
+  const how = "Give it an application with users, or confirm this with --public (in a program: public: true).";
+  throw new NodeError("not-public", `${what} can use ${open.slice(0, NAMED_MAX).join(", ")}${more}. ${how}`);
+}
+
+/** A program may begin with records, and get an application later. @throws NodeError `other-app`. */
+export function requireSameApp({ path }: DataDir, before: string, { name }: App): void {
+  if (before === name || before === recordsApp.name) return;
+  const what = `The ledger in ${path} belongs to the application "${safeText(before)}", and not to "${safeText(name)}"`;
+  throw new NodeError("other-app", `${what}. Give that one. If you have renamed it, change embedded.json there.`);
+}
+
+function openPartsOf({ routes, inspect, browse }: App): string[] {
+  const endpoints = routes.filter(({ description }) => description?.isOpen ?? true).map(nameOf);
+  if (typeof inspect === "function") return endpoints;
+  return [...endpoints, typeof browse === "object" ? "all maps" : "the list of entries"];
+}

@@ -1,0 +1,161 @@
+/** Starts an ordinary node that is alone in its service, and opens no port for it. */
+import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
+import { formatAddress } from "@sealane/wire";
+import { type App, defineApp } from "../../app/app.js";
+import { type Authenticator, everyone } from "../../app/callers.js";
+import { recordsApp } from "../../app/records-app.js";
+import type { OpenSession, SessionLink } from "../api/session-server.js";
+import { ShareDesk } from "../api/share-desk.js";
+import { DataDir } from "../directory/data-dir.js";
+import type { Whereabouts } from "../directory/node-record.js";
+import { type HeldNode, keylessError, survey } from "../directory/survey.js";
+import { LocalNode } from "../local-node.js";
+import { isOwnApp } from "../own-app.js";
+import type { NodePorts, PortHandlers } from "../ports.js";
+import { nowMs } from "../shared/clock.js";
+import { NodeError } from "../shared/errors.js";
+import { newNodeKeys } from "../shared/keyring.js";
+import { Problems } from "../shared/problems.js";
+import type { Beginning, Site } from "../start/beginning.js";
+import { found } from "../start/found.js";
+import { type NodeOptions, settingsOf } from "../start/options.js";
+import { resume } from "../start/resume.js";
+import { requireSameApp } from "./growing.js";
+
+/** Where `sealane start` listens by default. The node has these on record for the day it grows. */
+const NODE = { host: "127.0.0.1", port: 7001 };
+const API = { host: "127.0.0.1", port: 8001 };
+/** No other node waits for a heartbeat, and no other release has to be waited for. */
+const ALONE = { heartbeatMs: 1_000, upgradeAfterMs: 0 };
+
+export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer"> {
+  /** With `unknown`, a folder of an application gets a stand-in without endpoints. */
+  readonly app: App | "unknown" | undefined;
+  /** Reads the name that a program gives its caller. It comes before those of the application. */
+  readonly naming: Authenticator;
+}
+
+export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
+  readonly app: App;
+  readonly lastCommit: string;
+  /** @returns undefined if the node is stopping. */
+  openSession(link: SessionLink): OpenSession | undefined;
+}
+
+/**
+ * Founds a service in the directory, or continues the one that is there.
+ * @throws NodeError `data-dir-in-use`, `other-app`, `not-embedded`, and those of `startNode`.
+ */
+export async function startEmbeddedNode(options: EmbeddedOptions): Promise<EmbeddedNode> {
+  const { naming, app: given, ...rest } = options;
+  if (typeof given === "object" && !isOwnApp(given))
+    throw new TypeError('"app" must come from `defineApp` of the same copy of Sealane as `open`');
+  const dataDir = new DataDir(options.dataDir, options.observer);
+  // A backup must stay as it is. Other findings may come from a process that founds here right now.
+  if (!(await dataDir.holdsNode()))
+    await survey(dataDir).catch((error: unknown) => {
+      if (error instanceof NodeError && error.code === "data-dir-in-use") throw notEmbedded(error.message);
+    });
+  await dataDir.claim();
+  try {
+    const before = await dataDir.readEmbedded();
+    const app = given === "unknown" ? standIn(before) : (given ?? recordsApp);
+    if (before !== undefined) requireSameApp(dataDir, before, app);
+    const held = await heldIn(dataDir);
+    const keys = held?.keys ?? newNodeKeys(suite, wrapping, "P-256");
+    const own = { ...rest, ...ALONE, app: forOwner(app, naming), observeTraffic: false };
+    const settings = { ...settingsOf({ ...own, service: { type: "new" } }), isEmbedded: true };
+    const setup = { settings, dataDir, keys, problems: new Problems(options.observer), desk: new ShareDesk() };
+    const addresses = { node: NODE, api: API, nodeAddress: formatAddress(NODE), apiAddress: formatAddress(API) };
+    const { node: listens, api, nodeAddress, apiAddress } = held?.file ?? addresses;
+    let handlers: PortHandlers | undefined;
+    const openPorts = async (opened: PortHandlers): Promise<NodePorts> => {
+      handlers = opened;
+      return noPorts({ nodeId: keys.id, node: listens, api, nodeAddress, apiAddress });
+    };
+    const node = await LocalNode.start(setup, openPorts, (site) => begin(site, held, app));
+    await node.ready;
+    return {
+      app,
+      closed: node.closed,
+      stop: () => node.stop(),
+      get lastCommit() {
+        return node.state().committed;
+      },
+      openSession: (link) => handlers?.openSession({}, link),
+    };
+  } catch (cause) {
+    await dataDir.release();
+    throw cause;
+  }
+}
+
+/** @returns undefined if the directory holds no node. It needs no lock. */
+export async function readFolder(path: string) {
+  const dataDir = new DataDir(path);
+  if (!(await dataDir.holdsNode())) return undefined;
+  const { apiAddress, serviceCertificate } = await dataDir.readNode();
+  return { apiAddress, serviceCertificate, embeddedApp: await dataDir.readEmbedded() };
+}
+
+async function heldIn(dataDir: DataDir): Promise<HeldNode | undefined> {
+  const held = await survey(dataDir);
+  if (held.type === "unused") return undefined;
+  if (held.type === "keyless") throw keylessError(dataDir, held.name);
+  if (held.type === "attested" || held.file.retired || held.hasOtherKey) throw hasPeers(dataDir);
+  if (held.file.recovering)
+    throw new NodeError("recovery-unfinished", `A recovery or restore in ${dataDir.path} was interrupted. Repeat it.`);
+  return held;
+}
+
+async function begin(site: Site, held: HeldNode | undefined, { name }: App): Promise<Beginning> {
+  const { dataDir, keys } = site;
+  if (held === undefined) {
+    await dataDir.noteEmbedded(name);
+    return found(site, { type: "new" });
+  }
+  if (held.keyring === undefined) throw hasPeers(dataDir);
+  const beginning = await resume(site, held.keyring);
+  try {
+    const { nodes } = beginning.core.state(nowMs());
+    if (nodes.some(({ id, status }) => id !== keys.id && status === "trusted")) throw hasPeers(dataDir);
+    await dataDir.noteEmbedded(name);
+    return beginning;
+  } catch (cause) {
+    await beginning.ledger.close();
+    throw cause;
+  }
+}
+
+function standIn(name = recordsApp.name): App {
+  return name === recordsApp.name ? recordsApp : defineApp({ name, endpoints: {} });
+}
+
+/** Anyone who can call this node can read its keys too. So they may look at everything. */
+function forOwner(app: App, naming: Authenticator): App {
+  const headers = [...app.headers, ...(naming.headers ?? [])];
+  return { ...app, authenticate: [naming, ...app.authenticate], headers, inspect: everyone, browse: everyone };
+}
+
+function noPorts(whereabouts: Whereabouts): NodePorts {
+  return {
+    whereabouts,
+    webAddress: undefined,
+    certificateEnds: new Map(),
+    queues: [],
+    transport: { send: () => false },
+    setPeer() {},
+    setCertificate() {},
+    async close() {},
+  };
+}
+
+function hasPeers({ path }: DataDir): NodeError {
+  return notEmbedded(
+    `${path} holds one of several nodes of a service. Start it with \`sealane start\`, and use \`connect\`.`,
+  );
+}
+
+function notEmbedded(message: string): NodeError {
+  return new NodeError("not-embedded", message);
+}
