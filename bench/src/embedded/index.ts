@@ -1,4 +1,6 @@
-/** An embedded ledger beside SQLite. Both run from an installed package, as a user's program does. */
+/**
+ * An embedded ledger beside SQLite. Both run from an installed package, as a user's program does.
+ */
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";

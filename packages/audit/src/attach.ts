@@ -29,7 +29,8 @@ const RACE_CODES = ["40001", "40P01", "23505", "42P06", "42P07", "42723"];
  * writer or a relay.
  * @throws {AuditError}, and the errors of the database, or the first time of the service.
  * @example
- * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} } });
+ * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} }
+ * });
  */
 export async function attach(given: AuditOptions | EmbeddedAuditOptions): Promise<Audit> {
   requireSettings(given);
@@ -37,7 +38,7 @@ export async function attach(given: AuditOptions | EmbeddedAuditOptions): Promis
   // A typed client has `call` too.
   const ledger = "ledger" in given ? (given.ledger as Client) : connectTo(given);
   const { serviceCertificate } = "ledger" in given ? given.ledger : given;
-  const options = { ...given, serviceCertificate, onClose: () => ("ledger" in given ? undefined : ledger.close()) };
+  const options = { ...given, serviceCertificate };
   const [plainQuery, query] = [queryWithin(database, databaseTimeoutMs), queryAlone(database, databaseTimeoutMs)];
   try {
     const name = await begin({ plainQuery, query, ledger }, options);
@@ -52,7 +53,7 @@ export async function attach(given: AuditOptions | EmbeddedAuditOptions): Promis
     if (install && mayRelay) await mend(log);
     return new Audit({ name, query, ledger }, options, restore);
   } catch (error) {
-    options.onClose();
+    if (!("ledger" in given)) ledger.close();
     return explainRefusal(error);
   }
 }

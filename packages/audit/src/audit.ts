@@ -9,7 +9,7 @@ import { type ExportOptions, exportFile, requireExportOptions } from "./export.j
 import { type EraseOptions, type Expiry, erase, expire, requirePerson } from "./forget.js";
 import { ROW_BYTES_MAX } from "./limits.js";
 import { explainRefusal, type Log, type Note, type OpenLog, signed } from "./log.js";
-import type { CommonOptions } from "./options.js";
+import type { AuditOptions, EmbeddedAuditOptions } from "./options.js";
 import { flush, repeat } from "./relay.js";
 import type { Restored } from "./restore.js";
 import { type Status, statusOf } from "./status.js";
@@ -45,7 +45,7 @@ export interface Hold extends Note {
   readonly table?: string | undefined;
 }
 
-type OpenOptions = CommonOptions & { readonly serviceCertificate: string; readonly onClose: () => void };
+type OpenOptions = AuditOptions | (EmbeddedAuditOptions & { readonly serviceCertificate: string });
 
 export class Audit {
   /** What `attach` has found, if it was told of a restore. */
@@ -227,7 +227,7 @@ export class Audit {
   async close(): Promise<void> {
     this.#stop.abort();
     await this.#relaying;
-    this.#options.onClose();
+    if (!("ledger" in this.#options)) this.#log.ledger.close();
   }
 
   #find(table: string): Promise<Subject> {

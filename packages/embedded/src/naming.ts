@@ -1,4 +1,6 @@
-/** Carries the option `as` from a call to the node, in a header that only an embedded node reads. */
+/**
+ * Carries the option `as` from a call to the node, in a header that only an embedded node reads.
+ */
 import type { NamedCaller } from "@sealane/client";
 import { ClientError } from "@sealane/client/platform";
 import type { Authenticator } from "@sealane/node";

@@ -21,7 +21,9 @@ import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
 import { headersFor } from "./naming.js";
 
 export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers"> {
-  /** From `defineApp`. All processes on a folder need the same one. Default: JSON records by key. */
+  /**
+   * From `defineApp`. All processes on a folder need the same one. Default: JSON records by key.
+   */
   readonly app?: App | undefined;
   /** Names the caller of each call that names none itself. A proof calls it the program's word. */
   readonly as?: NamedCaller | undefined;
@@ -48,10 +50,10 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
 const NAMES = ["app", "as", "checkpoints", "observer", "visit", "numbers", "timeoutMs", "headers"];
 
 /**
- * Opens the ledger in a folder, and makes one if there is none. Several processes of one machine may
- * do so at the same time.
- * @throws an error with the `code` `other-app`, `not-embedded` or `timeout`, or that of a node which
- * cannot start.
+ * Opens the ledger in a folder, and makes one if there is none. Several processes of one machine
+ * may do so at the same time.
+ * @throws an error with the `code` `other-app`, `not-embedded` or `timeout`, or that of a node
+ * which cannot start.
  * @example
  * const ledger = await open("./ledger", { as: "ada" });
  * await ledger.put("invoice-1", { total: 900 });

@@ -49,8 +49,8 @@ export interface World {
   /** Starts three nodes of a release, with the first version of the application. */
   found(release: string): Promise<NodeNumber[]>;
   /**
-   * Like `found`, but a program opens the first node's folder before, and runs `firstDay`. Only real
-   * processes have folders.
+   * Like `found`, but a program opens the first node's folder before, and runs `firstDay`. Only
+   * real processes have folders.
    */
   grow?(userId: string, firstDay: (client: ProvingClient) => Promise<void>): Promise<NodeNumber[]>;
   /** Nodes run today's release and this version of the application from their next start on. */

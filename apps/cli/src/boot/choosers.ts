@@ -42,6 +42,7 @@ export const CHOOSERS = {
   "upgrade-after": "image",
   "replace-after": "image",
   "old-clients": "image",
+  public: "image",
   // The host may write the files that these three name. The node follows no link to them.
   archive: "image",
   "web-cert": "image",

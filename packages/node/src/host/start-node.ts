@@ -5,10 +5,10 @@ import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/cr
 import { type Address, formatAddress } from "@sealane/wire";
 import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
+import { requireMayGrow } from "./directory/growing.js";
 import { type AttestedNode, type HeldNode, keylessError, survey } from "./directory/survey.js";
-import { requireMayGrow } from "./embedded/growing.js";
-import { endorseOwnHost } from "./embedded/own-host.js";
 import { LocalNode } from "./local-node.js";
+import { endorseOwnHost } from "./own-host.js";
 import { type PortHandlers, Ports } from "./ports.js";
 import { guardProcess } from "./protected/guard-process.js";
 import type { RunningNode } from "./running-node.js";

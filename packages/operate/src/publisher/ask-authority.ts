@@ -1,4 +1,6 @@
-/** Gets time stamps for a checkpoint, and keeps them beside the log (docs/spec/witnesses.md §11). */
+/**
+ * Gets time stamps for a checkpoint, and keeps them beside the log (docs/spec/witnesses.md §11).
+ */
 import { randomBytes } from "node:crypto";
 import { WitnessError } from "@sealane/verify";
 import { type LogPlace, listTimestamps, TIMESTAMP_INDEX, TOKEN_BYTES_MAX, timestampName } from "@sealane/verify/parts";

@@ -16,7 +16,7 @@ const CLIENT = "client/src/client.ts";
 const WRITER = "client/src/writer.ts";
 const WRITE_IDS = "client/src/write-ids.ts";
 const WRITES = "node/src/core/requests/writes.ts";
-const FIND_FATE = "const fate = write && log.state.writeIds.find(write, circumstances.caller?.id);";
+const FIND_FATE = "const fate = write && log.state.writeIds.find(write, recordedId(circumstances.caller));";
 const IS_CALL = 'request.headers["call-id"] !== undefined';
 const FIND_ANSWER = "const first = keyed && firstAnswer(tx, keyed, fate !== undefined);";
 
@@ -50,7 +50,7 @@ export const CLIENT_FAULTS: readonly Fault[] = [
     WRITES,
     FIND_FATE,
     `const isOld = ${IS_CALL} && firstAnswer(tx, keyed, true) && !firstAnswer(tx, keyed, false);\n` +
-      "const fate = isOld ? undefined : write && log.state.writeIds.find(write, circumstances.caller?.id);",
+      "const fate = isOld ? undefined : write && log.state.writeIds.find(write, recordedId(circumstances.caller));",
   ]),
   fault("refused call runs later", "the refusal of a repeated call is not recorded", [
     WRITES,

@@ -71,8 +71,8 @@ export const NODE_FAULTS: readonly Fault[] = [
     "execute twice",
     "a write that a client sends again is executed again",
     "requests/writes",
-    "const fate = write && log.state.writeIds.find(write, circumstances.caller?.id);",
-    'const fate = write?.id === "" ? log.state.writeIds.find(write, circumstances.caller?.id) : undefined;',
+    "const fate = write && log.state.writeIds.find(write, recordedId(circumstances.caller));",
+    'const fate = write?.id === "" ? log.state.writeIds.find(write, recordedId(circumstances.caller)) : undefined;',
   ),
   fault(
     "acknowledge before persist",

@@ -26,7 +26,9 @@ export interface Stamp {
 export interface TimestampOptions {
   /** From `timestampAuthority` of `@sealane/verify/timestamps`. */
   readonly authority: TimestampCheck;
-  /** A file is `limited` if a change was stamped later than this after its time. Default: 2 days. */
+  /**
+   * A file is `limited` if a change was stamped later than this after its time. Default: 2 days.
+   */
   readonly delayMsMax?: number | undefined;
 }
 

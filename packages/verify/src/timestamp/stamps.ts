@@ -1,4 +1,6 @@
-/** The time stamps of a published log, and those that a file carries (docs/spec/witnesses.md §11). */
+/**
+ * The time stamps of a published log, and those that a file carries (docs/spec/witnesses.md §11).
+ */
 import { bytes, type Field, hashes, list, objectInOrder, text } from "../proof/fields.js";
 import { WitnessError } from "../witness/errors.js";
 import { readHash, readNumber } from "../witness/fields.js";

@@ -19,7 +19,9 @@ export class PagePaths {
   readonly #leaves = new Map<number, Uint8Array>();
   #path: readonly Uint8Array[] | undefined;
 
-  /** @param mayEndEarly - Skips the leaves after the checkpoint. A time stamp covers none of them. */
+  /**
+   * @param mayEndEarly - Skips the leaves after the checkpoint. A time stamp covers none of them.
+   */
   constructor(note: string, mayEndEarly = false) {
     this.#checkpoint = parseCheckpoint(note);
     this.#mayEndEarly = mayEndEarly;

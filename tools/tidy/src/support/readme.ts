@@ -5,7 +5,7 @@
  * package by name, like a user does. The condition "source" resolves these names to sources, so
  * that no build is needed.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
@@ -15,6 +15,8 @@ import { tsBlocks } from "./ts-blocks.js";
 
 /** An example that names this file calls the service that the front page starts. */
 const CERTIFICATE_FILE = "node0/service.pem";
+/** The folder of an embedded ledger. The examples of one page share a fresh one. */
+const LEDGER_FOLDER = "./ledger";
 /** The addresses of that service, from port 8001 on. */
 const NODE_URL = /https:\/\/localhost:800([1-9])/g;
 
@@ -43,7 +45,14 @@ export function runReadme(url: URL, packageUrl = new URL(".", url)): void {
     expect(files.length, `no \`\`\`ts block in ${url}`).toBeGreaterThan(0);
   });
 
+  const ledger = path.join(folder, "ledger");
+  rmSync(ledger, { recursive: true, force: true });
   for (const [index, file] of files.entries()) {
+    const code = readFileSync(file, "utf8");
+    writeFileSync(
+      file,
+      code.replaceAll(`"${LEDGER_FOLDER}"`, () => JSON.stringify(ledger)),
+    );
     if (!callsService(file)) test(`README example ${index + 1} runs`, () => run(file));
   }
 

@@ -1,26 +1,26 @@
 /** Starts an ordinary node that is alone in its service, and opens no port for it. */
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { formatAddress } from "@sealane/wire";
-import { type App, defineApp } from "../../app/app.js";
-import { type Authenticator, everyone } from "../../app/callers.js";
-import { recordsApp } from "../../app/records-app.js";
-import type { OpenSession, SessionLink } from "../api/session-server.js";
-import { ShareDesk } from "../api/share-desk.js";
-import { DataDir } from "../directory/data-dir.js";
-import type { Whereabouts } from "../directory/node-record.js";
-import { type HeldNode, keylessError, survey } from "../directory/survey.js";
-import { LocalNode } from "../local-node.js";
-import { isOwnApp } from "../own-app.js";
-import type { NodePorts, PortHandlers } from "../ports.js";
-import { nowMs } from "../shared/clock.js";
-import { NodeError } from "../shared/errors.js";
-import { newNodeKeys } from "../shared/keyring.js";
-import { Problems } from "../shared/problems.js";
-import type { Beginning, Site } from "../start/beginning.js";
-import { found } from "../start/found.js";
-import { type NodeOptions, settingsOf } from "../start/options.js";
-import { resume } from "../start/resume.js";
-import { requireSameApp } from "./growing.js";
+import { type App, defineApp } from "../app/app.js";
+import { type Authenticator, everyone } from "../app/callers.js";
+import { recordsApp } from "../app/records-app.js";
+import type { OpenSession, SessionLink } from "./api/session-server.js";
+import { ShareDesk } from "./api/share-desk.js";
+import { DataDir } from "./directory/data-dir.js";
+import { requireSameApp } from "./directory/growing.js";
+import type { Whereabouts } from "./directory/node-record.js";
+import { type HeldNode, keylessError, survey } from "./directory/survey.js";
+import { LocalNode } from "./local-node.js";
+import { isOwnApp } from "./own-app.js";
+import type { NodePorts, PortHandlers } from "./ports.js";
+import { nowMs } from "./shared/clock.js";
+import { NodeError } from "./shared/errors.js";
+import { newNodeKeys } from "./shared/keyring.js";
+import { Problems } from "./shared/problems.js";
+import type { Beginning, Site } from "./start/beginning.js";
+import { found } from "./start/found.js";
+import { type NodeOptions, settingsOf } from "./start/options.js";
+import { resume } from "./start/resume.js";
 
 /** Where `sealane start` listens by default. The node has these on record for the day it grows. */
 const NODE = { host: "127.0.0.1", port: 7001 };

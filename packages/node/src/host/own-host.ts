@@ -1,10 +1,10 @@
 /** Lets the first member endorse the host at which a grown ledger now listens. */
 import { setTimeout as delay } from "node:timers/promises";
 import { utf8 } from "@sealane/wire";
-import type { ApiHandlers } from "../api/api-server.js";
-import type { DataDir } from "../directory/data-dir.js";
-import type { RunningNode } from "../running-node.js";
-import { signedBallot } from "../vote.js";
+import type { ApiHandlers } from "./api/api-server.js";
+import type { DataDir } from "./directory/data-dir.js";
+import type { RunningNode } from "./running-node.js";
+import { signedBallot } from "./vote.js";
 
 const WAIT_MS_MAX = 5_000;
 const PAUSE_MS = 20;

@@ -3,12 +3,15 @@ import { safeText } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { recordsApp } from "../../app/records-app.js";
 import { nameOf } from "../../base/routing.js";
-import type { DataDir } from "../directory/data-dir.js";
 import { NodeError } from "../shared/errors.js";
+import type { DataDir } from "./data-dir.js";
 
 const NAMED_MAX = 3;
 
-/** @returns whether the directory was embedded so far. @throws NodeError `other-app`, `not-public`. */
+/**
+ * @returns whether the directory was embedded so far.
+ * @throws NodeError `other-app`, `not-public`.
+ */
 export async function requireMayGrow(dataDir: DataDir, app: App, isConfirmed: boolean): Promise<boolean> {
   const before = await dataDir.readEmbedded();
   if (before === undefined) return false;
@@ -21,7 +24,10 @@ export async function requireMayGrow(dataDir: DataDir, app: App, isConfirmed: bo
   throw new NodeError("not-public", `${what} can use ${open.slice(0, NAMED_MAX).join(", ")}${more}. ${how}`);
 }
 
-/** A program may begin with records, and get an application later. @throws NodeError `other-app`. */
+/**
+ * A program may begin with records, and get an application later.
+ * @throws NodeError `other-app`.
+ */
 export function requireSameApp({ path }: DataDir, before: string, { name }: App): void {
   if (before === name || before === recordsApp.name) return;
   const what = `The ledger in ${path} belongs to the application "${safeText(before)}", and not to "${safeText(name)}"`;
