@@ -428,6 +428,9 @@ importers:
       '@sealane/receipt':
         specifier: workspace:*
         version: link:../../packages/receipt
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../../packages/verify
       '@sealane/wire':
         specifier: workspace:*
         version: link:../../packages/wire

@@ -217,8 +217,9 @@ HIDDEN = {"salt?": salt, "is?": content, "digest?": digest}
 RANGE = {"count": number, "first": number, "before": [digest], "after": [digest]}
 GAP = {"count": number, "hashes": [digest]}
 CHANGE = {"key": content, "value": HIDDEN, "previous": number, "gap?": GAP}
+CODECS = {"maps": RANGE, "previous": number, "changes": RANGE, "link": number, "salt": salt, "record": text}
 STAMP = {"time": time, "caller": HIDDEN, "maps": RANGE, "previous": number,
-         "changes": {**RANGE, "shown": [CHANGE]}}
+         "changes": {**RANGE, "shown": [CHANGE]}, "codecs?": CODECS}
 ENTRY = {"txId": tx_id, "hashes": [digest], "writeSetDigest": digest, "claimsDigest?": digest}
 TRANSACTION = {**ENTRY, "nonce?": digest, "stamp?": STAMP}
 BEFORE = {**ENTRY, "time": time, "callerDigest": digest, "mapCount": number, "mapsRoot": digest}
@@ -357,7 +358,19 @@ def commitment(transaction, map_name):
     leaves = [(node(2, c.previous, 0, hidden(c.value), c.key), c.gap) for c in changes.shown]
     own = node(3, stamp.previous, changes.count, range_root(changes, leaves), map_name.encode())
     maps_root = range_root(stamp.maps, [(own, None)])
-    return node(4, stamp.time, stamp.maps.count, hidden(stamp.caller), maps_root)
+    head = node(4, stamp.time, stamp.maps.count, hidden(stamp.caller), maps_root)
+    if stamp.codecs is not None:
+        need(codecs_commitment(stamp, map_name) == head, "its codecs are not those of its change")
+    return head
+
+
+def codecs_commitment(stamp, map_name):
+    """The same stamp, opened at the record that names the codecs of the map (P 1.1)."""
+    own = stamp.codecs
+    record = hidden(Record(salt=own.salt, digest=None, **{"is": own.record.encode()}))
+    changes_root = range_root(own.changes, [(node(2, own.link, 0, record, map_name.encode()), None)])
+    leaf = node(3, own.previous, own.changes.count, changes_root, b"sealane:codecs")
+    return node(4, stamp.time, own.maps.count, hidden(stamp.caller), range_root(own.maps, [(leaf, None)]))
 
 
 def leaf_of(entry, nonce):
@@ -1034,8 +1047,9 @@ class AuditFile:
             viewer.update((f"\n{line}" if index else line).encode())
         self.viewer = viewer.hexdigest()
         self.head = read(self.value(), {"version": number, "serviceCertificate": text, "checkpoint?": text,
-                                        "timestamps?": TIMESTAMPS})
-        need(self.head.version in ((1, 2) if self.head.checkpoint is None else (2,)), "the version is unknown")
+                                        "timestamps?": TIMESTAMPS, "title?": text, "issuer?": text})
+        is_plain = (self.head.checkpoint, self.head.title, self.head.issuer) == (None, None, None)
+        need(self.head.version in ((1, 2) if is_plain else (2,)), "the version is unknown")
         self.checkpoint = None
         self.ahead = self.value()
 

@@ -9,9 +9,9 @@ import type { Io } from "./io.js";
 import { sentenceOf } from "./sentence.js";
 
 export async function openConsole(
-  io: Io,
+  io: Pick<Io, "warnLine">,
   flags: ServiceOptions,
-  more: Pick<ConsoleOptions, "port" | "secret" | "backup" | "checkpoints" | "ledger">,
+  more: Pick<ConsoleOptions, "port" | "secret" | "backup" | "checkpoints" | "ledger" | "users">,
 ): Promise<RunningConsole> {
   const signPass = (pem: string, endMs: number) =>
     signedPass(flags, parseCertificate(nativeSuite, pemDecode("CERTIFICATE", pem)), endMs);

@@ -14,8 +14,12 @@ export interface Answers {
   readonly backup: Safeguard;
   readonly witnesses: Safeguard;
   readonly maps: Maps;
-  /** Takes `map`, and optionally `prefix`, `at` and `next`. */
+  /** Optionally takes `choose`, one of the `choices`. */
+  readonly identity: Identity;
+  /** Takes `map`, and optionally `prefix`, `index`, `at` and `next`. */
   readonly keys: Page<Entry>;
+  /** Takes the fields of `keys`. */
+  readonly csv: Download;
   /** Takes `map` and `key`, and optionally `next`. The newest change comes first. */
   readonly history: Page<Change>;
   /** Takes `map`, and optionally `prefix`, `caller`, `since`, `until` and `next`. */
@@ -77,7 +81,7 @@ export interface Safeguard {
 export interface Shown {
   readonly text: string;
   /** With `escaped`, the text is a JSON string. */
-  readonly form: "text" | "escaped" | "hex";
+  readonly form: "text" | "escaped" | "hex" | "number" | "tuple";
   readonly isCut?: boolean;
 }
 
@@ -92,6 +96,7 @@ export interface Maps {
     readonly label: string;
     readonly size: number;
     readonly isPublic: boolean;
+    readonly indexes?: readonly string[];
   }[];
   /** How many private maps the caller may not see. */
   readonly hidden: number;
@@ -100,6 +105,8 @@ export interface Maps {
 export interface Entry {
   readonly key: Key;
   readonly value: Shown;
+  /** Only a JSON object has these. */
+  readonly members?: readonly { readonly name: Shown; readonly value: Shown }[] | undefined;
   readonly txId: string;
   readonly bytes: number;
 }
@@ -112,6 +119,7 @@ export interface Stamp {
 }
 
 export interface Change extends Stamp {
+  readonly key: Shown;
   /** Null if the key was removed. */
   readonly value: Shown | null;
 }
@@ -122,10 +130,23 @@ export interface Transaction extends Stamp {
   readonly more: number;
 }
 
-/** A proof or an auditor's file that the server has verified. */
-export interface Evidence {
+export interface Identity {
+  /** The user whom the service recognizes. */
+  readonly user: Shown | null;
+  readonly roles: readonly Shown[];
+  readonly isMember: boolean;
+  /** The users whose credentials the console has. */
+  readonly choices: readonly string[];
+  readonly chosen: string | null;
+}
+
+export interface Download {
   readonly fileName: string;
   readonly content: string;
+}
+
+/** A proof or an auditor's file that the server has verified. */
+export interface Evidence extends Download {
   readonly title: string;
   readonly isWhole: boolean;
   /** Whom the reader still has to trust (docs/auditor.md). */
@@ -136,7 +157,7 @@ export interface Evidence {
 
 export interface Governance {
   readonly ballots: readonly Ballot[];
-  readonly members: readonly { readonly id: string; readonly hasShare: boolean }[];
+  readonly members: readonly { readonly id: string; readonly name: Shown | null; readonly hasShare: boolean }[];
   /** How many members decide, and how many can recover the ledger. */
   readonly rules: readonly string[];
 }
@@ -145,7 +166,7 @@ export interface Ballot {
   readonly id: string;
   readonly change: string;
   readonly effects: readonly string[];
-  readonly votes: readonly { readonly memberId: string; readonly signedAtMs: number }[];
+  readonly votes: readonly { readonly memberId: string; readonly name: Shown | null; readonly signedAtMs: number }[];
   readonly missing: string;
 }
 

@@ -4,7 +4,7 @@
  */
 import { type PublicKey, parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { fromBase64, hex, utf8 } from "@sealane/wire";
+import { errorCode, fieldsOf, fromBase64, hex, safeText, utf8 } from "@sealane/wire";
 import {
   actionName,
   BALLOT_MS,
@@ -25,6 +25,21 @@ const ID_CHARS = 12;
 /** The name of a ballot on the command line: the beginning of the hash of what members sign. */
 export function ballotId(action: GovernanceAction): string {
   return hex(suite.sha256(utf8(actionName(action)))).slice(0, ID_CHARS);
+}
+
+/**
+ * The names that members have got, by id. A node before release 0.3.0 knows none.
+ * @param ask - Sends a request to a node, as `call` of a client does.
+ */
+export async function memberNames(
+  ask: (name: `GET /${string}`, request: { readonly query: Record<string, string> }) => Promise<unknown>,
+): Promise<ReadonlyMap<string, string>> {
+  const page = await ask("GET /node/maps/public%3Asealane.gov.members.names", { query: { limit: "1000" } }).catch(
+    (error: unknown) => (errorCode(error) === "not-found" ? {} : Promise.reject(error)),
+  );
+  const { entries } = fieldsOf(page);
+  const rows = Array.isArray(entries) ? entries.map(fieldsOf) : [];
+  return new Map(rows.map(({ key, value }) => [String(key), safeText(String(value))]));
 }
 
 /** One line, such as "remove the member 3f…e1 for good". */
@@ -51,6 +66,8 @@ export function changeText(action: GovernanceAction, { members }: GovernanceStat
     }
     case "remove-member":
       return `remove the member ${action.memberId} for good`;
+    case "name-member":
+      return `give the member ${action.memberId} the name ${action.name}`;
     case "set-user":
       return `let ${action.userId} in as a user with the roles: ${action.user.roles.join(", ") || "none"}`;
     case "remove-user":

@@ -4,7 +4,9 @@ import { CodedError } from "@sealane/wire";
 export type FolderErrorCode =
   /** The holder runs another application or release. Only its handlers would run, so end it. */
   | "other-app"
-  /** A node with ports runs in the folder. Use `connect`. */
+  /** A migration of the application has thrown. Its transaction has changed nothing. */
+  | "migration-failed"
+  /** The folder has a node with ports, which needs `connect`, or it has other files. */
   | "not-embedded";
 
 export class FolderError extends CodedError<FolderErrorCode> {

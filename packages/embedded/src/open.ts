@@ -18,6 +18,7 @@ import { ServiceClient, TIMEOUT_MS_DEFAULT } from "@sealane/client/platform";
 import type { App, NodeEvent } from "@sealane/node";
 import { Access } from "./access.js";
 import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
+import { untilMigrated } from "./migrated.js";
 import { headersFor } from "./naming.js";
 
 export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers"> {
@@ -52,8 +53,8 @@ const NAMES = ["app", "as", "checkpoints", "observer", "visit", "numbers", "time
 /**
  * Opens the ledger in a folder, and makes one if there is none. Several processes of one machine
  * may do so at the same time.
- * @throws an error with the `code` `other-app`, `not-embedded` or `timeout`, or that of a node
- * which cannot start.
+ * @throws an error with the `code` `other-app`, `not-embedded`, `migration-failed` or `timeout`, or
+ * that of a node which cannot start.
  * @example
  * const ledger = await open("./ledger", { as: "ada" });
  * await ledger.put("invoice-1", { total: 900 });
@@ -70,6 +71,7 @@ export async function open(folder: string | URL, options: OpenOptions = {}): Pro
   if (unknown !== undefined) throw new TypeError(`open has no option "${unknown}". It has ${NAMES.join(", ")}`);
   const given = folder instanceof URL ? fileURLToPath(folder) : folder;
   if (typeof given !== "string" || given === "") throw new TypeError("open needs the path of a folder");
+  if (/^~(\/|$)/.test(given)) throw new TypeError("only a shell knows what ~ means. Use `homedir` of node:os");
   const { app, as, checkpoints, observer, visit = false, headers, ...rest } = options;
   if (app !== undefined && !Array.isArray(app?.routes)) throw new TypeError('"app" must come from `defineApp`');
   const path = resolve(given);
@@ -80,6 +82,7 @@ export async function open(folder: string | URL, options: OpenOptions = {}): Pro
   try {
     client.checkpoints = checkpoints && (await Checkpoints.begin(path, checkpoints));
     await access.open(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
+    if (app !== undefined) await untilMigrated(client, app);
     await client.readCertificate();
     client.checkpoints?.start();
   } catch (cause) {

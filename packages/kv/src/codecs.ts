@@ -6,6 +6,7 @@ import { fromUtf8, utf8 } from "@sealane/wire";
 import { exactNumber, onlyNumber, parseJsonNumbers } from "@sealane/wire/api";
 import { Reader, Writer } from "@sealane/wire/codec";
 import { KvError } from "./errors.js";
+import { withForm } from "./forms.js";
 import { canonicalExactJson, canonicalJson } from "./json.js";
 import type { KeyPrefix } from "./range.js";
 
@@ -27,24 +28,24 @@ const LONE_SURROGATE = /\p{Surrogate}/u;
  * Text as UTF-8, so keys are in the order of their code points. Half of a surrogate pair is
  * refused, because UTF-8 cannot represent it.
  */
-export const utf8Text: Codec<string> = {
+export const utf8Text: Codec<string> = withForm<Codec<string>>("text", {
   encode: encodeText,
   encodePrefix: encodeText,
   decode: (bytes) => orMalformed("bytes that are not UTF-8", () => fromUtf8(bytes)),
-};
+});
 
 /** Bytes without any change. */
-export const rawBytes: Codec<Uint8Array> = {
+export const rawBytes: Codec<Uint8Array> = withForm<Codec<Uint8Array>>("bytes", {
   encode: (bytes) => new Uint8Array(bytes),
   encodePrefix: (bytes) => new Uint8Array(bytes),
   decode: (bytes) => new Uint8Array(bytes),
-};
+});
 
 /**
  * A number from 0 to 2^53 − 1 as u64, little-endian. As keys these are not in numeric order, so use
  * `integer` for keys.
  */
-export const u64: Codec<number> = {
+export const u64: Codec<number> = withForm<Codec<number>>("u64", {
   encode: (value) =>
     orMalformed("a number that is not an integer from 0 to 2^53 - 1", () => new Writer(8).u64(value).done()),
   decode: (bytes) =>
@@ -54,7 +55,7 @@ export const u64: Codec<number> = {
       reader.done();
       return value;
     }),
-};
+});
 
 /**
  * Compact JSON with sorted keys, so that equal values have equal bytes.
@@ -64,12 +65,13 @@ export const u64: Codec<number> = {
  * then gets a `bigint` for each whole number beyond 2^53, a `Decimal` for other numbers that a
  * `number` would round, and a `number` for the rest. Without it, the codec refuses such numbers.
  * @example
- * const ports = map("ports", { key: utf8Text, value: json((value) => z.array(z.string()).parse(value)) });
+ * const ports = map("ports", { key: utf8Text, value: json((value) =>
+ * z.array(z.string()).parse(value)) });
  */
 export function json<T>(parse: (value: unknown) => T, options: { readonly numbers?: "exact" } = {}): Codec<T> {
   const [write, readNumber] =
     options.numbers === "exact" ? [canonicalExactJson, exactNumber] : [canonicalJson, onlyNumber];
-  return {
+  return withForm<Codec<T>>("json", {
     encode: (value) => utf8(write(value)),
     decode(bytes) {
       const value: unknown = orMalformed("bytes that are not JSON, or a number that it would round", () =>
@@ -77,7 +79,7 @@ export function json<T>(parse: (value: unknown) => T, options: { readonly number
       );
       return orMalformed("JSON with another structure", () => parse(value));
     },
-  };
+  });
 }
 
 function encodeText(text: string): Uint8Array {

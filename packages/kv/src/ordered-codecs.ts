@@ -1,7 +1,8 @@
 /**
  * Codecs for keys whose bytes have the order of the values. `utf8Text` and `rawBytes` have it too.
  *
- *     integer   u8 128 + length (0 or more) or 127 - length (below 0) | the magnitude, big-endian and
+ *     integer   u8 128 + length (0 or more) or 127 - length (below 0) | the magnitude, big-endian
+ * and
  *               without zeros in front; each byte is inverted if the number is below 0
  *     tuple     each part | 0 1; a byte 0 in a part is written as 0 2
  *
@@ -10,13 +11,14 @@
  */
 import type { Codec } from "./codecs.js";
 import { KvError } from "./errors.js";
+import { formOf, withForm } from "./forms.js";
 
 const ZERO = 0x80;
 const PART_END = 1;
 const PART_ZERO = 2;
 
 /** An integer from −(2^53 − 1) to 2^53 − 1 in 1 to 8 bytes, in numeric order. */
-export const integer: Codec<number> = {
+export const integer: Codec<number> = withForm<Codec<number>>("integer", {
   encode(value) {
     if (!Number.isSafeInteger(value))
       throw new KvError("malformed", "codec refused a number that is not an integer between -2^53 and 2^53");
@@ -36,7 +38,7 @@ export const integer: Codec<number> = {
       throw new KvError("malformed", "codec refused bytes that are not an integer");
     return value;
   },
-};
+});
 
 /**
  * Several values as one key. Keys are ordered by their first part, then by the second one, and so
@@ -48,7 +50,8 @@ export const integer: Codec<number> = {
 export function tuple<T extends readonly unknown[]>(...parts: { readonly [I in keyof T]: Codec<T[I]> }): Codec<T> {
   const encode = (values: readonly unknown[]): Uint8Array =>
     joined(values.map((value, index) => codecAt(parts, index).encode(value)));
-  return {
+  const form = parts.map((part: Codec<unknown>) => formOf(part) ?? null);
+  return withForm<Codec<T>>(form, {
     encode(values) {
       if (values.length === parts.length) return encode(values);
       throw new KvError("malformed", `codec refused a key of ${values.length} parts instead of ${parts.length}`);
@@ -59,7 +62,7 @@ export function tuple<T extends readonly unknown[]>(...parts: { readonly [I in k
       if (values.length !== parts.length) throw malformed();
       return values as unknown as T; // one value of each codec, in their order
     },
-  };
+  });
 }
 
 function codecAt(parts: readonly Codec<unknown>[], index: number): Codec<unknown> {

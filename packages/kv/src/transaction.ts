@@ -1,14 +1,13 @@
-type KeyWatcher = (map: string, key: Uint8Array, change: "created" | "removed") => void;
-
 /**
  * A transaction reads the state from when it began, together with its own changes. Its result is a
  * write set. Nobody else sees the changes before `Store.apply`.
  */
-import { type MapWrites, PUBLIC_PREFIX, type TxId, type WriteSet } from "@sealane/wire";
+import { type CodecRecord, type MapWrites, PUBLIC_PREFIX, type TxId, type WriteSet } from "@sealane/wire";
 import { Changes } from "./changes.js";
 import { checkKey, checkMapName, checkValue } from "./check.js";
 import { Copies } from "./copies.js";
 import { KvError } from "./errors.js";
+import { type Encoder, formOf, UsedForms } from "./forms.js";
 import type { Indexes } from "./indexes.js";
 import { ascending, idOfKey, keyOfId } from "./key-id.js";
 import {
@@ -24,6 +23,9 @@ import type { MapHandle } from "./map-handle.js";
 import { boundsOf, type Range } from "./range.js";
 import { Reader, TypedReader } from "./reader.js";
 
+type KeyWatcher = (map: string, key: Uint8Array, change: "created" | "removed") => void;
+type Codecs = Record<"key" | "value", Encoder>;
+
 export class Transaction extends Reader {
   readonly #base: Reader;
   readonly #copies: Copies;
@@ -36,6 +38,7 @@ export class Transaction extends Reader {
   /** Invariant: the number of changes in `#pending`, at most `TRANSACTION_CHANGES_MAX`. */
   #count = 0;
   #watcher: KeyWatcher | undefined;
+  readonly #forms = new Map<string, UsedForms>();
 
   /** @internal Use `Store.begin`. */
   constructor(base: Reader, copies: Copies, isCurrent: () => boolean);
@@ -62,6 +65,11 @@ export class Transaction extends Reader {
    * gets a key that is too long. After an error the transaction is unchanged.
    */
   put(map: string, key: Uint8Array, value: Uint8Array): void {
+    this.putEncoded(map, key, value, undefined);
+  }
+
+  /** @internal Like `put`, for bytes that these codecs have made. */
+  putEncoded(map: string, key: Uint8Array, value: Uint8Array, codecs: Codecs | undefined): void {
     checkMapName(map);
     checkKey(key);
     checkValue(value);
@@ -69,6 +77,7 @@ export class Transaction extends Reader {
     const isCreated = this.#watcher !== undefined && !this.has(map, key);
     this.#change(map, idOfKey(key), this.#copies.of(value));
     this.#changeIndexes(indexed);
+    this.#formsOf(map).handlePut(codecs && formOf(codecs.key), codecs && formOf(codecs.value));
     if (isCreated) this.#watcher?.(map, key, "created");
   }
 
@@ -78,6 +87,11 @@ export class Transaction extends Reader {
    * @throws {KvError} `bad-map-name`, `key-too-large`, `transaction-too-large`, `stale-transaction`
    */
   remove(map: string, key: Uint8Array): boolean {
+    return this.removeEncoded(map, key, undefined);
+  }
+
+  /** @internal Like `remove`, for a key that these codecs have made. */
+  removeEncoded(map: string, key: Uint8Array, codecs: Codecs | undefined): boolean {
     checkMapName(map);
     checkKey(key);
     const present = this.has(map, key);
@@ -87,6 +101,7 @@ export class Transaction extends Reader {
     // only this transaction has written it, so nothing remains
     else this.#forget(map, idOfKey(key));
     this.#changeIndexes(indexed);
+    this.#formsOf(map).handleRemove(codecs && formOf(codecs.key));
     this.#watcher?.(map, key, "removed");
     return true;
   }
@@ -158,6 +173,11 @@ export class Transaction extends Reader {
     return new TypedMap(this, handle);
   }
 
+  /** The built-in codecs with which each map has been changed so far. */
+  usedForms(): readonly (readonly [map: string, forms: CodecRecord & { readonly hasWrites: boolean }])[] {
+    return [...this.#forms].filter(([map]) => this.#pending.has(map));
+  }
+
   /** Whether `writeSet` returns any changes. */
   get hasChanges(): boolean {
     return this.#count > 0;
@@ -202,6 +222,15 @@ export class Transaction extends Reader {
       left -= 1;
       yield [keyOfId(id), value];
     }
+  }
+
+  #formsOf(map: string): UsedForms {
+    let forms = this.#forms.get(map);
+    if (forms === undefined) {
+      forms = new UsedForms();
+      this.#forms.set(map, forms);
+    }
+    return forms;
   }
 
   #ownChange(map: string, key: Uint8Array): { readonly value: Uint8Array | undefined } | undefined {
@@ -291,17 +320,19 @@ export class TypedMap<K, V, I = unknown> extends TypedReader<K, V, I> {
   /** Sets the value of a key. */
   put(key: K, value: V): void {
     const { name, key: keyCodec, value: valueCodec } = this.handle;
-    this.#transaction.put(name, keyCodec.encode(key), valueCodec.encode(value));
+    this.#transaction.putEncoded(name, keyCodec.encode(key), valueCodec.encode(value), this.handle);
   }
 
   /** Removes a key. @returns whether it existed. */
   delete(key: K): boolean {
-    return this.#transaction.remove(this.handle.name, this.handle.key.encode(key));
+    return this.#transaction.removeEncoded(this.handle.name, this.handle.key.encode(key), this.handle);
   }
 
   /** Removes all keys. */
   clear(): void {
-    this.#transaction.clear(this.handle.name);
+    const { name } = this.handle;
+    checkMapName(name);
+    for (const [key] of this.#transaction.entries(name)) this.#transaction.removeEncoded(name, key, this.handle);
   }
 }
 

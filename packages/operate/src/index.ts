@@ -3,7 +3,12 @@ export { type BackUpNodeOptions, backUpNode, type NodeBackedUp } from "./backup/
 export { prepareRestore, type RestoreRequest } from "./backup/prepare-restore.js";
 export type { CertificateSource } from "./certificate.js";
 export { OperateError, type OperateErrorCode } from "./errors.js";
-export { historyFromLedger, type LedgerHistory, type LedgerHistoryOptions } from "./history/key-history.js";
+export {
+  historyFromLedger,
+  type LedgerHistory,
+  type LedgerHistoryOptions,
+  storedValue,
+} from "./history/key-history.js";
 export { type CheckedLedger, type CheckLedgerOptions, checkLedger } from "./ledger/check-ledger.js";
 export { type ConfirmWithLedgerOptions, confirmWithLedger } from "./ledger/confirm-with-ledger.js";
 export {

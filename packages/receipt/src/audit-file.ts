@@ -19,15 +19,23 @@ export interface AuditFileStart {
   readonly hasOwnViewer: boolean;
 }
 
+export interface AuditFileOptions {
+  /** A file with callers or a state needs 2. Release 0.3.0 reads only 1, which is the default. */
+  readonly version?: 1 | 2;
+  /** Nothing signs the title and the issuer of the report. With either, the file has version 2. */
+  readonly title?: string | undefined;
+  readonly issuer?: string | undefined;
+}
+
 /**
  * The text before the first page.
  * @param serviceCertificate - In PEM. The page checks with it until the reader chooses another.
- * @param options - A file with callers or a state needs `version` 2. Release 0.3.0 reads only 1.
  * @example
  * const html = auditFileStart(pem) + pages.map(auditFilePage).join("") + auditFileEnd();
  */
-export function auditFileStart(serviceCertificate: string, { version = 1 }: { readonly version?: 1 | 2 } = {}): string {
-  return `${ownViewer()}\n${DATA_START}\n${firstLine(serviceCertificate, { version })}`;
+export function auditFileStart(serviceCertificate: string, options: AuditFileOptions = {}): string {
+  const { version, title, issuer } = options;
+  return `${ownViewer()}\n${DATA_START}\n${firstLine(serviceCertificate, { version, title, issuer })}`;
 }
 
 /** Whether this release, or an earlier one, writes exactly this viewer. */

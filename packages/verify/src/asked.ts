@@ -4,6 +4,7 @@ import { plainText, rawMembers } from "./audit-file/layers.js";
 import { iso } from "./describe/words.js";
 import { type Finding, KIND_NAMES } from "./kinds.js";
 import { shownBytes } from "./proof/bytes.js";
+import { decoded } from "./proof/decoded.js";
 import type { ProofFacts } from "./proof/facts.js";
 import { ReceiptError } from "./receipt/errors.js";
 import { quoted } from "./visible-text.js";
@@ -62,7 +63,7 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
 }
 
 function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
-  if (kind === "proof") return { map: facts.map, key: facts.key, at: momentOf(facts, asked.at) };
+  if (kind === "proof") return { map: facts.map, key: keyOf(facts, asked.key), at: momentOf(facts, asked.at) };
   if (kind === "state-file") return { map: facts.map, prefix: facts.prefix, at: facts.at };
   if (kind !== "audit-file") return {};
   const { map, prefix, since, until, events } = facts;
@@ -72,6 +73,12 @@ function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
   const table = events.table === `public.${asked.table}` ? asked.table : events.table;
   const key = row === undefined ? undefined : [...rawMembers(row ?? "").values()].map(plainText).join(",");
   return isState ? { log, table, at: until - 1 } : { log, table, key, since, until };
+}
+
+/** A number or a tuple may be asked for as the output shows it. */
+function keyOf({ key, change }: ProofFacts, asked: Asked["key"]): string | Uint8Array {
+  const { type, text } = decoded(key, change?.codecs?.key);
+  return typeof asked === "string" && (type === "number" || type === "tuple") ? text : key;
 }
 
 /** The proof of a present value answers for each time since that value was written. */

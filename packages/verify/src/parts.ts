@@ -24,6 +24,7 @@ export {
   linesOf,
   readAuditLines,
   readCertificate,
+  readFirstLine,
 } from "./audit-file/lines.js";
 export { type Notice, Notices, type Span } from "./audit-file/notices.js";
 export {
@@ -34,6 +35,7 @@ export {
   coseSignedBytes,
   decodeCoseSign1,
 } from "./cose/cose-sign1.js";
+export { COLUMNS_MAX, cellText, columnsOf } from "./describe/columns.js";
 export { actorText, columnLines, keyText, nameText, type ShownEvent, showEvent } from "./describe/events.js";
 export { describeExport, describeProof, describeState } from "./describe/pages.js";
 export { counted, type Description, iso, userFields } from "./describe/words.js";
@@ -57,6 +59,7 @@ export { bundleText } from "./proof/bundle.js";
 export { compareBytes, type Shown, shownBytes } from "./proof/bytes.js";
 export { USERS_MAP } from "./proof/callers.js";
 export { canonicalJson } from "./proof/canonical-json.js";
+export { type Decoded, decoded, decodedJson } from "./proof/decoded.js";
 export {
   contentOf,
   EXPORT_FORMAT,

@@ -6,6 +6,16 @@ export { type Address, formatAddress, parseAddress } from "./address.js";
 export { migrationOf } from "./api/migration-caller.js";
 export { type BackoffRange, backoffMs } from "./backoff.js";
 export { base64, concatBytes, equalBytes, fromBase64, fromHex, fromUtf8, hex, utf8 } from "./bytes.js";
+export {
+  CODECS_MAP,
+  type CodecForm,
+  type CodecForms,
+  type CodecRecord,
+  codecRecordIn,
+  codecRecordOf,
+  readCodecRecord,
+} from "./codec-forms.js";
+export { CsvCells, unguarded } from "./csv.js";
 export * from "./deprecated/exports.js";
 export * from "./deprecated/forwarded.js";
 export { CodedError, WireError, type WireErrorCode } from "./errors.js";

@@ -1,7 +1,7 @@
 /** Reads CSV and TSV. Each row becomes an object with the names of the header. */
-import { safeText } from "@sealane/wire";
+import { safeText, unguarded } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { LIST_HEADER, unguarded } from "../list/csv.js";
+import { LIST_HEADER } from "../list/print.js";
 import { type Layout, LayoutFinder } from "./layout.js";
 import type { InputRecord, Note, Reader, ReadOptions } from "./reader.js";
 import { isFilled, type Row, Rows } from "./rows.js";

@@ -56,6 +56,7 @@ export const CHOOSERS = {
   "log-json": "image",
   json: "image",
   preview: "image",
+  embedded: "image",
   secrets: "nobody",
 } as const satisfies Readonly<Record<string, Chooser>>;
 

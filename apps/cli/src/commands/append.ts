@@ -14,7 +14,8 @@ import { clauseOf } from "../sentence.js";
 import { keyPrefix, wholeNumber } from "../values.js";
 import { addReadOptions } from "./append-options.js";
 import { addCommand } from "./command.js";
-import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
+import { withRecords } from "./records.js";
+import { addUserOptions, type ServiceOptions } from "./service-options.js";
 
 interface AppendOptions extends ServiceOptions, ReadOptions {
   readonly dryRun?: boolean;
@@ -87,7 +88,7 @@ async function append(io: Io, file: string, options: AppendOptions): Promise<voi
     stopping.abort();
   });
   try {
-    const outcome = await withService(options, (client) => {
+    const outcome = await withRecords(options, (client) => {
       const put = (batch: readonly KeyedRecord[]) => putBatch(client, batch, stopping.signal);
       return appendSource(io, source, { prefix, put, inFlightMax: options.inFlight, signal: stopping.signal });
     });

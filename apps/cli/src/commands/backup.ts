@@ -1,8 +1,10 @@
 /** `sealane backup`: copies what is new in a node's ledger to a backup. */
-import { join } from "node:path";
+import { existsSync } from "node:fs";
+import { join, resolve, sep } from "node:path";
 import type { NodeBackedUp } from "@sealane/operate";
 import { formatTxId } from "@sealane/wire";
 import type { Command } from "commander";
+import { usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { everyOption, Repeats, repeatEvery } from "../repeats.js";
 import { wholeNumber } from "../values.js";
@@ -43,6 +45,8 @@ export function addBackup(program: Command, io: Io): void {
       const serviceCertificate = serviceCert === undefined ? undefined : () => readServicePem(serviceCert);
       const isEmbedded =
         (await (await import("@sealane/node/embedded")).readFolder(dataDir))?.embeddedApp !== undefined;
+      if (isEmbedded && `${resolve(place)}${sep}`.startsWith(`${resolve(dataDir, "log")}${sep}`))
+        throw usageError(`${join(dataDir, "log")} may be published, so keep no backup in it`);
       const options = { dataDir, to: await openStore(place), serviceCertificate, snapshotsKept };
       const repeats = new Repeats(io);
       const runOnce = async (): Promise<void> => {
@@ -70,8 +74,10 @@ async function report(io: Io, done: NodeBackedUp, isJson: boolean): Promise<void
 
 /** The user of an embedded ledger has never heard of its member. */
 function keyAdvice(dataDir: string): string {
-  const [key, certificate] = ["member0.encryption.private.pem", "service.pem"].map((name) => join(dataDir, name));
-  return `the backup is encrypted, and only the key ${key} opens it. Keep that file and ${certificate} in another safe place.`;
+  const name = "member0.encryption.private.pem";
+  if (!existsSync(join(dataDir, name))) return `the backup is encrypted, and only your copy of ${name} opens it.`;
+  const others = "Keep it in another safe place, with member0.private.pem and service.pem";
+  return `the backup is encrypted, and only the key ${join(dataDir, name)} opens it. ${others}. Restore with --embedded.`;
 }
 
 function lackOf(startsAt: number): string {

@@ -41,7 +41,7 @@ export function addBallot(program: Command, io: Io): void {
     .option("--json", "print the ballot as one JSON line");
   addServiceOptions(show).action(async (id: string, options: VoteOptions) => {
     if (options.digest === true) return castVote(io, options, openBallot(id));
-    const { ballotText, findBallot } = await import("../governance/lists.js");
+    const { ballotText, findBallot, namesAt } = await import("../governance/lists.js");
     const { attestationEffects } = await import("../attestation/rules.js");
     const { pastWarning } = await import("../past.js");
     const lines = await withService(options, async (client, service) => {
@@ -55,6 +55,7 @@ export function addBallot(program: Command, io: Io): void {
         state,
         Date.now(),
         warning === undefined ? effects : [...effects, `warning:   ${warning}`],
+        await namesAt(client),
       );
     });
     for (const line of lines) await io.printLine(line);

@@ -5,7 +5,8 @@ import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { storedKey, txId } from "../values.js";
 import { addCommand } from "./command.js";
-import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
+import { withRecords } from "./records.js";
+import { addUserOptions, type ServiceOptions } from "./service-options.js";
 
 interface DeleteFlags extends ServiceOptions {
   readonly if?: TxId;
@@ -28,7 +29,7 @@ export function addDelete(program: Command, io: Io): void {
     const query = { if: flags.if && formatTxId(flags.if) };
     // `client.remove` does not say which transaction it was.
     const answer = fieldsOf(
-      await withService(flags, (client) => client.call("DELETE /records/:key", { params, query })),
+      await withRecords(flags, (client) => client.call("DELETE /records/:key", { params, query })),
     );
     if (answer.removed === false) throw new CliError(`no record has the key ${key}, so nothing was removed`);
     await io.printLine(flags.json === true ? JSON.stringify(answer) : `${answer.txId} ${key}`);

@@ -11,9 +11,10 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { RunningConsole } from "@sealane/console";
-import { errorCode, shellWord } from "@sealane/wire";
+import { errorCode } from "@sealane/wire";
 import type { Command } from "commander";
 import { importLike, readApp } from "../app.js";
+import type { DevService } from "../dev-service.js";
 import { failureLog } from "../failure-log.js";
 import type { Io } from "../io.js";
 import { clauseOf } from "../sentence.js";
@@ -35,7 +36,6 @@ interface DevOptions extends Pick<FoundingFlags, "curve"> {
 const RUNNING = "SEALANE_DEV_RUNNING";
 const SECRET_BYTES = 18;
 const NODES_MAX = 9;
-const CONSOLE_TIMEOUT_MS = 30_000;
 const MAIN = fileURLToPath(new URL("../main.js", import.meta.url));
 
 export function addDev(program: Command, io: Io): void {
@@ -43,7 +43,7 @@ export function addDev(program: Command, io: Io): void {
     summary: "run your application on this machine while you write it",
     description:
       "Run an application on three nodes, and start them again when one of its files changes. Errors of handlers reach clients with their " +
-      "stack. A console shows all maps. The command runs until you stop it.",
+      "stack. Each role gets a user, and a console shows all maps. The command runs until you stop it.",
     example: "dev app.js",
   })
     .argument("<file>", "a module that exports your application as its default")
@@ -86,13 +86,14 @@ async function watch(io: Io, file: string, { nodes, dir, consolePort, curve }: D
 }
 
 async function runNodes(io: Io, file: string, options: DevOptions): Promise<void> {
-  const { nodes, dir, curve } = options;
+  const { nodes, dir = "", curve } = options;
   const stopped = new Promise<void>((stop) => io.onStopSignal(() => stop()));
   const { startCluster } = await importLike(file, "node/testing", () => import("@sealane/node/testing"));
   const app = await readApp(file);
   // These are loaded before the nodes start, for the reason that `runNode` gives.
   const { curveOf } = await import("@sealane/console/wording");
-  await import("../console.js");
+  const { devUsers, tryLine, userLines } = await import("../dev-service.js");
+  const users = await devUsers(app, dir);
   const cluster = await startCluster({
     app,
     nodes,
@@ -100,17 +101,19 @@ async function runNodes(io: Io, file: string, options: DevOptions): Promise<void
     ...failureLog((text) => {
       for (const line of text.split("\n")) io.warnLine(line);
     }),
-    ...(dir !== undefined && { dir }),
+    ...(dir !== "" && { dir }),
+    users,
     ...(curve && { curve }),
   });
   const actual = curveOf(cluster.serviceCertificate);
   if (curve !== undefined && curve !== actual)
     io.warnLine(`sealane: --curve is not used: the service in ${dir} keeps the curve ${actual}.`);
   for (const [index, url] of cluster.urls.entries()) await io.printLine(`node ${index}: ${url}`);
-  const running = await tryConsole(io, cluster.urls, options);
+  const service = { dir, urls: cluster.urls, users };
+  for (const line of userLines(service)) await io.printLine(line);
+  const running = await tryConsole(io, service, options);
   if (running !== undefined) await io.printLine(`console: ${running.url}`);
-  const certificate = join(dir ?? "", "node0", "service.pem");
-  await io.printLine(`${app.name} runs. Try: curl --cacert ${shellWord(certificate)} ${cluster.urls[0]}/openapi.json`);
+  await io.printLine(`${app.name} runs. Try: ${tryLine(app, service, "sealane")}`);
   await Promise.race([stopped, ...cluster.nodes.map(({ closed }) => closed)]);
   await running?.stop();
   await cluster.stop();
@@ -119,24 +122,18 @@ async function runNodes(io: Io, file: string, options: DevOptions): Promise<void
 /** The nodes run even if the console cannot. */
 async function tryConsole(
   io: Io,
-  url: readonly string[],
-  { dir = "", consolePort = 0 }: DevOptions,
+  service: DevService,
+  { consolePort = 0 }: DevOptions,
 ): Promise<RunningConsole | undefined> {
-  const { openConsole } = await import("../console.js");
+  const { openDevConsole } = await import("../dev-service.js");
   const { [RUNNING]: secret = "" } = io.env;
   const warn = (line: string) => io.warnLine(`sealane: ${line}.`);
-  const options = {
-    url,
-    serviceCert: join(dir, "node0", "service.pem"),
-    memberKey: join(dir, "node0", "member0.private.pem"),
-    timeout: CONSOLE_TIMEOUT_MS,
-  };
   try {
-    return await openConsole(io, options, { port: consolePort, secret }).catch((error: unknown) => {
+    return await openDevConsole(io, service, { port: consolePort, secret }).catch((error: unknown) => {
       if (errorCode(error) !== "cannot-listen") throw error;
       warn(`port ${consolePort} is not free, so the console uses another one`);
       // An open page may have sent the old secret to the program that has the port.
-      return openConsole(io, options, {});
+      return openDevConsole(io, service, {});
     });
   } catch (error) {
     warn(`the console cannot start: ${clauseOf(error)}`);

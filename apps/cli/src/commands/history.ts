@@ -11,6 +11,7 @@ import { addLedgerOptions, ledgerFlagsOf } from "../proof/ledger-options.js";
 import { sentenceOf } from "../sentence.js";
 import { txId, wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
+import { withRecords } from "./records.js";
 import { addServiceOptions, addUserOptions, type ServiceOptions, withService } from "./service-options.js";
 import { addSubject, type SubjectFlags, subjectOf, subjectText, withProofs } from "./subject.js";
 
@@ -63,15 +64,18 @@ export function addHistory(program: Command, io: Io): void {
         const range = rangeOf(io, flags);
         // Scripts rely on the columns that they have always got.
         const hasTimes = flags.times ?? io.stdoutIsTerminal;
+        const isStored = flags.map !== undefined && ledger === undefined;
+        const stored = isStored ? await import("../history/stored-change.js") : undefined;
         const print = (changes: AsyncIterable<TimedChange>) =>
-          printEach(io, changes, flags, (change) => {
+          printEach(io, changes, flags, (sent) => {
+            const change = stored?.decodedChange(sent) ?? sent;
             const shown = ledger === undefined || hasTimes ? change : { ...change, time: undefined };
             return io.printLine(safeText(flags.json === true ? writeJson(shown) : changeLine(change, hasTimes)));
           });
         const read = async (): Promise<number> => {
           if (typeof subject !== "string" || (ledger === undefined && hasTimes))
             return withProofs(flags, (proofs) => print(proofs.history(subject, range)));
-          if (ledger === undefined) return withService(flags, (client) => print(client.history(subject, range)));
+          if (ledger === undefined) return withRecords(flags, (client) => print(client.history(subject, range)));
           const { changesFromLedger } = await import("../history/from-ledger.js");
           return print(changesFromLedger(io, ledger, subject, range));
         };

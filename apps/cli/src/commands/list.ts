@@ -21,7 +21,7 @@ export function addList(program: Command, io: Io): void {
     example: "list --prefix ship- --format csv --service-cert service.pem",
   })
     .option("--prefix <text>", "only keys that begin with this text")
-    .option("--map <name>", "a map of your application, as it is stored; the rule `browse` must allow it")
+    .option("--map <name>", "a map of your application; the rule `browse` must allow it")
     .addOption(
       new Option("--format <format>", "json has one line for each key")
         .choices(["table", "json", "csv"])

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { addVote } from "../governance/cast-vote.js";
 import { EXAMPLE_FLAGS, type Vote } from "../governance/vote-options.js";
 import type { Io } from "../io.js";
-import { collect, memberId, txId, wholeNumber } from "../values.js";
+import { collect, memberId, txId, userId, wholeNumber } from "../values.js";
 import { addCommand, onDemand } from "./command.js";
 import { addPass } from "./member-pass.js";
 import { MEMBERS_MAX } from "./node-checks.js";
@@ -32,10 +32,10 @@ export function addMember(program: Command, io: Io): void {
   }).option("--json", "print the members as one JSON line");
   addServiceOptions(list).action(async (options: ServiceOptions) => {
     const { memberKeysOf } = await import("@sealane/operate");
-    const { listOf, memberLines } = await import("../governance/lists.js");
+    const { listOf, memberLines, withNames } = await import("../governance/lists.js");
     const { members, recoveryThreshold } = await withService(options, async (client) => {
       const keys = await memberKeysOf(client);
-      if (keys !== undefined) return listOf(keys);
+      if (keys !== undefined) return withNames(client, listOf(keys));
       io.warnLine("sealane: this service runs a release that does not show the members' encryption keys.");
       return client.governance();
     });
@@ -104,6 +104,21 @@ export function addMember(program: Command, io: Io): void {
       return { type: "remove-member", memberId: id };
     },
     outcome: () => "the member is removed",
+  }));
+
+  const name = addCommand(member, "name", {
+    summary: "vote to give a member a name",
+    description: "Vote for the name under which lists and ballots show a member. The name is public in the ledger.",
+    example: `member name 3f…e1 dora ${EXAMPLE_FLAGS}`,
+  })
+    .argument("<member-id>", SHOWN_ID, memberId)
+    .argument("<name>", "a name that no other member has", userId);
+  addVote(io, name, (id: string, given: string) => ({
+    action: async (client) => {
+      await (await import("../governance/lists.js")).requireMember(client, id);
+      return { type: "name-member", memberId: id, name: given };
+    },
+    outcome: () => `the member has the name ${given}`,
   }));
 
   const threshold = addCommand(member, "threshold", {

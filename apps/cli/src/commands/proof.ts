@@ -6,13 +6,13 @@ import type { ExportFlags } from "../proof/export.js";
 import type { FileFlags } from "../proof/file.js";
 import type { GetProofFlags } from "../proof/get.js";
 import { addLedgerOptions, ledgerFlagsOf } from "../proof/ledger-options.js";
-import { addRecordOptions, recordFlagsOf } from "../proof/record-options.js";
+import { addRecordOptions, addReportOptions, recordFlagsOf } from "../proof/record-options.js";
 import type { StateFlags } from "../proof/state.js";
 import { instant, since, until } from "../times.js";
 import { recordKey } from "../values.js";
 import { addCommand } from "./command.js";
 import { addUserOptions, serviceCertOption } from "./service-options.js";
-import { addSubject, atOption, endpointPath, subjectOf } from "./subject.js";
+import { addSubject, atOption, endpointPath, mapOption, subjectOf } from "./subject.js";
 import { addCheckOptions, checkFlagsOf } from "./verify.js";
 
 const FORCE = "replace the file of --out if it exists";
@@ -64,7 +64,7 @@ export function addProof(program: Command, io: Io): void {
     .requiredOption("--out <file>", "a new file, such as audit.html")
     .option("--force", FORCE)
     .option("--json", "print the result as one JSON line");
-  addLedgerOptions(addUserOptions(addRecordOptions(exported))).action(async (flags: ExportFlags) => {
+  addLedgerOptions(addUserOptions(addRecordOptions(addReportOptions(exported)))).action(async (flags: ExportFlags) => {
     const ledger = ledgerFlagsOf(exported);
     if (flags.to !== undefined && flags.to <= flags.from) throw usageError("--from must be before --to");
     const more = recordFlagsOf(exported);
@@ -86,16 +86,17 @@ export function addProof(program: Command, io: Io): void {
     )
     .option("--prefix <text>", "only keys that begin with this text")
     .option("--endpoint <path>", "a changes endpoint of your application, such as /consents/changes", endpointPath)
+    .addOption(mapOption())
     .requiredOption("--out <file>", "a new file, such as balances.html")
     .option("--force", FORCE)
     .option("--json", "print the result as one JSON line");
-  addUserOptions(addRecordOptions(state, "changes nothing, because a state is always recorded")).action(
-    async (flags: StateFlags) => {
-      const more = recordFlagsOf(state);
-      const { exportState } = await import("../proof/state.js");
-      await exportState(io, flags, more);
-    },
-  );
+  addUserOptions(
+    addRecordOptions(addReportOptions(state), "changes nothing, because a state is always recorded"),
+  ).action(async (flags: StateFlags) => {
+    const more = recordFlagsOf(state);
+    const { exportState } = await import("../proof/state.js");
+    await exportState(io, flags, more);
+  });
 
   const file = addCommand(proof, "file", {
     summary: "record the digest of a file, and get its proof",

@@ -6,7 +6,8 @@ import { EXIT_USAGE } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { recordKey, txId } from "../values.js";
 import { addCommand } from "./command.js";
-import { addUserOptions, type ServiceOptions, withService } from "./service-options.js";
+import { withRecords } from "./records.js";
+import { addUserOptions, type ServiceOptions } from "./service-options.js";
 
 interface PutFlags extends ServiceOptions {
   readonly if?: string;
@@ -27,7 +28,7 @@ export function addPut(program: Command, io: Io): void {
     .option("--if <txid>", 'only if this transaction wrote the current value; "absent" replaces no value', condition)
     .option("--json", "print the answer as one JSON line");
   addUserOptions(command).action(async (key: string, value: unknown, flags: PutFlags) => {
-    const answer = await withService(flags, (client) => client.put(key, value, { if: flags.if }));
+    const answer = await withRecords(flags, (client) => client.put(key, value, { if: flags.if }));
     await io.printLine(flags.json === true ? JSON.stringify(answer) : `${answer.txId} ${key}`);
   });
 }

@@ -17,6 +17,7 @@ interface RestoreFlags extends NodeFlags {
   readonly secrets?: string;
   readonly to?: TxId;
   readonly preview?: boolean;
+  readonly embedded?: boolean;
 }
 
 export function addRestore(program: Command, io: Io): void {
@@ -43,6 +44,7 @@ export function addRestore(program: Command, io: Io): void {
       "the ledger secrets, from `sealane ledger recover-secrets`; with --attestation, members give their shares instead",
     )
     .option("--to <tx>", "keep nothing that is later than this transaction (default: keep everything)", txId)
+    .option("--embedded", "make a folder for `open`: the command opens no port, and ends when it is done")
     .option("--preview", "only say what will be lost")
     .addHelpText(
       "after",
@@ -56,6 +58,8 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const { serviceCert, secrets, to, preview, json } = flags;
   if (secrets === undefined && flags.attestation === undefined)
     throw usageError('--secrets <file> is missing. Run "sealane restore --help" for an example');
+  if (flags.embedded === true && (flags.attestation ?? flags.api ?? flags.node) !== undefined)
+    throw usageError("--embedded opens no port and has no attestation. Leave those flags out");
   const { prepareRestore } = await import("@sealane/operate");
   const { readServicePem } = await import("../inputs.js");
   const { readLedgerSecrets } = await import("../ledger/secrets.js");
@@ -67,7 +71,11 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
     if (json === true) io.warnLine(`sealane: ${line}`);
     else await io.printLine(line);
   }
-  if (preview !== true) await runNode(io, flags, async () => service);
+  if (preview === true) return;
+  if (flags.embedded !== true) return runNode(io, flags, async () => service);
+  await (await import("../folder.js")).restoreFolder(flags.dataDir, service);
+  const done = `${flags.dataDir} is ready for \`open\`. Auditors need its new service.pem. Put the keys member0.* back into it`;
+  await io.printLine(json === true ? JSON.stringify({ dataDir: flags.dataDir }) : done);
 }
 
 function lines({ last, backedUp, keeps, startsAt }: RestorePlan, to: TxId | undefined): string[] {

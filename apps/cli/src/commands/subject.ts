@@ -6,10 +6,13 @@ import { CliError, usageError } from "../cli-error.js";
 import { sentenceOf } from "../sentence.js";
 import { futureText, moment } from "../times.js";
 import { storedKey } from "../values.js";
-import { type ServiceOptions, withService } from "./service-options.js";
+import { withRecords } from "./records.js";
+import type { ServiceOptions, withService } from "./service-options.js";
 
 export interface SubjectFlags extends ServiceOptions {
   readonly endpoint?: string;
+  readonly map?: string;
+  readonly ledger?: string;
 }
 
 export function addSubject(command: Command): Command {
@@ -28,14 +31,40 @@ export function atOption(what: string): Option {
 }
 
 /** @throws {CliError} unless there is exactly one. */
-export function subjectOf(key: string | undefined, { endpoint }: SubjectFlags): Subject {
+export function subjectOf(key: string | undefined, flags: SubjectFlags): Subject {
+  const { endpoint } = flags;
+  const path = mapPathOf(flags);
+  if (key !== undefined && path !== undefined)
+    return { endpoint: `${path}/history?codecs=true&key=${encodeURIComponent(key)}` };
   if (key === undefined && endpoint !== undefined) return { endpoint };
   if (key !== undefined && endpoint === undefined) return key;
   const why = key === undefined ? "the key is missing. Give one, or --endpoint" : "give a key or --endpoint, not both";
   throw usageError(why);
 }
 
+/** The endpoint that lists the changes which the flags name. Undefined means those of records. */
+export function changesEndpointOf(flags: SubjectFlags): string | undefined {
+  const path = mapPathOf(flags);
+  return path === undefined ? flags.endpoint : `${path}/changes`;
+}
+
+export function mapOption(): Option {
+  return new Option("--map <name>", "a map of your application in place of records; at a node, `browse` must allow it");
+}
+
+function mapPathOf({ map, endpoint, ledger }: SubjectFlags): string | undefined {
+  if (map === undefined || ledger !== undefined) return undefined;
+  if (endpoint !== undefined) throw usageError("give --map or --endpoint, not both");
+  return `/node/maps/${encodeURIComponent(map)}`;
+}
+
 export function subjectText(subject: Subject): string {
+  const [, map, key] =
+    (typeof subject === "string"
+      ? null
+      : /^\/node\/maps\/([^/]*)\/history\?codecs=true&key=(.*)/.exec(subject.endpoint)) ?? [];
+  if (map !== undefined && key !== undefined)
+    return `the key ${decodeURIComponent(key)} of the map ${decodeURIComponent(map)}`;
   return typeof subject === "string" ? `the key ${subject}` : `the key of ${subject.endpoint}`;
 }
 
@@ -58,7 +87,7 @@ export function withProofs<T>(
   options: SubjectFlags,
   work: (proofs: Proofs, ...rest: Parameters<Parameters<typeof withService>[1]>) => Promise<T>,
 ): Promise<T> {
-  return withService(options, async (client, service) => {
+  return withRecords(options, async (client, service) => {
     const { Proofs } = await import("@sealane/client");
     const { suiteCrypto } = await import("@sealane/verify");
     const { nativeSuite } = await import("../inputs.js");

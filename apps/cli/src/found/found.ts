@@ -3,6 +3,8 @@ import { generateKeyPairSync } from "node:crypto";
 import { lstat, mkdir, mkdtemp, rename, rm, rmdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { serviceIdOf } from "@sealane/console/wording";
+import { pemDecode, spkiHash } from "@sealane/crypto";
+import { nativeSuite } from "@sealane/crypto/native";
 import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
 import { errorCode, formatAddress } from "@sealane/wire";
@@ -91,6 +93,11 @@ async function fill(dir: string, { flags, places, service, names, votes }: Plan,
     made.push(await makeMember(join(dir, "members", name)));
   }
   const actions: GovernanceAction[] = [];
+  // Without a majority, the members vote on their names later.
+  for (const [index, { member }] of votes === 0 ? [] : made.entries()) {
+    const memberId = spkiHash(nativeSuite, pemDecode("PUBLIC KEY", member.certificate));
+    actions.push({ type: "name-member", memberId, name: names[index] ?? "" });
+  }
   if (flags.user !== undefined) {
     const credentials = [await apiKeyIn(join(dir, USER_KEY_FILE))];
     actions.push({ type: "set-user", userId: flags.user, user: { roles: flags.role ?? [], credentials } });

@@ -6,6 +6,7 @@ import {
   consortiumLines,
   countingVotes,
   effectLines,
+  memberNames,
   missingVotes,
   moreMembers,
   openNow,
@@ -27,6 +28,7 @@ interface ListedMember {
   readonly id: string;
   readonly hasShare: boolean;
   readonly encryptionKey?: string | null;
+  readonly name?: string | undefined;
 }
 
 export interface MemberList {
@@ -39,11 +41,23 @@ export function listOf({ members, recoveryThreshold }: Omit<MemberKeys, "changed
   return { members: listed, recoveryThreshold };
 }
 
-/** A fingerprint has a line of its own, because scripts read the line of the member. */
+export async function withNames(client: Client, list: MemberList): Promise<MemberList> {
+  const names = await namesAt(client);
+  return { ...list, members: list.members.map((member) => ({ ...member, name: names.get(member.id) })) };
+}
+
+export function namesAt(client: Client): Promise<ReadonlyMap<string, string>> {
+  return memberNames((name, request) => client.call(name, request));
+}
+
+/**
+ * A name and a fingerprint have lines of their own, because scripts read the line of the member.
+ */
 export function memberLines(list: MemberList): string[] {
   const [members, recovery] = consortiumLines(consortiumOf({ ...list, open: [] }));
-  const lines = list.members.flatMap(({ id, hasShare, encryptionKey }) => [
+  const lines = list.members.flatMap(({ id, hasShare, encryptionKey, name }) => [
     `  ${id}  ${hasShare ? "has a share" : "no share"}`,
+    ...(name ? [`    name ${name}`] : []),
     ...(encryptionKey ? [`    encryption key ${encryptionKey}`] : []),
   ]);
   return [members, ...lines, recovery];
@@ -64,13 +78,14 @@ export function ballotText(
   state: GovernanceState,
   timeMs: number,
   effects: readonly string[] = [],
+  names: ReadonlyMap<string, string> = new Map(),
 ): string[] {
   return [
     `this ballot is to ${changeText(open.action, state)}`,
     ...[...effectLines(open.action, state), ...effects].map((line) => `  ${line}`),
     `signed by:`,
-    ...countingVotes(open, timeMs).map(
-      ({ memberId, signedAtMs }) => `  ${memberId}  ${new Date(signedAtMs).toISOString()}`,
+    ...countingVotes(open, timeMs).map(({ memberId, signedAtMs }) =>
+      `  ${memberId}  ${new Date(signedAtMs).toISOString()}  ${names.get(memberId) ?? ""}`.trimEnd(),
     ),
     `${moreMembers(missingVotes(open, state, timeMs))} must sign`,
   ];

@@ -1,10 +1,11 @@
 /** Prints rows as they come, until nobody reads them. docs/append.md describes the formats. */
-import { safeText } from "@sealane/wire";
+import { CsvCells, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type { Io } from "../io.js";
-import { CsvCells, LIST_HEADER } from "./csv.js";
 import type { Row } from "./rows.js";
 
+/** The header of a list. `sealane append` knows a list by it. */
+export const LIST_HEADER = "key,value,txId";
 /** The first rows decide how wide the columns are. */
 const MEASURED_ROWS = 100;
 const MEASURED_CHARS_MAX = 1024 * 1024;
@@ -27,8 +28,9 @@ export async function printRows(
 }
 
 async function* jsonLines(rows: AsyncIterable<Row>): AsyncGenerator<string> {
-  for await (const { key, value, txId } of rows) {
-    yield safeText(`{"key":${JSON.stringify(key)},"value":${writeJson(value)},"txId":${JSON.stringify(txId)}}`);
+  for await (const { key, value, txId, decoded } of rows) {
+    const more = decoded === undefined ? "" : `,"decoded":${decoded.json}`;
+    yield safeText(`{"key":${JSON.stringify(key)},"value":${writeJson(value)},"txId":${JSON.stringify(txId)}${more}}`);
   }
 }
 
@@ -37,7 +39,8 @@ async function* csvLines(rows: AsyncIterable<Row>, isJson: boolean, note: (text:
   const content = (value: unknown) => (typeof value === "string" ? cells.text(value) : cells.json(writeJson(value)));
   // The header waits for the first answer, so that a refusal prints nothing.
   let header = [LIST_HEADER];
-  for await (const { key, value, txId } of rows) {
+  for await (const row of rows) {
+    const { key, value, txId } = { ...row, ...row.decoded };
     yield* header;
     header = [];
     yield [content(key), isJson ? cells.json(writeJson(value)) : content(value), cells.text(txId)].join();
@@ -53,7 +56,8 @@ async function* tableLines(rows: AsyncIterable<Row>, isJson: boolean, note: (tex
   const first: Cells[] = [["KEY", "TXID", "VALUE"]];
   let chars = 0;
   let lineOf: ((cells: Cells) => string) | undefined;
-  for await (const { key, value, txId } of rows) {
+  for await (const row of rows) {
+    const { key, value, txId } = { ...row, ...row.decoded };
     const cells: Cells = [content(key), content(txId), content(isJson ? writeJson(value) : value)];
     if (lineOf !== undefined) {
       yield lineOf(cells);

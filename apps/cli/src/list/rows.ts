@@ -1,22 +1,23 @@
 /** Reads what `sealane list` prints. It holds one page in memory. */
 import type { Client } from "@sealane/client";
-import { errorCode } from "@sealane/wire";
+import { cellText, decoded, decodedJson } from "@sealane/verify/parts";
+import { base64, type CodecForms, codecRecordOf, errorCode } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
+import { bytesOf, type Content } from "../history/stored-change.js";
 
 const PAGE_ENTRIES = "1000";
-
-/** Bytes of a map: a text if they are printable (docs/spec/node.md §5.8). */
-export type Content = string | { readonly base64: string };
 
 export interface Row {
   readonly key: Content;
   /** The JSON value of a record, or the content of a map's value. */
   readonly value: unknown;
   readonly txId: string;
+  /** The key and the value as their codecs read them, if the map has others than text and JSON. */
+  readonly decoded?: { readonly key: Content; readonly value: Content; readonly json: string };
 }
 
 interface MapPage {
-  readonly entries: readonly (Row & { readonly isCut?: true })[];
+  readonly entries: readonly (Row & { readonly isCut?: true; readonly codecs?: unknown })[];
   readonly next: Content | null;
 }
 
@@ -25,9 +26,13 @@ export async function* recordRows(client: Client, prefix: string | undefined): A
     yield* client.list({ prefix });
   } catch (cause) {
     if (errorCode(cause) !== "not-found") throw cause;
-    const maps = await mapNames(client).then(offer, () => "");
-    throw new CliError(`this application has no records. Name one of its maps with --map${maps}`, { cause });
+    throw await noRecords(client, "Name one of its maps with --map", cause);
   }
+}
+
+export async function noRecords(client: Client, advice: string, cause: unknown): Promise<CliError> {
+  const maps = await mapNames(client).then(offer, () => "");
+  return new CliError(`this application has no records. ${advice}${maps}`, { cause });
 }
 
 export async function* mapRows(client: Client, map: string, prefix: string | undefined): AsyncGenerator<Row> {
@@ -36,8 +41,9 @@ export async function* mapRows(client: Client, map: string, prefix: string | und
     const query = { prefix, limit: PAGE_ENTRIES, ...after };
     // The specification gives the forms of these answers.
     const { entries, next } = (await client.call("GET /node/maps/:map", { params, query })) as MapPage;
-    for (const { key, value, txId, isCut } of entries) {
-      yield { key, value: isCut ? await wholeValue(client, map, key, txId) : value, txId };
+    for (const { key, value, txId, isCut, codecs } of entries) {
+      const row = { key, value: (isCut ? await wholeValue(client, map, key, txId) : value) as Content, txId }; // as above
+      yield codecs === undefined ? row : { ...row, decoded: decodedRow(row, codecRecordOf(codecs)) };
     }
     if (isFirst && entries.length === 0) await requireMap(client, map);
     if (next === null) return;
@@ -51,6 +57,17 @@ export async function* upTo(rows: AsyncIterable<Row>, limit = Number.POSITIVE_IN
     yield row;
     if (++count >= limit) return;
   }
+}
+
+function decodedRow(row: Record<"key" | "value", Content>, codecs: CodecForms): NonNullable<Row["decoded"]> {
+  const shown = (part: "key" | "value"): Content => {
+    const bytes = bytesOf(row[part]);
+    const { type, text } = decoded(bytes, codecs[part]);
+    if (type === "hex") return { base64: base64(bytes) };
+    return codecs[part] === "text" ? cellText(text) : text;
+  };
+  const json = (part: "key" | "value"): string => decodedJson(bytesOf(row[part]), codecs[part]);
+  return { key: shown("key"), value: shown("value"), json: `{"key":${json("key")},"value":${json("value")}}` };
 }
 
 /** A page cuts long values. The history of the key has them whole. */

@@ -19,6 +19,8 @@ export interface AuditFileFlags extends SubjectFlags {
   readonly out: string;
   readonly force?: boolean;
   readonly json?: boolean;
+  readonly title?: string;
+  readonly issuer?: string;
 }
 
 export interface Content<Facts> {
@@ -48,7 +50,7 @@ export async function writeAuditFile<Facts extends { readonly recoveries?: reado
   await requireFree({ out, force });
   const witnessing = await openWitnessing(witnesses);
   const plain = firstTarget({ out, force }, witnessing);
-  const facts = await save(io, plain, maker);
+  const facts = await save(io, plain, maker, flags);
   let description = maker.describe(facts, { now: Date.now() });
   if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, plain, { out, force }, witnessing));
   else if (callers) {
@@ -64,7 +66,12 @@ export async function writeAuditFile<Facts extends { readonly recoveries?: reado
   if (!isWhole) throw new CliError(`the file is written, but ${why}`);
 }
 
-async function save<Facts>(io: Io, target: NewFile, maker: Maker<Facts>): Promise<Facts> {
+async function save<Facts>(
+  io: Io,
+  target: NewFile,
+  maker: Maker<Facts>,
+  { title, issuer }: AuditFileFlags,
+): Promise<Facts> {
   const stop = new AbortController();
   const { signal } = stop;
   const restoreSignals = io.onStopSignal((name) =>
@@ -74,7 +81,7 @@ async function save<Facts>(io: Io, target: NewFile, maker: Maker<Facts>): Promis
   async function* parts({ pem, version, callers, pages }: Content<Facts>): AsyncGenerator<string> {
     const shown = progress(io);
     try {
-      yield auditFileStart(pem, { version });
+      yield auditFileStart(pem, { version, title, issuer });
       if (callers !== undefined) yield auditFilePage(CALLERS_LINE);
       for await (const { page } of callers ?? []) yield auditFilePage(page);
       for await (const each of pages) {

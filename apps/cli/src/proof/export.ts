@@ -2,7 +2,7 @@
 import { describeExport } from "@sealane/verify/parts";
 import { errorCode } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { withProofs } from "../commands/subject.js";
+import { changesEndpointOf, withProofs } from "../commands/subject.js";
 import { readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
 import { type AuditFileFlags, writeAuditFile } from "./audit-file.js";
@@ -18,7 +18,8 @@ export interface ExportFlags extends AuditFileFlags {
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
 export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledger?: LedgerFlags): Promise<void> {
-  const { from: since, to, prefix, endpoint } = flags;
+  const { from: since, to, prefix } = flags;
+  const endpoint = changesEndpointOf(flags);
   const { record } = more;
   return writeAuditFile(io, flags, more, {
     describe: describeExport,

@@ -4,7 +4,8 @@ import { unlessMissing } from "@sealane/ledger/files";
 import { visibleText } from "@sealane/verify/parts";
 import { fromHex, hex, safeText } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
-import { type ServiceOptions, withService } from "../commands/service-options.js";
+import { withRecords } from "../commands/records.js";
+import type { ServiceOptions } from "../commands/service-options.js";
 import { nativeSuite, readInput } from "../inputs.js";
 import type { Io } from "../io.js";
 import { explainCallers } from "./callers.js";
@@ -34,7 +35,7 @@ export async function proveFile(io: Io, path: string, flags: FileFlags, more: Re
   if (begun !== undefined && (begun.hmacSha256 !== hmacSha256 || begun.key !== key))
     throw new CliError(`"${out}" has the salt for another file or key. Choose another file with --out`);
 
-  const { proof, facts, verdict } = await withService(flags, async (client) => {
+  const { proof, facts, verdict } = await withRecords(flags, async (client) => {
     if (begun === undefined) await writeNewFile(target, [lineOf({ salt, key, hmacSha256 })]);
     const { txId } = await client.put(key, { hmacSha256 });
     const proven = client.proof(key, { at: txId, record: more.record, callers: more.callers });

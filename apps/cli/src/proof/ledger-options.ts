@@ -1,6 +1,7 @@
 /** The flags with which a command reads a ledger in place of a service. */
 import type { Command } from "commander";
 import { usageError } from "../cli-error.js";
+import { mapOption } from "../commands/subject.js";
 
 export interface LedgerFlags {
   readonly ledger: string;
@@ -22,13 +23,13 @@ const FOR_A_NODE = [
   "--callers",
   "--policy",
 ];
-const FOR_A_LEDGER = ["--secrets", "--map", "--committed"];
+const FOR_A_LEDGER = ["--secrets", "--committed"];
 
 export function addLedgerOptions(command: Command): Command {
   return command
     .option("--ledger <place>", "in place of a node: its directory, an archive, or a backup in a folder or at s3://")
     .option("--secrets <file>", "with --ledger: the file of `sealane ledger recover-secrets`")
-    .option("--map <name>", 'with --ledger: the map of your application (default: "records")')
+    .addOption(mapOption())
     .option("--committed", "with --ledger: count every signed entry as committed, as a recovery does");
 }
 
@@ -45,7 +46,10 @@ export function ledgerFlagsOf(command: Command): LedgerFlags | undefined {
   const misfit = typed.find((flag) => (hasLedger ? FOR_A_NODE : FOR_A_LEDGER).includes(flag));
   if (misfit !== undefined)
     throw usageError(hasLedger ? `${misfit} is for a node, and does not go with --ledger` : `${misfit} needs --ledger`);
-  if (!hasLedger) return undefined;
+  if (!hasLedger) {
+    command.setOptionValue("ledger", undefined);
+    return undefined;
+  }
   if (command.getOptionValue("secrets") === undefined)
     throw usageError("--ledger needs --secrets. `sealane ledger recover-secrets` makes the file");
   return command.opts<LedgerFlags>();

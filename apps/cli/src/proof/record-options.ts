@@ -1,13 +1,14 @@
 /** The flags that ask for a proof of a higher level, or for its callers. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { type Command, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
 
 /** A publisher that runs every minute has several tries in this time. */
 const WAIT_MS_DEFAULT = 300_000;
 const WAIT_MS_MAX = 86_400_000;
+const REPORT_TEXT_CHARS_MAX = 200;
 
 export const CHECKPOINTS =
   "what `sealane checkpoint publish` writes, or its web address; the file gets its time stamps";
@@ -26,6 +27,18 @@ export interface RecordFlags {
   readonly record: boolean;
   readonly callers: boolean;
   readonly witnesses: WitnessFlags | undefined;
+}
+
+/** Nothing signs these two texts, and the report says so. */
+export function addReportOptions(command: Command): Command {
+  return command
+    .option("--title <text>", "the title of the report", reportText)
+    .option("--issuer <name>", "the organisation that issues the report", reportText);
+}
+
+function reportText(text: string): string {
+  if (text.trim() !== "" && text.length <= REPORT_TEXT_CHARS_MAX) return text;
+  throw new InvalidArgumentError(`Expected 1 to ${REPORT_TEXT_CHARS_MAX} characters.`);
 }
 
 export function addRecordOptions(

@@ -2,8 +2,8 @@
 
 import type { Valid } from "@sealane/verify";
 import type { AuditFacts, AuditRow, Description, StateFacts } from "@sealane/verify/parts";
-import { iso, type ProofFacts, type Recovery, shownBytes, visibleText } from "@sealane/verify/parts";
-import { formatTxId, hex } from "@sealane/wire";
+import { cellText, decoded, iso, type ProofFacts, type Recovery, shownBytes, visibleText } from "@sealane/verify/parts";
+import { type CodecForm, formatTxId, hex } from "@sealane/wire";
 import { callerText, migrationOf } from "@sealane/wire/api";
 
 export function descriptionLines({ title, fields, parts }: Omit<Description, "isWhole">): string[] {
@@ -75,7 +75,8 @@ export function stateJson(facts: StateFacts): object {
 }
 
 /** A key or a value is the text that the ledger has, or `{ hex }` if it is no text. */
-export function changeJson({ txId, time, caller, key, value, absent, user, head, removal, copies }: AuditRow): object {
+export function changeJson(row: AuditRow): object {
+  const { txId, time, caller, key, value, absent, user, head, removal, copies, codecs } = row;
   const what = value === undefined ? { [absent ?? "removed"]: true } : { value: shownBytes(value) };
   return {
     txId: formatTxId(txId),
@@ -85,25 +86,29 @@ export function changeJson({ txId, time, caller, key, value, absent, user, head,
     user: user && { ...user, txId: formatTxId(user.txId) },
     key: shownBytes(key),
     ...what,
+    decoded: codecs && { key: decoded(key, codecs.key), value: value && decoded(value, codecs.value) },
     ...{ head, removal: removal && { ...removal, time: iso(removal.time) }, copies },
   };
 }
 
 /** Keys and callers are in quotes, so that none can look like another column. */
 export function changeLine(row: AuditRow): string {
-  const { txId, time, caller, key, value, absent, user, head, removal, copies } = row;
+  const { txId, time, caller, key, value, absent, user, head, removal, copies, codecs } = row;
   const by =
     caller === undefined
       ? []
       : [`by ${migrationOf(caller) === undefined ? JSON.stringify(caller) : callerText(caller)}`];
-  const what = value === undefined ? (absent ?? "removed") : `= ${bytesText(value, (text) => text)}`;
+  const what =
+    value === undefined
+      ? (absent ?? "removed")
+      : `= ${bytesText(value, codecs?.value, codecs?.value === "text" ? cellText : (text) => text)}`;
   const as = user === undefined || caller === undefined ? [] : [userText(user)];
   const more = [
     removal && `by ${JSON.stringify(removal.who)} at ${iso(removal.time)}`,
     head,
     copies && `${copies} times`,
   ];
-  const content = [bytesText(key, JSON.stringify), what, ...more.filter(Boolean)].join(" ");
+  const content = [bytesText(key, codecs?.key, JSON.stringify), what, ...more.filter(Boolean)].join(" ");
   return visibleText([formatTxId(txId), iso(time), ...by, ...as, content].join("  "));
 }
 
@@ -135,7 +140,8 @@ function recoveryJson({ txId, from, to, basis }: Recovery): object {
   };
 }
 
-function bytesText(bytes: Uint8Array, quote: (text: string) => string): string {
-  const shown = shownBytes(bytes);
-  return typeof shown === "string" ? quote(shown) : `0x${shown.hex}`;
+function bytesText(bytes: Uint8Array, form: CodecForm | undefined, quote: (text: string) => string): string {
+  const { type, text } = decoded(bytes, form);
+  if (type === "hex") return `0x${text}`;
+  return type === "text" ? quote(text) : text;
 }

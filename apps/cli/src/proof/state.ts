@@ -1,7 +1,7 @@
 /** Writes all values at a date to one file for an auditor. */
 import { describeState } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
-import { withProofs } from "../commands/subject.js";
+import { changesEndpointOf, withProofs } from "../commands/subject.js";
 import type { Io } from "../io.js";
 import { futureText } from "../times.js";
 import { type AuditFileFlags, writeAuditFile } from "./audit-file.js";
@@ -16,7 +16,8 @@ export interface StateFlags extends AuditFileFlags {
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
 export function exportState(io: Io, flags: StateFlags, more: RecordFlags): Promise<void> {
-  const { prefix, endpoint } = flags;
+  const { prefix } = flags;
+  const endpoint = changesEndpointOf(flags);
   const asked = flags.at && new Date(flags.at.getTime() + 1);
   return writeAuditFile(io, flags, more, {
     describe: describeState,

@@ -1,8 +1,9 @@
 /** Puts the signatures of witnesses and the time stamps of a log into a file that was just made. */
+
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { join, parse } from "node:path";
+import { dirname, join, parse } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { decodeText, decodeTextStream } from "@sealane/crypto/input";
 import { isOwnViewer } from "@sealane/receipt/audit";
@@ -110,7 +111,9 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
   const stamps = await timestampsFor(content(), log, note);
   if (policy === undefined && stamps.length === 0) {
     if (flags.isOptional !== true) throw new CliError("the log has no time stamp for these entries yet");
-    io.warnLine("sealane: no time stamp covers these entries yet, so the file has none.");
+    const folder = shellWord(dirname(flags.checkpoints));
+    const publish = `sealane checkpoint publish ${folder}/log --ledger ${folder} --state-dir ${folder}/publisher --timestamp URL`;
+    io.warnLine(`sealane: no time stamp covers these entries yet, so the file has none. To get one now, run: ${publish}`);
     const plain = content();
     return typeof plain === "string" || plain instanceof Uint8Array ? [decodeText(plain)] : decodeTextStream(plain);
   }

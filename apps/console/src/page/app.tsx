@@ -1,6 +1,7 @@
 /** The frame of the page. */
 import { HealthBar } from "../ui/health-bar.js";
 import { Themes } from "../ui/theme.js";
+import { ActingAs } from "./acting-as.js";
 import { useAnswer } from "./ask.js";
 import { Data } from "./data/data.js";
 import { Endpoints } from "./endpoints.js";
@@ -55,6 +56,7 @@ function Console() {
             </a>
           ))}
         </nav>
+        <ActingAs />
         <Themes />
       </header>
       <div class="body">

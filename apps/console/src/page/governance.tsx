@@ -24,9 +24,20 @@ export function Governance() {
           ))}
           <h2>Members</h2>
           <Lines lines={answer.rules} />
-          <Table name="Members" heads={["Id", "Recovery"]}>
-            {answer.members.map(({ id, hasShare }) => (
+          <Table name="Members" heads={["Name", "Id", "Recovery"]}>
+            {answer.members.map(({ id, name, hasShare }) => (
               <tr key={id}>
+                <td>
+                  {name === null ? (
+                    <i class="muted" title="Vote for one with: sealane member name">
+                      no name
+                    </i>
+                  ) : (
+                    <strong>
+                      <Text shown={name} />
+                    </strong>
+                  )}
+                </td>
                 <td class="mono">{id}</td>
                 <td>{hasShare ? "has a share" : "no share"}</td>
               </tr>
@@ -47,10 +58,10 @@ function BallotCard({ ballot: { id, change, effects, votes, missing } }: { reado
       <h3>This ballot is to {change}</h3>
       <Lines lines={effects} />
       <ul class="pairs">
-        {votes.map(({ memberId, signedAtMs }) => (
+        {votes.map(({ memberId, name, signedAtMs }) => (
           <li key={memberId}>
             <span>
-              Signed by{" "}
+              Signed by {name && <Text shown={name} />}{" "}
               <span class="mono" title={memberId}>
                 {shortId(memberId)}
               </span>

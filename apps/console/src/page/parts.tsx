@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import type { Shown, Stamp } from "../views.js";
 import type { Loaded, Paged } from "./ask.js";
 
-const FORMS = { hex: "hex", escaped: "JSON string" } as const;
+const FORMS = { hex: "hex", escaped: "JSON string", tuple: "tuple" } as const;
 
 /** What users have written. Its form stands beside it, where no text can imitate it. */
 export function Text({ shown }: { readonly shown: Shown }) {
@@ -17,7 +17,7 @@ export function Text({ shown }: { readonly shown: Shown }) {
 }
 
 export function Form({ shown: { form } }: { readonly shown: Shown }) {
-  return form === "text" ? null : <span class="tag form">{FORMS[form]}</span>;
+  return form === "text" || form === "number" ? null : <span class="tag form">{FORMS[form]}</span>;
 }
 
 /** Shows what stands between backticks as code. */
@@ -65,15 +65,15 @@ export function ListEnd({ of, empty }: { readonly of: Paged<unknown>; readonly e
 /** On a narrow screen, each row becomes a block. */
 export function Table(props: {
   readonly name: string;
-  readonly heads: readonly string[];
+  readonly heads: readonly ComponentChildren[];
   readonly children: ComponentChildren;
 }) {
   return (
     <table class={`list ${props.name.toLowerCase()}`} aria-label={props.name}>
       <thead>
         <tr>
-          {props.heads.map((head) => (
-            <th key={head} scope="col">
+          {props.heads.map((head, at) => (
+            <th key={at} scope="col">
               {head}
             </th>
           ))}

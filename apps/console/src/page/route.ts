@@ -1,5 +1,6 @@
 /** What the address says after `#`: at first the secret, and then the part of the page. */
 import { signal } from "@preact/signals";
+import type { Fields } from "../views.js";
 
 const STORED_AS = "sealane-secret";
 
@@ -7,6 +8,19 @@ const STORED_AS = "sealane-secret";
 export const secret = signal(stored());
 /** Such as `["data", "records"]`. */
 export const route = signal<readonly string[]>([]);
+/** What follows `?`: the tab, the filters and the open key. */
+export const view = signal<Fields>({});
+
+/** Undefined removes a field. The browser's back button undoes the change. */
+export function changeView(fields: Fields): void {
+  const pairs = Object.entries({ ...view.value, ...fields }).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, value]],
+  );
+  const query = `${new URLSearchParams(pairs)}`;
+  const address = linkTo(...route.value) + (query === "" ? "" : `?${query}`);
+  if (address !== location.hash) history.pushState(null, "", address);
+  readAddress();
+}
 
 export function linkTo(...parts: readonly string[]): string {
   return `#/${parts.map(encodeURIComponent).join("/")}`;
@@ -31,7 +45,9 @@ function readAddress(): void {
     }
   }
   try {
-    route.value = location.hash.split("/").slice(1).map(decodeURIComponent);
+    const [path = "", query] = location.hash.split("?");
+    view.value = Object.fromEntries(new URLSearchParams(query));
+    route.value = path.split("/").slice(1).map(decodeURIComponent);
   } catch {
     route.value = [];
   }

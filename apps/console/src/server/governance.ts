@@ -9,6 +9,7 @@ import {
   consortiumLines,
   countingVotes,
   effectLines,
+  memberNames,
   missingVotes,
   moreMembers,
   openNow,
@@ -18,15 +19,18 @@ import { shownName } from "./shown.js";
 
 export async function showGovernance(client: Client, signal: AbortSignal): Promise<views.Governance> {
   const state = await client.governance({ signal });
+  const names = await memberNames((name, request) => client.call(name, { ...request, signal }));
+  const nameOf = (id: string) => (names.has(id) ? shownName(names.get(id) ?? "") : null);
   const timeMs = Date.now();
   const ballots = openNow(state, timeMs).map((open) => ({
     id: ballotId(open.action),
     change: safeText(changeText(open.action, state)),
     effects: effectLines(open.action, state),
-    votes: countingVotes(open, timeMs),
+    votes: countingVotes(open, timeMs).map((vote) => ({ ...vote, name: nameOf(vote.memberId) })),
     missing: `${moreMembers(missingVotes(open, state, timeMs))} must sign`,
   }));
-  return { ballots, members: state.members, rules: consortiumLines(consortiumOf(state)) };
+  const members = state.members.map((member) => ({ ...member, name: nameOf(member.id) }));
+  return { ballots, members, rules: consortiumLines(consortiumOf(state)) };
 }
 
 export async function listUsers(client: Client, { fields, signal }: Question): Promise<views.Page<views.User>> {

@@ -27,6 +27,8 @@ export interface LinkOptions extends Pick<ConnectOptions, "attested" | "clientCe
   readonly ledger?: ProvingClient | undefined;
   /** The console calls it again from time to time, so that it learns of new tokens. */
   readonly credentials: () => Credentials | Promise<Credentials>;
+  /** The headers of users among whom the page may choose. It begins as the first one. */
+  readonly users?: Readonly<Record<string, Readonly<Record<string, string>>>> | undefined;
   /** Signs a member's pass that ends at `endMs`. It is called only if the service demands one. */
   readonly signPass?: ((serviceCertificate: string, endMs: number) => Promise<string>) | undefined;
   /** Puts an error into words for the page. Default: its message. */
@@ -44,6 +46,7 @@ export class Link {
   #pem = "";
   #headers: Readonly<Record<string, string>> = {};
   #pass: { readonly text: string; readonly renewAtMs: number } | undefined;
+  #user: string | undefined;
   #readAtMs = 0;
   #reading: Promise<void> = Promise.resolve();
   #warning: string | undefined;
@@ -51,6 +54,7 @@ export class Link {
 
   private constructor(options: LinkOptions) {
     this.#options = options;
+    [this.#user] = Object.keys(options.users ?? {});
     this.explain = options.explain ?? errorMessage;
   }
 
@@ -58,7 +62,8 @@ export class Link {
   static async open(options: LinkOptions): Promise<Link> {
     const link = new Link(options);
     try {
-      await link.#read();
+      // Another of the users may lack the right to inspect.
+      await link.#read({ needsPass: link.#user !== undefined && options.signPass !== undefined });
       // A token may ask for a PIN for each signature, so the key signs a pass only if it must.
       const { nodes } = await link.client.network().catch(async (error: unknown) => {
         if (options.signPass === undefined || !isRefusal(error)) throw error;
@@ -90,6 +95,16 @@ export class Link {
   /** The texts that prove who calls. */
   get secrets(): readonly string[] {
     return Object.values(this.#proofs()).map((text) => text.replace(/^Bearer /, ""));
+  }
+
+  get identity(): { readonly isMember: boolean; readonly choices: readonly string[]; readonly chosen: string | null } {
+    const choices = Object.keys(this.#options.users ?? {});
+    return { isMember: "member-pass" in this.#proofs(), choices, chosen: this.#user ?? null };
+  }
+
+  chooseUser(name: string): void {
+    if (!this.identity.choices.includes(name)) throw new ConsoleError("bad-question", "the console has no such user");
+    this.#user = name;
   }
 
   /** It asks any node that answers. */
@@ -143,7 +158,8 @@ export class Link {
   }
 
   #proofs(): Readonly<Record<string, string>> {
-    return { ...this.#headers, ...(this.#pass && { "member-pass": this.#pass.text }) };
+    const ofUser = this.#user === undefined ? {} : this.#options.users?.[this.#user];
+    return { ...this.#headers, ...ofUser, ...(this.#pass && { "member-pass": this.#pass.text }) };
   }
 
   #connect(name: string, options: Pick<ConnectOptions, "urls" | "follow">): ProvingClient {

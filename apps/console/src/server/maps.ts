@@ -1,11 +1,13 @@
 /** Lists maps, their keys and their changes for the page. */
 import type { CallRequest, Client } from "@sealane/client";
-import { errorCode } from "@sealane/wire";
+import { columnsOf } from "@sealane/verify/parts";
+import { type CodecForms, codecRecordOf, errorCode } from "@sealane/wire";
 import { callerText, type MapChanges } from "@sealane/wire/api";
 import type * as views from "../views.js";
+import type { Link } from "./link.js";
 import { ConsoleError, isRefusal } from "./problems.js";
 import type { Question } from "./server.js";
-import { type Content, shownKey, shownName, shownValue } from "./shown.js";
+import { type Content, shownKey, shownName, shownText, shownValue } from "./shown.js";
 
 const KEYS_PER_PAGE = 50;
 const CHANGES_PER_PAGE = 20;
@@ -27,19 +29,28 @@ interface Stamped {
   readonly txId: string;
   readonly time?: string;
   readonly caller?: string;
+  readonly codecs?: unknown;
 }
 
 interface MapList {
   readonly maps: readonly { readonly name: string; readonly size: number; readonly isPublic: boolean }[];
   readonly hidden: number;
+  readonly caller?: { readonly id: string; readonly roles: readonly string[] };
 }
 
 interface KeysPage {
-  readonly entries: readonly { key: Content; value: Content; txId: string; bytes: number; isCut?: boolean }[];
+  readonly entries: readonly {
+    key: Content;
+    value: Content;
+    txId: string;
+    bytes: number;
+    isCut?: boolean;
+    codecs?: unknown;
+  }[];
   readonly next: Content | null;
 }
 
-interface HistoryPage {
+export interface HistoryPage {
   readonly changes: readonly (Stamped & { readonly value?: Content })[];
   readonly next: number | null;
 }
@@ -49,30 +60,59 @@ export async function listMaps(client: Client, signal: AbortSignal): Promise<vie
   return { maps: maps.map((map) => ({ ...map, label: shownName(map.name).text })), hidden };
 }
 
+export async function showIdentity(link: Link, { fields, signal }: Question): Promise<views.Identity> {
+  if (fields.choose !== undefined) link.chooseUser(fields.choose);
+  const { caller } = (await link.client.call("GET /node/maps", { signal }).catch(explainOldNode)) as MapList; // as above
+  const user = caller === undefined ? null : shownName(caller.id);
+  return { user, roles: caller?.roles.map(shownName) ?? [], ...link.identity };
+}
+
 export function listKeys(client: Client, question: Question): Promise<views.Page<views.Entry>> {
-  const { prefix, at } = question.fields;
-  return search(question, async (after64) => {
-    const page = await ask<KeysPage>(client, "", question, { prefix, at, after64, limit: `${KEYS_PER_PAGE}` });
-    const items = page.entries.map(({ key, value, txId, bytes, isCut }) => ({
-      key: shownKey(key),
-      value: shownValue(value, CELL_CHARS_MAX, isCut),
-      txId,
-      bytes,
-    }));
+  return search(question, async (after) => {
+    const page = await keysPage(client, question, after, KEYS_PER_PAGE);
+    const items = page.entries.map(({ key, value, txId, bytes, isCut, codecs }) => {
+      const forms = codecRecordOf(codecs);
+      const members = typeof value === "string" && (forms.value ?? "json") === "json" ? columnsOf(value) : undefined;
+      return {
+        key: shownKey(key, forms.key),
+        value: shownValue(value, CELL_CHARS_MAX, isCut, forms.value),
+        members:
+          members &&
+          [...members].map(([name, text]) => ({ name: shownName(name), value: shownText(text, CELL_CHARS_MAX) })),
+        txId,
+        bytes,
+      };
+    });
     return { items, next: page.next === null ? null : shownKey(page.next).id };
   });
 }
 
+export function keysPage(
+  client: Client,
+  question: Question,
+  after64: string | undefined,
+  limit: number,
+): Promise<KeysPage> {
+  const { prefix, index, at } = question.fields;
+  if (index !== undefined && at !== undefined)
+    throw new ConsoleError(
+      "bad-question",
+      "an index knows only the present. Search in the key, or go back to the present",
+    );
+  return ask(client, "", question, { prefix, index, at, after64, limit: `${limit}` });
+}
+
 export function listHistory(client: Client, question: Question): Promise<views.Page<views.Change>> {
   return search(question, async (to) => {
-    const { changes, next } = await ask<HistoryPage>(client, "/history", question, {
+    const { changes, next } = await askWithCodecs<HistoryPage>(client, "/history", question, {
       ...NEWEST_FIRST,
       to,
       key64: question.fields.key,
     });
     const items = changes.map(({ value, ...stamp }) => ({
       ...stampOf(stamp),
-      value: value === undefined ? null : shownValue(value, VALUE_CHARS_MAX),
+      key: shownKey({ base64: question.fields.key ?? "" }, formsOf(stamp, value).key),
+      value: value === undefined ? null : shownValue(value, VALUE_CHARS_MAX, false, formsOf(stamp, value).value),
     }));
     return { items, next: next?.toString() ?? null };
   });
@@ -82,12 +122,17 @@ export function listChanges(client: Client, question: Question): Promise<views.P
   const { prefix, caller, since, until } = question.fields;
   return search(question, async (to) => {
     const query = { ...NEWEST_FIRST, to, prefix, caller, since, until };
-    const { transactions, next } = await ask<MapChanges<Content, Content>>(client, "/changes", question, query);
+    const { transactions, next } = await askWithCodecs<MapChanges<Content, Content>>(
+      client,
+      "/changes",
+      question,
+      query,
+    );
     const items = transactions.map(({ writes, removes, ...stamp }) => {
       const all = [...writes, ...removes.map((key) => [key, undefined] as const)];
       const changes = all.slice(0, KEYS_PER_TRANSACTION).map(([key, value]) => ({
-        key: shownKey(key),
-        value: value === undefined ? null : shownValue(value, CELL_CHARS_MAX),
+        key: shownKey(key, formsOf(stamp, value).key),
+        value: value === undefined ? null : shownValue(value, CELL_CHARS_MAX, false, formsOf(stamp, value).value),
       }));
       return { ...stampOf(stamp), changes, more: all.length - changes.length };
     });
@@ -111,7 +156,20 @@ export function explainOldNode(cause: unknown): never {
   throw errorCode(cause) === "not-found" ? new ConsoleError("old-node", TOO_OLD, { cause }) : cause;
 }
 
-function ask<T>(client: Client, path: string, question: Question, query: CallRequest["query"]): Promise<T> {
+/** A node of release 0.3.0 refuses to be asked for them. */
+function askWithCodecs<T>(client: Client, path: string, question: Question, query: CallRequest["query"]): Promise<T> {
+  return ask<T>(client, path, question, { ...query, codecs: "true" }).catch((error: unknown) =>
+    errorCode(error) === "malformed" ? ask<T>(client, path, question, query) : Promise.reject(error),
+  );
+}
+
+/** @param value - Undefined for a removal. */
+function formsOf({ codecs }: Stamped, value: Content | undefined): CodecForms {
+  const record = codecRecordOf(codecs);
+  return value === undefined ? { key: record.removed } : record;
+}
+
+export function ask<T>(client: Client, path: string, question: Question, query: CallRequest["query"]): Promise<T> {
   const answer = client.call(`GET ${mapPath(question)}${path}`, { query, signal: question.signal });
   return answer.catch(explainRefusal) as Promise<T>; // TLS has shown that a node of the service answers
 }

@@ -1,10 +1,11 @@
 /** Puts the console together: the link to a service, the answers, and the server of the page. */
+import { csvFile } from "./csv.js";
 import { callEndpoint, listEndpoints } from "./endpoints.js";
 import { auditFile, keptFile, proofFile } from "./evidence.js";
 import { listUsers, showGovernance } from "./governance.js";
 import { HealthCheck } from "./health-check.js";
 import { Link, type LinkOptions } from "./link.js";
-import { listChanges, listHistory, listKeys, listMaps } from "./maps.js";
+import { listChanges, listHistory, listKeys, listMaps, showIdentity } from "./maps.js";
 import { problemOf } from "./problems.js";
 import { openSafeguards, type SafeguardOptions } from "./safeguards.js";
 import { type Address, type Handlers, type RunningConsole, serve } from "./server.js";
@@ -28,6 +29,8 @@ export async function startConsole(options: ConsoleOptions): Promise<RunningCons
     witnesses: () => safeguards.witnesses(link),
     maps: ({ signal }) => listMaps(link.client, signal),
     keys: (question) => listKeys(link.client, question),
+    csv: (question) => csvFile(link.client, question),
+    identity: (question) => showIdentity(link, question),
     history: (question) => listHistory(link.client, question),
     changes: (question) => listChanges(link.client, question),
     proof: (question) => proofFile(link, question),

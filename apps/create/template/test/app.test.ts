@@ -1,5 +1,5 @@
 /** Runs the application under simulated faults. Every failure names a seed that repeats it. */
 import { simulationTest } from "sealane/sim/vitest";
-import simulation from "./votes.ts";
+import simulation from "./approvals.ts";
 
-simulationTest("every vote counts once, whatever fails", simulation);
+simulationTest("no confirmed approval is lost, whatever fails", simulation);

@@ -21,7 +21,7 @@ import {
   unsignedText,
   writePage,
 } from "@sealane/verify/parts";
-import { base64, fromHex, type TxId } from "@sealane/wire";
+import { base64, CODECS_MAP, equalBytes, fromHex, fromUtf8, type TxId, utf8 } from "@sealane/wire";
 import type { ServiceSigner } from "../cose/sign-cose.js";
 import type { Hidden } from "../entry/committer.js";
 import type { DecodedEntry } from "../entry/decode-entry.js";
@@ -208,7 +208,18 @@ export class PageMaker {
       end = at + 1;
       return { key: change.key, value: reveal(hidden, change.value), previous: change.previous, gap };
     });
+    const codecs = (): OpenedStamp["codecs"] => {
+      const place = stamped.maps.findIndex(({ name }) => name === CODECS_MAP);
+      const [records, hashed] = [stamped.maps[place], commitment.maps[place]];
+      const at = records?.changes.findIndex(({ key }) => equalBytes(key, utf8(map))) ?? -1;
+      const [record, salt] = [records?.changes[at], hashed?.changes[at]?.value.salt];
+      if (records === undefined || hashed === undefined || record?.value === undefined || salt === undefined)
+        return undefined;
+      const places = { maps: around(commitment.maps, place, place + 1), changes: around(hashed.changes, at, at + 1) };
+      return { ...places, previous: records.previous, link: record.previous, salt, record: fromUtf8(record.value) };
+    };
     return {
+      codecs: content ? codecs() : undefined,
       time: stamped.time,
       caller: reveal(commitment.caller, stamped.caller),
       maps: around(commitment.maps, index, index + 1),

@@ -8,7 +8,7 @@ import { CALL_ID, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/sessi
 import { CONDITIONS } from "../base/http.js";
 import { ENDPOINTS, HOST_ROUTES, type Right, SERVICE_ROUTES } from "../base/rights.js";
 import { patternOf, type RoutePattern, Router } from "../base/routing.js";
-import { type Authenticator, type Everyone, everyone, MEMBER_PASS, type Rule } from "./callers.js";
+import { type Authenticator, type Everyone, everyone, MEMBER_PASS, type Rule, rolesIn } from "./callers.js";
 import { endpointsOf, type HandlersByKind } from "./deprecated.js";
 import type { Description, Endpoint, HistoryEndpoint, ReadEndpoint, WriteEndpoint } from "./endpoint.js";
 import { IDEMPOTENCY_KEY } from "./first-answers.js";
@@ -27,6 +27,8 @@ export interface App<Endpoints = unknown> extends ApplicationTypes<Endpoints> {
   readonly browse?: Rule<{ readonly map: string }> | Everyone | undefined;
   /** Names of the private maps that every inspector may see there, whatever `browse` says. */
   readonly browsedMaps?: ReadonlySet<string>;
+  /** The roles that its rules name with `role`. */
+  readonly roles?: readonly string[];
   /** The headers that the node needs from a request, in lower case. */
   readonly headers: readonly string[];
   /** The URLs of the issuers whose tokens prove who callers are. */
@@ -73,7 +75,8 @@ interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
    * values, their callers, and proofs of them. The rule gets the map's name as `params.map`. The
    * caller needs the right to `inspect` too. Default: nobody, not even members and nodes.
    * @example
-   * browse: (_state, { caller, params }) => caller.roles.includes("auditor") && params.map !== "sessions",
+   * browse: (_state, { caller, params }) => caller.roles.includes("auditor") && params.map !==
+   * "sessions",
    */
   readonly browse?: Rule<{ readonly map: string }> | Everyone;
   /** What clients can ask for, by `"METHOD /path/:param"`. */
@@ -167,6 +170,12 @@ export function defineApp<
     authenticate,
     inspect,
     browse: definition.browse,
+    roles: [
+      ...new Set([
+        ...routes.flatMap(({ description }) => description?.roles ?? []),
+        ...[inspect, definition.browse].flatMap(rolesIn),
+      ]),
+    ],
     headers,
     issuers,
     scheduled,

@@ -98,15 +98,26 @@ export const everyone: Everyone = { nobody: undefined };
 /** Allows every caller who has proven who they are. */
 export const authenticated: Rule = () => true;
 
+const namedRoles = new WeakMap<object, readonly string[]>();
+
 /** Allows callers who have at least one of these roles. */
 export function role(...names: readonly string[]) {
-  return (_state: unknown, { caller }: { readonly caller: Caller }): boolean =>
+  const rule = (_state: unknown, { caller }: { readonly caller: Caller }): boolean =>
     names.some((name) => caller.roles.includes(name));
+  namedRoles.set(rule, names);
+  return rule;
 }
 
 /** Allows callers whom at least one of the rules allows. */
 export function any<Params>(...rules: readonly Rule<Params>[]): Rule<Params> {
-  return (state, request) => rules.some((rule) => atOnce(rule(state, request)));
+  const either: Rule<Params> = (state, request) => rules.some((rule) => atOnce(rule(state, request)));
+  namedRoles.set(either, rules.flatMap(rolesIn));
+  return either;
+}
+
+/** The roles that `role` has put into a rule. */
+export function rolesIn(rule: unknown): readonly string[] {
+  return (typeof rule === "function" && namedRoles.get(rule)) || [];
 }
 
 /**

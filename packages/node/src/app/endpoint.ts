@@ -19,7 +19,7 @@ import type {
 import { RequestError } from "../base/errors.js";
 import { acceptWith, type Circumstances, type EndpointRequest, type RoutedRequest } from "./accept.js";
 import { atOnce } from "./at-once.js";
-import type { Caller, Everyone, Rule } from "./callers.js";
+import { type Caller, type Everyone, type Rule, rolesIn } from "./callers.js";
 import { checked, type DetailedReply, sendable } from "./reply.js";
 import type { ReadAnswer, SendableResult, WriteAnswer } from "./result-types.js";
 
@@ -84,6 +84,8 @@ export type Endpoint<Path = never, T = unknown> = (ReadEndpoint | WriteEndpoint 
 
 /** What an endpoint says about its requests and answers. */
 export interface Description {
+  /** The roles that its rule names. */
+  readonly roles?: readonly string[];
   /** Whether it allows `everyone`. */
   readonly isOpen: boolean;
   /** Whether it honours `If-Match` and `If-None-Match`. */
@@ -125,10 +127,12 @@ export interface KeyHistory {
   showKey?(key: Uint8Array): unknown;
   /** Whether pages leave out who made each change. */
   readonly hidesCallers?: boolean;
+  /** Whether pages name the codecs that each entry has recorded. */
+  readonly namesCodecs?: boolean;
 }
 
 /** The keys of a map that begin alike, and whose committed changes a client asks for. */
-export interface MapHistory extends Pick<KeyHistory, "map" | "show" | "hidesCallers"> {
+export interface MapHistory extends Pick<KeyHistory, "map" | "show" | "hidesCallers" | "namesCodecs"> {
   readonly prefix: Uint8Array;
   /** Turns a key into JSON. */
   showKey(key: Uint8Array): unknown;
@@ -335,5 +339,13 @@ type Handler<State> = (state: State, request: EndpointRequest) => unknown;
 
 function describe(definition: Omit<Description, "isOpen"> & { allow: unknown; conditional?: boolean }): Description {
   const { allow, conditional, params, query, body, reply } = definition;
-  return { isOpen: typeof allow !== "function", isConditional: conditional === true, params, query, body, reply };
+  return {
+    roles: rolesIn(definition.allow),
+    isOpen: typeof allow !== "function",
+    isConditional: conditional === true,
+    params,
+    query,
+    body,
+    reply,
+  };
 }

@@ -1,13 +1,20 @@
 /** Keeps the code of an application from writing what only the primary may state. */
 import type { Transaction } from "@sealane/kv";
 import { STATEMENT_TABLE } from "@sealane/ledger/append";
-import { STATEMENT_PREFIX, utf8, type WriteSet } from "@sealane/wire";
+import { CODECS_MAP, STATEMENT_PREFIX, utf8, type WriteSet } from "@sealane/wire";
 import { callerOfEntry } from "../base/tables.js";
+import { recordCodecs } from "./codec-records.js";
 
 const PREFIX = utf8(STATEMENT_PREFIX);
 
-/** @throws {TypeError} if the entry would look like a recorded statement. */
+/**
+ * Ends a transaction of the application. Call it once.
+ * @throws {TypeError} if the entry would look like a recorded statement, or name false codecs.
+ */
 export function applicationWrites(tx: Transaction): WriteSet {
+  if (tx.usedForms().some(([name]) => name === CODECS_MAP))
+    throw new TypeError(`only a node names codecs, so leave the map ${CODECS_MAP} to it`);
+  recordCodecs(tx);
   const writeSet = tx.writeSet();
   for (const { name, writes } of writeSet) {
     const isForged =

@@ -1,6 +1,6 @@
 /** Starts an ordinary node that is alone in its service, and opens no port for it. */
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
-import { formatAddress } from "@sealane/wire";
+import { formatAddress, safeText } from "@sealane/wire";
 import { type App, defineApp } from "../app/app.js";
 import { type Authenticator, everyone } from "../app/callers.js";
 import { recordsApp } from "../app/records-app.js";
@@ -15,11 +15,12 @@ import { isOwnApp } from "./own-app.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { nowMs } from "./shared/clock.js";
 import { NodeError } from "./shared/errors.js";
-import { newNodeKeys } from "./shared/keyring.js";
+import { newNodeKeys, readService } from "./shared/keyring.js";
 import { Problems } from "./shared/problems.js";
 import type { Beginning, Site } from "./start/beginning.js";
 import { found } from "./start/found.js";
-import { type NodeOptions, settingsOf } from "./start/options.js";
+import { type NodeOptions, type RestoreService, settingsOf } from "./start/options.js";
+import { restore } from "./start/recover.js";
 import { resume } from "./start/resume.js";
 
 /** Where `sealane start` listens by default. The node has these on record for the day it grows. */
@@ -27,12 +28,17 @@ const NODE = { host: "127.0.0.1", port: 7001 };
 const API = { host: "127.0.0.1", port: 8001 };
 /** No other node waits for a heartbeat, and no other release has to be waited for. */
 const ALONE = { heartbeatMs: 1_000, upgradeAfterMs: 0 };
+/** With one of these, `survey` says what the folder is. */
+const OF_A_NODE = /^(embedded\.json|node\.(private\.)?json|ledger$)/;
+const HARMLESS = /^(\.DS_Store|\.gitkeep|lost\+found|occupant.*|lock\..*|guests)$/;
 
 export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer"> {
   /** With `unknown`, a folder of an application gets a stand-in without endpoints. */
   readonly app: App | "unknown" | undefined;
   /** Reads the name that a program gives its caller. It comes before those of the application. */
   readonly naming: Authenticator;
+  /** Fills a new folder from a backup. */
+  readonly restoring?: RestoreService;
 }
 
 export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
@@ -47,23 +53,27 @@ export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
  * @throws NodeError `data-dir-in-use`, `other-app`, `not-embedded`, and those of `startNode`.
  */
 export async function startEmbeddedNode(options: EmbeddedOptions): Promise<EmbeddedNode> {
-  const { naming, app: given, ...rest } = options;
+  const { naming, app: given, restoring, ...rest } = options;
   if (typeof given === "object" && !isOwnApp(given))
     throw new TypeError('"app" must come from `defineApp` of the same copy of Sealane as `open`');
   const dataDir = new DataDir(options.dataDir, options.observer);
   // A backup must stay as it is. Other findings may come from a process that founds here right now.
-  if (!(await dataDir.holdsNode()))
+  if (!(await dataDir.holdsNode())) {
     await survey(dataDir).catch((error: unknown) => {
       if (error instanceof NodeError && error.code === "data-dir-in-use") throw notEmbedded(error.message);
     });
+    await requireNoForeignFile(dataDir);
+  }
   await dataDir.claim();
   try {
     const before = await dataDir.readEmbedded();
     const app = given === "unknown" ? standIn(before) : (given ?? recordsApp);
     if (before !== undefined) requireSameApp(dataDir, before, app);
-    const held = await heldIn(dataDir);
-    const keys = held?.keys ?? newNodeKeys(suite, wrapping, "P-256");
-    const own = { ...rest, ...ALONE, app: forOwner(app, naming), observeTraffic: false };
+    const held = await heldIn(dataDir, restoring !== undefined);
+    const curve = restoring === undefined ? "P-256" : readService(suite, restoring.serviceCertificate).curve;
+    const keys = held?.keys ?? newNodeKeys(suite, wrapping, curve);
+    // The owner of the folder may know why a handler has failed.
+    const own = { ...rest, ...ALONE, app: forOwner(app, naming), observeTraffic: false, development: true };
     const settings = { ...settingsOf({ ...own, service: { type: "new" } }), isEmbedded: true };
     const setup = { settings, dataDir, keys, problems: new Problems(options.observer), desk: new ShareDesk() };
     const addresses = { node: NODE, api: API, nodeAddress: formatAddress(NODE), apiAddress: formatAddress(API) };
@@ -73,7 +83,11 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
       handlers = opened;
       return noPorts({ nodeId: keys.id, node: listens, api, nodeAddress, apiAddress });
     };
-    const node = await LocalNode.start(setup, openPorts, (site) => begin(site, held, app));
+    const node = await LocalNode.start(setup, openPorts, async (site) => {
+      if (restoring === undefined) return begin(site, held, app);
+      await dataDir.noteEmbedded(app.name);
+      return restore(site, restoring);
+    });
     await node.ready;
     return {
       app,
@@ -98,9 +112,24 @@ export async function readFolder(path: string) {
   return { apiAddress, serviceCertificate, embeddedApp: await dataDir.readEmbedded() };
 }
 
-async function heldIn(dataDir: DataDir): Promise<HeldNode | undefined> {
+/** A new ledger would replace a file such as service.pem, and put private keys among the others. */
+async function requireNoForeignFile(dataDir: DataDir): Promise<void> {
+  const names = await dataDir.names();
+  if (names.some((name) => OF_A_NODE.test(name))) return;
+  const other = names.find((name) => !HARMLESS.test(name));
+  if (other === undefined) return;
+  throw notEmbedded(`${dataDir.path} holds no ledger, but ${safeText(other)}. Choose a new or empty folder.`);
+}
+
+async function heldIn(dataDir: DataDir, isRestore: boolean): Promise<HeldNode | undefined> {
   const held = await survey(dataDir);
   if (held.type === "unused") return undefined;
+  if (isRestore) {
+    // A restore may continue an earlier one. It refuses every entry here that its backup lacks.
+    if (held.type === "keyless") return undefined;
+    if (held.type === "node" && held.file.recovering) return held;
+    throw notEmbedded(`${dataDir.path} already holds a ledger. Choose another folder.`);
+  }
   if (held.type === "keyless") throw keylessError(dataDir, held.name);
   if (held.type === "attested" || held.file.retired || held.hasOtherKey) throw hasPeers(dataDir);
   if (held.file.recovering)

@@ -6,7 +6,17 @@ import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { type DecodedEntry, LedgerError, LedgerSecrets, verifiedEntries } from "@sealane/ledger";
 import { CALLER_TABLE, contentOf, FORMER_SERVICES_TABLE, timeOf } from "@sealane/ledger/append";
-import { equalBytes, formatTxId, fromUtf8, type TxId, utf8, WireError } from "@sealane/wire";
+import { decoded, decodedJson } from "@sealane/verify/parts";
+import {
+  type CodecForm,
+  codecRecordIn,
+  equalBytes,
+  formatTxId,
+  fromUtf8,
+  type TxId,
+  utf8,
+  WireError,
+} from "@sealane/wire";
 import {
   exactNumber,
   formatPosition,
@@ -65,6 +75,7 @@ export interface LedgerHistory {
 }
 
 interface Change extends TxId {
+  readonly form: CodecForm | undefined;
   readonly time: number | undefined;
   readonly caller: Uint8Array | undefined;
   /** Undefined for a removal. */
@@ -75,7 +86,8 @@ interface Change extends TxId {
  * @throws {OperateError}, a `LedgerError` that says what is wrong with the ledger, or the reason of
  * the signal.
  * @example
- * const { changes } = await historyFromLedger({ ledger: "backup", secrets, serviceCertificate, key: "ship-1" });
+ * const { changes } = await historyFromLedger({ ledger: "backup", secrets, serviceCertificate, key:
+ * "ship-1" });
  */
 export async function historyFromLedger(options: LedgerHistoryOptions): Promise<LedgerHistory> {
   const { map, key, from, to, after } = checked(options);
@@ -192,7 +204,14 @@ function changeIn(entry: DecodedEntry, map: string, key: Uint8Array): Change | u
   if (value === undefined && !removes.some((removed) => equalBytes(removed, key))) return undefined;
   const caller = mapIn(entry, CALLER_TABLE)?.writes[0]?.[1];
   const copy = (bytes: Uint8Array | undefined) => bytes && new Uint8Array(bytes);
-  return { view, seqno, time: timeOf(writeSet), caller: copy(caller), value: copy(value) };
+  return {
+    view,
+    seqno,
+    time: timeOf(writeSet),
+    caller: copy(caller),
+    value: copy(value),
+    form: codecRecordIn(writeSet, map)?.value,
+  };
 }
 
 function shown(change: Change, map: string, position: string): KeyHistoryPage["changes"][number] {
@@ -204,14 +223,23 @@ function shown(change: Change, map: string, position: string): KeyHistoryPage["c
   };
   const tail = caller === undefined ? {} : { caller: fromUtf8(caller) };
   if (value === undefined) return { ...head, removed: true, ...tail };
+  return { ...head, ...storedValue(value, map === RECORDS ? "json" : change.form), ...tail };
+}
+
+/**
+ * Reads a value without its application.
+ * @param form - The codec that its entry names.
+ */
+export function storedValue(value: Uint8Array, form?: CodecForm): { readonly value: unknown; readonly stored?: true } {
+  const { type, text } = decoded(value, form);
   try {
-    const text = fromUtf8(value);
+    if (type !== "hex" && form !== undefined) return { value: parseJsonNumbers(decodedJson(value, form), exactNumber) };
     // Other text could be a number or a word that only looks like JSON.
-    if (map === RECORDS || /^[[{]/.test(text)) return { ...head, value: parseJsonNumbers(text, exactNumber), ...tail };
+    if (type === "text" && /^[[{]/.test(text)) return { value: parseJsonNumbers(text, exactNumber) };
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
   }
-  return { ...head, value: { stored: contentOf(value) }, ...tail, stored: true };
+  return { value: { stored: contentOf(value) }, stored: true };
 }
 
 /** The first or the last changes, up to the limit. */

@@ -20,7 +20,7 @@ import { type FileTimestamp, fileTimestamps } from "../timestamp/stamps.js";
 
 export const DATA_START = "<div hidden><plaintext>";
 const DATA_END = "end";
-/** Version 2 may have a checkpoint, callers or a state. */
+/** Version 2 may have a checkpoint, callers, a state, a title or an issuer. */
 const VERSION = 2;
 /** A page has about 24 MiB at most. An escape of `auditFilePage` counts as one character. */
 const LINE_CHARS_MAX = PROOF_BYTES_MAX;
@@ -40,6 +40,9 @@ export interface AuditFileHead {
   /** A note with its cosignatures. The line before each page then has the path to it. */
   readonly checkpoint?: string | undefined;
   readonly timestamps?: readonly FileTimestamp[] | undefined;
+  /** The maker of the file has chosen these two texts. */
+  readonly title?: string | undefined;
+  readonly issuer?: string | undefined;
 }
 
 /** Whether a file begins as a web page does, and so is no other kind of proof. Give 64 bytes. */
@@ -76,10 +79,15 @@ export function firstLine(
     version = 1,
     checkpoint,
     timestamps,
-  }: { readonly version?: 1 | 2 | undefined } & Pick<AuditFileHead, "checkpoint" | "timestamps"> = {},
+    title,
+    issuer,
+  }: { readonly version?: 1 | 2 | undefined } & Omit<AuditFileHead, "viewer" | "serviceCertificate"> = {},
 ): string {
   const stamps = timestamps && fileTimestamps.write(timestamps);
-  return auditFilePage(JSON.stringify({ version, serviceCertificate, checkpoint, timestamps: stamps }));
+  const needed = (title ?? issuer) === undefined ? version : VERSION;
+  return auditFilePage(
+    JSON.stringify({ version: needed, serviceCertificate, title, issuer, checkpoint, timestamps: stamps }),
+  );
 }
 
 /** @param json - One page of an export. Its spelling may change, but never its value. */
@@ -140,25 +148,34 @@ export async function readCertificate(lines: AsyncIterator<string>): Promise<str
   return (await readFirstLine(lines)).serviceCertificate;
 }
 
-async function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<AuditFileHead, "viewer">> {
+/** Like `readCertificate`, for all that the line has. */
+export async function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<AuditFileHead, "viewer">> {
   const line = await lines.next();
   if (line.done === true) throw cutOff();
-  const { version, serviceCertificate, checkpoint, timestamps, ...others } = membersIn(line.value);
+  const { version, serviceCertificate, checkpoint, timestamps, title, issuer, ...others } = membersIn(line.value);
   if (typeof version === "number" && version > VERSION)
     throw new ReceiptError("malformed", `the file has version ${version}. Use a newer release of Sealane`);
   const isKnown =
-    (version === VERSION || (version === 1 && checkpoint === undefined)) && Object.keys(others).length === 0;
+    (version === VERSION || (version === 1 && (checkpoint ?? title ?? issuer) === undefined)) &&
+    Object.keys(others).length === 0;
   const hasText =
-    typeof serviceCertificate === "string" && (checkpoint === undefined || typeof checkpoint === "string");
+    typeof serviceCertificate === "string" &&
+    isOptionalText(checkpoint) &&
+    isOptionalText(title) &&
+    isOptionalText(issuer);
   try {
     const isWhole = isKnown && hasText && !line.value.includes("<");
-    if (isWhole && timestamps === undefined) return { serviceCertificate, checkpoint };
+    if (isWhole && timestamps === undefined) return { serviceCertificate, checkpoint, title, issuer };
     if (isWhole && checkpoint !== undefined)
-      return { serviceCertificate, checkpoint, timestamps: fileTimestamps.read(timestamps) };
+      return { serviceCertificate, checkpoint, title, issuer, timestamps: fileTimestamps.read(timestamps) };
   } catch (error) {
     if (!(error instanceof TypeError || error instanceof WireError)) throw error;
   }
   throw new ReceiptError("malformed", "the first line of the file's data is damaged");
+}
+
+function isOptionalText(value: unknown): value is string | undefined {
+  return value === undefined || typeof value === "string";
 }
 
 /** Yields the pages after the first line, and throws unless the file ends as it must. */

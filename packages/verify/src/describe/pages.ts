@@ -46,13 +46,13 @@ export function describeProof(facts: ProofFacts, checked: Checked = {}): Descrip
   const { change, older, next, at } = facts;
   const moment = at === undefined ? iso(facts.issuedAt) : "time" in at ? iso(at.time) : formatTxId(at.txId);
   const then = at !== undefined && "txId" in at ? `transaction ${moment}` : moment;
-  const fields = [bytesField("Key", facts.key), field("Map", facts.map)];
+  const fields = [bytesField("Key", facts.key, change?.codecs?.key), field("Map", facts.map)];
   const parts: Part[] = [];
   let title = `The key had no change until ${then}`;
   if (change !== undefined) {
     const txId = formatTxId(change.txId);
     title = `Transaction ${txId} ${change.value === undefined ? "removed this key" : "wrote this value"}`;
-    if (change.value !== undefined) fields.splice(1, 0, bytesField("Value", change.value));
+    if (change.value !== undefined) fields.splice(1, 0, bytesField("Value", change.value, change.codecs?.value));
     fields.push(callerField(change.caller), field("Time", iso(change.time)), field("Transaction", txId));
     if (facts.user !== undefined) fields.push(...userFields(facts.user));
     parts.push(holds("The signed ledger commits to this change, its caller and its time by the primary's clock."));

@@ -1,8 +1,9 @@
 /** The pieces of which a description is made. */
 import { sha256 } from "@noble/hashes/sha2.js";
-import { hex, migrationOf } from "@sealane/wire";
+import { type CodecForm, hex, migrationOf } from "@sealane/wire";
 import type { Level } from "../level.js";
 import { shownBytes } from "../proof/bytes.js";
+import { decoded } from "../proof/decoded.js";
 import { TEXT_BYTES_MAX } from "../proof/document.js";
 import type { UserRecord } from "../proof/facts.js";
 import { quoted, visibleText } from "../visible-text.js";
@@ -39,11 +40,12 @@ export function iso(timeMs: number): string {
 }
 
 /** What is no plain text shows in the label, because any text could be the user's own. */
-export function bytesField(label: string, bytes: Uint8Array): Field {
+export function bytesField(label: string, bytes: Uint8Array, form?: CodecForm): Field {
   if (bytes.length > TEXT_BYTES_MAX)
     return field(`${label} (SHA-256 of its ${counted(bytes.length, "byte")})`, hex(sha256(bytes)));
-  const shown = shownBytes(bytes);
-  return typeof shown === "string" ? field(label, shown) : field(`${label} (hex)`, shown.hex);
+  const { type, text } = decoded(bytes, form);
+  if (type === "tuple") return { label: `${label} (tuple)`, text: visibleText(text) };
+  return field(type === "text" ? label : `${label} (${type})`, text);
 }
 
 export function callerField(caller: string | undefined): Field {

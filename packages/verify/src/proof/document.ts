@@ -66,6 +66,12 @@ const anyContent: Field<Uint8Array> = {
   write: (value) => (value.length > TEXT_BYTES_MAX ? { base64: base64(value) } : contentOf(value)),
 };
 
+/** Version 1 has no such member. */
+const NEVER: Field<TypeOf<typeof codecs> | undefined> = {
+  read: (json) => (json === undefined ? undefined : invalid()),
+  write: () => undefined,
+};
+
 /** Consecutive leaves of a tree with `count` leaves, from index `first` on. */
 const range = { count, first: count, before: hashes, after: hashes };
 const entry = {
@@ -76,17 +82,28 @@ const entry = {
   claimsDigest: optional(digest),
 };
 
+/** Opens the record that names the codecs of the page's map, in the same stamp. */
+const codecs = object({
+  maps: object(range),
+  previous: number,
+  changes: object(range),
+  link: number,
+  salt,
+  record: text,
+});
+
 function transactionWith<Change extends { readonly key: Uint8Array }>(
   struct: typeof object,
   hidden: Field<HiddenContent>,
   change: Field<Change>,
 ) {
   const changes = struct({ ...range, shown: list(change) });
+  const stamp = { time, caller: hidden, maps: struct(range), previous: number, changes };
   return struct({
     ...entry,
     /** The digits of the commit evidence, in an entry without a stamp. */
     nonce: optional(digest),
-    stamp: optional(struct({ time, caller: hidden, maps: struct(range), previous: number, changes })),
+    stamp: optional(struct({ ...stamp, codecs: struct === object ? optional(codecs) : NEVER })),
   });
 }
 

@@ -1,5 +1,5 @@
 /** What a proof or an export shows, and who vouches for each part (docs/spec/proofs.md §5). */
-import type { TxId } from "@sealane/wire";
+import type { CodecForms, TxId } from "@sealane/wire";
 import type { Standing } from "../standing.js";
 import type { Moment } from "./document.js";
 
@@ -100,6 +100,8 @@ export interface ProvenChange {
   readonly key: Uint8Array;
   /** Undefined if the change removed the key. */
   readonly value: Uint8Array | undefined;
+  /** The entry names these codecs. Give them to `decoded`. Text keys with JSON values have none. */
+  readonly codecs?: CodecForms;
 }
 
 /** The root on which a proof rests, and who signed it. */

@@ -1,5 +1,5 @@
 /** Computes a ledger's root from opened transactions and hashes (docs/spec/proofs.md §2 and §3). */
-import { concatBytes, equalBytes, formatTxId, hex, utf8 } from "@sealane/wire";
+import { CODECS_MAP, concatBytes, equalBytes, formatTxId, hex, utf8 } from "@sealane/wire";
 import { type LateHash, lateLedgerJoin } from "../merkle/hash-rules.js";
 import { DIGEST_BYTES, Frontier } from "../merkle/tree.js";
 import type { ReceiptError } from "../receipt/errors.js";
@@ -11,6 +11,7 @@ import { changeBytes, headBytes, hiddenBytes, mapBytes } from "./preimages.js";
 import { statementCaller } from "./statement.js";
 
 const ZEROS = new Uint8Array(DIGEST_BYTES);
+const CODECS = utf8(CODECS_MAP);
 
 /** Gets each leaf of the ledger that a page opens. */
 export type OnLeaf = (seqno: number, leaf: Uint8Array) => void;
@@ -34,6 +35,11 @@ export class Leaves {
     const { nonce, stamp } = transaction;
     const digits = stamp === undefined ? nonce : await this.#commitmentOf(stamp, utf8(map));
     if (digits === undefined || (stamp && nonce)) throw malformed("a transaction needs a stamp or a nonce");
+    if (
+      stamp?.codecs !== undefined &&
+      !equalBytes(await this.#commitmentOf(codecStamp(stamp, stamp.codecs, map), CODECS), digits)
+    )
+      throw falseProof("its codecs are not those of its change");
     await this.#push(transaction, digits);
   }
 
@@ -98,6 +104,17 @@ export class Leaves {
   #hash(shared: Uint8Array): LateHash {
     return this.#crypto.sha256(concatBytes(shared));
   }
+}
+
+/** The same stamp, opened at the record of the map's codecs. */
+function codecStamp(
+  { time, caller }: OpenedStamp,
+  codecs: NonNullable<OpenedStamp["codecs"]>,
+  map: string,
+): OpenedStamp {
+  const { maps, previous, changes, link, salt, record } = codecs;
+  const shown = [{ key: utf8(map), value: { salt, is: utf8(record) }, previous: link }];
+  return { time, caller, maps, previous, changes: { ...changes, shown } };
 }
 
 /** Completes a tree to `size` leaves with these hashes. */

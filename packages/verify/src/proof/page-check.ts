@@ -7,7 +7,7 @@
  * that signed the page.
  */
 
-import { equalBytes, fromUtf8, hex, type TxId, WireError } from "@sealane/wire";
+import { equalBytes, fromUtf8, hex, readCodecRecord, type TxId, utf8, WireError } from "@sealane/wire";
 import { readKey } from "../receipt/certificates.js";
 import { checkReceipt } from "../receipt/confirm-receipt.js";
 import { consistencyIn, type Trust, trustedKey, verifyConsistencyReceipt } from "../receipt/consistency-receipt.js";
@@ -119,7 +119,13 @@ export function provenChange(map: string, txId: TxId, stamp: OpenedStamp, { key,
   const { time, caller } = stamp;
   if (value.salt === undefined || caller.salt === undefined) throw falseProof("it hides a value or a caller");
   try {
-    return { txId, time, caller: caller.is && fromUtf8(caller.is), map, key, value: value.is };
+    const change = { txId, time, caller: caller.is && fromUtf8(caller.is), map, key, value: value.is };
+    const record = stamp.codecs && readCodecRecord(utf8(stamp.codecs.record));
+    if (record === undefined) return change;
+    return {
+      ...change,
+      codecs: value.is === undefined ? { key: record.removed } : { key: record.key, value: record.value },
+    };
   } catch (error) {
     throw error instanceof WireError ? malformed("a caller is not text") : error;
   }

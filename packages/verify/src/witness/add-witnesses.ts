@@ -49,8 +49,8 @@ export async function* addWitnesses(
     return;
   }
   let start = "";
-  const lines = readAuditLines(evidence.content, ({ viewer, serviceCertificate }) => {
-    start = `${viewer}\n${DATA_START}\n${firstLine(serviceCertificate, { version: 2, checkpoint: note, timestamps })}`;
+  const lines = readAuditLines(evidence.content, ({ viewer, serviceCertificate, title, issuer }) => {
+    start = `${viewer}\n${DATA_START}\n${firstLine(serviceCertificate, { version: 2, checkpoint: note, timestamps, title, issuer })}`;
   });
   for await (const line of lines) {
     if (pathIn(line) !== undefined) continue;

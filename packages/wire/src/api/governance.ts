@@ -73,6 +73,8 @@ const GovernanceAction = variant("type", {
     replaces: optional(Sha256Text),
   },
   "remove-member": { memberId: Sha256Text },
+  /** Gives a member a name for people. It is public, and no rule depends on it. */
+  "name-member": { memberId: Sha256Text, name: UserId },
   /** Adds a user of the application, or replaces everything that is known of one. */
   "set-user": { userId: UserId, user: User },
   "remove-user": { userId: UserId },
@@ -150,6 +152,8 @@ export function actionName(action: GovernanceAction): string {
       return `${action.type}:${action.publicKey}:${action.encryptionKey ?? ""}:${action.replaces ?? ""}`;
     case "remove-member":
       return `${action.type}:${action.memberId}`;
+    case "name-member":
+      return `${action.type}:${action.memberId}:${escaped(action.name)}`;
     case "set-user":
       return `${action.type}:${escaped(action.userId)}:${action.user.roles.map(escaped).join()}:${action.user.credentials.map(credentialText).join()}`;
     case "remove-user":
@@ -178,6 +182,7 @@ export function parseActionName(name: string): GovernanceAction {
     "transfer-primary": { nodeId: first, view: Number(second) },
     "add-member": { publicKey: first, ...given(second, "encryptionKey"), ...given(third, "replaces") },
     "remove-member": { memberId: first },
+    "name-member": { memberId: first, name: unescaped(second) },
     "set-user": {
       userId: unescaped(first),
       user: { roles: listOf(second).map(unescaped), credentials: listOf(third).map(credentialIn) },

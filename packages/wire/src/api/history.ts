@@ -86,6 +86,8 @@ const form = {
   before: optional(text(NAME_CHARS_MAX)),
   /** No codec is known to fit. So each value is `{ stored: content }`, and each key is content. */
   stored: optional(oneOf(true)),
+  /** Only `/node/maps` sends the record of the entry's codecs, if it is asked for them. */
+  codecs: optional(json),
 };
 const Put = object({ txId: TxIdText, position, time, value: json, caller, ...form });
 const Removal = object({ txId: TxIdText, position, time, removed: oneOf(true), caller, ...form });

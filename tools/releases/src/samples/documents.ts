@@ -61,6 +61,7 @@ const ACTIONS: { readonly [Action in GovernanceAction as Action["type"]]: Requir
   "transfer-primary": { type: "transfer-primary", nodeId, view: view(7) },
   "add-member": { type: "add-member", publicKey, encryptionKey: base64(filled(3, 0)), replaces: DIGEST },
   "remove-member": { type: "remove-member", memberId: DIGEST },
+  "name-member": { type: "name-member", memberId: DIGEST, name: "alice" },
   "set-user": {
     type: "set-user",
     userId: "ada",

@@ -352,7 +352,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     },
     {
       entry: "src/vite.ts",
-      workspace: ["@sealane/node", "@sealane/node/testing"],
+      workspace: [...APP_WORKSPACE, "@sealane/console", "@sealane/node/testing"],
       npm: ["vite"],
       node: "all",
       pure: false,
@@ -367,6 +367,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/ledger/witness",
         "@sealane/operate/store",
         "@sealane/receipt/audit",
+        "@sealane/verify/parts",
       ],
       npm: [],
       node: "all",

@@ -1,11 +1,12 @@
 /** Who changed what in a map, and when. The same filters make an auditor's file. */
-import { useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { whole } from "../../ui/format.js";
-import type { Fields, Key } from "../../views.js";
+import type { Key } from "../../views.js";
 import { usePages } from "../ask.js";
 import { Caller, Field, ListEnd, Table, Text, Time } from "../parts.js";
+import { changeView, view } from "../route.js";
 import { EvidenceView, useEvidence } from "./evidence.js";
-import { Filters, filtersIn, TimeField } from "./filters.js";
+import { Filters, filtersIn, Input, TimeField } from "./filters.js";
 import { KeyButton } from "./keys.js";
 
 interface Props {
@@ -15,7 +16,8 @@ interface Props {
 }
 
 export function Changes({ map, onOpen, onMove }: Props) {
-  const [fields, setFields] = useState<Fields>({ map });
+  const { prefix, caller, since, until } = view.value;
+  const fields = useMemo(() => ({ map, prefix, caller, since, until }), [map, prefix, caller, since, until]);
   const changes = usePages("changes", fields);
   const audit = useEvidence("audit");
   const [refusal, setRefusal] = useState<string>();
@@ -32,9 +34,13 @@ export function Changes({ map, onOpen, onMove }: Props) {
   };
   return (
     <>
-      <Filters onApply={(filters) => setFields({ ...filters, map })}>
+      <Filters
+        onApply={(given) =>
+          changeView({ prefix: given.prefix, caller: given.caller, since: given.since, until: given.until })
+        }
+      >
         <Field label="Caller">
-          <input name="caller" type="search" autocomplete="off" spellcheck={false} />
+          <Input name="caller" type="search" shown={caller} />
         </Field>
         <TimeField label="From" name="since" />
         <TimeField label="Before" name="until" />

@@ -1,11 +1,11 @@
 /** The maps of the service: their keys now or in the past, and their changes. */
-import { useMemo, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { whole } from "../../ui/format.js";
 import { Segments } from "../../ui/segments.js";
 import type { Key, Maps } from "../../views.js";
 import { useAnswer } from "../ask.js";
 import { Progress } from "../parts.js";
-import { linkTo } from "../route.js";
+import { changeView, linkTo, route, view } from "../route.js";
 import { Changes } from "./changes.js";
 import { History } from "./history.js";
 import { KeptFile } from "./kept-file.js";
@@ -64,14 +64,21 @@ export function Data({ name }: { readonly name: string | undefined }) {
 }
 
 function MapView({ map }: { readonly map: Maps["maps"][number] }) {
-  const [tab, setTab] = useState<"keys" | "changes">("keys");
+  const { key } = view.value;
+  const tab = view.value.tab === "changes" ? "changes" : "keys";
   const [opened, setOpened] = useState<Key>();
-  const [txId, setTxId] = useState<string>();
-  const subject = useMemo(() => opened && { map: map.name, key: opened.id }, [map.name, opened]);
-  const moveTo = (at: string) => {
-    setTxId(at);
-    setTab("keys");
+  const subject = useMemo(() => (key === undefined ? undefined : { map: map.name, key }), [map.name, key]);
+  // The first map has an address without its name, and another one may become the first.
+  useEffect(() => {
+    if (route.value[1] === undefined) location.replace(linkTo("data", map.name));
+  });
+  const open = (name: Key) => {
+    setOpened(name);
+    changeView({ key: name.id });
   };
+  const moveTo = (at: string) => changeView({ at, tab: undefined, key: undefined, index: undefined });
+  const choose = (chosen: string) =>
+    changeView({ tab: chosen === "keys" ? undefined : chosen, index: undefined, prefix: undefined });
   return (
     <>
       <div class="heading">
@@ -80,12 +87,17 @@ function MapView({ map }: { readonly map: Maps["maps"][number] }) {
         </h1>
         <span class="tag">{map.isPublic ? "public" : "private"}</span>
         <span class="muted">{map.size === 1 ? "1 key" : `${whole(map.size)} keys`}</span>
-        <Segments label="Show" choices={TABS} chosen={tab} onChoose={setTab} />
+        <Segments label="Show" choices={TABS} chosen={tab} onChoose={choose} />
       </div>
-      {tab === "keys" && <Keys map={map.name} txId={txId} onPresent={() => setTxId(undefined)} onOpen={setOpened} />}
-      {tab === "changes" && <Changes map={map.name} onOpen={setOpened} onMove={moveTo} />}
-      {opened && subject && (
-        <History name={opened} subject={subject} onMove={moveTo} onClose={() => setOpened(undefined)} />
+      {tab === "keys" && <Keys map={map.name} indexes={map.indexes ?? []} onOpen={open} />}
+      {tab === "changes" && <Changes map={map.name} onOpen={open} onMove={moveTo} />}
+      {subject && (
+        <History
+          name={opened?.id === key ? opened : undefined}
+          subject={subject}
+          onMove={moveTo}
+          onClose={() => changeView({ key: undefined })}
+        />
       )}
     </>
   );

@@ -1,5 +1,5 @@
 /** Saves a proof or an auditor's file, and says what it shows. */
-import type { Answers, Evidence, Fields } from "../../views.js";
+import type { Answers, Download, Evidence, Fields } from "../../views.js";
 import { type Loaded, useAction } from "../ask.js";
 import { Problem } from "../parts.js";
 
@@ -62,7 +62,7 @@ function Tag({ isWhole, level }: Answers["kept"]) {
   return <span class="tag warn">Verified, on the operators' word</span>;
 }
 
-function download({ fileName, content }: Evidence): void {
+export function download({ fileName, content }: Download): void {
   const link = document.createElement("a");
   // With its real type, an auditor's file could run as a part of this site.
   link.href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));

@@ -13,7 +13,8 @@ const FORMS = [
 ] as const;
 
 interface Props {
-  readonly name: Key;
+  /** Undefined if the address has named the key. */
+  readonly name: Key | undefined;
   /** The map and the key. */
   readonly subject: Fields;
   readonly onMove: (txId: string) => void;
@@ -38,7 +39,7 @@ export function History({ name, subject, onMove, onClose }: Props) {
         <div class="heading">
           <h2 id="history-title">
             <span class="caption">History of </span>
-            <Text shown={name} />
+            <Text shown={name ?? history.answer?.[0]?.key ?? { text: "…", form: "text" }} />
           </h2>
           <button type="button" onClick={close}>
             Close

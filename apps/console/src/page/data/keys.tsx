@@ -1,51 +1,79 @@
 /** The keys of a map and their values, now or at a moment in the past. */
-import { useMemo, useState } from "preact/hooks";
-import { bytes } from "../../ui/format.js";
-import type { Fields, Key } from "../../views.js";
-import { usePages } from "../ask.js";
-import { ListEnd, Table, Text, Time } from "../parts.js";
-import { Filters, TimeField } from "./filters.js";
+import { useMemo } from "preact/hooks";
+import type { Entry, Key, Shown } from "../../views.js";
+import { useAction, usePages } from "../ask.js";
+import { Field, ListEnd, Problem, Table, Text, Time } from "../parts.js";
+import { changeView, view } from "../route.js";
+import { download } from "./evidence.js";
+import { Filters, filtersIn, TimeField } from "./filters.js";
+
+/** The history of a key shows all members. */
+const COLUMNS_MAX = 6;
 
 interface Props {
   readonly map: string;
-  /** It replaces the time in the form. */
-  readonly txId: string | undefined;
-  readonly onPresent: () => void;
+  readonly indexes: readonly string[];
   readonly onOpen: (key: Key) => void;
 }
 
-export function Keys({ map, txId, onPresent, onOpen }: Props) {
-  const [filters, setFilters] = useState<Fields>({});
-  const fields = useMemo(() => ({ ...filters, map, at: txId ?? filters.at }), [filters, map, txId]);
+export function Keys({ map, indexes, onOpen }: Props) {
+  const { prefix, index, at } = view.value;
+  const fields = useMemo(() => ({ map, prefix, index, at }), [map, prefix, index, at]);
   const keys = usePages("keys", fields);
-  const { at } = fields;
-  const apply = (given: Fields) => {
-    setFilters(given);
-    if (given.at !== undefined) onPresent();
+  const csv = useAction("csv");
+  const isTransaction = at !== undefined && Number.isNaN(Date.parse(at.replace(/^\d+\.\d+$/, "")));
+  const filtersOf = (form: HTMLFormElement) => {
+    const filters = filtersIn(form);
+    return { prefix: filters.prefix, index: filters.index, at: filters.at ?? (isTransaction ? at : undefined) };
+  };
+  const saveCsv = (form: HTMLFormElement | null) => {
+    if (form === null) return;
+    changeView(filtersOf(form));
+    void csv.run({ ...filtersOf(form), map }).then((file) => file && download(file));
   };
   const toPresent = () => {
-    setFilters(({ at: _, ...rest }) => rest);
-    onPresent();
-    const input = document.querySelector<HTMLInputElement>("input[name=at]");
-    if (input !== null) input.value = "";
-    input?.focus();
+    changeView({ at: undefined });
+    document.querySelector<HTMLInputElement>("input[name=at]")?.focus();
   };
+  const { columns, hasRest } = columnsIn(keys.answer ?? []);
+  const rest = hasRest ? [columns.length === 0 ? "Value" : "Whole value"] : [];
   return (
     <>
-      <Filters onApply={apply}>
+      <Filters
+        onApply={(_, form) => changeView(filtersOf(form))}
+        label={indexes.length > 0 ? "Begins with" : undefined}
+      >
+        {indexes.length > 0 && (
+          <Field label="Search in">
+            <select name="index" key={index}>
+              <option value="">the key</option>
+              {indexes.map((name) => (
+                <option key={name} value={name} selected={name === index}>
+                  the index {name}
+                </option>
+              ))}
+            </select>
+          </Field>
+        )}
         <TimeField label="As it was at" name="at" />
-        <button type="submit">Search</button>
+        <div class="bar">
+          <button type="submit">Search</button>
+          <button type="button" aria-disabled={csv.isBusy} onClick={(event) => saveCsv(event.currentTarget.form)}>
+            Download CSV
+          </button>
+        </div>
       </Filters>
+      <Problem text={csv.problem} />
       {at !== undefined && (
         <div class="notice warn bar">
           <p role="status">
             This is the map as it was{" "}
-            {txId === undefined ? (
+            {isTransaction ? (
+              `after transaction ${/^\d+\.\d+$/.test(at) ? at : "?"}`
+            ) : (
               <>
                 at <Time ms={Date.parse(at)} />
               </>
-            ) : (
-              `after transaction ${txId}`
             )}
             .
           </p>
@@ -54,25 +82,28 @@ export function Keys({ map, txId, onPresent, onOpen }: Props) {
           </button>
         </div>
       )}
-      <Table name="Keys" heads={["Key", "Value", "Size", "Transaction"]}>
+      <Table name="Keys" heads={["Key", ...columns.map(memberHead), ...rest, "Transaction"]}>
         {keys.answer?.map((entry) => (
           <tr key={entry.key.id} class="opens">
             <td>
               <KeyButton name={entry.key} onOpen={onOpen} />
             </td>
-            <td class="mono cut">
-              <Text shown={entry.value} />
-            </td>
-            <td class="muted" data-head="Size">
-              {bytes(entry.bytes)}
-            </td>
+            {columns.map((name) => {
+              const cell = entry.members?.find((member) => idOf(member.name) === idOf(name))?.value;
+              return (
+                <td key={idOf(name)} class="mono cut member" data-head={name.text}>
+                  {cell && <Text shown={cell} />}
+                </td>
+              );
+            })}
+            {hasRest && <td class="mono cut">{!fits(entry, columns) && <Text shown={entry.value} />}</td>}
             <td class="mono" data-head="Transaction">
               {entry.txId}
             </td>
           </tr>
         ))}
       </Table>
-      <ListEnd of={keys} empty={filters.prefix === undefined ? "The map is empty." : "No key begins like this."} />
+      <ListEnd of={keys} empty={prefix === undefined ? "The map is empty." : "No key begins like this."} />
     </>
   );
 }
@@ -82,5 +113,27 @@ export function KeyButton({ name, onOpen }: { readonly name: Key; readonly onOpe
     <button type="button" class="link" aria-haspopup="dialog" onClick={() => onOpen(name)}>
       <Text shown={name} />
     </button>
+  );
+}
+
+function columnsIn(entries: readonly Entry[]): { readonly columns: readonly Shown[]; readonly hasRest: boolean } {
+  const names = new Map(entries.flatMap(({ members = [] }) => members.map(({ name }) => [idOf(name), name] as const)));
+  const columns = [...names.values()].slice(0, COLUMNS_MAX);
+  return { columns, hasRest: columns.length === 0 || entries.some((entry) => !fits(entry, columns)) };
+}
+
+function fits({ members }: Entry, columns: readonly Shown[]): boolean {
+  return members?.every(({ name }) => columns.some((column) => idOf(column) === idOf(name))) === true;
+}
+
+function idOf({ form, text }: Shown): string {
+  return `${form} ${text}`;
+}
+
+function memberHead(name: Shown) {
+  return (
+    <span key={idOf(name)} class="mono">
+      <Text shown={name} />
+    </span>
   );
 }

@@ -9,10 +9,12 @@ import {
   type Verdict,
   verify,
 } from "@sealane/verify";
-import { isOtherSigner, visibleText } from "@sealane/verify/parts";
+import { isOtherSigner, quoted, visibleText } from "@sealane/verify/parts";
 import { type Headline, headlineOf } from "../../headline.js";
 import { reasonOf, sentenceOf, witnessesOf } from "../../reader.js";
-import { type LABELS, type Row, rowOf } from "./rows.js";
+import { type Advice, adviceOf, REFUSED } from "./advice.js";
+import { ChangeRows } from "./changes.js";
+import { LOG_LABELS, logRowOf, type Row, type Table } from "./rows.js";
 
 /** Web Crypto needs a promise for each hash, which takes longer than the hash. */
 const crypto = suiteCrypto(nobleVerifier);
@@ -34,7 +36,7 @@ export interface Trusted {
   readonly policy?: Chosen | undefined;
 }
 
-export interface Decision extends Headline {
+export interface Decision extends Headline, Advice {
   readonly result: Verdict["result"];
   readonly fields: Valid["fields"];
   readonly parts: readonly { readonly sign: "✓" | "!" | "✗"; readonly text: string }[];
@@ -43,12 +45,14 @@ export interface Decision extends Headline {
   /** Only a genuine file has these. */
   readonly level?: Level;
   readonly serviceId?: string;
-  readonly table?: { readonly name: keyof typeof LABELS; readonly rows: readonly Row[] };
+  readonly table?: Table;
+  /** The title of a report whose maker has given it none. */
+  readonly subject?: string;
 }
 
 export async function decide(file: FileContent, trusted: Trusted): Promise<Decision> {
   const { carried, certificate, policy } = trusted;
-  const rows: Row[] = [];
+  const rows = { ofLog: [] as Row[], ofMap: new ChangeRows() };
   try {
     const verdict = await verify(file, {
       crypto,
@@ -58,7 +62,10 @@ export async function decide(file: FileContent, trusted: Trusted): Promise<Decis
       now: Date.now(),
       isKnownViewer: () => true, // no script can vouch for itself, and the page says so
       onRows: (changes) => {
-        for (const change of changes) rows.push(rowOf(change));
+        for (const change of changes) {
+          if (change.type === "event" || change.type === "row") rows.ofLog.push(logRowOf(change));
+          else rows.ofMap.add(change);
+        }
       },
     });
     if (verdict.error === undefined) return accepted(verdict, rows, certificate);
@@ -77,10 +84,14 @@ export async function decide(file: FileContent, trusted: Trusted): Promise<Decis
 export function failure(reason: string, result: "refused" | "unchecked" = "refused"): Decision {
   const title = result === "refused" ? "This file proves nothing" : "The file was not checked";
   const parts = [{ sign: "✗", text: sentenceOf(reason) }] as const;
-  return { result, tone: "bad", title, fields: [], parts, signer: NO_SIGNER };
+  return { ...REFUSED, result, tone: "bad", title, fields: [], parts, signer: NO_SIGNER };
 }
 
-function accepted(verdict: Valid<(typeof KINDS)[number]>, rows: readonly Row[], own: Chosen | undefined): Decision {
+function accepted(
+  verdict: Valid<(typeof KINDS)[number]>,
+  rows: { readonly ofLog: readonly Row[]; readonly ofMap: ChangeRows },
+  own: Chosen | undefined,
+): Decision {
   const { result, level, fields, facts } = verdict;
   const parts = verdict.parts.map(({ isLimit, text }) => ({ sign: isLimit ? "!" : "✓", text }) as const);
   const signer =
@@ -89,8 +100,19 @@ function accepted(verdict: Valid<(typeof KINDS)[number]>, rows: readonly Row[], 
       : `The service of your certificate ${visibleText(own.name)} ${facts.isUnsigned ? "vouches for its root" : "signed it"}. This is the fingerprint of the service's key:`;
   const events = "events" in facts ? facts.events : undefined;
   const ofLog = events?.isState ? "Rows" : "Events";
-  const ofPeriod = events === undefined ? "Changes" : ofLog;
-  const table = { name: verdict.kind === "state-file" ? "Values" : ofPeriod, rows } as const;
-  const { serviceId } = facts;
-  return { ...headlineOf(verdict, own !== undefined), result, level, fields, parts, signer, serviceId, table };
+  const ofMap = verdict.kind === "state-file" ? "Values" : "Changes";
+  const table: Table =
+    events === undefined
+      ? { name: ofMap, ...rows.ofMap.end() }
+      : { name: ofLog, labels: LOG_LABELS[ofLog], rows: rows.ofLog };
+  const subject = `${table.name} of ${quoted(events?.table ?? events?.log ?? facts.map)}`;
+  const hasOwnCertificate = own !== undefined;
+  const headline = headlineOf(verdict, hasOwnCertificate);
+  const advice = adviceOf({
+    isProven: result === "proven",
+    isBroken: headline.tone === "bad",
+    level,
+    hasOwnCertificate,
+  });
+  return { ...headline, ...advice, result, level, fields, parts, signer, serviceId: facts.serviceId, table, subject };
 }

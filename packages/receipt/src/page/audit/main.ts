@@ -1,5 +1,5 @@
 /** The script of the auditor's file. It checks the data that follows it, and shows the result. */
-import { DATA_START, linesOf, readCertificate, visibleText } from "@sealane/verify/parts";
+import { DATA_START, linesOf, readFirstLine, visibleText } from "@sealane/verify/parts";
 import { errorMessage, utf8 } from "@sealane/wire";
 import { create } from "../../create.js";
 import { find } from "../find.js";
@@ -10,10 +10,14 @@ import { showRows } from "./table.js";
 const CHOSEN_BYTES_MAX = 1024 * 1024;
 /** The browser draws after about this much of the file. */
 const BYTES_PER_TASK = 200_000;
+/** A longer title would push the verdict out of sight. */
+const STATED_CHARS_MAX = 200;
 
 const progress = find("#progress", HTMLProgressElement);
 /** What the reader has chosen. */
 const files: { certificate?: File | undefined; policy?: File | undefined } = {};
+/** What the maker of the file calls it and themselves. */
+let stated: { readonly title?: string | undefined; readonly issuer?: string | undefined } = {};
 /** Counts the checks, so that a newer one ends an older one. */
 let checks = 0;
 
@@ -24,7 +28,8 @@ async function check(): Promise<void> {
   let decision: Decision;
   try {
     const pieces = dataPieces();
-    const carried = await readCertificate(linesOf(pieces));
+    const { serviceCertificate: carried, title, issuer } = await readFirstLine(linesOf(pieces));
+    stated = { title, issuer };
     const [certificate, policy] = await Promise.all([files.certificate, files.policy].map(read));
     decision = await decide(chunksOf(pieces, number), { carried, certificate, policy });
   } catch (error) {
@@ -61,7 +66,21 @@ function dataPieces(): readonly string[] {
 }
 
 function show(decision: Partial<Decision> & Pick<Decision, "title" | "fields" | "parts" | "signer">): void {
-  const { tone = "", title, fields, parts, signer, serviceId = "", table } = decision;
+  const {
+    tone = "",
+    title,
+    fields,
+    parts,
+    signer,
+    serviceId = "",
+    table,
+    summary = "",
+    steps = [],
+    subject,
+  } = decision;
+  showHead(subject);
+  find("#summary", HTMLElement).textContent = summary;
+  find("#steps", HTMLElement).replaceChildren(...steps.map((step) => create("li", "", step)));
   const list = fields.flatMap(({ label, text }) => [create("dt", "", label), create("dd", "", text)]);
   const sentences = parts.map(({ sign, text }) => create("p", "part", create("span", "", sign), text));
   progress.hidden = true;
@@ -78,6 +97,20 @@ function show(decision: Partial<Decision> & Pick<Decision, "title" | "fields" | 
       : `Your policy ${visibleText(files.policy.name)} names the witnesses that must have signed.`;
   find("#forget-policy", HTMLButtonElement).hidden = files.policy === undefined;
   showRows(table);
+}
+
+/** A file that proves nothing does not get to show its own words. */
+function showHead(subject: string | undefined): void {
+  const { title, issuer } = subject === undefined ? {} : stated;
+  const name = title === undefined ? (subject ?? "Records of a Sealane ledger") : shortened(title);
+  document.title = name;
+  find("#name", HTMLElement).textContent = name;
+  find("#issuer", HTMLElement).textContent = issuer === undefined ? "" : `Issued by ${shortened(issuer)}`;
+  find("#unsigned", HTMLElement).hidden = (title ?? issuer) === undefined;
+}
+
+function shortened(text: string): string {
+  return visibleText(text.length > STATED_CHARS_MAX ? `${text.slice(0, STATED_CHARS_MAX)}…` : text);
 }
 
 /** Lets the browser draw. A timer would be slowed down in a tab that is not in front. */

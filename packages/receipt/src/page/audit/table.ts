@@ -1,10 +1,10 @@
-/** Shows the changes. Only one page of rows is in the document, so any number stays quick. */
+/** Shows the changes. Only one page of rows is in the document, except while it is printed. */
 
 import { visibleText } from "@sealane/verify/parts";
 import { create } from "../../create.js";
 import { find } from "../find.js";
-import type { Decision } from "./decide.js";
-import { type Cell, LABELS, type Line, type Row, search } from "./rows.js";
+import { csvOf } from "./csv.js";
+import { type Cell, type Label, type Line, type Row, search, type Table, WAS } from "./rows.js";
 
 const PAGE_ROWS = 100;
 /** A cell shows this much at first, and each press of its button shows `MORE_CHARS` more. */
@@ -22,26 +22,52 @@ const BUTTONS = new Map([
   [find("#last", HTMLButtonElement), lastPage],
 ]);
 
-let all: readonly Row[] = [];
+const NO_TABLE: Table = { name: "Changes", labels: [], rows: [] };
+/** The browser has begun to save the file by then. */
+const DOWNLOAD_MS = 60_000;
+
+let table = NO_TABLE;
 let found: readonly Row[] = [];
 let page = 0;
-let labels: readonly string[] = LABELS.Changes;
 
-/** @param table - Proven rows. Without them, the table is hidden. */
-export function showRows(table: Decision["table"]): void {
-  section.hidden = table === undefined;
-  all = table?.rows ?? [];
-  find("#changes-title", HTMLElement).textContent = table?.name ?? "Changes";
-  labels = LABELS[table?.name ?? "Changes"];
-  for (const [column, heading] of [...section.querySelectorAll("th:not(#users)")].entries())
-    heading.textContent = labels[column] ?? "";
-  find("#users", HTMLElement).hidden = all[0]?.length !== LABELS.Changes.length;
+/** @param proven - Without it, the table is hidden. */
+export function showRows(proven: Table | undefined): void {
+  section.hidden = proven === undefined;
+  table = proven ?? NO_TABLE;
+  find("#changes-title", HTMLElement).textContent = table.name;
+  find("#labels", HTMLElement).replaceChildren(...table.labels.map(headingOf));
   filter();
 }
 
+function headingOf(label: Label): HTMLElement {
+  const heading = create("th", typeof label === "string" ? "" : "mono", labelText(label));
+  heading.setAttribute("scope", "col");
+  return heading;
+}
+
+function labelText(label: Label | undefined = ""): string {
+  return typeof label === "string" ? label : visibleText(label.text.slice(0, FIRST_CHARS));
+}
+
 function filter(): void {
-  found = search(all, query.value);
+  found = search(table.rows, query.value);
   turnTo(0);
+}
+
+/** A print has every row and every character, whatever the search says. */
+function showAll(): void {
+  const rows = document.createDocumentFragment();
+  for (const row of table.rows) rows.append(rowOf(row, Number.MAX_SAFE_INTEGER));
+  find("#rows", HTMLElement).replaceChildren(rows);
+  find("#count", HTMLElement).textContent = `All rows of this file: ${count(table.rows.length)}`;
+}
+
+function saveCsv(): void {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob(csvOf(table), { type: "text/csv" }));
+  link.download = `${table.name.toLowerCase()}.csv`;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), DOWNLOAD_MS);
 }
 
 function turnTo(wanted: number): void {
@@ -50,15 +76,22 @@ function turnTo(wanted: number): void {
   const shown = found.slice(from, from + PAGE_ROWS);
   const range =
     shown.length === 0 ? "No rows" : `${count(from + 1)} to ${count(from + shown.length)} of ${count(found.length)}`;
+  const all = table.rows;
   const hidden = found.length < all.length ? `. The search hides ${count(all.length - found.length)}` : "";
   find("#count", HTMLElement).textContent = range + hidden;
-  find("#rows", HTMLElement).replaceChildren(...shown.map((row) => create("tr", "", ...row.map(cellOf))));
+  find("#rows", HTMLElement).replaceChildren(...shown.map((row) => rowOf(row, FIRST_CHARS)));
   for (const [button, target] of BUTTONS) button.setAttribute("aria-disabled", String(target() === page));
 }
 
-function cellOf(cell: Cell, column: number): HTMLElement {
-  const element = isLine(cell) ? lineOf(cell, "td") : create("td", "", ...cell.map((line) => lineOf(line, "div")));
-  element.dataset.label = labels[column];
+function rowOf(row: Row, chars: number): HTMLElement {
+  return create("tr", "", ...row.map((cell, column) => cellOf(cell, column, chars)));
+}
+
+function cellOf(cell: Cell, column: number, chars: number): HTMLElement {
+  const element = isLine(cell)
+    ? lineOf(cell, "td", chars)
+    : create("td", "", ...cell.map((line) => lineOf(line, "div", chars)));
+  element.dataset.label = labelText(table.labels[column]);
   return element;
 }
 
@@ -66,9 +99,13 @@ function isLine(cell: Cell): cell is Line {
   return !Array.isArray(cell);
 }
 
-function lineOf(cell: Line, tag: "td" | "div"): HTMLElement {
-  const element = create(tag, "", ...(typeof cell === "string" ? [] : [create("span", "mark", cell.mark)]));
-  const text = typeof cell === "string" ? cell : cell.text;
+function lineOf(cell: Line, tag: "td" | "div", firstChars: number): HTMLElement {
+  const { mark, text } = typeof cell === "string" ? { mark: undefined, text: cell } : cell;
+  const element = create(tag, mark === WAS ? "was" : "", ...(mark === undefined ? [] : [create("span", "mark", mark)]));
+  if (text.length <= firstChars) {
+    for (const piece of visible(text)) element.append(piece);
+    return element;
+  }
   const more = create("button", "");
   let end = 0;
   const reveal = (chars: number) => {
@@ -80,7 +117,7 @@ function lineOf(cell: Line, tag: "td" | "div"): HTMLElement {
   };
   more.addEventListener("click", () => reveal(MORE_CHARS));
   element.append(more);
-  reveal(FIRST_CHARS);
+  reveal(firstChars);
   return element;
 }
 
@@ -104,4 +141,8 @@ function count(number: number): string {
 }
 
 query.addEventListener("input", filter);
+find("#csv", HTMLButtonElement).addEventListener("click", saveCsv);
+find("#print", HTMLButtonElement).addEventListener("click", () => print());
+addEventListener("beforeprint", showAll);
+addEventListener("afterprint", () => turnTo(page));
 for (const [button, target] of BUTTONS) button.addEventListener("click", () => turnTo(target()));

@@ -5,10 +5,11 @@ import { assertMayPut, assertMayVoteOn, putUser, removeUser, userWith } from "..
 import type { Action, Actions } from "../../feature.js";
 import { formerServices } from "../../state/tables.js";
 import type { MemberAction } from "./members.js";
-import { isMemberActionDone, prepareMemberAction } from "./members.js";
+import { isMemberActionDone, prepareMemberAction, prepareName } from "./members.js";
 import { prepareNewSecret } from "./rotate-ledger-secret.js";
 import type { ServiceState } from "./rotate-service-key.js";
 import { prepareNewServiceKey } from "./rotate-service-key.js";
+import { memberNames } from "./tables.js";
 
 export function governanceActions(suite: CryptoSuite, keysNow: () => ServiceState): Actions {
   const onMembers: Action<MemberAction> = {
@@ -19,6 +20,10 @@ export function governanceActions(suite: CryptoSuite, keysNow: () => ServiceStat
     "add-member": onMembers,
     "remove-member": onMembers,
     "set-recovery-threshold": onMembers,
+    "name-member": {
+      isInEffect: (tx, { memberId, name }) => tx.map(memberNames).get(memberId) === name,
+      prepare: (tx, { memberId, name }) => prepareName(tx, memberId, name),
+    },
     "rotate-ledger-secret": {
       isInEffect: (_, { current }) => current < keysNow().secrets.current.from,
       prepare: (tx, { current }) => prepareNewSecret(tx, suite, keysNow().secrets, current),

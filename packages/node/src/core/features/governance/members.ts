@@ -13,7 +13,7 @@ import { SINGLE } from "../../../base/tables.js";
 import { memberCertificates } from "../../state/tables.js";
 import { forgetBallotsOf } from "./ballots.js";
 import { prepareNewSecret, type SecretsState } from "./rotate-ledger-secret.js";
-import { formerMembers, memberEncryptionKeys, serviceConfig } from "./tables.js";
+import { formerMembers, memberEncryptionKeys, memberNames, serviceConfig } from "./tables.js";
 
 export type MemberAction = Extract<
   GovernanceAction,
@@ -84,6 +84,15 @@ export function prepareMemberAction(
   };
 }
 
+/** @throws RequestError `not-found`, `conflict`. */
+export function prepareName(tx: Transaction, memberId: string, name: string): () => void {
+  if (!tx.map(memberCertificates).has(memberId))
+    throw new RequestError("not-found", `No member of this service has the id ${memberId}.`);
+  if ([...tx.map(memberNames).entries()].some(([, taken]) => taken === name))
+    throw conflict("Another member has this name. Choose another one.");
+  return () => tx.map(memberNames).put(memberId, name);
+}
+
 function leaverOf(action: MemberAction): string | undefined {
   if (action.type === "remove-member") return action.memberId;
   return action.type === "add-member" ? action.replaces : undefined;
@@ -130,6 +139,7 @@ function removeMember(tx: Transaction, id: string): void {
   tx.map(formerMembers).put(id, certificates.get(id) ?? "");
   certificates.delete(id);
   tx.map(memberEncryptionKeys).delete(id);
+  tx.map(memberNames).delete(id);
   forgetBallotsOf(tx, id);
 }
 

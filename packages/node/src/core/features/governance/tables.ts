@@ -32,6 +32,8 @@ export type BallotRecord = z.infer<typeof BallotRecord>;
  * can never be a member's again.
  */
 export const formerMembers = map("public:sealane.gov.members.former", { key: utf8Text, value: utf8Text });
+/** Maps a member id to the name that the members have given it. */
+export const memberNames = map("public:sealane.gov.members.names", { key: utf8Text, value: utf8Text });
 /** Maps a member id to the member's encryption key (PEM), if the member has one. */
 export const memberEncryptionKeys = map("public:ccf.gov.members.encryption_public_keys", {
   key: utf8Text,

@@ -6,7 +6,7 @@
 
 import type { DecodedEntry } from "@sealane/ledger";
 import { timeOf } from "@sealane/ledger/append";
-import { base64, equalBytes, formatTxId, hex, seqno, type TxId, type WriteSet } from "@sealane/wire";
+import { base64, codecRecordIn, equalBytes, formatTxId, hex, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import { migrationCaller, type Position, SHOWN_ENTRY_BYTES_MAX } from "@sealane/wire/api";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { migrationIn } from "../../../app/migrations.js";
@@ -162,7 +162,11 @@ function itemText(entry: DecodedEntry, history: KeyHistory | MapHistory, withTim
   const txId = formatTxId(entry);
   const ms = withTime ? timeOf(entry.writeSet) : undefined;
   const time = ms === undefined ? {} : { time: new Date(ms).toISOString() };
-  return bounded(answerText({ txId, ...time, ...shown, ...(!history.hidesCallers && callerIn(entry)) }), txId);
+  const codecs = history.namesCodecs ? codecRecordIn(entry.writeSet, history.map) : undefined;
+  return bounded(
+    answerText({ txId, ...time, ...shown, ...(codecs && { codecs }), ...(!history.hidesCallers && callerIn(entry)) }),
+    txId,
+  );
 }
 
 /** Releases up to 0.3.0 gave the entries of a migration no caller. */

@@ -7,8 +7,9 @@
  */
 import type { Range, Reader } from "@sealane/kv";
 import { contentOf, REMOVED_TABLE } from "@sealane/ledger/append";
-import { formatTxId, hex, type TxId } from "@sealane/wire";
+import { type CodecForms, codecRecordIn, formatTxId, hex, type TxId } from "@sealane/wire";
 import { HISTORY_PAGE_ITEMS_MAX } from "@sealane/wire/api";
+import { presentCodecs } from "../../../app/codec-records.js";
 import type { Answer } from "../../../base/request.js";
 import { around, type Moment } from "../../past/key-history.js";
 import { PAGE_BYTES_MAX } from "../../past/page.js";
@@ -42,8 +43,7 @@ export function keysQuestion(asking: Asking, map: string, query: Query): Questio
   const range = { prefix, reverse, ...(after && { [reverse ? "lt" : "gt"]: after }) };
   const items: string[] = [];
   let last: Uint8Array | undefined;
-  const answerUpTo = (key: Uint8Array | undefined): Answer =>
-    textAnswer(`{"entries":[${items.join(",")}],"next":${key ? JSON.stringify(contentOf(key)) : null}}`);
+  const answerUpTo = (key: Uint8Array | undefined): Answer => keysAnswer(items, key);
 
   function* search(): Search {
     const since = yield* firstSince(past, moment);
@@ -66,6 +66,16 @@ export function keysQuestion(asking: Asking, map: string, query: Query): Questio
   return { what: "the past of this map", begin: search, partial: () => last && answerUpTo(last) };
 }
 
+export function keysAnswer(items: readonly string[], next: Uint8Array | undefined): Answer {
+  return textAnswer(`{"entries":[${items.join(",")}],"next":${next ? JSON.stringify(contentOf(next)) : null}}`);
+}
+
+/** A value from before the last change of the map's codecs is listed without any. */
+export function presentItems(state: Reader, map: string): (key: Uint8Array, value: Uint8Array, txId: TxId) => string {
+  const { codecs, since } = presentCodecs(state, map) ?? {};
+  return (key, value, txId) => itemOf(key, value, txId, since && txId.seqno >= since.seqno ? codecs : undefined);
+}
+
 function* firstSince(past: Past, moment: Moment | undefined): Search<number> {
   if (moment === undefined) return Number.POSITIVE_INFINITY;
   return "time" in moment ? yield* firstLaterThan(past, moment.time) : moment.txId.seqno + 1;
@@ -82,10 +92,10 @@ function lastRemoval(past: Past, map: string, since: number): number {
 function* pastItem(past: Past, map: string, key: Uint8Array, moment: Moment | undefined): Search<string | undefined> {
   const { change } = yield* around(trailIn(past, { map, key }), moment, false);
   const value = change && changeIn(change, { map, key })?.value;
-  return change && value && itemOf(key, value, change);
+  return change && value && itemOf(key, value, change, codecRecordIn(change.writeSet, map));
 }
 
-function itemOf(key: Uint8Array, value: Uint8Array, txId: TxId): string {
+function itemOf(key: Uint8Array, value: Uint8Array, txId: TxId, codecs: CodecForms | undefined): string {
   let end = Math.min(value.length, VALUE_SHOWN_BYTES_MAX);
   // Text stays text if the cut is not before a continuation byte of UTF-8.
   while (end > VALUE_SHOWN_BYTES_MAX - 3 && (value[end] ?? 0) >> 6 === 0b10) end -= 1;
@@ -95,6 +105,7 @@ function itemOf(key: Uint8Array, value: Uint8Array, txId: TxId): string {
     txId: formatTxId(txId),
     bytes: value.length,
     ...(end < value.length && { isCut: true }),
+    codecs,
   });
 }
 
@@ -108,6 +119,7 @@ function candidatesIn(range: Range<Uint8Array> & { readonly prefix: Uint8Array }
 
   /** @param since - The first seqno after the moment. */
   function addPresent(state: Reader, map: string, since: number, itemsMax: number): void {
+    const presentItem = presentItems(state, map);
     let items = 0;
     let itemBytes = 0;
     let copiedBytes = 0;
@@ -118,7 +130,7 @@ function candidatesIn(range: Range<Uint8Array> & { readonly prefix: Uint8Array }
         return;
       }
       const txId = state.versionOf(map, key);
-      const item = txId !== undefined && txId.seqno < since ? itemOf(key, value, txId) : undefined;
+      const item = txId !== undefined && txId.seqno < since ? presentItem(key, value, txId) : undefined;
       found.set(hex(key), item === undefined ? { key } : { key, item });
       if (item !== undefined) items += 1;
       itemBytes += item?.length ?? 0;

@@ -18,6 +18,7 @@ const NOBODY = "This application lets nobody browse private maps and callers. Gi
 
 /** The rights of one request, at one moment. */
 export function mapRights({ config, execution, log }: NodeParts, request: RoutedRequest, nowMs: number) {
+  const state = log.store.read("committed");
   /** A token costs a signature, so the list of maps identifies its caller only once. */
   let identified: { readonly caller: Caller | undefined } | RequestError | undefined;
 
@@ -39,21 +40,32 @@ export function mapRights({ config, execution, log }: NodeParts, request: Routed
     if (config.development === true || browsedMaps?.has(map) === true) return undefined;
     if (browse === undefined) return new RequestError("forbidden", NOBODY);
     if (typeof browse !== "function") return undefined;
-    const state = log.store.read("committed");
-    const refusing = <T>(run: () => T): T | RequestError => {
-      try {
-        return execution.orExplain(ROUTE, run);
-      } catch (error) {
-        // A map must not look hidden because of a failure or a short overload.
-        if (error instanceof RequestError && error.status < 500) return error;
-        throw error;
-      }
-    };
-    identified ??= refusing(() => ({ caller: execution.identify(state, request, false, nowMs) }));
-    if (identified instanceof RequestError) return identified;
-    const { caller } = identified;
-    return refusing(() => void requireAllowed(browse, state, caller, { map }));
+    const known = identity();
+    if (known instanceof RequestError) return known;
+    return refusing(() => void requireAllowed(browse, state, known.caller, { map }));
   }
 
-  return { refusalOfData, refusalOfCallers };
+  function identity(): NonNullable<typeof identified> {
+    identified ??= refusing(() => ({ caller: execution.identify(state, request, false, nowMs) }));
+    return identified;
+  }
+
+  function refusing<T>(run: () => T): T | RequestError {
+    try {
+      return execution.orExplain(ROUTE, run);
+    } catch (error) {
+      // A map must not look hidden because of a failure or a short overload.
+      if (error instanceof RequestError && error.status < 500) return error;
+      throw error;
+    }
+  }
+
+  /** The user whose rights these are, if the request proves one. */
+  function caller(): Pick<Caller, "id" | "roles"> | undefined {
+    const known = identity();
+    const found = known instanceof RequestError ? undefined : known.caller;
+    return found && { id: found.id, roles: found.roles };
+  }
+
+  return { refusalOfData, refusalOfCallers, caller };
 }

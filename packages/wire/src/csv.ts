@@ -4,7 +4,7 @@
  * Quotes do not prevent that. And a spreadsheet that expects semicolons or tabs ignores our quotes,
  * so a cell may also begin after each of these, and after a line end. `CELL_START` has all places.
  */
-import { safeLines, safeText } from "@sealane/wire";
+import { safeLines, safeText } from "./safe-text.js";
 
 const CELL_START = String.raw`(?<=^|[;\t\n])`;
 /** Spreadsheets skip blanks and quotes, and some take the wide forms of the four signs. */
@@ -14,9 +14,6 @@ const NEEDS_GUARD = new RegExp(String.raw`${CELL_START}(?=${FORMULA}|')|^(?=[\t\
 const SEMICOLON_BEFORE_FORMULA = new RegExp(`;(?=${FORMULA}|')`, "gu");
 const NUMBER = /^-?\d+(\.\d+)?([eE][+-]?\d+)?$/;
 const GUARD = new RegExp(`${CELL_START}'`, "g");
-
-/** The header of a list. `sealane append` knows a list by it. */
-export const LIST_HEADER = "key,value,txId";
 
 /** Removes the apostrophes that `CsvCells.text` has added. */
 export function unguarded(cell: string): string {

@@ -1,7 +1,7 @@
+import { CsvCells } from "@sealane/wire";
 import { parse } from "csv-parse/sync";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { CsvCells } from "./csv.js";
 
 const texts = fc.string({ unit: fc.constantFrom(...`=+-@＝'";, \t\n\u00a0\u200ba1`), maxLength: 8 });
 const read = (line: string): string => parse(`x,${line}\n`)[0]?.[1] ?? "";

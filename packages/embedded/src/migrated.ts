@@ -1,0 +1,28 @@
+/**
+ * A folder has no other node that could take over, so `open` reports what is wrong with migrations.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import type { Client } from "@sealane/client";
+import type { App } from "@sealane/node";
+import { parseUpgradeState } from "@sealane/wire/api";
+import { FolderError } from "./errors.js";
+
+const LOOK_EVERY_MS = 10;
+
+/**
+ * Returns when all migrations have run. Each of their transactions is bounded, and so is each look.
+ * @throws {FolderError} `other-app`, `migration-failed`.
+ */
+export async function untilMigrated(client: Client, { migrations }: App): Promise<void> {
+  for (; ; await delay(LOOK_EVERY_MS)) {
+    const {
+      migrations: done,
+      current,
+      failure,
+    } = parseUpgradeState(await client.call("GET /node/upgrade")).application;
+    if (failure !== null) throw new FolderError("migration-failed", `the migration "${current}" failed: ${failure}`);
+    if (done > migrations.length || (done === migrations.length && current !== null))
+      throw new FolderError("other-app", "a later version of this application has migrated the data. Use that one");
+    if (done === migrations.length) return;
+  }
+}

@@ -1,0 +1,43 @@
+/** Knows which codecs are the built-in ones, and notes those that a transaction uses. */
+import type { CodecForm, CodecRecord } from "@sealane/wire";
+
+export interface Encoder {
+  encode(value: never): Uint8Array;
+}
+
+/** By `encode`, so that a copy of a codec keeps its form only if it writes the same bytes. */
+const forms = new WeakMap<object, CodecForm>();
+
+export function withForm<C extends Encoder>(form: CodecForm, codec: C): C {
+  forms.set(codec.encode, form);
+  return codec;
+}
+
+/** Names a built-in codec, as proofs do. @returns undefined for a codec of your own. */
+export function formOf(codec: Encoder): CodecForm | undefined {
+  return forms.get(codec.encode);
+}
+
+/** The codecs with which a transaction has changed one map. */
+export class UsedForms implements CodecRecord {
+  key: CodecForm | undefined;
+  value: CodecForm | undefined;
+  removed: CodecForm | undefined;
+  hasWrites = false;
+  #hasRemoves = false;
+
+  handlePut(key: CodecForm | undefined, value: CodecForm | undefined): void {
+    this.key = this.hasWrites ? common(this.key, key) : key;
+    this.value = this.hasWrites ? common(this.value, value) : value;
+    this.hasWrites = true;
+  }
+
+  handleRemove(key: CodecForm | undefined): void {
+    this.removed = this.#hasRemoves ? common(this.removed, key) : key;
+    this.#hasRemoves = true;
+  }
+}
+
+function common(a: CodecForm | undefined, b: CodecForm | undefined): CodecForm | undefined {
+  return a === b || JSON.stringify(a) === JSON.stringify(b) ? a : undefined;
+}

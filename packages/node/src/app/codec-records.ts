@@ -1,0 +1,30 @@
+/**
+ * Has each entry name the codecs of the maps that it changes, so that a proof can show values
+ * without the application (docs/spec/proofs.md §1.1).
+ */
+import type { Reader, Transaction } from "@sealane/kv";
+import { isProvable } from "@sealane/ledger/append";
+import { CODECS_MAP, type CodecForms, readCodecRecord, type TxId, utf8 } from "@sealane/wire";
+
+/** The codecs of the last write to each map. Only a change of them rewrites a record here. */
+const PRESENT_TABLE = "sealane.codecs";
+
+export function recordCodecs(tx: Transaction): void {
+  for (const [map, { key, value, removed, hasWrites }] of tx.usedForms()) {
+    if (!isProvable(map)) continue;
+    const name = utf8(map);
+    // Readers show text and JSON as they are, so most entries need no record.
+    const isPlain = (key ?? "text") === "text" && (value ?? "json") === "json" && (removed ?? "text") === "text";
+    if (!isPlain) tx.put(CODECS_MAP, name, utf8(JSON.stringify({ key, value, removed })));
+    if (!hasWrites || (isPlain && !tx.has(PRESENT_TABLE, name))) continue;
+    const present = utf8(JSON.stringify({ key, value }));
+    if (!tx.holds(PRESENT_TABLE, name, present)) tx.put(PRESENT_TABLE, name, present);
+  }
+}
+
+/** @returns The codecs of all values of a map that were written from `since` on. */
+export function presentCodecs(state: Reader, map: string): { codecs: CodecForms; since: TxId } | undefined {
+  const codecs = readCodecRecord(state.get(PRESENT_TABLE, utf8(map)));
+  const since = state.versionOf(PRESENT_TABLE, utf8(map));
+  return codecs && since && { codecs, since };
+}
