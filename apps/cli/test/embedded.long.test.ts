@@ -55,6 +55,13 @@ test("commands use a folder with and without its program, and after a restore", 
   const restored = await open(at("again"));
   expect((await restored.get("b")).value).toBe(3);
   await restored.close();
+
+  // Without ports, the folder stays its owner's alone.
+  await run(0, "restore", at("backup"), "--embedded", "--secrets", at("secrets"), ...trust, "--data-dir", at("quiet"));
+  expect(await run(0, "get", "b", "--data-dir", at("quiet"))).toBe("3");
+  await run(0, "put", "c", "4", "--data-dir", at("quiet"));
+  expect(await run(1, "start", "--data-dir", at("quiet"), ...LISTEN)).toContain("--public");
+  await run(2, "backup", at("quiet/log/backup"), "--data-dir", at("quiet"));
 });
 
 test("proofs and files carry the time stamps of the folder's log", { timeout: 120_000 }, async () => {

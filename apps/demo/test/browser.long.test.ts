@@ -165,7 +165,8 @@ if (launch === undefined) {
     const file = await browser.newPage({ offline: true });
     await file.goto(pathToFileURL(saved).href);
     await file.locator("#verdict.open").waitFor();
-    expect(await file.locator("tbody tr").last().textContent()).toContain(`${time}none${key}${value}`);
+    expect(await file.locator("tbody tr").last().textContent()).toContain(`${time}ada${key}${value}`);
+    await page.frameLocator("iframe").getByRole("cell", { name: key, exact: true }).waitFor();
     await file.close();
 
     // A page that is opened later shows the exchange too. Playing it again makes a new one.

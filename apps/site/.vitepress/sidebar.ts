@@ -12,30 +12,14 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
   });
   const docs = (...names: readonly string[]) => names.map((name) => `docs/${name}.md`);
   return [
-    group(
-      "Guides",
-      [
-        "README.md",
-        ...docs(
-          "install",
-          "embedded",
-          "applications",
-          "operations",
-          "console",
-          "auditor",
-          "audit-log",
-          "witnesses",
-          "attestation",
-          "upgrading",
-        ),
-      ],
-      false,
-    ),
-    group("Look up", docs("api", "files", "append", "guarantees", "limits", "glossary"), false),
-    group("Evaluate", docs("threat-model", "performance", "comparisons"), false),
+    group("Start", ["README.md", ...docs("start", "install", "tutorial")], false),
+    group("Concepts", docs("concepts", "guarantees", "threat-model", "comparisons", "performance"), false),
+    group("Build", docs("embedded", "applications", "audit-log", "append"), false),
+    group("Operate", docs("operations", "console", "upgrading", "attestation"), false),
+    group("Prove", docs("auditor", "witnesses"), false),
+    group("Reference", [...docs("api", "files", "limits", "glossary"), "apps/site/reference/README.md"]),
     group("Examples", readmesIn("examples")),
     group("Packages", [...readmesIn("packages"), "apps/cli/README.md"]),
-    group("Reference", ["apps/site/reference/README.md"]),
     group("How it works", docs("architecture", "design", "testing")),
     group("Specifications", pagesIn("docs/spec")),
   ];

@@ -189,3 +189,31 @@ test("only an application that lets everyone in needs a confirmation to grow", a
   // A node that is still alone can become embedded again.
   await (await open(dataDir, { app, as: clerk })).call("PUT /notes/1");
 });
+
+test("a folder with other files stays as it is", async () => {
+  const folder = await newFolder();
+  await mkdir(folder, { recursive: true });
+  await writeFile(join(folder, "service.pem"), "mine");
+  await expect(openFolder(folder)).rejects.toMatchObject({ code: "not-embedded" });
+  expect([await readdir(folder), await readFile(join(folder, "service.pem"), "utf8")]).toEqual([
+    ["service.pem"],
+    "mine",
+  ]);
+});
+
+test("`open` says why a migration fails, and that a later version has migrated the data", async () => {
+  const folder = await newFolder();
+  const withStep = (run) => ({ app: defineApp({ name: "notes", endpoints, migrations: [migration("step", run)] }) });
+  const failing = withStep(() => JSON.parse("oops"));
+  await expect(openFolder(folder, failing)).rejects.toMatchObject({
+    code: "migration-failed",
+    message: expect.stringContaining("oops"),
+  });
+  await (
+    await openFolder(
+      folder,
+      withStep((tx) => tx.map(notes).put("a", 1)),
+    )
+  ).close();
+  await expect(openFolder(folder, { app })).rejects.toMatchObject({ code: "other-app" });
+});

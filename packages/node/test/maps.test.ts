@@ -37,7 +37,12 @@ describe("a private map", () => {
   }
 
   function expectShown(service: Service, who?: string): void {
-    expect(service.get("", who).body.maps).toContainEqual({ name: "salaries", size: 1, isPublic: false });
+    expect(service.get("", who).body.maps).toContainEqual({
+      name: "salaries",
+      size: 1,
+      isPublic: false,
+      indexes: ["amount"],
+    });
     for (const path of questions("salaries")) expect(service.get(path, who).text, path).toContain("top secret");
   }
 
@@ -94,7 +99,7 @@ describe("a private map", () => {
 
   it("does not open the bookkeeping or an index", () => {
     const service = office(appWith({ browse: everyone, shownMaps: [callerOfEntry] }), { development: true });
-    expect(service.get("").text).not.toMatch(/"sealane\.|amount/);
+    expect(service.get("").text).not.toMatch(/"sealane\.|\\namount|sealane:/);
     for (const path of questions("sealane.caller")) expect(service.get(path).status).toBe(403);
     for (const path of questions("salaries\namount")) expect(service.get(path).status).toBe(400);
   });
@@ -157,7 +162,7 @@ describe("pages", () => {
     service.write("notes", { a: "later" });
     const [first, second, value] = ["+wA=", "+wE=", "/w=="].map((base64) => ({ base64 }));
     expect(service.get("/binary?limit=1").body).toEqual({
-      entries: [{ key: first, value, txId, bytes: 1 }],
+      entries: [{ key: first, value, txId, bytes: 1, codecs: { key: "bytes", value: "bytes" } }],
       next: first,
     });
     expect(service.get("/binary?after64=+wA=").body).toMatchObject({ entries: [{ key: second }], next: null });

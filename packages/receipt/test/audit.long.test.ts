@@ -1,4 +1,5 @@
 /** The auditor's file in a real browser, opened from disk. */
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
@@ -82,16 +83,16 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
     const { page, complaints, verdict } = await open(honest.replaceAll("\n", end));
     expect(verdict).toEqual(["open", `${ANYBODY} The period is complete: 4 changes ${RECORDED}`]);
     expect(await rowsOf(page)).toEqual([
-      ["2026-03-01T00:00:00.999Z", "ada", "invoice-1", '{"eur":100}', "2.3"],
-      ["2026-03-01T00:00:00.999Z", "ada", "invoice-2", '{"eur":250}', "2.3"],
-      ["2026-03-01T01:00:00.999Z", "bob", "invoice-1", '{"eur":120}', "2.4"],
-      ["2026-03-01T02:00:00.999Z", "none", "invoice-2", "removed", "2.5"],
+      ["2026-03-01T00:00:00.999Z", "ada", "invoice-1", "100", "", "2.3"],
+      ["2026-03-01T00:00:00.999Z", "ada", "invoice-2", "250", "", "2.3"],
+      ["2026-03-01T01:00:00.999Z", "bob", "invoice-1", "120was100", "", "2.4"],
+      ["2026-03-01T02:00:00.999Z", "none", "invoice-2", "nonewas250", "removed", "2.5"],
     ]);
     const fingerprint = await page.locator("#fingerprint").textContent();
     expect(fingerprint).toBe(spkiHash(suite, service.keyPair.publicKey.spki));
     expect(await page.locator("main").textContent()).toMatch(/fingerprint of the service's key.*sealane verify/s);
-    await page.getByRole("searchbox").fill('ADA {"eur":1');
-    expect((await rowsOf(page)).map((row) => row[3])).toEqual(['{"eur":100}']);
+    await page.getByRole("searchbox").fill("ADA 100");
+    expect((await rowsOf(page)).map((row) => row[3])).toEqual(["100"]);
     expect(complaints).toEqual([]);
   });
 
@@ -150,7 +151,7 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
     const title = 'The state at 2026-03-01T07:00:00.000Z is complete: 3 keys with the prefix "a"';
     expect(await choose(page, "certificate", servicePem)).toEqual(["good", `${title} ${RECORDED}`]);
     expect(await choose(page, "policy", policyText("quorum a"))).toEqual(["good", `${title} (witnessed)`]);
-    await page.getByRole("heading", { name: "Values" }).waitFor();
+    await page.getByRole("heading", { name: "Values", exact: true }).waitFor();
     const user = `roles "clerk", "admin"; api-key ${"ab".repeat(32)}`;
     expect((await rowsOf(page)).map(([, ...cells]) => cells.toSpliced(3, 1))).toEqual([
       ["none", "a0", "0", "no record"],
@@ -167,14 +168,14 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
     const { page, complaints, verdict } = await open(hostile);
     expect(verdict[0]).toBe("open");
     const rows = (await rowsOf(page)).slice(4);
-    expect(rows[0]?.slice(1, 4)).toEqual([HOSTILE[0], HOSTILE[0], HOSTILE[0]]);
+    expect(rows[0]?.slice(1, 5)).toEqual([HOSTILE[0], HOSTILE[0], "", HOSTILE[0]]);
     expect(rows[1]?.[2]).toBe("pay U+202Egnp.exeU+202C U+200Bnow");
     expect(rows[4]?.[2]).toBe(HOSTILE[4]?.replace("\u2028", "U+2028"));
-    expect(rows[2]?.[3]).toBe("hex00011b5b33316d");
+    expect(rows[2]?.[4]).toBe("hex00011b5b33316d");
     expect(await page.locator("tbody").textContent()).not.toMatch(/[\p{Cc}\p{Cf}]/u);
-    expect(await page.locator("tbody :not(tr, td, .mark)").count()).toBe(0);
+    expect(await page.locator("tbody :not(tr, td, div, .mark)").count()).toBe(0);
     // The value "removed" does not look like a removal.
-    expect(await page.locator("td:nth-child(4) .mark", { hasText: "removed" }).count()).toBe(1);
+    expect(await page.locator("td:nth-child(5) .mark", { hasText: "removed" }).count()).toBe(1);
     expect(complaints).toEqual([]);
     const blocked = page.waitForEvent("console");
     await page.evaluate(() => fetch("data:,").catch(() => undefined));
@@ -198,6 +199,26 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
     }
   });
 
+  test.skipIf(spawnSync("pdftotext", ["-v"]).error !== undefined)(
+    "a print of 2,500 changes has every row, and no control",
+    async () => {
+      const numbers = Array.from({ length: 2_496 }, (_, index) => `ship-${10_000 + index}`);
+      const ledger = invoices((each) =>
+        each.write({ records: Object.fromEntries(numbers.map((key) => [key, '{"eur":5}'])) }, "ada"),
+      );
+      const { page } = await open(fileOf(ledger.pages("records", MARCH, APRIL)));
+      await page.getByRole("searchbox").fill("invoice-1");
+      const input = await page.pdf({ preferCSSPageSize: true });
+      const text = execFileSync("pdftotext", ["-layout", "-", "-"], { input, encoding: "utf8" });
+      expect(text.match(/ship-\d+(?= +5 +2\.\d+$)/gm)).toEqual(numbers);
+      expect(text).toContain("All rows of this file: 2,500");
+      expect(text).not.toMatch(/Previous|Download CSV|Search in all|Choose your own policy/);
+      // Each page of the table repeats its headings.
+      expect(text.match(/Time \(UTC\)/g).length).toBeGreaterThan(50);
+      expect(await page.locator("tbody tr").count()).toBe(2);
+    },
+  );
+
   test("100,000 changes are checked, paged and searched", { timeout: 600_000 }, async () => {
     const ledger = invoices((each) => {
       for (let batch = 0; batch < 100; batch++) {
@@ -213,10 +234,10 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
     await page.getByRole("button", { name: "Last" }).click();
     expect(await page.getByRole("status").textContent()).toBe("100,001 to 100,005 of 100,005");
     await page.getByRole("searchbox").fill("ship-76543");
-    expect((await rowsOf(page)).map((row) => row[3])).toEqual(["543 t"]);
+    expect((await rowsOf(page)).map((row) => row[4])).toEqual(["543 t"]);
     await page.getByRole("searchbox").fill("needle");
     await page.getByRole("button", { name: "706 more" }).click();
-    expect((await rowsOf(page))[0]?.[3]).toMatch(/^x{1000}needle$/);
+    expect((await rowsOf(page))[0]?.[4]).toMatch(/^x{1000}needle$/);
     expect(complaints).toEqual([]);
     expect((await open(fileOf(pages.toSpliced(1, 1)))).verdict[0]).toBe("bad");
   });

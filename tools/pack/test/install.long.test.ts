@@ -69,19 +69,20 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
     test("a new project has one copy of Sealane, and passes its own checks", async () => {
       expect(await readdir(join(project.cwd, "node_modules"))).not.toContain("@sealane");
       await sh("npm run check", project);
-      // Older versions of Node.js cannot load TypeScript.
-      await sh("npx vite build --ssr test/votes.ts --outDir simulation", project);
-      expect(await sh("sealane sim simulation/votes.js --seeds 4..5", project)).toBe("seed 4 passed\nseed 5 passed\n");
+      expect(await sh("npm run sim -- --seeds 4..5", project)).toContain("seed 4 passed\nseed 5 passed\n");
+    });
+
+    test("the tutorial works when each block is pasted whole", async () => {
+      await mkdir(join(dir, "tutorial"));
+      await followTutorial({ ...user, cwd: join(dir, "tutorial") });
     });
 
     test("the embedded example runs without a network, and ends by itself", async () => {
-      const manual = await readFile(join(ROOT, "docs/embedded.md"), "utf8");
+      const manual = await readFile(join(ROOT, "README.md"), "utf8");
       await writeFile(join(project.cwd, "example.mjs"), /```js\n(.*?)```/s.exec(manual)[1]);
       // A new network namespace has its loopback down. Some containers allow none.
       const alone = await sh("unshare -rn true && echo unshare -rn || true", project);
-      expect(await sh(`${alone.trim()} node example.mjs 2>&1`, project)).toMatch(
-        /^Transaction \S+ wrote this value.*\n$/,
-      );
+      expect(await sh(`${alone.trim()} node example.mjs 2>&1`, project)).toBe(/```text\n(.*?)```/s.exec(manual)[1]);
       expect(await sh("sealane get invoice-1 --data-dir ledger", project)).toBe('{"total":900}\n');
     });
 
@@ -144,25 +145,36 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
 
     test("the command for all projects runs the application of one", async () => {
       await sh("npx vite build --ssr src/app.ts", project);
-      await vote(user, "my-app/dist/app.js");
+      await submit(user, "my-app/dist/app.js");
       const told = start("sealane dev my-app/dist/app.js --nodes 1", user);
-      await told(/lunch runs/);
+      await told(/invoices runs/);
+      const [, line] = await told(/Try: (.*)\n/);
+      expect(await sh(line, user)).toContain("can commit");
     });
 
-    test.skipIf(launch === undefined)("the page of a new project counts votes", async () => {
-      const [, url = ""] = await start("npm run dev", project)(/Local: +(http:\S+)\//);
+    test.skipIf(launch === undefined)("the page of a new project proves who approved", async () => {
+      const told = start("npm run dev", project);
+      const [, url = ""] = await told(/Local: +(http:\S+)\//);
+      expect(await sh((await told(/Try: (.*)\n/))[1], project)).toContain("can commit");
       const browser = await chromium.launch(launch);
       onTestFinished(() => browser.close());
-      const [page, other] = [await browser.newPage(), await browser.newPage()];
-      await Promise.all([page.goto(url), other.goto(url)]);
-      await page.getByRole("button", { name: "soup 0" }).click(WAIT);
-      await page.getByText("Your vote is transaction").waitFor(WAIT);
-      await other.getByRole("button", { name: "soup 1" }).waitFor(WAIT);
+      const page = await browser.newPage();
+      await page.goto(url);
+      await page.getByRole("link", { name: "Open the console" }).waitFor(WAIT);
+      await page.getByRole("button", { name: "Submit" }).click(WAIT);
+      await page.getByText("has submitted").waitFor(WAIT);
+      await page.getByLabel("You are").selectOption("grace");
+      await page.getByRole("button", { name: "Approve" }).click(WAIT);
+      await page.getByText("Vega Shipping, approved").waitFor(WAIT);
+      await page.getByRole("button", { name: "Prove" }).click(WAIT);
+      await page.getByText("Caller: grace").waitFor(WAIT);
+      await page.getByRole("link", { name: "Open the console" }).click(WAIT);
+      await page.locator(".acting", { hasText: "Acting as ada" }).waitFor(WAIT);
     });
 
     test("S3 is missing, and the message says how to add it", async () => {
       // This address is refused before anything connects.
-      const backup = "sealane backup s3: --data-dir node0 2>&1 || true";
+      const backup = "sealane backup s3: --data-dir my-app/service/node0 2>&1 || true";
       const [, install] = /Run "(npm install [^"]+)"/.exec(await sh(backup, user)) ?? [];
       await sh(`${install} -g`, user);
       expect(await sh(backup, user)).toContain("is not s3://BUCKET/PREFIX");
@@ -210,8 +222,8 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       await sh(`npm install $(ls ${dir}/packs/*.tgz | grep -v sealane-cli-)`, project);
       const app = await readFile(join(project.cwd, "dist/app.js"), "utf8");
       await writeFile(join(project.cwd, "dist/scoped.js"), app.replaceAll('"sealane/', '"@sealane/'));
-      await vote(user, "my-app/dist/app.js");
-      await vote(user, "my-app/dist/scoped.js");
+      await submit(user, "my-app/dist/app.js");
+      await submit(user, "my-app/dist/scoped.js");
 
       await sh("npx create-sealane ../other", project);
       expect(await readdir(join(user.cwd, "other/vendor"))).toEqual([`sealane-${version}.tgz`]);
@@ -255,48 +267,53 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
   });
 });
 
-/** Runs the first block of the README. Only what it writes in capitals and the ports differ. */
-async function followReadme(user: Shell, from: string): Promise<void> {
-  const [, block = ""] = /```sh\n(.*?)```/s.exec(await readFile(join(ROOT, "README.md"), "utf8")) ?? [];
-  const values = new Map([["git+URL", from]]);
-  const shell = { ...user, env: { ...user.env } };
-  const printed: string[] = [];
-  let joined: (() => Promise<unknown>) | undefined;
-  for (const written of block.split("\n").filter((line) => line !== "")) {
-    let line = written.replace(/ +#.*/, "");
-    for (const [name, value] of values) line = line.replace(name, value);
-    const [, name, value] = /^export (\w+)=(\S+)$/.exec(line) ?? [];
-    if (name !== undefined) {
-      shell.env[name] = value;
-    } else if (line.endsWith("&")) {
-      const told = start(`${line.slice(0, -1)} ${ANY_PORT}`, shell);
-      const isFirst = !values.has("localhost:8001");
-      values.set(`localhost:${isFirst ? 8001 : 8002}`, `localhost:${(await told(/clients: +\S+:(\d+)/))[1]}`);
-      if (isFirst) {
-        shell.env.SEALANE_URL = `https://${values.get("localhost:8001")}`;
-      } else {
-        values.set("NODE_ID", (await told(/sealane trust (\w+)/))[1] ?? "");
-        joined = () => told(/takes part/);
-      }
-    } else {
-      printed.push(await sh(line, shell));
-      if (line.startsWith("sealane trust")) await joined?.();
-      if (line.startsWith("sealane put")) values.set("TXID", printed.at(-1)?.split(" ")[0] ?? "");
-    }
-  }
-  expect(printed).toContain('{"name":"Vega"}\n');
-  expect(printed.at(-2)).toContain(`${values.get("TXID")}`);
-  expect(printed.at(-1)).toMatch(/Tests +2 passed/);
+/** Pastes blocks into one shell, each at once. Any command that fails ends it. */
+async function paste(blocks: readonly string[], user: Shell): Promise<string> {
+  const script = join(await mkdtemp(join(user.cwd, "..", "paste-")), "script");
+  await writeFile(script, `${blocks.join("\n")}\necho "all is pasted"\n`);
+  return (await start(`bash -e ${script}`, user)(/^.*all is pasted/s))[0];
 }
 
-/** Starts the application of a new project. A wrong copy of the framework would refuse the vote. */
-async function vote(user: Shell, app: string): Promise<void> {
+async function followReadme(user: Shell, from: string): Promise<void> {
+  const [, block = ""] = /```sh\n(.*?)```/s.exec(await readFile(join(ROOT, "README.md"), "utf8")) ?? [];
+  expect(await paste([block.replace("git+URL", from), "wait"], user)).toMatch(
+    /Value: .*"Vega".*\nMap: invoices\nCaller: ada\n/,
+  );
+}
+
+/** A block `diff` becomes an edit of the application. A block `text` is a part of the output. */
+async function followTutorial(user: Shell): Promise<void> {
+  const blocks = [...(await readFile(join(ROOT, "docs/tutorial.md"), "utf8")).matchAll(/^```(\w+)\n(.*?)^```$/gms)];
+  const edit = (diff: string): string => {
+    const side = (hunk: string, sign: string) =>
+      hunk
+        .split("\n")
+        .flatMap((line) => (line[0] === sign ? line.slice(1) : []))
+        .join("\n");
+    const edits = diff.split("\n\n").map((hunk) => [side(hunk, "-"), side(hunk, "+")]);
+    return `node <<'END'
+      let text = fs.readFileSync("src/app.ts", "utf8");
+      for (const [from, to] of ${JSON.stringify(edits)}) text = text.includes(from) ? text.replace(from, to) : process.exit(1);
+      fs.writeFileSync("src/app.ts", text);\nEND\nnpm run check`;
+  };
+  const steps = blocks.flatMap(([, type, text]) => (type === "text" ? [] : type === "diff" ? edit(text) : text));
+  const output = await paste(steps, user);
+  expect(output).toMatch(/Tests +2 passed/);
+  for (const [, type, text] of blocks)
+    if (type === "text") for (const line of text.split("\n")) expect(output).toContain(line);
+}
+
+/**
+ * Starts the application of a new project. A wrong copy of the framework would answer otherwise.
+ */
+async function submit(user: Shell, app: string): Promise<void> {
   const data = await mkdtemp(join(user.cwd, "data-"));
   const [, url] = await start(`sealane start --data-dir ${data} ${ANY_PORT} --app ${app}`, user)(/clients: +(\S+)/);
-  const options = { method: "POST", headers: { "content-type": "application/json" }, body: '{"dish":"soup"}' };
-  const script = `fetch("${url}/votes", ${JSON.stringify(options)}).then((r) => r.text()).then(console.log)`;
-  const answer = await sh(`node -e '${script}'`, { ...user, env: { NODE_EXTRA_CA_CERTS: join(data, "service.pem") } });
-  expect(JSON.parse(answer)).toMatchObject({ status: "committed", count: 1 });
+  const shell = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: join(data, "service.pem") } };
+  await sh(`sealane user add ada --role clerk --api-key ${data}.key --member-key ${data}/member0.private.pem`, shell);
+  const put = `sealane call PUT /invoices/1 '{"supplier":"Vega","total":9}' --user-api-key ${data}.key`;
+  expect(JSON.parse(await sh(put, shell))).toMatchObject({ status: "committed" });
+  expect(await sh(`${put} 2>&1 || true`, shell)).toContain("An invoice has this number already");
 }
 
 interface Image {

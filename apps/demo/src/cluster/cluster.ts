@@ -14,6 +14,7 @@ import { DemoError } from "../errors.js";
 import { type LinkView, type NodeView, pairName } from "../server/feed.js";
 import { chooseAddresses, type NodePorts, readAddresses, writeAddresses } from "./addresses.js";
 import { memberKey, signBallot } from "./ballots.js";
+import { DEMO_HEADERS } from "./demo-user.js";
 import { LinkProxy, type LinkProxyOptions } from "./link-proxy.js";
 import { ManagedNode } from "./managed-node.js";
 import type { NodeSettings, ObservedEvent, Timeouts } from "./node-messages.js";
@@ -262,7 +263,7 @@ export class Cluster {
   client(index: number): ProvingClient {
     const known = this.#clients.get(index);
     if (known !== undefined) return known;
-    const client = connect({ urls: [this.node(index).apiUrl], ...this.#service() });
+    const client = connect({ urls: [this.node(index).apiUrl], ...this.#service(), headers: () => DEMO_HEADERS });
     this.#clients.set(index, client);
     return client;
   }

@@ -5,6 +5,7 @@
 import { type RunningNode, startNode } from "@sealane/node";
 import type { NodeState } from "@sealane/wire/api";
 import { sentence } from "../errors.js";
+import { demoApp } from "./demo-user.js";
 import { EventBatch } from "./event-batch.js";
 import type { FromNode, NodeSettings } from "./node-messages.js";
 import { Observation } from "./observation.js";
@@ -45,6 +46,7 @@ async function run(settings: NodeSettings): Promise<void> {
     running = await startNode({
       dataDir: settings.dataDir,
       service: settings.service,
+      app: demoApp,
       node: { host: LOOPBACK, port: settings.nodePort, published: settings.published },
       api: { host: LOOPBACK, port: settings.apiPort },
       ...settings.timeouts,

@@ -32,14 +32,14 @@ export function Auditor() {
     <section id="auditor" aria-labelledby="auditor-title">
       <h2 id="auditor-title">What your auditor gets</h2>
       <p class="lead">
-        A proof shows what was written, by whom and when, and no other record. This browser checks it. The demo has no
-        users, so its writes have no caller.
+        A proof shows what was written, by whom and when, and no other record. This browser checks it. This page writes
+        as the user ada. The report below the proof has all changes.
       </p>
       <div class="bar">
         <button type="button" onClick={() => void showProof()}>
           Prove the last write
         </button>
-        <a href="/audit.html">Download all changes as one file</a>
+        <a href="/audit.html">Download all changes as one report</a>
       </div>
       {proof !== null && (
         <div class="shown-proof" role="status">
@@ -47,6 +47,12 @@ export function Auditor() {
           <a href={link} target="_blank" rel="noreferrer">
             This proof as a link
           </a>
+          <iframe
+            key={proof.link}
+            title="The auditor's report"
+            src="/audit.html?inline"
+            sandbox="allow-scripts allow-downloads allow-modals"
+          />
         </div>
       )}
     </section>

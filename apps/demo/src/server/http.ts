@@ -61,7 +61,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 const SEARCHED_CHARS_MAX = 256;
 const HEADERS: Readonly<Record<string, string>> = {
   "content-security-policy":
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
   "x-content-type-options": "nosniff",
   "referrer-policy": "no-referrer",
   "cache-control": "no-cache",
@@ -259,7 +259,12 @@ function addProofRoutes(app: Hono, control: DemoControl): void {
     const parts = control.auditFile();
     const first = await parts.next();
     c.header("content-type", "text/html; charset=utf-8");
-    c.header("content-disposition", 'attachment; filename="audit.html"');
+    if (c.req.query("inline") === undefined) c.header("content-disposition", 'attachment; filename="audit.html"');
+    else
+      c.header(
+        "content-security-policy",
+        SINGLE_PAGE_POLICY.replace("frame-ancestors 'none'", "frame-ancestors 'self'"),
+      );
     return stream(c, async (body) => {
       await body.write(first.value ?? "");
       for await (const part of parts) if ((await body.write(part)).aborted) break;

@@ -20,7 +20,7 @@ export async function* auditFileOf(cluster: Cluster): AsyncGenerator<string, voi
   const proofs = new Proofs(cluster.client(cluster.live()), { serviceCertificate });
   const since = new Date(new X509Certificate(serviceCertificate).validFrom);
   // It waits for the first page, so that an error can still become the answer.
-  let start = auditFileStart(serviceCertificate);
+  let start = auditFileStart(serviceCertificate, { title: "All records of the demo" });
   for await (const { page } of proofs.pages({ since, until: new Date(), signal: cluster.signal })) {
     yield start + auditFilePage(page);
     start = "";

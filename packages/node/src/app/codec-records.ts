@@ -4,7 +4,7 @@
  */
 import type { Reader, Transaction } from "@sealane/kv";
 import { isProvable } from "@sealane/ledger/append";
-import { CODECS_MAP, type CodecForms, readCodecRecord, type TxId, utf8 } from "@sealane/wire";
+import { CODECS_MAP, type CodecForms, errorCode, readCodecRecord, type TxId, utf8 } from "@sealane/wire";
 
 /** The codecs of the last write to each map. Only a change of them rewrites a record here. */
 const PRESENT_TABLE = "sealane.codecs";
@@ -15,10 +15,18 @@ export function recordCodecs(tx: Transaction): void {
     const name = utf8(map);
     // Readers show text and JSON as they are, so most entries need no record.
     const isPlain = (key ?? "text") === "text" && (value ?? "json") === "json" && (removed ?? "text") === "text";
-    if (!isPlain) tx.put(CODECS_MAP, name, utf8(JSON.stringify({ key, value, removed })));
-    if (!hasWrites || (isPlain && !tx.has(PRESENT_TABLE, name))) continue;
+    const hasPresent = hasWrites && tx.has(PRESENT_TABLE, name);
+    if (isPlain && !hasPresent) continue;
     const present = utf8(JSON.stringify({ key, value }));
-    if (!tx.holds(PRESENT_TABLE, name, present)) tx.put(PRESENT_TABLE, name, present);
+    if (hasPresent && !tx.holds(PRESENT_TABLE, name, present)) tx.put(PRESENT_TABLE, name, present);
+    if (isPlain) continue;
+    try {
+      tx.put(CODECS_MAP, name, utf8(JSON.stringify({ key, value, removed })));
+      if (hasWrites && !hasPresent) tx.put(PRESENT_TABLE, name, present);
+    } catch (error) {
+      // The application may fill a transaction. Its values are then shown as they are stored.
+      if (errorCode(error) !== "transaction-too-large") throw error;
+    }
   }
 }
 

@@ -352,8 +352,12 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     },
     {
       entry: "src/vite.ts",
-      workspace: [...APP_WORKSPACE, "@sealane/console", "@sealane/node/testing"],
-      npm: ["vite"],
+      workspace: [
+        ...APP_WORKSPACE,
+        ...["@sealane/attestation", "@sealane/console", "@sealane/embedded"],
+        ...["@sealane/node/embedded", "@sealane/node/testing"],
+      ],
+      npm: ["commander", "vite"],
       node: "all",
       pure: false,
     },
