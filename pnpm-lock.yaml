@@ -613,6 +613,9 @@ importers:
       '@sealane/node':
         specifier: workspace:*
         version: link:../packages/node
+      '@sealane/sim':
+        specifier: workspace:*
+        version: link:../packages/sim
       '@sealane/transport':
         specifier: workspace:*
         version: link:../packages/transport

@@ -110,12 +110,18 @@ func run(l load) map[string]float64 {
 	failures.Store(0)
 	var begun atomic.Int64
 	each := make([][]float64, l.InFlight)
+	size := 1
+	if l.Operation == "batch" {
+		size = batchMax
+	}
 	first := time.Now()
 	together(l.InFlight, func(caller int) {
-		for begun.Add(1) <= int64(l.Operations) || msSince(first) < float64(l.Ms) {
+		for begun.Add(int64(size)) <= int64(l.Operations) || msSince(first) < float64(l.Ms) {
 			start, key := time.Now(), keyOf(rand.Intn(l.Keys))
 			if l.Operation == "put" {
 				retried(clientv3.OpPut(key, newValue(l.ValueBytes)), l.AttemptMs)
+			} else if l.Operation == "batch" {
+				retried(batchOf(l), 0)
 			} else if retried(clientv3.OpGet(key), l.AttemptMs).Get().Count != 1 {
 				log.Fatalf("%s has no value", key)
 			}
@@ -130,9 +136,19 @@ func run(l load) map[string]float64 {
 	sort.Float64s(all)
 	at := func(share float64) float64 { return all[int(math.Ceil(share*float64(len(all))))-1] }
 	return map[string]float64{
-		"operations": float64(len(all)), "ms": ms, "failures": float64(failures.Load()),
+		"operations": float64(size * len(all)), "ms": ms, "failures": float64(failures.Load()),
 		"p50Ms": at(0.5), "p99Ms": at(0.99), "worstMs": at(1),
 	}
+}
+
+// batchOf returns a transaction whose keys differ, and lie far apart.
+func batchOf(l load) clientv3.Op {
+	first, step := rand.Intn(l.Keys), l.Keys/batchMax
+	puts := make([]clientv3.Op, batchMax)
+	for index := range puts {
+		puts[index] = clientv3.OpPut(keyOf((first+index*step)%l.Keys), newValue(l.ValueBytes))
+	}
+	return clientv3.OpTxn(nil, puts, nil)
 }
 
 // retried sends an operation until it succeeds. The client takes its endpoints in turn, so each

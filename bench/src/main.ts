@@ -13,6 +13,8 @@ import { type MillionOptions, runMillion } from "./million/index.js";
 import { benchOverload, OVERLOAD_LINES, type OverloadOptions } from "./overload/index.js";
 import { benchPast } from "./past/index.js";
 import { benchProofs } from "./proofs/index.js";
+import { benchReleases } from "./releases/index.js";
+import { benchRuler, type RulerOptions } from "./ruler/index.js";
 import { etcdVersion } from "./servers/etcd.js";
 import { runSteady, type SteadyOptions } from "./steady/index.js";
 import { benchTable, type TableOptions } from "./table/index.js";
@@ -39,6 +41,17 @@ bench("etcd", "Sealane beside etcd (default)", { isDefault: true })
     const figures = await compare(options);
     say([figures.conditions, "", ...comparisonTable([figures])].join("\n"));
     if (options.json !== undefined) await writeFigures(options.json, figures);
+  });
+bench("ruler", "the instructions and allocations of a write, without noise")
+  .option("--only <text...>", "count only the lines whose name contains one of these texts")
+  .option("--instructions", "also count instructions, with Valgrind")
+  .action((options: Options & RulerOptions) => print(one(benchRuler(options)), options));
+bench("releases", "the processor time of a write beside that of an earlier release; fails if it has grown")
+  .requiredOption("--release <dir>", "a built checkout of the earlier release")
+  .action(async (options: Options & { readonly release: string }) => {
+    const section = benchReleases(options.quick, options.release);
+    await print(one(section), options);
+    if ((await section).remarks.length > 0) process.exitCode = 1;
   });
 bench("channel", "connect() and listen() beside TCP and TLS")
   .option("--stream", "measure only the streams of 1 MiB messages", false)
@@ -114,6 +127,10 @@ program
 // What runs on the exit of this process ends servers and removes their files.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, () => process.exit(1));
 await program.parseAsync();
+
+async function* one(section: Promise<Section>): AsyncGenerator<Section> {
+  yield await section;
+}
 
 function bench(name: string, description: string, options: { readonly isDefault?: true } = {}): Command {
   return program

@@ -2,9 +2,16 @@
  * Parsers for flags and arguments. Each one returns a value, or throws an error that says what it
  * expected.
  */
-import { isRecordKey } from "@sealane/client";
-import { formatAddress, NodeId, parseAddress, parseTxId, type TxId, WireError } from "@sealane/wire";
-import { isName, isStoredKey, KEY_CHARS_MAX, KEY_RULE, nameRule, USER_ID_CHARS_MAX } from "@sealane/wire/api";
+import { formatAddress, type NodeId, parseAddress, parseNodeId, parseTxId, type TxId, WireError } from "@sealane/wire";
+import {
+  isName,
+  isRecordKey,
+  isStoredKey,
+  KEY_CHARS_MAX,
+  KEY_RULE,
+  nameRule,
+  USER_ID_CHARS_MAX,
+} from "@sealane/wire/api";
 import { InvalidArgumentError } from "commander";
 
 /** Where a server listens; port 0 lets the system choose one. */
@@ -61,9 +68,8 @@ export function wholeNumber(min: number, max: number): (text: string) => number 
 }
 
 export function nodeId(text: string): NodeId {
-  const parsed = NodeId.safeParse(text);
-  if (!parsed.success) throw new InvalidArgumentError("Expected a node id: 64 lower-case hex digits.");
-  return parsed.data;
+  if (/^[0-9a-f]{64}$/.test(text)) return parseNodeId(text);
+  throw new InvalidArgumentError("Expected a node id: 64 lower-case hex digits.");
 }
 
 export function memberId(text: string): string {

@@ -10,6 +10,7 @@ import { integer, json, map, rawBytes, tuple, u64, utf8Text } from "@sealane/kv"
 import { defineApp, everyone, write } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
 import { verify } from "@sealane/verify";
+import { contentOf } from "@sealane/verify/parts";
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { decide } from "../../../packages/receipt/src/page/audit/decide.js";
@@ -92,7 +93,8 @@ test("every built-in codec shows as itself in a proof, the report, the console a
 
       const typed = ofKey === SIMPLE[0] ? key : (shown.key?.hex ?? JSON.stringify(shown.key));
       const [got] = await ok("get", ...flags, "--json", "--", typed);
-      expect(JSON.parse(got).value).toEqual(shown.value);
+      const stored = ofValue === SIMPLE[3] && { stored: contentOf(value) };
+      expect(JSON.parse(got).value).toEqual(stored || shown.value);
       const [proof] = await ok("proof", "get", ...flags, "--", typed);
       const { fields } = await verify(proof, { serviceCertificate: cluster.serviceCertificate });
       const { label, text } = fields.find((field) => field.label.startsWith("Value"));

@@ -6,6 +6,8 @@ import type { Target } from "../servers/servers.js";
 import type { Load, Timings } from "./load.js";
 
 const BATCH_MAX = 1_000;
+/** It is the default bound of a transaction in etcd. */
+const BATCH_KEYS = 128;
 const BATCHES_IN_FLIGHT = 8;
 const FILL_VALUE_BYTES = 100;
 const RETRY_PAUSE_MS = 5;
@@ -13,12 +15,15 @@ const RETRY_PAUSE_MS = 5;
 const RETRY_MS_MAX = 120_000;
 
 let client: Client | undefined;
+let gathering: Client | undefined;
 let [written, failures] = [0, 0];
 
 const functions = {
   connect({ urls, ca }: Target): void {
     client?.close();
+    gathering?.close();
     client = connect({ urls, serviceCertificate: ca });
+    gathering = connect({ urls, serviceCertificate: ca, gather: true });
   },
 
   async fill(first: number, end: number): Promise<void> {
@@ -34,29 +39,35 @@ const functions = {
     });
   },
 
-  async run({ operation, inFlight, ms, keys, valueBytes, perSecond, operations = 0 }: Load): Promise<Timings> {
+  async run({ operation, inFlight, ms, keys, valueBytes, perSecond, operations = 0, gather }: Load): Promise<Timings> {
+    const each = operation === "batch" ? BATCH_KEYS : 1;
     failures = 0;
     let begun = 0;
     const latencies: number[] = [];
     const firstMs = performance.now();
-    await together(inFlight, async (service) => {
-      while (++begun <= operations || performance.now() - firstMs < ms) {
+    await together(inFlight, async (plain) => {
+      const service = (gather === true && gathering) || plain;
+      while (++begun * each <= operations || performance.now() - firstMs < ms) {
         const startMs = perSecond === undefined ? performance.now() : await due(firstMs + (1000 * begun) / perSecond);
         const key = keyOf(Math.floor(Math.random() * keys));
         const isWrite = operation === "put" || (operation === "mixed" && Math.random() < 0.5);
-        await retried(() => (isWrite ? service.put(key, newValue(valueBytes)) : service.get(key)));
+        if (operation === "batch") await retried(() => service.putMany(batchOf(keys, valueBytes)));
+        else await retried(() => (isWrite ? service.put(key, newValue(valueBytes)) : service.get(key)));
         latencies.push(performance.now() - startMs);
       }
     });
     const tookMs = performance.now() - firstMs;
     const sorted = Float64Array.from(latencies).sort();
     const at = (share: number): number => sorted[Math.ceil(share * sorted.length) - 1] ?? 0;
-    return { operations: sorted.length, ms: tookMs, failures, p50Ms: at(0.5), p99Ms: at(0.99), worstMs: at(1) };
+    return { operations: each * sorted.length, ms: tookMs, failures, p50Ms: at(0.5), p99Ms: at(0.99), worstMs: at(1) };
   },
 };
 export type LoadFunctions = typeof functions;
 
-serve(functions, () => client?.close());
+serve(functions, () => {
+  client?.close();
+  gathering?.close();
+});
 
 function together(count: number, work: (service: Client) => Promise<void>): Promise<unknown> {
   const service = client;
@@ -82,6 +93,12 @@ async function retried(work: () => Promise<unknown>): Promise<unknown> {
       await sleep(RETRY_PAUSE_MS);
     }
   }
+}
+
+/** The keys differ, and lie far apart. */
+function batchOf(keys: number, valueBytes: number): (readonly [string, string])[] {
+  const [first, step] = [Math.floor(Math.random() * keys), Math.floor(keys / BATCH_KEYS)];
+  return Array.from({ length: BATCH_KEYS }, (_, index) => [keyOf((first + index * step) % keys), newValue(valueBytes)]);
 }
 
 function keyOf(index: number): string {

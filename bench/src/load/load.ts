@@ -2,8 +2,13 @@
 
 /** Every answer starts the next operation, so the number in flight is constant. */
 export interface Load {
-  /** With "mixed", half of the operations are writes. Only Sealane's generator has it. */
-  readonly operation: "put" | "get" | "mixed";
+  /**
+   * With "mixed", half of the operations are writes. Only Sealane's generator has it. A "batch" is
+   * one transaction of 128 writes, which counts as 128 operations.
+   */
+  readonly operation: "put" | "get" | "mixed" | "batch";
+  /** Only for Sealane, whose client then has the option `gather`. */
+  readonly gather?: boolean;
   readonly inFlight: number;
   /** Operations begin for so long. The measurement ends with the last answer. */
   readonly ms: number;

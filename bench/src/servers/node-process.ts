@@ -1,6 +1,8 @@
 /** One Sealane node in a process of its own. */
 import { writeFile } from "node:fs/promises";
 import { Session } from "node:inspector/promises";
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
 import { freePorts } from "@sealane/node/testing";
 import { type Pauses, watchPauses } from "../measure/pauses.js";
@@ -13,7 +15,7 @@ let endPauses: (() => Pauses) | undefined;
 const inspector = new Session();
 
 const functions = {
-  async start(options: Pick<NodeOptions, "dataDir" | "service">, formats?: number, isSlow = false) {
+  async start(options: Pick<NodeOptions, "dataDir" | "service">, formats?: number, isSlow = false, release?: string) {
     if (typeof formats === "number") {
       // No option does this, because only a benchmark wants a new service with earlier formats.
       const { RELEASE } = await import(new URL("host/shared/release.js", import.meta.resolve("@sealane/node")).href);
@@ -22,7 +24,10 @@ const functions = {
     // A node that is killed needs its ports again. With port 0 it takes those that it had.
     const [nodePort = 0, apiPort = 0] = options.service.type === "resume" ? [] : await freePorts(2);
     const listen = { node: { host: "127.0.0.1", port: nodePort }, api: { host: "127.0.0.1", port: apiPort } };
-    node = await startNode({ ...options, ...listen, ...(isSlow && { app: slowApp }) });
+    const entry =
+      typeof release === "string" ? pathToFileURL(resolve(release, "packages/node/dist/index.js")).href : undefined;
+    const start: typeof startNode = entry === undefined ? startNode : (await import(entry)).startNode;
+    node = await start({ ...options, ...listen, ...(isSlow && { app: slowApp }) });
     const { nodeId, apiUrl, serviceCertificate = "" } = node;
     return { nodeId, apiUrl, serviceCertificate };
   },

@@ -35,16 +35,18 @@ export interface SealaneOptions {
   readonly formats?: number | undefined;
   /** Whether the nodes run `slowApp`. Default: they keep records. */
   readonly isSlow?: boolean;
+  /** A built checkout of the release that the nodes run. Default: this one. */
+  readonly release?: string | undefined;
 }
 
 export async function startSealane(dir: string, options: SealaneOptions = {}): Promise<SealaneServers> {
-  const { count = NODES, curve, formats, isSlow = false } = options;
+  const { count = NODES, curve, formats, isSlow = false, release } = options;
   const nodes: Node[] = [];
   const start = async (index: number, service: NodeOptions["service"]) => {
     const worker = new Worker<NodeFunctions>(new URL("node-process.js", import.meta.url));
     const node: Node = { dataDir: join(dir, `node${index}`), worker, url: "" };
     nodes[index] = node;
-    const started = await worker.call("start", { dataDir: node.dataDir, service }, formats, isSlow);
+    const started = await worker.call("start", { dataDir: node.dataDir, service }, formats, isSlow, release);
     node.url = started.apiUrl;
     return { node, ...started };
   };

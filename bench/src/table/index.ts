@@ -9,6 +9,7 @@ import type { Row } from "./report.js";
 /** `warmUp` is a number of writes. They let V8 compile the code of the nodes and of the client. */
 const FULL = { rounds: 5, ms: 2_000, warmUp: 20_000 };
 const QUICK = { rounds: 2, ms: 300, warmUp: 2_000 };
+const LUKEWARM_WRITES = 200;
 /** At least so many, so that a profile shows more than the start. */
 const PROFILED_OPERATIONS = 5_000;
 const DETAILS = ["perSecond", "p50Ms", "p99Ms", "worstMs", "serverUs", "clientUs", "residentMb", "failures"] as const;
@@ -32,7 +33,7 @@ export async function benchTable(options: TableOptions, tell: (row: Row) => void
     if (chosen.length === 0) continue;
     await Field.with({ etcd, curve }, async (field) => {
       await field.fill(SMALL.keys);
-      const operations = (quick ? QUICK : FULL).warmUp;
+      const operations = chosen[0]?.isLukewarm ? 1 : (quick ? QUICK : FULL).warmUp;
       for (const name of field.names) await field.run(name, { ...SMALL, inFlight: 64, ms: 0, operations });
       for (const line of chosen) {
         const row = await measure(field, line, options);
@@ -49,6 +50,10 @@ async function measure(field: Field, line: Line, options: TableOptions): Promise
   const [{ fault }, load] = [line, { ...line.load, ms }];
   if (fault !== undefined) {
     return rowOf(line, await Rounds.cold(field.names, rounds, (name) => field.runThrough(fault, name, load)), []);
+  }
+  if (line.isLukewarm) {
+    const few = { ...load, ms: 0, operations: LUKEWARM_WRITES };
+    return rowOf(line, await Rounds.cold(field.names, rounds, (name) => field.run(name, few)), DETAILS);
   }
   await field.fill(load.keys);
   // Some code runs only once for each commit or each read, and has hardly run so far.

@@ -18,6 +18,8 @@ export interface Line {
   readonly unit: string;
   readonly load: Omit<Load, "ms">;
   readonly fault?: Fault;
+  /** Nothing warms the services up, and a round has only a few hundred writes. */
+  readonly isLukewarm?: true;
 }
 
 /** Lines that share their services. The next group gets new ones, which nothing has filled. */
@@ -31,6 +33,8 @@ export const GROUPS: readonly Group[] = [
     lines: [
       latency("write, 1 in flight"),
       ...[16, 64, 256].map((inFlight) => throughput("write", { ...SMALL, inFlight })),
+      throughput("gathered write beside etcd's puts", { ...SMALL, inFlight: 256, gather: true }),
+      throughput("write in batches of 128", { ...SMALL, operation: "batch", inFlight: 2 }),
       ...[1, 64].map((inFlight) => throughput("read", { ...SMALL, operation: "get", inFlight })),
       {
         name: "memory of a node, 500,000 keys",
@@ -40,6 +44,7 @@ export const GROUPS: readonly Group[] = [
       },
     ],
   },
+  { lines: [{ ...latency("lone write soon after the start"), isLukewarm: true }] },
   { lines: [throughput("10 KiB values", { ...SMALL, inFlight: 64, valueBytes: 10 * 1024 })] },
   { curve: "P-384", lines: [latency("P-384, 1 in flight")] },
   { lines: [pause("pause, primary killed", "SIGKILL"), pause("pause, primary silent", "SIGSTOP")] },

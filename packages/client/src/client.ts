@@ -44,6 +44,7 @@ import { type Clock, systemClock, systemRandom } from "./clock.js";
 import { ClientError, malformed } from "./errors.js";
 import type { ProofRequest, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
 import { Exchange } from "./exchange.js";
+import { Gatherer } from "./gatherer.js";
 import {
   type Book,
   type ChangesOptions,
@@ -91,6 +92,7 @@ const NO_NAMES = "only an embedded ledger takes `as`. A service needs the creden
 export class ServiceClient implements ProvingClient {
   readonly #exchange: Exchange;
   readonly #writer: Writer;
+  readonly #gatherer: Gatherer | undefined;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #readNumber: NumberReader;
@@ -123,6 +125,10 @@ export class ServiceClient implements ProvingClient {
       follow: options.follow ?? (origins.length > 1 && platform.pageOrigin === undefined),
     });
     this.#writer = new Writer(this.#exchange, this.#clock, random);
+    const { clock } = options;
+    const afterTurn = clock === undefined ? platform.afterTurn : (then: () => void) => void clock.after(0, then);
+    if (options.gather === true)
+      this.#gatherer = new Gatherer({ writer: this.#writer, clock: this.#clock, headers: options.headers, afterTurn });
   }
 
   async call(endpoint: string, request: CallRequest = {}): Promise<unknown> {
@@ -130,7 +136,9 @@ export class ServiceClient implements ProvingClient {
     const readAny = this.#values((value) => value);
     const question = { ...asked, read: (reply: Reply) => (hasBody(reply) ? readAny(reply) : fromHead(asked, reply)) };
     const deadline = this.#deadline(request);
-    return asked.method === "GET" ? this.#exchange.ask(question, deadline) : this.#writer.write(question, deadline);
+    return asked.method === "GET"
+      ? this.#exchange.ask(question, deadline)
+      : this.#writerFor(request).write(question, deadline);
   }
 
   close(): void {
@@ -143,7 +151,7 @@ export class ServiceClient implements ProvingClient {
     const path = recordPath(recordKey(key)) + (query === "" ? "" : `?${query}`);
     const text = jsonText(value);
     const question = write("PUT", path, `{"value":${text}}`, json(parsePutAnswer));
-    return this.#writer.write(question, deadline, async (txId, status, wasRepeated) => {
+    return this.#writerFor(options).write(question, deadline, async (txId, status, wasRepeated) => {
       if (!wasRepeated) return { txId, status, created: false };
       const { results } = await batchAnswerOf(
         this,
@@ -189,7 +197,7 @@ export class ServiceClient implements ProvingClient {
       return { txId, status, removed: !done };
     };
     const read = json((value) => parseRemoveAnswer(withCommitStatus(value)));
-    return (await this.#writer.write(write("DELETE", path, "", read), deadline, lost)).removed;
+    return (await this.#writerFor(options).write(write("DELETE", path, "", read), deadline, lost)).removed;
   }
 
   async *list({ prefix, after, order, ...options }: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
@@ -266,6 +274,11 @@ export class ServiceClient implements ProvingClient {
   async ballot(ballot: Ballot, options: CallOptions = {}): Promise<BallotAnswer> {
     const question = write("POST", "/governance/ballots", jsonText(ballot), json(parseBallotAnswer));
     return this.#writer.write(question, this.#deadline(options));
+  }
+
+  /** Gathered calls end together, so one with an end of its own goes alone. */
+  #writerFor({ signal, timeoutMs }: CallOptions): Pick<Writer, "write"> {
+    return ((signal ?? timeoutMs) === undefined && this.#gatherer) || this.#writer;
   }
 
   async #get<T>(path: string, read: (reply: Reply) => T, options: CallOptions): Promise<T> {

@@ -249,7 +249,12 @@ export class Exchange {
     const { atMs, signal } = deadline;
     const request = {
       ...question,
-      headers: { ...headersOf(headers?.()), ...deadline.headers, ...writeId?.nextHeaders(), ...question.headers },
+      headers: {
+        ...headersOf(deadline.hasAllHeaders ? undefined : headers?.()),
+        ...deadline.headers,
+        ...writeId?.nextHeaders(),
+        ...question.headers,
+      },
     };
     // A session encodes the request in a later turn, where nobody could catch an error.
     const problem = checkCall(request);
@@ -317,7 +322,7 @@ function afterRedirect(error: unknown): unknown {
   return new ClientError("untrusted", error.message, { retryable: true, cause: error.cause });
 }
 
-function readAnswer<T>({ read }: Question<T>, origin: string, reply: Reply): T {
+export function readAnswer<T>({ read }: Question<T>, origin: string, reply: Reply): T {
   try {
     return read(reply);
   } catch (cause) {

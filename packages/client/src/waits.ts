@@ -11,6 +11,8 @@ export interface Deadline {
   readonly signal: AbortSignal | undefined;
   /** Each request of the call has these. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
+  /** Whether `headers` has those of the option `headers` already. */
+  readonly hasAllHeaders?: boolean;
 }
 
 /** What `Waits` knows of a wait. */

@@ -11,7 +11,7 @@ import { type WriteId, WriteIds } from "./write-ids.js";
 
 export type WriteStatus = PutAnswer["status"];
 /** @param wasRepeated - A repeated attempt leaves an entry even if it changes nothing. */
-type Rebuild<T> = (txId: string, status: WriteStatus, wasRepeated?: boolean) => T | Promise<T>;
+export type Rebuild<T> = (txId: string, status: WriteStatus, wasRepeated?: boolean) => T | Promise<T>;
 
 export class Writer {
   readonly #exchange: Exchange;

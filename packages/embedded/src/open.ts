@@ -21,7 +21,7 @@ import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
 import { untilMigrated } from "./migrated.js";
 import { headersFor } from "./naming.js";
 
-export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers"> {
+export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers" | "gather"> {
   /**
    * From `defineApp`. All processes on a folder need the same one. Default: JSON records by key.
    */
@@ -48,7 +48,7 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
     close(): Promise<void>;
   };
 
-const NAMES = ["app", "as", "checkpoints", "observer", "visit", "numbers", "timeoutMs", "headers"];
+const NAMES = ["app", "as", "checkpoints", "observer", "visit", "numbers", "timeoutMs", "headers", "gather"];
 
 /**
  * Opens the ledger in a folder, and makes one if there is none. Several processes of one machine

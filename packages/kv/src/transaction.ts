@@ -20,6 +20,7 @@ import {
   TRANSACTION_MAPS_MAX,
 } from "./limits.js";
 import type { MapHandle } from "./map-handle.js";
+import { Part } from "./part.js";
 import { boundsOf, type Range } from "./range.js";
 import { Reader, TypedReader } from "./reader.js";
 
@@ -38,6 +39,7 @@ export class Transaction extends Reader {
   /** Invariant: the number of changes in `#pending`, at most `TRANSACTION_CHANGES_MAX`. */
   #count = 0;
   #watcher: KeyWatcher | undefined;
+  #part: Part | undefined;
   readonly #forms = new Map<string, UsedForms>();
 
   /** @internal Use `Store.begin`. */
@@ -101,7 +103,7 @@ export class Transaction extends Reader {
     // only this transaction has written it, so nothing remains
     else this.#forget(map, idOfKey(key));
     this.#changeIndexes(indexed);
-    this.#formsOf(map).handleRemove(codecs && formOf(codecs.key));
+    if (this.#pending.has(map)) this.#formsOf(map).handleRemove(codecs && formOf(codecs.key));
     this.#watcher?.(map, key, "removed");
     return true;
   }
@@ -144,7 +146,9 @@ export class Transaction extends Reader {
   /** Also undefined for a key that this transaction has changed. */
   override versionOf(map: string, key: Uint8Array): TxId | undefined {
     this.#requireCurrent();
-    return this.#ownChange(map, key) === undefined ? this.#base.versionOf(map, key) : undefined;
+    if (this.#ownChange(map, key) === undefined) return this.#base.versionOf(map, key);
+    this.#part?.requireOwn(map, idOfKey(key));
+    return undefined;
   }
 
   override size(map: string): number {
@@ -173,9 +177,35 @@ export class Transaction extends Reader {
     return new TypedMap(this, handle);
   }
 
+  /**
+   * Runs work that does not know of the transaction's other work, as if it had a transaction of its
+   * own. Its changes are undone if it throws, or returns undefined.
+   * @returns undefined also if it cannot share the transaction. It has changed a key again that was
+   * changed before, has asked for the version of one, or has made the transaction half full.
+   */
+  inPart<T>(work: () => T | undefined): T | undefined {
+    const part = new Part();
+    let result: T | undefined;
+    this.#part = part;
+    try {
+      result = work();
+      const isRoomy = 2 * this.#bytes <= TRANSACTION_BYTES_MAX && 2 * this.#count <= TRANSACTION_CHANGES_MAX;
+      if (part.overlaps || !isRoomy || 2 * this.#pending.size > TRANSACTION_MAPS_MAX) result = undefined;
+    } catch (error) {
+      if (!part.overlaps) throw error;
+    } finally {
+      this.#part = undefined;
+      if (result === undefined) {
+        for (const [map, id] of part.changed) this.#forget(map, id);
+        for (const undo of part.undoIndexes.reverse()) undo();
+      }
+    }
+    return result;
+  }
+
   /** The built-in codecs with which each map has been changed so far. */
-  usedForms(): readonly (readonly [map: string, forms: CodecRecord & { readonly hasWrites: boolean }])[] {
-    return [...this.#forms].filter(([map]) => this.#pending.has(map));
+  get usedForms(): ReadonlyMap<string, CodecRecord & { readonly hasWrites: boolean }> {
+    return this.#forms;
   }
 
   /** Whether `writeSet` returns any changes. */
@@ -246,6 +276,7 @@ export class Transaction extends Reader {
     const changes = this.#pending.get(map);
     const mapBytes = changes === undefined ? MAP_OVERHEAD_BYTES + map.length : 0;
     const isReplaced = changes?.has(id) === true;
+    if (isReplaced) this.#part?.requireOwn(map, id);
     const replacedBytes = isReplaced ? changeBytes(id, changes?.get(id)) : 0;
     const bytes = this.#bytes + mapBytes + changeBytes(id, value) - replacedBytes;
     const count = this.#count + (isReplaced ? 0 : 1);
@@ -256,6 +287,7 @@ export class Transaction extends Reader {
     }
     this.#bytes = bytes;
     this.#count = count;
+    if (!isReplaced) this.#part?.changed.push([map, id]);
     if (changes === undefined) this.#pending.set(map, new Changes().set(id, value));
     else changes.set(id, value);
   }
@@ -272,6 +304,9 @@ export class Transaction extends Reader {
       this.#pendingIndexes ??= new Map();
       const changes = this.#pendingIndexes.get(name) ?? new Changes();
       this.#pendingIndexes.set(name, changes);
+      if (this.#part !== undefined)
+        for (const place of [...removes, ...writes.map(([key]) => key)])
+          this.#part.undoIndexes.push(undoOf(changes, idOfKey(place)));
       for (const place of removes) changes.set(idOfKey(place), undefined);
       for (const [place, nothing] of writes) changes.set(idOfKey(place), nothing);
     }
@@ -279,11 +314,13 @@ export class Transaction extends Reader {
 
   #forget(map: string, id: string): void {
     const changes = this.#pending.get(map);
-    if (changes === undefined) return;
+    if (changes?.has(id) !== true) return;
+    this.#part?.requireOwn(map, id);
     this.#bytes -= changeBytes(id, changes.get(id));
     this.#count -= 1;
     changes.delete(id);
     if (changes.size > 0) return;
+    this.#forms.delete(map);
     this.#pending.delete(map); // a write set has no maps without changes
     this.#bytes -= MAP_OVERHEAD_BYTES + map.length;
   }
@@ -350,6 +387,11 @@ function inLedgerOrder(name: string, changes: Changes): MapWrites {
     else writes.push([keyOfId(id), value]);
   }
   return { name, writes, removes };
+}
+
+function undoOf(changes: Changes, id: string): () => void {
+  const value = changes.get(id);
+  return changes.has(id) ? () => changes.set(id, value) : () => changes.delete(id);
 }
 
 function firstOf(a: string | undefined, b: string | undefined, reverse: boolean): string | undefined {

@@ -61,6 +61,18 @@ export {
 export { parseJson } from "./api/document.js";
 export { JSON_VALUES_MAX, parseExactJson } from "./api/exact-json.js";
 export {
+  canGather,
+  decodeGathered,
+  encodeGathered,
+  GATHERED_CALLS_MAX,
+  GATHERED_PATH,
+  type GatheredAnswer,
+  type GatheredCall,
+  type GatheredOutcome,
+  gatheredBytes,
+  parseGatheredAnswer,
+} from "./api/gathered.js";
+export {
   actionName,
   BALLOT_MS,
   type Ballot,

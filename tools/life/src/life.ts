@@ -75,6 +75,7 @@ export async function live(world: World, options: LifeOptions): Promise<Life> {
     await operation.run({ service, release, look, copy });
     service.model.addEvent(name);
     for (let left = 1 + service.random.below(3); left > 0; left--) await service.write();
+    if (service.random.chance(0.3)) await service.writeGathered();
     await world.age();
     const node = service.anyNode();
     if (service.random.chance(0.5)) await service.restart(node);

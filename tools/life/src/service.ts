@@ -68,6 +68,26 @@ export class Service {
     this.model.add({ txId: String(txId), time, answeredMs, caller: user.id, values: new Map([[key, value]]) });
   }
 
+  /** Some user writes several accounts at once, one of them twice. The client gathers the calls. */
+  async writeGathered(): Promise<void> {
+    const user = this.random.pick(this.users);
+    const calls = [...KEYS.slice(0, 3), ...KEYS.slice(0, 1)].map((key) => ({
+      key,
+      value: { amount: this.newAmount(), form: this.version },
+    }));
+    const send = (client: ProvingClient) =>
+      Promise.all(calls.map(({ key, value }) => client.call(`PUT /accounts/${key}/${value.amount}`).then(fieldsOf)));
+    const answers = await this.ask(this.anyNode(), send, user);
+    const txIds = [...new Set(answers.map(({ txId }) => String(txId)))];
+    for (const txId of txIds.sort((a, b) => parseTxId(a).seqno - parseTxId(b).seqno)) {
+      const own = calls.filter((_, index) => answers[index]?.txId === txId);
+      const time = Math.floor(Number(answers.find((answer) => answer.txId === txId)?.now));
+      const values = new Map(own.map(({ key, value }) => [key, value]));
+      if (values.size < own.length) throw new Error(`two changes of one key share the entry ${txId}`);
+      this.model.add({ txId, time, answeredMs: this.world.nowMs, caller: user.id, values });
+    }
+  }
+
   async #timeOf(node: NodeNumber, txId: string): Promise<number> {
     const { transactions } = await this.get(node, `/changes?times=true&from=${parseTxId(txId).seqno}`);
     return Date.parse(String(fieldsOf([transactions].flat()[0]).time));

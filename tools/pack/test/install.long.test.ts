@@ -292,6 +292,7 @@ async function followTutorial(user: Shell): Promise<void> {
         .join("\n");
     const edits = diff.split("\n\n").map((hunk) => [side(hunk, "-"), side(hunk, "+")]);
     return `node <<'END'
+      const fs = require("node:fs");
       let text = fs.readFileSync("src/app.ts", "utf8");
       for (const [from, to] of ${JSON.stringify(edits)}) text = text.includes(from) ? text.replace(from, to) : process.exit(1);
       fs.writeFileSync("src/app.ts", text);\nEND\nnpm run check`;

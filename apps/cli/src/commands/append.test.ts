@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { chunksOf, FakeIo } from "../../test/fake-io.js";
+import { appendSource } from "../append/append.js";
 import type { Fate, KeyedRecord } from "../append/pipeline.js";
 import { openSource } from "../append/source.js";
-import { appendSource } from "./append.js";
 
 let dir = "";
 beforeAll(async () => {

@@ -2,8 +2,6 @@
  * `sealane dev`: runs an application while somebody writes it. Node.js watches the files of the
  * application, and starts a process with all nodes anew when one changes.
  */
-import { spawn } from "node:child_process";
-import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -72,6 +70,7 @@ async function watch(io: Io, file: string, { nodes, dir, consolePort, curve }: D
   const data = dir ?? (await mkdtemp(join(tmpdir(), "sealane-dev-")));
   const args = ["--watch", "--watch-preserve-output", MAIN, "dev", file, "--nodes", `${nodes}`, "--dir", resolve(data)];
   if (curve !== undefined) args.push("--curve", curve);
+  const [{ spawn }, { randomBytes }] = await Promise.all([import("node:child_process"), import("node:crypto")]);
   const child = spawn(process.execPath, [...args, "--console-port", `${port}`], {
     stdio: "inherit",
     env: { ...io.env, [RUNNING]: randomBytes(SECRET_BYTES).toString("base64url") },

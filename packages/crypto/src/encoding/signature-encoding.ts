@@ -1,11 +1,17 @@
 /**
  * Converts ECDSA signatures between raw r ‖ s (IEEE P1363) and the DER ECDSA-Sig-Value of RFC 3279
- * §2.2.3.
+ * §2.2.3. Every node does this for every signature, and a library's way through `bigint` takes a
+ * tenth as long as the verification. A test compares the two.
  */
 
+import { numberToBytesBE } from "@noble/curves/utils.js";
 import { CryptoError } from "../errors.js";
 import type { Curve } from "../suite.js";
-import { CURVES, curveFacts } from "./curves.js";
+import { CURVES, type CurveFacts, curveFacts } from "./curves.js";
+
+const SEQUENCE = 0x30;
+const INTEGER = 0x02;
+const orders: Partial<Record<Curve, Uint8Array>> = {};
 
 /**
  * Converts a raw signature to DER.
@@ -15,11 +21,20 @@ import { CURVES, curveFacts } from "./curves.js";
 export function signatureToDer(raw: Uint8Array): Uint8Array {
   const facts = CURVES.find(({ fieldBytes }) => raw.length === 2 * fieldBytes);
   if (facts === undefined) throw new CryptoError("bad-signature", "signature");
-  try {
-    return facts.noble.Signature.fromBytes(raw, "compact").toBytes("der");
-  } catch {
-    throw new CryptoError("bad-signature", "signature");
+  const { fieldBytes } = facts;
+  const der = [SEQUENCE, 0];
+  for (const at of [0, fieldBytes]) {
+    if (!isScalar(raw, at, facts)) throw new CryptoError("bad-signature", "signature");
+    let first = at;
+    while (raw[first] === 0) first++;
+    // A first bit of 1 would be a sign.
+    const padding = (raw[first] ?? 0) >> 7;
+    der.push(INTEGER, padding + at + fieldBytes - first);
+    if (padding === 1) der.push(0);
+    for (let index = first; index < at + fieldBytes; index++) der.push(raw[index] ?? 0);
   }
+  der[1] = der.length - 2; // at most 102, so one byte holds it
+  return new Uint8Array(der);
 }
 
 /**
@@ -29,11 +44,37 @@ export function signatureToDer(raw: Uint8Array): Uint8Array {
  * 1.
  */
 export function signatureFromDer(der: Uint8Array, curve: Curve): Uint8Array {
-  const { noble } = curveFacts(curve);
-  try {
-    // This library accepts only minimal DER.
-    return noble.Signature.fromBytes(der, "der").toBytes("compact");
-  } catch {
-    throw new CryptoError("bad-signature", "signature");
+  const facts = curveFacts(curve);
+  const { fieldBytes } = facts;
+  const raw = new Uint8Array(2 * fieldBytes);
+  let isValid = der[0] === SEQUENCE && der[1] === der.length - 2;
+  let at = 2;
+  for (const start of [0, fieldBytes]) {
+    const end = at + 2 + (der[at + 1] ?? 0);
+    const isPadded = der[at + 2] === 0;
+    const first = at + (isPadded ? 3 : 2);
+    isValid &&= der[at] === INTEGER && first < end && end - first <= fieldBytes;
+    // A zero stands in front only of a first bit of 1, and always there.
+    isValid &&= isPadded === (der[first] ?? 0) >= 0x80;
+    for (let index = first; isValid && index < end; index++) raw[start + fieldBytes - end + index] = der[index] ?? 0;
+    isValid &&= isScalar(raw, start, facts);
+    at = end;
   }
+  if (!isValid || at !== der.length) throw new CryptoError("bad-signature", "signature");
+  return raw;
+}
+
+/** Whether the number at this place is from 1 to n − 1. Signatures are public, so time may vary. */
+function isScalar(raw: Uint8Array, at: number, facts: CurveFacts): boolean {
+  const { fieldBytes } = facts;
+  const order = orderOf(facts);
+  let [zeros, equal] = [0, 0];
+  while (zeros < fieldBytes && raw[at + zeros] === 0) zeros++;
+  while (equal < fieldBytes && raw[at + equal] === order[equal]) equal++;
+  return zeros < fieldBytes && equal < fieldBytes && (raw[at + equal] ?? 0) < (order[equal] ?? 0);
+}
+
+function orderOf({ curve, fieldBytes, noble }: CurveFacts): Uint8Array {
+  orders[curve] ??= numberToBytesBE(noble.Point.Fn.ORDER, fieldBytes);
+  return orders[curve];
 }

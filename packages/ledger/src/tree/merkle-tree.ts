@@ -271,7 +271,10 @@ export class MerkleTree {
             .view(0, 2)
             .slice();
       } else {
-        preimage = concatBytes(node, root);
+        // One buffer serves all levels, and ends with the children of the root.
+        preimage ??= new Uint8Array(2 * DIGEST_BYTES);
+        preimage.set(root, DIGEST_BYTES);
+        preimage.set(node);
         root = this.#suite.sha256(preimage);
       }
     }

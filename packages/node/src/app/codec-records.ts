@@ -10,11 +10,14 @@ import { CODECS_MAP, type CodecForms, errorCode, readCodecRecord, type TxId, utf
 const PRESENT_TABLE = "sealane.codecs";
 
 export function recordCodecs(tx: Transaction): void {
-  for (const [map, { key, value, removed, hasWrites }] of tx.usedForms()) {
-    if (!isProvable(map)) continue;
-    const name = utf8(map);
+  const hasAny = tx.size(PRESENT_TABLE) > 0;
+  // The loop also visits the two maps that it adds.
+  for (const [map, { key, value, removed, hasWrites }] of tx.usedForms) {
+    if (!isProvable(map) || map === CODECS_MAP) continue;
     // Readers show text and JSON as they are, so most entries need no record.
     const isPlain = (key ?? "text") === "text" && (value ?? "json") === "json" && (removed ?? "text") === "text";
+    if (isPlain && !hasAny) continue;
+    const name = utf8(map);
     const hasPresent = hasWrites && tx.has(PRESENT_TABLE, name);
     if (isPlain && !hasPresent) continue;
     const present = utf8(JSON.stringify({ key, value }));

@@ -12,7 +12,7 @@ const PREFIX = utf8(STATEMENT_PREFIX);
  * @throws {TypeError} if the entry would look like a recorded statement, or name false codecs.
  */
 export function applicationWrites(tx: Transaction): WriteSet {
-  if (tx.usedForms().some(([name]) => name === CODECS_MAP))
+  if (tx.usedForms.has(CODECS_MAP))
     throw new TypeError(`only a node names codecs, so leave the map ${CODECS_MAP} to it`);
   recordCodecs(tx);
   const writeSet = tx.writeSet();

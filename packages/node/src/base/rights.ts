@@ -82,6 +82,8 @@ export const SERVICE_ROUTES = {
   "GET /node/past": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /node/time": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /tx": { sender: "inspector", ways: ["client", "web"], cost: "files" },
+  /** Each call in it needs the right of its own endpoint. */
+  "POST /tx": { sender: "user", ways: ["client", "web", "forwarded"], cost: "memory" },
   "GET /tx/:txId": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
   "GET /tx/:txId/receipt": { sender: "anybody", ways: ["client", "web"], cost: "files" },
   "GET /tx/:txId/consistency": { sender: "anybody", ways: ["client", "web"], cost: "files" },

@@ -51,6 +51,10 @@ export interface ClusterOptions {
    * a new one. Faults end only as many processes as a majority can spare.
    */
   readonly attested?: boolean;
+  /** The curve of the service and its nodes. Default: P-384. */
+  readonly curve?: "P-256" | "P-384";
+  /** With false, the cores output no events, like those of a node without an observer. */
+  readonly hasEvents?: boolean;
   /** What work costs a node in virtual time. Default: nothing. */
   readonly costs?: WorkCosts;
   readonly observer?: NodeObserver;

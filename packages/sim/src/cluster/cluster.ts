@@ -86,7 +86,7 @@ export class Cluster {
     const network = inMemoryNetwork({ random: () => this.random.float() });
     this.network = network;
     this.network.advance(this.#nowMs);
-    this.#consortium = new Consortium(this.#suite, options.shares);
+    this.#consortium = new Consortium(this.#suite, options.shares, options.curve);
     const cluster = this;
     this.#faults = new FaultInjector({
       network,
@@ -562,6 +562,7 @@ export class Cluster {
       random: this.#disks,
       observer: this.#options.observer,
       costs: this.#options.costs,
+      hasEvents: this.#options.hasEvents,
       networkAt: (apiAddress) => this.#networkAt(apiAddress),
       ...(this.#options.wholePast === true && { nodeAt: (apiAddress: string) => this.#nodeAt(apiAddress) }),
       timesOfOthers: (self) =>

@@ -1,6 +1,7 @@
 /** The consortium of a simulated service. It has one member, who votes for everything. */
 import {
   type CryptoSuite,
+  type Curve,
   createSelfSigned,
   type KeyPair,
   type KeyWrapping,
@@ -46,6 +47,7 @@ export interface MemberKeys extends Member {
 
 export class Consortium {
   readonly #suite: CryptoSuite;
+  readonly #curve: Curve;
   readonly #hasShares: boolean;
   #member: MemberKeys;
   /** The identity with which the service is founded. */
@@ -57,12 +59,13 @@ export class Consortium {
   /** How far the calendar is ahead of the simulation's time. */
   skippedMs = 0;
 
-  constructor(suite: CryptoSuite, hasShares = false) {
+  constructor(suite: CryptoSuite, hasShares = false, curve: Curve = "P-384") {
+    this.#curve = curve;
     this.#suite = suite;
     this.#hasShares = hasShares;
     this.#wrapping = simulatedKeyWrapping((length) => suite.randomBytes(length));
     this.#member = this.newMember();
-    this.#service = newServiceKeys(suite);
+    this.#service = newServiceKeys(suite, { curve });
     this.#serviceId = this.#service.id;
   }
 
@@ -123,7 +126,7 @@ export class Consortium {
   }
 
   newIdentity(): NodeIdentity {
-    const keyPair = this.#suite.generateKeyPair("P-384");
+    const keyPair = this.#suite.generateKeyPair(this.#curve);
     const encryption = { wrapping: this.#wrapping, ...this.#wrapping.generateKeyPair() };
     return { keyPair, id: nodeIdOf(this.#suite, keyPair.publicKey), encryption };
   }

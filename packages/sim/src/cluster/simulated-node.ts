@@ -65,6 +65,7 @@ export type NetworkAnswer = Omit<Extract<Input, { type: "network" }>, "type">;
 
 /** The parts of the simulation that all nodes share. */
 export interface SimulatedWorld {
+  readonly hasEvents?: boolean | undefined;
   readonly network: InMemoryNetwork;
   readonly trace: RunTrace;
   /** Used only by the disk. */
@@ -240,7 +241,10 @@ export class SimulatedNode {
   start(start: Start, nowMs: number): void {
     this.snapshots.discard();
     if (start.type === "join") this.#knownNodes = start.nodes;
-    const core = new NodeCore({ ...this.config, start, observe: true }, this.clock.read(nowMs));
+    const core = new NodeCore(
+      { ...this.config, start, observe: this.#world.hasEvents !== false },
+      this.clock.read(nowMs),
+    );
     this.#core = core;
     this.#aheadMs = 0;
     this.clock.takeSleep();

@@ -152,7 +152,13 @@ export class ProcessWorld implements World {
 
   connect(node: NodeNumber, user: User | undefined): ProvingClient {
     const { apiUrl, serviceCertificate } = this.#server(node);
-    return connect({ urls: [apiUrl], serviceCertificate, timeoutMs: PATIENCE_MS, headers: () => headersOf(user) });
+    return connect({
+      urls: [apiUrl],
+      serviceCertificate,
+      timeoutMs: PATIENCE_MS,
+      headers: () => headersOf(user),
+      gather: true,
+    });
   }
 
   async put(node: NodeNumber, path: string, user: User | undefined): Promise<unknown> {

@@ -21,6 +21,7 @@ export function simulatedClient(
     urls: [origin],
     serviceCertificate,
     fetch,
+    gather: true,
     clock: clockOf(cluster),
     random: () => cluster.random.float(),
     headers: () => headersOf(user),

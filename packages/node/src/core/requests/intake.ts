@@ -3,6 +3,7 @@
  * the next stage is full. A request that waits here can still be refused without a doubt. One that
  * waits for its commit, or for the primary, cannot.
  */
+import { GATHERED_PATH } from "@sealane/wire/api";
 import { callBytes } from "@sealane/wire/session";
 import type { Answer, Answering, ClientRequest } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
@@ -59,7 +60,7 @@ export class Intake {
     const { id, method, path, headers = {}, body } = given;
     // The body can be a small part of a long message, which should not stay in memory.
     const request = 2 * body.length < body.buffer.byteLength ? { ...given, body: new Uint8Array(body) } : given;
-    const isAboutService = ABOUT_SERVICE.test(path);
+    const isAboutService = ABOUT_SERVICE.test(path) && !(method === "POST" && path.startsWith(GATHERED_PATH));
     const lane = isAboutService ? `service ${sender}` : sender;
     let isHeld = method === "GET" ? this.#holdsReads : this.#holdsWrites;
     if (isAboutService) isHeld = never;

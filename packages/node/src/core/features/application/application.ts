@@ -2,6 +2,7 @@
 import { openApiOf } from "../../../app/openapi.js";
 import type { Feature } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
+import { gatheredWrites } from "./gathered.js";
 import { indexWatch } from "./index-watch.js";
 import type { Issuers } from "./issuer-keys.js";
 import { schedule } from "./schedule.js";
@@ -13,6 +14,7 @@ export function application(parts: NodeParts, issuers: Issuers): Feature {
     endpoints: app.routes.filter((route) => route.type !== "history"),
     duties: [issuers, schedule(parts)],
     routes: {
+      "POST /tx": { type: "write", run: gatheredWrites(parts) },
       "GET /openapi.json": {
         type: "local",
         run() {

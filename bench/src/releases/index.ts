@@ -1,0 +1,53 @@
+/** Compares the processor time of a write with that of an earlier release, on the same curve. */
+import { join } from "node:path";
+import { type Generator, type LoadResult, measureLoad, startGenerator } from "../load/generator.js";
+import { withDirectory } from "../measure/directory.js";
+import { type Section, verdict } from "../measure/report.js";
+import { Rounds } from "../measure/rounds.js";
+import { type SealaneServers, startSealane } from "../servers/sealane.js";
+import { untilIdle } from "../servers/servers.js";
+import { SMALL } from "../table/lines.js";
+
+const FULL = { rounds: 7, ms: 1_500, warmUp: 20_000 };
+const QUICK = { rounds: 3, ms: 500, warmUp: 3_000 };
+/** Below this, the noise of a shared machine decides. */
+const SLOWER = 1.1;
+const NAMES = ["this release", "earlier release"] as const;
+
+/** @param release - A built checkout. The client is always that of this release. */
+export function benchReleases(isQuick: boolean, release: string): Promise<Section> {
+  const { rounds, ms, warmUp } = isQuick ? QUICK : FULL;
+  return withDirectory(async (dir) => {
+    const services = new Map<string, { readonly servers: SealaneServers; readonly generator: Generator }>();
+    const run = async (name: string, inFlight: number, operations = 0): Promise<LoadResult> => {
+      const service = services.get(name);
+      if (service === undefined) throw new RangeError(`${name} does not take part`);
+      await Promise.all([...services.values()].map(({ servers }) => untilIdle(servers.pids)));
+      return measureLoad(service.generator, service.servers.pids, { ...SMALL, inFlight, ms, operations });
+    };
+    try {
+      for (const [index, name] of NAMES.entries()) {
+        const servers = await startSealane(join(dir, `${index}`), {
+          curve: "P-256",
+          release: [undefined, release][index],
+        });
+        const urls = [servers.target.urls[await servers.primary()] ?? ""];
+        services.set(name, { servers, generator: await startGenerator({ ...servers.target, urls }) });
+        await run(name, 64, warmUp);
+        await run(name, 1, warmUp / 5);
+      }
+      const verdicts = [];
+      for (const inFlight of [1, 256]) {
+        const measured = await Rounds.cold(NAMES, rounds, (name) => run(name, inFlight));
+        const ratio = measured.ratio(...NAMES, ({ serverUs }) => serverUs);
+        verdicts.push(verdict(`processor time of a write, ${inFlight} in flight`, NAMES[1], ratio));
+      }
+      const remarks = verdicts
+        .filter(({ result }) => result.median > SLOWER)
+        .map(({ what }) => `The ${what} has grown.`);
+      return { title: "Beside an earlier release", measures: [], verdicts, remarks };
+    } finally {
+      for (const { generator, servers } of services.values()) await generator.stop().then(servers.stop);
+    }
+  });
+}

@@ -1,0 +1,184 @@
+/**
+ * Sends the writes that wait as one request, which becomes one entry (docs/spec/node.md §5.10). A
+ * write waits only for the end of its turn, or while two earlier requests are under way.
+ */
+import { utf8 } from "@sealane/wire";
+import {
+  canGather,
+  encodeGathered,
+  GATHERED_CALLS_MAX,
+  GATHERED_PATH,
+  gatheredBytes,
+  parseGatheredAnswer,
+  parseJson,
+} from "@sealane/wire/api";
+import type { Headers, Reply } from "@sealane/wire/session";
+import type { Clock } from "./clock.js";
+import { ClientError } from "./errors.js";
+import { type Question, readAnswer } from "./exchange.js";
+import { readError } from "./refusals.js";
+import { headersOf } from "./requests.js";
+import type { Deadline } from "./waits.js";
+import { isAsynchronous, type Rebuild, type Writer } from "./writer.js";
+
+/** The node runs one request while it stores the other. */
+const UNDER_WAY_MAX = 2;
+const GROUP_BYTES_MAX = 512 * 1024;
+/** A larger body gains nothing from company. */
+const CALL_BYTES_MAX = 64 * 1024;
+/**
+ * A node runs all handlers of a request in one turn. So groups begin small, and grow only while
+ * their answers come quickly.
+ */
+const GROUP_CALLS_MIN = 16;
+const QUICK_MS = 100;
+const SLOW_MS = 250;
+/** After a node of an earlier release has refused a group, calls go alone for this long. */
+const OLD_NODE_MS = 60_000;
+const NO_HEADERS: Headers = {};
+
+interface Call {
+  readonly question: Question<unknown>;
+  readonly deadline: Deadline;
+  readonly rebuild: Rebuild<unknown> | undefined;
+  resolve(answer: unknown): void;
+  reject(error: unknown): void;
+}
+
+/** The calls with the same headers. An entry has one caller. */
+interface Lane {
+  readonly name: string;
+  readonly headers: Headers;
+  calls: Call[];
+  bytes: number;
+  underWay: number;
+  isDue: boolean;
+}
+
+export interface GathererConfig {
+  readonly writer: Writer;
+  readonly clock: Clock;
+  readonly headers: (() => Headers) | undefined;
+  afterTurn(callback: () => void): void;
+}
+
+export class Gatherer {
+  readonly #config: GathererConfig;
+  readonly #lanes = new Map<string, Lane>();
+  #groupCalls = GROUP_CALLS_MIN;
+  #aloneUntilMs = 0;
+
+  constructor(config: GathererConfig) {
+    this.#config = config;
+  }
+
+  /** Like `write` of the writer. The deadlines of all calls must be equally long. */
+  write<T>(question: Question<T>, deadline: Deadline, rebuild?: Rebuild<T>): Promise<T> {
+    const { writer, clock, headers } = this.#config;
+    const isOwn = isAsynchronous(question.path) || Object.keys(question.headers).length > 0;
+    const isPaused = this.#aloneUntilMs > 0 && clock.nowMs() < this.#aloneUntilMs;
+    if (isOwn || isPaused || question.body.length > CALL_BYTES_MAX || !canGather(question))
+      return writer.write(question, deadline, rebuild);
+    // The function may depend on who calls, so it runs now, and not when the request leaves.
+    const lane = this.#laneOf(
+      headers === undefined ? deadline.headers : { ...headersOf(headers()), ...deadline.headers },
+    );
+    return new Promise((resolve, reject) => {
+      lane.calls.push({ question, deadline, rebuild, resolve, reject });
+      lane.bytes += gatheredBytes(question);
+      if (lane.calls.length >= this.#groupCalls || lane.bytes >= GROUP_BYTES_MAX) this.#send(lane);
+      else this.#sendSoon(lane);
+    });
+  }
+
+  #laneOf(headers: Headers | undefined): Lane {
+    const name = headers === undefined ? "" : JSON.stringify(headers);
+    let lane = this.#lanes.get(name);
+    if (lane === undefined) {
+      lane = { name, headers: headers ?? NO_HEADERS, calls: [], bytes: 0, underWay: 0, isDue: false };
+      this.#lanes.set(name, lane);
+    }
+    return lane;
+  }
+
+  #sendSoon(lane: Lane): void {
+    if (lane.isDue || lane.underWay >= UNDER_WAY_MAX) return;
+    lane.isDue = true;
+    this.#config.afterTurn(() => {
+      lane.isDue = false;
+      if (lane.calls.length > 0 && lane.underWay < UNDER_WAY_MAX) this.#send(lane);
+      else if (lane.calls.length === 0 && lane.underWay === 0) this.#lanes.delete(lane.name);
+    });
+  }
+
+  #send(lane: Lane): void {
+    const { calls, headers } = lane;
+    const [first] = calls;
+    if (first === undefined) return;
+    [lane.calls, lane.bytes] = [[], 0];
+    lane.underWay += 1;
+    const sent = calls.length === 1 ? this.#sendAlone(first, headers) : this.#sendGroup(calls, first.deadline, headers);
+    void sent.then(() => {
+      lane.underWay -= 1;
+      this.#sendSoon(lane);
+    });
+  }
+
+  /** It never rejects. */
+  #sendAlone({ question, deadline, rebuild, resolve, reject }: Call, headers: Headers): Promise<void> {
+    return this.#config.writer
+      .write(question, { ...deadline, headers, hasAllHeaders: true }, rebuild)
+      .then(resolve, reject);
+  }
+
+  /** It never rejects. */
+  async #sendGroup(calls: readonly Call[], deadline: Deadline, headers: Headers): Promise<void> {
+    const { writer, clock } = this.#config;
+    const body = encodeGathered(calls.map(({ question }) => question));
+    const read = (reply: Reply) => parseGatheredAnswer(parseJson(reply.body), calls.length);
+    const beganMs = clock.nowMs();
+    let answer: ReturnType<typeof read>;
+    try {
+      const question = { method: "POST", path: GATHERED_PATH, headers: NO_HEADERS, body, read };
+      answer = await writer.write(question, { ...deadline, headers, hasAllHeaders: true });
+    } catch (error) {
+      this.#handleFailure(calls, headers, error);
+      return;
+    }
+    const tookMs = clock.nowMs() - beganMs;
+    if (tookMs > SLOW_MS) this.#groupCalls = Math.max(GROUP_CALLS_MIN, this.#groupCalls / 2);
+    else if (tookMs < QUICK_MS && calls.length >= this.#groupCalls)
+      this.#groupCalls = Math.min(GATHERED_CALLS_MAX / UNDER_WAY_MAX, 2 * this.#groupCalls);
+    const replies = answer.outcomes.map(([status, text, lacksTxId]): Reply => {
+      const whole = lacksTxId ? `${text.slice(0, -1)},"txId":"${answer.txId}"}` : text;
+      return { id: 0, more: false, status, headers: NO_HEADERS, body: utf8(whole) };
+    });
+    for (const [index, call] of calls.entries()) {
+      const reply = replies[answer.calls[index] ?? -1];
+      try {
+        if (reply === undefined) void this.#sendAlone(call, headers);
+        else if (reply.status < 300) call.resolve(readAnswer(call.question, "a node", reply));
+        else call.reject(readError("a node", reply));
+      } catch (error) {
+        call.reject(error);
+      }
+    }
+  }
+
+  #handleFailure(calls: readonly Call[], headers: Headers, error: unknown): void {
+    this.#groupCalls = GROUP_CALLS_MIN;
+    const known = error instanceof ClientError ? error : undefined;
+    if (known?.code === "method-not-allowed") this.#aloneUntilMs = this.#config.clock.nowMs() + OLD_NODE_MS;
+    const hasNotRun = known !== undefined && !known.retryable && known.code !== "undecided" && known.code !== "aborted";
+    for (const call of calls) {
+      if (hasNotRun) void this.#sendAlone(call, headers);
+      else call.reject(known?.code === "undecided" ? inDoubt(known) : error);
+    }
+  }
+}
+
+/** The status of the group's transaction does not tell whether this call succeeded in it. */
+function inDoubt(cause: ClientError): ClientError {
+  const message = "the write was gathered with others, and may have been executed. Read its data before you repeat it";
+  return new ClientError("undecided", message, { retryable: cause.retryable, status: cause.status, cause });
+}
