@@ -103,7 +103,8 @@ export function createProgram(argv: readonly string[], io: Io): Command {
       outputError: () => {},
     })
     .addHelpText("after", "\nExample:\n  $ sealane start --data-dir ./node0");
-  for (const [heading, additions] of COMMANDS) {
+  // To define all commands takes a fifth of the start.
+  for (const [heading, additions] of argv.join() === "--version" ? [] : COMMANDS) {
     program.commandsGroup(heading);
     for (const add of additions) add(program, io);
   }

@@ -41,6 +41,7 @@ interface Call {
   readonly question: Question<unknown>;
   readonly deadline: Deadline;
   readonly rebuild: Rebuild<unknown> | undefined;
+  readonly wasLeftOut?: true;
   resolve(answer: unknown): void;
   reject(error: unknown): void;
 }
@@ -83,12 +84,14 @@ export class Gatherer {
     const lane = this.#laneOf(
       headers === undefined ? deadline.headers : { ...headersOf(headers()), ...deadline.headers },
     );
-    return new Promise((resolve, reject) => {
-      lane.calls.push({ question, deadline, rebuild, resolve, reject });
-      lane.bytes += gatheredBytes(question);
-      if (lane.calls.length >= this.#groupCalls || lane.bytes >= GROUP_BYTES_MAX) this.#send(lane);
-      else this.#sendSoon(lane);
-    });
+    return new Promise((resolve, reject) => this.#add(lane, { question, deadline, rebuild, resolve, reject }));
+  }
+
+  #add(lane: Lane, call: Call): void {
+    lane.calls.push(call);
+    lane.bytes += gatheredBytes(call.question);
+    if (lane.calls.length >= this.#groupCalls || lane.bytes >= GROUP_BYTES_MAX) this.#send(lane);
+    else this.#sendSoon(lane);
   }
 
   #laneOf(headers: Headers | undefined): Lane {
@@ -117,7 +120,7 @@ export class Gatherer {
     if (first === undefined) return;
     [lane.calls, lane.bytes] = [[], 0];
     lane.underWay += 1;
-    const sent = calls.length === 1 ? this.#sendAlone(first, headers) : this.#sendGroup(calls, first.deadline, headers);
+    const sent = calls.length === 1 ? this.#sendAlone(first, headers) : this.#sendGroup(calls, lane);
     void sent.then(() => {
       lane.underWay -= 1;
       this.#sendSoon(lane);
@@ -132,7 +135,9 @@ export class Gatherer {
   }
 
   /** It never rejects. */
-  async #sendGroup(calls: readonly Call[], deadline: Deadline, headers: Headers): Promise<void> {
+  async #sendGroup(calls: readonly Call[], lane: Lane): Promise<void> {
+    const { headers } = lane;
+    const deadline = { atMs: Math.min(...calls.map((call) => call.deadline.atMs)), signal: undefined };
     const { writer, clock } = this.#config;
     const body = encodeGathered(calls.map(({ question }) => question));
     const read = (reply: Reply) => parseGatheredAnswer(parseJson(reply.body), calls.length);
@@ -156,7 +161,9 @@ export class Gatherer {
     for (const [index, call] of calls.entries()) {
       const reply = replies[answer.calls[index] ?? -1];
       try {
-        if (reply === undefined) void this.#sendAlone(call, headers);
+        // Most such calls have met another one by chance, and fit into the next group.
+        if (reply === undefined && !call.wasLeftOut && tookMs < SLOW_MS) this.#add(lane, { ...call, wasLeftOut: true });
+        else if (reply === undefined) void this.#sendAlone(call, headers);
         else if (reply.status < 300) call.resolve(readAnswer(call.question, "a node", reply));
         else call.reject(readError("a node", reply));
       } catch (error) {

@@ -1,7 +1,7 @@
 /**
- * Joins the modules of all entry points into a few files for Node.js, which otherwise spends most of
- * a short program on loading a thousand of them. The entry points share those files, so each class
- * exists once. Browsers and their bundlers keep the single modules.
+ * Joins the modules of all entry points into a few files for Node.js, which otherwise spends most
+ * of a short program on loading a thousand of them. The entry points share those files, so each
+ * class exists once. Browsers and their bundlers keep the single modules.
  *
  * It runs in a built workspace: `node bundle.js PACKAGE_ROOT`.
  */
@@ -23,6 +23,8 @@ const QUICK = {
   open: "embedded-index",
   node: "node-index",
 };
+/** Every entry point reaches zod through the index of `wire`, but only nodes use it. */
+const SCHEMAS = /node_modules.zod.|wire.dist.id-schemas/;
 const [, , root = ""] = process.argv;
 const parts = readParts(WORKSPACE);
 const entries = bundledEntries(parts);
@@ -41,14 +43,21 @@ const bundle = await rolldown({
 });
 const output = { dir: join(root, BUNDLE), chunkFileNames: "[name]-[hash].js", comments: false };
 const users = usersOfModules((await bundle.generate(output)).output);
-const groups = [{ debugName: "quick", name: (/** @type {string} */ id) => users.get(id)?.join("+") ?? null }];
-await bundle.write({ ...output, codeSplitting: { groups, includeDependenciesRecursively: false } });
+const groups = [{ debugName: "quick", name: groupOf }];
+const written = await bundle.write({ ...output, codeSplitting: { groups, includeDependenciesRecursively: false } });
+refuseCycles(written.output);
 for (const { name, program } of entries) {
   if (program === undefined) continue;
   const path = posix.relative(posix.dirname(program), `${BUNDLE}/${name}.js`);
   writeFileSync(join(root, program), `#!/usr/bin/env node\nimport ${JSON.stringify(path)};\n`);
 }
 writeFileSync(join(root, BUNDLE, "LICENSES.txt"), [...libraries].sort().map(licenseOf).join("\n"));
+
+/** @param {string} id */
+function groupOf(id) {
+  const own = users.get(id);
+  return own !== undefined && SCHEMAS.test(id) ? "schemas" : (own?.join("+") ?? null);
+}
 
 /** @param {import("rolldown").RolldownOutput["output"]} files */
 function usersOfModules(files) {
@@ -65,6 +74,20 @@ function usersOfModules(files) {
     }
   }
   return found;
+}
+
+/**
+ * A file in a cycle may run before one that it needs.
+ * @param {import("rolldown").RolldownOutput["output"]} files
+ */
+function refuseCycles(files) {
+  const imports = new Map(files.map((file) => [file.fileName, file.type === "chunk" ? file.imports : []]));
+  for (const [name, own] of imports) {
+    // A loop over a set also visits what is added meanwhile.
+    const reached = new Set(own);
+    for (const other of reached) for (const next of imports.get(other) ?? []) reached.add(next);
+    if (reached.has(name)) throw new Error(`the bundled file ${name} imports itself`);
+  }
 }
 
 /** A module finds its pages and templates from the place that it has in the package. */

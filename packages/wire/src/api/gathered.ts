@@ -32,7 +32,9 @@ export type GatheredOutcome = readonly [status: number, text: string, lacksTxId:
 export interface GatheredAnswer {
   /** Most calls have the same outcome, so each stands here once. */
   readonly outcomes: readonly GatheredOutcome[];
-  /** For each call, the index of its outcome. With -1, it has not run, and must be sent alone. */
+  /**
+   * For each call, the index of its outcome. With -1, it has had no effect, and must come again.
+   */
   readonly calls: readonly number[];
 }
 

@@ -165,7 +165,7 @@ export class ReplicatedLog {
     const { view } = this.replica;
     const { writeSet, commitment } = this.state.stamped(view, changes, this.#machine.agreedTime(nowMs));
     const entry = this.state.ledger.append({ view, writeSet, flags, claimsDigest, commitment });
-    this.#signing.handleEntry(configurationIn(writeSet) !== undefined, nowMs);
+    this.#signing.handleEntry(configurationIn(writeSet) !== undefined, nowMs, changesIn(writeSet));
     this.#replicate(entry, writeSet, nowMs);
     return { view: entry.view, seqno: entry.seqno };
   }
@@ -441,4 +441,10 @@ export class ReplicatedLog {
       ...(introduction === undefined ? {} : { introduction }),
     });
   }
+}
+
+function changesIn(writeSet: WriteSet): number {
+  let count = 0;
+  for (const { writes, removes } of writeSet) count += writes.length + removes.length;
+  return count;
 }

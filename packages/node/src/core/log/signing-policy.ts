@@ -21,6 +21,12 @@ import type { SigningLimits } from "../state/config.js";
  */
 export const CROWD_MS_MAX = 20;
 
+/**
+ * An entry with so many changes costs much more than a signature, so it waits for no crowd. The
+ * backups then store one batch while the primary runs the next.
+ */
+const BATCH_CHANGES_MIN = 64;
+
 export class SigningPolicy {
   readonly #limits: SigningLimits;
   #unsigned = 0;
@@ -43,11 +49,12 @@ export class SigningPolicy {
    * @param isReconfiguration - The primary signs such an entry at once. Earlier signatures may now
    * commit only with the new node, and that node hears that it is trusted only after this
    * signature.
+   * @param changes - How many keys the entry changes.
    */
-  handleEntry(isReconfiguration: boolean, nowMs: number): void {
+  handleEntry(isReconfiguration: boolean, nowMs: number, changes = 1): void {
     if (this.#unsigned === 0) this.#unsignedSinceMs = nowMs;
     this.#unsigned += 1;
-    this.#isUrgent ||= isReconfiguration;
+    this.#isUrgent ||= isReconfiguration || (changes >= BATCH_CHANGES_MIN && !this.#limits.fixed);
   }
 
   /** @param at - The signature that this primary has appended. */
