@@ -3,7 +3,7 @@ import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { connect as connectSocket } from "node:net";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
-import { json, map, utf8Text } from "@sealane/kv";
+import { integer, json, map, u64, utf8Text } from "@sealane/kv";
 import { defineApp, everyone, history, migration, read, role, startNode, write } from "@sealane/node";
 import { freePorts } from "@sealane/node/testing";
 import { verify } from "@sealane/verify";
@@ -216,4 +216,30 @@ test("`open` says why a migration fails, and that a later version has migrated t
     )
   ).close();
   await expect(openFolder(folder, { app })).rejects.toMatchObject({ code: "other-app" });
+});
+
+test("a migration that changes keys does not get its own entries again", async () => {
+  const folder = await newFolder();
+  const [before, after] = [integer, utf8Text].map((key) => map("prices", { key, value: u64 }));
+  const migrations = [
+    migration("fill", (tx) => {
+      for (let id = 0; id < 2_500; id++) tx.map(before).put(id, 5);
+    }),
+    // The bytes of "é" come after those of every integer.
+    migration("rename", {
+      map: before,
+      each: (tx, id, price) => void (tx.map(before).delete(id) && tx.map(after).put(`é${id}`, 100 * price)),
+    }),
+  ];
+  const list = read({
+    allow: everyone,
+    handler: (state) => [
+      [...state.map(after).entries()].map(([, price]) => price),
+      state.size("sealane.migrations.added"),
+    ],
+  });
+  const ledger = await open(folder, {
+    app: defineApp({ name: "prices", endpoints: { "GET /prices": list }, migrations }),
+  });
+  expect(await ledger.call("GET /prices")).toEqual([Array(2_500).fill(500), 0]);
 });

@@ -203,6 +203,13 @@ export class Transaction extends Reader {
     return result;
   }
 
+  /** The keys of a map that did not exist when the transaction began, in any order. */
+  createdKeys(map: string): Uint8Array[] {
+    this.#requireCurrent();
+    const written = [...(this.#pending.get(map) ?? [])].flatMap(([id, value]) => (value ? [keyOfId(id)] : []));
+    return written.filter((key) => !this.#base.has(map, key));
+  }
+
   /** The built-in codecs with which each map has been changed so far. */
   get usedForms(): ReadonlyMap<string, CodecRecord & { readonly hasWrites: boolean }> {
     return this.#forms;

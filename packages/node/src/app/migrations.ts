@@ -16,6 +16,9 @@ import type { Random } from "./random.js";
 /** One transaction changes entries until it has this many, or this many bytes of values. */
 export const MIGRATED_ENTRIES_MAX = 1_000;
 const MIGRATED_BYTES_MAX = 1_048_576;
+/** The keys that the current migration has added to its map, and that still lie ahead of it. */
+const ADDED = "sealane.migrations.added";
+const NOTHING = new Uint8Array(0);
 const NAME_CHARS_MAX = 200;
 /** The ledger holds the names of all migrations in one value. */
 const MIGRATIONS_MAX = 1_000;
@@ -43,7 +46,7 @@ export interface Migration {
 export interface EntryMigration<K, V> {
   /** The map as the data is before the migration. Its codecs also read the past before it. */
   readonly map: MapHandle<K, V>;
-  /** Changes the entry. If it adds keys to the same map, it may get these entries too. */
+  /** Changes the entry. It does not get the keys that it adds to the same map. */
   readonly each: (tx: Transaction, key: K, value: V, context: MigrationContext) => void;
 }
 
@@ -58,7 +61,8 @@ export interface EntryMigration<K, V> {
  *   map: before,
  *   each: (tx, id, account) => tx.map(accounts).put(id, { ...account, currency: "EUR" }),
  * });
- * migration("open the fee account", (tx) => tx.map(accounts).put("fees", { balance: 0, currency: "EUR" }));
+ * migration("open the fee account", (tx) => tx.map(accounts).put("fees", { balance: 0, currency:
+ * "EUR" }));
  */
 export function migration(name: string, run: (tx: Transaction, context: MigrationContext) => void): Migration;
 export function migration<K, V>(name: string, entries: EntryMigration<K, V>): Migration;
@@ -92,8 +96,11 @@ function changeEntries<K, V>(
     bytes += entry[1].length;
     if (found.length === MIGRATED_ENTRIES_MAX || bytes >= MIGRATED_BYTES_MAX) break;
   }
-  for (const [id, old] of found) atOnce(each(tx, key.decode(id), value.decode(old), context));
-  return found.at(-1)?.[0];
+  for (const [id, old] of found) if (!tx.has(ADDED, id)) atOnce(each(tx, key.decode(id), value.decode(old), context));
+  const last = found.at(-1)?.[0];
+  for (const id of tx.createdKeys(name)) tx.put(ADDED, id, NOTHING);
+  for (const [id] of [...tx.entries(ADDED, last === undefined ? {} : { lte: last })]) tx.remove(ADDED, id);
+  return last;
 }
 
 /** @throws {TypeError} for a list that the ledger could not record. */
