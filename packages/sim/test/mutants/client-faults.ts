@@ -57,6 +57,26 @@ export const CLIENT_FAULTS: readonly Fault[] = [
     "if (!isRepeated || !isRefusal(error, FINAL)) throw error;",
     `if (!isRepeated || !isRefusal(error, FINAL) || ${IS_CALL}) throw error;`,
   ]),
+  fault("gathered refusal stays", "the changes of a refused call stay in the entry of the others", [
+    "kv/src/transaction.ts",
+    "for (const [map, id] of part.changed) this.#forget(map, id);",
+    "",
+  ]),
+  fault("gathered changes of one key", "two changes of one key share an entry", [
+    "kv/src/transaction.ts",
+    "if (isReplaced) this.#part?.requireOwn(map, id);",
+    "",
+  ]),
+  fault("gathered callers", "calls with different credentials share a request", [
+    "client/src/gatherer.ts",
+    'const name = headers === undefined ? "" : JSON.stringify(headers);',
+    'const name = "";',
+  ]),
+  fault("gathered doubt", "a group that may have run is sent again call by call", [
+    "client/src/gatherer.ts",
+    "const hasNotRun = ",
+    'const hasNotRun = known?.code === "undecided" || ',
+  ]),
   fault("refusal at once", "a refusal does not wait until what it saw is committed and the newest", [
     WRITES,
     "this.#answerAsRead(refusal(error), NOT_CONFIRMED, listener.answer, nowMs);",

@@ -4,6 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { simulateClients, simulateCutOffPrimary } from "../real-client/simulate-clients.js";
+import { simulateGathering } from "../real-client/simulate-gathering.js";
 
 const SEEDS = 200;
 /** Without a fault, a few seeds are enough. */
@@ -12,6 +13,15 @@ const SEEDS_WITHOUT_FAULT = 6;
 test("the fault is found", async ({ task }) => {
   const seeds = process.env.FAULT === "none" ? SEEDS_WITHOUT_FAULT : SEEDS;
   const found: string[] = [];
+  if (/gathered/.test(process.env.FAULT ?? "")) {
+    for (let seed = 1; seed <= 20 && found.length === 0; seed++) {
+      const violation = await simulateGathering(seed).then(
+        ({ report }) => report.violation,
+        (error) => error,
+      );
+      if (violation !== undefined) found.push(`${violation.code ?? violation.name} (seed ${seed} with gathered calls)`);
+    }
+  }
   if (/^none$|refusal at once/.test(process.env.FAULT ?? "")) {
     for (let seed = 1; seed <= seeds && found.length === 0; seed++) {
       const { violation } = await simulateCutOffPrimary(seed);
