@@ -10,7 +10,7 @@ import { integer, json, map, rawBytes, tuple, u64, utf8Text } from "@sealane/kv"
 import { defineApp, everyone, write } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
 import { verify } from "@sealane/verify";
-import { contentOf } from "@sealane/verify/parts";
+import { cellText, contentOf } from "@sealane/verify/parts";
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { decide } from "../../../packages/receipt/src/page/audit/decide.js";
@@ -91,7 +91,7 @@ test("every built-in codec shows as itself in a proof, the report, the console a
       const [newest] = (await askConsole(page.url, "history", { map: "m", key: entry.key.id })).answer.items;
       expect([newest.key.text, newest.value]).toEqual([entry.key.text, entry.value]);
 
-      const typed = ofKey === SIMPLE[0] ? key : (shown.key?.hex ?? JSON.stringify(shown.key));
+      const typed = ofKey === SIMPLE[0] ? cellText(key) : (shown.key?.hex ?? JSON.stringify(shown.key));
       const [got] = await ok("get", ...flags, "--json", "--", typed);
       const stored = ofValue === SIMPLE[3] && { stored: contentOf(value) };
       expect(JSON.parse(got).value).toEqual(stored || shown.value);

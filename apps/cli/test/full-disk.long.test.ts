@@ -76,6 +76,7 @@ describe.runIf(process.platform === "linux")("on a full disk", () => {
     await writeFile(at("tlog-proof"), (await ok("checkpoint", "prove", ...prove)).join(" \n"));
     await ok("proof", "get", "ship", "--out", at("proof.json"), ...service);
     const encryptionKey = join(dataDir, "member0.encryption.private.pem");
+    const { members } = JSON.parse((await ok("member", "list", "--json", ...member)).join(""));
     const table: Record<string, readonly string[]> = {
       start: ["--data-dir", at("second"), ...LISTEN],
       status: member,
@@ -110,6 +111,7 @@ describe.runIf(process.platform === "linux")("on a full disk", () => {
       backup: [at("backup"), "--data-dir", dataDir],
       "member list": member,
       "member pass": [...trust, ...member.slice(-2)],
+      "member name": [members[0].id, "dora", ...member],
       "member threshold": ["1", ...member],
       "ballot list": member,
       "user add": ["ada", "--api-key", at("ada.key"), ...member],

@@ -52,6 +52,7 @@ const COMMANDS = [
   "member add",
   "member replace",
   "member remove",
+  "member name",
   "member threshold",
   "ballot list",
   "ballot show",
@@ -120,7 +121,7 @@ test.each(["docs", "deploy"])("%s/ names only commands and flags that exist", as
   const guides = names.filter((name) => /^(?!.*node_modules).*\.(md|ya?ml)$/.test(name));
   const texts = await Promise.all(guides.map((name) => readFile(new URL(name, root), "utf8")));
   const lines = texts.join("\n").replace(/\\\n[> ]*/g, ""); // a backslash continues a line
-  const uses = Array.from(lines.matchAll(/(?<!create |")\bsealane ([a-z][^`|;&\n]*)/g), ([, use = ""]) => use);
+  const uses = Array.from(lines.matchAll(/(?<!create |["'])\bsealane ([a-z][^`|;&\n]*)/g), ([, use = ""]) => use);
   expect(uses.length).toBeGreaterThan(10);
   for (const use of uses) {
     const [group, name] = use.split(" ");

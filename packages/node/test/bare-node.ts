@@ -7,7 +7,7 @@ import { type KeyPair, pemDecode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { Frame, FrameVerdict } from "@sealane/transport";
 import { type TcpTransport, tcp } from "@sealane/transport/tcp";
-import { fromBase64, type NodeId, utf8 } from "@sealane/wire";
+import { fromBase64, type NodeId } from "@sealane/wire";
 import { parseJoinResponse, parseJson } from "@sealane/wire/api";
 import {
   type AppendEntries,
@@ -25,6 +25,7 @@ import {
 import { type Call, decodeReplies, encodeCalls, type Headers } from "@sealane/wire/session";
 import { onTestFinished } from "vitest";
 import { nodeIdOf } from "../src/core/state/identity.js";
+import { bytesOf } from "./session-client.js";
 import { joinAs, type Reply, trust, type WatchedNode } from "./support.js";
 
 const RETRY_MS = 5_000;
@@ -173,5 +174,5 @@ export class BareNode {
 
 /** A client's request, as a backup forwards it. */
 export function request(method: string, path: string, body?: unknown, headers: Headers = {}): Omit<Call, "id"> {
-  return { method, path, headers, body: body === undefined ? new Uint8Array(0) : utf8(JSON.stringify(body)) };
+  return { method, path, headers, body: bytesOf(body) };
 }

@@ -105,7 +105,7 @@ describe("the past of a service", () => {
     ] as const) {
       expect([path, await call(node, "GET", path)]).toMatchObject([path, { status, body: { error: { code } } }]);
     }
-    expect(await call(node, "POST", "/tx", {})).toMatchObject({ status: 405 });
+    expect(await call(node, "PUT", "/tx", {})).toMatchObject({ status: 405 });
     expect(await ask(node, "/records/none/history")).toMatchObject({ changes: [], next: null });
   });
 

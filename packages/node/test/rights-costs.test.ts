@@ -24,6 +24,7 @@ const SERVICE_REQUESTS: Requests<keyof typeof SERVICE_ROUTES> = {
   "GET /node/root": ["/node/root?consistency=serializable"],
   "GET /node/identities": ["/node/identities"],
   "GET /tx/:txId/entry": ["/tx/2.1/entry"],
+  "POST /tx": ["/tx", {}],
   "GET /node/maps": ["/node/maps"],
   "GET /node/maps/:map": ["/node/maps/records"],
   "GET /node/maps/:map/history": ["/node/maps/records/history?key=a"],

@@ -38,7 +38,7 @@ import {
 import { nodeIdOf } from "../src/core/state/identity.js";
 import { authenticated, changes, defineApp, everyone, history, type RunningNode, read, write } from "../src/index.js";
 import { BareNode, request } from "./bare-node.js";
-import { callOf, SessionClient } from "./session-client.js";
+import { bytesOf, callOf, SessionClient } from "./session-client.js";
 import {
   type Credential,
   call,
@@ -234,6 +234,7 @@ async function requestsTo(
       path: "/governance/ballots",
       body: signedBy(signer, action, primary, nodeIdOf(suite, member.publicKey)),
     },
+    "POST /tx": { path: "/tx", body: Buffer.from("PUT /notes/a\n") },
     "GET /notes/:id": { path: "/notes/a" },
     "PUT /notes/:id": { path: "/notes/a" },
     "GET /notes/:id/history": { path: "/notes/a/history" },
@@ -275,7 +276,7 @@ class HttpsClient {
       method,
       dispatcher: this.#dispatcher,
       headers: { "content-type": "application/json", ...(method === "OPTIONS" && { origin: PAGE }) },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      ...(body === undefined ? {} : { body: bytesOf(body) }),
     };
     const response = await fetch(this.#port.apiUrl + path, init);
     await response.arrayBuffer();

@@ -16,8 +16,13 @@ import type { RunningNode } from "../src/index.js";
 import type { Credential } from "./support.js";
 
 export function callOf(id: number, method: string, path: string, body?: unknown): Call {
-  const bytes = body === undefined ? new Uint8Array(0) : utf8(JSON.stringify(body));
-  return { id, method, path, headers: {}, body: bytes };
+  return { id, method, path, headers: {}, body: bytesOf(body) };
+}
+
+/** Bytes stay as they are, and anything else becomes JSON. */
+export function bytesOf(body: unknown): Uint8Array {
+  if (body instanceof Uint8Array) return body;
+  return body === undefined ? new Uint8Array(0) : utf8(JSON.stringify(body));
 }
 
 export function bodyOf({ body }: Reply): unknown {

@@ -78,6 +78,7 @@ function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
 /** A number or a tuple may be asked for as the output shows it. */
 function keyOf({ key, change }: ProofFacts, asked: Asked["key"]): string | Uint8Array {
   const { type, text } = decoded(key, change?.codecs?.key);
+  if (change?.codecs?.key === "text" && asked === JSON.stringify(text)) return asked;
   return typeof asked === "string" && (type === "number" || type === "tuple") ? text : key;
 }
 

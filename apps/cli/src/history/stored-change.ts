@@ -14,5 +14,7 @@ export function bytesOf(content: Content): Uint8Array {
 export function decodedChange<Change extends RecordChange>(change: Change): Change {
   if (!("value" in change)) return { ...change, codecs: undefined };
   const bytes = bytesOf(change.value as Content); // that route sends nothing else
-  return { ...change, ...storedValue(bytes, codecRecordOf(change.codecs).value), codecs: undefined };
+  // An entry with text keys and JSON values names no codecs.
+  const form = change.codecs === undefined ? "json" : codecRecordOf(change.codecs).value;
+  return { ...change, ...storedValue(bytes, form), codecs: undefined };
 }

@@ -113,7 +113,9 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
     if (flags.isOptional !== true) throw new CliError("the log has no time stamp for these entries yet");
     const folder = shellWord(dirname(flags.checkpoints));
     const publish = `sealane checkpoint publish ${folder}/log --ledger ${folder} --state-dir ${folder}/publisher --timestamp URL`;
-    io.warnLine(`sealane: no time stamp covers these entries yet, so the file has none. To get one now, run: ${publish}`);
+    io.warnLine(
+      `sealane: no time stamp covers these entries yet, so the file has none. To get one now, run: ${publish}`,
+    );
     const plain = content();
     return typeof plain === "string" || plain instanceof Uint8Array ? [decodeText(plain)] : decodeTextStream(plain);
   }

@@ -12,7 +12,10 @@ const UNSEEN = /^$|^\s|\s$|[^\S ]|\p{Default_Ignorable_Code_Point}/u;
 export function shownKey(content: Content, form?: CodecForm): views.Key {
   const bytes = bytesOf(content);
   const { type, text } = decoded(bytes, form);
-  return { id: base64(bytes), ...(type === "text" ? shownName(text) : { text: spelled(text), form: type }) };
+  return {
+    id: base64(bytes),
+    ...(type === "text" ? shownName(form === "text" ? cellText(text) : text) : { text: spelled(text), form: type }),
+  };
 }
 
 /** For one line, such as the id of a user. */

@@ -166,6 +166,10 @@ export function decoders(world: LoneCore): Target[] {
     bytes("decodeConsensus", consensus, (input) => wire.decodeConsensus(input)),
     bytes("decodeForwardedHeader", forwarded, wire.decodeForwardedHeader),
     bytes("decodeCalls", [wire.encodeCalls(calls)], wire.decodeCalls),
+    bytes("decodeGathered", [wire.encodeGathered(calls)], wire.decodeGathered),
+    answer("parseGatheredAnswer", { txId: "2.5", outcomes: [[200, "{}", true]], calls: [0, -1] }, (value) =>
+      wire.parseGatheredAnswer(value, 2),
+    ),
     bytes("decodeReplies", [wire.encodeReplies(replies)], wire.decodeReplies),
     bytes(
       "decodeClientMessage",

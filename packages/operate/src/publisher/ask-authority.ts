@@ -71,7 +71,7 @@ async function ask(url: URL, text: Uint8Array): Promise<{ body: Uint8Array; time
   if (url.username !== "")
     headers.authorization = `Basic ${Buffer.from(decodeURIComponent(`${url.username}:${url.password}`)).toString("base64")}`;
   try {
-    const init = { method: "POST", headers, body: timestampRequest(text, nonce), redirect: "manual" } as const;
+    const init = { method: "POST", headers, body: timestampRequest(text, nonce).slice(), redirect: "manual" } as const;
     const { status, body } = await request(url.origin + url.pathname + url.search, TOKEN_BYTES_MAX + 1, init);
     if (status !== 200) return `answers with HTTP ${status}`;
     if (body.length > TOKEN_BYTES_MAX) return "sends an answer that is too long";

@@ -7,6 +7,7 @@ import { decoded } from "../proof/decoded.js";
 import { TEXT_BYTES_MAX } from "../proof/document.js";
 import type { UserRecord } from "../proof/facts.js";
 import { quoted, visibleText } from "../visible-text.js";
+import { cellText } from "./columns.js";
 
 /** All text is one line, shows its hidden characters, and cannot steer a terminal. */
 export interface Description {
@@ -45,6 +46,9 @@ export function bytesField(label: string, bytes: Uint8Array, form?: CodecForm): 
     return field(`${label} (SHA-256 of its ${counted(bytes.length, "byte")})`, hex(sha256(bytes)));
   const { type, text } = decoded(bytes, form);
   if (type === "tuple") return { label: `${label} (tuple)`, text: visibleText(text) };
+  // Such a text could be taken for a number or for JSON.
+  if (form === "text" && type === "text" && text !== "" && cellText(text) !== text)
+    return { label: `${label} (JSON string)`, text: quoted(text) };
   return field(type === "text" ? label : `${label} (${type})`, text);
 }
 

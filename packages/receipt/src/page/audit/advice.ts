@@ -11,6 +11,8 @@ interface Findings {
   readonly isBroken: boolean;
   readonly level: Level;
   readonly hasOwnCertificate: boolean;
+  /** Whether the file has a checkpoint, which witnesses may have signed. */
+  readonly hasCheckpoint: boolean;
 }
 
 const SUMMARIES: Readonly<Record<Level, string>> = {
@@ -18,7 +20,7 @@ const SUMMARIES: Readonly<Record<Level, string>> = {
   asserted:
     "Every row of this report is in the issuer's ledger. That no row is missing is only the issuer's signed statement.",
   recorded:
-    "This report agrees with the issuer's ledger, and no row is missing. No third party has confirmed that ledger.",
+    "This report agrees with the issuer's ledger, and no row is missing. You have seen no third party's confirmation of that ledger.",
   witnessed:
     "This report agrees with the issuer's ledger, and no row is missing. Your witnesses have confirmed that ledger.",
 };
@@ -34,7 +36,7 @@ export const REFUSED: Advice = {
   ],
 };
 
-export function adviceOf({ isProven, isBroken, level, hasOwnCertificate }: Findings): Advice {
+export function adviceOf({ isProven, isBroken, level, hasOwnCertificate, hasCheckpoint }: Findings): Advice {
   let summary = isProven || level === "unconfirmed" ? SUMMARIES[level] : OPEN;
   if (isBroken) summary = "Do not rely on this report. Rows were changed or removed without a record.";
   else if (!hasOwnCertificate) summary = isProven ? UNKNOWN_ISSUER : `${UNKNOWN_ISSUER} ${OPEN}`;
@@ -44,7 +46,10 @@ export function adviceOf({ isProven, isBroken, level, hasOwnCertificate }: Findi
     "Check that the time and the data named in the verdict are those that you have asked for.",
     !isProven && 'Ask the issuer to explain each point with "!".',
     level === "asserted" && "Ask the issuer for a report that its ledger has recorded (made with --record).",
-    level !== "witnessed" && "To rule out a second ledger, ask for a report that witnesses of your choice have signed.",
+    level !== "witnessed" &&
+      (hasCheckpoint
+        ? "To rule out a second ledger, choose your policy on this page. That file names the witnesses whom you trust."
+        : "To rule out a second ledger, ask for a report that witnesses of your choice have signed."),
     "Have the file checked with the command sealane verify, because anyone could have changed this page's script.",
     "Keep the file itself. A print or a CSV proves nothing.",
   ];

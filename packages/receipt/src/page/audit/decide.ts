@@ -34,6 +34,7 @@ export interface Trusted {
   readonly carried: string;
   readonly certificate?: Chosen | undefined;
   readonly policy?: Chosen | undefined;
+  readonly hasCheckpoint?: boolean;
 }
 
 export interface Decision extends Headline, Advice {
@@ -68,7 +69,7 @@ export async function decide(file: FileContent, trusted: Trusted): Promise<Decis
         }
       },
     });
-    if (verdict.error === undefined) return accepted(verdict, rows, certificate);
+    if (verdict.error === undefined) return accepted(verdict, rows, trusted);
     const { result, error, title } = verdict;
     // A damaged certificate in the file is the file's fault.
     if (error.code === "bad-service-certificate" && certificate === undefined) return failure(error.message);
@@ -90,7 +91,7 @@ export function failure(reason: string, result: "refused" | "unchecked" = "refus
 function accepted(
   verdict: Valid<(typeof KINDS)[number]>,
   rows: { readonly ofLog: readonly Row[]; readonly ofMap: ChangeRows },
-  own: Chosen | undefined,
+  { certificate: own, hasCheckpoint = false }: Trusted,
 ): Decision {
   const { result, level, fields, facts } = verdict;
   const parts = verdict.parts.map(({ isLimit, text }) => ({ sign: isLimit ? "!" : "✓", text }) as const);
@@ -113,6 +114,7 @@ function accepted(
     isBroken: headline.tone === "bad",
     level,
     hasOwnCertificate,
+    hasCheckpoint,
   });
   return { ...headline, ...advice, result, level, fields, parts, signer, serviceId: facts.serviceId, table, subject };
 }

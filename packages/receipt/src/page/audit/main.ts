@@ -28,10 +28,15 @@ async function check(): Promise<void> {
   let decision: Decision;
   try {
     const pieces = dataPieces();
-    const { serviceCertificate: carried, title, issuer } = await readFirstLine(linesOf(pieces));
+    const { serviceCertificate: carried, title, issuer, checkpoint } = await readFirstLine(linesOf(pieces));
     stated = { title, issuer };
     const [certificate, policy] = await Promise.all([files.certificate, files.policy].map(read));
-    decision = await decide(chunksOf(pieces, number), { carried, certificate, policy });
+    decision = await decide(chunksOf(pieces, number), {
+      carried,
+      certificate,
+      policy,
+      hasCheckpoint: checkpoint !== undefined,
+    });
   } catch (error) {
     decision = failure(errorMessage(error));
   }

@@ -15,7 +15,9 @@ const CODECS = { text: utf8Text, json: json((value) => value, { numbers: "exact"
  * @throws RequestError `malformed`.
  */
 export function typedKey(text: string, form: CodecForm | undefined, isPrefix = false): Uint8Array {
-  if (form === undefined || form === "text") return utf8(text);
+  // Lists put a text in quotes if it looks like another value.
+  const isQuoted = form === "text" && !isPrefix && /^".*"$/s.test(text);
+  if (form === undefined || (form === "text" && !isQuoted)) return utf8(text);
   if (isPrefix && typeof form !== "string" && !text.startsWith("["))
     return escaped(typedKey(text, form[0] ?? "text", true));
   try {
