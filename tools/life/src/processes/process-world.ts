@@ -117,7 +117,11 @@ export class ProcessWorld implements World {
   async grow(id: string, firstDay: (client: ProvingClient) => Promise<void>): Promise<NodeNumber[]> {
     const folder = join(this.#dir, "ledger");
     const ledger = await open(folder, { app: accountsApp(library, 0), as: { id, roles: [ROLE] } });
-    await firstDay(ledger as ProvingClient).finally(() => ledger.close()); // It names its endpoints as text.
+    try {
+      await firstDay(ledger as ProvingClient); // It names its endpoints as text.
+    } finally {
+      await ledger.close();
+    }
     const keys = join(folder, "member0");
     this.#members = [{ signing: `${keys}.private.pem`, encryption: `${keys}.encryption.private.pem` }];
     const nodes = [this.#addMachine(folder)];
