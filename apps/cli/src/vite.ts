@@ -74,7 +74,14 @@ export function sealane(options: SealaneOptions): Plugin {
       const page = await openPage(service, warnLine);
       let stopped: Promise<void> | undefined;
       const development = { users, serviceCertificate: cluster.serviceCertificate, console: page?.url };
-      running = { service, development, stop: () => (stopped ??= Promise.resolve(page?.stop()).finally(cluster.stop)) };
+      const stopBoth = async (): Promise<void> => {
+        try {
+          await page?.stop();
+        } finally {
+          await cluster.stop();
+        }
+      };
+      running = { service, development, stop: () => (stopped ??= stopBoth()) };
       last = running;
       return { server: { proxy: { [pathsOf(app)]: proxyTo(cluster) } } };
     },

@@ -189,7 +189,7 @@ test.skipIf(browserFlags === undefined)(
     await look("history");
     await press(page, page.getByRole("button", { name: "Show the map then" }).last());
     await see("This is the map as it was");
-    await page.getByRole("cell", { name: '"containers":12' }).waitFor();
+    await page.getByRole("cell", { name: "12", exact: true }).waitFor();
     expect(await rows()).toBe(1);
     await press(page, button("Back to the present"));
     await expect.poll(rows).toBe(9);

@@ -13,7 +13,7 @@ const EMPTY = "an empty Node.js";
 /** Each program gets a path, and defines `put`. */
 const OPENING = {
   sealane: `import { open } from "sealane";
-    const ledger = await open(process.argv[1], { as: "ada", gather: true });
+    const ledger = await open(process.argv[1], { as: "ada" });
     const [put, close] = [(key, value) => ledger.put(key, value), () => ledger.close()];`,
   [SQLITE]: `import Database from "better-sqlite3";
     const database = new Database(process.argv[1]);
@@ -58,11 +58,7 @@ export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGe
     ];
     const verdicts = [
       verdict("time of a lone write", SQLITE, lone.ratio("sealane", SQLITE)),
-      verdict(
-        "gathered writes a second, 256 in flight",
-        `${SQLITE} one by one`,
-        many.ratio("sealane", SQLITE, perSecond),
-      ),
+      verdict("writes a second with 256 in flight", `${SQLITE} one by one`, many.ratio("sealane", SQLITE, perSecond)),
       verdict(
         "time to open, write and end",
         EMPTY,
