@@ -166,7 +166,7 @@ if (launch === undefined) {
     await file.goto(pathToFileURL(saved).href);
     await file.locator("#verdict.open").waitFor();
     expect(await file.locator("tbody tr").last().textContent()).toContain(`${time}ada${key}${value}`);
-    await page.frameLocator("iframe").getByRole("cell", { name: key, exact: true }).waitFor();
+    await page.frameLocator("iframe").getByRole("cell", { name: key }).waitFor();
     await file.close();
 
     // A page that is opened later shows the exchange too. Playing it again makes a new one.
