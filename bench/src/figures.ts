@@ -66,6 +66,8 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const files = await read<Report>("files");
   const audit = await read<Report>("audit");
   const embedded = await read<Report>("embedded");
+  const ruler = await read<Report>("ruler");
+  const releases = await read<Report>("releases");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [conditionsOf(etcd), ...comparisonTable(etcd)]],
@@ -76,6 +78,8 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     ["past", [past.conditions, ...verdictTable(verdictsOf(past))]],
     ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
     ["embedded", [embedded.conditions, ...verdictTable(verdictsOf(embedded))]],
+    ["ruler", [ruler.conditions, ...verdictTable(verdictsOf(ruler))]],
+    ["releases", [releases.conditions, ...verdictTable(verdictsOf(releases))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);

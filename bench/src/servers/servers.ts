@@ -60,6 +60,19 @@ export function cpuMs(pids: readonly number[]): number {
   });
 }
 
+/**
+ * @returns how many system calls have read or written: files, sockets and signals among threads.
+ */
+export function readsAndWrites(pids: readonly number[]): number {
+  return sum(pids, (pid) => sum([/^syscr: (\d+)$/m, /^syscw: (\d+)$/m], (line) => numberIn(`/proc/${pid}/io`, line)));
+}
+
+/** @returns how often a thread has waited, for example for another thread or for the disk. */
+export function threadWaits(pids: readonly number[]): number {
+  const threads = pids.flatMap((pid) => readdirSync(`/proc/${pid}/task`).map((id) => `/proc/${pid}/task/${id}`));
+  return sum(threads, (thread) => numberIn(`${thread}/status`, /^voluntary_ctxt_switches:\s*(\d+)$/m));
+}
+
 /** @returns a function that adds up the most resident memory of each process since this call. */
 export function watchResidentBytes(pids: readonly number[]): () => number {
   // proc(5): this sets the highest value of a process back to its current one.
