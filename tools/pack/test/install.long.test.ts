@@ -314,7 +314,7 @@ async function submit(user: Shell, app: string): Promise<void> {
   await sh(`sealane user add ada --role clerk --api-key ${data}.key --member-key ${data}/member0.private.pem`, shell);
   const put = `sealane call PUT /invoices/1 '{"supplier":"Vega","total":9}' --user-api-key ${data}.key`;
   expect(JSON.parse(await sh(put, shell))).toMatchObject({ status: "committed" });
-  expect(await sh(`${put} 2>&1 || true`, shell)).toContain("An invoice has this number already");
+  expect(await sh(`${put} 2>&1 || true`, shell)).toContain("an invoice has this number already");
 }
 
 interface Image {
