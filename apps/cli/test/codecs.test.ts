@@ -91,7 +91,9 @@ test("every built-in codec shows as itself in a proof, the report, the console a
       const [newest] = (await askConsole(page.url, "history", { map: "m", key: entry.key.id })).answer.items;
       expect([newest.key.text, newest.value]).toEqual([entry.key.text, entry.value]);
 
-      const typed = ofKey === SIMPLE[0] ? cellText(key) : (shown.key?.hex ?? JSON.stringify(shown.key));
+      // No command line has a control character, so such a key is typed as a JSON string.
+      const isPlain = ofKey === SIMPLE[0] && !key.includes("\0");
+      const typed = isPlain ? cellText(key) : (shown.key?.hex ?? JSON.stringify(shown.key));
       const [got] = await ok("get", ...flags, "--json", "--", typed);
       const stored = ofValue === SIMPLE[3] && { stored: contentOf(value) };
       expect(JSON.parse(got).value).toEqual(stored || shown.value);

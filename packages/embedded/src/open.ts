@@ -120,8 +120,8 @@ class FolderClient extends ServiceClient implements Embedded<ProvingClient> {
     return this.checkpoints === undefined ? plain : { ...plain, proof: await this.checkpoints.addTo(plain.proof) };
   }
 
-  // oxlint-disable-next-line typescript/no-misused-promises -- This client also has a folder to
-  // give up.
+  // This client also has a folder to give up, which takes time.
+  // oxlint-disable-next-line typescript/no-misused-promises
   override close(): Promise<void> {
     super.close();
     this.#closing ??= this.#access.release().then(() => this.checkpoints?.close());

@@ -1,6 +1,6 @@
 /** Reads what `sealane list` prints. It holds one page in memory. */
 import type { Client } from "@sealane/client";
-import { cellText, decoded, decodedJson } from "@sealane/verify/parts";
+import { decoded, decodedJson } from "@sealane/verify/parts";
 import { base64, type CodecForms, codecRecordOf, errorCode } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { bytesOf, type Content } from "../history/stored-change.js";
@@ -63,8 +63,7 @@ function decodedRow(row: Record<"key" | "value", Content>, codecs: CodecForms): 
   const shown = (part: "key" | "value"): Content => {
     const bytes = bytesOf(row[part]);
     const { type, text } = decoded(bytes, codecs[part]);
-    if (type === "hex") return { base64: base64(bytes) };
-    return codecs[part] === "text" ? cellText(text) : text;
+    return type === "hex" ? { base64: base64(bytes) } : text;
   };
   const json = (part: "key" | "value"): string => decodedJson(bytesOf(row[part]), codecs[part]);
   return { key: shown("key"), value: shown("value"), json: `{"key":${json("key")},"value":${json("value")}}` };
