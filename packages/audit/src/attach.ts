@@ -29,8 +29,7 @@ const RACE_CODES = ["40001", "40P01", "23505", "42P06", "42P07", "42723"];
  * writer or a relay.
  * @throws {AuditError}, and the errors of the database, or the first time of the service.
  * @example
- * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} }
- * });
+ * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} } });
  */
 export async function attach(given: AuditOptions | EmbeddedAuditOptions): Promise<Audit> {
   requireSettings(given);

@@ -226,8 +226,8 @@ export interface ProvingClient extends Client {
    * knows which map and key an endpoint stands for, so compare those in `facts` yourself.
    * @throws {ClientError} `bad-receipt` when the proof is false, or answers another question.
    * @example
-   * const { proof, facts } = await client.proof("invoice-1", { at: new Date("2025-12-31T23:59:59Z")
-   * }); await client.proof({ endpoint: "/consents/ada/history" }, { record: true, callers: true });
+   * const { proof, facts } = await client.proof("invoice-1", { at: new Date("2025-12-31T23:59:59Z") });
+   * await client.proof({ endpoint: "/consents/ada/history" }, { record: true, callers: true });
    */
   proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof>;
 }
@@ -245,8 +245,7 @@ export interface Client {
    * read gives undefined, and a write only `txId` and `status`.
    * @param endpoint - Method and path, as the application defines them.
    * @example
-   * const sent = await client.call("POST /greetings/:to", { params: { to: "ada" }, body: { text:
-   * "hello" } });
+   * const sent = await client.call("POST /greetings/:to", { params: { to: "ada" }, body: { text: "hello" } });
    */
   call(endpoint: string, request?: CallRequest): Promise<unknown>;
   /**
@@ -264,8 +263,7 @@ export interface Client {
    * have at most 1 MiB as JSON, and about 131,000 values and names.
    * @returns one result for each record, in the same order.
    * @example
-   * const results = await client.putMany([["ship-1", { name: "Vega" }], ["ship-2", { name: "Lyra"
-   * }]]);
+   * const results = await client.putMany([["ship-1", { name: "Vega" }], ["ship-2", { name: "Lyra" }]]);
    */
   putMany(
     records: readonly (readonly [key: string, value: unknown])[],
@@ -301,8 +299,7 @@ export interface Client {
    * @throws {ClientError} `not-held` when the nodes no longer have the entries from `from` on.
    * Start at a later seqno, or read the archive.
    * @example
-   * for await (const change of client.history("ship-1", { newestFirst: true, signal }))
-   * show(change);
+   * for await (const change of client.history("ship-1", { newestFirst: true, signal })) show(change);
    */
   history(key: string, options?: RangeOptions): AsyncGenerator<RecordChange, void, undefined>;
   /**
@@ -310,8 +307,7 @@ export interface Client {
    * continues with new changes as they are committed.
    * @throws {ClientError} the same errors as `history`.
    * @example
-   * for await (const { writes, removes } of client.changes({ prefix: "ship-", watch: true }))
-   * show(writes, removes);
+   * for await (const { writes, removes } of client.changes({ prefix: "ship-", watch: true })) show(writes, removes);
    */
   changes(options?: ChangesOptions): AsyncGenerator<RecordsChange, void, undefined>;
   /**

@@ -65,8 +65,7 @@ export const u64: Codec<number> = withForm<Codec<number>>("u64", {
  * then gets a `bigint` for each whole number beyond 2^53, a `Decimal` for other numbers that a
  * `number` would round, and a `number` for the rest. Without it, the codec refuses such numbers.
  * @example
- * const ports = map("ports", { key: utf8Text, value: json((value) =>
- * z.array(z.string()).parse(value)) });
+ * const ports = map("ports", { key: utf8Text, value: json((value) => z.array(z.string()).parse(value)) });
  */
 export function json<T>(parse: (value: unknown) => T, options: { readonly numbers?: "exact" } = {}): Codec<T> {
   const [write, readNumber] =

@@ -75,8 +75,7 @@ interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
    * values, their callers, and proofs of them. The rule gets the map's name as `params.map`. The
    * caller needs the right to `inspect` too. Default: nobody, not even members and nodes.
    * @example
-   * browse: (_state, { caller, params }) => caller.roles.includes("auditor") && params.map !==
-   * "sessions",
+   * browse: (_state, { caller, params }) => caller.roles.includes("auditor") && params.map !== "sessions",
    */
   readonly browse?: Rule<{ readonly map: string }> | Everyone;
   /** What clients can ask for, by `"METHOD /path/:param"`. */

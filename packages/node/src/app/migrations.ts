@@ -61,8 +61,7 @@ export interface EntryMigration<K, V> {
  *   map: before,
  *   each: (tx, id, account) => tx.map(accounts).put(id, { ...account, currency: "EUR" }),
  * });
- * migration("open the fee account", (tx) => tx.map(accounts).put("fees", { balance: 0, currency:
- * "EUR" }));
+ * migration("open the fee account", (tx) => tx.map(accounts).put("fees", { balance: 0, currency: "EUR" }));
  */
 export function migration(name: string, run: (tx: Transaction, context: MigrationContext) => void): Migration;
 export function migration<K, V>(name: string, entries: EntryMigration<K, V>): Migration;

@@ -86,8 +86,7 @@ interface Change extends TxId {
  * @throws {OperateError}, a `LedgerError` that says what is wrong with the ledger, or the reason of
  * the signal.
  * @example
- * const { changes } = await historyFromLedger({ ledger: "backup", secrets, serviceCertificate, key:
- * "ship-1" });
+ * const { changes } = await historyFromLedger({ ledger: "backup", secrets, serviceCertificate, key: "ship-1" });
  */
 export async function historyFromLedger(options: LedgerHistoryOptions): Promise<LedgerHistory> {
   const { map, key, from, to, after } = checked(options);
