@@ -51,8 +51,8 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
 const NAMES = ["app", "as", "checkpoints", "observer", "visit", "numbers", "timeoutMs", "headers", "gather"];
 
 /**
- * Opens the ledger in a folder, and makes one if there is none. Several processes of one machine
- * may do so at the same time.
+ * Opens the ledger in a folder. If the folder has no ledger, this creates one. Several processes of
+ * one machine may open it at the same time.
  * @throws an error with the `code` `other-app`, `not-embedded`, `migration-failed` or `timeout`, or
  * that of a node which cannot start.
  * @example

@@ -166,6 +166,21 @@ test("a dead or lying authority is reported, and harms nothing", async () => {
   expect([(await check((await proving).proof)).result, errors]).toEqual(["proven", []]);
 });
 
+test.each(["100%", "100%25"])("the password %s in the address reaches the authority", async (password) => {
+  const folder = await newFolder();
+  const authority = await startAuthority(`${folder}-tsa`);
+  const logins = [];
+  authority.answer = (query, response) => {
+    logins.push(response.req.headers.authorization);
+    return authority.reply(query);
+  };
+  const ledger = await open(folder, { checkpoints: { timestamp: authority.url.replace("//", `//ada:${password}@`) } });
+  onTestFinished(() => ledger.close());
+  await ledger.put("a", 1);
+  await ledger.proof("a");
+  expect(new Set(logins)).toEqual(new Set([`Basic ${btoa("ada:100%")}`]));
+});
+
 function withResolvers() {
   let resolve: (value: unknown) => void;
   const promise = new Promise((own) => {

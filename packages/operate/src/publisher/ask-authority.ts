@@ -2,10 +2,11 @@
  * Gets time stamps for a checkpoint, and keeps them beside the log (docs/spec/witnesses.md §11).
  */
 import { randomBytes } from "node:crypto";
+import querystring from "node:querystring";
 import { WitnessError } from "@sealane/verify";
 import { type LogPlace, listTimestamps, TIMESTAMP_INDEX, TOKEN_BYTES_MAX, timestampName } from "@sealane/verify/parts";
 import { readTimestamp, timestampRequest } from "@sealane/verify/timestamps";
-import { equalBytes, utf8 } from "@sealane/wire";
+import { base64, equalBytes, utf8 } from "@sealane/wire";
 import { request } from "../bodies.js";
 import { OperateError } from "../errors.js";
 
@@ -63,13 +64,14 @@ export async function stampAll(
   return answers;
 }
 
-/** @returns the token, or why there is none. */
+/** @returns the token. After a failure, it returns a text that gives the reason. */
 async function ask(url: URL, text: Uint8Array): Promise<{ body: Uint8Array; timeMs: number } | string> {
   const nonce = Uint8Array.of(1, ...randomBytes(NONCE_BYTES));
   const headers: Record<string, string> = { "content-type": "application/timestamp-query" };
   // `fetch` refuses a login in the address, and would print it.
-  if (url.username !== "")
-    headers.authorization = `Basic ${Buffer.from(decodeURIComponent(`${url.username}:${url.password}`)).toString("base64")}`;
+  // Unlike `decodeURIComponent`, this decoder keeps a lone % and does not throw.
+  const login = querystring.unescape(`${url.username}:${url.password}`);
+  if (login !== ":") headers.authorization = `Basic ${base64(utf8(login))}`;
   try {
     const init = { method: "POST", headers, body: timestampRequest(text, nonce).slice(), redirect: "manual" } as const;
     const { status, body } = await request(url.origin + url.pathname + url.search, TOKEN_BYTES_MAX + 1, init);
