@@ -48,6 +48,14 @@ test.each([
   await expect(script.clock.run(clientOf(script).client.put("a", 1))).rejects.toMatchObject({ code });
 });
 
+test("gathered writes are not sent again after an answer that cannot be read", async () => {
+  const script = new Script({ status: 200, json: { txId: "2.5", status: "committed", outcomes: [], calls: [0] } });
+  const client = connect({ urls: ["https://a.example"], fetch: script.fetch, clock: script.clock, gather: true });
+  const results = await script.clock.run(Promise.allSettled([client.put("a", 1), client.put("b", 2)]));
+  expect(results).toMatchObject([{ reason: { code: "undecided" } }, { reason: { code: "undecided" } }]);
+  expect(script.urls).toEqual(["https://a.example/tx"]);
+});
+
 test("a first write takes its seqno from the opening of the session, and asks nothing", async () => {
   const node = await fakeNode({ session: answering(({ headers }) => headers) });
   const client = connect({ urls: [node.url], serviceCertificate });
