@@ -138,7 +138,7 @@ test("a file for one row or one date has no other data, and cannot hide its own"
   const row = await read(ofRow);
   expect(row.events.map(({ what }) => what)).toEqual(["insert", "delete"]);
   expect(describeExport(row.facts).title).toMatch(/^The history of id = 2 in "public.invoices" is complete: 2 events/);
-  expect(ofRow).not.toMatch(/kim|zo\\u00eb|192\.0\.2/);
+  expect(ofRow).not.toMatch(/"kim\\?"|zo\\u00eb|192\.0\.2/);
   const state = await read(ofDate);
   expect(state.events.map(({ id, customer }) => [id, customer])).toEqual([
     [0, "kim"],

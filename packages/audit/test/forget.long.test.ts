@@ -1,4 +1,4 @@
-/** Erasure, expiry and restores. */
+/** Erasure, expiry and restores. A text that must be gone has a space, which no base64 has by chance. */
 import { readFile } from "node:fs/promises";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -170,9 +170,9 @@ describe.skipIf(POSTGRES === undefined)("forgetting", () => {
     await copy.app.query("insert into staff values (5, 'after the restore')");
     const next = await copy.open({ restored: { who: "dba" } });
     expect(next.restored).toEqual({ lost: 2, erasedAgain: 3 });
-    expect(await textOf(copy.name)).not.toContain("Zoe");
+    expect(await textOf(copy.name)).not.toContain("Zoe ");
     const { title, data, changes } = await exported(next);
-    expect([title, data.includes("Zoe"), changes.at(-1).after.id]).toEqual([
+    expect([title, data.includes("Zoe "), changes.at(-1).after.id]).toEqual([
       expect.stringMatching(/a restore has lost: .* 3 erased, 2 lost/),
       false,
       5,
@@ -203,13 +203,13 @@ describe.skipIf(POSTGRES === undefined)("forgetting", () => {
       (await owner.query("select from pg_trigger where tgname like '%sealane%' union all select from pg_event_trigger"))
         .rowCount,
     ).toBe(0);
-    await app.query("insert into customers values (1, 'Zoe')");
+    await app.query("insert into customers values (1, 'Zoe unwatched')");
     expect((await exported(audit)).facts.events.gaps).toEqual([
       { table: "public.customers", since: expect.any(Number) },
     ]);
     await open({ tables: { customers: {} } });
     expect(await checked(audit)).toMatchObject(CLEAN);
     const { facts, data } = await exported(audit);
-    expect([facts.events.gaps, data.includes("Zoe")]).toMatchObject([[{ until: expect.any(Number) }], false]);
+    expect([facts.events.gaps, data.includes("Zoe ")]).toMatchObject([[{ until: expect.any(Number) }], false]);
   });
 });

@@ -131,7 +131,7 @@ test("a webhook gets each change in order, while its follower is killed again an
 test("a follower continues after a recovery that has lost nothing, and stops after one that has", async () => {
   // The receiver gets the last message, but the follower never learns that.
   const { url, messages } = await receiver((response, { body }) =>
-    response.writeHead(body.includes("lost") ? 410 : 200).end(),
+    response.writeHead(body.includes('"lost"') ? 410 : 200).end(),
   );
   const cursor = join(await temporaryDir(), "cursor");
   const follow = (node: WatchedNode) => {
