@@ -31,7 +31,7 @@ export async function vote(
       await delay(RETRY_MS, undefined, { signal });
     }
   } finally {
-    await client.destroy();
+    client.destroy();
   }
 }
 

@@ -16,13 +16,13 @@ import {
   takeNothing,
   verifySnapshotFile,
 } from "@sealane/ledger/snapshot";
-import { errorMessage, type Seqno } from "@sealane/wire";
+import { errorCode, errorMessage, type Seqno } from "@sealane/wire";
 import { PieceDigests } from "../directory/piece-digests.js";
 import type { KnownSnapshot, SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
-import { type Asker, connectionCode, NodeClient, refuseWrongService } from "./node-client.js";
+import { type Asker, NodeClient, refuseWrongService } from "./node-client.js";
 
 const LIMITS = {
   /** The size of one range. */
@@ -67,8 +67,7 @@ export interface FetchedSnapshot extends KnownSnapshot {
 }
 
 /** The error codes of lost connections. They say nothing about the snapshot. */
-const CONNECTION_LOST =
-  /^(ECONN|EPIPE$|ETIMEDOUT$|EHOSTUNREACH$|ENETUNREACH$|UND_ERR_SOCKET$|UND_ERR_CONNECT_TIMEOUT$)/;
+const CONNECTION_LOST = /^(ECONN|EPIPE$|ETIMEDOUT$|EHOSTUNREACH$|ENETUNREACH$)/;
 
 /** The node is already sending too many snapshots. */
 class BusyError extends Error {}
@@ -90,7 +89,7 @@ interface Part {
  *   `aborted`.
  */
 export async function fetchSnapshot(options: FetchOptions): Promise<FetchedSnapshot | undefined> {
-  const client = new NodeClient(options, -1);
+  const client = new NodeClient(options);
   const fetching = download(options, client);
   try {
     return await fetching.run();
@@ -99,7 +98,7 @@ export async function fetchSnapshot(options: FetchOptions): Promise<FetchedSnaps
     throw cause;
   } finally {
     await fetching.forget();
-    await client.destroy();
+    client.destroy();
   }
 }
 
@@ -145,7 +144,7 @@ function download(options: FetchOptions, client: NodeClient) {
     const what = `ask ${url} for a snapshot`;
     try {
       const { statusCode, headers, body } = await ask("HEAD", `${url}${PATH}?since=${since}`, {});
-      await body.dump();
+      body.resume();
       const name = statusCode === 308 ? nameIn(headers.location) : undefined;
       const isUsable = name?.committed === true && name.seqno >= since;
       if (!isUsable && statusCode !== 404) throw new Error(`its answer ${statusCode} names no usable snapshot`);
@@ -231,7 +230,7 @@ function download(options: FetchOptions, client: NodeClient) {
     let received = 0;
     try {
       for await (const piece of body) {
-        // undici yields buffers, because no encoding is set.
+        // The stream yields buffers, because no encoding is set.
         const chunk = piece as Uint8Array;
         if (received + chunk.length > bytes.length) throw new Error("the node sent more than it had announced");
         bytes.set(chunk, received);
@@ -246,12 +245,8 @@ function download(options: FetchOptions, client: NodeClient) {
   }
 
   async function ask(method: "GET" | "HEAD", url: string, headers: Record<string, string>) {
-    const { origin, pathname, search } = new URL(url);
-    const limit = deadline(signal, rangeTimeoutMs);
-    const response = await client.request({ origin, path: pathname + search, method, headers, signal: limit });
-    // Destroying an unread body emits an error, which does not matter.
-    response.body.on("error", () => {});
-    return response;
+    const body = await client.request(new URL(url), { method, headers, signal: deadline(signal, rangeTimeoutMs) });
+    return { statusCode: body.statusCode, headers: body.headers, body };
   }
 
   /**
@@ -269,7 +264,7 @@ function download(options: FetchOptions, client: NodeClient) {
 
 /** Whether the node was busy or the connection was lost. */
 function isTemporary(cause: unknown): boolean {
-  return cause instanceof BusyError || CONNECTION_LOST.test(connectionCode(cause));
+  return cause instanceof BusyError || CONNECTION_LOST.test(errorCode(cause) ?? "");
 }
 
 /** Takes only the file name, because the file must come from the node that announced it. */

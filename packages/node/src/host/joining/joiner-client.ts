@@ -49,7 +49,7 @@ export async function joinService(options: JoinOptions): Promise<JoinedNetwork> 
     if (signal.aborted) throw new NodeError("aborted", "The node was stopped before the service trusted it.");
     throw cause;
   } finally {
-    await client.destroy();
+    client.destroy();
   }
 }
 

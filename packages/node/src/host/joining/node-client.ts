@@ -1,8 +1,13 @@
-/** The HTTPS client with which a node asks others. It trusts only servers of its own service. */
-import type { PeerCertificate } from "node:tls";
-import { errorCode, fieldsOf } from "@sealane/wire";
+/**
+ * The HTTPS client with which a node asks others. It trusts only servers of its own service.
+ *
+ * It does not use `fetch`, whose streams detach an ArrayBuffer. The first time that happens, V8
+ * discards all optimised code that reads a typed array, and compiles slower code from then on.
+ */
+import type { IncomingMessage } from "node:http";
+import type { Agent, RequestOptions } from "node:https";
+import { concatBytes, errorCode, fromUtf8 } from "@sealane/wire";
 import { parseErrorAnswer } from "@sealane/wire/api";
-import type { Agent, buildConnector, Dispatcher } from "undici";
 import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/keyring.js";
@@ -10,6 +15,11 @@ import type { Problems } from "../shared/problems.js";
 import type { StandIns } from "../shared/stand-ins.js";
 
 const TIMEOUT_MS = 3_000;
+const CONNECT_MS_MAX = 10_000;
+/** An unused connection ends after this time, which is before its server would end it. */
+const IDLE_MS = 4_000;
+/** A backup redirects to the primary, which may have changed meanwhile. */
+const REDIRECTS_MAX = 5;
 /** Large enough for a thousand nodes and as many members. */
 const ANSWER_BYTES_MAX = 1024 * 1024;
 /** The error codes of OpenSSL and Node.js that mean that a server is not part of the service. */
@@ -40,69 +50,103 @@ export interface NodeAnswer {
   readonly date: string | null;
 }
 
-/** It keeps its connections until `destroy`. */
+export interface NodeRequest {
+  readonly method: "GET" | "HEAD" | "POST";
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+  /** It also ends the reading of the answer. */
+  readonly signal: AbortSignal;
+}
+
+/** Requests that follow each other share a connection. */
 export class NodeClient {
-  readonly #agent: Promise<Agent>;
+  readonly #asker: Asker;
+  readonly #answerBytesMax: number;
+  #agent: Agent | undefined;
+  #isDestroyed = false;
   /** The certificate of the last server. */
   #seen: Uint8Array | undefined;
 
-  /** @param maxResponseSize - In bytes. -1 if the caller limits what it reads. */
-  constructor(asker: Asker, maxResponseSize = ANSWER_BYTES_MAX) {
-    this.#agent = this.#newAgent(asker, maxResponseSize);
+  /** @param answerBytesMax - Applies to `ask`. The caller of `request` limits what it reads. */
+  constructor(asker: Asker, answerBytesMax = ANSWER_BYTES_MAX) {
+    this.#asker = asker;
+    this.#answerBytesMax = answerBytesMax;
   }
 
   /** Sends a `POST` if there is a body, and otherwise a `GET`. A backup may redirect it. */
-  async ask(
-    url: URL,
-    signal: AbortSignal,
-    body?: object,
-    redirect: "follow" | "error" = "follow",
-  ): Promise<NodeAnswer> {
-    const post = body && {
-      method: "POST",
-      headers: { "content-type": "application/json" },
-      body: JSON.stringify(body),
+  async ask(url: URL, signal: AbortSignal, body?: object, redirectsMax = REDIRECTS_MAX): Promise<NodeAnswer> {
+    const post = body && { headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
+    const answer = await this.request(url, { method: post ? "POST" : "GET", signal, ...post });
+    const { statusCode: status = 0, headers } = answer;
+    const bytes = await wholeBody(answer, this.#answerBytesMax);
+    if ((status !== 307 && status !== 308) || headers.location === undefined)
+      return { status, json: JSON.parse(fromUtf8(bytes)), certificate: this.#seen, date: headers.date ?? null };
+    if (redirectsMax === 0) throw new Error("the answer is an unexpected redirect");
+    return this.ask(new URL(headers.location, url), signal, body, redirectsMax - 1);
+  }
+
+  /** The caller must read the answer to its end, or destroy it. */
+  async request(url: URL, { method, headers, body, signal }: NodeRequest): Promise<IncomingMessage> {
+    // A ledger inside a program never needs TLS, which takes long to load.
+    const [https, tls] = await Promise.all([import("node:https"), import("node:tls")]);
+    signal.throwIfAborted();
+    if (this.#isDestroyed) throw new Error("the node is stopping");
+    if (url.protocol !== "https:") throw new Error(`${url.origin} does not use HTTPS`);
+    const { serviceCertificate, identity, standIns } = this.#asker;
+    const target = { host: url.hostname.replace(/^\[|\]$/g, ""), port: Number(url.port || 443) };
+    // A resumed session would show no certificate.
+    this.#agent ??= new https.Agent({ keepAlive: true, timeout: IDLE_MS, maxCachedSessions: 0 });
+    const options: RequestOptions = {
+      ...(standIns?.of(target) ?? target),
+      ...(identity && { cert: identity.certificate, key: identity.privateKey }),
+      agent: this.#agent,
+      method,
+      path: url.pathname + url.search,
+      headers: { ...headers, host: url.host },
+      ca: serviceCertificate,
+      rejectUnauthorized: true,
+      checkServerIdentity: (_, certificate) => {
+        this.#seen = certificate.raw;
+        return tls.checkServerIdentity(target.host, certificate);
+      },
     };
-    const { fetch } = await import("undici");
-    const response = await fetch(url, { ...post, dispatcher: await this.#agent, signal, redirect });
-    const { status, headers } = response;
-    return { status, json: await response.json(), certificate: this.#seen, date: headers.get("date") };
-  }
-
-  async request(options: Dispatcher.RequestOptions): Promise<Dispatcher.ResponseData> {
-    return (await this.#agent).request(options);
-  }
-
-  /** Lets its requests end first. */
-  async close(): Promise<void> {
-    await (await this.#agent).close();
-  }
-
-  async destroy(): Promise<void> {
-    await (await this.#agent).destroy();
-  }
-
-  /** undici takes long to load, and a node without peers never needs it. */
-  async #newAgent({ serviceCertificate, identity, standIns }: Asker, maxResponseSize: number): Promise<Agent> {
-    const [undici, { checkServerIdentity }] = await Promise.all([import("undici"), import("node:tls")]);
-    const check = (host: string, certificate: PeerCertificate) => {
-      this.#seen = certificate.raw;
-      return checkServerIdentity(host, certificate);
-    };
-    const own = identity && { cert: identity.certificate, key: identity.privateKey };
-    const tls = { ca: serviceCertificate, ...own, checkServerIdentity: check };
-    const toStandIn: buildConnector.connector | undefined =
-      standIns &&
-      ((target, callback) => {
-        const { host, port } = standIns.of({ host: target.hostname, port: Number(target.port || 443) });
-        const connect = undici.buildConnector({
-          ...tls,
-          checkServerIdentity: (_, shown) => check(target.hostname, shown),
-        });
-        connect({ ...target, hostname: host, port: `${port}` }, callback);
+    return new Promise((resolve, reject) => {
+      let answer: IncomingMessage | undefined;
+      const request = https.request(options, (given) => {
+        answer = given.on("error", () => {}); // Its reader gets the error, if it has one.
+        resolve(answer);
       });
-    return new undici.Agent({ connect: toStandIn ?? tls, maxResponseSize });
+      const abort = (): void => void (answer ?? request).destroy(signal.reason);
+      const giveUp = (): void =>
+        void request.destroy(Object.assign(new Error("the connection timed out"), { code: "ETIMEDOUT" }));
+      const connecting = setTimeout(giveUp, CONNECT_MS_MAX).unref();
+      signal.addEventListener("abort", abort);
+      request.on("error", reject).on("close", () => {
+        clearTimeout(connecting);
+        signal.removeEventListener("abort", abort);
+        reject(new Error("the connection was closed"));
+      });
+      request.end(body, () => clearTimeout(connecting));
+    });
   }
+
+  /** Ends all connections and their requests. */
+  destroy(): void {
+    this.#isDestroyed = true;
+    this.#agent?.destroy();
+  }
+}
+
+/** @throws as soon as more than `bytesMax` bytes have come. */
+export async function wholeBody(pieces: AsyncIterable<Uint8Array>, bytesMax: number): Promise<Uint8Array> {
+  const parts: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const piece of pieces) {
+    bytes += piece.length;
+    if (bytes > bytesMax) throw new Error("the answer is too long");
+    parts.push(piece);
+  }
+  return concatBytes(...parts);
 }
 
 /**
@@ -118,14 +162,14 @@ export async function askNode<T>(
 ): Promise<T | undefined> {
   const client = new NodeClient(asker);
   try {
-    const result = read(await client.ask(new URL(path, url), deadline(asker.signal, TIMEOUT_MS), body, "error"));
+    const result = read(await client.ask(new URL(path, url), deadline(asker.signal, TIMEOUT_MS), body, 0));
     if (what !== undefined) asker.problems?.worked(what);
     return result;
   } catch (cause) {
     if (what !== undefined && !asker.signal.aborted) asker.problems?.missed(what, cause);
     return undefined;
   } finally {
-    await client.destroy();
+    client.destroy();
   }
 }
 
@@ -137,7 +181,7 @@ export function accepted({ status, json }: NodeAnswer): unknown {
 
 /** @throws NodeError `wrong-service` if a request failed because of the server's certificate. */
 export function refuseWrongService(url: string, cause: unknown): void {
-  const code = connectionCode(cause);
+  const code = errorCode(cause) ?? "";
   if (!WRONG_CERTIFICATE.test(code)) return;
   const when = WRONG_TIME[code];
   const now = new Date().toISOString();
@@ -146,9 +190,4 @@ export function refuseWrongService(url: string, cause: unknown): void {
       ? `${url} does not belong to the service whose certificate was given (${code}). Check the URL and the certificate.`
       : `The certificate of ${url} is ${when} by this machine's clock, which says ${now}. Check the clock. If it is right, use the current service.pem of a node.`;
   throw new NodeError("wrong-service", message);
-}
-
-/** The code of a connection error. `fetch` wraps such an error in another one. */
-export function connectionCode(error: unknown): string {
-  return errorCode(fieldsOf(error).cause ?? error) ?? "";
 }

@@ -1,11 +1,11 @@
 /** Asks other nodes for entries and chunks (docs/spec/node.md §8). The caller checks them. */
+import type { IncomingMessage } from "node:http";
 import { ENTRY_BYTES_MAX, splitEntries } from "@sealane/ledger/append";
-import { concatBytes, fromUtf8 } from "@sealane/wire";
+import { fromUtf8 } from "@sealane/wire";
 import { parseErrorAnswer } from "@sealane/wire/api";
-import type { Dispatcher } from "undici";
 import type { EntryRange } from "../../core/log/entry-reads.js";
 import { sendingTimeoutMs } from "../api/sending-places.js";
-import { type Asker, NodeClient } from "../joining/node-client.js";
+import { type Asker, NodeClient, wholeBody } from "../joining/node-client.js";
 
 /** The header of an answer that names the chunk in it. */
 export const CHUNK_HEADER = "chunk-name";
@@ -32,8 +32,7 @@ export class PastClient {
   /** @returns no entries if that node lacks the first one. */
   async entries(apiAddress: string, { from, through, bytesMax }: EntryRange): Promise<Uint8Array[]> {
     const path = `/node/entries/${from}?through=${through}&bytes=${bytesMax}`;
-    const read = async ({ size, pieces }: Download) =>
-      splitEntries(await whole(pieces, size, bytesMax + ENTRY_BYTES_MAX));
+    const read = async ({ pieces }: Download) => splitEntries(await wholeBody(pieces, bytesMax + ENTRY_BYTES_MAX));
     return (await this.#get(apiAddress, path, ENTRIES_BEGIN_MS_MAX, read)) ?? [];
   }
 
@@ -44,15 +43,14 @@ export class PastClient {
     return taken;
   }
 
-  /** The next request shows the node's new certificate. */
+  /** The next request shows the node's new certificate. Unused connections end by themselves. */
   renew(): void {
-    void this.#client?.close().catch(() => {}); // Its requests end first, and report their own errors.
     this.#client = undefined;
   }
 
-  async close(): Promise<void> {
+  close(): void {
     this.#isClosed = true;
-    await this.#client?.destroy();
+    this.#client?.destroy();
   }
 
   async #get<T>(
@@ -62,41 +60,28 @@ export class PastClient {
     read: (download: Download) => Promise<T>,
   ): Promise<T | undefined> {
     if (this.#isClosed) throw new Error("the node is stopping");
-    this.#client ??= new NodeClient(this.#asker(), -1);
+    this.#client ??= new NodeClient(this.#asker());
     const ending = new AbortController();
     const late = new Error(`the node at ${apiAddress} does not answer in time`);
     let timer = setTimeout(() => ending.abort(late), beginMs).unref();
-    let body: Dispatcher.ResponseData["body"] | undefined;
+    let body: IncomingMessage | undefined;
     try {
-      const request = { origin: `https://${apiAddress}`, path, method: "GET", signal: ending.signal };
-      const { statusCode, headers, body: pieces } = await untilAborted(this.#client.request(request), ending.signal);
-      body = pieces;
+      body = await this.#client.request(new URL(`https://${apiAddress}${path}`), {
+        method: "GET",
+        signal: ending.signal,
+      });
+      const { statusCode, headers } = body;
       const size = Number(headers["content-length"]);
       clearTimeout(timer);
       timer = setTimeout(() => ending.abort(late), sendingTimeoutMs(size || 0)).unref();
-      if (statusCode === 200) return await read({ name: `${headers[CHUNK_HEADER]}`, size, pieces });
-      const { error } = parseErrorAnswer(JSON.parse(fromUtf8(await whole(pieces, size, ERROR_BYTES_MAX))));
+      if (statusCode === 200) return await read({ name: `${headers[CHUNK_HEADER]}`, size, pieces: body });
+      const { error } = parseErrorAnswer(JSON.parse(fromUtf8(await wholeBody(body, ERROR_BYTES_MAX))));
       if (statusCode === 404 || error.code === "not-held") return undefined;
       throw new Error(`the node at ${apiAddress} refuses: ${error.message}`);
     } finally {
       clearTimeout(timer);
       // What nobody has read would keep the connection busy.
-      body?.on("error", () => {}).destroy();
+      body?.destroy();
     }
   }
-}
-
-/** A request that waits for its connection does not hear its signal. */
-function untilAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    signal.addEventListener("abort", () => reject(signal.reason), { once: true });
-    work.then(resolve, reject);
-  });
-}
-
-async function whole(pieces: AsyncIterable<Uint8Array>, size: number, bytesMax: number): Promise<Uint8Array> {
-  if (!(size <= bytesMax)) throw new Error("the answer is too long");
-  const parts: Uint8Array[] = [];
-  for await (const piece of pieces) parts.push(piece);
-  return concatBytes(...parts);
 }

@@ -48,7 +48,7 @@ export class PastHost {
   async stop(): Promise<void> {
     this.#isStopped = true;
     clearInterval(this.#timer);
-    await this.client.close();
+    this.client.close();
     await this.#fetching;
   }
 

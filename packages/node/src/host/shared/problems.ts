@@ -76,7 +76,7 @@ export class Problems {
   }
 }
 
-/** `fetch` only says "fetch failed", so the causes belong to the reason. */
+/** An error may only say that something failed, so its causes belong to the reason. */
 function reasonOf(error: unknown): string {
   const reasons = new Set(causesOf(error).map((at) => (errorMessage(at) || (errorCode(at) ?? "")).replace(/\.$/, "")));
   return [...reasons].join(": ").slice(0, REASON_CHARS_MAX);
