@@ -55,7 +55,7 @@ export function checkWriteSet(writeSet: WriteSet): void {
 function checkChanges({ writes, removes }: MapWrites): void {
   if (writes.length + removes.length === 0) throw badWriteSet("it has a map without changes");
   let previous: Uint8Array | undefined;
-  for (const [key, value] of writes) {
+  for (const { 0: key, 1: value } of writes) {
     checkKey(key);
     checkValue(value);
     if (previous !== undefined && compareKeys(previous, key) >= 0)

@@ -73,12 +73,25 @@ export function hasRoom(page: Uint8Array, bytes: number, entries = 1): boolean {
 export function search(page: Uint8Array, key: Uint8Array): number {
   let low = levelOf(page) === 0 ? 0 : 1;
   let high = countOf(page);
+  // All keys between two bounds begin with the bytes that both share with `key`.
+  let sameAsLow = 0;
+  let sameAsHigh = 0;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    const order = compareWith(page, positionOf(page, middle), key);
+    const start = positionOf(page, middle) + 2;
+    const bytes = keyBytesAt(page, start - 2);
+    const shorter = Math.min(bytes, key.length);
+    let same = Math.min(sameAsLow, sameAsHigh);
+    while (same < shorter && page[start + same] === key[same]) same++;
+    const order = same < shorter ? (page[start + same] ?? 0) - (key[same] ?? 0) : bytes - key.length;
     if (order === 0) return middle;
-    if (order < 0) low = middle + 1;
-    else high = middle;
+    if (order < 0) {
+      low = middle + 1;
+      sameAsLow = same;
+    } else {
+      high = middle;
+      sameAsHigh = same;
+    }
   }
   return ~low;
 }
@@ -101,9 +114,11 @@ export function setChild(page: Uint8Array, index: number, child: number): void {
 /** The transaction that wrote the value of an entry. */
 export function txIdAt(page: Uint8Array, index: number): TxId {
   const start = payloadOf(page, index);
+  const low = getU32(page, start);
+  const high = u16(page, start + 4);
   return {
     view: view(getU32(page, start + 6)),
-    seqno: seqno(getU32(page, start) + TWO_POW_32 * u16(page, start + 4)),
+    seqno: seqno(high === 0 ? low : low + TWO_POW_32 * high),
   };
 }
 
@@ -225,17 +240,6 @@ function payloadOf(page: Uint8Array, index: number): number {
 
 function keyBytesAt(page: Uint8Array, position: number): number {
   return u16(page, position) & ~IS_APART;
-}
-
-/** Compares the key at a position with another one, like `compareKeys`. */
-function compareWith(page: Uint8Array, position: number, key: Uint8Array): number {
-  const bytes = keyBytesAt(page, position);
-  const shorter = Math.min(bytes, key.length);
-  for (let index = 0; index < shorter; index++) {
-    const difference = (page[position + 2 + index] ?? 0) - (key[index] ?? 0);
-    if (difference !== 0) return difference;
-  }
-  return bytes - key.length;
 }
 
 function u16(page: Uint8Array, at: number): number {

@@ -266,13 +266,14 @@ export class Store {
     checkValue(value);
     if (writtenAt > changedAt)
       throw new KvError("bad-seqno", `map ${name} changed at ${changedAt}, but was written at ${writtenAt}`);
-    const map = this.#latest.get(name) ?? { ...NO_KEYS, changedAt };
+    const map = this.#latest.get(name) ?? NO_KEYS;
     if (this.#tree.find(map.root, key) !== undefined) throw new KvError("bad-write-set", `map ${name} has a key twice`);
     const written = brandSeqno(writtenAt);
     const txId = { view: viewAt(written), seqno: written };
-    for (const changes of this.#indexChanges({ name, writes: [[key, value]], removes: [] }))
+    const write: MapWrites = { name, writes: [[key, value]], removes: [] };
+    for (const changes of this.#indexChanges(write))
       set(this.#latest, changes.name, this.#changed(this.#latest.get(changes.name) ?? NO_KEYS, changes, txId));
-    this.#latest.set(name, this.#written(map, key, value, txId));
+    set(this.#latest, name, this.#changed(map, write, txId, changedAt));
   }
 
   /** The changes of a map's indexes, before the map itself changes. */
@@ -285,30 +286,29 @@ export class Store {
   }
 
   /** Applies the changes of one entry to a map. @returns undefined if no key is left. */
-  #changed(before: MapVersion, { writes, removes }: MapWrites, txId: TxId): MapVersion | undefined {
-    const { root, size, bytes } = before;
-    let map: MapVersion = { root, size, bytes, changedAt: txId.seqno };
-    for (const key of removes) map = this.#removed(map, key);
-    for (const [key, value] of writes) map = this.#written(map, key, value, txId);
-    return map.size === 0 ? undefined : map;
-  }
-
-  #written(map: MapVersion, key: Uint8Array, value: Uint8Array, txId: TxId): MapVersion {
-    const { root, replacedBytes } = this.#tree.put(map.root, key, value, txId);
-    const isNew = replacedBytes === undefined;
-    return {
-      root,
-      size: map.size + (isNew ? 1 : 0),
-      bytes: map.bytes + value.length + (isNew ? KEY_OVERHEAD_BYTES + key.length : -replacedBytes),
-      changedAt: map.changedAt,
-    };
-  }
-
-  #removed(map: MapVersion, key: Uint8Array): MapVersion {
-    const place = this.#tree.find(map.root, key);
-    if (place === undefined) return map;
-    const bytes = map.bytes - KEY_OVERHEAD_BYTES - this.#tree.keyAt(place).length - this.#tree.valueAt(place).length;
-    return { root: this.#tree.remove(map.root, key), size: map.size - 1, bytes, changedAt: map.changedAt };
+  #changed(
+    before: MapVersion,
+    { writes, removes }: MapWrites,
+    txId: TxId,
+    changedAt: number = txId.seqno,
+  ): MapVersion | undefined {
+    const tree = this.#tree;
+    let { root, size, bytes } = before;
+    for (const key of removes) {
+      const place = tree.find(root, key);
+      if (place === undefined) continue;
+      bytes -= KEY_OVERHEAD_BYTES + key.length + tree.valueAt(place).length;
+      size -= 1;
+      root = tree.remove(root, key);
+    }
+    for (const { 0: key, 1: value } of writes) {
+      const { root: next, replacedBytes } = tree.put(root, key, value, txId);
+      bytes +=
+        replacedBytes === undefined ? KEY_OVERHEAD_BYTES + key.length + value.length : value.length - replacedBytes;
+      if (replacedBytes === undefined) size += 1;
+      root = next;
+    }
+    return size === 0 ? undefined : { root, size, bytes, changedAt };
   }
 
   #entryAt(place: EntryAddress): CommittedEntry {

@@ -54,6 +54,8 @@ export class Reader {
   u64(field = "u64"): number {
     const start = this.skip(8, field);
     const high = getU32(this.#bytes, start + 4);
+    // V8 keeps the result of a product as a double, and with it each offset and seqno that follows.
+    if (high === 0) return getU32(this.#bytes, start);
     if (high > SAFE_HIGH_MAX) throw new WireError("out-of-range", `${field} is above 2^53 - 1`);
     return high * TWO_POW_32 + getU32(this.#bytes, start);
   }
@@ -186,6 +188,18 @@ export class Writer {
     return this.u32(bytes.length).bytes(bytes);
   }
 
+  /** Writes `u32 length ‖ text`. @throws {RangeError} unless the text is ASCII. */
+  ascii32(text: string): this {
+    this.u32(text.length);
+    const start = this.#grow(text.length);
+    for (let index = 0; index < text.length; index++) {
+      const code = text.charCodeAt(index);
+      if (code > 0x7f) throw new RangeError("expected ASCII");
+      this.#bytes[start + index] = code;
+    }
+    return this;
+  }
+
   /** Writes `u64 length ‖ bytes`. */
   blob64(bytes: Uint8Array): this {
     return this.u64(bytes.length).bytes(bytes);
@@ -212,7 +226,7 @@ export class Writer {
 /** Reads a little-endian u32. The caller must check that the four bytes are there. */
 export function getU32(bytes: Uint8Array, at: number): number {
   const low = (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16);
-  return low + (bytes[at + 3] ?? 0) * 0x100_0000;
+  return (low | ((bytes[at + 3] ?? 0) << 24)) >>> 0;
 }
 
 /** Writes a little-endian u32. The caller must check that there is room for it. */

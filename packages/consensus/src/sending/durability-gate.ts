@@ -109,9 +109,11 @@ export class DurabilityGate {
   /** Returns the messages that may leave now, in order. */
   release(): readonly Outgoing[] {
     if (this.#held.length === 0) return [];
-    const free = (needs: number) => !this.#durable || needs <= this.#durableToken;
-    const released = this.#held.filter(({ needs }) => free(needs));
-    this.#held = this.#held.filter(({ needs }) => !free(needs)).slice(-HELD_MESSAGES_MAX);
+    const held = this.#held;
+    const released: Outgoing[] = [];
+    this.#held = [];
+    for (const each of held) (!this.#durable || each.needs <= this.#durableToken ? released : this.#held).push(each);
+    if (this.#held.length > HELD_MESSAGES_MAX) this.#held = this.#held.slice(-HELD_MESSAGES_MAX);
     return released;
   }
 

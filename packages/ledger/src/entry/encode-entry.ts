@@ -189,7 +189,7 @@ function measureMap(map: WriteSet[number], nameBytes: Uint8Array): number {
   const { name, writes, removes } = map;
   let bytes = MAP_COUNTS_BYTES + nameBytes.length;
   let previous: Uint8Array | undefined;
-  for (const [key, value] of writes) {
+  for (const { 0: key, 1: value } of writes) {
     checkKeyOrder(name, previous, key);
     previous = key;
     bytes += 16 + key.length + value.length;
@@ -219,7 +219,7 @@ function putMap(put: FieldWriter, { writes, removes }: WriteSet[number], name: U
   put.u64(0); // read version
   put.u64(0); // read count
   put.u64(writes.length);
-  for (const [key, value] of writes) {
+  for (const { 0: key, 1: value } of writes) {
     put.blob(key);
     put.blob(value);
   }

@@ -135,7 +135,8 @@ export function readSignature(
   const coseBytes = values.get(COSE_SIGNATURES_TABLE);
   if (tree !== undefined && privateBytes === 0) {
     const cose = coseBytes && parseCoseJson(coseBytes);
-    if (json !== undefined) return { ...parseSignatureJson(json), tree, ...(cose && { cose }) };
+    if (json !== undefined)
+      return cose === undefined ? parseSignatureJson(json, tree) : { ...parseSignatureJson(json, tree), cose };
     if (cose !== undefined)
       return { ...cose.header.txId, root: MerkleTree.deserialise(suite, tree).root(), tree, cose };
   }
@@ -192,7 +193,7 @@ function signatureJson({ cert, node, root, seqno, sig, view }: SignatureRecord, 
   );
 }
 
-function parseSignatureJson(bytes: Uint8Array): Omit<SignatureRecord, "tree" | "cose"> {
+function parseSignatureJson(bytes: Uint8Array, tree: Uint8Array): SignatureRecord {
   if (bytes.length > SIGNATURE_JSON_BYTES_MAX) throw malformed(`the signature's JSON has ${bytes.length} bytes`);
   try {
     const text = fromUtf8(bytes);
@@ -204,15 +205,17 @@ function parseSignatureJson(bytes: Uint8Array): Omit<SignatureRecord, "tree" | "
     asNumber(commitView, Number.MAX_SAFE_INTEGER);
     const cert = certIn(text.slice(0, rest));
     const flags = flagsIn(nonce);
-    return {
+    const record: { -readonly [Name in keyof SignatureRecord]: SignatureRecord[Name] } = {
       node: parseNodeId(node),
       seqno: seqno(asNumber(at, Number.MAX_SAFE_INTEGER)),
       view: view(asNumber(inView, VIEW_MAX)),
       root: fromHex(root),
       sig: fromBase64(sig),
-      ...(cert === undefined ? {} : { cert }),
-      ...(flags === undefined ? {} : { flags }),
+      tree,
     };
+    if (cert !== undefined) record.cert = cert;
+    if (flags !== undefined) record.flags = flags;
+    return record;
   } catch (cause) {
     throw malformed("the JSON of the signature is malformed", cause);
   }

@@ -45,6 +45,11 @@ export function serialisedLeaf(bytes: Uint8Array, index: number): Uint8Array | u
   return isListed ? bytes.subarray(end - DIGEST_BYTES, end) : undefined;
 }
 
+/** Writes a big-endian u64 over zeros. A DataView would move the short array out of V8's heap. */
+function setCount(bytes: Uint8Array, start: number, count: number): void {
+  for (let at = start + 7, rest = count; rest > 0; at--, rest = Math.floor(rest / 256)) bytes[at] = rest % 256;
+}
+
 export class MerkleTree {
   readonly #suite: TreeSuite;
   // Invariant: row `level` ends at floor(size / 2^level). It starts at or before the left sibling
@@ -198,9 +203,8 @@ export class MerkleTree {
       throw new RangeError(`cannot serialise from leaf ${first}: only ${this.#first} to ${size - 1} are stored`);
     }
     const counts = new Uint8Array(COUNTS_BYTES);
-    const data = new DataView(counts.buffer);
-    data.setBigUint64(0, BigInt(size - first));
-    data.setBigUint64(8, BigInt(first));
+    setCount(counts, 0, size - first);
+    setCount(counts, 8, first);
     const folded: Uint8Array[] = [];
     for (let level = 0, node = first; node > 0; level++, node = Math.floor(node / 2)) {
       if (node % 2 === 1) folded.push(this.#row(level).view(node - 1));

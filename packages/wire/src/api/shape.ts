@@ -45,9 +45,10 @@ export class Misfit extends Error {
 /** An object with these fields and no others. */
 /* @__NO_SIDE_EFFECTS__ */
 export function object<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
+  const named = Object.entries(fields);
   return (value) => {
     const given = record(value);
-    const read = readFields(fields, given);
+    const read = readFields(named, given);
     for (const name of Object.keys(given)) {
       if (!Object.hasOwn(fields, name)) throw new Misfit("an unknown field", name);
     }
@@ -58,9 +59,10 @@ export function object<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
 /** An object with these fields, which may have others too. */
 /* @__NO_SIDE_EFFECTS__ */
 export function openObject<F extends Fields>(fields: F): Shape<ObjectOf<F> & Readonly<Record<string, unknown>>> {
+  const named = Object.entries(fields);
   return (value) => {
     const given = record(value);
-    return { ...given, ...readFields(fields, given) } as ObjectOf<F>; // as above
+    return { ...given, ...readFields(named, given) } as ObjectOf<F>; // as above
   };
 }
 
@@ -157,9 +159,12 @@ function record(value: unknown): Readonly<Record<string, unknown>> {
   throw new Misfit("expected an object");
 }
 
-function readFields(fields: Fields, given: Readonly<Record<string, unknown>>): Record<string, unknown> {
+function readFields(
+  fields: readonly [string, Shape<unknown>][],
+  given: Readonly<Record<string, unknown>>,
+): Record<string, unknown> {
   const read: Record<string, unknown> = {};
-  for (const [name, shape] of Object.entries(fields)) {
+  for (const [name, shape] of fields) {
     if (Object.hasOwn(given, name)) read[name] = within(name, shape, given[name]);
     else if (shape.isOptional !== true) within(name, shape, undefined);
   }

@@ -8,7 +8,7 @@
  *     replies   u32 count | for each reply: u64 id | u8 more | u32 status |
  *               headers, as in a call | u32 length ‖ body
  */
-import { fromUtf8, utf8 } from "../bytes.js";
+import { fromUtf8 } from "../bytes.js";
 import { Reader, Writer } from "../codec.js";
 import { WireError } from "../errors.js";
 
@@ -105,7 +105,7 @@ export function encodeCalls(calls: readonly Call[], writer = new Writer(capacity
     const wrong = checkCall(call);
     if (wrong !== undefined) throw new RangeError(wrong);
     const { id, method, path, headers, body } = call;
-    writer.u64(id).blob32(utf8(method)).blob32(utf8(path));
+    writer.u64(id).ascii32(method).ascii32(path);
     writeHeaders(writer, headers);
     writer.blob32(body);
   }
@@ -206,7 +206,7 @@ export function readList<T>(
 function writeHeaders(writer: Writer, headers: Headers): void {
   const names = Object.keys(headers);
   writer.u32(names.length);
-  for (const name of names) writer.blob32(utf8(name)).blob32(utf8(headers[name] ?? ""));
+  for (const name of names) writer.ascii32(name).ascii32(headers[name] ?? "");
 }
 
 function readHeaders(reader: Reader): Headers {

@@ -12,7 +12,6 @@ import { snapshotEvidence } from "@sealane/ledger/snapshot";
 import { equalBytes, type NodeId, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
 import { overloaded } from "../../base/errors.js";
-import { SINGLE } from "../../base/tables.js";
 import type { QueueState } from "../../base/vitals.js";
 import type { LogConfig } from "../state/config.js";
 import { type CurrentService, KnownServices } from "../state/known-services.js";
@@ -313,7 +312,7 @@ export class ReplicatedLog {
       nodeId: id,
       keyPair,
       // Receipts need a certificate from the identity that signs with the node.
-      certificatePem: this.store.read("latest").map(endorsedCertificates).get(id) ?? this.#certificate.pem,
+      certificatePem: this.state.certificateOf(id) ?? this.#certificate.pem,
       endsChunk: this.snapshots.isDue(seqno(this.replica.lastSeqno + 1)),
     });
     this.#signing.handleSignature(entry.seqno, nowMs);
@@ -412,11 +411,9 @@ export class ReplicatedLog {
 
   /** Whether the commit of entries up to `at` brings a configuration or service key into force. */
   #reconfigures(at: Seqno): boolean {
-    const [current] = this.replica.configurations;
-    const service = this.store.read("latest").map(serviceInfo).versionOf(SINGLE);
-    return [current, service].some(
-      (change) => change !== undefined && change.seqno > this.store.committedSeqno && change.seqno <= at,
-    );
+    const isCommittedNow = (changedAt = 0): boolean => changedAt > this.store.committedSeqno && changedAt <= at;
+    const serviceChangedAt = this.store.read("latest").changedAt(serviceInfo.name);
+    return isCommittedNow(this.replica.configurations[0]?.seqno) || isCommittedNow(serviceChangedAt);
   }
 
   #followCertificate(): void {

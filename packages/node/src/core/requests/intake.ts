@@ -40,6 +40,8 @@ export class Intake {
   readonly #commits: CommitWaiters;
   /** Whether a request has resumed since the last turn without waiting for its own. */
   #hasResumed = false;
+  /** Whether the last turn has left calls. */
+  #hasBacklog = false;
 
   constructor(parts: Pick<NodeParts, "config" | "log" | "forwarder" | "outputs">, commits: CommitWaiters) {
     this.#parts = parts;
@@ -58,9 +60,13 @@ export class Intake {
   /** @param sender - A session's number, a node's id, or a client's address. */
   add(sender: Lane, given: ClientRequest, { begin, refuse }: Fate, nowMs: number): void {
     const { id, method, path, headers = {}, body } = given;
-    // The body can be a small part of a long message, which should not stay in memory.
-    const request = 2 * body.length < body.buffer.byteLength ? { ...given, body: new Uint8Array(body) } : given;
     const isAboutService = ABOUT_SERVICE.test(path) && !(method === "POST" && path.startsWith(GATHERED_PATH));
+    // The body can be a small part of a long message, which should not stay in memory. But a write
+    // at a primary without a backlog runs soon, so only the messages of one turn can stay.
+    const runsSoon =
+      !this.#hasBacklog && !isAboutService && method !== "GET" && this.#parts.log.standing.role === "primary";
+    const request =
+      !runsSoon && 2 * body.length < body.buffer.byteLength ? { ...given, body: new Uint8Array(body) } : given;
     const lane = isAboutService ? `service ${sender}` : sender;
     let isHeld = method === "GET" ? this.#holdsReads : this.#holdsWrites;
     if (isAboutService) isHeld = never;
@@ -93,6 +99,7 @@ export class Intake {
   handleFlush(nowMs: number): void {
     this.calls.handleFlush(nowMs);
     this.#hasResumed = false;
+    this.#hasBacklog = !this.calls.isEmpty;
     const count = this.calls.takeShed();
     if (count > 0) this.#parts.outputs.observe?.({ type: "shed", count });
   }

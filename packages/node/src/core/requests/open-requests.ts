@@ -16,7 +16,8 @@ export class OpenRequests<R extends { readonly deadlineMs: number }> {
   }
 
   get waitUntilMs(): number {
-    for (const { deadlineMs } of this.#requests.values()) return deadlineMs;
+    // Each turn asks, and an iterator costs time even if there is no request.
+    if (this.#requests.size > 0) for (const { deadlineMs } of this.#requests.values()) return deadlineMs;
     return Number.POSITIVE_INFINITY;
   }
 

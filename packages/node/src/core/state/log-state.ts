@@ -56,6 +56,8 @@ export class LogState {
   #nodes: readonly RecordedNode[] | undefined;
   /** No later entry has changed the records of nodes. */
   #nodesChangedAt = 0;
+  /** Almost every signature needs the certificate that the one before it needed. */
+  #signer: { readonly id: NodeId; readonly pem: string | undefined } | undefined;
 
   /**
    * @param snapshot - Where the log continues. This object owns the snapshot's store from now on.
@@ -76,7 +78,7 @@ export class LogState {
     this.ledger = new Ledger({
       suite,
       secrets: this.secrets.current,
-      nodeCertificate: (id) => this.store.read("latest").map(endorsedCertificates).get(id),
+      nodeCertificate: (id) => this.certificateOf(id),
       serviceCertificate: () => this.store.read("latest").map(serviceInfo).get(SINGLE)?.cert,
       ...(snapshot === undefined ? {} : { base: snapshot.base }),
     });
@@ -94,6 +96,13 @@ export class LogState {
   get nodes(): readonly RecordedNode[] {
     this.#nodes ??= networkNodes(this.store.read("latest"), this.store.read("committed"));
     return this.#nodes;
+  }
+
+  /** The endorsed certificate of a node after the latest entry, PEM. */
+  certificateOf(id: NodeId): string | undefined {
+    if (this.#signer?.id !== id)
+      this.#signer = { id, pem: this.store.read("latest").map(endorsedCertificates).get(id) };
+    return this.#signer.pem;
   }
 
   /** @returns the bytes of one entry; undefined when it is not in memory. */
@@ -209,6 +218,7 @@ export class LogState {
 
   #handleNodes(changedAt: Seqno): void {
     this.#nodes = undefined;
+    this.#signer = undefined;
     this.#nodesChangedAt = changedAt;
   }
 }

@@ -4,7 +4,7 @@
  */
 import { LedgerError } from "@sealane/ledger";
 import type { FileLedger } from "@sealane/ledger/files";
-import { errorMessage, seqno } from "@sealane/wire";
+import { errorMessage } from "@sealane/wire";
 import type { BindOutput } from "../../core/features/upgrades/releases.js";
 import type { StorageOutput as LogStorageOutput } from "../../core/log/log-output.js";
 import type { HardState } from "../../core/state/replay.js";
@@ -41,6 +41,7 @@ export function storageOf(
 ) {
   let queue: StorageOutput[] = [];
   let hardState = stored;
+  let { commitSeqno } = stored;
   let hintWrittenMs = 0;
   let hintedSeqno = stored.commitSeqno;
   let hintTimer: NodeJS.Timeout | undefined;
@@ -95,7 +96,7 @@ export function storageOf(
   }
 
   function hintIsOld(): boolean {
-    return hardState.commitSeqno > hintedSeqno;
+    return commitSeqno > hintedSeqno;
   }
 
   function hintIsDue(): boolean {
@@ -127,17 +128,14 @@ export function storageOf(
           break;
         case "commit":
           ledger.commit(output.seqno);
-          hardState = {
-            ...hardState,
-            commitSeqno: seqno(Math.max(output.seqno, hardState.commitSeqno)),
-          };
+          if (output.seqno > commitSeqno) commitSeqno = output.seqno;
           isUrgent ||= output.reconfigures;
           break;
         case "persist":
           token = output.token;
           if (output.hardState === undefined) break;
           isUrgent = true;
-          hardState = { ...hardState, ...output.hardState, commitSeqno: hardState.commitSeqno };
+          hardState = { ...hardState, ...output.hardState };
           break;
         case "bind":
           isUrgent = true;
@@ -169,9 +167,9 @@ export function storageOf(
 
   async function writeState(): Promise<void> {
     hintWrittenMs = nowMs();
-    const { commitSeqno } = hardState;
+    hardState = { ...hardState, commitSeqno };
     await dataDir.writeHardState(hardState);
-    hintedSeqno = commitSeqno;
+    hintedSeqno = hardState.commitSeqno;
   }
 
   return { handle, close };
