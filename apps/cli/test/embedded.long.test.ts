@@ -72,8 +72,11 @@ test("proofs and files carry the time stamps of the folder's log", { timeout: 12
   const publish = (code: number) =>
     run(code, "checkpoint", "publish", ...log, "--origin", "test/log", "--timestamp", authority.url);
   const trust = ["--service-cert", at("ledger/service.pem")];
-  const verify = (code: number, file: string, ...more: string[]) =>
-    run(code, "verify", at(file), ...trust, "--timestamp-ca", authority.rootFile, ...more);
+  const verify = async (code: number, file: string, ...more: string[]) => {
+    const words = ["verify", at(file), ...trust, "--timestamp-ca", authority.rootFile, ...more];
+    await run(code, "proof", ...words);
+    return run(code, ...words);
+  };
   const exported = () =>
     run(0, "proof", "export", "--from", "2020-01-01", "--record", "--out", at("audit.html"), "--force", ...folder);
   for (const key of ["a", "b"]) {

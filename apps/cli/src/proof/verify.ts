@@ -47,6 +47,7 @@ export async function verifyProofFile(io: Io, path: string, flags: JudgeFlags): 
 function hasPassedBefore(verdict: Valid<(typeof KINDS)[number]>): boolean {
   const { standing, basis, isUnsigned, callers } = verdict.facts;
   if (verdict.kind === "state-file" || isUnsigned || callers !== undefined) return false;
+  if (verdict.dated !== undefined) return false; // That release had no --timestamp-ca.
   if (standing === "former" || basis === "none") return false;
   if (verdict.kind === "proof") return true;
   const { isOver, hasOlder, events, recoveries, isLinkedFromZero } = verdict.facts;
