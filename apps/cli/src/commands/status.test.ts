@@ -19,4 +19,7 @@ test("the first lines say whether the service can commit, and which node is miss
     `missing:     ${B} at h:1, silent for 12 s`,
   ]);
   expect(lines.at(-1)).toBe(`  ${B}  NOT CONNECTED for 12 s, 1 sent, 1 received`);
+  const upgrade = { nodes: [], next: null, application: { current: "cents", failure: "no" } };
+  const alone = { ...state, role: "primary", primary: A, nodes: [nodes[0]] };
+  expect(statusLines(alone, network, upgrade)[0]).toContain("a migration has failed");
 });

@@ -84,7 +84,7 @@ export function statusLines(
 ): string[] {
   const { reason, missing } = standingOf(node);
   const rows: [label: string, text: string | undefined][] = [
-    ["service", reason],
+    ["service", upgrade?.application?.failure ? "refuses calls, because a migration has failed" : reason],
     ...missing.map((node) => ["missing", missingText(node)] satisfies [string, string]),
     ["node", node.nodeId],
     ["phase", node.phase],

@@ -32,6 +32,13 @@ test.each<[string, Seen["states"], Partial<Seen>, string, string]>([
   ["no majority confirms the primary", [a, b, c], { isConfirmed: false }, "bad", "primary backup backup"],
   ["the disks of a majority are full", [a, full("b"), full("c")], {}, "bad", "primary backup backup"],
   ["the primary's disk is low", [state("a", { disk: "low" }), b, c], {}, "bad", "primary backup backup"],
+  [
+    "a migration has failed",
+    [a, b, c],
+    { upgrade: { nodes: [], application: { failure: "no" } } },
+    "bad",
+    "primary backup backup",
+  ],
   ["entries wait", [a, b, c], { stalledMs: STALLED_MS }, "bad", "primary backup backup"],
   [
     "an old primary still answers",

@@ -80,7 +80,7 @@ function pastWarnings(past: PastState | undefined, nodes: readonly views.Node[])
 function verdictOf(
   best: NodeState,
   voters: readonly views.Node[],
-  { isConfirmed, stalledMs }: Seen,
+  { isConfirmed, stalledMs, upgrade }: Seen,
 ): Pick<views.Health, "state" | "text" | "detail"> {
   const stopped = (detail: string) => ({ state: "bad", text: "Writes do not commit", detail }) as const;
   const needed = moreThanHalf(voters.length);
@@ -97,6 +97,7 @@ function verdictOf(
   if (stalledMs >= STALLED_MS) {
     return stopped(`Entries have waited for ${Math.floor(stalledMs / 1_000)} s. Check the disks of the nodes.`);
   }
+  if (upgrade?.application?.failure) return stopped("A migration has failed. Correct it, and restart the nodes.");
   if (count("unknown") > 0) {
     return { state: "good", text: "Writes commit", detail: "A majority is up. The console cannot reach all nodes." };
   }
