@@ -15,6 +15,7 @@ import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { endorseNode, type ServiceKeys, serviceKeys } from "../src/core/state/identity.js";
 import { SnapshotStore } from "../src/host/directory/snapshot-store.js";
 import { type FetchLimits, fetchSnapshot } from "../src/host/joining/fetch-snapshot.js";
+import { NodeClient } from "../src/host/joining/node-client.js";
 import { joinerIdentity, newNodeKeys } from "../src/host/shared/keyring.js";
 import { startNode } from "../src/index.js";
 import { call, found } from "./support.js";
@@ -363,5 +364,42 @@ describe("a node gives its snapshot", () => {
     for (const name of ["snapshot_1_2.committed", "snapshot_1_2", "..%2fnode.private.json", "node.json", ""]) {
       expect((await ask("GET", `/node/snapshot/${name}`)).statusCode).toBe(404);
     }
+  });
+});
+
+describe("a node that asks another one", () => {
+  function ask(url, { signal = new AbortController().signal, standIns } = {}) {
+    const client = new NodeClient({ serviceCertificate: given.serviceCertificate, signal, standIns }, 100);
+    onTestFinished(() => client.destroy());
+    return client.ask(new URL(url), signal, { ship: "Vega" });
+  }
+  const echo: Handler = (incoming, response) => incoming.pipe(response);
+  const redirecting = (location) => serving((_, response) => response.writeHead(308, { location }).end());
+
+  it("follows a redirect with its body, but only within the service and not for ever", async () => {
+    const own = await serving(echo);
+    expect(await ask(await redirecting(own))).toMatchObject({
+      json: { ship: "Vega" },
+      certificate: expect.any(Uint8Array),
+    });
+    await expect(ask(await redirecting(own.replace("https", "http")))).rejects.toThrow("does not use HTTPS");
+    await expect(ask(await redirecting(await serving(echo, other)))).rejects.toThrow(/certificate/);
+    await expect(ask(await redirecting("/again"))).rejects.toThrow("redirect");
+  });
+
+  it("checks the name that it has asked for, and not that of a stand-in", async () => {
+    const port = Number(new URL(await serving(echo)).port);
+    const standIns = { of: () => ({ host: "127.0.0.1", port }) };
+    expect((await ask("https://127.0.0.1:1", { standIns })).status).toBe(200);
+    await expect(ask("https://127.0.0.2:1", { standIns })).rejects.toMatchObject({
+      code: "ERR_TLS_CERT_ALTNAME_INVALID",
+    });
+  });
+
+  it("gives up on an answer that is too long, or that never comes", async () => {
+    await expect(ask(await serving((_, response) => response.write("1".repeat(101))))).rejects.toThrow("too long");
+    const ending = new AbortController();
+    const silent = await serving(() => ending.abort(new Error("late")));
+    await expect(ask(silent, { signal: ending.signal })).rejects.toThrow("late");
   });
 });
