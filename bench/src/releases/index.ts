@@ -8,8 +8,10 @@ import { type SealaneServers, startSealane } from "../servers/sealane.js";
 import { readsAndWrites, threadWaits, untilIdle } from "../servers/servers.js";
 import { SMALL } from "../table/lines.js";
 
-const FULL = { rounds: 7, ms: 1_500, warmUp: 20_000 };
+/** The speed of a shared machine changes within seconds, so the rounds are short and many. */
+const FULL = { rounds: 31, ms: 500, warmUp: 40_000 };
 const QUICK = { rounds: 3, ms: 500, warmUp: 3_000 };
+const WARM_UP_STEPS = 10;
 /** Below this, the noise of a shared machine decides. */
 const SLOWER = 1.1;
 const NAMES = ["this release", "earlier release"] as const;
@@ -46,9 +48,12 @@ export function benchReleases(isQuick: boolean, release: string): Promise<Sectio
         });
         const urls = [servers.target.urls[await servers.primary()] ?? ""];
         services.set(name, { servers, generator: await startGenerator({ ...servers.target, urls }) });
-        await run(name, 64, warmUp);
-        await run(name, 1, warmUp / 5);
       }
+      // They take turns, because V8 discards optimised code in a process that is idle for long.
+      await Rounds.cold(NAMES, WARM_UP_STEPS, async (name) => {
+        await run(name, 64, warmUp / WARM_UP_STEPS);
+        await run(name, 1, warmUp / WARM_UP_STEPS / 5);
+      });
       const [verdicts, counts]: [Verdict[], Verdict[]] = [[], []];
       for (const inFlight of [1, 256]) {
         const measured = await Rounds.cold(NAMES, rounds, (name) => run(name, inFlight));
