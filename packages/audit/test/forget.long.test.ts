@@ -1,4 +1,4 @@
-/** Erasure, expiry and restores. A text that must be gone has a space, which no base64 has by chance. */
+/** Erasure, expiry and restores. A text that must be gone has a space, unlike any base64. */
 import { readFile } from "node:fs/promises";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";

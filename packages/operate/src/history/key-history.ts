@@ -60,8 +60,8 @@ export interface LedgerHistoryOptions {
 
 export interface LedgerHistory {
   /**
-   * No codec is at hand. So a record, or a JSON object or list, is shown as JSON. Any other value
-   * is `{ stored: content }`, and its change has `stored`.
+   * A value is shown as JSON if its entry names a built-in codec, or if it is a record, or a JSON
+   * object or list. Any other value is `{ stored: content }`, and its change has `stored`.
    */
   readonly changes: KeyHistoryPage["changes"];
   /** The last entry that is known to be committed. Nothing shows whether the service went on. */
