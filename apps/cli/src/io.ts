@@ -27,6 +27,8 @@ export interface Io extends Output {
   exit(code: number): never;
   /** Stops printing uncaught errors. A node under SEV-SNP tells of them itself, without data. */
   leaveUncaughtErrors?(): void;
+  /** Prepares V8 for a node. Only a command that has its process to itself does that. */
+  tuneForNode?(): Promise<void>;
   /**
    * Tests put a made-up processor and its root here. `processIo` never sets it, so no flag and no
    * variable can change the roots that the command trusts.

@@ -3,6 +3,7 @@ export { type Codec, json, rawBytes, u64, utf8Text } from "./codecs.js";
 export * from "./deprecated/exports.js";
 export { KvError, type KvErrorCode } from "./errors.js";
 export { formOf } from "./forms.js";
+export { canonicalExactJson } from "./json.js";
 export {
   JSON_DEPTH_MAX,
   KEY_BYTES_MAX,

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { base64, concatBytes, equalBytes, fromBase64, fromHex, fromUtf8, hex, utf8 } from "./bytes.js";
+import { base64, borrowedUtf8, concatBytes, equalBytes, fromBase64, fromHex, fromUtf8, hex, utf8 } from "./bytes.js";
 import { WireError } from "./errors.js";
 
 const anyBytes = fc.uint8Array({ maxLength: 100 });
@@ -106,4 +106,10 @@ test("equalBytes compares contents, concatBytes joins them in order", () => {
   expect(equalBytes(Uint8Array.of(1, 2), Uint8Array.of(1, 3))).toBe(false);
   expect(equalBytes(Uint8Array.of(1), Uint8Array.of(1, 0))).toBe(false);
   expect(concatBytes(Uint8Array.of(1), new Uint8Array(0), Uint8Array.of(2, 3))).toEqual(Uint8Array.of(1, 2, 3));
+});
+
+test("borrowed UTF-8 is whole, also where its memory ends", () => {
+  for (const char of ["a", "é", "€", "😀", "\ud800"])
+    for (const count of [0, 1, 10_922, 16_385, 21_845, 21_846, 32_769, 65_537])
+      expect(equalBytes(borrowedUtf8(char.repeat(count)), utf8(char.repeat(count)))).toBe(true);
 });

@@ -6,7 +6,10 @@
 import { WireError } from "./errors.js";
 
 // Both exist in Node and in browsers, but the es2023 library types do not declare them.
-declare const TextEncoder: new () => { encode(text: string): Uint8Array };
+declare const TextEncoder: new () => {
+  encode(text: string): Uint8Array;
+  encodeInto(text: string, into: Uint8Array): { readonly written: number };
+};
 declare const TextDecoder: new (
   label: string,
   options: { fatal: boolean; ignoreBOM: boolean },
@@ -32,6 +35,18 @@ export function utf8(text: string): Uint8Array {
     bytes[index] = charCode;
   }
   return bytes;
+}
+
+const SCRATCH_BYTES = 64 * 1024;
+/** UTF-8 needs at most this many bytes for a unit of UTF-16. */
+const BYTES_PER_CHAR_MAX = 3;
+let scratch: Uint8Array | undefined;
+
+/** Like `utf8`, but the result is valid only until the next call. That saves new memory. */
+export function borrowedUtf8(text: string): Uint8Array {
+  if (BYTES_PER_CHAR_MAX * text.length > SCRATCH_BYTES) return encoder.encode(text);
+  scratch ??= new Uint8Array(SCRATCH_BYTES);
+  return scratch.subarray(0, encoder.encodeInto(text, scratch).written);
 }
 
 /**

@@ -5,7 +5,7 @@
 export { type Address, formatAddress, parseAddress } from "./address.js";
 export { migrationOf } from "./api/migration-caller.js";
 export { type BackoffRange, backoffMs } from "./backoff.js";
-export { base64, concatBytes, equalBytes, fromBase64, fromHex, fromUtf8, hex, utf8 } from "./bytes.js";
+export { base64, borrowedUtf8, concatBytes, equalBytes, fromBase64, fromHex, fromUtf8, hex, utf8 } from "./bytes.js";
 export {
   CODECS_MAP,
   type CodecForm,

@@ -179,6 +179,7 @@ export async function runNode(
     // Node.js can fail to follow the link to a package just after it has removed the socket of a
     // lock, so this is loaded before the directory is opened.
     const { curveOf } = await import("@sealane/console/wording");
+    await io.tuneForNode?.();
     const resumed = await holdsNode(flags.dataDir, attestation);
     const logger = await makeLogger(io, flags.logLevel ?? "warn", flags.logJson === true);
     const app = flags.app === undefined ? undefined : await readApp(flags.app);

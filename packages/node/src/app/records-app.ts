@@ -1,7 +1,7 @@
 /** The default application of a node. It stores JSON values by key, in a private map. */
 
-import { json, map, type Reader, type Transaction, utf8Text } from "@sealane/kv";
-import { formatTxId, parseTxId, type TxId, utf8 } from "@sealane/wire";
+import { canonicalExactJson, json, map, type Reader, type Transaction, utf8Text } from "@sealane/kv";
+import { borrowedUtf8, formatTxId, parseTxId, type TxId, utf8 } from "@sealane/wire";
 import {
   BATCH_RECORDS_MAX,
   type BatchResult,
@@ -172,7 +172,7 @@ function store(
   condition: Condition,
 ): "created" | "replaced" | "conflict" | TxId {
   if (!ASCII_KEY.test(key)) assertTakesAnyData(tx, "keys with other characters than A-Z a-z 0-9 . _ ~ -");
-  const encoded = records.value.encode(value);
+  const encoded = borrowedUtf8(canonicalExactJson(value)); // The transaction copies it.
   if (encoded.length > VALUE_BYTES_MAX)
     throw new RequestError("too-large", "A record holds at most 1 MiB of JSON. Split the value.");
   const keyBytes = records.key.encode(key);
