@@ -9,12 +9,13 @@ import { type Measure, type Section, verdict } from "../measure/report.js";
 import { Rounds } from "../measure/rounds.js";
 
 const SQLITE = "SQLite";
+const GATHERING = "sealane, gathering";
+const COMMAND = "node_modules/.bin/sealane";
 const EMPTY = "an empty Node.js";
 /** Each program gets a path, and defines `put`. */
 const OPENING = {
-  sealane: `import { open } from "sealane";
-    const ledger = await open(process.argv[1], { as: "ada" });
-    const [put, close] = [(key, value) => ledger.put(key, value), () => ledger.close()];`,
+  sealane: opening(false),
+  [GATHERING]: opening(true),
   [SQLITE]: `import Database from "better-sqlite3";
     const database = new Database(process.argv[1]);
     database.exec("pragma journal_mode = wal; pragma synchronous = full");
@@ -28,8 +29,9 @@ const ONCE = `await put("key", Math.random()); await close(); console.log(proces
 /** @param project - A folder in which `sealane` and `better-sqlite3` are installed. */
 export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGenerator<Section> {
   yield await withDirectory(async (directory) => {
-    async function run(name: keyof typeof OPENING, program: string, path: string) {
-      const args = ["--input-type=module", "-e", `${OPENING[name]}\n${program}`, join(directory, `${name}-${path}`)];
+    const run = (name: keyof typeof OPENING, program: string, path: string) =>
+      runNode(["--input-type=module", "-e", `${OPENING[name]}\n${program}`, join(directory, `${name}-${path}`)]);
+    async function runNode(args: readonly string[]) {
       // A variable such as NODE_EXTRA_CA_CERTS can triple the time of an empty program.
       const options = { cwd: project, env: {} };
       const beganMs = performance.now();
@@ -39,11 +41,14 @@ export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGe
     const rounds = isQuick ? 3 : 7;
     let runs = 0;
     const writes = (inFlight: number) =>
-      Rounds.cold(["sealane", SQLITE], rounds, async (name) => {
+      Rounds.cold(["sealane", GATHERING, SQLITE], rounds, async (name) => {
         return (await run(name, load(name === SQLITE ? 1 : inFlight), `${runs++}`)).printed;
       });
     const [lone, many] = [await writes(1), await writes(256)];
     const starts = await Rounds.run(["sealane", SQLITE, EMPTY], 3 * rounds, (name) => run(name, ONCE, "small"));
+    const commands = await Rounds.run(["sealane", EMPTY], 3 * rounds, async (name) => {
+      return (await runNode(name === EMPTY ? ["-e", ""] : [COMMAND, "--version"])).ms;
+    });
     const measures: Measure[] = [
       ...lone.names.flatMap((contestant) => [
         { what: "a lone write", unit: "µs", contestant, value: lone.spread(contestant) },
@@ -59,6 +64,7 @@ export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGe
     const verdicts = [
       verdict("time of a lone write", SQLITE, lone.ratio("sealane", SQLITE)),
       verdict("writes a second with 256 in flight", `${SQLITE} one by one`, many.ratio("sealane", SQLITE, perSecond)),
+      verdict("the same with `gather`", `${SQLITE} one by one`, many.ratio(GATHERING, SQLITE, perSecond)),
       verdict(
         "time to open, write and end",
         EMPTY,
@@ -69,9 +75,16 @@ export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGe
         contestant: "sealane",
         result: starts.spread("sealane", ({ printed }) => printed),
       },
+      verdict("time of `sealane --version`", EMPTY, commands.ratio("sealane", EMPTY)),
     ];
     return { title: "An embedded ledger", measures, verdicts, remarks: [] };
   });
+}
+
+function opening(gather: boolean): string {
+  return `import { open } from "sealane";
+    const ledger = await open(process.argv[1], { as: "ada", gather: ${gather} });
+    const [put, close] = [(key, value) => ledger.put(key, value), () => ledger.close()];`;
 }
 
 function perSecond(microseconds: number): number {
