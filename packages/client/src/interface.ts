@@ -48,7 +48,8 @@ export interface ConnectOptions {
   readonly attested?: ((answer: unknown, nodeId: string, atMs: number) => void) | undefined;
   /**
    * Returns headers for every request, such as `{ "x-api-key": key }`. The client calls it for each
-   * request, so it can return another token when the last one has expired.
+   * request, so it can return another token when the last one has expired. That can be after your
+   * call has returned. To act for several users, give each call its own `headers`.
    */
   readonly headers?: (() => Headers) | undefined;
   /**
@@ -330,8 +331,8 @@ export interface Client {
   /** Sends a member's signed ballot. */
   ballot(ballot: Ballot, options?: CallOptions): Promise<BallotAnswer>;
   /**
-   * Closes all connections. Calls that still run fail with `aborted`. An idle client does not keep
-   * the process alive, so a program may also just end.
+   * Closes all connections. Calls that still run fail with `aborted`, and a write among them may
+   * still take effect. An idle client does not keep the process alive, so a program may just end.
    */
   close(): void;
 }

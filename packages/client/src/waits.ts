@@ -187,5 +187,7 @@ function aborted(signal: AbortSignal | undefined): ClientError {
 }
 
 function closed(): ClientError {
-  return new ClientError("aborted", "this client is closed", { retryable: false });
+  return new ClientError("aborted", "this client is closed. A write that was under way may still take effect", {
+    retryable: false,
+  });
 }

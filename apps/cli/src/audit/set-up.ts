@@ -60,14 +60,16 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
   await withAudit(io, flags, work, { ...settings, install: true, restored });
 }
 
-function omissionWarnings(before: Status | undefined, { tables }: Status): string[] {
-  return tables.flatMap(({ table, omit, omitsKey }) => {
+export function omissionWarnings(before: Status | undefined, { tables }: Status): string[] {
+  return tables.flatMap(({ table, omit, omitsKey, person }) => {
     const late = omit.filter((column) =>
       before?.tables.some((old) => old.table === table && !old.omit.includes(column)),
     );
     const kept = `earlier events of ${table} keep the values of ${late.join(", ")}, and so does each auditor's file with such an event or its row`;
     const keyless = `the primary key of ${table} is omitted, so the log has no history of single rows`;
-    return [...(late.length > 0 ? [kept] : []), ...(omitsKey ? [keyless] : [])];
+    const named = `each event of ${table} has the value of ${person} as its person, although that column is omitted`;
+    const isNamed = person !== null && omit.includes(person);
+    return [...(late.length > 0 ? [kept] : []), ...(omitsKey ? [keyless] : []), ...(isNamed ? [named] : [])];
   });
 }
 

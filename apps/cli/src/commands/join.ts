@@ -54,7 +54,11 @@ async function urlFor(io: Io, url: string, isHeld: boolean): Promise<string> {
   });
 }
 
-/** The node continues, whatever the flags say. That may surprise its operator. */
+const WHICH_SERVICE =
+  "If that service has trusted the node, it stays there, and another service needs another --data-dir. " +
+  "If not, the node now uses --service-cert.";
+
+/** A trusted node continues, whatever the flags say. That may surprise its operator. */
 async function warnOfOtherService(io: Io, flags: NodeFlags, given: string): Promise<void> {
   const { dataDir } = flags;
   const { readServicePem } = await import("../inputs.js");
@@ -62,5 +66,5 @@ async function warnOfOtherService(io: Io, flags: NodeFlags, given: string): Prom
   const pem = await readServicePem(inputOf(flags, join(dataDir, "service.pem")));
   if (serviceIdOf(pem) === serviceIdOf(given)) return;
   const what = `${dataDir} already holds a node, whose service has another certificate than --service-cert`;
-  io.warnLine(`sealane: ${what}. To join another service, choose another --data-dir.`);
+  io.warnLine(`sealane: ${what}. ${WHICH_SERVICE}`);
 }

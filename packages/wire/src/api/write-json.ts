@@ -28,7 +28,7 @@ export function writeJson(value: unknown, missingItem?: "null"): string {
   }
 
   function within(name: string | number, part: unknown): string | undefined {
-    if (path.push(name) > DEPTH_MAX) refuse("a value that contains itself");
+    if (path.push(name) > DEPTH_MAX) refuse("a value that contains itself or nests too deep");
     const text = write(part) ?? (typeof name === "number" ? (missingItem ?? refuse("undefined")) : undefined);
     path.pop();
     return text;
