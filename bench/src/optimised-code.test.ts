@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 
-test("nodes do nothing after which V8 compiles slower code for the whole process", async () => {
+test("founding and joining do nothing after which V8 compiles slower code for the whole process", async () => {
   const program = `import { startCluster } from "@sealane/node/testing";
     await (await startCluster({ nodes: 2 })).stop();
     Array.prototype.constructor = Object; // This shows that V8 still reports such things.`;
