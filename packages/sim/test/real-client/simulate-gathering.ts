@@ -76,7 +76,8 @@ export async function simulateGathering(seed) {
     let current = "ada";
     const client = connect({
       ...{ urls: URLS.slice(0, 3), follow: false, fetch: network.fetch, clock: time, random: () => random.float() },
-      ...{ gather: true, timeoutMs: 8_000, attemptTimeoutMs: 700 },
+      // With little time, whole groups end in doubt.
+      ...{ gather: true, timeoutMs: seed % 2 === 0 ? 1_000 : 8_000, attemptTimeoutMs: 700 },
       headers: () => ({ "x-api-key": USERS[current].apiKey }),
     });
     async function makeCall() {
