@@ -134,7 +134,7 @@ export class ServiceClient implements ProvingClient {
   async call(endpoint: string, request: CallRequest = {}): Promise<unknown> {
     const asked = requestTo(endpoint, request);
     const readAny = this.#values((value) => value);
-    const question = { ...asked, read: (reply: Reply) => (hasBody(reply) ? readAny(reply) : fromHead(asked, reply)) };
+    const question = { read: (reply: Reply) => (hasBody(reply) ? readAny(reply) : fromHead(asked, reply)), ...asked };
     const deadline = this.#deadline(request);
     return asked.method === "GET"
       ? this.#exchange.ask(question, deadline)

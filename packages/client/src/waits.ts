@@ -2,6 +2,7 @@
  * Everything in a client that waits: for a reply, or for the end of a pause. One timer serves all
  * waits, because a timer for each would cost more than the rest of a call.
  */
+import { YoungMap } from "@sealane/wire/session";
 import type { Clock } from "./clock.js";
 import { ClientError } from "./errors.js";
 
@@ -87,7 +88,7 @@ export class Chance<T> extends Wait<T | undefined> {
 
 export class Waits {
   readonly #clock: Clock;
-  readonly #open = new Set<Open>();
+  readonly #open = new YoungMap<Open, true>();
   /** One listener serves all waits with one signal. Node warns when it has more than ten. */
   readonly #signals = new Map<AbortSignal, SharedSignal>();
   /** When the timer fires. Infinity without a timer. Invariant: no wait ends before it. */
@@ -103,7 +104,7 @@ export class Waits {
   add<T>(wait: Wait<T>): Promise<T> {
     throwIfAborted(wait.signal);
     if (this.#isClosed) throw closed();
-    this.#open.add(wait);
+    this.#open.set(wait, true);
     wait.enter(this);
     if (wait.signal !== undefined) this.#listen(wait.signal, wait);
     if (wait.endsAtMs < this.#timerAtMs) this.#setTimer(wait.endsAtMs);
@@ -125,7 +126,7 @@ export class Waits {
   /** Ends all waits with `aborted`, and refuses new ones. */
   close(): void {
     this.#isClosed = true;
-    for (const wait of this.#open) wait.end(closed());
+    for (const wait of this.#open.entries.keys()) wait.end(closed());
   }
 
   #listen(signal: AbortSignal, wait: Open): void {
@@ -145,7 +146,7 @@ export class Waits {
     this.#timerAtMs = Number.POSITIVE_INFINITY;
     const nowMs = this.#clock.nowMs();
     let nextMs = Number.POSITIVE_INFINITY;
-    for (const wait of this.#open) {
+    for (const wait of this.#open.entries.keys()) {
       if (wait.endsAtMs <= nowMs) wait.expire();
       else nextMs = Math.min(nextMs, wait.endsAtMs);
     }

@@ -32,3 +32,4 @@ export {
   SESSION_PROTOCOL,
   WATCH_REPLIES_MAX,
 } from "./session/messages.js";
+export { YoungMap } from "./session/young-map.js";

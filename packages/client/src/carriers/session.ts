@@ -12,6 +12,7 @@ import {
   SESSION_CALLS_MAX,
   SESSION_MESSAGE_BYTES_MAX,
   SESSION_PATH,
+  YoungMap,
 } from "@sealane/wire/session";
 import type { Clock } from "../clock.js";
 import type { Attempt, Holder } from "./carrier.js";
@@ -56,9 +57,9 @@ export class Session implements Holder {
   readonly #socket: Socket;
   #state: "opening" | "open" | "ended" = "opening";
   /** In the order of the calls. */
-  readonly #waiting = new Set<Attempt>();
+  readonly #waiting = new YoungMap<Attempt, true>();
   /** Each one stays until its reply comes, even if nobody waits for it. So the node counts. */
-  readonly #sent = new Map<number, Attempt>();
+  readonly #sent = new YoungMap<number, Attempt>();
   #sentBytes = 0;
   #nextId = 1;
   /** The sent calls that are watches. The node owes them no reply. */
@@ -91,7 +92,7 @@ export class Session implements Holder {
       return;
     }
     attempt.holder = this;
-    this.#waiting.add(attempt);
+    this.#waiting.set(attempt, true);
     this.#planFlush();
   }
 
@@ -125,7 +126,7 @@ export class Session implements Holder {
   /** The node has named its last commit by itself. That saves the first write a round trip. */
   #answerWith(lastCommit: string): void {
     const headers = { [LAST_COMMIT]: lastCommit };
-    for (const attempt of this.#waiting) {
+    for (const attempt of this.#waiting.entries.keys()) {
       if (!attempt.asksForLastCommit) continue;
       this.#waiting.delete(attempt);
       attempt.take({ id: 0, more: false, status: 200, headers, body: new Uint8Array() });
@@ -168,7 +169,7 @@ export class Session implements Holder {
     }
     let calls: Attempt[] = [];
     let messageBytes = 0;
-    for (const attempt of this.#waiting) {
+    for (const attempt of this.#waiting.entries.keys()) {
       const bytes = callBytes(attempt);
       const { size } = this.#sent;
       if (size >= SESSION_CALLS_MAX || (size > 0 && this.#sentBytes + bytes > SENT_BYTES_MAX)) break;
@@ -217,8 +218,8 @@ export class Session implements Holder {
   #end(end: SocketEnd): void {
     if (this.#state === "ended") return;
     this.close();
-    const sent = [...this.#sent.values()];
-    const unsent = [...this.#waiting];
+    const sent = [...this.#sent.entries.values()];
+    const unsent = [...this.#waiting.entries.keys()];
     this.#sent.clear();
     this.#waiting.clear();
     this.#config.onEnd({ ...end, hasReplied: this.#hasReplied, unsent });

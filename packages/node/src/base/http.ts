@@ -25,14 +25,20 @@ const HEADERS_MAX = 16;
  * @throws {RangeError} for headers that HTTP, a session or another node cannot carry.
  */
 export function replyHeaders(given: Headers): Headers {
-  const pairs = Object.entries(given).map(([name, value]) => [name.toLowerCase(), `${value}`] as const);
-  const headers = Object.fromEntries(pairs);
-  if (Object.keys(headers).length < pairs.length) throw new RangeError("a reply has a header twice");
-  if (pairs.length > HEADERS_MAX || pairs.flat().join("").length > HEADERS_CHARS_MAX) {
+  const headers: Record<string, string> = {};
+  const names = Object.keys(given);
+  let chars = 0;
+  for (const written of names) {
+    const [name, value] = [written.toLowerCase(), `${given[written]}`];
+    if (name === "__proto__") throw new RangeError("the name of a header begins with a letter");
+    if (Object.hasOwn(headers, name)) throw new RangeError("a reply has a header twice");
+    if (NODE_HEADERS.test(name)) throw new RangeError(`only the node sets the header "${name}"`);
+    headers[name] = value;
+    chars += name.length + value.length;
+  }
+  if (names.length > HEADERS_MAX || chars > HEADERS_CHARS_MAX) {
     throw new RangeError(`a reply has at most ${HEADERS_MAX} headers, with ${HEADERS_CHARS_MAX} characters in all`);
   }
-  const own = pairs.find(([name]) => NODE_HEADERS.test(name));
-  if (own !== undefined) throw new RangeError(`only the node sets the header "${own[0]}"`);
   const wrong = checkCall({ method: "GET", path: "/", headers });
   if (wrong !== undefined) throw new RangeError(wrong);
   return headers;

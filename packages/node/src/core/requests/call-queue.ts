@@ -9,6 +9,7 @@
  * Each sender has a lane, and the lanes take turns. So a sender that floods the node makes its own
  * calls wait, and hardly those of others.
  */
+import { YoungMap } from "@sealane/wire/session";
 import { overloaded } from "../../base/errors.js";
 import { type Answer, NO_CLIENT, refusal } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
@@ -47,7 +48,7 @@ export class CallQueue {
   /** In the order in which they take their turns. Invariant: no list is empty. */
   readonly #lanes = new Map<Lane, QueuedCall[]>();
   /** By the id of each waiting call that has a client at this node. */
-  readonly #laneOf = new Map<number, Lane>();
+  readonly #laneOf = new YoungMap<number, Lane>();
   #bytes = 0;
   #shed = 0;
   /** When the first call of this turn began. */

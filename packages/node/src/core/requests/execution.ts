@@ -62,7 +62,8 @@ export class Execution {
         route.run(state, request, this.circumstances(route, state, request, nowMs)),
       );
       const given = jsonAnswer(details.status ?? 200, body);
-      return details.headers === undefined ? given : { ...given, headers: details.headers };
+      // After a spread, each new member costs a new hidden class in Node.js 20.
+      return details.headers === undefined ? given : { headers: details.headers, ...given };
     };
     answer(this.orExplain(route, run));
   }

@@ -1,9 +1,11 @@
+import { YoungMap } from "@sealane/wire/session";
+
 /**
  * Requests that wait for something, oldest first. All of them have the same timeout, so the oldest
  * expires first.
  */
 export class OpenRequests<R extends { readonly deadlineMs: number }> {
-  readonly #requests = new Map<number, R>();
+  readonly #requests = new YoungMap<number, R>();
   #nextNumber: number;
 
   /** @param firstNumber - The number of the first request. */
@@ -17,7 +19,7 @@ export class OpenRequests<R extends { readonly deadlineMs: number }> {
 
   get waitUntilMs(): number {
     // Each turn asks, and an iterator costs time even if there is no request.
-    if (this.#requests.size > 0) for (const { deadlineMs } of this.#requests.values()) return deadlineMs;
+    if (this.#requests.size > 0) for (const { deadlineMs } of this.#requests.entries.values()) return deadlineMs;
     return Number.POSITIVE_INFINITY;
   }
 
@@ -41,7 +43,7 @@ export class OpenRequests<R extends { readonly deadlineMs: number }> {
   /** Removes requests from the front, up to the first for which `holds` is false. */
   takeWhile(holds: (request: R) => boolean): R[] {
     const taken: R[] = [];
-    for (const [number, request] of this.#requests) {
+    for (const [number, request] of this.#requests.entries) {
       if (!holds(request)) break;
       this.#requests.delete(number);
       taken.push(request);

@@ -18,6 +18,7 @@ import {
   SESSION_END,
   SESSION_MESSAGE_BYTES_MAX,
   WATCH_REPLIES_MAX,
+  YoungMap,
 } from "@sealane/wire/session";
 import { overloaded, RequestError, stopping } from "../../base/errors.js";
 import type { Outputs } from "../../base/outputs.js";
@@ -88,7 +89,7 @@ interface Session {
   readonly number: number;
   readonly caller: ClientConnection;
   /** By the client's numbers. */
-  readonly calls: Map<number, OpenCall>;
+  readonly calls: YoungMap<number, OpenCall>;
   callBytes: number;
   replies: Reply[];
   replyBytes: number;
@@ -99,7 +100,7 @@ export class Sessions {
   readonly #requests: Requests;
   readonly #outputs: Outputs<SessionOutput>;
   readonly #sessions = new Map<number, Session>();
-  readonly #calls = new Map<number, OpenCall>();
+  readonly #calls = new YoungMap<number, OpenCall>();
   /** Sessions with replies that can leave now. */
   readonly #ready = new Set<Session>();
   readonly #ends: SessionOutput[] = [];
@@ -170,7 +171,7 @@ export class Sessions {
   /** This node stops. Writes must have their answers already. */
   handleEnd(): void {
     for (const session of this.#sessions.values()) {
-      for (const id of session.calls.keys()) this.#reply(session, id, STOPPING);
+      for (const id of session.calls.entries.keys()) this.#reply(session, id, STOPPING);
       this.#end(session, SESSION_END.stopping, "This node is stopping. Open a session with another node.");
     }
   }
@@ -280,7 +281,7 @@ export class Sessions {
   #forget(session: Session): void {
     this.#sessions.delete(session.number);
     this.#ready.delete(session);
-    for (const { requestId } of session.calls.values()) {
+    for (const { requestId } of session.calls.entries.values()) {
       this.#calls.delete(requestId);
       this.#requests.handleGone(requestId);
     }
@@ -289,7 +290,7 @@ export class Sessions {
 
 function newSession(number: number, caller: ClientConnection): Session {
   const nothing = { callBytes: 0, replies: [], replyBytes: 0, isBlocked: false };
-  return { number, caller, calls: new Map(), ...nothing };
+  return { number, caller, calls: new YoungMap(), ...nothing };
 }
 
 /**
@@ -316,7 +317,7 @@ function takeMessage(session: Session): Uint8Array {
 function bytesOf({ headers, body }: Reply): number {
   let bytes = REPLY_HEAD_BYTES + body.length;
   if (headers !== JSON_HEADERS) {
-    for (const [name, value] of Object.entries(headers)) bytes += 8 + name.length + value.length;
+    for (const name in headers) bytes += 8 + name.length + (headers[name]?.length ?? 0);
   }
   return bytes;
 }
@@ -325,7 +326,7 @@ function bytesOf({ headers, body }: Reply): number {
 const JSON_HEADERS: Headers = {};
 
 function headersOf({ contentType, location, headers }: Answer): Headers {
-  if (contentType === undefined && location === undefined && headers === undefined) return JSON_HEADERS;
+  if (contentType === undefined && location === undefined) return headers ?? JSON_HEADERS;
   return {
     ...headers,
     ...(contentType !== undefined && { "content-type": contentType }),
