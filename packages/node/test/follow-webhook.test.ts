@@ -57,6 +57,20 @@ test("it sends new changes as they come, until its signal ends it", async () => 
   expect(messages).toHaveLength(3);
 });
 
+test("after its signal, it returns only when the cursor is saved", async () => {
+  const { client, follow } = await following("saving/", (await receiver()).url);
+  await client.put("saving/", 1);
+  const stop = new AbortController();
+  let isSaved = false;
+  async function save() {
+    stop.abort();
+    await new Promise(setImmediate);
+    isSaved = true;
+  }
+  await follow({ watch: true, signal: stop.signal, cursor: { load: () => undefined, save } });
+  expect(isSaved).toBe(true);
+});
+
 test("a message that fails comes again with its id, before any later one, after longer and longer pauses", async () => {
   const statuses = [200, 500, 307, 429, 200, 503];
   const { url, messages } = await receiver((response) => {

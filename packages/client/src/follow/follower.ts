@@ -81,10 +81,10 @@ export class Follower {
     this.#waits = new Waits(clock);
   }
 
-  readonly within: Within = async (what, step) => {
+  readonly within: Within = async (what, step, { mustFinish = false } = {}) => {
     const { timeoutMs = TIMEOUT_MS_DEFAULT, signal } = this.#options;
     const ended = new AbortController();
-    const wait = new Chance<true>({ atMs: this.#clock.nowMs() + timeoutMs, signal });
+    const wait = new Chance<true>({ atMs: this.#clock.nowMs() + timeoutMs, signal: mustFinish ? undefined : signal });
     const isInTime = this.#waits.add(wait);
     const done = (async () => step(ended.signal))();
     const settle = (): void => wait.resolve(true);

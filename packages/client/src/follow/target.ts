@@ -41,7 +41,12 @@ export class DeliveryError extends Error {
 }
 
 /** Runs one step of a target. It ends at the time limit, even if the step ignores its signal. */
-export type Within = <T>(what: string, step: (signal: AbortSignal) => Promise<T>) => Promise<T>;
+export type Within = <T>(
+  what: string,
+  step: (signal: AbortSignal) => Promise<T>,
+  /** With `mustFinish`, only the timeout ends the wait, and the signal does not. */
+  options?: { readonly mustFinish?: boolean },
+) => Promise<T>;
 
 /** Names a failed connection. The message of its error could contain an address with a secret. */
 export function reasonOf(error: unknown): string {

@@ -67,7 +67,8 @@ class Webhook implements Target {
 
   async deliver(transactions: readonly FollowedTransaction[], cursor: string): Promise<boolean> {
     for (const each of transactions) await this.#within("the webhook", (signal) => this.#post(each, signal));
-    await this.#within("the store of the cursor", () => this.#store.save(cursor));
+    // A save that outlived this follower could overwrite the cursor of the next one.
+    await this.#within("the store of the cursor", () => this.#store.save(cursor), { mustFinish: true });
     return true;
   }
 
