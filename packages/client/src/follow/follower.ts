@@ -40,7 +40,10 @@ export interface FollowOptions {
   readonly after?: string | undefined;
   /** With false, the follower returns when it has all that was committed at its start. */
   readonly watch?: boolean | undefined;
-  /** Ends the follower. It then returns without an error. */
+  /**
+   * Ends the follower, which then returns. A follower to a webhook first finishes saving its
+   * cursor. That takes at most `timeoutMs`, and the follower may throw if the save fails.
+   */
   readonly signal?: AbortSignal | undefined;
   /** The time limit for one statement, or one request to the webhook. Default 30,000. */
   readonly timeoutMs?: number | undefined;
