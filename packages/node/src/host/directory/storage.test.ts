@@ -20,10 +20,11 @@ async function openStorage(nowMs = () => 0) {
   const ledger = new Ledger({ suite, secrets });
   let persisted: (token: number) => void = () => {};
   const hardState = { view: view(2), votedFor: undefined, commitSeqno: seqno(0) };
+  const onSynced = vi.fn();
   const storage = storageOf(files, dataDir, hardState, nowMs, {
     onPersisted: (token) => persisted(token),
     onBound: () => {},
-    onSynced: () => {},
+    onSynced,
     onFailed: (error) => {
       throw error;
     },
@@ -31,6 +32,7 @@ async function openStorage(nowMs = () => 0) {
   onTestFinished(() => storage.close());
   return {
     files,
+    onSynced,
     dataDir,
     storage,
     append(text: string): void {
@@ -55,6 +57,16 @@ it("uses one fdatasync for all decisions of a turn", async () => {
   expect(files.stats.syncs).toBe(1);
 });
 
+it("reports the time of a sync only if there was one", async () => {
+  const { files, storage, onSynced, append, persist } = await openStorage();
+  append("one");
+  await persist(1);
+  storage.handle({ type: "commit", seqno: seqno(1), reconfigures: false });
+  await persist(2);
+  expect(files.stats.syncs).toBe(1);
+  expect(onSynced).toHaveBeenCalledTimes(1);
+});
+
 it("stores the commit seqno at once when the nodes change, and otherwise now and then", async () => {
   const { dataDir, storage, append, persist } = await openStorage();
   const stored: number[] = [];
@@ -76,6 +88,21 @@ it("stores the commit seqno of a node that becomes idle", async () => {
   await persist(2); // stores the first one, because a second has passed since 1970
   storage.handle({ type: "commit", seqno: seqno(2), reconfigures: false });
   await expect.poll(async () => (await dataDir.readHardState()).commitSeqno).toBe(2);
+});
+
+it("acknowledges entries before it stores the commit seqno, but a vote only afterwards", async () => {
+  const { dataDir, storage, append, persist } = await openStorage(Date.now);
+  const order = [];
+  vi.spyOn(dataDir, "writeHardState").mockImplementation(async (state) => {
+    await new Promise(setImmediate);
+    order.push(`view ${state.view}`);
+  });
+  append("first");
+  storage.handle({ type: "commit", seqno: seqno(1), reconfigures: false });
+  order.push(await persist(1));
+  storage.handle({ type: "persist", token: 2, hardState: { view: view(3), commitSeqno: seqno(1) } });
+  order.push(await persist(3));
+  expect(order).toEqual([1, "view 2", "view 3", 3]);
 });
 
 it("continues when a timer finds nothing to store", async () => {

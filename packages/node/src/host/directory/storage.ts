@@ -18,7 +18,7 @@ export interface StorageHandlers {
   onPersisted(token: number): void;
   /** The directory refuses releases that do not know these formats. */
   onBound(formats: number): void;
-  /** Writing a group of decisions to the disk took this long. */
+  /** Making entries or a vote durable took this long. A commit alone needs no sync. */
   onSynced(durationMs: number): void;
   onFailed(error: NodeError): void;
 }
@@ -148,10 +148,12 @@ export function storageOf(
     }
     const startMs = performance.now();
     await ledger.flush();
-    handlers.onSynced(performance.now() - startMs);
-    if (isUrgent || hintIsDue()) await writeState();
+    if (isUrgent) await writeState();
+    if (isUrgent || group.some(({ type }) => type === "append")) handlers.onSynced(performance.now() - startMs);
     if (token !== undefined) handlers.onPersisted(token);
     if (boundTo !== undefined) handlers.onBound(boundTo);
+    // No acknowledgement depends on the hint, so it comes last.
+    if (hintIsDue()) await writeState();
   }
 
   /** @returns false if too much already waits to be written. */
