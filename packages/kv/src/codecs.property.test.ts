@@ -83,6 +83,13 @@ test("a codec does not keep the caller's bytes", () => {
   expect(rawBytes.decode(bytes)).not.toBe(bytes);
 });
 
+test("a key of any length comes back from its id", () => {
+  for (let length = 0; length < 100; length++) {
+    const keys = [3, 251].map((step) => Uint8Array.from({ length }, (_, index) => step * (index + 1)));
+    expect(keys.map(idOfKey).map(keyOfId)).toEqual(keys);
+  }
+});
+
 test("key ids are different for different keys, and have the same order", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 6 }), fc.uint8Array({ maxLength: 6 }), (a, b) => {

@@ -4,9 +4,14 @@
  * the bytes.
  */
 
+/** For each short length, a list of that many numbers. V8 passes those on faster than bytes. */
+const codesByLength = Array.from({ length: 65 }, (_, length) => Array.from({ length }, () => 0));
+
 /** @param key - At most `KEY_BYTES_MAX` bytes, because they become the arguments of one call. */
 export function idOfKey(key: Uint8Array): string {
-  return Reflect.apply(String.fromCharCode, undefined, key);
+  const codes = codesByLength[key.length];
+  if (codes !== undefined) for (let index = 0; index < key.length; index += 1) codes[index] = key[index] ?? 0;
+  return Reflect.apply(String.fromCharCode, undefined, codes ?? key);
 }
 
 /** Returns the key of an id as new bytes. */

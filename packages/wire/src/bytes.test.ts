@@ -108,6 +108,22 @@ test("equalBytes compares contents, concatBytes joins them in order", () => {
   expect(concatBytes(Uint8Array.of(1), new Uint8Array(0), Uint8Array.of(2, 3))).toEqual(Uint8Array.of(1, 2, 3));
 });
 
+test("equalBytes sees each byte of long arrays, and none beside them", () => {
+  for (let length = 254; length < 262; length++) {
+    const a = new Uint8Array(length + 8)
+      .fill(1)
+      .subarray(1, 1 + length)
+      .fill(7);
+    const b = new Uint8Array(length + 2).subarray(2).fill(7);
+    expect(equalBytes(a, b)).toBe(true);
+    for (let at = 0; at < length; at++) {
+      b[at] = 8;
+      expect([equalBytes(a, b), equalBytes(b, a)]).toEqual([false, false]);
+      b[at] = 7;
+    }
+  }
+});
+
 test("borrowed UTF-8 is whole, also where its memory ends", () => {
   for (const char of ["a", "é", "€", "😀", "\ud800"])
     for (const count of [0, 1, 10_922, 16_385, 21_845, 21_846, 32_769, 65_537])

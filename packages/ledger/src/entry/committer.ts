@@ -47,6 +47,7 @@ export class Committer {
   readonly #suite: CryptoSuite;
   readonly #join: Join<Uint8Array>;
   readonly #saltInput = new Uint8Array(SALT_INPUT_BYTES);
+  readonly #anySalt = new Uint8Array(SALT_BYTES);
   #salts: Uint8Array = NO_MAPS;
 
   /** @param ledgerSecret - 32 bytes. Borrowed for the call. */
@@ -60,21 +61,26 @@ export class Committer {
 
   /** @returns 32 bytes. */
   commit(txId: TxId, stamped: Stamped): Uint8Array {
-    return this.open(txId, stamped).root;
+    return this.#open(txId, stamped, this.#anySalt).root;
   }
 
-  open({ view, seqno }: TxId, stamped: Stamped): Commitment {
+  open(txId: TxId, stamped: Stamped): Commitment {
+    return this.#open(txId, stamped, undefined);
+  }
+
+  /** @param salt - Memory that all salts share, if the caller reads none of them. */
+  #open({ view, seqno }: TxId, stamped: Stamped, salt: Uint8Array | undefined): Commitment {
     const suite = this.#suite;
     putU32(this.#saltInput, DIGEST_BYTES, view);
     putU32(this.#saltInput, DIGEST_BYTES + 4, seqno);
     putU32(this.#saltInput, DIGEST_BYTES + 8, seqno / 2 ** 32);
     let index = 0;
-    const caller = this.#hide(index++, stamped.caller);
+    const caller = this.#hide(index++, stamped.caller, salt);
     const maps: Commitment["maps"][number][] = [];
     for (const map of stamped.maps) {
       const changes: CommittedChange[] = [];
       for (const { key, value: content, previous } of map.changes) {
-        const value = this.#hide(index++, content);
+        const value = this.#hide(index++, content, salt);
         changes.push({ value, leaf: suite.sha256(changeBytes(previous, value.digest, key)) });
       }
       const root = this.#rootOf(changes);
@@ -94,12 +100,11 @@ export class Committer {
    * other salt, and it does the work of an HMAC.
    * @param index - Counts from 0 in each transaction, without a gap.
    */
-  #hide(index: number, content: Uint8Array | undefined): Hidden {
+  #hide(index: number, content: Uint8Array | undefined, salt: Uint8Array = new Uint8Array(SALT_BYTES)): Hidden {
     if (index % 2 === 0) {
       putU32(this.#saltInput, DIGEST_BYTES + 12, index / 2);
       this.#salts = this.#suite.sha256(this.#saltInput);
     }
-    const salt = new Uint8Array(SALT_BYTES);
     const offset = (index % 2) * SALT_BYTES;
     for (let at = 0; at < SALT_BYTES; at++) salt[at] = this.#salts[offset + at] ?? 0; // faster than `slice`
     return { salt, digest: this.#suite.sha256(hiddenBytes(salt, content)) };

@@ -32,11 +32,14 @@ export function decodeMaps(reader: Reader, domain: Domain): WriteSet {
     previous = nameBytes;
     if (reader.u64("read version") !== 0 || reader.u64("read count") !== 0) throw badMap(name, "has read records");
 
-    const writes: [key: Uint8Array, value: Uint8Array][] = [];
-    for (let left = takeCount(reader, WRITE_BYTES_MIN, "write count"); left > 0; left--) {
+    // Most maps have one write, and `push` would reserve room for 17.
+    const writes = new Array<[key: Uint8Array, value: Uint8Array]>(takeCount(reader, WRITE_BYTES_MIN, "write count"));
+    let lastKey: Uint8Array | undefined;
+    for (let index = 0; index < writes.length; index++) {
       const key = reader.blob64(undefined, "key");
-      checkKeyOrder(name, writes.at(-1)?.[0], key);
-      writes.push([key, reader.blob64(undefined, "value")]);
+      checkKeyOrder(name, lastKey, key);
+      lastKey = key;
+      writes[index] = [key, reader.blob64(undefined, "value")];
     }
     const removes: Uint8Array[] = [];
     for (let left = takeCount(reader, REMOVE_BYTES_MIN, "remove count"); left > 0; left--) {

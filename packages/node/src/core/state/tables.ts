@@ -176,7 +176,7 @@ export function networkNodes(latest: Reader, committed: Reader): RecordedNode[] 
 
 /** Whether an entry can change what `networkNodes` returns. */
 export function changesNodes(writeSet: WriteSet): boolean {
-  return touchesNodes(writeSet) || writeSet.some(({ name }) => name === endorsedCertificates.name);
+  return touchesNodes(writeSet) || writesTo(writeSet, endorsedCertificates.name) !== undefined;
 }
 
 /**
@@ -206,7 +206,7 @@ export function formatsWrittenIn(writeSet: WriteSet): Formats | undefined {
  * @returns what an entry writes to a table with only one value; undefined when it writes nothing.
  */
 export function singleIn<V>(writeSet: WriteSet, { name, value }: MapHandle<number, V>): V | undefined {
-  const bytes = writeSet.find((changes) => changes.name === name)?.writes[0]?.[1];
+  const bytes = writesTo(writeSet, name)?.[0]?.[1];
   return bytes === undefined ? undefined : value.decode(bytes);
 }
 
@@ -216,7 +216,7 @@ export function singleIn<V>(writeSet: WriteSet, { name, value }: MapHandle<numbe
  * Undefined without such nodes.
  */
 export function releasedIn(writeSet: WriteSet): Pick<Entry, "retired" | "spares"> {
-  const writes = writeSet.find(({ name }) => name === nodeInfos.name)?.writes;
+  const writes = writesTo(writeSet, nodeInfos.name);
   if (writes === undefined) return {};
   const records = writes.map(([key, value]) => [nodeInfos.key.decode(key), nodeInfos.value.decode(value)] as const);
   const named = (mark: "retired_committed" | "spare"): readonly NodeId[] | undefined => {
@@ -242,5 +242,14 @@ export function endorsementsSince(committed: Reader, at: Seqno): string[] {
 
 /** Whether an entry changes who takes part, or how. */
 export function touchesNodes(writeSet: WriteSet): boolean {
-  return writeSet.some(({ name }) => name === nodeInfos.name || name === configuration.name);
+  return (writesTo(writeSet, nodeInfos.name) ?? writesTo(writeSet, configuration.name)) !== undefined;
+}
+
+/**
+ * A node asks this about ten times for each entry, so it makes no closure.
+ * @returns undefined if the entry does not change the map.
+ */
+export function writesTo(writeSet: WriteSet, map: string): WriteSet[number]["writes"] | undefined {
+  for (const { name, writes } of writeSet) if (name === map) return writes;
+  return undefined;
 }
