@@ -1,5 +1,8 @@
 /** Counts the work of a write on three cores, where times are too noisy to show a small change. */
 import { execFile } from "node:child_process";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import type { Measure, Section, Verdict } from "../measure/report.js";
@@ -7,9 +10,16 @@ import { spreadOf } from "../measure/statistics.js";
 import { RULER_LINES, type RulerLine } from "./lines.js";
 
 const RUN = fileURLToPath(new URL("run.js", import.meta.url));
-/** V8 then compiles and collects at the same moments in each run. */
-const PREDICTABLE = ["--predictable", "--hash-seed=1", "--random-seed=1"];
-const CACHEGRIND = ["--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null"];
+/**
+ * V8 then compiles and collects at the same moments in each run. It would otherwise size its heap
+ * by the clock, and one full collection more changes a count by several percent.
+ */
+const PREDICTABLE = [
+  ...["--predictable", "--hash-seed=1", "--random-seed=1", "--no-incremental-marking"],
+  ...["--initial-old-space-size=1024", "--min-semi-space-size=16", "--max-semi-space-size=16"],
+];
+/** The optimising compiler works once for a function, and not for each write. */
+const COMPILER = "v8::internal::compiler::";
 const run = promisify(execFile);
 
 export interface RulerOptions {
@@ -45,6 +55,19 @@ function argumentsOf({ name, rounds: warmUp, isLukewarm }: RulerLine, rounds: nu
 }
 
 async function instructionsOf(line: RulerLine, rounds: number): Promise<number> {
-  const { stderr } = await run("valgrind", [...CACHEGRIND, process.execPath, ...argumentsOf(line, rounds)]);
-  return Number(/I +refs: +([\d,]+)/.exec(stderr)?.[1]?.replaceAll(",", ""));
+  const folder = await mkdtemp(join(tmpdir(), "sealane-ruler-"));
+  try {
+    const file = join(folder, "counts");
+    const cachegrind = ["--tool=cachegrind", "--cache-sim=no", `--cachegrind-out-file=${file}`];
+    await run("valgrind", [...cachegrind, process.execPath, ...argumentsOf(line, rounds)]);
+    // After `fn=NAME`, each row has the number of a source line and its instructions.
+    let [total, isCounted] = [0, true];
+    for (const row of (await readFile(file, "utf8")).split("\n")) {
+      if (row.startsWith("fn=")) isCounted = !row.includes(COMPILER);
+      else if (isCounted) total += Number(/^\d+ (\d+)/.exec(row)?.[1] ?? 0);
+    }
+    return total;
+  } finally {
+    await rm(folder, { recursive: true });
+  }
 }
