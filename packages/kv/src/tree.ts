@@ -11,6 +11,7 @@ import {
   copyEntries,
   countOf,
   EntryWriter,
+  hasKeyAt,
   hasRoom,
   insertEntry,
   isLongValue,
@@ -127,6 +128,10 @@ export class Tree {
   /** The key at a place. Borrowed, like the value: copy it before the next change. */
   keyAt(place: EntryAddress): Uint8Array {
     return keyAt(this.#pageOf(place), place % PAGE_ENTRIES_MAX);
+  }
+
+  hasKeyAt(place: EntryAddress, key: Uint8Array): boolean {
+    return hasKeyAt(this.#pageOf(place), place % PAGE_ENTRIES_MAX, key);
   }
 
   valueAt(place: EntryAddress): Uint8Array {

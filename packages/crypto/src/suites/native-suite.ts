@@ -136,11 +136,16 @@ function hash(algorithm: string, parts: readonly Uint8Array[]): Uint8Array {
 
 /**
  * Converts a digest that is text with one character for each byte. Node returns such text three
- * times as fast as a buffer.
+ * times as fast as a buffer. The length of each digest is a multiple of four.
  */
 function bytesOf(digest: string): Uint8Array {
   const bytes = new Uint8Array(digest.length);
-  for (let index = 0; index < digest.length; index++) bytes[index] = digest.charCodeAt(index);
+  for (let index = 0, end = digest.length; index < end; index += 4) {
+    bytes[index] = digest.charCodeAt(index);
+    bytes[index + 1] = digest.charCodeAt(index + 1);
+    bytes[index + 2] = digest.charCodeAt(index + 2);
+    bytes[index + 3] = digest.charCodeAt(index + 3);
+  }
   return bytes;
 }
 

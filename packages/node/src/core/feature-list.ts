@@ -41,7 +41,9 @@ export class FeatureList {
 
   get waitUntilMs(): number {
     let untilMs = Number.POSITIVE_INFINITY;
-    for (const { waitUntilMs = untilMs } of this.#waiting) untilMs = Math.min(untilMs, waitUntilMs);
+    // Until V8 has optimised a loop with `of`, each of its steps makes an object.
+    for (let index = 0; index < this.#waiting.length; index++)
+      untilMs = Math.min(untilMs, this.#waiting[index]?.waitUntilMs ?? untilMs);
     if (!this.#log.acceptsWrites) return untilMs;
     for (const duty of this.#duties) {
       const { dueAt } = duty;
@@ -52,14 +54,18 @@ export class FeatureList {
 
   tell(event: CoreEvent, nowMs: number): void {
     if (event.type === "tick") for (const part of this.#waiting) part.handleTick?.(nowMs);
-    for (const listener of this.#listeners.get(event.type) ?? []) listener(event, nowMs);
+    const listeners = this.#listeners.get(event.type) ?? [];
+    for (let index = 0; index < listeners.length; index++) listeners[index]?.(event, nowMs);
   }
 
   /** Writes what the features have due. This is the only place that asks whether they may. */
   write(nowMs: number): void {
     const log = this.#log;
+    if (log.standing.role !== "primary") {
+      for (const duty of this.#duties) duty.handleNoPrimary?.();
+      return;
+    }
     for (const duty of this.#duties) {
-      if (log.standing.role !== "primary") duty.handleNoPrimary?.();
       if (!log.acceptsWrites || this.#rests(duty)) continue;
       const writeSet = duty.take(log.store, this.#machine.timeOfDay(nowMs), nowMs);
       if (writeSet.length > 0) log.append(writeSet, nowMs);

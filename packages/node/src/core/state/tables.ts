@@ -246,10 +246,11 @@ export function touchesNodes(writeSet: WriteSet): boolean {
 }
 
 /**
- * A node asks this about ten times for each entry, so it makes no closure.
+ * A node asks this about ten times for each entry, so it makes no closure and no iterator.
  * @returns undefined if the entry does not change the map.
  */
 export function writesTo(writeSet: WriteSet, map: string): WriteSet[number]["writes"] | undefined {
-  for (const { name, writes } of writeSet) if (name === map) return writes;
+  for (let index = 0; index < writeSet.length; index++)
+    if (writeSet[index]?.name === map) return writeSet[index]?.writes;
   return undefined;
 }
