@@ -183,3 +183,25 @@ test("writes to the same keys need no more memory, also while snapshots are take
   write(50_000);
   expect(store.allocatedBytes).toBeLessThan(1.1 * before);
 });
+
+test("a key that was just found stands for no other key, map or state", () => {
+  const store = new Store();
+  // More maps and keys than a reader remembers. Many keys are prefixes of others.
+  const names = Array.from({ length: 2_000 }, (_, index) => String(index));
+  const tx = store.begin();
+  for (const name of names) tx.put("ships", utf8(name), utf8(name));
+  store.apply(tx.writeSet(), txId(1));
+  for (const [index, name] of names.entries()) store.apply(put(name, name), txId(index + 2));
+  const get = (map: string, key: Uint8Array) => fromUtf8(store.read("latest").get(map, key) ?? utf8("none"));
+  for (const order of [names, names.toReversed()]) {
+    expect(order.map((name) => get("ships", utf8(name)))).toEqual(order);
+    expect(order.map((name) => get(name, KEY))).toEqual(order);
+  }
+  // The entries of a group share a root, and only the second one copies this key's leaf.
+  store.apply(put("first", "ships", utf8("0")), txId(2_002), false);
+  expect(get("ships", utf8("999"))).toBe("999");
+  store.apply(put("second", "ships", utf8("999")), txId(2_003));
+  expect(get("ships", utf8("999"))).toBe("second");
+  store.rollback(seqno(2_001));
+  expect(get("ships", utf8("999"))).toBe("999");
+});
