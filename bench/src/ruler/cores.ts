@@ -1,5 +1,5 @@
 /**
- * Three cores in one process, with real cryptography, and with neither sockets, disks nor timers.
+ * Three cores in one process, with the work of real cryptography, but no sockets, disks or timers.
  * The same writes always cause the same work, so that work can be counted.
  */
 import { nativeSuite } from "@sealane/crypto/native";
@@ -13,6 +13,19 @@ const SESSION = 1_000_000;
 const STEP_MS = 0.001;
 const FLUSH = { type: "flush" } as const;
 const WORK = { type: "work" } as const;
+
+/**
+ * OpenSSL draws a random number for each signature, and other bytes make V8 compile other code. So
+ * this suite does all the work of signing and verifying, but gives the cores fixed results.
+ */
+const repeatableSuite: typeof nativeSuite = {
+  ...nativeSuite,
+  sign: (key, message, hash) => nativeSuite.sign(key, message, hash).fill(0x5a),
+  verify(key, message, signature, hash) {
+    nativeSuite.verify(key, message, signature, hash);
+    return true;
+  },
+};
 
 export class Cores {
   readonly #cores = new Map<NodeId, NodeCore>();
@@ -33,7 +46,7 @@ export class Cores {
     };
     const cluster = new Cluster({
       seed: 1,
-      suite: nativeSuite,
+      suite: repeatableSuite,
       observer,
       hasEvents: false,
       curve: "P-256",
