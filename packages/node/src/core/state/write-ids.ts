@@ -5,7 +5,7 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { map, type Transaction, u64, utf8Text } from "@sealane/kv";
-import { type Seqno, utf8, type WriteSet } from "@sealane/wire";
+import { concatBytes, type Seqno, utf8, type WriteSet } from "@sealane/wire";
 import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID, WRITE_ID_V2, WRITE_SINCE } from "@sealane/wire/session";
 import { malformed } from "../../base/errors.js";
 import { callerOfEntry } from "../../base/tables.js";
@@ -58,10 +58,16 @@ export function recordWrite(tx: Transaction, { id }: NamedWrite, fate: "executed
   tx.map(idOfEntry).put(fate === "executed" ? EXECUTED : REFUSED, id);
 }
 
+/** Salt ‖ text, and its fingerprint. */
+interface Hashed {
+  readonly salted: Uint8Array;
+  fingerprint: Fingerprint | undefined;
+}
+
 export class WriteIds {
   readonly #suite: Pick<CryptoSuite, "sha256">;
   readonly #salt: Uint8Array;
-  readonly #saltedByLength = new Array<Uint8Array | undefined>(ID_CHARS_MAX + 1).fill(undefined);
+  readonly #lastByLength = new Array<Hashed | undefined>(ID_CHARS_MAX + 1).fill(undefined);
   readonly #from: Seqno;
   readonly #recent = new RecentWrites();
   #lastSeqno: Seqno;
@@ -131,21 +137,21 @@ export class WriteIds {
     this.#recent.rollback(to);
   }
 
+  /**
+   * The last text of each length is kept. A primary asks twice for each id, most entries have the
+   * caller of the one before, and new memory would cost more than the hash.
+   */
   #fingerprint(text: Uint8Array): Fingerprint {
-    const digest = this.#suite.sha256(this.#salted(text));
-    return { high: u48(digest, 0), low: u48(digest, 6) };
-  }
-
-  /** @returns salt ‖ text, valid until the next call. New memory would cost more than the hash. */
-  #salted(text: Uint8Array): Uint8Array {
-    let salted = this.#saltedByLength[text.length];
-    if (salted === undefined) {
-      salted = new Uint8Array(SALT_BYTES + text.length);
-      salted.set(this.#salt);
-      if (text.length <= ID_CHARS_MAX) this.#saltedByLength[text.length] = salted;
-    }
+    const last = this.#lastByLength[text.length] ?? { salted: concatBytes(this.#salt, text), fingerprint: undefined };
+    if (text.length <= ID_CHARS_MAX) this.#lastByLength[text.length] = last;
+    const { salted } = last;
+    let difference = 0;
+    for (let at = 0; at < text.length; at++) difference |= (text[at] ?? 0) ^ (salted[SALT_BYTES + at] ?? 0);
+    if (difference === 0 && last.fingerprint !== undefined) return last.fingerprint;
     salted.set(text, SALT_BYTES);
-    return salted;
+    const digest = this.#suite.sha256(salted);
+    last.fingerprint = { high: u48(digest, 0), low: u48(digest, 6) };
+    return last.fingerprint;
   }
 }
 
