@@ -4,7 +4,9 @@ import { writeFile } from "node:fs/promises";
 import { Session } from "node:inspector/promises";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { setFlagsFromString } from "node:v8";
 import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
+import { NODE_V8_FLAG } from "@sealane/node/defaults";
 import { freePorts } from "@sealane/node/testing";
 import { type Pauses, watchPauses } from "../measure/pauses.js";
 import { serve } from "../measure/worker.js";
@@ -27,9 +29,9 @@ const functions = {
     const listen = { node: { host: "127.0.0.1", port: nodePort }, api: { host: "127.0.0.1", port: apiPort } };
     const entry =
       typeof release === "string" ? pathToFileURL(resolve(release, "packages/node/dist/index.js")).href : undefined;
-    // The command does this, from release 0.4.0 on.
-    const heap = new URL("heap.js", entry ?? import.meta.resolve("@sealane/node"));
-    if (existsSync(heap)) (await import(heap.href)).tuneHeap();
+    // The command sets this flag, from release 0.4.0 on.
+    const flag = entry === undefined ? NODE_V8_FLAG : await flagOf(entry);
+    if (flag !== undefined) setFlagsFromString(flag);
     const start: typeof startNode = entry === undefined ? startNode : (await import(entry)).startNode;
     node = await start({ ...options, ...listen, ...(isSlow && { app: slowApp }) });
     const { nodeId, apiUrl, serviceCertificate = "" } = node;
@@ -61,3 +63,8 @@ const functions = {
 export type NodeFunctions = typeof functions;
 
 serve(functions, () => node?.stop());
+
+async function flagOf(entry: string): Promise<string | undefined> {
+  const defaults = new URL("base/defaults.js", entry);
+  return existsSync(defaults) ? (await import(defaults.href)).NODE_V8_FLAG : undefined;
+}

@@ -14,7 +14,11 @@ export const NODE_DEFAULTS = {
   replaceAfterMs: 300_000,
 };
 
-/** The flag of V8 with which `tuneHeap` begins. `startNode` leaves all flags alone. */
+/**
+ * The flag of V8 with which the command runs a node. V8 counts buffers towards the growth of its
+ * heap, but chooses the allowed growth without them. Under long values it would therefore collect
+ * the whole heap several times a second. `startNode` leaves the flags of its process alone.
+ */
 export const NODE_V8_FLAG = "--heap-growing-percent=60";
 
 /** CCF's election timeout, and the default of releases 0.1.0 and 0.2.0. */

@@ -193,7 +193,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(transport, "src/deprecated/testing.ts", { npm: ["vitest"] }),
   ],
   "packages/node": [
-    ...["embedded", "heap", "index", "lock", "testing"].map((entry) => ({
+    ...["embedded", "index", "lock", "testing"].map((entry) => ({
       entry: `src/${entry}.ts`,
       workspace: [
         ...PURE_PACKAGES,
@@ -338,7 +338,6 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/monitor",
         "@sealane/node/defaults",
         "@sealane/node/embedded",
-        "@sealane/node/heap",
         "@sealane/node/testing",
         "@sealane/operate",
         "@sealane/operate/store",
