@@ -109,8 +109,8 @@ export class Configurations {
   agreedSeqno(reached: (node: NodeId) => Seqno): Seqno | undefined {
     let agreed: Seqno | undefined;
     for (const { nodes } of this.#list) {
-      // `sort` allocates a kilobyte, even for three numbers.
       const values = nodes.map(reached);
+      // `sort` allocates a kilobyte, even for three numbers.
       let value: Seqno | undefined;
       for (const candidate of values) {
         let holders = 0;
