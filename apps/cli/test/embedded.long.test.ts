@@ -67,7 +67,8 @@ test("commands use a folder with and without its program, and after a restore", 
 test("proofs and files carry the time stamps of the folder's log", { timeout: 120_000 }, async () => {
   const at = await newDirectory();
   const folder = ["--data-dir", at("ledger")];
-  const authority = await startAuthority(at("tsa"), { key: "rsa" });
+  // OpenSSL rounds down to seconds. With this accuracy, each stamp is still over a second late.
+  const authority = await startAuthority(at("tsa"), { key: "rsa", accuracySeconds: 2 });
   const log = [at("ledger/log"), "--ledger", at("ledger"), "--state-dir", at("ledger/publisher")];
   const publish = (code: number) =>
     run(code, "checkpoint", "publish", ...log, "--origin", "test/log", "--timestamp", authority.url);

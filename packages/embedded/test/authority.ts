@@ -11,14 +11,17 @@ import { onTestFinished } from "vitest";
 const KEYS = { rsa: ["rsa:2048"], ecdsa: ["ec", "-pkeyopt", "ec_paramgen_curve:P-384"] };
 
 /** @param options.id - The hash with which an answer names its certificate. */
-export async function startAuthority(dir: string, { key = "ecdsa", id = "sha256", days = 1 } = {}) {
+export async function startAuthority(
+  dir: string,
+  { key = "ecdsa", id = "sha256", days = 1, accuracySeconds = 1 } = {},
+) {
   await mkdir(dir, { recursive: true });
   const openssl = (...args: string[]) => promisify(execFile)("openssl", args, { cwd: dir });
   await writeFile(
     join(dir, "tsa.cnf"),
     `[ca]\nbasicConstraints = critical, CA:true\nkeyUsage = keyCertSign\n[signer]\nextendedKeyUsage = critical, timeStamping
     [tsa]\ndefault_tsa = own\n[own]\nserial = serial\nsigner_cert = signer.pem\nsigner_key = signer.key\ncerts = middle.pem
-    signer_digest = sha384\ndefault_policy = 1.2.3.4\ndigests = sha256\naccuracy = secs:1, millisecs:500\ness_cert_id_alg = ${id}`,
+    signer_digest = sha384\ndefault_policy = 1.2.3.4\ndigests = sha256\naccuracy = secs:${accuracySeconds}, millisecs:500\ness_cert_id_alg = ${id}`,
   );
   for (const [name, issuer] of [["root"], ["middle", "root"], ["signer", "middle"]]) {
     await openssl(
