@@ -124,6 +124,10 @@ test("equalBytes sees each byte of long arrays, and none beside them", () => {
   }
 });
 
+test.each([Array, Uint16Array])("equalBytes sees the end of a long %o", (List) => {
+  expect(equalBytes(new List(400).fill(0), new List(400).fill(0).fill(1, 399))).toBe(false);
+});
+
 test("borrowed UTF-8 is whole, also where its memory ends", () => {
   for (const char of ["a", "é", "€", "😀", "\ud800"])
     for (const count of [0, 1, 10_922, 16_385, 21_845, 21_846, 32_769, 65_537])

@@ -183,8 +183,8 @@ const WORDS_BYTES_MIN = 256;
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
   let index = 0;
-  // A program without types may pass a list of numbers.
-  if (a.length >= WORDS_BYTES_MIN && ArrayBuffer.isView(a) && ArrayBuffer.isView(b)) {
+  // A program without types may pass a list of numbers, or an array of wider ones.
+  if (a.length >= WORDS_BYTES_MIN && a.BYTES_PER_ELEMENT === 1 && b.BYTES_PER_ELEMENT === 1) {
     const [left, right] = [new DataView(a.buffer, a.byteOffset), new DataView(b.buffer, b.byteOffset)];
     for (const last = a.length - 4; index <= last && left.getInt32(index, true) === right.getInt32(index, true); )
       index += 4;
