@@ -14,7 +14,7 @@ const entryPoints = new Map(
     } = JSON.parse(readFileSync(new URL(`${folder}/package.json`, packages), "utf8"));
     if (isPrivate) return [];
     return Object.entries(exports).flatMap(([path, { source }]) =>
-      source === undefined || DEPRECATED_FILE.test(source)
+      source === undefined || path.endsWith("/internal") || DEPRECATED_FILE.test(source)
         ? []
         : [[`${folder}${source.slice(1)}`, name + path.slice(1)]],
     );

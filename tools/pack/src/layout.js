@@ -1,7 +1,8 @@
 /**
  * Says what the package `sealane` consists of. It holds every public package of the workspace once,
  * in `dist/<folder>`, and its entry points mirror theirs: `sealane/node/testing` is
- * `@sealane/node/testing`.
+ * `@sealane/node/testing`. A path that ends in `/internal` is only for sibling packages. Its modules
+ * are in the package, and no entry point leads to them.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
@@ -65,14 +66,20 @@ export function entryPoints(parts) {
   for (const { target, manifest } of parts) {
     if (!manifest.name.startsWith("@sealane/")) continue; // `sealane init` stands for `create-sealane`
     const prefix = AT_THE_TOP.includes(manifest.name) ? "." : manifest.name.replace("@sealane", ".");
-    for (const [path, entry] of Object.entries(manifest.exports ?? {})) {
-      // Only pages of the workspace import sources.
-      if (path !== "./package.json" && !fileOf(entry).startsWith("./src/"))
-        exports[prefix + path.slice(1)] = moved(entry, target);
-    }
+    for (const [path, entry] of offeredBy(manifest)) exports[prefix + path.slice(1)] = moved(entry, target);
     for (const [name, file] of Object.entries(manifest.bin ?? {})) bin[name] = posix.join(target, file);
   }
   return { exports: { ...exports, "./package.json": "./package.json" }, bin };
+}
+
+/**
+ * Lists the entry points that users get. Only pages of the workspace import sources.
+ * @param {Manifest} manifest
+ */
+function offeredBy({ exports = {} }) {
+  return Object.entries(exports).filter(
+    ([path, entry]) => path !== "./package.json" && !path.endsWith("/internal") && !fileOf(entry).startsWith("./src/"),
+  );
 }
 
 /** @param {Target} entry @param {string} folder @returns {Target} */
@@ -94,15 +101,15 @@ function moved(entry, folder) {
  * @returns {{ name: string, source: string, program?: string }[]}
  */
 export function bundledEntries(parts) {
-  return parts.flatMap(({ source, target, manifest: { exports = {}, bin = {} } }) => {
+  return parts.flatMap(({ source, target, manifest }) => {
     const entryOf = (/** @type {string} */ file) => ({
       name: bundledName(target, file),
       source: posix.join(source, file),
     });
-    const libraries = Object.values(exports).flatMap((entry) => (typeof entry === "string" ? [] : entry.default));
+    const libraries = offeredBy(manifest).flatMap(([, entry]) => (typeof entry === "string" ? [] : entry.default));
     return [
-      ...libraries.filter((file) => !file.startsWith("./src/")).map(entryOf),
-      ...Object.values(bin).map((file) => ({ ...entryOf(file), program: posix.join(target, file) })),
+      ...libraries.map(entryOf),
+      ...Object.values(manifest.bin ?? {}).map((file) => ({ ...entryOf(file), program: posix.join(target, file) })),
     ];
   });
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { entryPoints, readManifest, readParts, withRelativeImports } from "../src/layout.js";
+import { bundledEntries, entryPoints, readManifest, readParts, withRelativeImports } from "../src/layout.js";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
@@ -18,6 +18,17 @@ function pinned(names: readonly string[], prefix = "") {
 
 test("the package.json at the root has the entry points and programs of all public packages", () => {
   expect({ exports: sealane.exports, bin: sealane.bin }).toEqual(entryPoints(parts));
+});
+
+test("the package `sealane` exports no /internal path, and its own modules still reach one", () => {
+  expect(Object.keys(sealane.exports ?? {}).filter((path) => /\/internal\b/.test(path))).toEqual([]);
+  const exports = { ".": { default: "./dist/index.js" }, "./internal": { default: "./dist/internal.js" } };
+  const kv = [{ source: "packages/kv", target: "dist/kv", manifest: { name: "@sealane/kv", version: "1", exports } }];
+  expect(Object.keys(entryPoints(kv).exports)).toEqual(["./kv", "./package.json"]);
+  expect(bundledEntries(kv).map(({ name }) => name)).toEqual(["kv-index"]);
+  expect(withRelativeImports('import "@sealane/kv/internal";', "dist/cli/dist/a.js", kv)).toBe(
+    'import "../../kv/dist/internal.js";',
+  );
 });
 
 test("the package.json at the root has their dependencies, in the versions of the catalog", () => {

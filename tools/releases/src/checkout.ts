@@ -37,6 +37,7 @@ export function publishedFolders(root: string): readonly string[] {
     .sort();
 }
 
+/** A path that ends in `/internal` is only for sibling packages. It may change, and is left out. */
 export function entryPoints(root: string): readonly EntryPoint[] {
   return publishedFolders(root).flatMap((folder) => {
     const manifest = readManifest(folder);
@@ -44,7 +45,7 @@ export function entryPoints(root: string): readonly EntryPoint[] {
     const packageName = manifest.bin?.sealane === undefined ? manifest.name : "sealane";
     const inFolder = (file: string | undefined): string | undefined => file && path.join(folder, file);
     return Object.entries(manifest.exports ?? {})
-      .filter(([subpath]) => subpath !== "./package.json")
+      .filter(([subpath]) => subpath !== "./package.json" && !subpath.endsWith("/internal"))
       .map(([subpath, target]) => {
         const { source, types } = typeof target === "string" ? { source: undefined, types: undefined } : target;
         return { name: packageName + subpath.slice(1), source: inFolder(source), types: inFolder(types) };

@@ -42,6 +42,17 @@ test("a repository that follows the rules has no violations", () => {
   }
 });
 
+test("an /internal path follows the rules of its index, on both sides", () => {
+  const files = repository({
+    "packages/wire/src/internal.ts": 'import "node:fs";',
+    "packages/node/src/host.ts": 'import "@sealane/wire/internal";',
+    "packages/crypto/src/suite.ts": 'import "@sealane/wire/internal";',
+  });
+  expect(checkDeadSources(files)).toEqual([]);
+  const breaking = new Set(checkImportTable(files).map((line) => line.split(":")[0]));
+  expect(breaking).toEqual(new Set(["packages/crypto/src/suite.ts", "packages/wire/src/internal.ts"]));
+});
+
 test.each([
   ["a package that the table does not allow", "packages/wire/src/a.ts", 'import { hash } from "@sealane/crypto";'],
   [

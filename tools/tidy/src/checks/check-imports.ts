@@ -13,6 +13,8 @@ export function partsOfSources(graph: ImportGraph, table: Table = IMPORT_TABLE):
   for (const [folder, ownParts] of Object.entries(table)) {
     for (const part of ownParts) {
       const entries = [`${folder}/${part.entry}`];
+      const internal = `${folder}/${part.entry.replace(/index\.ts$/, "internal.ts")}`;
+      if (graph.has(internal)) entries.push(internal);
       if (part.folder !== undefined) {
         for (const file of graph.keys()) if (file.startsWith(`${folder}/${part.folder}/`)) entries.push(file);
       }
@@ -60,7 +62,7 @@ function refuse(file: string, folder: string, part: Part, { specifier, target }:
       : `${part.entry} must not import "${specifier}", not even indirectly`;
   }
   const allowed = specifier.startsWith("@sealane/")
-    ? part.workspace.includes(specifier)
+    ? part.workspace.includes(specifier.replace(/\/internal$/, ""))
     : part.npm.some((name) => specifier === name || specifier.startsWith(`${name}/`));
   return allowed ? undefined : `${part.entry} must not import "${specifier}", not even indirectly`;
 }

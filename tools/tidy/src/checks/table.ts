@@ -3,6 +3,9 @@
  * belongs to every part whose entry point imports it, even indirectly, and must follow the rules of
  * each. For example, a source of `crypto/native` may import `node:crypto`, unless the main entry
  * point imports that source too.
+ *
+ * An `/internal` path needs no row. Its source `internal.ts` belongs to the part of the `index.ts`
+ * beside it, and a part that may import `@sealane/x` may import `@sealane/x/internal`.
  */
 export interface Part {
   /** The source of the entry point, relative to the package. */
