@@ -58,16 +58,9 @@ export function recordWrite(tx: Transaction, { id }: NamedWrite, fate: "executed
   tx.map(idOfEntry).put(fate === "executed" ? EXECUTED : REFUSED, id);
 }
 
-/** Salt ‖ text, and its fingerprint. */
-interface Hashed {
-  readonly salted: Uint8Array;
-  fingerprint: Fingerprint | undefined;
-}
-
 export class WriteIds {
   readonly #suite: Pick<CryptoSuite, "sha256">;
   readonly #salt: Uint8Array;
-  readonly #lastByLength = new Array<Hashed | undefined>(ID_CHARS_MAX + 1).fill(undefined);
   readonly #from: Seqno;
   readonly #recent = new RecentWrites();
   #lastSeqno: Seqno;
@@ -137,21 +130,9 @@ export class WriteIds {
     this.#recent.rollback(to);
   }
 
-  /**
-   * The last text of each length is kept. A primary asks twice for each id, most entries have the
-   * caller of the one before, and new memory would cost more than the hash.
-   */
   #fingerprint(text: Uint8Array): Fingerprint {
-    const last = this.#lastByLength[text.length] ?? { salted: concatBytes(this.#salt, text), fingerprint: undefined };
-    if (text.length <= ID_CHARS_MAX) this.#lastByLength[text.length] = last;
-    const { salted } = last;
-    let difference = 0;
-    for (let at = 0; at < text.length; at++) difference |= (text[at] ?? 0) ^ (salted[SALT_BYTES + at] ?? 0);
-    if (difference === 0 && last.fingerprint !== undefined) return last.fingerprint;
-    salted.set(text, SALT_BYTES);
-    const digest = this.#suite.sha256(salted);
-    last.fingerprint = { high: u48(digest, 0), low: u48(digest, 6) };
-    return last.fingerprint;
+    const digest = this.#suite.sha256(concatBytes(this.#salt, text));
+    return { high: u48(digest, 0), low: u48(digest, 6) };
   }
 }
 
