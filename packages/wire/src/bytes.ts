@@ -173,23 +173,13 @@ export function fromBase64(text: string): Uint8Array {
   return bytes;
 }
 
-/** From this length on, comparing four bytes at a time pays for its views. */
-const WORDS_BYTES_MIN = 256;
-
 /**
  * Reports whether two byte strings are equal. It stops at the first difference, so it leaks timing.
  * For secrets and authentication tags use `equal` of the crypto suite.
  */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
-  let index = 0;
-  // A program without types may pass a list of numbers, or an array of wider ones.
-  if (a.length >= WORDS_BYTES_MIN && a.BYTES_PER_ELEMENT === 1 && b.BYTES_PER_ELEMENT === 1) {
-    const [left, right] = [new DataView(a.buffer, a.byteOffset), new DataView(b.buffer, b.byteOffset)];
-    for (const last = a.length - 4; index <= last && left.getInt32(index, true) === right.getInt32(index, true); )
-      index += 4;
-  }
-  for (; index < a.length; index++) if (a[index] !== b[index]) return false;
+  for (let index = 0; index < a.length; index++) if (a[index] !== b[index]) return false;
   return true;
 }
 
