@@ -102,13 +102,6 @@ export function keyAt(page: Uint8Array, index: number): Uint8Array {
   return page.subarray(start, start + keyBytesAt(page, start - 2));
 }
 
-export function hasKeyAt(page: Uint8Array, index: number, key: Uint8Array): boolean {
-  const start = positionOf(page, index) + 2;
-  if (keyBytesAt(page, start - 2) !== key.length) return false;
-  for (let at = 0; at < key.length; at++) if (page[start + at] !== key[at]) return false;
-  return true;
-}
-
 /** The page to which an entry of an inner page leads. */
 export function childAt(page: Uint8Array, index: number): number {
   return getU32(page, payloadOf(page, index));

@@ -8,7 +8,6 @@ import type { MapHandle } from "./map-handle.js";
 import { tuple } from "./ordered-codecs.js";
 import { EMPTY } from "./pages.js";
 import { type Bound, boundsOf, type KeyPrefix, lastWith, next, type Range } from "./range.js";
-import { RecentFinds } from "./recent-finds.js";
 import type { EntryAddress, Tree } from "./tree.js";
 
 /** "latest" has everything that was applied, "committed" only what is committed. */
@@ -167,7 +166,6 @@ export interface StateReader extends Reader {
 export class StoreReader extends Reader implements StateReader {
   override readonly indexes: Indexes;
   readonly #tree: Tree;
-  readonly #finds: RecentFinds;
   readonly #maps: ReadonlyMap<string, MapVersion>;
   /** Counts the changes of the store. Places are valid only between two changes. */
   readonly #changeCount: () => number;
@@ -176,7 +174,6 @@ export class StoreReader extends Reader implements StateReader {
     super();
     this.indexes = indexes;
     this.#tree = tree;
-    this.#finds = new RecentFinds(tree);
     this.#maps = maps;
     this.#changeCount = changeCount;
   }
@@ -239,7 +236,7 @@ export class StoreReader extends Reader implements StateReader {
   }
 
   #find(map: string, key: Uint8Array): EntryAddress | undefined {
-    return this.#finds.find(this.#rootOf(map), key, this.#changeCount());
+    return this.#tree.find(this.#rootOf(map), key);
   }
 
   #rootOf(map: string): number {

@@ -11,7 +11,6 @@ import {
   copyEntries,
   countOf,
   EntryWriter,
-  hasKeyAt,
   hasRoom,
   insertEntry,
   isLongValue,
@@ -128,10 +127,6 @@ export class Tree {
   /** The key at a place. Borrowed, like the value: copy it before the next change. */
   keyAt(place: EntryAddress): Uint8Array {
     return keyAt(this.#pageOf(place), place % PAGE_ENTRIES_MAX);
-  }
-
-  hasKeyAt(place: EntryAddress, key: Uint8Array): boolean {
-    return hasKeyAt(this.#pageOf(place), place % PAGE_ENTRIES_MAX, key);
   }
 
   valueAt(place: EntryAddress): Uint8Array {
