@@ -93,7 +93,7 @@ export function checked(schema: Schema | undefined, returned: unknown): unknown 
 }
 
 /** Whether all members are texts, booleans or finite numbers. JSON keeps these unchanged. */
-export function isFlat(body: object): boolean {
+function isFlat(body: object): boolean {
   if (Object.getPrototypeOf(body) !== Object.prototype) return false;
   for (const name in body) {
     const member: unknown = body[name as keyof object]; // the loop gives only its names

@@ -3,11 +3,11 @@
  * the node this is one write, so it runs once, and its remembered answer has those of all calls.
  */
 import type { Transaction } from "@sealane/kv";
-import { errorCode, fieldsOf, formatTxId, fromUtf8 } from "@sealane/wire";
+import { errorCode, formatTxId, fromUtf8 } from "@sealane/wire";
 import { decodeGathered, type GatheredAnswer, type GatheredCall, type GatheredOutcome } from "@sealane/wire/api";
 import type { Circumstances, RoutedRequest } from "../../../app/accept.js";
 import type { WriteRoute } from "../../../app/app.js";
-import { isFlat, withDetails, writeAnswer } from "../../../app/reply.js";
+import { withDetails, writeAnswer } from "../../../app/reply.js";
 import { conflict, malformed, type RequestError, toRequestError } from "../../../base/errors.js";
 import { refuseLists, refuseUnknown } from "../../../base/query.js";
 import { answerText, refusal } from "../../../base/request.js";
@@ -31,7 +31,6 @@ export function gatheredWrites({ config, execution }: NodeParts) {
     outer: RoutedRequest,
     circumstances: Circumstances,
     room: number,
-    outcomeOf: (returned: unknown) => Result,
   ): Result {
     let found: ReturnType<typeof router.find>;
     const { path, query, lists } = parseTarget(call.path);
@@ -63,8 +62,14 @@ export function gatheredWrites({ config, execution }: NodeParts) {
           if (errorCode(error) === "transaction-too-large") return undefined;
           throw error;
         }
-        const outcome = outcomeOf(returned);
-        return outcome !== undefined && outcome[1].length <= room ? outcome : undefined;
+        const { body, details } = withDetails(returned);
+        // An entry has one digest of claims.
+        if (details.claimsDigest !== undefined) return undefined;
+        const own = details.txId && formatTxId(details.txId);
+        const answer: { txId?: string | undefined } = writeAnswer(body, "committed", own ?? "");
+        answer.txId = own;
+        const text = answerText(answer);
+        return text.length > room ? undefined : ([details.status ?? 200, text, own === undefined] as const);
       }),
     );
   }
@@ -74,7 +79,6 @@ export function gatheredWrites({ config, execution }: NodeParts) {
     const outcomes: GatheredOutcome[] = [];
     const places = new Map<string, number>();
     const refusals: RequestError[] = [];
-    const outcomeOf = repeatingOutcomes();
     let room = ANSWERS_CHARS_MAX;
     let hasSucceeded = false;
     const placeOf = (outcome: GatheredOutcome): number => {
@@ -87,7 +91,7 @@ export function gatheredWrites({ config, execution }: NodeParts) {
     };
     const calls = decodeGathered(request.body).map((call) => {
       try {
-        const outcome = runCall(tx, call, request, circumstances, room, outcomeOf);
+        const outcome = runCall(tx, call, request, circumstances, room);
         hasSucceeded ||= outcome !== undefined;
         return outcome === undefined ? ALONE : placeOf(outcome);
       } catch (error) {
@@ -102,39 +106,4 @@ export function gatheredWrites({ config, execution }: NodeParts) {
     const hasRight = refusals.some(({ code }) => code === "conflict" || code === "not-found");
     throw hasRight ? conflict(NONE) : malformed(NONE);
   };
-}
-
-/** Most calls of a group return what the call before has returned. That is written only once. */
-function repeatingOutcomes(): (returned: unknown) => Result {
-  // The members are copied, because a handler may change an object and return it again.
-  let last: { readonly members: readonly (readonly [string, unknown])[]; readonly outcome: Result } | undefined;
-  return (returned) => {
-    if (typeof returned !== "object" || returned === null || !isFlat(returned) || "toJSON" in returned)
-      return newOutcome(returned);
-    if (last === undefined || !hasMembers(fieldsOf(returned), last.members))
-      last = { members: Object.entries(returned), outcome: newOutcome(returned) };
-    return last.outcome;
-  };
-}
-
-function hasMembers(
-  fields: Readonly<Record<string, unknown>>,
-  members: readonly (readonly [string, unknown])[],
-): boolean {
-  let count = 0;
-  for (const name in fields) {
-    const member = members[count++];
-    if (member?.[0] !== name || !Object.is(member[1], fields[name])) return false;
-  }
-  return count === members.length;
-}
-
-function newOutcome(returned: unknown): Result {
-  const { body, details } = withDetails(returned);
-  // An entry has one digest of claims.
-  if (details.claimsDigest !== undefined) return undefined;
-  const own = details.txId && formatTxId(details.txId);
-  const answer: { txId?: string | undefined } = writeAnswer(body, "committed", own ?? "");
-  answer.txId = own;
-  return [details.status ?? 200, answerText(answer), own === undefined];
 }
