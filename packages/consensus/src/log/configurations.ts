@@ -109,14 +109,8 @@ export class Configurations {
   agreedSeqno(reached: (node: NodeId) => Seqno): Seqno | undefined {
     let agreed: Seqno | undefined;
     for (const { nodes } of this.#list) {
-      const values = nodes.map(reached);
-      // `sort` allocates a kilobyte, even for three numbers.
-      let value: Seqno | undefined;
-      for (const candidate of values) {
-        let holders = 0;
-        for (const other of values) if (other >= candidate) holders += 1;
-        if (holders >= quorum(nodes.length) && candidate >= (value ?? 0)) value = candidate;
-      }
+      const values = nodes.map(reached).sort((a, b) => a - b);
+      const value = values[Math.floor((nodes.length - 1) / 2)];
       assert(value !== undefined, "a configuration has nodes");
       agreed = agreed === undefined || value < agreed ? value : agreed;
     }
