@@ -1,7 +1,7 @@
 # Alert rules for Prometheus. Each alert says what to do. The nodes must have the label
 # job="sealane" or app="sealane". The labels job, namespace and service together name a service,
 # so every rule that joins or sums series keeps all three.
-# docs/operations.md has the steps of each task that is named here.
+# docs/operations.md, docs/planned-changes.md and docs/disasters.md have the steps of each task.
 groups:
   - name: sealane
     rules:

@@ -140,7 +140,7 @@ describe.skipIf(!has("openssl"))("files from OpenSSL", () => {
       softhsm2-util --init-token --free --label ada --pin 246810 --so-pin 5678
       openssl pkey -in ada.key -out ada.p8
       softhsm2-util --import ada.p8 --token ada --label ada --id 01 --pin 246810`);
-      const guide = readFileSync(new URL("../../../docs/operations.md", import.meta.url), "utf8");
+      const guide = readFileSync(new URL("../../../docs/planned-changes.md", import.meta.url), "utf8");
       const [printed] = /--sign-with 'pkcs11-tool[^']+'/.exec(guide) ?? [];
       const { stdout } = await onTerminal(`sealane user add cy --member ada.crt ${printed}`, /PIN: $/, ["246810\r"]);
       expect(stdout).toContain("accepted in");

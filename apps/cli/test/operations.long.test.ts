@@ -1,18 +1,17 @@
 /**
- * Runs `docs/operations.md` from top to bottom. In a block `console`, a line after `$ ` is a
- * command, and lines after `> ` continue it. The other lines are its output, where `…` stands for
- * any text. All commands run in one shell. Each machine of the page has a network of its own.
+ * Runs an operator's three pages in order, on one service. In a block `console`, a line after `$ `
+ * is a command, and lines after `> ` continue it. The other lines are its output, where `…` stands
+ * for any text. All commands run in one shell. Each machine of the pages has a network of its own.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, MAIN } from "./command.js";
 
-const PAGE = fileURLToPath(new URL("../../../docs/operations.md", import.meta.url));
-/** The page has some hundred commands. On a busy machine each takes many seconds. */
+const PAGES = ["operations.md", "planned-changes.md", "disasters.md"];
+/** The pages have some hundred commands. On a busy machine each takes many seconds. */
 const RUN_MS_MAX = 1_800_000;
 /** Lets the shell make networks, also without root. */
 const NETWORK = ["--net", "--map-root-user", "--kill-child"];
@@ -81,13 +80,14 @@ function matching({ output }: Step): unknown {
   return expect.stringMatching(new RegExp(`^${lines.join("")}$`));
 }
 
-test("every command of the operations page prints what the page says", { timeout: RUN_MS_MAX + 60_000 }, async ({
+test("every command of an operator's pages prints what they say", { timeout: RUN_MS_MAX + 60_000 }, async ({
   skip,
 }) => {
   if (!hasNetwork) skip("unshare or ip cannot make a network here. Install util-linux and iproute2, or run as root");
   const dir = await mkdtemp(join(tmpdir(), "sealane-operations-"));
   onTestFinished(() => rm(dir, { recursive: true }));
-  const page = await readFile(PAGE, "utf8");
+  const texts = PAGES.map((name) => readFile(new URL(`../../../docs/${name}`, import.meta.url), "utf8"));
+  const page = (await Promise.all(texts)).join("\n");
   const steps = stepsIn(page);
   await writeApplication(dir, /^```js\n(.*?)^```$/ms.exec(page)?.[1] ?? "");
   const programs = { sealane: `#!/bin/sh\nexec "${process.execPath}" "${MAIN}" "$@"\n`, on: ON };

@@ -6,8 +6,12 @@ import { OPERATIONS } from "./operations.js";
 import { PROMISES } from "./promises/promises.js";
 import { readTable } from "./table.js";
 
-/** The headings of docs/operations.md that have no row in the table. */
+/** The pages in `docs` whose headings are the tasks of an operator. */
+export const TASK_PAGES = ["operations.md", "planned-changes.md", "disasters.md"];
+
+/** The headings of those pages that have no row in the table. */
 const OTHER_TASKS: Readonly<Record<string, string>> = {
+  "The examples": "It is no task.",
   "Found a service with three members": "Every life begins with it.",
   "Watch it": "It changes nothing.",
   "See who decides": "It changes nothing.",
@@ -38,7 +42,8 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
 
 export interface Pages {
   readonly guarantees: string;
-  readonly operations: string;
+  /** The text of each of `TASK_PAGES`, by its name. */
+  readonly operations: Readonly<Record<string, string>>;
 }
 
 /** @returns one sentence for each thing that is missing. */
@@ -46,9 +51,12 @@ export function gapsIn({ guarantees, operations }: Pages): string[] {
   const table = readTable(guarantees);
   const rows = [...table.keys()];
   const columns = [...(table.values().next().value?.cells.keys() ?? [])];
-  const tasks = [...operations.matchAll(/^## (.+)$/gm)].map(([, heading = ""]) => heading);
   const links = [...table.values()].map(({ link }) => link);
-  const unlinked = tasks.filter((task) => !links.includes(`operations.md#${anchorOf(task)}`));
+  const unlinked = Object.entries(operations).flatMap(([name, text]) =>
+    [...text.matchAll(/^## (.+)$/gm)]
+      .map(([, heading = ""]) => heading)
+      .filter((task) => !links.includes(`${name}#${anchorOf(task)}`)),
+  );
   const promised = promisesIn(guarantees);
   const checking = Object.values(PROMISED).flatMap((each) => (typeof each === "string" ? [] : each));
   return [

@@ -1,5 +1,5 @@
 /**
- * The tasks of docs/operations.md, each in the order that the manual gives. Their names are those
+ * The tasks of an operator, each in the order that the manual gives. Their names are those
  * of the rows in docs/guarantees.md.
  */
 import { deepStrictEqual } from "node:assert";

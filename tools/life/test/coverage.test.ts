@@ -1,11 +1,13 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { gapsIn } from "../src/coverage.js";
+import { gapsIn, TASK_PAGES } from "../src/coverage.js";
 import { guarantees, readTable } from "../src/table.js";
 
 const pages = {
   guarantees: guarantees(),
-  operations: readFileSync(new URL("../../../docs/operations.md", import.meta.url), "utf8"),
+  operations: Object.fromEntries(
+    TASK_PAGES.map((name) => [name, readFileSync(new URL(`../../../docs/${name}`, import.meta.url), "utf8")]),
+  ),
 };
 const edited = (find, replace) => ({ ...pages, guarantees: pages.guarantees.replace(find, replace) });
 
@@ -14,9 +16,8 @@ test("every task of the manual and every promise is in the table and in the test
 });
 
 test("a new task of the manual is noticed", () => {
-  expect(gapsIn({ ...pages, operations: `${pages.operations}\n## Erase a key\n` })).toEqual([
-    'The task "Erase a key" needs a row, or an exception.',
-  ]);
+  const operations = { ...pages.operations, "disasters.md": `${pages.operations["disasters.md"]}\n## Erase a key\n` };
+  expect(gapsIn({ ...pages, operations })).toEqual(['The task "Erase a key" needs a row, or an exception.']);
 });
 
 test("a new promise is noticed", () => {

@@ -1,6 +1,6 @@
 /**
  * A service of real processes in a temporary directory. Every task runs the commands that
- * docs/operations.md shows.
+ * the manual shows.
  */
 import { randomInt } from "node:crypto";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
