@@ -26,7 +26,7 @@ export interface Vitals {
   readonly past?: PastState;
 }
 
-/** Something that a busy service can fill. docs/limits.md says what happens then. */
+/** Something that a busy service can fill. docs/spec/bounds.md says what happens then. */
 export interface QueueState {
   /** A short name in snake_case. It says so if the numbers are bytes. */
   readonly name: string;

@@ -138,7 +138,7 @@ export class Cluster {
 
   /**
    * Causes a fault now, or as soon as its condition holds. A fault that no service could survive
-   * does nothing (docs/limits.md).
+   * does nothing (docs/guarantees.md).
    */
   inject(fault: Fault): void {
     this.#faults.inject(fault);
@@ -464,7 +464,7 @@ export class Cluster {
 
   /**
    * The newest snapshot of a random node, unless it is damaged. All voters must already have its
-   * entries, because a node that starts from it cannot send them (docs/limits.md).
+   * entries, because a node that starts from it cannot send them (docs/guarantees.md).
    */
   #snapshotSince(since: Seqno): SnapshotFile | undefined {
     const { live } = this.#roster;

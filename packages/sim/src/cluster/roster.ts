@@ -120,7 +120,7 @@ export class Roster {
 /**
  * Whether a node knows that the last configuration is committed, even after a restart. Until then
  * it also needs votes from the configuration before, which may have no node to spare
- * (docs/limits.md).
+ * (docs/guarantees.md).
  */
 function knowsCommit({ replication, disk }: SimulatedNode): boolean {
   const [configuration, next] = replication?.configurations ?? [];

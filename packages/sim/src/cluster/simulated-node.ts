@@ -88,7 +88,7 @@ export interface SimulatedWorld {
  * - `unreadable`: the disk cannot be read now.
  * - `damaged`: no crash explains the state of the disk, so the node refuses to start.
  * - `lost`: synced data is missing. A real node might not notice, so the simulation does not start
- *   it (docs/limits.md).
+ *   it (docs/guarantees.md).
  */
 export type RestartOutcome = "up" | "unreadable" | "damaged" | "lost";
 

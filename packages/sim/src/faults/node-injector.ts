@@ -3,7 +3,7 @@
  *
  * No service could survive two kinds of faults, so this class does not cause them. It does not
  * destroy more nodes than a quorum can lose, and it does not restart a node that has lost synced
- * data. In a real service, the operator must not restart such a node (docs/limits.md).
+ * data. In a real service, the operator must not restart such a node (docs/guarantees.md).
  */
 import { seqno } from "@sealane/wire";
 import type { CrashPoint, Synced } from "../cluster/simulated-disk.js";

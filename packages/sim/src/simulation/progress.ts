@@ -120,7 +120,7 @@ function* within(cluster: Cluster, ms: number, what: string, holds: () => boolea
 
 /**
  * Whether all voters know that the last configuration is committed. Until then they also need a
- * majority of the one before, which may have no node to spare (docs/limits.md).
+ * majority of the one before, which may have no node to spare (docs/guarantees.md).
  */
 function isSettled(cluster: Cluster): boolean {
   const [current, next] = newest(cluster)?.replication?.configurations ?? [];
