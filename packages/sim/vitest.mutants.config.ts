@@ -1,5 +1,5 @@
 /** Runs the same tests once for each planted fault, and once without a fault. */
-import shared from "@sealane/tidy/vitest";
+import { tierConfig } from "@sealane/tidy/vitest";
 import { defineConfig } from "vitest/config";
 import { CLIENT_FAULTS } from "./test/mutants/client-faults.js";
 import { CRASH_FAULTS } from "./test/mutants/crash-faults.js";
@@ -11,8 +11,9 @@ import { OVERLOAD_FAULTS } from "./test/mutants/overload-faults.js";
 import { type Fault, plant } from "./test/mutants/plant.js";
 import { PROOF_FAULTS } from "./test/mutants/proof-faults.js";
 
+const shared = tierConfig("long");
 const CORE_TESTS = ["test/mutants/judge.mutant.ts", "../consensus/test/{spec,reads,transfer}.test.ts"];
-const CRASH_TESTS = ["test/crash.test.ts", "../consensus/test/crash.test.ts"];
+const CRASH_TESTS = ["test/crash.long.test.ts", "../consensus/test/crash.test.ts"];
 const CLUSTER_TESTS = ["test/mutants/simulation.mutant.ts"];
 const CLIENT_TESTS = ["test/mutants/client.mutant.ts"];
 const PROOF_TESTS = ["test/mutants/proofs.mutant.ts"];
@@ -27,7 +28,7 @@ const GROUPS = [
   },
   { faults: FAULTS, tests: CORE_TESTS },
   { faults: CRASH_FAULTS, tests: CRASH_TESTS },
-  { faults: OVERLOAD_FAULTS, tests: ["test/overload.test.ts"] },
+  { faults: OVERLOAD_FAULTS, tests: ["test/overload.long.test.ts"] },
   { faults: NODE_FAULTS, tests: CLUSTER_TESTS },
   { faults: CLIENT_FAULTS, tests: CLIENT_TESTS },
   { faults: PROOF_FAULTS, tests: PROOF_TESTS },
@@ -35,7 +36,7 @@ const GROUPS = [
   { faults: HOST_FAULTS, tests: HOST_TESTS },
 ];
 /** Names of faults, or their first words, such as "client:". Default: all faults. */
-const only = process.env.FAULTS?.split(",");
+const only = process.env.FAULTS ? process.env.FAULTS.split(",") : undefined;
 
 export default defineConfig({
   test: {
@@ -46,13 +47,10 @@ export default defineConfig({
         plugins: [plant(fault)],
         test: {
           ...shared.test,
-          globalSetup: [], // to save time, nothing searches the output for keys
           name: fault.name,
           include: tests,
-          exclude: [], // the test of the host is a long one
           env: { FAULT: fault.name },
           provide: { what: fault.what },
-          testTimeout: 600_000,
         },
       })),
   },

@@ -1,9 +1,10 @@
 /** `sealane append` reads what Python's csv module writes. */
-import { execFileSync, spawnSync } from "node:child_process";
+
+import { execFileSync } from "node:child_process";
+import { program } from "@sealane/tidy/programs";
 import { expect, test } from "vitest";
 import { command } from "./fake-io.js";
 
-const hasPython = spawnSync("python3", ["--version"]).status === 0;
 const TEXTS = ["Zoë 😀", 'a "b"', '"', "a,b;c\td", "two\r\nlines\n", " 007 ", "", "\\"];
 const ROWS = TEXTS.map((text, index) => ({ id: `r${index}`, text }));
 const SCRIPT = `
@@ -12,10 +13,10 @@ writer = csv.DictWriter(sys.stdout, ["id", "text"], dialect=sys.argv[1], quoting
 writer.writeheader()
 writer.writerows(json.load(sys.stdin))`;
 
-test.skipIf(!hasPython).each(["excel", "excel-tab", "unix"])("the dialect %s keeps each cell", async (dialect) => {
+test.each(["excel", "excel-tab", "unix"])("the dialect %s keeps each cell", async (dialect) => {
   for (const quoting of ["QUOTE_MINIMAL", "QUOTE_ALL"]) {
     const args = ["-X", "utf8", "-c", SCRIPT, dialect, quoting];
-    const table = execFileSync("python3", args, { input: JSON.stringify(ROWS), encoding: "utf8" });
+    const table = execFileSync(program("python3"), args, { input: JSON.stringify(ROWS), encoding: "utf8" });
     const { code, out } = await command(["append", "--dry-run"], table);
     expect({ code, rows: out.map((line) => JSON.parse(line).value) }).toEqual({ code: 0, rows: ROWS });
   }

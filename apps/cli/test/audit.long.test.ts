@@ -1,9 +1,11 @@
 /** From an existing database to an auditor's file, with commands alone. */
+
 import { execFile, spawnSync } from "node:child_process";
 import { chmod, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { program } from "@sealane/tidy/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { POSTGRES, type Running, startPostgres } from "../../../packages/audit/test/processes.js";
 import { finished, launch, started } from "./command.js";
@@ -12,14 +14,13 @@ import { HOST, LISTEN } from "./listen.js";
 import { newDirectory } from "./service.js";
 
 const VERIFY_PY = fileURLToPath(new URL("../../../packages/verify/verify.py", import.meta.url));
-const hasPython = spawnSync("python3", ["-c", "import cryptography"]).status === 0;
 const SETTINGS = `tables:
   customers: { person: id, omit: password }
   invoices:
     person: customer
 `;
 
-describe.skipIf(POSTGRES === undefined)("sealane audit", () => {
+describe("sealane audit", () => {
   test("takes a database from attach to detach, and both verifiers agree on each file", async () => {
     const at = await newDirectory();
     await chmod(at("."), 0o755);
@@ -72,8 +73,9 @@ describe.skipIf(POSTGRES === undefined)("sealane audit", () => {
       const text = await audit(code, "export", "--out", file, ...choice);
       const ours = await command(["verify", file, ...trust, "--json", ...demands]);
       expect(ours.code, ours.err).toBe(demandsCode);
-      if (!hasPython) return text;
-      const theirs = spawnSync("python3", [VERIFY_PY, file, ...trust, "--json", ...demands], { encoding: "utf8" });
+      const theirs = spawnSync(program("python3"), [VERIFY_PY, file, ...trust, "--json", ...demands], {
+        encoding: "utf8",
+      });
       const [{ result, level = null, events }, verdict] = [JSON.parse(theirs.stdout), JSON.parse(ours.out[0])];
       expect([theirs.status, result, level, events?.erased]).toEqual([
         demandsCode,

@@ -1,5 +1,6 @@
 /** Backups to a real S3 server. The tests need `weed`, the program of SeaweedFS. */
-import { execFileSync, spawnSync } from "node:child_process";
+
+import { execFileSync } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:https";
 import { tmpdir } from "node:os";
@@ -7,20 +8,22 @@ import { join } from "node:path";
 import { CreateBucketCommand, GetObjectRetentionCommand, PutObjectLockConfigurationCommand } from "@aws-sdk/client-s3";
 import { startNode } from "@sealane/node";
 import { openStore } from "@sealane/operate/store";
-import { breakDownloads, forward, hasWeed, serve, startProxy, startWeed, type Weed } from "@sealane/tidy/s3";
+import { need } from "@sealane/tidy/programs";
+import { breakDownloads, forward, serve, startProxy, startWeed, type Weed } from "@sealane/tidy/s3";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { run } from "../src/cli.js";
 import { sealane } from "./command.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
 import { HOST } from "./listen.js";
 
+need("openssl");
+
 const LONG = new Uint8Array(9 * 1024 * 1024).map((_, index) => index % 251); // two parts
 const read = async (offset: number, length: number): Promise<Uint8Array> => LONG.subarray(offset, offset + length);
 const upload = async (place: string, name: string, size: number) =>
   (await openStore(place)).write(name, { name, size, read });
-const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
 
-describe.skipIf(!hasWeed)("with SeaweedFS", () => {
+describe("with SeaweedFS", () => {
   let weed: Weed;
   let dir = "";
   let data = "";
@@ -115,7 +118,7 @@ describe.skipIf(!hasWeed)("with SeaweedFS", () => {
     expect(seen).toEqual([]);
   });
 
-  test.skipIf(!hasOpenssl)("reaches a store with TLS through HTTPS_PROXY, which has no scheme", async () => {
+  test("reaches a store with TLS through HTTPS_PROXY, which has no scheme", async () => {
     const make = "req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=store -addext";
     execFileSync("openssl", [...make.split(" "), "subjectAltName=IP:127.0.0.1"], { cwd: dir, stdio: "ignore" });
     const tls = createServer({

@@ -41,7 +41,7 @@ const app = defineApp({
   },
 });
 
-test.skipIf(launch === undefined)("people browse invoices, and get a report", { timeout: 300_000 }, async () => {
+test("people browse invoices, and get a report", { timeout: 300_000 }, async () => {
   const at = await newDirectory();
   const dir = at("service");
   const users = await devUsers(app, dir, { ada: ["clerk"] });

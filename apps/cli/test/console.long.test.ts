@@ -103,207 +103,201 @@ async function newService() {
   return { at, nodes, member, service, ada, bob, places: await safeguard(at, dataDir) };
 }
 
-test.skipIf(browserFlags === undefined)(
-  "the console shows three nodes and their data, and outlives any of them",
-  async () => {
-    const { at, nodes, member, service, ada, bob, places } = await newService();
-    const running = await startConsole(...service, ...ada.flags, ...places);
-    const browser = await chromium.launch(browserFlags);
-    onTestFinished(() => browser.close());
-    const axe = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-    const page = await browser.newPage({ viewport: { width: 1_440, height: 900 }, timezoneId: "Europe/Oslo" });
-    page.setDefaultTimeout(WAIT_MS);
-    const complaints: string[] = [];
-    const received: Promise<string>[] = [];
-    page.on(
-      "console",
-      (message) => void (["error", "warning"].includes(message.type()) && complaints.push(message.text())),
-    );
-    page.on("pageerror", (error) => complaints.push(error.message));
-    page.on("response", (response) => received.push(response.text().catch(() => "")));
-    const see = (text: string | RegExp) => page.getByText(text).first().waitFor();
-    const button = (name: string) => page.getByRole("button", { name }).first();
-    const go = (name: string) => press(page, page.getByRole("link", { name }).first());
-    const rows = () => page.locator("tbody tr").count();
-    const save = async (target: Locator): Promise<string> => {
-      const [download] = await Promise.all([page.waitForEvent("download"), press(page, target)]);
-      await download.saveAs(at(download.suggestedFilename()));
-      return (await ok("proof", "verify", at(download.suggestedFilename()), ...nodes[0].trust)).join("\n");
-    };
-    const look = async (name: string): Promise<void> => {
-      for (const width of [390, 1_440]) {
-        await page.setViewportSize({ width, height: 900 });
-        const overflow =
-          "Math.max(...[document.documentElement, ...document.querySelectorAll('dialog')].map((box) => box.scrollWidth - box.clientWidth))";
-        expect(await page.evaluate(overflow), `${name} fits into ${width} pixels`).toBe(0);
-        for (const colorScheme of ["dark", "light"] as const) {
-          await page.emulateMedia({ colorScheme });
-          // The page's content security policy forbids inline scripts, but not this.
-          const { violations } = await page.evaluate<AxeResults>(
-            'axe.run({ resultTypes: ["violations"], preload: false })',
-          );
-          const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
-          complaints.push(
-            ...serious.map(({ id, nodes }) => `${name}, ${width}, ${colorScheme}: ${id}: ${nodes[0]?.html}`),
-          );
-          if (SHOTS !== undefined) await page.screenshot({ path: join(SHOTS, `${name}-${width}-${colorScheme}.png`) });
-        }
+test("the console shows three nodes and their data, and outlives any of them", async () => {
+  const { at, nodes, member, service, ada, bob, places } = await newService();
+  const running = await startConsole(...service, ...ada.flags, ...places);
+  const browser = await chromium.launch(browserFlags);
+  onTestFinished(() => browser.close());
+  const axe = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+  const page = await browser.newPage({ viewport: { width: 1_440, height: 900 }, timezoneId: "Europe/Oslo" });
+  page.setDefaultTimeout(WAIT_MS);
+  const complaints: string[] = [];
+  const received: Promise<string>[] = [];
+  page.on(
+    "console",
+    (message) => void (["error", "warning"].includes(message.type()) && complaints.push(message.text())),
+  );
+  page.on("pageerror", (error) => complaints.push(error.message));
+  page.on("response", (response) => received.push(response.text().catch(() => "")));
+  const see = (text: string | RegExp) => page.getByText(text).first().waitFor();
+  const button = (name: string) => page.getByRole("button", { name }).first();
+  const go = (name: string) => press(page, page.getByRole("link", { name }).first());
+  const rows = () => page.locator("tbody tr").count();
+  const save = async (target: Locator): Promise<string> => {
+    const [download] = await Promise.all([page.waitForEvent("download"), press(page, target)]);
+    await download.saveAs(at(download.suggestedFilename()));
+    return (await ok("proof", "verify", at(download.suggestedFilename()), ...nodes[0].trust)).join("\n");
+  };
+  const look = async (name: string): Promise<void> => {
+    for (const width of [390, 1_440]) {
+      await page.setViewportSize({ width, height: 900 });
+      const overflow =
+        "Math.max(...[document.documentElement, ...document.querySelectorAll('dialog')].map((box) => box.scrollWidth - box.clientWidth))";
+      expect(await page.evaluate(overflow), `${name} fits into ${width} pixels`).toBe(0);
+      for (const colorScheme of ["dark", "light"] as const) {
+        await page.emulateMedia({ colorScheme });
+        // The page's content security policy forbids inline scripts, but not this.
+        const { violations } = await page.evaluate<AxeResults>(
+          'axe.run({ resultTypes: ["violations"], preload: false })',
+        );
+        const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
+        complaints.push(
+          ...serious.map(({ id, nodes }) => `${name}, ${width}, ${colorScheme}: ${id}: ${nodes[0]?.html}`),
+        );
+        if (SHOTS !== undefined) await page.screenshot({ path: join(SHOTS, `${name}-${width}-${colorScheme}.png`) });
       }
-    };
-    if (SHOTS !== undefined) await mkdir(SHOTS, { recursive: true });
+    }
+  };
+  if (SHOTS !== undefined) await mkdir(SHOTS, { recursive: true });
 
-    await page.goto(running.url);
-    await see("3 of 3 nodes are up");
-    expect(page.url()).not.toContain("secret");
-    await page.reload();
-    await page.evaluate(`${axe}; undefined`);
-    await see("A quorum has signed this service's history");
-    await page.locator("[aria-label=Backup][data-state=good]").waitFor();
-    await see("3 of 3 nodes are up");
-    await look("health");
+  await page.goto(running.url);
+  await see("3 of 3 nodes are up");
+  expect(page.url()).not.toContain("secret");
+  await page.reload();
+  await page.evaluate(`${axe}; undefined`);
+  await see("A quorum has signed this service's history");
+  await page.locator("[aria-label=Backup][data-state=good]").waitFor();
+  await see("3 of 3 nodes are up");
+  await look("health");
 
-    await go("Data");
-    await go("shipments");
-    await see("1 private map is hidden");
-    await expect.poll(rows).toBe(50);
-    await see('"invoice-\\u202efdp.exe"');
-    await press(page, button(HOSTILE));
-    await page
-      .getByRole("dialog")
-      .getByText(`${JSON.stringify(HOSTILE)}: ${JSON.stringify(HOSTILE)}`)
-      .waitFor();
-    await look("hostile");
-    await page.keyboard.press("Escape");
-    await page.locator("dialog").waitFor({ state: "detached" });
-    await press(page, button("Show more"));
-    await expect.poll(rows).toBe(58);
-    await type(page, page.getByLabel("Key begins with"), "order-100");
-    await expect.poll(rows).toBe(9);
-    await look("keys");
+  await go("Data");
+  await go("shipments");
+  await see("1 private map is hidden");
+  await expect.poll(rows).toBe(50);
+  await see('"invoice-\\u202efdp.exe"');
+  await press(page, button(HOSTILE));
+  await page
+    .getByRole("dialog")
+    .getByText(`${JSON.stringify(HOSTILE)}: ${JSON.stringify(HOSTILE)}`)
+    .waitFor();
+  await look("hostile");
+  await page.keyboard.press("Escape");
+  await page.locator("dialog").waitFor({ state: "detached" });
+  await press(page, button("Show more"));
+  await expect.poll(rows).toBe(58);
+  await type(page, page.getByLabel("Key begins with"), "order-100");
+  await expect.poll(rows).toBe(9);
+  await look("keys");
 
-    await press(page, button("order-1001"));
-    await page.locator("ins", { hasText: '"seal": "NL-4711"' }).waitFor();
-    expect(await page.locator("del").allTextContents()).toEqual(['  "containers": 12,', '  "status": "booked",']);
-    expect(await save(button("Get a proof"))).toMatch(/Key: order-1001.*Caller: bob/s);
-    await page.getByRole("dialog").getByText("wrote this value").waitFor();
-    await look("history");
-    await press(page, page.getByRole("button", { name: "Show the map then" }).last());
-    await see("This is the map as it was");
-    await page.getByRole("cell", { name: "12", exact: true }).waitFor();
-    expect(await rows()).toBe(1);
-    await press(page, button("Back to the present"));
-    await expect.poll(rows).toBe(9);
+  await press(page, button("order-1001"));
+  await page.locator("ins", { hasText: '"seal": "NL-4711"' }).waitFor();
+  expect(await page.locator("del").allTextContents()).toEqual(['  "containers": 12,', '  "status": "booked",']);
+  expect(await save(button("Get a proof"))).toMatch(/Key: order-1001.*Caller: bob/s);
+  await page.getByRole("dialog").getByText("wrote this value").waitFor();
+  await look("history");
+  await press(page, page.getByRole("button", { name: "Show the map then" }).last());
+  await see("This is the map as it was");
+  await page.getByRole("cell", { name: "12", exact: true }).waitFor();
+  expect(await rows()).toBe(1);
+  await press(page, button("Back to the present"));
+  await expect.poll(rows).toBe(9);
 
-    await press(page, page.getByRole("radio", { name: "Keys" }), "ArrowRight");
-    await type(page, page.getByLabel("Caller"), "bob");
-    await expect.poll(rows).toBe(4);
-    await see("removed");
-    await press(page, button("Get an auditor's file"));
-    await see("Empty the field Caller");
-    await page.getByLabel("Caller").clear();
-    expect(await save(button("Get an auditor's file"))).toContain("The period is complete: 61 changes");
-    await page.locator(".evidence .tag.warn", { hasText: "on the operators' word" }).waitFor();
-    await press(page, page.getByText("Check a kept file"));
-    const kept = (await readdir(at("."))).find((name) => name.startsWith("audit-")) ?? "";
-    await page.getByLabel("of any age").setInputFiles(at(kept));
-    await see("has confirmed with its current key");
-    await look("changes");
-    await page.getByLabel(/^Before/).fill("2020-01-01T00:00");
-    await press(page, button("Search"));
-    await see("No change fits");
-    await go("public:seals");
-    await page.getByRole("button", { name: "hex 00ff" }).waitFor();
+  await press(page, page.getByRole("radio", { name: "Keys" }), "ArrowRight");
+  await type(page, page.getByLabel("Caller"), "bob");
+  await expect.poll(rows).toBe(4);
+  await see("removed");
+  await press(page, button("Get an auditor's file"));
+  await see("Empty the field Caller");
+  await page.getByLabel("Caller").clear();
+  expect(await save(button("Get an auditor's file"))).toContain("The period is complete: 61 changes");
+  await page.locator(".evidence .tag.warn", { hasText: "on the operators' word" }).waitFor();
+  await press(page, page.getByText("Check a kept file"));
+  const kept = (await readdir(at("."))).find((name) => name.startsWith("audit-")) ?? "";
+  await page.getByLabel("of any age").setInputFiles(at(kept));
+  await see("has confirmed with its current key");
+  await look("changes");
+  await page.getByLabel(/^Before/).fill("2020-01-01T00:00");
+  await press(page, button("Search"));
+  await see("No change fits");
+  await go("public:seals");
+  await page.getByRole("button", { name: "hex 00ff" }).waitFor();
 
-    // The console knows only the address of this node.
-    await nodes[0].stop("SIGKILL");
-    await go("Health");
-    await see("2 of 3 nodes are up. If one more fails, writes wait.");
-    await see("Start it again");
-    await look("down");
+  // The console knows only the address of this node.
+  await nodes[0].stop("SIGKILL");
+  await go("Health");
+  await see("2 of 3 nodes are up. If one more fails, writes wait.");
+  await see("Start it again");
+  await look("down");
 
-    await go("Governance");
-    await see(/This ballot is to add the member [0-9a-f]{64}/);
-    await see("2 of 2 decide (now 1 of 1)");
-    await page.getByRole("row", { name: "bob manager an API key" }).waitFor();
-    await look("governance");
+  await go("Governance");
+  await see(/This ballot is to add the member [0-9a-f]{64}/);
+  await see("2 of 2 decide (now 1 of 1)");
+  await page.getByRole("row", { name: "bob manager an API key" }).waitFor();
+  await look("governance");
 
-    await page.setViewportSize({ width: 390, height: 900 });
-    await go("Endpoints");
-    await go("PUT /shipments/{id}");
-    await expect.poll(() => page.getByLabel("Body").inputValue()).toBe('{\n  "ship": ""\n}');
-    await type(page, page.getByLabel("id", { exact: true }), "a/b?c");
-    await see('"status": "committed"');
-    expect(await bob.client.call("GET /shipments/:id", { params: { id: "a/b?c" } })).toEqual({ ship: "" });
-    await look("endpoints");
-    await go("DELETE /shipments/{id}");
-    await page.getByRole("heading", { name: "DELETE" }).waitFor();
-    await type(page, page.getByLabel("id", { exact: true }), "a/b?c");
-    await see("403 forbidden");
+  await page.setViewportSize({ width: 390, height: 900 });
+  await go("Endpoints");
+  await go("PUT /shipments/{id}");
+  await expect.poll(() => page.getByLabel("Body").inputValue()).toBe('{\n  "ship": ""\n}');
+  await type(page, page.getByLabel("id", { exact: true }), "a/b?c");
+  await see('"status": "committed"');
+  expect(await bob.client.call("GET /shipments/:id", { params: { id: "a/b?c" } })).toEqual({ ship: "" });
+  await look("endpoints");
+  await go("DELETE /shipments/{id}");
+  await page.getByRole("heading", { name: "DELETE" }).waitFor();
+  await type(page, page.getByLabel("id", { exact: true }), "a/b?c");
+  await see("403 forbidden");
 
-    const rest = ["--url", nodes[1].apiUrl, ...nodes[0].trust];
-    const asMember = (await startConsole(...rest, ...member)).url;
-    expect((await askConsole(asMember, "maps")).answer?.hidden).toBe(2);
-    expect((await askConsole(asMember, "keys", { map: "shipments" })).problem).toContain("`browse` in `defineApp`");
-    expect((await askConsole(asMember, "backup")).answer).toMatchObject({ state: "unknown" });
-    const asBob = (await startConsole(...rest, ...bob.flags)).url;
-    expect((await askConsole(asBob, "health")).answer?.detail).toContain("Start the console with `--member-key`");
-    expect(await command(["console", ...rest])).toMatchObject({
-      code: 1,
-      err: expect.stringContaining("A member adds --member-key"),
-    });
+  const rest = ["--url", nodes[1].apiUrl, ...nodes[0].trust];
+  const asMember = (await startConsole(...rest, ...member)).url;
+  expect((await askConsole(asMember, "maps")).answer?.hidden).toBe(2);
+  expect((await askConsole(asMember, "keys", { map: "shipments" })).problem).toContain("`browse` in `defineApp`");
+  expect((await askConsole(asMember, "backup")).answer).toMatchObject({ state: "unknown" });
+  const asBob = (await startConsole(...rest, ...bob.flags)).url;
+  expect((await askConsole(asBob, "health")).answer?.detail).toContain("Start the console with `--member-key`");
+  expect(await command(["console", ...rest])).toMatchObject({
+    code: 1,
+    err: expect.stringContaining("A member adds --member-key"),
+  });
 
-    await nodes[1].stop("SIGKILL");
-    await see("Writes do not commit");
-    await nodes[2].stop("SIGKILL");
-    await see("No node answers");
-    expect(await page.evaluate("window.hacked")).toBeUndefined();
-    expect(complaints).toEqual([]);
-    expect((await Promise.all(received)).join()).not.toMatch(new RegExp(`${ada.key}|a private price`));
+  await nodes[1].stop("SIGKILL");
+  await see("Writes do not commit");
+  await nodes[2].stop("SIGKILL");
+  await see("No node answers");
+  expect(await page.evaluate("window.hacked")).toBeUndefined();
+  expect(complaints).toEqual([]);
+  expect((await Promise.all(received)).join()).not.toMatch(new RegExp(`${ada.key}|a private price`));
 
-    running.child.kill("SIGINT");
-    expect(await running.ended).toMatchObject({ code: 0, stderr: "" });
-    await see("Check that its command still runs");
-  },
-);
+  running.child.kill("SIGINT");
+  expect(await running.ended).toMatchObject({ code: 0, stderr: "" });
+  await see("Check that its command still runs");
+});
 
-test.skipIf(browserFlags === undefined)(
-  "another site in the browser can neither use nor frame the console",
-  async () => {
-    const at = await newDirectory();
-    const node = await run(at("node"), "start", ...LISTEN);
-    const { url } = await startConsole(...node.service);
-    const { origin, hash } = new URL(url);
-    const cookies: unknown[] = [];
-    const site = createServer((request, response) => {
-      cookies.push(request.headers.cookie);
-      response.setHeader("content-type", "text/html").end(`<iframe src="${url}"></iframe>`);
-    }).listen(0, "127.0.0.1");
-    await once(site, "listening");
-    onTestFinished(() => void site.close());
-    const browser = await chromium.launch(browserFlags);
-    onTestFinished(() => browser.close());
-    const page = await browser.newPage();
-    page.setDefaultTimeout(WAIT_MS);
-    await page.goto(origin);
-    await page.getByText("This console is locked").waitFor();
-    await page.goto(url);
-    await page.getByText("Writes commit").first().waitFor();
+test("another site in the browser can neither use nor frame the console", async () => {
+  const at = await newDirectory();
+  const node = await run(at("node"), "start", ...LISTEN);
+  const { url } = await startConsole(...node.service);
+  const { origin, hash } = new URL(url);
+  const cookies: unknown[] = [];
+  const site = createServer((request, response) => {
+    cookies.push(request.headers.cookie);
+    response.setHeader("content-type", "text/html").end(`<iframe src="${url}"></iframe>`);
+  }).listen(0, "127.0.0.1");
+  await once(site, "listening");
+  onTestFinished(() => void site.close());
+  const browser = await chromium.launch(browserFlags);
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  page.setDefaultTimeout(WAIT_MS);
+  await page.goto(origin);
+  await page.getByText("This console is locked").waitFor();
+  await page.goto(url);
+  await page.getByText("Writes commit").first().waitFor();
 
-    await page.goto(`http://127.0.0.1:${(site.address() as AddressInfo).port}`);
-    expect(await page.frames()[1]?.locator("#app").count()).toBe(0);
-    const body = JSON.stringify({ endpoint: "PUT /records/{key}", "path.key": "k", body: '{"value":1}' });
-    const send = (more: object) =>
-      page.evaluate(
-        `fetch("${origin}/api/call", ${JSON.stringify({ method: "POST", body, ...more })}).then(() => "sent", () => "blocked")`,
-      );
-    expect(await send({ headers: { authorization: hash.replace("#secret=", "Bearer ") } })).toBe("blocked");
-    await send({ mode: "no-cors", credentials: "include" });
-    await expect(node.client.get("k")).rejects.toMatchObject({ code: "not-found" });
-    expect(await page.evaluate("localStorage.length")).toBe(0);
-    expect(new Set(cookies)).toEqual(new Set([undefined]));
-    expect((await askConsole(url, "call", JSON.parse(body))).answer?.isSuccess).toBe(true);
-  },
-);
+  await page.goto(`http://127.0.0.1:${(site.address() as AddressInfo).port}`);
+  expect(await page.frames()[1]?.locator("#app").count()).toBe(0);
+  const body = JSON.stringify({ endpoint: "PUT /records/{key}", "path.key": "k", body: '{"value":1}' });
+  const send = (more: object) =>
+    page.evaluate(
+      `fetch("${origin}/api/call", ${JSON.stringify({ method: "POST", body, ...more })}).then(() => "sent", () => "blocked")`,
+    );
+  expect(await send({ headers: { authorization: hash.replace("#secret=", "Bearer ") } })).toBe("blocked");
+  await send({ mode: "no-cors", credentials: "include" });
+  await expect(node.client.get("k")).rejects.toMatchObject({ code: "not-found" });
+  expect(await page.evaluate("localStorage.length")).toBe(0);
+  expect(new Set(cookies)).toEqual(new Set([undefined]));
+  expect((await askConsole(url, "call", JSON.parse(body))).answer?.isSuccess).toBe(true);
+});
 
 test("a late or missing backup and the files of another service do not count as healthy", async () => {
   const at = await newDirectory();

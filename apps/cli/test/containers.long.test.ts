@@ -1,19 +1,21 @@
 /** Nodes in containers with a common directory. Each one has process id 1 in its container. */
-import { spawnSync } from "node:child_process";
+
 import { once } from "node:events";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { need } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, launch } from "./command.js";
 import { ONE_LINE } from "./fake-io.js";
 import { LISTEN } from "./listen.js";
 
+need("unshare");
+
 const CONTAINER = ["unshare", "--user", "--map-root-user", "--pid", "--fork", "--kill-child", "--mount-proc"];
-const hasContainers = spawnSync("unshare", [...CONTAINER.slice(1), "true"]).status === 0;
 const ANY_PORT = [...LISTEN, "--json"];
 
-test.skipIf(!hasContainers)("only one of two containers with the same directory runs the node", async () => {
+test("only one of two containers with the same directory runs the node", async () => {
   const dir = await mkdtemp(join(tmpdir(), "sealane-containers-"));
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
   /** Waits until the node has printed its line of JSON, or has ended. */

@@ -1,8 +1,10 @@
 /** The commands on the folder of an embedded ledger. */
+
 import { spawnSync } from "node:child_process";
 import { readFile, rm } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { open } from "@sealane/embedded";
+import { program } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { startAuthority } from "../../../packages/embedded/test/authority.js";
 import { launch, started } from "./command.js";
@@ -11,7 +13,6 @@ import { LISTEN } from "./listen.js";
 import { newDirectory } from "./service.js";
 
 const VERIFY_PY = fileURLToPath(new URL("../../../packages/verify/verify.py", import.meta.url));
-const hasPython = spawnSync("python3", ["-c", "import cryptography"]).status === 0;
 
 async function run(code: number, ...args: string[]): Promise<string> {
   const ended = await command(args);
@@ -98,8 +99,8 @@ test("proofs and files carry the time stamps of the folder's log", { timeout: 12
   expect(await verify(1, "c.json")).toContain("has no time stamp");
   await exported();
   expect(await verify(1, "audit.html")).toContain("1 change without a time stamp");
-  for (const file of hasPython ? ["a.json", "audit.html"] : []) {
-    const { status, stdout } = spawnSync("python3", [VERIFY_PY, at(file), ...trust], { encoding: "utf8" });
+  for (const file of ["a.json", "audit.html"]) {
+    const { status, stdout } = spawnSync(program("python3"), [VERIFY_PY, at(file), ...trust], { encoding: "utf8" });
     expect([status, stdout]).toEqual([0, expect.stringContaining("time stamps, which were not checked")]);
   }
   authority.answer = () => "garbage";

@@ -2,22 +2,24 @@
  * Faults of a machine, each provoked on real nodes. Every one shows in the metrics, in the log and
  * in `/ready`, and the service comes back.
  */
+
 import { spawnSync } from "node:child_process";
 import { type FileHandle, mkdir, mkdtemp, open, rm, statfs, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createSelfSigned, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
+import { need } from "@sealane/tidy/programs";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { launch, type StartedNode, started } from "./command.js";
 import { command } from "./fake-io.js";
 import { LISTEN } from "./listen.js";
 
+need("unshare", "prlimit");
+
 /** Runs a program with a small disk of its own. This needs no rights. */
 const SMALL_DISK = ["unshare", "--user", "--map-root-user", "--mount", "sh", "-c"];
 const MOUNT = 'mount -t tmpfs -o size=32m tmpfs "$0" && exec "$@"';
-const hasSmallDisk = spawnSync("unshare", [...SMALL_DISK.slice(1), "mount -t tmpfs tmpfs /tmp"]).status === 0;
-const hasLimits = spawnSync("prlimit", ["--version"]).status === 0;
 const FLAGS = [
   ...[...LISTEN, "--monitor", "127.0.0.1:0", "--json"],
   ...["--election-timeout", "3000", "--replace-after", "30000", "--log-level", "info", "--log-json"],
@@ -171,7 +173,7 @@ async function writeUntilFull(file: FileHandle): Promise<void> {
 beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), "sealane-faults-"));
   await mkdir(join(root, "first"));
-  const within = hasSmallDisk ? [...SMALL_DISK, MOUNT, join(root, "first")] : [];
+  const within = [...SMALL_DISK, MOUNT, join(root, "first")];
   first = await start(["start"], "first", within, CERTIFICATES_END);
   // While it is alone, no other node can lead and replace its certificates.
   await logs(first, { event: "certificate", certificate: "service", level: "warn" });
@@ -222,7 +224,7 @@ test("a node that stands still is named by the primary, with its distance", asyn
   await shows(others, "/metrics", `sealane_peer_behind_entries{peer="${third.nodeId}"} 0`);
 });
 
-test.skipIf(!hasSmallDisk)("a node with a full disk hands over, waits, and continues (needs unshare)", async () => {
+test("a node with a full disk hands over, waits, and continues", async () => {
   await lead(first);
   const filler = await open(join(first.dir, "..", "filler"), "w");
   const { bavail, bsize } = await statfs(first.dir);
@@ -243,27 +245,24 @@ test.skipIf(!hasSmallDisk)("a node with a full disk hands over, waits, and conti
   await shows(first, "/ready", "200 ready");
 });
 
-test.skipIf(!hasLimits)(
-  "a node whose disk fails stops, and comes back, even with a wrong clock (needs prlimit)",
-  async () => {
-    // The system now refuses every write to a file of this process.
-    spawnSync("prlimit", ["--pid", String(second.process.pid), "--fsize=1:"]);
-    await append("somebody has to store this");
-    expect(await second.end).toMatchObject({ code: 1, stderr: expect.stringContaining("cannot be written: ") });
-    running.delete(second);
-    second = await start(["start"], "second", [], HOUR_AHEAD);
-    await shows(second, "/ready", "200 ready");
-    await append("the service continues");
-    // The new process has another fault: its clock is wrong.
-    await logs(second, { event: "clock", level: "warn" });
-    await shows(second, "/ready", /The clock of this machine is \d{4} s ahead/);
-    await shows(second, "/metrics", /sealane_clock_ahead_seconds \d{4}/);
-    second.process.kill("SIGUSR2"); // Somebody sets the clock.
-    await logs(second, { event: "clock", level: "info" });
-    await shows(second, "/ready", READY);
-    await shows(second, "/metrics", /sealane_clock_ahead_seconds -?\d(\.\d+)?\n/);
-  },
-);
+test("a node whose disk fails stops, and comes back, even with a wrong clock", async () => {
+  // The system now refuses every write to a file of this process.
+  spawnSync("prlimit", ["--pid", String(second.process.pid), "--fsize=1:"]);
+  await append("somebody has to store this");
+  expect(await second.end).toMatchObject({ code: 1, stderr: expect.stringContaining("cannot be written: ") });
+  running.delete(second);
+  second = await start(["start"], "second", [], HOUR_AHEAD);
+  await shows(second, "/ready", "200 ready");
+  await append("the service continues");
+  // The new process has another fault: its clock is wrong.
+  await logs(second, { event: "clock", level: "warn" });
+  await shows(second, "/ready", /The clock of this machine is \d{4} s ahead/);
+  await shows(second, "/metrics", /sealane_clock_ahead_seconds \d{4}/);
+  second.process.kill("SIGUSR2"); // Somebody sets the clock.
+  await logs(second, { event: "clock", level: "info" });
+  await shows(second, "/ready", READY);
+  await shows(second, "/metrics", /sealane_clock_ahead_seconds -?\d(\.\d+)?\n/);
+});
 
 test("a spare takes the place of a node that died, which is the next spare when it returns", async () => {
   const spare = await admit("spare", { trusting: ["--spare"] });

@@ -1,20 +1,21 @@
 /** The command as a process, with files as people have them, a terminal, and a small heap. */
 
-import { execSync, spawn, spawnSync } from "node:child_process";
+import { execSync, spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
 import { startNode } from "@sealane/node";
+import { need } from "@sealane/tidy/programs";
 import { SHARED } from "@sealane/tidy/shared";
 import { shellWord } from "@sealane/wire";
 import { beforeAll, describe, expect, test } from "vitest";
 import { type Finished, finished, launch, MAIN, type StartedNode, sealane, started } from "./command.js";
 import { HOST, LISTEN } from "./listen.js";
 
-const has = (tool: string): boolean => spawnSync("sh", ["-c", `command -v ${tool}`]).status === 0;
-const hasTerminal = process.platform === "linux" && has("script");
+need("openssl", "script", "softhsm2-util", "pkcs11-tool");
+
 const PORTS = ["--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--json"];
 
 let dir = "";
@@ -40,7 +41,7 @@ function onTerminal(line: string, prompt: RegExp, answers: string[]): Promise<Fi
   return finished(child);
 }
 
-describe.skipIf(!has("openssl"))("files from OpenSSL", () => {
+describe("files from OpenSSL", () => {
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), "sealane-files-"));
     sh(`set -e
@@ -118,7 +119,7 @@ describe.skipIf(!has("openssl"))("files from OpenSSL", () => {
     expect((await sealane(recover, withFile)).stdout).toMatch(/^1 ledger secret written/);
   });
 
-  test.skipIf(!hasTerminal).each(["", "true |"])("a person types the passphrase unseen, after %j", async (pipe) => {
+  test.each(["", "true |"])("a person types the passphrase unseen, after %j", async (pipe) => {
     const line = `${pipe} sealane user add bob --member-key ada.locked`;
     const { stdout } = await onTerminal(line, /Passphrase of "ada.locked": $/, ["mistake\r", "sesamx\x7fe\r"]);
     expect(stdout).toMatch(/That was wrong.*accepted in/s);
@@ -133,19 +134,16 @@ describe.skipIf(!has("openssl"))("files from OpenSSL", () => {
     );
   });
 
-  test.skipIf(!hasTerminal || !has("softhsm2-util") || !has("pkcs11-tool"))(
-    "the guide's command for a token asks for the PIN",
-    async () => {
-      sh(`set -e; mkdir tokens; echo "directories.tokendir = $PWD/tokens" > softhsm2.conf
+  test("the guide's command for a token asks for the PIN", async () => {
+    sh(`set -e; mkdir tokens; echo "directories.tokendir = $PWD/tokens" > softhsm2.conf
       softhsm2-util --init-token --free --label ada --pin 246810 --so-pin 5678
       openssl pkey -in ada.key -out ada.p8
       softhsm2-util --import ada.p8 --token ada --label ada --id 01 --pin 246810`);
-      const guide = readFileSync(new URL("../../../docs/planned-changes.md", import.meta.url), "utf8");
-      const [printed] = /--sign-with 'pkcs11-tool[^']+'/.exec(guide) ?? [];
-      const { stdout } = await onTerminal(`sealane user add cy --member ada.crt ${printed}`, /PIN: $/, ["246810\r"]);
-      expect(stdout).toContain("accepted in");
-    },
-  );
+    const guide = readFileSync(new URL("../../../docs/planned-changes.md", import.meta.url), "utf8");
+    const [printed] = /--sign-with 'pkcs11-tool[^']+'/.exec(guide) ?? [];
+    const { stdout } = await onTerminal(`sealane user add cy --member ada.crt ${printed}`, /PIN: $/, ["246810\r"]);
+    expect(stdout).toContain("accepted in");
+  });
 
   test("receipt get takes an address in capitals, and explains other addresses", async () => {
     const [txId = ""] = (await sealane(["put", "a", "1"], { env })).stdout.split(" ");
@@ -248,7 +246,7 @@ test.skipIf(!existsSync(samples)).each([
   ["receipt-bom.json", "service-blank-line.pem"],
   ["receipt-powershell.json", "service-text-before.pem"],
   ["receipt-wrapped.txt", "service-bom.pem"],
-])("%s holds with %s", async (receipt, certificate) => {
+])("outside data: %s holds with %s", async (receipt, certificate) => {
   const { stdout } = await sealane([
     "receipt",
     "verify",

@@ -1,7 +1,7 @@
 /** A ledger whose time is ahead shows that everywhere, and a restore brings true times back. */
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { python, verifyInPython } from "../../../packages/verify/test/python.js";
+import { verifyInPython } from "../../../packages/verify/test/python.js";
 import { launch, started } from "./command.js";
 import { command } from "./fake-io.js";
 import { LISTEN } from "./listen.js";
@@ -68,7 +68,6 @@ test("a ledger whose time is ahead is reported, until a restore cuts the late en
   for (const [file, words] of files) {
     const { code, out } = await command(["verify", file, ...node.trust]);
     expect([code, out.join()]).toEqual([1, expect.stringContaining(words)]);
-    if (python === undefined) continue;
     const found = verifyInPython([[file, ...node.trust]], at("."));
     expect(found).toMatchObject([{ result: "limited", limits: [expect.stringContaining(words)] }]);
   }

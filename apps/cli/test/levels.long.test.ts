@@ -1,9 +1,11 @@
 /** What `sealane verify` lets pass. Nodes and witnesses are real processes. */
-import { execSync, spawnSync } from "node:child_process";
+
+import { execSync } from "node:child_process";
 import { lstatSync } from "node:fs";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { need } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { run as runCommand } from "../src/cli.js";
 import { finished, launch } from "./command.js";
@@ -12,7 +14,6 @@ import { ELECTING, LISTEN } from "./listen.js";
 import { fails, newDirectory, ok, run, threeNodes } from "./service.js";
 
 const EVER = ["--from", "2020-01-01"];
-const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
 const nextMs = () => expect.poll(() => Date.now(), { interval: 1 }).toBeGreaterThan(Date.now() + 2);
 
 async function verdictOf(...args) {
@@ -161,7 +162,7 @@ test("no file from old disks passes two witnesses or the true service, and each 
   expect((await readdir(at("."))).filter((name) => /\.part$|^witnessed\.unwitnessed/.test(name))).toEqual([]);
 });
 
-test("a file passes only for its own question, and shows its callers and the service's fingerprint", async (context) => {
+test("a file passes only for its own question, and shows its callers and the service's fingerprint", async (_context) => {
   const at = await newDirectory();
   const app = ["--app", fileURLToPath(new URL("consents.js", import.meta.url))];
   const { service, trust } = await run(at("node0"), "start", ...LISTEN, ...app);
@@ -237,7 +238,7 @@ test("a file passes only for its own question, and shows its callers and the ser
   const { fingerprint } = await verdictOf(at("proof"), ...trust);
   expect(await ok("verify", at("state"), ...trust)).toContain(`Fingerprint: ${fingerprint}`);
   expect(await ok("status", ...member)).toContain(`fingerprint: ${fingerprint}`);
-  context.skip(!hasOpenssl, "needs openssl");
+  need("openssl");
   const manual = await readFile(new URL("../../../docs/auditor.md", import.meta.url), "utf8");
   const printed = execSync(/^openssl .*/m.exec(manual)[0], { cwd: at("node0"), encoding: "utf8" });
   expect(printed.trim().split(" ").at(-1)).toBe(fingerprint);

@@ -3,10 +3,12 @@
  * is a command, and lines after `> ` continue it. The other lines are its output, where `…` stands
  * for any text. All commands run in one shell. Each machine of the pages has a network of its own.
  */
-import { spawn, spawnSync } from "node:child_process";
+
+import { spawn } from "node:child_process";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { need } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, MAIN } from "./command.js";
 
@@ -41,7 +43,6 @@ const ON = `#!/bin/sh
 machine="machine.$1"; shift
 exec $(cat "$machine") "$@"
 `;
-const hasNetwork = spawnSync("unshare", [...NETWORK, "ip", "link", "set", "lo", "up"]).status === 0;
 
 interface Step {
   readonly command: string;
@@ -80,10 +81,8 @@ function matching({ output }: Step): unknown {
   return expect.stringMatching(new RegExp(`^${lines.join("")}$`));
 }
 
-test("every command of an operator's pages prints what they say", { timeout: RUN_MS_MAX + 60_000 }, async ({
-  skip,
-}) => {
-  if (!hasNetwork) skip("unshare or ip cannot make a network here. Install util-linux and iproute2, or run as root");
+test("every command of an operator's pages prints what they say", { timeout: RUN_MS_MAX + 60_000 }, async () => {
+  need("unshare", "ip");
   const dir = await mkdtemp(join(tmpdir(), "sealane-operations-"));
   onTestFinished(() => rm(dir, { recursive: true }));
   const texts = PAGES.map((name) => readFile(new URL(`../../../docs/${name}`, import.meta.url), "utf8"));

@@ -5,6 +5,7 @@ import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
 import { Proofs } from "@sealane/client/proofs";
+import { need } from "@sealane/tidy/programs";
 import { fieldsOf } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { signedByStranger } from "../../../packages/ledger/test/stamped.js";
@@ -16,7 +17,6 @@ import { fails, newDirectory, ok, type RunningNode, run, threeNodes } from "./se
 
 const EVER = ["--from", "2020-01-01"];
 const json = async (...args: readonly string[]) => (await ok(...args, "--json")).map((line) => JSON.parse(line));
-const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
 
 test("a value at a time or a transaction, and its proof, which shows no other key", async () => {
   const at = await newDirectory();
@@ -239,7 +239,7 @@ test("a long export is made and checked under a small heap, and one that ends ea
   expect((await stat(at("audit.html"))).size).toBeGreaterThan(54_000_000);
 });
 
-test("a file is proven with a salt that is durable before the write, and that the ledger never has", async (context) => {
+test("a file is proven with a salt that is durable before the write, and that the ledger never has", async (_context) => {
   const at = await newDirectory();
   const node = await run(at("node0"), "start", ...LISTEN);
   const content = new Uint8Array(3_000_001).fill(7);
@@ -270,7 +270,7 @@ test("a file is proven with a salt that is durable before the write, and that th
   await writeFile(out, (await readFile(at("again"), "utf8")).replace(/[0-9a-f]{64}/, salt));
   expect(await verify("--file", at("deed.pdf"))).toEqual(fails(/is not the file/));
 
-  context.skip(!hasOpenssl, "needs openssl");
+  need("openssl");
   const dgst = ["dgst", "-sha256", "-mac", "HMAC", "-macopt", `hexkey:${salt}`, at("deed.pdf")];
   expect(spawnSync("openssl", dgst, { encoding: "utf8" }).stdout).toContain(hmacSha256);
 });

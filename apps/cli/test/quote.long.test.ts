@@ -115,7 +115,7 @@ test("the command itself trusts no made-up root", async () => {
 
 const REAL = join(SHARED, "attestation");
 
-describe.runIf(existsSync(REAL))("real reports", () => {
+describe.runIf(existsSync(REAL))("outside data: real reports", () => {
   test.each(["Milan", "Genoa", "Turin"])("that of %s verifies, and only Milan gets a warning", async (product) => {
     const path = (name: string) => join(REAL, product.toLowerCase(), name);
     const flags = ["ark.pem", "vcek.pem", "ask.pem"].flatMap((name) => ["--endorsements", path(name)]);

@@ -1,7 +1,9 @@
 /** `list`, `delete` and `call` against real nodes. */
+
 import { spawnSync } from "node:child_process";
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { program } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, launch, sealane } from "./command.js";
 import { command, moduleDirectory } from "./fake-io.js";
@@ -10,7 +12,6 @@ import { fails, newDirectory, ok, run } from "./service.js";
 
 const READ_CSV = `import csv, io, json, sys
 print(json.dumps(list(csv.reader(io.TextIOWrapper(sys.stdin.buffer, "utf-8", newline=""), strict=True))))`;
-const hasPython = spawnSync("python3", ["--version"]).status === 0;
 
 const RECORDS = [
   [" =1+1", '"=cmd|x"'],
@@ -48,7 +49,7 @@ export default defineApp({
 });`;
 
 function readCsv(text: string): string[][] {
-  return JSON.parse(spawnSync("python3", ["-c", READ_CSV], { input: text, encoding: "utf8" }).stdout);
+  return JSON.parse(spawnSync(program("python3"), ["-c", READ_CSV], { input: text, encoding: "utf8" }).stdout);
 }
 
 test("records are listed in three formats, go back in, and are deleted", async () => {
@@ -74,16 +75,14 @@ test("records are listed in three formats, go back in, and are deleted", async (
 
   const csv = await sealane(["list", "--format", "csv", "--limit", "5", ...one.service]);
   expect(csv.stderr).toMatch(/^sealane: cells with an added ', .*: 4\. /);
-  if (hasPython) {
-    expect(readCsv(csv.stdout).map((row) => row.slice(0, 2))).toEqual([
-      ["key", "value"],
-      ["''quoted", RECORDS[1]?.[1]],
-      ["'=1+1", '"=cmd|x"'],
-      ["'=SUM(A1)", '{"a":"x\\u003b=1","b":[18446744073709551615]}'],
-      ['\'@a,"b"', RECORDS[3]?.[1]],
-      RECORDS[4],
-    ]);
-  }
+  expect(readCsv(csv.stdout).map((row) => row.slice(0, 2))).toEqual([
+    ["key", "value"],
+    ["''quoted", RECORDS[1]?.[1]],
+    ["'=1+1", '"=cmd|x"'],
+    ["'=SUM(A1)", '{"a":"x\\u003b=1","b":[18446744073709551615]}'],
+    ['\'@a,"b"', RECORDS[3]?.[1]],
+    RECORDS[4],
+  ]);
   const table = await ok("list", "--prefix", "@", ...one.service);
   expect(table.map((line) => line.split(/ {2,}/))).toEqual([
     ["KEY", "TXID", "VALUE"],
@@ -145,17 +144,15 @@ test("an application's endpoints are called, and its maps are listed", async () 
   expect(await command(["list", "--map", "note", ...ada])).toEqual(fails(/You may list counts, notes/));
   expect(await command(["list", "--map", "notes", "--format", "csv", ...member])).toMatchObject({ code: 1, out: [] });
   const csv = await ok("list", "--map", "notes", "--format", "csv", ...ada);
-  if (hasPython) {
-    expect(
-      readCsv(csv.join("\n"))
-        .slice(1)
-        .map((row) => row.slice(0, 2)),
-    ).toEqual([
-      ['{"base64":"/wE="}', "'  =1"],
-      ['{"base64":"/wI="}', "'\t'=2"],
-      ['{"base64":"/wM="}', "a\n'-3"],
-    ]);
-  }
+  expect(
+    readCsv(csv.join("\n"))
+      .slice(1)
+      .map((row) => row.slice(0, 2)),
+  ).toEqual([
+    ['{"base64":"/wE="}', "'  =1"],
+    ['{"base64":"/wI="}', "'\t'=2"],
+    ['{"base64":"/wM="}', "a\n'-3"],
+  ]);
 
   await node.stop();
   const gone = await finished(launch(["call", "POST", "/counts/a", '{"text":""}', "--timeout", "4s", ...ada]));

@@ -1,7 +1,8 @@
 /** Nodes, witnesses and publishers as real processes. Short commands run in this one. */
+
 import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, lstatSync, watch } from "node:fs";
+import { lstatSync, watch } from "node:fs";
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,15 +11,13 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { connect } from "@sealane/client";
 import { freePorts } from "@sealane/node/testing";
+import { GOPATH, need } from "@sealane/tidy/programs";
 import { serve } from "@sealane/tidy/s3";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { finished, launch, MAIN, sealane, started } from "./command.js";
 import { command } from "./fake-io.js";
 import { ELECTING, HOST, LISTEN } from "./listen.js";
 import { fails, type RunningNode, run, threeNodes } from "./service.js";
-
-const GOPATH = "/usr/share/gocode";
-const hasGo = spawnSync("go", ["version"]).status === 0 && existsSync(`${GOPATH}/src/golang.org/x/mod/sumdb`);
 
 async function ok(...args: string[]): Promise<string> {
   const { code, out, err } = await command(args);
@@ -261,7 +260,7 @@ test("a log outlasts a new service key and a whole restore, but not one that los
   );
 });
 
-test("Go's sumdb accepts the checkpoints, tiles and proofs of a publisher that was killed", async (context) => {
+test("Go's sumdb accepts the checkpoints, tiles and proofs of a publisher that was killed", async (_context) => {
   const { at, save, node, publish, publishArgs, witness } = await newWorld();
   const { put, fill, cert } = await node("node");
   const receipt = await put("first");
@@ -290,7 +289,7 @@ test("Go's sumdb accepts the checkpoints, tiles and proofs of a publisher that w
   const proof = await ok("checkpoint", "prove", `http://${host}/`, receipt, ...cert);
   await ok("checkpoint", "verify", await save("saved", `\ufeff${proof.replaceAll("\n", "\r\n")}`), ...policy, ...cert);
 
-  context.skip(!hasGo, "needs golang-go and golang-golang-x-mod-dev");
+  need("go");
   const env = {
     PATH: process.env.PATH,
     GOPATH,

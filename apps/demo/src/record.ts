@@ -62,7 +62,6 @@ if (parseArgs({ options: { help: { type: "boolean", short: "h" } } }).values.hel
   process.exit(0);
 }
 const launch = chromiumLaunch();
-if (launch === undefined) throw new Error("no Chromium found: install it, or set CHROMIUM_PATH");
 const { path: dataDir, temporary } = await dataDirectory(undefined);
 const wiretap = new Wiretap();
 const cluster = await Cluster.open({ nodes: 2, dataDir, temporary, tap: wiretap.tap, ...TIMES });

@@ -1,8 +1,10 @@
 /** The equivalents that the page shows for its buttons work as they are. */
-import { execFile, spawnSync } from "node:child_process";
+
+import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { need } from "@sealane/tidy/programs";
 import { parseTxId } from "@sealane/wire";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import {
@@ -18,8 +20,9 @@ import {
 import type { ClusterView } from "../src/server/feed.js";
 import { type Running, runDemo } from "./built.js";
 
+need("curl");
+
 const CLI = fileURLToPath(new URL("../../cli/dist/main.js", import.meta.url));
-const hasCurl = spawnSync("curl", ["--version"]).status === 0;
 const VALUE = { cargo: "coffee" };
 
 let demo: Running;
@@ -51,7 +54,7 @@ test("the commands for sealane", async () => {
   expect(await shell(decryptCommands(target, txId).sealane)).toContain(VALUE.cargo);
 });
 
-test.skipIf(!hasCurl)("the commands for curl, if it is installed", async () => {
+test("the commands for curl, if it is installed", async () => {
   expect(JSON.parse(await shell(writeCommands(target, "lyra-1", VALUE).curl))).toMatchObject({ status: "committed" });
   expect(JSON.parse(await shell(proofCommands(target, txId).curl))).toHaveProperty("signature");
   expect(await shell(auditorCommands(target, "vega-1", txId).curl)).toContain(VALUE.cargo);

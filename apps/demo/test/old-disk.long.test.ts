@@ -1,16 +1,19 @@
 /** The attack "put an old disk back", with the real demo, its nodes and a witness. */
-import { execFileSync, spawnSync } from "node:child_process";
+
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
+import { need } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { until } from "../src/cluster/until.js";
 import type { AttackView, ClusterView } from "../src/server/feed.js";
 import { isAlive, runDemo } from "./built.js";
 
+need("ps");
+
 const TEST_MS = 600_000;
-const hasPs = spawnSync("ps", ["-A"]).status === 0;
 
 async function started(nodes: number) {
   const dataDir = mkdtempSync(join(tmpdir(), "sealane-old-disk-"));
@@ -35,43 +38,39 @@ async function started(nodes: number) {
   return { demo, dataDir, url, post, children, witness };
 }
 
-test.skipIf(!hasPs)(
-  "a witness catches it, and the service keeps its honest history",
-  { timeout: TEST_MS },
-  async () => {
-    const { dataDir, url, post, children, witness } = await started(2);
-    // The server answers with the types of feed.ts.
-    const { nodes, certificateFile } = (await (await fetch(`${url}/api/cluster`)).json()) as ClusterView;
-    const serviceCertificate = readFileSync(certificateFile, "utf8");
-    const client = connect({ urls: nodes.map(({ apiUrl }) => apiUrl), serviceCertificate });
-    onTestFinished(() => client.close());
-    await client.put("before", 1);
+test("a witness catches it, and the service keeps its honest history", { timeout: TEST_MS }, async () => {
+  const { dataDir, url, post, children, witness } = await started(2);
+  // The server answers with the types of feed.ts.
+  const { nodes, certificateFile } = (await (await fetch(`${url}/api/cluster`)).json()) as ClusterView;
+  const serviceCertificate = readFileSync(certificateFile, "utf8");
+  const client = connect({ urls: nodes.map(({ apiUrl }) => apiUrl), serviceCertificate });
+  onTestFinished(() => client.close());
+  await client.put("before", 1);
 
-    await post("/api/links", { a: 0, b: 1, cut: true });
-    expect(await (await post("/api/attacks/disk")).json()).toEqual({
-      error: expect.stringContaining("needs all nodes"),
-    });
-    await post("/api/links", { a: 0, b: 1, cut: false });
+  await post("/api/links", { a: 0, b: 1, cut: true });
+  expect(await (await post("/api/attacks/disk")).json()).toEqual({
+    error: expect.stringContaining("needs all nodes"),
+  });
+  await post("/api/links", { a: 0, b: 1, cut: false });
 
-    const attack = post("/api/attacks/disk");
-    await witness();
-    for (const path of ["/api/writes", "/api/nodes", "/api/nodes/0/restart"])
-      expect((await post(path, { key: "meanwhile", value: 1 })).status).toBe(409);
-    const outcome = (await (await attack).json()) as AttackView;
-    expect(outcome).toMatchObject({
-      by: "witness",
-      code: expect.stringMatching(/^refused a checkpoint of .* the cosigned one/),
-    });
+  const attack = post("/api/attacks/disk");
+  await witness();
+  for (const path of ["/api/writes", "/api/nodes", "/api/nodes/0/restart"])
+    expect((await post(path, { key: "meanwhile", value: 1 })).status).toBe(409);
+  const outcome = (await (await attack).json()) as AttackView;
+  expect(outcome).toMatchObject({
+    by: "witness",
+    code: expect.stringMatching(/^refused a checkpoint of .* the cosigned one/),
+  });
 
-    expect(children().map(({ isWitness }) => isWitness)).toEqual([false, false]);
-    expect(readdirSync(dataDir).sort()).toEqual(["cluster.json", "node0", "node1"]);
-    await client.put("after", 2);
-    expect(await client.get(/invoice-\d+/.exec(outcome.done)?.[0] ?? "")).toMatchObject({ value: 100 });
-    expect(await client.get("before")).toMatchObject({ value: 1 });
-  },
-);
+  expect(children().map(({ isWitness }) => isWitness)).toEqual([false, false]);
+  expect(readdirSync(dataDir).sort()).toEqual(["cluster.json", "node0", "node1"]);
+  await client.put("after", 2);
+  expect(await client.get(/invoice-\d+/.exec(outcome.done)?.[0] ?? "")).toMatchObject({ value: 100 });
+  expect(await client.get("before")).toMatchObject({ value: 1 });
+});
 
-test.skipIf(!hasPs)("the witness ends when the demo is killed", { timeout: TEST_MS }, async () => {
+test("the witness ends when the demo is killed", { timeout: TEST_MS }, async () => {
   const { demo, post, witness } = await started(1);
   post("/api/attacks/disk").catch(() => undefined);
   const { pid } = await witness();

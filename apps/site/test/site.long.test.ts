@@ -92,7 +92,7 @@ test("this file knows every simulation", () => {
 });
 
 const launch = chromiumLaunch();
-test.skipIf(launch === undefined).each(SIMULATIONS)(
+test.each(SIMULATIONS)(
   "the simulation on $page finds that $found, until a reader mends it",
   async ({ page: address, found, mend }) => {
     const browser = await chromium.launch(launch);

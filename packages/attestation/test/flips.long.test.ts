@@ -12,7 +12,7 @@ function flipped(bytes: Uint8Array, bit: number): Uint8Array {
   return bytes.map((byte, index) => (index === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
 }
 
-describe.runIf(FOLDER)("real reports", () => {
+describe.runIf(FOLDER)("outside data: real reports", () => {
   test.each(NAMES)("every flipped bit in the report of %s is refused", (name) => {
     const report = file(`${name}/report.bin`);
     const chain = chainOf(name);

@@ -128,11 +128,14 @@ describe("remedies", () => {
     expect(outcome(() => read(key.subarray(1)))).toBe("bad-policy");
   });
 
-  test.runIf(FOLDER).each(NAMES)("the real report of %s has the first two, and Turin six mitigations", (name) => {
-    const claims = verifyReport(file(`${name}/report.bin`), chainOf(name), AT_MS);
-    const bit = (number: number) => `mitigation:${claims.cpuid}:${number}`;
-    const shown = ["launch-tcb", "alias-check", ...(name === "turin" ? [0, 1, 2, 3, 4, 5].map(bit) : [])];
-    expect(remediesOf(claims)).toEqual(shown);
-    expect([judge(claims, shown), judge(claims, [bit(6)])]).toEqual(["accepted", "remedy-missing"]);
-  });
+  test.runIf(FOLDER).each(NAMES)(
+    "outside data: the real report of %s has the first two, and Turin six mitigations",
+    (name) => {
+      const claims = verifyReport(file(`${name}/report.bin`), chainOf(name), AT_MS);
+      const bit = (number: number) => `mitigation:${claims.cpuid}:${number}`;
+      const shown = ["launch-tcb", "alias-check", ...(name === "turin" ? [0, 1, 2, 3, 4, 5].map(bit) : [])];
+      expect(remediesOf(claims)).toEqual(shown);
+      expect([judge(claims, shown), judge(claims, [bit(6)])]).toEqual(["accepted", "remedy-missing"]);
+    },
+  );
 });

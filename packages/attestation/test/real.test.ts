@@ -42,7 +42,7 @@ function expectFieldsOf(name: string, claims: SnpClaims): void {
   expect(describeTcb(claims.cpuid, claims.tcb)).toBe(fmc === undefined ? levels : `FMC ${fmc}, ${levels}`);
 }
 
-describe.runIf(FOLDER)("real reports", () => {
+describe.runIf(FOLDER)("outside data: real reports", () => {
   test.each(NAMES)("the report of %s verifies", (name) => {
     expectFieldsOf(name, verifyReport(file(`${name}/report.bin`), chainOf(name), AT_MS));
   });
@@ -111,7 +111,7 @@ describe.runIf(FOLDER)("real reports", () => {
 
 const chunk = sharedPath("ccf-ledgers/cose_flipflop_service/ledger/ledger_1-14.committed");
 
-test.runIf(chunk)("a virtual quote and its rows have the bytes that CCF writes", () => {
+test.runIf(chunk)("outside data: a virtual quote and its rows have the bytes that CCF writes", () => {
   const ledger = readFileSync(chunk ?? "");
   const quote = parseQuote(JSON.parse(/"quote_info":(\{[^}]*\})/.exec(ledger.toString("latin1"))?.[1] ?? ""));
   const claims = verifyQuote(quote, 0);

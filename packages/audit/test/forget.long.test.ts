@@ -2,7 +2,6 @@
 import { readFile } from "node:fs/promises";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { POSTGRES } from "./processes.js";
 import { useServer } from "./server.js";
 
 const SHOP = `create table customers (id int primary key, name text); create table staff (id int primary key, name text);
@@ -12,7 +11,7 @@ const WATCHED = {
 };
 const CLEAN = { problems: 0, findings: [] };
 
-describe.skipIf(POSTGRES === undefined)("forgetting", () => {
+describe("forgetting", () => {
   const { newDatabase, restored, dumpOf, exported, checked } = useServer();
   const textOf = async (name: string) => readFile(await dumpOf(name, "--schema", "sealane_audit"), "utf8");
 

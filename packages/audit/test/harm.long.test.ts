@@ -1,14 +1,13 @@
 /** The log must not change what the application can do, and must miss nothing in silence. */
 import { describe, expect, test } from "vitest";
 import { attachSql } from "../src/index.js";
-import { POSTGRES } from "./processes.js";
 import { INSTALLERS, useServer } from "./server.js";
 
 const USERS = "create table users (id serial primary key, email text, password text, note text)";
 const WATCHED = { tables: { users: { person: "email", omit: ["password"] } } };
 const CLEAN = { problems: 0, findings: [] };
 
-describe.skipIf(POSTGRES === undefined)("beside an application", () => {
+describe("beside an application", () => {
   const { server, newDatabase, restored, dumpOf, exported, checked } = useServer();
 
   test.each(INSTALLERS)("no migration breaks a write or weakens an omission, if %s installs", async (installer) => {

@@ -55,7 +55,7 @@ function startRelay() {
 const one = async (sql: string) => Number(Object.values((await pool.query(sql)).rows[0])[0]);
 const events = async () => (await readEvents(await fileOf(audit), options.serviceCertificate)).events;
 
-describe.skipIf(POSTGRES === undefined)("with a real server", () => {
+describe("with a real server", () => {
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), "sealane-audit-"));
     await chmod(dir, 0o755);
@@ -230,7 +230,7 @@ describe.skipIf(POSTGRES === undefined)("with a real server", () => {
     const texts = [await sealane("ledger", "show", live, "--secrets", at("secrets.json"))];
     expect(texts[0]).toContain("audit.notices");
     const dump = ["-h", String(fieldsOf(connection).host), "-U", "owner", "postgres"];
-    texts.push((await promisify(execFile)(join(POSTGRES ?? "", "pg_dump"), dump, { maxBuffer: 1e9 })).stdout);
+    texts.push((await promisify(execFile)(join(POSTGRES, "pg_dump"), dump, { maxBuffer: 1e9 })).stdout);
     const names = (await readdir(dir, { recursive: true })).filter((name) => !name.startsWith("postgres"));
     expect(names.filter((name) => /^(backup|node\d).*snapshot_/.test(name))).not.toEqual([]);
     for (const name of names) texts.push(await readFile(at(name), "latin1").catch(() => ""));

@@ -1,17 +1,14 @@
 /** A PostgreSQL server, nodes and a relay, each in a process of its own. */
+
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { chownSync, existsSync, readdirSync } from "node:fs";
+import { chownSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import { program } from "@sealane/tidy/programs";
 
-const DEBIAN = "/usr/lib/postgresql";
-/** Undefined if no server is installed. SEALANE_POSTGRES names the programs of another one. */
-export const POSTGRES =
-  process.env.SEALANE_POSTGRES ??
-  (existsSync(DEBIAN) ? readdirSync(DEBIAN) : [])
-    .map((version) => join(DEBIAN, version, "bin"))
-    .findLast((bin) => existsSync(join(bin, "initdb")));
+/** The folder with the programs of PostgreSQL. */
+export const POSTGRES = dirname(program("postgres"));
 
 export interface Running {
   readonly child: ChildProcess;
@@ -21,8 +18,8 @@ export interface Running {
 }
 
 /** Resolves once the program has printed `ready`. */
-export async function launch(all: Running[], ready: RegExp, program: string, args: string[], options = {}) {
-  const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], ...options });
+export async function launch(all: Running[], ready: RegExp, file: string, args: string[], options = {}) {
+  const child = spawn(file, args, { stdio: ["ignore", "pipe", "pipe"], ...options });
   const ended = once(child, "exit");
   const running: Running = {
     child,
@@ -40,7 +37,7 @@ export async function launch(all: Running[], ready: RegExp, program: string, arg
         if (ready.test(running.output)) resolve();
       });
     }
-    ended.then(() => reject(new Error(`${program} has ended: ${running.output}`)), reject);
+    ended.then(() => reject(new Error(`${file} has ended: ${running.output}`)), reject);
   });
   return running;
 }
@@ -55,8 +52,8 @@ export async function startPostgres(all: Running[], parent: string): Promise<str
   if (user !== undefined) chownSync(dir, user.uid, user.gid);
   const options = { ...user, cwd: dir };
   const init = ["-D", dir, "-U", "owner", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"];
-  execFileSync(join(POSTGRES ?? "", "initdb"), init, options);
+  execFileSync(join(POSTGRES, "initdb"), init, options);
   const args = ["-D", dir, "-k", dir, "-c", "listen_addresses=", "-c", "wal_level=logical", "-c", "fsync=off"];
-  await launch(all, /ready to accept/, join(POSTGRES ?? "", "postgres"), args, options);
+  await launch(all, /ready to accept/, join(POSTGRES, "postgres"), args, options);
   return dir;
 }

@@ -1,14 +1,12 @@
 /**
  * Runs the same random statements, migrations and settings on two databases, one with the log and
- * one without. SEALANE_SEED chooses others, and SEALANE_AUDIT_RUNS more of them.
+ * one without. SEALANE_SEED chooses others.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { POSTGRES } from "./processes.js";
 import { INSTALLERS, useServer } from "./server.js";
 
 const STATEMENTS = 400;
-const RUNS = Number(process.env.SEALANE_AUDIT_RUNS ?? 1);
 const SCHEMA = `
   create type mood as enum ('good', 'bad');
   create table plain (id int primary key deferrable, a text, b text, secret text, n serial);
@@ -99,52 +97,48 @@ const asLogged = (name: string) => `
     format(case when atttypid = 'mood'::regtype then '%I::text' else '%I' end, attname)), ', '), '${name === "parted" ? "" : "only"}') as sql
   from pg_attribute where attrelid = '${name}'::regclass and attnum > 0 and not attisdropped and attname not in ('secret', 'hidden')`;
 
-describe.skipIf(POSTGRES === undefined)("with and without the log", () => {
+describe("with and without the log", () => {
   const { newDatabase, exported, checked } = useServer();
-  const runs = INSTALLERS.flatMap((installer) => Array.from({ length: RUNS }, (_, run) => [installer, run] as const));
 
-  test.each(runs)(
-    "all results are equal, and the log gives the tables: %s installs, run %i",
-    async (installer, run) => {
-      const [logged, bare] = [await newDatabase(SCHEMA), await newDatabase(SCHEMA)];
-      const tables = Object.fromEntries(TABLES.map((name) => [name, { omit: ["secret"], person: "a" }]));
-      const audit = await logged.open({ tables }, installer);
-      const seed = Number(process.env.SEALANE_SEED ?? 1) * 1_000 + 2 * run + INSTALLERS.indexOf(installer);
-      let successes = 0;
-      for (const text of [...fc.sample(statement, { seed, numRuns: STATEMENTS }), "commit"]) {
-        if (text === "RELAY") {
-          if (logged.app.getTransactionStatus() === "I") await audit.baseline();
-          await audit.flush();
-          continue;
-        }
-        const resultOf = ({ app }) =>
-          app.query(text).then(
-            (results) => [results].flat().map(({ command, rowCount, rows }) => ({ command, rowCount, rows })),
-            ({ code, message }) => ({ code, message }),
-          );
-        const [found, expected] = [await resultOf(logged), await resultOf(bare)];
-        expect(found, `seed ${seed}: ${text}`).toEqual(expected);
-        if (Array.isArray(found)) successes++;
-        else if (logged.app.getTransactionStatus() !== "I")
-          for (const { app } of [logged, bare]) await app.query("rollback to s").catch(() => app.query("rollback"));
+  test.each(INSTALLERS)("all results are equal, and the log gives the tables: %s installs", async (installer) => {
+    const [logged, bare] = [await newDatabase(SCHEMA), await newDatabase(SCHEMA)];
+    const tables = Object.fromEntries(TABLES.map((name) => [name, { omit: ["secret"], person: "a" }]));
+    const audit = await logged.open({ tables }, installer);
+    const seed = Number(process.env.SEALANE_SEED ?? 1) * 1_000 + INSTALLERS.indexOf(installer);
+    let successes = 0;
+    for (const text of [...fc.sample(statement, { seed, numRuns: STATEMENTS }), "commit"]) {
+      if (text === "RELAY") {
+        if (logged.app.getTransactionStatus() === "I") await audit.baseline();
+        await audit.flush();
+        continue;
       }
-      expect(successes).toBeGreaterThan(STATEMENTS / 3);
-
-      expect((await checked(audit)).findings.filter(({ problem }) => problem !== "unerasable")).toEqual([]);
-      await bare.owner.query(`set timezone = utc; set lc_monetary = "C"`);
-      const normal = async (rows: string[]) =>
-        (await bare.owner.query("select r::jsonb::text from unnest($1::text[]) as r order by 1", [rows])).rows;
-      const files = await Promise.all(
-        [...TABLES, "child"].map(async (name) => ({ name, ...(await exported(audit, { table: name, at: "now" })) })),
-      );
-      for (const { name, rows, isWhole } of files) {
-        const expected = (await bare.owner.query((await bare.owner.query(asLogged(name))).rows[0].sql)).rows.map(
-          ({ row }) => row,
+      const resultOf = ({ app }) =>
+        app.query(text).then(
+          (results) => [results].flat().map(({ command, rowCount, rows }) => ({ command, rowCount, rows })),
+          ({ code, message }) => ({ code, message }),
         );
-        const played = rows.flatMap(({ value, copies = 1 }) => Array(copies).fill(Buffer.from(value).toString()));
-        expect([name, isWhole, await normal(played)]).toEqual([name, true, await normal(expected)]);
-      }
-      expect((await exported(audit)).data).not.toContain("top secret");
-    },
-  );
+      const [found, expected] = [await resultOf(logged), await resultOf(bare)];
+      expect(found, `seed ${seed}: ${text}`).toEqual(expected);
+      if (Array.isArray(found)) successes++;
+      else if (logged.app.getTransactionStatus() !== "I")
+        for (const { app } of [logged, bare]) await app.query("rollback to s").catch(() => app.query("rollback"));
+    }
+    expect(successes).toBeGreaterThan(STATEMENTS / 3);
+
+    expect((await checked(audit)).findings.filter(({ problem }) => problem !== "unerasable")).toEqual([]);
+    await bare.owner.query(`set timezone = utc; set lc_monetary = "C"`);
+    const normal = async (rows: string[]) =>
+      (await bare.owner.query("select r::jsonb::text from unnest($1::text[]) as r order by 1", [rows])).rows;
+    const files = await Promise.all(
+      [...TABLES, "child"].map(async (name) => ({ name, ...(await exported(audit, { table: name, at: "now" })) })),
+    );
+    for (const { name, rows, isWhole } of files) {
+      const expected = (await bare.owner.query((await bare.owner.query(asLogged(name))).rows[0].sql)).rows.map(
+        ({ row }) => row,
+      );
+      const played = rows.flatMap(({ value, copies = 1 }) => Array(copies).fill(Buffer.from(value).toString()));
+      expect([name, isWhole, await normal(played)]).toEqual([name, true, await normal(expected)]);
+    }
+    expect((await exported(audit)).data).not.toContain("top secret");
+  });
 });

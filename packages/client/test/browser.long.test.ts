@@ -28,7 +28,7 @@ async function inBrowser({ url }: FakeNode): Promise<unknown> {
   );
 }
 
-test.skipIf(launch === undefined)("a page sends all calls over one session", async () => {
+test("a page sends all calls over one session", async () => {
   const messages: number[] = [];
   const answer = answering(() => RECORD);
   const node = await fakeNode({
@@ -42,7 +42,7 @@ test.skipIf(launch === undefined)("a page sends all calls over one session", asy
   expect(messages).toEqual([2]);
 });
 
-test.skipIf(launch === undefined)("a page uses fetch where sessions are refused", async () => {
+test("a page uses fetch where sessions are refused", async () => {
   const node = await fakeNode({ plain: ({ path }) => (path === "/records/k" ? RECORD : {}) });
   expect(await inBrowser(node)).toEqual([RECORD, RECORD]);
   expect(node.requests).toContain(`GET ${SESSION_PATH}`);

@@ -80,7 +80,7 @@ test("localhost is the same machine as 127.0.0.1", async () => {
   expect(await client.get("k")).toEqual(RECORD);
 });
 
-test.runIf(process.env.SEALANE_LONG)("the client leaves a node that answers no ping", async () => {
+test("the client leaves a node that answers no ping", async () => {
   // After the first message this node reads nothing, like a process that is suspended.
   const silent = await fakeNode({ session: (_, socket) => socket.pause() });
   const client = connected([silent, await fakeNode({ session: record })]);

@@ -1,22 +1,25 @@
 /** Keys and certificates in the forms that the `openssl` command writes. */
-import { execSync, spawnSync } from "node:child_process";
+
+import { execSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { need } from "@sealane/tidy/programs";
 import { beforeAll, describe, expect, test } from "vitest";
 import { readEncryptionKey, readMemberKey, readPrivateKey, readTlsIdentity } from "../src/files.js";
 import { pemEncode } from "../src/index.js";
 import { readChain } from "../src/input.js";
 import { nativeKeyWrapping, nativeSuite as suite } from "../src/native.js";
 
-const hasOpenssl = /^OpenSSL 3/.test(spawnSync("openssl", ["version"], { encoding: "utf8" }).stdout ?? "");
+need("openssl");
+
 let dir = "";
 const sh = (command: string): Buffer => execSync(command, { cwd: dir, stdio: "pipe" });
 const text = (name: string): string => readFileSync(join(dir, name), "utf8");
 const refusal = (code: string, part: string) =>
   expect.objectContaining({ code, message: expect.stringContaining(part) });
 
-describe.skipIf(!hasOpenssl)("OpenSSL", () => {
+describe("OpenSSL", () => {
   beforeAll(() => {
     dir = mkdtempSync(join(tmpdir(), "sealane-openssl-"));
     sh(`set -e

@@ -7,6 +7,7 @@ import { execFile, execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { need } from "@sealane/tidy/programs";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import {
   CertificateError,
@@ -26,11 +27,12 @@ import { ENCODING_CASES } from "./certificates/encoding-cases.js";
 import { EXTENSION_CASES } from "./certificates/extension-cases.js";
 import { NOW_MS, type Shown, shown } from "./certificates/issue.js";
 
-const version = opensslVersion();
+need("openssl");
+
 const YEAR_MS = 365 * 86_400_000;
 const times = { notBefore: new Date(Date.now() - YEAR_MS), notAfter: new Date(Date.now() + YEAR_MS) };
 
-describe.skipIf(version === undefined)("the openssl command", () => {
+describe("the openssl command", () => {
   let folder = "";
   const openssl = (...words: string[]) => execFileSync("openssl", words, { cwd: folder, stdio: "pipe" }).toString();
   const readPem = (label: string, file: string) => pemDecode(label, readFileSync(join(folder, file), "latin1"));
@@ -131,7 +133,7 @@ describe.skipIf(version === undefined)("the openssl command", () => {
   });
 });
 
-test.skipIf(version === undefined)("OpenSSL accepts what we accept, except where the table says why not", async () => {
+test("OpenSSL accepts what we accept, except where the table says why not", async () => {
   const all = [...ENCODING_CASES, ...CONTENT_CASES, ...EXTENSION_CASES, ...CHAIN_CASES];
   const verdicts = await opensslVerdicts(all.map(([, , make]) => shown(make())));
   const differences: string[] = [];
@@ -185,7 +187,7 @@ function run(folder: string, words: readonly string[]): Promise<string> {
   });
 }
 
-function opensslVersion(): string | undefined {
+function _opensslVersion(): string | undefined {
   try {
     const text = execFileSync("openssl", ["version"], { stdio: "pipe" }).toString();
     return /^OpenSSL 3\.\S+/.exec(text)?.[0];

@@ -8,6 +8,6 @@ import { test } from "vitest";
 export function sharedPath(name: string): string | undefined {
   const path = `${SHARED}/${name}`;
   if (existsSync(path)) return path;
-  test.skip(`${name}: no such shared test data here, set SEALANE_SHARED to its folder`);
+  test.skip(`outside data: ${name}`);
   return undefined;
 }

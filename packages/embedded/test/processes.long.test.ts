@@ -1,4 +1,4 @@
-/** Real processes. `SEALANE_FOLDER_SECONDS` says for how long eight of them share a folder. */
+/** Real processes. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync, readFileSync } from "node:fs";
@@ -11,7 +11,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { open } from "../src/index.js";
 import { newFolder } from "./support.js";
 
-const SECONDS = Number(process.env.SEALANE_FOLDER_SECONDS ?? 12);
+/** For how long eight processes share a folder. */
+const SECONDS = 12;
 const WORKER = fileURLToPath(new URL("worker.mjs", import.meta.url));
 const IMPORT = `import { open } from ${JSON.stringify(new URL("../dist/index.js", import.meta.url))};`;
 const run = (...args: string[]) => promisify(execFile)(process.execPath, args, { maxBuffer: 1e9 });

@@ -28,7 +28,7 @@ const verify = (receipt: Uint8Array, service: string) =>
     claims: read("uvm.statement.cose"),
   });
 
-describe.skipIf(!existsSync(FOLDER))("a COSE receipt from outside", () => {
+describe.skipIf(!existsSync(FOLDER))("outside data: a COSE receipt from outside", () => {
   test.each([
     ["uvm.receipt.cose", "esrp-cts-db.service.pem"],
     ["synthetic-old-order.receipt.cose", "synthetic-service.pem"],
@@ -48,7 +48,7 @@ describe.skipIf(!existsSync(FOLDER))("a COSE receipt from outside", () => {
   });
 });
 
-test.skipIf(!ccfLedgersPresent)("a COSE signature that CCF wrote verifies alone", async () => {
+test.skipIf(!ccfLedgersPresent)("outside data: a COSE signature that CCF wrote verifies alone", async () => {
   const folder = ledgerDirectoryOf("cose_flipflop_service");
   const files = new Map<string, Uint8Array>();
   for await (const { bytes, file, offset } of entriesFrom(ledgerDirectory(folder), 1)) {

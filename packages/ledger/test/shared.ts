@@ -12,30 +12,25 @@ import { LedgerSecrets } from "../src/entry/ledger-secrets.js";
 const directory = join(SHARED, "ccf-ledgers");
 
 export const ccfLedgersPresent = existsSync(join(directory, "expected.json"));
-export const ABSENT = "skipped: the real CCF ledgers are not here (set SEALANE_SHARED)";
+export const ABSENT = "outside data: the real CCF ledgers";
 
 /** Vitest also runs the body of a skipped `describe`, so the lists must be empty. */
 function ifPresent<T>(list: readonly T[]): readonly T[] {
   return ccfLedgersPresent ? list : [];
 }
 
-const isLong = process.env.SEALANE_LONG !== undefined;
-
-/** Normal runs read one ledger, long runs read all of them. */
 export const CCF_LEDGERS = ifPresent([
   "cose_flipflop_service",
-  ...(isLong ? ["double_sealed_service", "expired_service", "sgx_service"] : []),
+  "double_sealed_service",
+  "expired_service",
+  "sgx_service",
 ]);
 
 /** The service and the file name. */
 export const CCF_SNAPSHOTS = ifPresent<readonly [service: string, name: string]>([
   ["expired_service", "snapshot_61_62.committed"],
-  ...(isLong
-    ? ([
-        ["sgx_service", "snapshot_99_100.committed"],
-        ["sgx_service", "snapshot_138_139.committed"],
-      ] as const)
-    : []),
+  ["sgx_service", "snapshot_99_100.committed"],
+  ["sgx_service", "snapshot_138_139.committed"],
 ]);
 
 export interface Expected {

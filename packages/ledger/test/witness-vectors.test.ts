@@ -24,7 +24,7 @@ const text = (name: string): string => readFileSync(join(SHARED, "witness", name
 const json = (name: string) => JSON.parse(text(name));
 const noteIn = (request: string): string => request.slice(request.indexOf("\n\n") + 2);
 
-describe.skipIf(!existsSync(join(SHARED, "witness")))("data of others (set SEALANE_SHARED)", () => {
+describe.skipIf(!existsSync(join(SHARED, "witness")))("outside data: witnesses of others", () => {
   test("the proofs of RFC 6962 verify, and not for another size or index", () => {
     const { consistency, inclusion } = json("rfc6962-proofs.json");
     expect([consistency.length, inclusion.length]).toEqual([5, 5]);
@@ -73,18 +73,22 @@ describe.skipIf(!existsSync(join(SHARED, "witness")))("data of others (set SEALA
     }
   });
 
-  test.skipIf(!ccfLedgersPresent)("our tiles give the recorded requests and the recorded proof", async () => {
-    const leaves = [new Uint8Array(32), ...transactionsOf("double_sealed_service").map(({ leaf }) => fromHex(leaf))];
-    for (const { request, status } of json("witness-exchange.json").steps) {
-      if (status !== 200) continue;
-      const { size, root } = parseCheckpoint(noteIn(request));
-      const { place, tree } = await logOf(leaves.slice(0, size));
-      expect(tree.root).toEqual(root);
-      const [tiles, oldSize] = [new TileReader(place, tree), Number(/\d+/.exec(request))];
-      expect(formatCosignRequest(oldSize, await tiles.consistencyProof(oldSize), noteIn(request))).toBe(request);
-      if (size === 506) expect(await tiles.inclusionProof(150)).toEqual(parseProof(text("entry-150.tlog-proof")).path);
-    }
-  });
+  test.skipIf(!ccfLedgersPresent)(
+    "outside data: our tiles give the recorded requests and the recorded proof",
+    async () => {
+      const leaves = [new Uint8Array(32), ...transactionsOf("double_sealed_service").map(({ leaf }) => fromHex(leaf))];
+      for (const { request, status } of json("witness-exchange.json").steps) {
+        if (status !== 200) continue;
+        const { size, root } = parseCheckpoint(noteIn(request));
+        const { place, tree } = await logOf(leaves.slice(0, size));
+        expect(tree.root).toEqual(root);
+        const [tiles, oldSize] = [new TileReader(place, tree), Number(/\d+/.exec(request))];
+        expect(formatCosignRequest(oldSize, await tiles.consistencyProof(oldSize), noteIn(request))).toBe(request);
+        if (size === 506)
+          expect(await tiles.inclusionProof(150)).toEqual(parseProof(text("entry-150.tlog-proof")).path);
+      }
+    },
+  );
 
   test("the recorded proof meets a policy", () => {
     const { logKey, witnessKey } = json("witness-exchange.json");

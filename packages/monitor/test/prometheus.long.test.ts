@@ -1,5 +1,6 @@
 /** Prometheus reads a node. */
-import { spawn, spawnSync } from "node:child_process";
+
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -7,13 +8,15 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { startNode } from "@sealane/node";
+import { need } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { startMonitor } from "../src/index.js";
 
-// Vitest shows the name of a skipped test, so it says what is missing.
-const withPrometheus = spawnSync("prometheus", ["--version"]).status === 0 ? test : test.skip;
+need("prometheus");
 
-withPrometheus("Prometheus reads the metrics of a node (needs prometheus)", async () => {
+// Vitest shows the name of a skipped test, so it says what is missing.
+
+test("Prometheus reads the metrics of a node", async () => {
   const dir = await mkdtemp(join(tmpdir(), "sealane-prometheus-"));
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
   const dataDir = join(dir, "node");

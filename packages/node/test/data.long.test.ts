@@ -1,10 +1,14 @@
 /** Keys, numbers and conditions over real connections, at a backup that forwards them. */
-import { execFile, spawnSync } from "node:child_process";
+
+import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { connect, Decimal } from "@sealane/client";
+import { need } from "@sealane/tidy/programs";
 import { expect, it, onTestFinished } from "vitest";
 import { cast, pair, sharedByTests } from "./support.js";
+
+need("curl");
 
 const NUMBERS = "[1234567890123456789,99999999999999.99]";
 const VALUE = [1234567890123456789n, new Decimal("99999999999999.99")];
@@ -33,28 +37,24 @@ it("a session keeps keys and digits in reads, lists, histories and watches", asy
   expect(await client.remove(key)).toBe(true);
 });
 
-it.skipIf(spawnSync("curl", ["--version"]).status !== 0)(
-  "curl gets its digits back, and its conditions hold",
-  async () => {
-    const { backup } = service();
-    const curl = async (...args: string[]): Promise<string> => {
-      const common = ["-si", "--noproxy", "*", "--cacert", join(backup.dir, "service.pem")];
-      return (
-        await promisify(execFile)("curl", [...common, ...args, `${backup.node.apiUrl}/records/orders%2F2024%2F17`])
-      ).stdout;
-    };
-    const put = (condition: string, value: string) =>
-      curl("-X", "PUT", "-H", "content-type: application/json", "-H", condition, "-d", `{"value":${value}}`);
-    expect(await put("If-None-Match: *", NUMBERS)).toMatch(/^HTTP\S+ 200/);
-    expect(await put("If-None-Match: *", "2")).toMatch(/^HTTP\S+ 412/);
-    const read = await curl();
-    expect(read).toContain(`{"key":"orders/2024/17","value":${NUMBERS},`);
-    const etag = /^etag: (".*")/im.exec(read)?.[1];
-    expect(await curl("-H", `If-None-Match: ${etag}`)).toMatch(/^HTTP\S+ 304.*\r\n\r\n$/s);
-    expect(await put(`If-Match: ${etag}`, "3")).toMatch(/^HTTP\S+ 200/);
-    expect(await put(`If-Match: ${etag}`, "4")).toMatch(/^HTTP\S+ 412/);
-  },
-);
+it("curl gets its digits back, and its conditions hold", async () => {
+  const { backup } = service();
+  const curl = async (...args: string[]): Promise<string> => {
+    const common = ["-si", "--noproxy", "*", "--cacert", join(backup.dir, "service.pem")];
+    return (await promisify(execFile)("curl", [...common, ...args, `${backup.node.apiUrl}/records/orders%2F2024%2F17`]))
+      .stdout;
+  };
+  const put = (condition: string, value: string) =>
+    curl("-X", "PUT", "-H", "content-type: application/json", "-H", condition, "-d", `{"value":${value}}`);
+  expect(await put("If-None-Match: *", NUMBERS)).toMatch(/^HTTP\S+ 200/);
+  expect(await put("If-None-Match: *", "2")).toMatch(/^HTTP\S+ 412/);
+  const read = await curl();
+  expect(read).toContain(`{"key":"orders/2024/17","value":${NUMBERS},`);
+  const etag = /^etag: (".*")/im.exec(read)?.[1];
+  expect(await curl("-H", `If-None-Match: ${etag}`)).toMatch(/^HTTP\S+ 304.*\r\n\r\n$/s);
+  expect(await put(`If-Match: ${etag}`, "3")).toMatch(/^HTTP\S+ 200/);
+  expect(await put(`If-Match: ${etag}`, "4")).toMatch(/^HTTP\S+ 412/);
+});
 
 it("members add a user whose id and roles have colons and commas", async () => {
   const { primary, backup } = service();

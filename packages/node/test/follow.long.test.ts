@@ -1,21 +1,20 @@
 /** Followers are real processes here, and are killed while a service takes writes. */
+
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { chownSync, existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { chownSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Client, connect } from "@sealane/client";
 import { type Database, followToWebhook } from "@sealane/client/follow";
+import { program as pathOf } from "@sealane/tidy/programs";
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../src/testing.js";
 import { clientOf, receiver, SECRET } from "./follow-world.js";
 import { copyOf, found, put, resume, temporaryDir, WatchedNode } from "./support.js";
 
-const INSTALLED = "/usr/lib/postgresql";
-const bin = (existsSync(INSTALLED) ? readdirSync(INSTALLED) : [])
-  .map((version) => join(INSTALLED, version, "bin"))
-  .find((dir) => existsSync(join(dir, "initdb")));
+const bin = dirname(pathOf("postgres"));
 const PATIENT = { timeout: 30_000, interval: 20 };
 
 async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
@@ -75,37 +74,34 @@ async function writeDuring(client: Client, faults: () => Promise<void>): Promise
   return txIds;
 }
 
-test.skipIf(bin === undefined)(
-  "two followers put each change into PostgreSQL once, while they, the database and the primary die",
-  async () => {
-    const { settings, pool, crash } = await postgresIn(await temporaryDir(), bin ?? "");
-    const { client, follower, stopPrimary } = await service();
-    const start = () => follower({ postgres: settings, table: "changes" });
-    const rows = async () => (await pool.query("SELECT tx_id, value::text FROM changes ORDER BY seqno")).rows;
-    const progress = async (): Promise<void> => {
-      const before = (await rows().catch(() => [])).length;
-      await expect.poll(async () => (await rows()).length, PATIENT).toBeGreaterThan(before + 10);
-    };
-    const followers = [start(), start()];
-    const txIds = await writeDuring(client, async () => {
-      for (let round = 0; round < 6; round++) {
-        await progress();
-        expect(followers.map(({ exitCode }) => exitCode)).toEqual([null, null]);
-        for (const oldest of followers.splice(0, 1)) await end(oldest, "SIGKILL");
-        followers.push(start());
-        if (round === 2) await crash();
-        if (round === 4) await stopPrimary();
-      }
+test("two followers put each change into PostgreSQL once, while they, the database and the primary die", async () => {
+  const { settings, pool, crash } = await postgresIn(await temporaryDir(), bin ?? "");
+  const { client, follower, stopPrimary } = await service();
+  const start = () => follower({ postgres: settings, table: "changes" });
+  const rows = async () => (await pool.query("SELECT tx_id, value::text FROM changes ORDER BY seqno")).rows;
+  const progress = async (): Promise<void> => {
+    const before = (await rows().catch(() => [])).length;
+    await expect.poll(async () => (await rows()).length, PATIENT).toBeGreaterThan(before + 10);
+  };
+  const followers = [start(), start()];
+  const txIds = await writeDuring(client, async () => {
+    for (let round = 0; round < 6; round++) {
       await progress();
-    });
-    const expected = txIds.map((txId, index) => ({
-      tx_id: txId,
-      value: `[${index},"\\u0000ü😀",18446744073709551617]`,
-    }));
-    await expect.poll(rows, PATIENT).toEqual(expected);
-    expect(followers.map(({ exitCode }) => exitCode)).toEqual([null, null]);
-  },
-);
+      expect(followers.map(({ exitCode }) => exitCode)).toEqual([null, null]);
+      for (const oldest of followers.splice(0, 1)) await end(oldest, "SIGKILL");
+      followers.push(start());
+      if (round === 2) await crash();
+      if (round === 4) await stopPrimary();
+    }
+    await progress();
+  });
+  const expected = txIds.map((txId, index) => ({
+    tx_id: txId,
+    value: `[${index},"\\u0000ü😀",18446744073709551617]`,
+  }));
+  await expect.poll(rows, PATIENT).toEqual(expected);
+  expect(followers.map(({ exitCode }) => exitCode)).toEqual([null, null]);
+});
 
 test("a webhook gets each change in order, while its follower is killed again and again", async () => {
   const { client, follower, stopPrimary } = await service();

@@ -2,21 +2,24 @@
  * Programs that share no code with Sealane use the HTTP API: Python's standard library and curl.
  * They ask a backup, so most requests are forwarded too.
  */
-import { execFile, spawnSync } from "node:child_process";
+
+import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { map, utf8Text } from "@sealane/kv";
+import { need } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 import { apiKey, authenticated, defineApp, detailed, read, write } from "../src/index.js";
 import { type ClusterOptions, startCluster } from "../src/testing.js";
 import { selfSigned, temporaryDir } from "./support.js";
 
+need("curl", "python3");
+
 const run = promisify(execFile);
-const lacks = (program: string) => spawnSync(program, ["--version"]).status !== 0;
 const carts = map("carts", { key: utf8Text, value: utf8Text });
 const shop = defineApp({
   name: "shop",
@@ -64,13 +67,13 @@ function curlFor(certificate: string) {
   };
 }
 
-test.skipIf(lacks("python3"))("Python's standard library uses records and an application", async () => {
+test("Python's standard library uses records and an application", async () => {
   const script = fileURLToPath(new URL("other-clients/drive.py", import.meta.url));
   const { stdout } = await run("python3", ["-B", script, ...(await backupOf({})), ...(await backupOf(SHOP))]);
   expect(stdout.trim().split("\n")).toHaveLength(7);
 });
 
-test.skipIf(lacks("curl"))("curl writes, reads and proves records", async () => {
+test("curl writes, reads and proves records", async () => {
   const [certificate, url] = await backupOf({});
   const curl = curlFor(certificate);
   const written = await curl("-X", "PUT", "-d", '{"value":9007199254740993}', `${url}/records/Zoë`);
@@ -93,7 +96,7 @@ test.skipIf(lacks("curl"))("curl writes, reads and proves records", async () => 
   expect(JSON.parse((await curl(`${url}/tx/${txId}/receipt`)).text)).toHaveProperty("proof");
 });
 
-test.skipIf(lacks("curl"))("curl is never led to another endpoint, and sends one proof", async () => {
+test("curl is never led to another endpoint, and sends one proof", async () => {
   const [certificate, url] = await backupOf(SHOP);
   const curl = curlFor(certificate);
   const dir = await temporaryDir();

@@ -1,7 +1,7 @@
 /** Runs the three-node program of the README as its readers do, with the built package. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
@@ -10,7 +10,6 @@ import { expect, it, onTestFinished } from "vitest";
 import { call, memberKey, signedBy, temporaryDir } from "./support.js";
 
 const PACKAGE = fileURLToPath(new URL("..", import.meta.url));
-const isBuilt = existsSync(join(PACKAGE, "dist", "index.js"));
 
 /** Starts the program, and reads the first line that it prints. */
 async function start(program: string, ...args: string[]) {
@@ -26,7 +25,7 @@ async function start(program: string, ...args: string[]) {
   return { id: NodeId.parse(id), apiUrl, nextLine: async (): Promise<string> => (await lines.next()).value };
 }
 
-it.skipIf(!isBuilt)("three nodes run the program of the README", async () => {
+it("three nodes run the program of the README", async () => {
   const [, text = ""] = /^```js\n(.*?)^```$/ms.exec(readFileSync(join(PACKAGE, "README.md"), "utf8")) ?? [];
   const folder = join(PACKAGE, ".sealane", "three-nodes");
   mkdirSync(folder, { recursive: true });

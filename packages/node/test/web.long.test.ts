@@ -32,38 +32,35 @@ async function connectIn(page: Page, origin: string, urls: readonly string[]): P
   await page.evaluate(`import(${module}).then(({ connect }) => { globalThis.client = connect(${options}); })`);
 }
 
-test.skipIf(launch === undefined)(
-  "a page of a listed site uses the service, also when a node fails, and other pages cannot",
-  async () => {
-    const own = await site();
-    const foreign = await site();
-    const { web, certificate } = await webPort(own);
-    const cluster = await startCluster({ nodes: 3, web });
-    onTestFinished(() => cluster.stop());
-    const urls = cluster.nodes.map(({ webAddress }) => `https://${webAddress}`);
-    // The browser trusts this key and no other, so not those of the nodes.
-    const { spki } = parseCertificate(suite, pemDecode("CERTIFICATE", certificate)).publicKey;
-    const trusted = `--ignore-certificate-errors-spki-list=${base64(suite.sha256(spki))}`;
-    const browser = await chromium.launch({ ...launch, args: [...(launch?.args ?? []), trusted] });
-    onTestFinished(() => browser.close());
+test("a page of a listed site uses the service, also when a node fails, and other pages cannot", async () => {
+  const own = await site();
+  const foreign = await site();
+  const { web, certificate } = await webPort(own);
+  const cluster = await startCluster({ nodes: 3, web });
+  onTestFinished(() => cluster.stop());
+  const urls = cluster.nodes.map(({ webAddress }) => `https://${webAddress}`);
+  // The browser trusts this key and no other, so not those of the nodes.
+  const { spki } = parseCertificate(suite, pemDecode("CERTIFICATE", certificate)).publicKey;
+  const trusted = `--ignore-certificate-errors-spki-list=${base64(suite.sha256(spki))}`;
+  const browser = await chromium.launch({ ...launch, args: [...(launch?.args ?? []), trusted] });
+  onTestFinished(() => browser.close());
 
-    const page = await browser.newPage();
-    const session = page.waitForEvent("websocket", { timeout: 0 });
-    await connectIn(page, own, urls);
-    expect(await page.evaluate("client.put('ship', 1)")).toMatchObject({ status: "committed" });
-    expect((await session).url()).toContain(cluster.nodes[0]?.webAddress);
+  const page = await browser.newPage();
+  const session = page.waitForEvent("websocket", { timeout: 0 });
+  await connectIn(page, own, urls);
+  expect(await page.evaluate("client.put('ship', 1)")).toMatchObject({ status: "committed" });
+  expect((await session).url()).toContain(cluster.nodes[0]?.webAddress);
 
-    const other = await browser.newPage();
-    await connectIn(other, foreign, urls);
-    const code = "then(() => 'done', ({ code }) => code)";
-    expect(await other.evaluate(`client.put('ship', 2, { timeoutMs: 2_000 }).${code}`)).not.toBe("done");
-    const read = `fetch("${urls[0]}/records/ship").then((answer) => answer.text(), () => "unreadable")`;
-    expect([await other.evaluate(read), await page.evaluate(read)]).toEqual([
-      "unreadable",
-      expect.stringContaining('"value":1'),
-    ]);
+  const other = await browser.newPage();
+  await connectIn(other, foreign, urls);
+  const code = "then(() => 'done', ({ code }) => code)";
+  expect(await other.evaluate(`client.put('ship', 2, { timeoutMs: 2_000 }).${code}`)).not.toBe("done");
+  const read = `fetch("${urls[0]}/records/ship").then((answer) => answer.text(), () => "unreadable")`;
+  expect([await other.evaluate(read), await page.evaluate(read)]).toEqual([
+    "unreadable",
+    expect.stringContaining('"value":1'),
+  ]);
 
-    await cluster.nodes[0]?.stop();
-    expect(await page.evaluate("client.get('ship')")).toMatchObject({ value: 1 });
-  },
-);
+  await cluster.nodes[0]?.stop();
+  expect(await page.evaluate("client.get('ship')")).toMatchObject({ value: 1 });
+});

@@ -1,6 +1,6 @@
 /** A bucket on a real S3 server. The tests need `weed`, the program of SeaweedFS. */
 import { HeadObjectCommand } from "@aws-sdk/client-s3";
-import { breakDownloads, hasWeed, startWeed, type Weed } from "@sealane/tidy/s3";
+import { breakDownloads, startWeed, type Weed } from "@sealane/tidy/s3";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { logPlace } from "../src/store/log-place.js";
 import { s3Store } from "../src/store/s3-store.js";
@@ -8,7 +8,7 @@ import { LONG, testStore } from "./store-suite.js";
 
 const IMPATIENT = { stalledMsMax: 500, pausesMs: [1, 1, 1] };
 
-describe.skipIf(!hasWeed)("a bucket", () => {
+describe("a bucket", () => {
   let weed: Weed;
   let count = 0;
 

@@ -1,7 +1,7 @@
 /**
  * True files are edited and signed again. No false statement may get a level that its signer alone
  * cannot give, and the command, the pages and the verifier in Python must agree in every case.
- * `SEALANE_SEED` and `SEALANE_CASES` choose other cases.
+ * `SEALANE_SEED` chooses other cases.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,7 +14,7 @@ import { command } from "../../../apps/cli/test/fake-io.js";
 import { servicePem } from "../../ledger/test/fixture.js";
 import { trust } from "../../ledger/test/stamped.js";
 import { policyText, proofOf, world as receipts } from "../../ledger/test/witness-proof.js";
-import { python, verifyInPython } from "../../verify/test/python.js";
+import { verifyInPython } from "../../verify/test/python.js";
 import { isOwnViewer } from "../src/audit.js";
 import { judge } from "../src/judge.js";
 import { decide } from "../src/page/audit/decide.js";
@@ -22,7 +22,7 @@ import { coverWith, EDIT_NAMES, editMember, forge, packed, pickerOf } from "./fo
 import { ERASED, EVENTS, history, hour, identitiesUntil, LOST, SIGNERS } from "./history.js";
 
 const SEED = Number(process.env.SEALANE_SEED ?? 20_260_301);
-const CASES = Number(process.env.SEALANE_CASES ?? 240);
+const CASES = 240;
 const POLICY = policyText("group two 2 a b c\nquorum two");
 const QUESTIONS = [
   { map: "records" },
@@ -226,7 +226,7 @@ test("the command agrees", { timeout: 300_000 }, async () => {
     expect.soft(await commandOutcome(argumentsOf(each, certificate)), each.name).toBe(withExitCode(each.verdict));
 });
 
-test.skipIf(python === undefined)("the verifier in Python agrees", { timeout: 300_000 }, () => {
+test("the verifier in Python agrees", { timeout: 300_000 }, () => {
   const certificate = saved(servicePem);
   const found = verifyInPython(
     cases.map((each) => [...argumentsOf(each, certificate), ...(each.evidence.isProof ? [] : ["--list"])]),
@@ -245,43 +245,39 @@ test.skipIf(python === undefined)("the verifier in Python agrees", { timeout: 30
   }
 });
 
-test.skipIf(python === undefined)(
-  "both agree on edited receipts, witness proofs and checkpoints",
-  async () => {
-    const pick = pickerOf(SEED);
-    const { json, cose } = receipts.receipt(3);
-    const proof = await proofOf(cose, [
-      ["a", 1],
-      ["b", 2],
-      ["c", 3],
-    ]);
-    const editedJson = () => {
-      const copy = structuredClone(json);
-      editMember(copy, pick);
-      return JSON.stringify(copy);
-    };
-    const editedLines = (text: string) => {
-      const lines = text.split("\n");
-      const at = pick([...lines.keys()]);
-      return lines.toSpliced(at, 1, ...pick([[], [lines[at], lines[at]], [pick(lines)]])).join("\n");
-    };
-    const note = proof.slice(proof.indexOf("\n\n") + 2);
-    const options = { policy: POLICY };
-    const edited = [
-      ...[JSON.stringify(json), JSON.stringify(receipts.receipt(5).json), cose].map((file) => ({ file, options: {} })),
-      ...[proof, note].map((file) => ({ file, options })),
-      ...Array.from({ length: CASES / 10 }, () => [
-        { file: editedJson(), options: {} },
-        { file: editedLines(pick([proof, note])), options },
-      ]).flat(),
-    ];
-    const certificate = saved(receipts.servicePem);
-    const all = edited.map((each) => argumentsOf(each, certificate));
-    const found = verifyInPython(all, folder).map(withExitCode);
-    const [recorded, witnessed] = ["proven recorded 0", "proven witnessed 0"];
-    expect(found.slice(0, 5)).toEqual([recorded, "limited unconfirmed 1", recorded, witnessed, witnessed]);
-    for (const [index, words] of all.entries())
-      expect.soft(found[index], `${edited[index].file}`).toBe(await commandOutcome(words));
-  },
-  300_000,
-);
+test("both agree on edited receipts, witness proofs and checkpoints", async () => {
+  const pick = pickerOf(SEED);
+  const { json, cose } = receipts.receipt(3);
+  const proof = await proofOf(cose, [
+    ["a", 1],
+    ["b", 2],
+    ["c", 3],
+  ]);
+  const editedJson = () => {
+    const copy = structuredClone(json);
+    editMember(copy, pick);
+    return JSON.stringify(copy);
+  };
+  const editedLines = (text: string) => {
+    const lines = text.split("\n");
+    const at = pick([...lines.keys()]);
+    return lines.toSpliced(at, 1, ...pick([[], [lines[at], lines[at]], [pick(lines)]])).join("\n");
+  };
+  const note = proof.slice(proof.indexOf("\n\n") + 2);
+  const options = { policy: POLICY };
+  const edited = [
+    ...[JSON.stringify(json), JSON.stringify(receipts.receipt(5).json), cose].map((file) => ({ file, options: {} })),
+    ...[proof, note].map((file) => ({ file, options })),
+    ...Array.from({ length: CASES / 10 }, () => [
+      { file: editedJson(), options: {} },
+      { file: editedLines(pick([proof, note])), options },
+    ]).flat(),
+  ];
+  const certificate = saved(receipts.servicePem);
+  const all = edited.map((each) => argumentsOf(each, certificate));
+  const found = verifyInPython(all, folder).map(withExitCode);
+  const [recorded, witnessed] = ["proven recorded 0", "proven witnessed 0"];
+  expect(found.slice(0, 5)).toEqual([recorded, "limited unconfirmed 1", recorded, witnessed, witnessed]);
+  for (const [index, words] of all.entries())
+    expect.soft(found[index], `${edited[index].file}`).toBe(await commandOutcome(words));
+}, 300_000);

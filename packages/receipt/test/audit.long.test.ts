@@ -1,5 +1,6 @@
 /** The auditor's file in a real browser, opened from disk. */
-import { execFileSync, spawnSync } from "node:child_process";
+
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
@@ -7,6 +8,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { pemEncode, spkiHash } from "@sealane/crypto";
 import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { need } from "@sealane/tidy/programs";
 import type { AxeResults } from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
@@ -18,11 +20,13 @@ import { APRIL, fileOf, HOSTILE, invoices, MARCH, writeHostile } from "./exports
 import { packed } from "./forge.js";
 import { history } from "./history.js";
 
+need("pdftotext");
+
 const launch = chromiumLaunch();
 const ANYBODY = "Anybody could have made this. It says:";
 const RECORDED = "(recorded in the operators' ledger)";
 
-describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
+describe("the auditor's file in Chromium", () => {
   const [only = ""] = invoices().pages("records", MARCH, APRIL);
   const honest = fileOf([only]);
   const hostile = fileOf(invoices(writeHostile).pages("records", MARCH, APRIL));
@@ -199,25 +203,22 @@ describe.skipIf(launch === undefined)("the auditor's file in Chromium", () => {
     }
   });
 
-  test.skipIf(spawnSync("pdftotext", ["-v"]).error !== undefined)(
-    "a print of 2,500 changes has every row, and no control",
-    async () => {
-      const numbers = Array.from({ length: 2_496 }, (_, index) => `ship-${10_000 + index}`);
-      const ledger = invoices((each) =>
-        each.write({ records: Object.fromEntries(numbers.map((key) => [key, '{"eur":5}'])) }, "ada"),
-      );
-      const { page } = await open(fileOf(ledger.pages("records", MARCH, APRIL)));
-      await page.getByRole("searchbox").fill("invoice-1");
-      const input = await page.pdf({ preferCSSPageSize: true });
-      const text = execFileSync("pdftotext", ["-layout", "-", "-"], { input, encoding: "utf8" });
-      expect(text.match(/ship-\d+(?= +5 +2\.\d+$)/gm)).toEqual(numbers);
-      expect(text).toContain("All rows of this file: 2,500");
-      expect(text).not.toMatch(/Previous|Download CSV|Search in all|Choose your own policy/);
-      // Each page of the table repeats its headings.
-      expect(text.match(/Time \(UTC\)/g).length).toBeGreaterThan(50);
-      expect(await page.locator("tbody tr").count()).toBe(2);
-    },
-  );
+  test("a print of 2,500 changes has every row, and no control", async () => {
+    const numbers = Array.from({ length: 2_496 }, (_, index) => `ship-${10_000 + index}`);
+    const ledger = invoices((each) =>
+      each.write({ records: Object.fromEntries(numbers.map((key) => [key, '{"eur":5}'])) }, "ada"),
+    );
+    const { page } = await open(fileOf(ledger.pages("records", MARCH, APRIL)));
+    await page.getByRole("searchbox").fill("invoice-1");
+    const input = await page.pdf({ preferCSSPageSize: true });
+    const text = execFileSync("pdftotext", ["-layout", "-", "-"], { input, encoding: "utf8" });
+    expect(text.match(/ship-\d+(?= +5 +2\.\d+$)/gm)).toEqual(numbers);
+    expect(text).toContain("All rows of this file: 2,500");
+    expect(text).not.toMatch(/Previous|Download CSV|Search in all|Choose your own policy/);
+    // Each page of the table repeats its headings.
+    expect(text.match(/Time \(UTC\)/g).length).toBeGreaterThan(50);
+    expect(await page.locator("tbody tr").count()).toBe(2);
+  });
 
   test("100,000 changes are checked, paged and searched", { timeout: 600_000 }, async () => {
     const ledger = invoices((each) => {

@@ -78,7 +78,7 @@ interface CcfReceipt {
 
 const folder = `${SHARED}/ccf-ledgers/double_sealed_service`;
 
-test.skipIf(!existsSync(folder))("accepts receipts of real CCF services", async () => {
+test.skipIf(!existsSync(folder))("outside data: accepts receipts of real CCF services", async () => {
   const receipts: readonly CcfReceipt[] = JSON.parse(readFileSync(`${folder}/receipts.json`, "utf8"));
   const certificate = (index: number) => readFileSync(`${folder}/service_cert_${index}.pem`, "utf8");
   let checked = 0;

@@ -8,7 +8,7 @@ import type { Cluster, SimulatedNode } from "../src/cluster.js";
 import { FAULT_KINDS } from "../src/faults/plan.js";
 import { registersSubject } from "../src/simulation/registers-subject.js";
 import { simulate } from "../src/simulation/simulate.js";
-import { ask, isLong, put, readFrom, seeds, startCluster } from "./support.js";
+import { ask, put, readFrom, seeds, startCluster } from "./support.js";
 
 const OTHER = "cc".repeat(48);
 const ELSEWHERE = { nodeAddress: "new.sim:7001", apiAddress: "new.sim:8001" };
@@ -273,7 +273,7 @@ describe("a node that returns", () => {
   });
 });
 
-it.runIf(isLong).each(seeds(6))("keeps every write under faults, seed %i", (seed) => {
+it.each(seeds(6))("keeps every write under faults, seed %i", (seed) => {
   const report = simulate({
     seed,
     attested: true,

@@ -4,35 +4,37 @@
  * about their entries or votes.)
  */
 import { VIEW_MAX } from "@sealane/wire";
-import type { ConsensusMessage, encodeConsensus } from "@sealane/wire/messages";
+import { type ConsensusMessage, decodeConsensus } from "@sealane/wire/messages";
 import fc from "fast-check";
-import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { afterAll, afterEach, expect, test } from "vitest";
+import { Outputs } from "../../node/src/base/outputs.js";
+import { Peers } from "../../node/src/core/peers/peers.js";
+import { putAtPrimary, readFrom, startCluster } from "./support.js";
 
 /** Returns the bytes to send instead of a message. */
 type Forging = (message: ConsensusMessage, header: Uint8Array) => Uint8Array;
 const forge = { next: undefined as Forging | undefined };
 
-// Test files share their modules, so all packages must be loaded again for the mock.
-vi.resetModules();
-vi.doMock("@sealane/wire/messages", async (original) => {
-  const wire = await original<{ encodeConsensus: typeof encodeConsensus }>();
-  return {
-    ...wire,
-    encodeConsensus(...parts: Parameters<typeof encodeConsensus>): Uint8Array {
-      const header = wire.encodeConsensus(...parts);
-      return forge.next === undefined ? header : forge.next(parts[0], header);
-    },
-  };
-});
-
-const { putAtPrimary, readFrom, seeds, startCluster } = await import("./support.js");
+// A node seals the forged header, and then sends it in place of the true one.
+const forgedHeaders = new WeakMap<Uint8Array, Uint8Array>();
+const { seal } = Peers.prototype;
+const { push } = Outputs.prototype;
+Peers.prototype.seal = function (to, header, nowMs) {
+  const sealed = forge.next?.(decodeConsensus(header).message, header) ?? header;
+  forgedHeaders.set(header, sealed);
+  return seal.call(this, to, sealed, nowMs);
+};
+Outputs.prototype.push = function (output) {
+  if (output.type !== "transmit") return push.call(this, output);
+  return push.call(this, { ...output, parts: output.parts.map((part) => forgedHeaders.get(part) ?? part) });
+};
 
 afterEach(() => {
   forge.next = undefined;
 });
 afterAll(() => {
-  vi.doUnmock("@sealane/wire/messages");
-  vi.resetModules();
+  Peers.prototype.seal = seal;
+  Outputs.prototype.push = push;
 });
 
 const word = fc.oneof(
@@ -90,6 +92,6 @@ test.each([
         expect(readFrom(cluster, node, "k")).toBe(1);
       }
     }),
-    { numRuns: 2 * seeds(15).length, seed: 1 },
+    { numRuns: 30, seed: 1 },
   );
 });

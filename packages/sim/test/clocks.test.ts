@@ -1,16 +1,15 @@
-/** The ledger's time against the true time. `pnpm test:clocks` makes 1,000 of the random runs. */
+/** The ledger's time against the true time. The deep run makes 1,000 of the random runs. */
 import { expect, it } from "vitest";
 import { trueTimeOfDay } from "../src/cluster/node-clock.js";
 import type { Cluster, SimulatedNode } from "../src/cluster.js";
 import { simulateClocks } from "./clock-runs.js";
-import { ask, put, putAtPrimary, startCluster } from "./support.js";
+import { ask, put, putAtPrimary, seeds, startCluster } from "./support.js";
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 const YEAR_MS = 365 * DAY_MS;
-const RUNS = Number(process.env.SEALANE_CLOCK_RUNS ?? 2);
 
-it.each(Array.from({ length: RUNS }, (_, index) => index + 1))("no stamp is ahead in run %i", (seed) => {
+it.each(seeds(2))("no stamp is ahead in run %i", (seed) => {
   const { violation, operations } = simulateClocks(seed);
   expect([violation?.message, operations.ok > 0]).toEqual([undefined, true]);
 });

@@ -7,7 +7,7 @@ import { type NodeId, utf8 } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import type { Cluster, NodeObserver, SimulatedNode } from "../src/cluster.js";
 import { ClusterChecks } from "../src/simulation/cluster-checks.js";
-import { ask, isLong, put, putAtPrimary, readFrom, seeds, startCluster } from "./support.js";
+import { ask, put, putAtPrimary, readFrom, seeds, startCluster } from "./support.js";
 
 function phase(cluster: Cluster, node: SimulatedNode): string | undefined {
   return node.state(cluster.nowMs)?.phase;
@@ -48,7 +48,7 @@ describe("a removed node", () => {
     putAtPrimary(cluster, "after");
   });
 
-  it.runIf(isLong)("may be a primary that dies between the two entries of its retirement", () => {
+  it("may be a primary that dies between the two entries of its retirement", () => {
     const { cluster, nodes } = startCluster(3);
     const [first, second] = nodes;
     // The node answers when the first entry commits. It writes the second entry after that.
@@ -79,7 +79,7 @@ describe("a removed node", () => {
     expect(put(cluster, second, "after")).toBe(200);
   });
 
-  it.runIf(isLong)("may miss the message about its retirement. The others ignore its votes", () => {
+  it("may miss the message about its retirement. The others ignore its votes", () => {
     const { cluster, nodes } = startCluster(15);
     const [first, , third] = nodes;
     const view = first.state(cluster.nowMs)?.view;
@@ -131,7 +131,7 @@ describe("a removed node", () => {
 });
 
 describe("replacing all nodes", () => {
-  it.runIf(isLong)("works one by one, with writes and network faults", () => {
+  it("works one by one, with writes and network faults", () => {
     for (const seed of seeds(4)) {
       const { cluster, nodes } = startCluster(5 + seed);
       cluster.network.setFaults({ loss: 0.02, duplicate: 0.02, reorder: 0.02, reorderMs: 20, delayMs: [1, 10] });
@@ -190,7 +190,7 @@ describe("replacing all nodes", () => {
     }
   });
 
-  it.runIf(isLong)("does not lock out a node that was down, as long as one old node answers", () => {
+  it("does not lock out a node that was down, as long as one old node answers", () => {
     const { cluster, nodes } = startCluster(14);
     const [first, second, third] = nodes;
     third.kill();
@@ -251,19 +251,16 @@ describe("the service refuses", () => {
   });
 });
 
-it.each(isLong ? [true, false] : [true])(
-  "a node that was disconnected replaces the primary only without pre-votes: %s",
-  (preVote) => {
-    const { cluster, nodes } = startCluster(13, 3, { voting: { preVote } });
-    const [first, second, third] = nodes;
-    const view = first.state(cluster.nowMs)?.view ?? 0;
-    for (const other of [first, second]) cluster.network.cut(third.id, other.id, "both");
-    expect(put(cluster, first, "meanwhile")).toBe(200);
-    cluster.run(10_000);
-    cluster.network.heal();
-    cluster.run(5_000);
-    const later = first.state(cluster.nowMs)?.view ?? 0;
-    if (preVote) expect(nodes.map((node) => node.state(cluster.nowMs)?.primary)).toEqual(nodes.map(() => first.id));
-    expect(later > view).toBe(!preVote);
-  },
-);
+it.each([true, false])("a node that was disconnected replaces the primary only without pre-votes: %s", (preVote) => {
+  const { cluster, nodes } = startCluster(13, 3, { voting: { preVote } });
+  const [first, second, third] = nodes;
+  const view = first.state(cluster.nowMs)?.view ?? 0;
+  for (const other of [first, second]) cluster.network.cut(third.id, other.id, "both");
+  expect(put(cluster, first, "meanwhile")).toBe(200);
+  cluster.run(10_000);
+  cluster.network.heal();
+  cluster.run(5_000);
+  const later = first.state(cluster.nowMs)?.view ?? 0;
+  if (preVote) expect(nodes.map((node) => node.state(cluster.nowMs)?.primary)).toEqual(nodes.map(() => first.id));
+  expect(later > view).toBe(!preVote);
+});

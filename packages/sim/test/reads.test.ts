@@ -3,7 +3,7 @@ import { fromUtf8, utf8 } from "@sealane/wire";
 import { parseJson } from "@sealane/wire/api";
 import { describe, expect, it } from "vitest";
 import type { Cluster, SimulatedNode } from "../src/cluster.js";
-import { ask, isLong, put, readFrom, startCluster } from "./support.js";
+import { ask, put, readFrom, startCluster } from "./support.js";
 
 const get = (cluster: Cluster, node: SimulatedNode, query = "") => ask(cluster, node, "GET", `/records/k${query}`).body;
 
@@ -234,7 +234,7 @@ describe("a transfer of the primary's role", () => {
     expect(first.role).toBe("primary");
   });
 
-  it.runIf(isLong)("needs a ballot for the current view, so that nobody can repeat an old ballot", () => {
+  it("needs a ballot for the current view, so that nobody can repeat an old ballot", () => {
     const { cluster, nodes } = startCluster(8);
     const [first, second] = nodes;
     const there = cluster.transferBallot(second.id, view(cluster, first));
@@ -249,7 +249,7 @@ describe("a transfer of the primary's role", () => {
     expect(first.role).toBe("primary");
   });
 
-  it.runIf(isLong)("is refused for a retired node and for an unknown node", () => {
+  it("is refused for a retired node and for an unknown node", () => {
     const { cluster, nodes } = startCluster(9);
     const [first, , third] = nodes;
     cluster.remove(third, first);

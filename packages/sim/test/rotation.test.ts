@@ -6,7 +6,7 @@ import { fromUtf8, utf8 } from "@sealane/wire";
 import { parseNetworkState } from "@sealane/wire/api";
 import { describe, expect, it } from "vitest";
 import type { Cluster, Rotation, SimulatedNode } from "../src/cluster.js";
-import { isLong, put, readFrom, seeds, startCluster } from "./support.js";
+import { put, readFrom, seeds, startCluster } from "./support.js";
 
 function primaryOf(cluster: Cluster): SimulatedNode {
   cluster.until(() => cluster.primary !== undefined);
@@ -92,7 +92,7 @@ describe.each(["rotate-ledger-secret", "rotate-service-key"] as const)("%s: a ne
   });
 });
 
-it.runIf(isLong).each(seeds(6))("a new secret loses no acknowledged write, with faults: seed %i", (seed) => {
+it.each(seeds(6))("a new secret loses no acknowledged write, with faults: seed %i", (seed) => {
   const { cluster, nodes } = startCluster(99 + seed);
   const { random } = cluster;
   cluster.network.setFaults({ loss: 0.05, duplicate: 0.05, reorder: 0.05, reorderMs: 30, delayMs: [1, 20] });

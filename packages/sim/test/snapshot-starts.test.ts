@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Cluster, SimulatedNode } from "../src/cluster.js";
 import { simulate } from "../src/index.js";
 import { registersSubject } from "../src/simulation/registers-subject.js";
-import { isLong, put, readFrom, startCluster } from "./support.js";
+import { put, readFrom, startCluster } from "./support.js";
 
 let written = 0;
 
@@ -77,7 +77,7 @@ describe("a node", () => {
     ]);
   });
 
-  it.runIf(isLong)("survives lost snapshots and archived ledgers together with all checks", () => {
+  it("survives lost snapshots and archived ledgers together with all checks", () => {
     const forMs = 500;
     const plan = [
       { atMs: 3_000, fault: { kind: "snapshot-damage", node: 1, forMs } },

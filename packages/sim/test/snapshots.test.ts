@@ -5,7 +5,7 @@ import { verifySnapshot } from "@sealane/ledger/snapshot";
 import { concatBytes, equalBytes, utf8 } from "@sealane/wire";
 import { expect, it } from "vitest";
 import type { Cluster, SimulatedNode } from "../src/cluster.js";
-import { ask, isLong, put, seeds, startCluster } from "./support.js";
+import { ask, put, seeds, startCluster } from "./support.js";
 
 /** Seven such values are a state that spaces its snapshots by what is written. */
 const LARGE = "v".repeat(40_000);
@@ -48,7 +48,7 @@ const runs = seeds(3).flatMap((seed) => [
   { seed, state: "large", filler: LARGE, least: 2 },
 ]);
 
-it.runIf(isLong).each(runs)(
+it.each(runs)(
   "snapshots of a $state state are equal on all nodes and have valid receipts: seed $seed",
   async ({ seed, filler, least }) => {
     let taken = 0;

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { Cluster, SimulatedNode } from "../src/cluster.js";
 import { registersSubject } from "../src/simulation/registers-subject.js";
 import { simulate } from "../src/simulation/simulate.js";
-import { isLong, put, putAtPrimary, readFrom, seeds, startCluster } from "./support.js";
+import { put, putAtPrimary, readFrom, seeds, startCluster } from "./support.js";
 
 const replaceAfterMs = 3_000;
 
@@ -227,8 +227,7 @@ describe("members can vote", () => {
 
 it.each(seeds(12))("no write is lost while faults make nodes change places: seed %i", (seed) => {
   const spares = 1 + (seed % 2);
-  const faults =
-    isLong && seed % 3 === 0 ? {} : ({ kinds: ["kill", "partition", "pause", "restart", "loss"] } as const);
+  const faults = seed % 3 === 0 ? {} : ({ kinds: ["kill", "partition", "pause", "restart", "loss"] } as const);
   const report = simulate({
     ...{ seed, spares, replaceAfterMs: 1_500, durationMs: 15_000, subject: registersSubject() },
     ...faults,

@@ -2,16 +2,10 @@
 import { fromUtf8, utf8 } from "@sealane/wire";
 import { Cluster, type ClusterOptions, type SimulatedNode } from "../src/cluster.js";
 
-/** Use `it.runIf(isLong)` for slow tests whose subject has a fast test too. */
-export const isLong = process.env.SEALANE_LONG !== undefined;
-
-/**
- * Seeds for a test that is worth repeating. The normal run gets one seed, `pnpm test:long` gets
- * `count`, and `pnpm test:exhaustive` gets ten times as many.
- */
+/** Seeds for a test that is worth repeating. SEALANE_SEED chooses as many other ones. */
 export function seeds(count: number): readonly number[] {
-  const length = !isLong ? 1 : process.env.SEALANE_LONG === "all" ? 10 * count : count;
-  return Array.from({ length }, (_, index) => index + 1);
+  const first = 1_000 * (Number(process.env.SEALANE_SEED ?? 1) - 1) + 1;
+  return Array.from({ length: count }, (_, index) => first + index);
 }
 
 type Nodes = readonly [SimulatedNode, SimulatedNode, SimulatedNode];

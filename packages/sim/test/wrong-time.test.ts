@@ -1,7 +1,7 @@
 /** Clients with correct clocks accept nodes whose time of day is wrong, or was wrong. */
 import { expect, it } from "vitest";
 import { isAccepted } from "../src/simulation/progress.js";
-import { isLong, putAtPrimary, startCluster } from "./support.js";
+import { putAtPrimary, startCluster } from "./support.js";
 
 const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;
@@ -17,7 +17,7 @@ const CASES = [
   ["a backup is a year ahead", BACKUP, YEAR_MS],
 ] as const;
 
-it.each(isLong ? CASES : CASES.slice(0, 2))("clients accept every node while %s", (_name, node, byMs) => {
+it.each(CASES)("clients accept every node while %s", (_name, node, byMs) => {
   const { cluster, nodes } = startCluster(1);
   const expectAllAccepted = (): void => {
     const refused = cluster.places.filter((place) => !isAccepted(place, cluster.nowMs));

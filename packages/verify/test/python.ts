@@ -1,13 +1,12 @@
 /** Runs the verifier in Python. One process takes all cases, because starting it costs the most. */
-import { execFileSync, spawnSync } from "node:child_process";
+
+import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { program } from "@sealane/tidy/programs";
 
 export const SCRIPT = fileURLToPath(new URL("../verify.py", import.meta.url));
 
-/** A Python that has `cryptography`. Debian installs that package only for its own. */
-export const python = ["python3", "/usr/bin/python3"].find(
-  (program) => spawnSync(program, ["-c", "import cryptography"]).status === 0,
-);
+export const python = program("python3");
 
 const DRIVER = `
 import contextlib, io, json, runpy, sys
@@ -22,7 +21,7 @@ for arguments in json.load(sys.stdin):
 /** Returns what `--json` prints for each list of arguments, with its `exitCode` and its `rows`. */
 export function verifyInPython(cases: readonly (readonly string[])[], cwd: string) {
   const options = { input: JSON.stringify(cases), cwd, encoding: "utf8", maxBuffer: 1e8, timeout: 120_000 } as const;
-  const printed = execFileSync(python ?? "python3", ["-B", "-c", DRIVER, SCRIPT], options);
+  const printed = execFileSync(python, ["-B", "-c", DRIVER, SCRIPT], options);
   return printed
     .trimEnd()
     .split("\n")

@@ -10,7 +10,7 @@ import { compareJson } from "./differences.js";
 const folder = join(SHARED, "ccf-ledgers");
 
 // `pnpm conformance:ledger` compares all ledgers. This one is the smallest with COSE signatures.
-test.skipIf(!existsSync(folder))("a real ledger matches, and a wrong figure is named", async () => {
+test.skipIf(!existsSync(folder))("outside data: a real ledger matches, and a wrong figure is named", async () => {
   const name = "cose_flipflop_service";
   const expected = JSON.parse(readFileSync(join(folder, "expected.json"), "utf8"))[name];
   const { figures, transactions, receipts } = await conformLedger(join(folder, name), { ...expected, signatures: 24 });

@@ -1,15 +1,17 @@
-/** Installs Sealane in each way of docs/install.md, and uses it as a new user would. */
+/** Packs Sealane once, installs that file, and uses it as a new user would. */
+
 import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { chromiumLaunch } from "@sealane/tidy/chromium";
-import { hasWeed, startWeed } from "@sealane/tidy/s3";
+import { startWeed } from "@sealane/tidy/s3";
 import { chromium } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
-import { makeRepository, ownNpm, ROOT, reachesRegistry, type Shell, sh, start } from "./machine.js";
+import { makeRepository, ROOT, type Shell, sh, start } from "./machine.js";
+import { followReadme, newUser, paste } from "./new-user.js";
 import { runVerifier } from "./verifier-alone.js";
 
 /** Downloads can take long, and so does everything on a busy machine. */
@@ -19,49 +21,31 @@ const WAIT = { timeout: 300_000 };
 const ANY_PORT = "--node 127.0.0.1:0 --api 127.0.0.1:0";
 const { version, exports = {}, bin = {} } = readManifest(ROOT);
 const launch = chromiumLaunch();
-/** Each installation from git builds the package again. CI has time only for that of the README. */
-const isCi = process.env.CI !== undefined;
+/** Packing finds here what the build of this clone has compiled. */
+const compiled = { TURBO_CACHE_DIR: join(ROOT, ".turbo/cache") };
 
-describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry)", { timeout: TIMEOUT_MS }, () => {
+describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
   let dir = "";
-  let gitUrl = "";
   /** The file system of the container. Its build also makes the packed file. */
   let image: Image;
   let packed = "";
-  /**
-   * The image and the README's commands each compile the sources. Later builds install and pack as
-   * usual, but find what the image has compiled.
-   */
-  let compiled: NodeJS.ProcessEnv = {};
 
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), "sealane-install-"));
     await chmod(dir, 0o755);
     await makeRepository(join(dir, "repository"));
-    gitUrl = `git+file://${dir}/repository`;
-    compiled = { TURBO_CACHE_DIR: join(dir, "compiled") };
     image = await buildImage(join(dir, "repository"), join(dir, "image"), compiled);
     packed = join(dir, "image/build/source", `sealane-${version}.tgz`);
   }, TIMEOUT_MS);
 
   afterAll(() => rm(dir, { recursive: true, force: true }));
 
-  /** An empty folder, and an npm that has nothing installed for all projects. */
-  async function newUser(name: string, env: NodeJS.ProcessEnv = {}): Promise<Shell> {
-    await mkdir(join(dir, name));
-    return { cwd: join(dir, name), env: { ...(await ownNpm(join(dir, `${name}-npm`))), ...env } };
-  }
-
-  test("the README's first commands work from a git URL", async () => {
-    await followReadme(await newUser("git"), gitUrl);
-  });
-
   describe("from the packed file", () => {
     let user: Shell;
     let project: Shell;
 
     test("the README's first commands work", async () => {
-      user = await newUser("file");
+      user = await newUser(join(dir, "file"));
       project = { ...user, cwd: join(user.cwd, "my-app") };
       await followReadme(user, packed);
     });
@@ -106,7 +90,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
 
     test("the example of the channel runs as two processes", () => runChannelExample(project));
 
-    test.skipIf(launch === undefined)("the auditor's file checks itself, and the command checks it", async () => {
+    test("the auditor's file checks itself, and the command checks it", async () => {
       const [, url] = await start(`sealane start --data-dir audited ${ANY_PORT}`, user)(/clients: +(\S+)/);
       const operator = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "audited/service.pem" } };
       await sh("sealane put invoice-1 100 && sealane proof export --from 2020-01-01 --out audit.html", operator);
@@ -118,7 +102,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       await page.getByRole("cell", { name: "invoice-1" }).waitFor(WAIT);
     });
 
-    test.skipIf(launch === undefined)("the console shows a record", async () => {
+    test("the console shows a record", async () => {
       const [, url] = await start(`sealane start --data-dir shown ${ANY_PORT}`, user)(/clients: +(\S+)/);
       const operator = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "shown/service.pem" } };
       await sh("sealane put invoice-1 100", operator);
@@ -152,7 +136,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       expect(await sh(line, user)).toContain("can commit");
     });
 
-    test.skipIf(launch === undefined)("the page of a new project proves who approved", async () => {
+    test("the page of a new project proves who approved", async () => {
       const told = start("npm run dev", project);
       const [, url = ""] = await told(/Local: +(http:\S+)\//);
       expect(await sh((await told(/Try: (.*)\n/))[1], project)).toContain("can commit");
@@ -180,37 +164,34 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       expect(await sh(backup, user)).toContain("is not s3://BUCKET/PREFIX");
     });
 
-    test.skipIf(!hasWeed)(
-      "the program of sealane/operate backs up to S3, publishes a log and runs a witness",
-      async () => {
-        const readme = await readFile(join(ROOT, "packages/operate/README.md"), "utf8");
-        const [, program = ""] = /```js\n(.*?)\n```/s.exec(readme) ?? [];
-        expect(program.split("\n").length).toBeLessThanOrEqual(20);
-        // The test before this one has put the S3 client beside the package for all projects.
-        const cwd = join((await sh("npm root -g", user)).trim(), "..", "operator");
-        await mkdir(cwd);
-        await writeFile(join(cwd, "operate.mjs"), program);
-        const weed = await startWeed();
-        onTestFinished(weed.stop);
-        const others = Object.keys(process.env).filter((name) => /^aws_|_proxy$/i.test(name));
-        const env = { ...user.env, ...Object.fromEntries(others.map((name) => [name, undefined])), ...weed.settings };
-        const [, url] = await start(`sealane start --data-dir node0 ${ANY_PORT}`, { cwd, env })(/clients: +(\S+)/);
-        const operator = { cwd, env: { ...env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "node0/service.pem" } };
-        const [txId] = (await sh("sealane put deed-1 100", operator)).split(" ");
-        await sh(`sealane receipt get ${url} ${txId} > receipt.json`, operator);
+    test("the program of sealane/operate backs up to S3, publishes a log and runs a witness", async () => {
+      const readme = await readFile(join(ROOT, "packages/operate/README.md"), "utf8");
+      const [, program = ""] = /```js\n(.*?)\n```/s.exec(readme) ?? [];
+      expect(program.split("\n").length).toBeLessThanOrEqual(20);
+      // The test before this one has put the S3 client beside the package for all projects.
+      const cwd = join((await sh("npm root -g", user)).trim(), "..", "operator");
+      await mkdir(cwd);
+      await writeFile(join(cwd, "operate.mjs"), program);
+      const weed = await startWeed();
+      onTestFinished(weed.stop);
+      const others = Object.keys(process.env).filter((name) => /^aws_|_proxy$/i.test(name));
+      const env = { ...user.env, ...Object.fromEntries(others.map((name) => [name, undefined])), ...weed.settings };
+      const [, url] = await start(`sealane start --data-dir node0 ${ANY_PORT}`, { cwd, env })(/clients: +(\S+)/);
+      const operator = { cwd, env: { ...env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "node0/service.pem" } };
+      const [txId] = (await sh("sealane put deed-1 100", operator)).split(" ");
+      await sh(`sealane receipt get ${url} ${txId} > receipt.json`, operator);
 
-        expect(await sh("node operate.mjs 2>&1", operator)).toMatch(/^backed up to entry \d+, cosigned: true\n$/);
-        expect(await sh("sealane ledger verify s3://backups/deeds --contains receipt.json", operator)).toContain(
-          `contains the history up to ${txId}`,
-        );
-        await sh("sealane checkpoint prove public/log receipt.json > proof", operator);
-        expect(await sh("sealane checkpoint verify proof --policy policy.txt", operator)).toContain("witness auditor:");
-      },
-    );
+      expect(await sh("node operate.mjs 2>&1", operator)).toMatch(/^backed up to entry \d+, cosigned: true\n$/);
+      expect(await sh("sealane ledger verify s3://backups/deeds --contains receipt.json", operator)).toContain(
+        `contains the history up to ${txId}`,
+      );
+      await sh("sealane checkpoint prove public/log receipt.json > proof", operator);
+      expect(await sh("sealane checkpoint verify proof --policy policy.txt", operator)).toContain("witness auditor:");
+    });
 
     test("single packages install, and an application uses them or `sealane` beside them", async () => {
       await sh(`npx -y pnpm@12 pack:all && mv packs ${dir}`, { cwd: join(dir, "image/build/source"), env: compiled });
-      const alone = await newUser("channel");
+      const alone = await newUser(join(dir, "channel"));
       await sh(
         `npm init -y && npm install ${["channel", "crypto", "wire"].map((n) => `../packs/sealane-${n}-*.tgz`).join(" ")}`,
         alone,
@@ -230,7 +211,7 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
     });
 
     test("the verifier installs with no package above it, and works in Node.js and in a page", async () => {
-      const auditor = await newUser("auditor");
+      const auditor = await newUser(join(dir, "auditor"));
       const packs = ["crypto", "verify", "wire"];
       await sh(
         `npm init -y && npm install ${packs.map((name) => `../packs/sealane-${name}-*.tgz`).join(" ")}`,
@@ -239,19 +220,6 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
       expect(await readdir(join(auditor.cwd, "node_modules/@sealane"))).toEqual(packs);
       await runVerifier(auditor, user, join(project.cwd, "node_modules/.bin/vite"));
     });
-  });
-
-  test.skipIf(isCi)("a project installs it from a git URL", async () => {
-    const user = await newUser("project", compiled);
-    await sh(`npm init -y && npm install ${gitUrl}`, user);
-    expect(await sh("node_modules/.bin/sealane --version", user)).toBe(`${version}\n`);
-    expect(await sh(`node -e 'import("sealane/node").then((m) => console.log(m.defineApp.name))'`, user)).toBe(
-      "defineApp\n",
-    );
-  });
-
-  test.skipIf(isCi)("npx runs it from a git URL", async () => {
-    expect(await sh(`npx ${gitUrl} --version`, await newUser("npx", compiled))).toBe(`${version}\n`);
   });
 
   test("the Containerfile's commands give a node that runs without root", async () => {
@@ -266,20 +234,6 @@ describe.skipIf(!(await reachesRegistry()))("outside the clone (needs a registry
     expect((await stat(join(root, "data/node/service.pem"))).uid).not.toBe(0);
   });
 });
-
-/** Pastes blocks into one shell, each at once. Any command that fails ends it. */
-async function paste(blocks: readonly string[], user: Shell): Promise<string> {
-  const script = join(await mkdtemp(join(user.cwd, "..", "paste-")), "script");
-  await writeFile(script, `${blocks.join("\n")}\necho "all is pasted"\n`);
-  return (await start(`bash -e ${script}`, user)(/^.*all is pasted/s))[0];
-}
-
-async function followReadme(user: Shell, from: string): Promise<void> {
-  const [, block = ""] = /```sh\n(.*?)```/s.exec(await readFile(join(ROOT, "README.md"), "utf8")) ?? [];
-  expect(await paste([block.replace("git+URL", from), "wait"], user)).toMatch(
-    /Value: .*"Vega".*\nMap: invoices\nCaller: ada\n/,
-  );
-}
 
 /** A block `diff` becomes an edit of the application. A block `text` is a part of the output. */
 async function followTutorial(user: Shell): Promise<void> {

@@ -79,14 +79,6 @@ async function endGroup(child: ChildProcess): Promise<void> {
   await closed;
 }
 
-export function reachesRegistry(): Promise<boolean> {
-  const env = { npm_config_fetch_retries: "0", npm_config_fetch_timeout: "60000" };
-  return sh("npm view commander name", { cwd: ROOT, env }).then(
-    () => true,
-    () => false,
-  );
-}
-
 /** Commits the files of this working tree to a new repository. */
 export async function makeRepository(folder: string): Promise<void> {
   const listed = await sh('git -c safe.directory="$PWD" ls-files -z -co --exclude-standard', { cwd: ROOT });

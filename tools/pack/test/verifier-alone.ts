@@ -32,7 +32,6 @@ export async function runVerifier(auditor: Shell, operator: Shell, vite: string)
   expect(await sh("node check.mjs", auditor)).toBe(`${EXPECTED}\n`);
 
   const launch = chromiumLaunch();
-  if (launch === undefined) return;
   const build = { lib: { entry: "check.mjs", formats: ["iife"], name: "check", fileName: "check" } };
   await writeFile(join(auditor.cwd, "vite.config.mjs"), `export default ${JSON.stringify({ build })};`);
   await sh(`${vite} build`, auditor);

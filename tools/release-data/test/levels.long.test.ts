@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { command } from "../../../apps/cli/test/fake-io.js";
-import { python, verifyInPython } from "../../../packages/verify/test/python.js";
+import { verifyInPython } from "../../../packages/verify/test/python.js";
 import { dataOf } from "./support.js";
 
 const [THEN, NOW] = ["--service-cert former.pem", "--service-cert node0/service.pem"];
@@ -49,7 +49,7 @@ test("the command gives each file its level", { timeout: 300_000 }, async () => 
   }
 });
 
-test.skipIf(python === undefined)("the verifier in Python gives each file its level", async () => {
+test("the verifier in Python gives each file its level", async () => {
   const folder = join((await dataOf("0.3.0")).dir, "evidence");
   const found = verifyInPython(
     CASES.map(([line]) => line.split(" ")),

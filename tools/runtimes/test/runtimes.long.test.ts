@@ -1,8 +1,10 @@
 /** `docs/install.md` is true for the runtimes of this machine. */
+
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startCluster } from "@sealane/node/testing";
+import { program } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { findRuntimes, TASKS, tryTasks } from "../src/runtimes.js";
 
@@ -28,9 +30,11 @@ test("the docs say what works on each runtime", { timeout: TIMEOUT_MS }, async (
     await rm(dir, { recursive: true });
   });
   const service = { url: cluster.urls[0] ?? "", certificate: join(dir, "node0", "service.pem") };
-  for (const runtime of await findRuntimes(["node", "deno", "bun"])) {
+  const runtimes = await findRuntimes([process.execPath, program("deno"), program("bun")]);
+  expect(runtimes).toHaveLength(3);
+  for (const runtime of runtimes) {
     const claims = table.get(runtime.name);
-    if (claims === undefined) continue; // nobody has tried this version yet
+    expect(claims, `the table has no row for ${runtime.name}`).toBeDefined();
     const failures = await tryTasks(runtime, service);
     const found = names.map((name) => (failures[name] === undefined ? "yes" : "no"));
     expect(found, JSON.stringify(failures)).toEqual(claims);

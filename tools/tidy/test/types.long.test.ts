@@ -1,15 +1,40 @@
-/** Only the compiler can judge a test of public types. Other tests need no types. */
-import { mkdirSync, writeFileSync } from "node:fs";
+/** Only the compiler can judge the examples, and a test of public types. Other tests need no types. */
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { readRepository } from "../src/checks/repository.js";
-import { typeErrors } from "../src/support/examples.js";
+import { typeErrors, writeExamples } from "../src/support/examples.js";
+import { folderFor } from "../src/support/readme.js";
+import { tsBlocks } from "../src/support/ts-blocks.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
+const repository = readRepository(root);
+
+/** Each page whose examples a test runs, and the package that they belong to. */
+const pages = [...repository].flatMap(([file, text]) => {
+  const call = /^runReadme\(new URL\("(.*?)", import.meta.url\)(?:, new URL\("(.*?)")?/m.exec(text);
+  if (call === null || !file.endsWith(".test.ts")) return [];
+  const base = pathToFileURL(path.join(root, file));
+  const page = new URL(call[1], base);
+  const packageUrl = call[2] === undefined ? new URL(".", page) : new URL(call[2], base);
+  return [{ name: path.relative(root, fileURLToPath(page)), page, packageUrl }];
+});
+
+test("the pages with examples were found", () => {
+  const callers = [...repository].filter(([file, text]) => file.endsWith(".test.ts") && /^runReadme\(/m.test(text));
+  expect(callers.length).toBeGreaterThan(20);
+  expect(pages).toHaveLength(callers.length);
+});
+
+test.each(pages)("the examples of $name have no type errors", async ({ page, packageUrl }) => {
+  const folder = `${folderFor(page, packageUrl)}-types`;
+  writeExamples(folder, tsBlocks(readFileSync(page, "utf8")));
+  expect(await typeErrors(folder)).toEqual([]);
+});
 
 test("the tests of public types hold", async () => {
-  const files = [...readRepository(root)]
+  const files = [...repository]
     .filter(([file, text]) => file.endsWith(".test.ts") && /expectTypeOf[(<]|\/\/ @ts-expect-error/.test(text))
     .map(([file]) => file);
   expect(files.length).toBeGreaterThan(2);

@@ -2,43 +2,22 @@
  * Plays the host of an attested node. In each way to start, it changes one name in the directory,
  * before the start or at a random call during it. The node must refuse or stay right.
  *
- * A run takes a sample. `pnpm test:host` runs each move on each name, and SEALANE_HOST_SEED chooses
- * other moments.
+ * This file takes a sample, and `host.deep.test.ts` runs each move on each name.
  */
-import { createHash } from "node:crypto";
+
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { beforeAll, describe, expect, test } from "vitest";
 import { ATTESTED, decide, found, newMember, sealane, startAttested, useConsortium } from "../consortium.js";
 import { watchFileCalls } from "./file-calls.js";
-import { MOVES, type Move } from "./moves.js";
 import { Outside } from "./outside.js";
-import { namesOf, PLANTED_SNAPSHOT, runTrial, type Trial, WAYS, type Way } from "./trial.js";
+import { PLANTED_SNAPSHOT, runTrial, WAYS } from "./trial.js";
+import { draw, expectHarmless, trialsOf, WHEN_READY } from "./trials.js";
 import { buildWorld, joining, type World } from "./world.js";
 
-const SEED = process.env.SEALANE_HOST_SEED ?? "1";
-const IS_WHOLE = process.env.SEALANE_HOST_TRIALS === "all";
 const SAMPLE_PER_WAY = 8;
-const TRIALS_PER_WORLD = 100;
-const WHEN_READY = Number.POSITIVE_INFINITY;
-const HOURS_MS = 4 * 3_600_000;
 
 useConsortium();
-
-/** A number from 0 to 1, which depends only on the seed and the words. */
-function draw(...words: unknown[]): number {
-  return createHash("sha256").update(`${SEED} ${words}`).digest().readUInt32BE() / 2 ** 32;
-}
-
-/** Each move on each name: once before the start, and once during it or when the node is ready. */
-function trialsOf(way: Way, world: World, calls: number): Trial[] {
-  const pairs = namesOf(way, world).flatMap((name) => Object.keys(MOVES).map((move) => [move as Move, name] as const));
-  const all = pairs.flatMap((pair, index) =>
-    [0, 1 + Math.floor(draw(way, index) * calls * 1.1)].map((atCall) => ({ way, moves: [pair], atCall })),
-  );
-  if (IS_WHOLE) return all;
-  return Array.from({ length: SAMPLE_PER_WAY }, (_, turn) => all[Math.floor(draw("sample", way, turn) * all.length)]);
-}
 
 // Only Linux has protected machines, and the means for a confined disk.
 describe.runIf(process.platform === "linux")("the host of an attested node", () => {
@@ -102,26 +81,9 @@ describe.runIf(process.platform === "linux")("the host of an attested node", () 
     await expect(join()).rejects.toThrow("has changed its key");
   });
 
-  test.each(WAYS)(
-    "can only stop a node, whatever it does to the files: %s",
-    async (way) => {
-      const honest = await runTrial({ way, moves: [], atCall: WHEN_READY }, world);
-      expect(honest.refusal).toBeUndefined();
-      const trials = trialsOf(way, world, honest.calls);
-      const failures: string[] = [];
-      let refused = 0;
-      for (const [index, trial] of trials.entries()) {
-        // Each trial adds a node and removes it. A node would catch up too slowly with hundreds.
-        if (index % TRIALS_PER_WORLD === TRIALS_PER_WORLD - 1) world = await buildWorld();
-        const outcome = await runTrial(trial, world).catch((error) => {
-          failures.push(`seed ${SEED}, ${JSON.stringify(trial)}: ${error.stack}`);
-          if (IS_WHOLE) process.stdout.write(`${failures.at(-1)}\n`);
-        });
-        if (outcome?.refusal !== undefined) refused++;
-      }
-      if (IS_WHOLE) process.stdout.write(`${way}: ${trials.length} trials, and the node refused in ${refused}\n`);
-      expect(failures).toEqual([]);
-    },
-    IS_WHOLE ? HOURS_MS : undefined,
-  );
+  test.each(WAYS)("can only stop a node, whatever it does to the files: %s", async (way) => {
+    const all = await trialsOf(way, world);
+    const pick = (_, turn) => all[Math.floor(draw("sample", way, turn) * all.length)];
+    await expectHarmless(Array.from({ length: SAMPLE_PER_WAY }, pick), world);
+  });
 });

@@ -2,12 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { CASES_EXPECTED, judge } from "./judge.js";
 import { report } from "./report.js";
-import { type Case, readVectors, type Vectors, vectorsFile } from "./vectors.js";
+import { type Case, readVectors, type Vectors } from "./vectors.js";
 
 const vectors = readVectors();
-const skipped = vectors === undefined ? ` (skipped: no ${vectorsFile()})` : "";
 
-describe.skipIf(vectors === undefined)(`recorded exchanges of existing nodes${skipped}`, () => {
+describe.skipIf(vectors === undefined)("outside data: recorded exchanges of existing nodes", () => {
   const { cases, faults } = vectors === undefined ? { cases: [], faults: [] } : judge(vectors);
 
   it("are replayed on both sides, and everything is as declared", () => {

@@ -1,14 +1,18 @@
 /** Who gets a connection, and what the others are told. */
-import { execFileSync, spawnSync } from "node:child_process";
+
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer, connect as openSocket, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { need } from "@sealane/tidy/programs";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { connect, createCredentials } from "../../src/tcp.js";
 import { dial, errorOf, is, Log, PEMS, startListener } from "./pair.js";
 import { portOf, startRelay } from "./relay.js";
+
+need("openssl");
 
 const FOREIGN = createCredentials("server", "client");
 /** Where the version stands in the frame of a greeting. */
@@ -146,7 +150,7 @@ test("greetings that lead to nothing use up a budget, and connections do not", a
   expect(codes).toEqual([...Array<string>(64).fill("interrupted"), "busy"]);
 });
 
-describe.skipIf(spawnSync("openssl", ["version"]).status !== 0)("files from OpenSSL", () => {
+describe("files from OpenSSL", () => {
   let cwd = "";
   const file = (name: string): string => join(cwd, name);
   const openssl = (line: string) => execFileSync("openssl", line.split(" "), { cwd, stdio: "pipe" });

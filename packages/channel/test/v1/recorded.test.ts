@@ -42,7 +42,6 @@ interface Vectors {
 
 const file = path.join(SHARED, "vectors", "channel-v1.json");
 const available = existsSync(file);
-const title = available ? "" : ` (skipped: no ${file})`;
 
 function events(): readonly Event[] {
   // the "_about" field of the file describes this form
@@ -54,33 +53,39 @@ function messages(): readonly Message[] {
   return events().flatMap(({ crafted, emitted }) => [...(emitted ?? []), ...(crafted === undefined ? [] : [crafted])]);
 }
 
-test.skipIf(!available)(`key exchange messages of CCF nodes are decoded and encoded to the same bytes${title}`, () => {
-  const emitted = messages().filter(({ by, msg_type }) => by !== "crafted" && msg_type === FRAME_CHANNEL);
-  expect(emitted.length).toBeGreaterThan(100);
-  for (const { payload, decoded } of emitted) {
-    const message = decodeHandshakeV1(fromHex(payload));
-    expect(`key_exchange_${message.kind}`).toBe(decoded.kind);
-    expect(hex(encodeHandshakeV1(message))).toBe(payload);
-  }
-});
+test.skipIf(!available)(
+  "outside data: key exchange messages of CCF nodes are decoded and encoded to the same bytes",
+  () => {
+    const emitted = messages().filter(({ by, msg_type }) => by !== "crafted" && msg_type === FRAME_CHANNEL);
+    expect(emitted.length).toBeGreaterThan(100);
+    for (const { payload, decoded } of emitted) {
+      const message = decodeHandshakeV1(fromHex(payload));
+      expect(`key_exchange_${message.kind}`).toBe(decoded.kind);
+      expect(hex(encodeHandshakeV1(message))).toBe(payload);
+    }
+  },
+);
 
-test.skipIf(!available)(`consensus headers of CCF nodes are decoded and encoded to the same bytes${title}`, () => {
-  const version = 1;
-  let checked = 0;
-  for (const { by, msg_type, payload, decoded } of messages()) {
-    if (by === "crafted" || msg_type !== FRAME_CONSENSUS || decoded.aad === undefined) continue;
-    const bytes = fromHex(payload);
-    const header = bytes.subarray(0, consensusHeaderBytes(bytes, { version }));
-    expect(hex(header)).toBe(decoded.aad);
-    expect(hex(encodeConsensus(decodeConsensus(header, { version }).message, undefined, { version }))).toBe(
-      decoded.aad,
-    );
-    checked++;
-  }
-  expect(checked).toBeGreaterThan(80);
-});
+test.skipIf(!available)(
+  "outside data: consensus headers of CCF nodes are decoded and encoded to the same bytes",
+  () => {
+    const version = 1;
+    let checked = 0;
+    for (const { by, msg_type, payload, decoded } of messages()) {
+      if (by === "crafted" || msg_type !== FRAME_CONSENSUS || decoded.aad === undefined) continue;
+      const bytes = fromHex(payload);
+      const header = bytes.subarray(0, consensusHeaderBytes(bytes, { version }));
+      expect(hex(header)).toBe(decoded.aad);
+      expect(hex(encodeConsensus(decodeConsensus(header, { version }).message, undefined, { version }))).toBe(
+        decoded.aad,
+      );
+      checked++;
+    }
+    expect(checked).toBeGreaterThan(80);
+  },
+);
 
-test.skipIf(!available)(`frame headers of CCF nodes are read and written${title}`, () => {
+test.skipIf(!available)("outside data: frame headers of CCF nodes are read and written", () => {
   const framed = messages().filter((message) => message.frame_header !== undefined);
   expect(framed.length).toBeGreaterThan(5);
   for (const { frame_header = "", payload, from_id, msg_type } of framed) {
@@ -92,7 +97,7 @@ test.skipIf(!available)(`frame headers of CCF nodes are read and written${title}
   }
 });
 
-test.skipIf(!available)(`CCF refused every message that is refused here${title}`, () => {
+test.skipIf(!available)("outside data: CCF refused every message that is refused here", () => {
   let refused = 0;
   for (const { crafted, result } of events()) {
     if (crafted === undefined || crafted.msg_type !== FRAME_CHANNEL) continue;

@@ -64,51 +64,55 @@ export function aead(suite: CryptoSuite, reference: CryptoSuite): void {
   });
 
   // A suite that was written for 0.1.0 has no streams.
-  test.runIf("sealingStream" in suite)("pieces of any length give the same result as the whole message", () => {
-    const key = suite.randomBytes(32);
-    const nonce = suite.randomBytes(12);
-    const aad = suite.randomBytes(100);
-    const plaintext = suite.randomBytes(1_000);
-    const whole = reference.aead(key).seal(nonce, aad, plaintext);
-    for (const pieceBytes of [1, 7, 16, 33, 1_000]) {
-      const sealing = suite.sealingStream(key, nonce);
-      for (const piece of piecesOf(aad, pieceBytes)) sealing.authenticate(piece);
-      const ciphertext = piecesOf(plaintext, pieceBytes).flatMap((piece) => [...sealing.update(piece)]);
-      expect(hex(Uint8Array.from(ciphertext))).toBe(hex(whole.ciphertext));
-      expect(hex(sealing.finish())).toBe(hex(whole.tag));
+  if ("sealingStream" in suite) {
+    test("pieces of any length give the same result as the whole message", () => {
+      const key = suite.randomBytes(32);
+      const nonce = suite.randomBytes(12);
+      const aad = suite.randomBytes(100);
+      const plaintext = suite.randomBytes(1_000);
+      const whole = reference.aead(key).seal(nonce, aad, plaintext);
+      for (const pieceBytes of [1, 7, 16, 33, 1_000]) {
+        const sealing = suite.sealingStream(key, nonce);
+        for (const piece of piecesOf(aad, pieceBytes)) sealing.authenticate(piece);
+        const ciphertext = piecesOf(plaintext, pieceBytes).flatMap((piece) => [...sealing.update(piece)]);
+        expect(hex(Uint8Array.from(ciphertext))).toBe(hex(whole.ciphertext));
+        expect(hex(sealing.finish())).toBe(hex(whole.tag));
 
-      const opening = suite.openingStream(key, nonce, whole.tag);
-      for (const piece of piecesOf(aad, pieceBytes)) opening.authenticate(piece);
-      const opened = piecesOf(whole.ciphertext, pieceBytes).flatMap((piece) => [...opening.update(piece)]);
-      expect(hex(Uint8Array.from(opened))).toBe(hex(plaintext));
-      expect(opening.finish()).toBe(true);
-    }
-    const nothing = suite.sealingStream(key, nonce);
-    nothing.authenticate(ascii(""));
-    expect(nothing.update(ascii(""))).toEqual(ascii(""));
-    expect(nothing.finish()).toEqual(reference.aead(key).seal(nonce, ascii(""), ascii("")).tag);
-  });
+        const opening = suite.openingStream(key, nonce, whole.tag);
+        for (const piece of piecesOf(aad, pieceBytes)) opening.authenticate(piece);
+        const opened = piecesOf(whole.ciphertext, pieceBytes).flatMap((piece) => [...opening.update(piece)]);
+        expect(hex(Uint8Array.from(opened))).toBe(hex(plaintext));
+        expect(opening.finish()).toBe(true);
+      }
+      const nothing = suite.sealingStream(key, nonce);
+      nothing.authenticate(ascii(""));
+      expect(nothing.update(ascii(""))).toEqual(ascii(""));
+      expect(nothing.finish()).toEqual(reference.aead(key).seal(nonce, ascii(""), ascii("")).tag);
+    });
+  }
 
-  test.runIf("openingStream" in suite)("a change anywhere does not open in pieces either", () => {
-    const key = suite.randomBytes(32);
-    const nonce = suite.randomBytes(12);
-    const { ciphertext, tag } = suite.aead(key).seal(nonce, ascii("header"), ascii("text"));
-    const opens = (aad: Uint8Array, text: Uint8Array, end: Uint8Array, start = nonce) => {
-      const opening = suite.openingStream(key, start, end);
-      opening.authenticate(aad);
-      opening.update(text);
-      return opening.finish();
-    };
-    expect(opens(ascii("header"), ciphertext, tag)).toBe(true);
-    expect(opens(ascii("header"), ciphertext, tag, flipped(nonce, 0))).toBe(false);
-    expect(opens(ascii("headers"), ciphertext, tag)).toBe(false);
-    expect(opens(ascii("header"), flipped(ciphertext, 0), tag)).toBe(false);
-    expect(opens(ascii("header"), ciphertext.subarray(1), tag)).toBe(false);
-    expect(opens(ascii("header"), ciphertext, flipped(tag, 15))).toBe(false);
-    expect(opens(ascii("header"), ciphertext, tag.subarray(1))).toBe(false);
-    expect(() => suite.sealingStream(key, nonce.subarray(1))).toThrow(RangeError);
-    expect(() => suite.openingStream(key.subarray(1), nonce, tag)).toThrow(RangeError);
-  });
+  if ("openingStream" in suite) {
+    test("a change anywhere does not open in pieces either", () => {
+      const key = suite.randomBytes(32);
+      const nonce = suite.randomBytes(12);
+      const { ciphertext, tag } = suite.aead(key).seal(nonce, ascii("header"), ascii("text"));
+      const opens = (aad: Uint8Array, text: Uint8Array, end: Uint8Array, start = nonce) => {
+        const opening = suite.openingStream(key, start, end);
+        opening.authenticate(aad);
+        opening.update(text);
+        return opening.finish();
+      };
+      expect(opens(ascii("header"), ciphertext, tag)).toBe(true);
+      expect(opens(ascii("header"), ciphertext, tag, flipped(nonce, 0))).toBe(false);
+      expect(opens(ascii("headers"), ciphertext, tag)).toBe(false);
+      expect(opens(ascii("header"), flipped(ciphertext, 0), tag)).toBe(false);
+      expect(opens(ascii("header"), ciphertext.subarray(1), tag)).toBe(false);
+      expect(opens(ascii("header"), ciphertext, flipped(tag, 15))).toBe(false);
+      expect(opens(ascii("header"), ciphertext, tag.subarray(1))).toBe(false);
+      expect(() => suite.sealingStream(key, nonce.subarray(1))).toThrow(RangeError);
+      expect(() => suite.openingStream(key.subarray(1), nonce, tag)).toThrow(RangeError);
+    });
+  }
 
   test("a shortened or lengthened tag does not open", () => {
     const key = suite.aead(suite.randomBytes(32));

@@ -40,13 +40,15 @@ export function hashing(suite: CryptoSuite, reference: CryptoSuite): void {
   });
 
   // A suite that was written for 0.1.0 has no streams.
-  test.runIf("sha256Stream" in suite)("a stream hashes pieces like the joined bytes", () => {
-    const stream = suite.sha256Stream();
-    for (const piece of ["a", "", "bc"]) stream.update(ascii(piece));
-    const digest = stream.digest();
-    expect(digest).toEqual(suite.sha256(ascii("abc")));
-    expectPlain(digest);
-  });
+  if ("sha256Stream" in suite) {
+    test("a stream hashes pieces like the joined bytes", () => {
+      const stream = suite.sha256Stream();
+      for (const piece of ["a", "", "bc"]) stream.update(ascii(piece));
+      const digest = stream.digest();
+      expect(digest).toEqual(suite.sha256(ascii("abc")));
+      expectPlain(digest);
+    });
+  }
 
   test("RFC 4231 §4.3: HMAC-SHA-256 with a short key", () => {
     const mac = suite.hmacSha256(ascii("Jefe"), ascii("what do ya want for nothing?"));

@@ -34,17 +34,20 @@ function prove(older: number, newer: number, treeFor: (size: number) => MerkleTr
   return step.value;
 }
 
-test.skipIf(!existsSync(VECTORS))("makes and verifies the published proofs of the profile for CCF", async () => {
-  const { cases } = JSON.parse(readFileSync(VECTORS, "utf8"));
-  expect(cases.length).toBeGreaterThan(0);
-  for (const { m, n, anchor, path, olderRoot, newerRoot } of cases) {
-    const proof = prove(m, n, () => treeOf(numbered(n)));
-    const steps = proof.path.map((step) => ("left" in step ? [true, hex(step.left)] : [false, hex(step.right)]));
-    expect([hex(proof.anchor), steps]).toEqual([anchor, path]);
-    const { olderRoots, root } = await rootsOf(suite, { proofs: [proof], inclusions: [] });
-    expect([...olderRoots, root].map(hex)).toEqual([olderRoot, newerRoot]);
-  }
-});
+test.skipIf(!existsSync(VECTORS))(
+  "outside data: makes and verifies the published proofs of the profile for CCF",
+  async () => {
+    const { cases } = JSON.parse(readFileSync(VECTORS, "utf8"));
+    expect(cases.length).toBeGreaterThan(0);
+    for (const { m, n, anchor, path, olderRoot, newerRoot } of cases) {
+      const proof = prove(m, n, () => treeOf(numbered(n)));
+      const steps = proof.path.map((step) => ("left" in step ? [true, hex(step.left)] : [false, hex(step.right)]));
+      expect([hex(proof.anchor), steps]).toEqual([anchor, path]);
+      const { olderRoots, root } = await rootsOf(suite, { proofs: [proof], inclusions: [] });
+      expect([...olderRoots, root].map(hex)).toEqual([olderRoot, newerRoot]);
+    }
+  },
+);
 
 test("the trees of a few signature entries give the proof that the whole tree gives", async () => {
   const all = numbered(400);

@@ -14,7 +14,7 @@ describe.each([
   ["own", OWN],
 ])("the %s scenario files", (_, folder) => {
   if (!existsSync(folder)) {
-    test.skip("skipped: there is no raft-scenarios folder in SEALANE_SHARED", () => {});
+    test.skip("outside data: raft-scenarios", () => {});
     return;
   }
   const files = readdirSync(folder).filter((name) => !name.endsWith(".md"));
@@ -25,12 +25,14 @@ describe.each([
       runScenario(text, { random: (max) => max });
       for (const seed of [1, 2, 3]) runScenario(text, { seed });
     });
-    test.runIf(folder === OWN)("starts with a comment, and matches its expected transcript", () => {
-      const transcript = new Transcript();
-      runScenario(text, { observers: [transcript] });
-      expect(text).toMatch(/^# .{40}/);
-      expect(transcript.text).toBe(expectedTranscript(text));
-    });
+    if (folder === OWN) {
+      test("starts with a comment, and matches its expected transcript", () => {
+        const transcript = new Transcript();
+        runScenario(text, { observers: [transcript] });
+        expect(text).toMatch(/^# .{40}/);
+        expect(transcript.text).toBe(expectedTranscript(text));
+      });
+    }
   });
 });
 

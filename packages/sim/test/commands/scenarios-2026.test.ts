@@ -38,7 +38,7 @@ const DIFFERENCES: Readonly<Record<string, readonly [failure: string, why: strin
   ],
 };
 
-test.skipIf(FILES.length === 0)("all 28 files are there, with each one that is named above", () => {
+test.skipIf(FILES.length === 0)("outside data: all 28 files are there, with each one that is named above", () => {
   expect(FILES).toHaveLength(28);
   expect(FILES).toEqual(expect.arrayContaining(Object.keys({ ...SETTINGS, ...DIFFERENCES })));
 });

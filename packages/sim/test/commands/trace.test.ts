@@ -159,7 +159,7 @@ function checkNetwork(lines: readonly TraceLine[]): void {
 
 describe("the trace of a scenario", () => {
   if (scenarios.length === 0) {
-    test.skip("skipped: there are no scenario files in SEALANE_SHARED", () => {});
+    test.skip("outside data: raft-scenarios", () => {});
     return;
   }
   test.each(scenarios)("%s has the right format, and no message comes from nowhere", (file) => {

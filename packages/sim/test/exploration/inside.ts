@@ -1,16 +1,19 @@
-/**
- * Gives tests the internal state of the newest replica. They must mock `ReplicaState` to record it.
- */
-import type { ReplicaState } from "../../../consensus/src/replica-state.js";
+/** Gives tests the internal state of a replica, which is private. */
+import type { Replica } from "@sealane/consensus";
+import { ReplicaState } from "../../../consensus/src/replica-state.js";
 import type { StoredEntry } from "../../src/invariants/stored-entry.js";
 
-let latest: ReplicaState<StoredEntry> | undefined;
+/** A replica asks its state for its id, and the state shows itself on that occasion. */
+let asked: ReplicaState<StoredEntry>;
+const { get } = Object.getOwnPropertyDescriptor(ReplicaState.prototype, "id");
+Object.defineProperty(ReplicaState.prototype, "id", {
+  get() {
+    asked = this;
+    return get.call(this);
+  },
+});
 
-export function record(state: ReplicaState<StoredEntry>): void {
-  latest = state;
-}
-
-export function inside(): ReplicaState<StoredEntry> {
-  if (latest === undefined) throw new Error("no replica was recorded: the test file must mock replica-state");
-  return latest;
+export function inside(replica: Replica<StoredEntry>): ReplicaState<StoredEntry> {
+  void replica.id;
+  return asked;
 }

@@ -72,7 +72,7 @@ class Execution {
       // Without this option, the average size of earlier batches would affect the next step.
       eagerSend: true,
     });
-    this.state = inside();
+    this.state = inside(this.replica);
   }
 
   /** @returns the messages that the replica sends, with their entries. */

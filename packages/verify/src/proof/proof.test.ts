@@ -9,7 +9,7 @@ import { makeExportPage } from "../../../ledger/src/prove/make-export.js";
 import { makeConsistencyReceipt, signIdentities } from "../../../ledger/src/prove/vouch.js";
 import { createService, secrets, service, serviceSigner, suite } from "../../../ledger/test/fixture.js";
 import { type Changes, checkExport, resigned, StampedLedger, trust } from "../../../ledger/test/stamped.js";
-import { ReceiptError } from "../receipt/errors.js";
+import { expectFlipsRefused, story } from "../../test/story.js";
 import { webCrypto } from "../receipt/receipt-crypto.js";
 import { verifyReceipt } from "../receipt/verify-receipt.js";
 import { anchorOf, isProof, verifyProof } from "./verify-proof.js";
@@ -45,22 +45,6 @@ function ledgerOf(given: readonly { changes: Changes; caller: string | undefined
     if (signs) ledger.sign();
   }
   return ledger;
-}
-
-/** The key `k` has the value 1 from 2 s, 2 from 3 s and 3 from 4 s. It is removed at 5 s. */
-function story(value = "2") {
-  const ledger = new StampedLedger();
-  ledger.tick().write({ m: { j: "secret-j", k: "1" }, hidden: { x: "secret-x" } }, "ada");
-  ledger
-    .sign()
-    .tick()
-    .write({ m: { k: value, l: "secret-l" } }, "bob");
-  ledger.tick().write({ m: { k: "3" } });
-  return ledger
-    .sign()
-    .tick()
-    .write({ m: { k: null } }, "eve")
-    .tick();
 }
 
 describe("any history", () => {
@@ -252,16 +236,5 @@ describe("an export", () => {
     expect(() => ledger.pages("m", 1_500, 4_500)).toThrow("cannot be read");
   });
 
-  test("no changed bit of a page or a proof is accepted", async () => {
-    const texts = [page, story().proof("m", "k", { time: 3_500 })];
-    const checks = [(text: string) => checkExport([text]), (text: string) => verifyProof(text, trust)];
-    const step = process.env.SEALANE_LONG === "all" ? 1 : 211;
-    for (const [index, text] of texts.entries()) {
-      for (let bit = 0; bit < 8 * text.length; bit += step) {
-        const bytes = Buffer.from(text);
-        bytes[bit >> 3] = (bytes[bit >> 3] ?? 0) ^ (1 << (bit & 7));
-        await expect(checks[index]?.(bytes as never)).rejects.toThrow(ReceiptError);
-      }
-    }
-  }, 600_000);
+  test("no changed bit of a page or a proof is accepted", () => expectFlipsRefused(211));
 });

@@ -13,15 +13,18 @@ const SKIPPED = new Set(["node_modules", "dist", "coverage", "reference"]);
 const RELEASE = /^\d+\.\d+\.\d+$/;
 const READ = /\.(tsx?|md|json)$/;
 
-/** Reads all TypeScript, Markdown and JSON files, except in hidden, built and installed folders. */
-export function readRepository(root: string): Repository {
+/**
+ * Reads all files of some kinds, except in hidden, built and installed folders.
+ * @param kinds - Default: TypeScript, Markdown and JSON.
+ */
+export function readRepository(root: string, kinds = READ): Repository {
   const files = new Map<string, string>();
   const visit = (folder: string): void => {
     for (const item of readdirSync(path.join(root, folder), { withFileTypes: true })) {
       if (SKIPPED.has(item.name) || RELEASE.test(item.name) || item.name.startsWith(".")) continue;
       const name = folder === "" ? item.name : `${folder}/${item.name}`;
       if (item.isDirectory()) visit(name);
-      else if (READ.test(item.name)) files.set(name, readFileSync(path.join(root, name), "utf8"));
+      else if (kinds.test(item.name)) files.set(name, readFileSync(path.join(root, name), "utf8"));
     }
   };
   visit("");

@@ -1,2 +1,2 @@
-/** The launch options for Playwright; undefined without Chromium. Tests must then be skipped. */
-export function chromiumLaunch(): { readonly executablePath: string; readonly args: string[] } | undefined;
+/** The launch options for Playwright. Throws if Chromium is missing. */
+export function chromiumLaunch(): { readonly executablePath: string; readonly args: string[] };

@@ -2,14 +2,7 @@
  * Finds Chromium for browser tests and recordings. Set `CHROMIUM_PATH` if it is in an unusual
  * place.
  */
-import { existsSync } from "node:fs";
-
-const CANDIDATES = [
-  process.env.CHROMIUM_PATH,
-  "/usr/bin/chromium",
-  "/usr/bin/chromium-browser",
-  "/usr/bin/google-chrome",
-];
+import { program } from "./programs.js";
 
 /** With these flags, the browser connects only to the page under test. */
 const FLAGS = [
@@ -23,6 +16,5 @@ const FLAGS = [
 ];
 
 export function chromiumLaunch() {
-  const executablePath = CANDIDATES.find((path) => path !== undefined && existsSync(path));
-  return executablePath === undefined ? undefined : { executablePath, args: FLAGS };
+  return { executablePath: program("chromium"), args: FLAGS };
 }

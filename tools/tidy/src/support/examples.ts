@@ -19,7 +19,6 @@ export function writeExamples(folder: string, blocks: readonly string[]): readon
   mkdirSync(folder, { recursive: true });
   const config = {
     extends: "../../tsconfig.test.json",
-    compilerOptions: { customConditions: ["source"] },
     include: ["*.ts"],
   };
   writeFileSync(path.join(folder, "tsconfig.json"), JSON.stringify(config));

@@ -1,5 +1,5 @@
 /**
- * Runs the examples of a README, and checks their types and the results that they show.
+ * Runs the examples of a README, and checks the results that they show.
  *
  * Each `ts` block becomes a module in the package's folder `.sealane/`. It imports the
  * package by name, like a user does. The condition "source" resolves these names to sources, so
@@ -9,7 +9,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
-import { typeErrors, writeExamples } from "./examples.js";
+import { writeExamples } from "./examples.js";
 import { checkResults } from "./results.js";
 import { tsBlocks } from "./ts-blocks.js";
 
@@ -28,8 +28,8 @@ interface Service {
 }
 
 /**
- * Registers a test for each `ts` block of a README, and one for the types of all of them. It only
- * compiles the examples that call a service. `runWithService` runs those.
+ * Registers a test for each `ts` block of a README that calls no service. `runWithService` runs the
+ * others, and `tools/tidy/test/types.long.test.ts` checks the types of all.
  * @param url - The file URL of the README, or of another Markdown text.
  * @param packageUrl - The folder of the package that the examples belong to. Default: the folder of
  * the text.
@@ -55,11 +55,6 @@ export function runReadme(url: URL, packageUrl = new URL(".", url)): void {
     );
     if (!callsService(file)) test(`README example ${index + 1} runs`, () => run(file));
   }
-
-  // The compiler needs seconds for each page, so `pnpm test:long` runs these files once more.
-  test.runIf(process.env.SEALANE_LONG)("the README's examples have no type errors", async () => {
-    expect(await typeErrors(folder)).toEqual([]);
-  });
 }
 
 /**
@@ -90,7 +85,7 @@ export function runWithService(
   });
 }
 
-function folderFor(url: URL, packageUrl: URL): string {
+export function folderFor(url: URL, packageUrl: URL): string {
   return path.join(fileURLToPath(packageUrl), ".sealane", path.basename(fileURLToPath(url), ".md").toLowerCase());
 }
 

@@ -1,5 +1,6 @@
 /** A real S3 server, a proxy, and a way to the server that breaks. All listen on loopback. */
-import { spawn, spawnSync } from "node:child_process";
+
+import { spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -9,8 +10,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CreateBucketCommand, DeleteObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { onTestFinished, vi } from "vitest";
+import { program } from "./programs.js";
 
-export const hasWeed = spawnSync("weed", ["version"]).status === 0;
 const credentials = { accessKeyId: "backup", secretAccessKey: "the secret of the test" };
 
 export interface Weed {
@@ -39,7 +40,7 @@ export async function startWeed(): Promise<Weed> {
     ...names.map((name, index) => `${name}=${ports[index]}`),
   ];
   const options = { cwd: dir, env: { PATH: process.env.PATH, HOME: dir }, stdio: "ignore" } as const;
-  const weed = spawn("weed", ["server", ...flags.map((flag) => `-${flag}`)], options);
+  const weed = spawn(program("weed"), ["server", ...flags.map((flag) => `-${flag}`)], options);
   const ended = once(weed, "exit");
   const endpoint = `http://127.0.0.1:${ports[0]}`;
   const settings = {

@@ -1,4 +1,7 @@
-import type { ViteUserConfig } from "vitest/config";
+import type { ViteUserConfig, ViteUserConfigFn } from "vitest/config";
 
-declare const config: ViteUserConfig;
+/** The settings of one tier of tests. */
+export function tierConfig(tier: "quick" | "long" | "deep"): ViteUserConfig;
+
+declare const config: ViteUserConfigFn;
 export default config;

@@ -1,63 +1,86 @@
-/** The shared test configuration. Tests use the sources of all packages, so they need no build. */
+/**
+ * The shared test configuration. Each tier of tests is one project of Vitest.
+ *
+ * Tests import the sources, so a single file runs without a build. The root's scripts build first,
+ * and pass `--mode built`. Then Node.js loads the compiled files itself, which takes less time.
+ */
+import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig } from "vitest/config";
-import { BaseSequencer } from "vitest/node";
+import { TIER_NAMES, TIERS } from "../run/tiers.js";
+import { SlowestFirst } from "../run/times.js";
 
-const conditions = ["source"];
+const MINUTE_MS = 60_000;
 /**
- * Much longer than any test needs, because a busy machine can be slow. So a test needs no timeout of
- * its own.
+ * Much longer than any test of the tier needs, because a busy machine can be slow. So a test needs
+ * no timeout of its own.
  */
-const timeoutMs = 600_000;
-/** These tests run only in `pnpm test:long`, which sets SEALANE_LONG. */
-const longTests = "**/*.long.test.ts";
-/**
- * Mutation tests (`stryker.js`) run in a copy of the package, where README tests cannot work. To save
- * time, nothing searches their output for keys.
- */
-const mutating = process.env.SEALANE_STRYKER !== undefined;
-const outsideTests = "test/readme.test.ts";
+const TIMEOUT_MS = { quick: 3 * MINUTE_MS, long: 10 * MINUTE_MS, deep: 240 * MINUTE_MS };
+/** A poll ends before its test, so that the test can say what it waited for. */
+const POLL_MS = { quick: MINUTE_MS, long: 2 * MINUTE_MS, deep: 5 * MINUTE_MS };
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
-const exclude = [
-  ...configDefaults.exclude,
-  ...(process.env.SEALANE_LONG === undefined ? [longTests] : []),
-  ...(mutating ? [outsideTests] : []),
-];
 
-/** A mutation test ends with the first failure, so fast tests run first and property tests last. */
-class QuickFirst extends BaseSequencer {
-  /** @override */
-  async sort(/** @type {import("vitest/node").TestSpecification[]} */ files) {
-    const place = (/** @type {{ moduleId: string }} */ { moduleId }) =>
-      moduleId.endsWith(".property.test.ts") ? 2 : moduleId.includes("/src/") ? 0 : 1;
-    return files.toSorted((a, b) => place(a) - place(b));
-  }
+/**
+ * The settings of one tier.
+ * @param {import("../run/tiers.js").Tier} tier
+ * @param {{ folders?: string, isBuilt?: boolean }} [options] - `folders` is a pattern for the
+ * packages, from the root of the run.
+ */
+export function tierConfig(tier, { folders = "", isBuilt = false } = {}) {
+  const conditions = isBuilt ? [] : ["source"];
+  return {
+    plugins: isBuilt ? [compiledFiles()] : [],
+    // A new project imports the packages through the one package `sealane`.
+    resolve: { conditions, alias: [{ find: /^sealane\//, replacement: "@sealane/" }] },
+    ssr: { resolve: { conditions } },
+    // The settings of the pages are not in a tsconfig.json, where Vite would look for them.
+    oxc: { jsx: { importSource: "preact" } },
+    test: {
+      name: tier,
+      include: [`${folders}{src,test}/${TIERS[tier].include}`],
+      exclude: [...configDefaults.exclude, ...TIERS[tier].exclude],
+      setupFiles: [here("./seed-setup.ts")],
+      // A quick test needs only Node.js. It finds no other program, also on a machine that has one.
+      env: tier === "quick" ? { PATH: here("./no-programs") } : {},
+      // Loading the modules takes longer than most test files, so the files of one process share them.
+      isolate: false,
+      server: { deps: { external: [/\/dist\//] } },
+      testTimeout: TIMEOUT_MS[tier],
+      hookTimeout: TIMEOUT_MS[tier],
+      expect: { poll: { interval: 10, timeout: POLL_MS[tier] } },
+    },
+  };
 }
-const normally = {
-  setupFiles: [here("./seed-setup.ts")],
-  globalSetup: [here("./watch-output/global-setup.ts")],
-};
-const underMutation = { setupFiles: [here("./stryker-setup.ts")], sequence: { sequencer: QuickFirst } };
 
-export default defineConfig({
-  // A new project imports the packages through the one package `sealane`.
-  resolve: { conditions, alias: [{ find: /^sealane\//, replacement: "@sealane/" }] },
-  ssr: { resolve: { conditions } },
-  // The settings of the pages are not in a tsconfig.json, where Vite would look for them.
-  oxc: { jsx: { importSource: "preact" } },
-  test: {
-    include: ["src/**/*.test.ts", "test/**/*.test.ts"],
-    exclude,
-    ...(mutating ? underMutation : normally),
-    passWithNoTests: true,
-    // Loading the modules takes longer than most test files, so the files of one process share them.
-    isolate: false,
-    // Many tests wait for nodes rather than for a processor.
-    maxWorkers: availableParallelism() + 1,
-    testTimeout: timeoutMs,
-    hookTimeout: timeoutMs,
-    // A poll ends before its test, so that the test can say what it waited for.
-    expect: { poll: { interval: 10, timeout: timeoutMs / 2 } },
-  },
-});
+/** @param {string} [folders] - A pattern for the packages, from the root of the run. */
+export function allTiers(folders = "") {
+  return defineConfig(({ mode }) => ({
+    test: {
+      projects: TIER_NAMES.map((tier) => tierConfig(tier, { folders, isBuilt: mode === "built" })),
+      globalSetup: [here("./watch-output/global-setup.ts")],
+      reporters: ["default", here("../run/report.js")],
+      sequence: { sequencer: SlowestFirst },
+      // Many tests wait for nodes rather than for a processor.
+      maxWorkers: availableParallelism() + 1,
+    },
+  }));
+}
+
+export default allTiers();
+
+/**
+ * Resolves each source to the file that the build has made of it, if there is one.
+ * @returns {import("vite").Plugin}
+ */
+function compiledFiles() {
+  return {
+    name: "compiled-files",
+    enforce: "pre",
+    async resolveId(id, importer, options) {
+      const source = await this.resolve(id, importer, options);
+      const compiled = source?.id.replace(/^(.*)\/src\/(.*)\.tsx?$/, "$1/dist/$2.js");
+      return compiled !== undefined && compiled !== source?.id && existsSync(compiled) ? compiled : source;
+    },
+  };
+}

@@ -73,7 +73,7 @@ it("trails give the true changes, whatever the node remembers from earlier quest
         }
       }
     }),
-    { numRuns: process.env.SEALANE_LONG === undefined ? 5 : 100 },
+    { numRuns: 100 },
   );
 });
 

@@ -50,7 +50,7 @@ function watch(to) {
   /** @param {unknown} printed */
   const noteOutput = (printed) => {
     if (typeof printed === "string") writeSync(output, printed);
-    else if (ArrayBuffer.isView(printed)) writeSync(output, printed);
+    else if (printed instanceof Uint8Array) writeSync(output, printed);
   };
 
   /**

@@ -1,10 +1,12 @@
 /** A consortium that changes, with keys in files, behind a command, in a token, and offline. */
-import { execFileSync, spawnSync } from "node:child_process";
+
+import { execFileSync } from "node:child_process";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pemEncode } from "@sealane/crypto";
 import { nativeKeyWrapping, nativeSuite as suite } from "@sealane/crypto/native";
+import { need } from "@sealane/tidy/programs";
 import { fromHex } from "@sealane/wire";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { run } from "../src/cli.js";
@@ -149,10 +151,9 @@ test("a member signs a digest on another machine", async () => {
 
 /** Debian has both in the packages softhsm2 and opensc. */
 const TOKEN_MODULE = "/usr/lib/softhsm/libsofthsm2.so";
-const hasToken = ["softhsm2-util", "pkcs11-tool"].every((tool) => spawnSync(tool, ["--help"]).error === undefined);
 
-test("a token signs", async ({ skip }) => {
-  if (!hasToken) skip("softhsm2-util or pkcs11-tool is missing. Install the packages softhsm2 and opensc");
+test("a token signs", async () => {
+  need("softhsm2-util", "pkcs11-tool");
   await mkdir(file("tokens"));
   await writeFile(file("softhsm2.conf"), `directories.tokendir = ${file("tokens")}\n`);
   const env = { ...process.env, SOFTHSM2_CONF: file("softhsm2.conf") };

@@ -1,4 +1,4 @@
-/** Whole runs with all faults and all checks. `pnpm test:sim` runs many more. */
+/** Whole runs with all faults and all checks. The deep run has many more. */
 import { defineApp, everyone, write } from "@sealane/node/core";
 import { expect, it } from "vitest";
 import { findFailure } from "../../src/simulation/find-failure.js";

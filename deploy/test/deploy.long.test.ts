@@ -1,8 +1,10 @@
 /** Checks the files of this folder with the programs and schemas that will read them. */
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { fileURLToPath } from "node:url";
+import { need } from "@sealane/tidy/programs";
 import { StatefulSet } from "kubernetes-models/apps/v1";
 import { PodDisruptionBudget } from "kubernetes-models/policy/v1";
 import { Service } from "kubernetes-models/v1";
@@ -15,12 +17,9 @@ function run(program: string, ...args: string[]): string {
   return execFileSync(program, args, { cwd: ROOT, encoding: "utf8", stdio: "pipe" });
 }
 
-/** A skipped test says in its name which program is missing. */
-function testWith(program: string) {
-  return spawnSync(program, ["--version"]).status === 0 ? test : test.skip;
-}
+need("promtool", "systemd-analyze");
 
-testWith("promtool")("the alert rules fire when they should (needs promtool)", () => {
+test("the alert rules fire when they should", () => {
   expect(run("promtool", "check", "config", "monitoring/prometheus.yml")).toContain("SUCCESS");
   expect(run("promtool", "test", "rules", "monitoring/alerts.test.yml")).toContain("SUCCESS");
   const [alerts = "", tests] = ["alerts.yml", "alerts.test.yml"].map((name) =>
@@ -39,14 +38,14 @@ test("each query of the dashboard shows only the chosen service", () => {
   }
 });
 
-testWith("systemd-analyze")("systemd accepts the unit, and finds little that it may do (needs systemd)", () => {
+test("systemd accepts the unit, and finds little that it may do", () => {
   const report = run("systemd-analyze", "security", "--offline=true", "--no-pager", "systemd/sealane.service");
   const exposure = /exposure level for sealane.service: ([0-9.]+)/.exec(report)?.[1];
   expect(Number(exposure)).toBeLessThan(2);
   expect(spawnSync("systemd-analyze", ["verify", "systemd/sealane.service"], { cwd: ROOT }).status).toBe(0);
 });
 
-testWith("systemd-analyze")("with web.conf, the unit may bind low ports, and little else (needs systemd)", () => {
+test("with web.conf, the unit may bind low ports, and little else", () => {
   const dir = mkdtempSync(`${tmpdir()}/sealane-unit-`);
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const unit = `${dir}/sealane.service`;

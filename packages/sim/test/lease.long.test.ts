@@ -1,9 +1,9 @@
 /** Reads by lease are linearizable while clocks drift no more than the nodes allow for. */
 import { describe, expect, it } from "vitest";
 import { ALLOWED, bridged, cutOff, late, runWithLeases, SURVIVABLE } from "./lease-runs.js";
-import { isLong, seeds } from "./support.js";
+import { seeds } from "./support.js";
 
-describe.runIf(isLong)("reads by lease", () => {
+describe("reads by lease", () => {
   it("can be stale when a primary's clock is much too slow, and the checks notice it", () => {
     const { violation } = runWithLeases({ seed: 1, plan: cutOff(0.25, 1), durationMs: 2_400 });
     expect(["not-linearizable", "tx-id-went-back"]).toContain(violation?.code);

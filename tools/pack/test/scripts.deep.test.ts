@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, test } from "vitest";
-import { makeRepository, ROOT, reachesRegistry, sh, start } from "./machine.js";
+import { makeRepository, ROOT, sh, start } from "./machine.js";
 
 /** A command of pnpm in a page: an optional package, and the script. */
 const NAMED = /\bpnpm(?:@12)? (?:run )?((?:--filter \S+ )?[a-z][a-z:-]*)(?=[ `\n])/g;
@@ -20,7 +20,6 @@ const SPECIAL: Record<string, readonly [string, RegExp]> = {
   docs: ["", /\$ typedoc/], // apps/site tests the rest
   "pack:all": ["", /sealane-wire-.*\.tgz/],
   runtimes: ["", /^\| runtime /m],
-  "test:mutants": ["-- --help", /usage/i],
   "--filter @sealane/channel-peer start": ["", /^Usage/m],
   "--filter @sealane/example-audit-log start": ["", /Starting a database/],
   "--filter @sealane/example-browser-channel start": ["0", /in a browser/],
@@ -35,7 +34,7 @@ for (const page of pages.trim().split("\n")) {
   for (const [, script] of code.join("\n").matchAll(NAMED)) scripts.add(script);
 }
 
-describe.skipIf(!(await reachesRegistry()))("in a fresh clone (needs a registry)", () => {
+describe("in a fresh clone", () => {
   let dir = "";
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), "sealane-scripts-"));
@@ -44,7 +43,7 @@ describe.skipIf(!(await reachesRegistry()))("in a fresh clone (needs a registry)
   afterAll(() => rm(dir, { recursive: true, force: true }));
 
   // These build everything. They come last, so that they hide no build that another script lacks.
-  const buildsAll = (script: string) => Number(/^(build|pack:all|test|test:long)$/.test(script));
+  const buildsAll = (script: string) => Number(/^(build|mutants|pack:all|test|test:long|test:deep)$/.test(script));
   test.each([...scripts].sort((a, b) => buildsAll(a) - buildsAll(b)))("pnpm %s starts", async (script) => {
     const [args, expected] = SPECIAL[script] ?? USUAL;
     const run = script === "docs" ? "run " : ""; // pnpm has a command of this name

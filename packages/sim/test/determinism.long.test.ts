@@ -37,6 +37,6 @@ it("a run repeats with its seed, and differs with another one", () => {
   }
   hashes.add(run(0).trace.hash);
   expect(hashes.size).toBe(SEEDS.length + 1);
-  // With enough seeds, every kind of fault has an effect.
-  if (SEEDS.length >= 60) expect(reached).toEqual(new Set(FAULT_KINDS));
+  // Every kind of fault has an effect.
+  expect(reached).toEqual(new Set(FAULT_KINDS));
 });

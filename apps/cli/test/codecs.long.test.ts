@@ -1,6 +1,7 @@
 /**
  * What a built-in codec has written is shown as itself everywhere, also after the codec changes.
  */
+
 import { spawnSync } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,6 +10,7 @@ import { connect } from "@sealane/client";
 import { integer, json, map, rawBytes, tuple, u64, utf8Text } from "@sealane/kv";
 import { defineApp, everyone, write } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
+import { program } from "@sealane/tidy/programs";
 import { verify } from "@sealane/verify";
 import { cellText, contentOf } from "@sealane/verify/parts";
 import fc from "fast-check";
@@ -112,7 +114,7 @@ test("every built-in codec shows as itself in a proof, the report, the console a
       expect(read({ form: cell.mark, text: cell.text ?? cell }, ofValue)).toEqual(shown.value);
     }
   });
-  await fc.assert(property, { endOnFailure: true, numRuns: process.env.SEALANE_LONG ? 30 : 3 });
+  await fc.assert(property, { endOnFailure: true, numRuns: 30 });
 
   // Nothing signs a file that is made from a ledger, so only the commitment guards its codecs.
   change = (tx) => tx.map(map("m", { key: integer, value: u64 })).put(-5, 0x09_0931_3131_3131);
@@ -121,13 +123,12 @@ test("every built-in codec shows as itself in a proof, the report, the console a
   await ok("verify", at("proof.json"), ...certificate, "--key=-5");
   const genuine = JSON.parse(await readFile(at("proof.json"), "utf8"));
   const python = (file) =>
-    spawnSync("python3", [
+    spawnSync(program("python3"), [
       fileURLToPath(new URL("../../../packages/verify/verify.py", import.meta.url)),
       file,
       ...certificate,
     ]);
-  const hasPython = spawnSync("python3", ["-c", "import cryptography"]).status === 0;
-  if (hasPython) expect(python(at("proof.json")).status).toBe(0);
+  expect(python(at("proof.json")).status).toBe(0);
   const { service: _, signature: __, ...unsigned } = genuine;
   await writeFile(at("false.json"), JSON.stringify(unsigned).replace("u64", "text"));
   expect((await command(["verify", at("false.json"), ...certificate])).err).toContain(

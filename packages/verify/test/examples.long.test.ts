@@ -54,24 +54,21 @@ function inPython(cases: readonly (readonly [file: string | Buffer, ...flags: st
   return verifyInPython(all, folder);
 }
 
-test.skipIf(python === undefined)(
-  "Python gives the same levels, however a file was saved, until a value changes",
-  () => {
-    const cases = examples.flatMap(({ file, level }) => {
-      const flags = level === "witnessed" ? ["--policy", "policy.txt"] : [];
-      const forms = [
-        file,
-        Buffer.from(`\uFEFF${file.replaceAll("\n", "\r\n")}`, "utf16le"),
-        file.replace('"100"', '"900"'),
-      ];
-      return forms.map((form) => [form, ...flags] as const);
-    });
-    const outcomes = examples.flatMap(({ level }) => [`proven ${level} 0`, `proven ${level} 0`, "refused undefined 1"]);
-    expect(inPython(cases).map(({ result, level, exitCode }) => `${result} ${level} ${exitCode}`)).toEqual(outcomes);
-  },
-);
+test("Python gives the same levels, however a file was saved, until a value changes", () => {
+  const cases = examples.flatMap(({ file, level }) => {
+    const flags = level === "witnessed" ? ["--policy", "policy.txt"] : [];
+    const forms = [
+      file,
+      Buffer.from(`\uFEFF${file.replaceAll("\n", "\r\n")}`, "utf16le"),
+      file.replace('"100"', '"900"'),
+    ];
+    return forms.map((form) => [form, ...flags] as const);
+  });
+  const outcomes = examples.flatMap(({ level }) => [`proven ${level} 0`, `proven ${level} 0`, "refused undefined 1"]);
+  expect(inPython(cases).map(({ result, level, exitCode }) => `${result} ${level} ${exitCode}`)).toEqual(outcomes);
+});
 
-test.skipIf(python === undefined)("Python reads a day as the command does, and refuses another question", () => {
+test("Python reads a day as the command does, and refuses another question", () => {
   const [, proof, period, state] = examples.map(({ file }) => file);
   const found = inPython([
     [period, "--map", "records", "--from", "2026-03-01", "--to", "2026-03-31", "--list"],
@@ -98,7 +95,6 @@ test("both verifiers skip blanks at line ends, and read a policy whose lines end
     const witnesses = levels[index] === "witnessed" ? { policy: parsePolicy(withCr) } : undefined;
     expect(await verify(file, { serviceCertificate, witnesses })).toMatchObject({ level: levels[index] });
   }
-  if (python === undefined) return;
   const cases = files.map(
     (file, at) => [file, ...(levels[at] === "witnessed" ? ["--policy", "policy.txt"] : [])] as const,
   );
@@ -118,7 +114,7 @@ test.each([
     const verdict = await verify(file, { serviceCertificate, witnesses: { policy: parsePolicy(wider) } });
     const said = [verdict.error ? verdict.reason : verdict.parts.map((part) => part.text).join()];
     expect(verdict.result).toBe(result);
-    for (const other of python === undefined ? [] : inPython([[file, "--policy", "policy.txt"]], wider)) {
+    for (const other of inPython([[file, "--policy", "policy.txt"]], wider)) {
       expect(other.result).toBe(result);
       said.push(other.reason ?? other.notes.join());
     }
@@ -126,7 +122,7 @@ test.each([
   },
 );
 
-test.runIf(python !== undefined && process.platform === "linux")("Python fails with one line on a full disk", () => {
+test.runIf(process.platform === "linux")("Python fails with one line on a full disk", () => {
   const words = ["-c", 'exec "$@" > /dev/full', "sh", python, "-B", SCRIPT, "missing.json"];
   const { status, stderr } = spawnSync("sh", words, { encoding: "utf8" });
   expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/^The output is incomplete.*\n$/) });

@@ -4,7 +4,7 @@ import type { Cluster, Fault, FaultKind, SimulatedNode } from "../src/cluster.js
 import { SeededRandom, simulate } from "../src/index.js";
 import { registersSubject } from "../src/registers.js";
 import { ALLOWED, runWithLeases } from "./lease-runs.js";
-import { isLong, put, putAtPrimary, seeds, startCluster } from "./support.js";
+import { put, putAtPrimary, seeds, startCluster } from "./support.js";
 
 /** No timer helps within a test. */
 const NEVER_MS = 600_000;
@@ -72,7 +72,6 @@ it.each(seeds(5))("nodes that stand still together keep their primary: seed %i",
   expect(cluster.primary).toBe(nodes[0]);
 });
 
-/** 1,000 runs with `SEALANE_LONG=all`. */
 it.each(seeds(100))("one broken link deposes no primary: seed %i", (seed) => {
   const random = new SeededRandom(seed);
   const size = random.pick([2, 3, 3, 3, 4, 5]);
@@ -96,7 +95,7 @@ it.each(seeds(100))("one broken link deposes no primary: seed %i", (seed) => {
   );
 });
 
-describe.runIf(isLong)("with crashes, and connections that are reset or refused", () => {
+describe("with crashes, and connections that are reset or refused", () => {
   const kinds: FaultKind[] = ["crash", "broken-link", "connection-reset", "pause", "slow-disk", "delay", "restart"];
 
   it.each(seeds(6))("all checks hold: seed %i", (seed) => {

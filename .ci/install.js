@@ -1,0 +1,39 @@
+/**
+ * Installs the programs that the tests need and that this machine lacks. It fails if one is still
+ * missing afterwards. It needs `apt-get`, as root or through `sudo`, and `micromamba`.
+ */
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { CONDA_PREFIX, findProgram, missing, PROGRAMS } from "../tools/tidy/src/support/programs.js";
+
+const absent = () => Object.keys(PROGRAMS).filter((name) => findProgram(name) === undefined);
+const wanted = absent().map((name) => PROGRAMS[name]);
+const debian = [...new Set(wanted.flatMap((entry) => entry?.debian ?? []))];
+const conda = wanted.flatMap((entry) => entry?.conda ?? []);
+
+if (debian.length > 0) {
+  const asRoot = process.getuid?.() === 0 ? [] : ["sudo"];
+  const apt = [...asRoot, "env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "-qq"];
+  run(...apt, "update");
+  run(...apt, "install", "-y", "--no-install-recommends", ...debian);
+}
+if (conda.length > 0) {
+  const verb = existsSync(CONDA_PREFIX) ? "install" : "create";
+  run("micromamba", verb, "-q", "-y", "-p", CONDA_PREFIX, "-c", "conda-forge", ...conda);
+}
+
+const left = absent();
+for (const name of left) process.stderr.write(`${missing(name)}\n`);
+if (left.length > 0) process.exitCode = 1;
+else process.stdout.write(`All ${Object.keys(PROGRAMS).length} programs are there.\n`);
+
+/**
+ * A failure does not end the script, which then names what is missing.
+ * @param {...string} words
+ */
+function run(...words) {
+  const [command = "", ...args] = words;
+  process.stdout.write(`${words.join(" ")}\n`);
+  const { error } = spawnSync(command, args, { stdio: "inherit", timeout: 15 * 60_000 });
+  if (error !== undefined) process.stderr.write(`Could not run ${command}: ${error.message}\n`);
+}

@@ -1,0 +1,3 @@
+import { testFlips } from "./flip-tests.js";
+
+testFlips(1);

@@ -1,0 +1,3 @@
+import { testHostileInput } from "./cost-tests.js";
+
+testHostileInput(10_000_000);

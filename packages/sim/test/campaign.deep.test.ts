@@ -1,0 +1,5 @@
+import { expectToPass } from "@sealane/tidy/pass";
+import { test } from "vitest";
+
+test("the service survives a campaign of 300 seeds", () =>
+  expectToPass(["packages/sim/dist/campaign/main.js", "--campaign", "--seeds", "1..300"]));

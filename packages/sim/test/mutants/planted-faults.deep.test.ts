@@ -1,0 +1,4 @@
+import { expectToPass } from "@sealane/tidy/pass";
+import { test } from "vitest";
+
+test("a check finds each planted fault", () => expectToPass(["packages/sim/test/mutants/run.js"], { FAULTS: "" }));

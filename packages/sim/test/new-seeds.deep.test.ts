@@ -1,0 +1,19 @@
+/** Each commit gets seeds of its own, so the search goes on as long as the project does. */
+import { execFileSync } from "node:child_process";
+import { expectToPass } from "@sealane/tidy/pass";
+import { program } from "@sealane/tidy/programs";
+import { test } from "vitest";
+
+const commit = execFileSync(program("git"), ["-c", "safe.directory=*", "rev-parse", "HEAD"], { encoding: "utf8" });
+/** A seed of the simulator has 32 bits. This one has 20, so a thousand times as much still fits. */
+const SEED = 2 + Number.parseInt(commit.slice(0, 5), 16);
+const CAMPAIGN = `${1_000 * SEED + 1}..${1_000 * SEED + 30}`;
+
+test(`the service survives a campaign with the seeds ${CAMPAIGN}`, () =>
+  expectToPass(["packages/sim/dist/campaign/main.js", "--campaign", "--seeds", CAMPAIGN]));
+
+test(`the simulator's tests pass with SEALANE_SEED=${SEED}`, () => {
+  const tiers = ["--project", "quick", "--project", "long", "--exclude", "**/{exploration,page}.long.test.ts"];
+  const vitest = ["node_modules/vitest/vitest.mjs", "run", "--mode", "built", ...tiers, "packages/sim/"];
+  return expectToPass(vitest, { SEALANE_SEED: `${SEED}` });
+});

@@ -1,0 +1,4 @@
+import { test } from "vitest";
+import { expectFlipsRefused } from "./story.js";
+
+test("no changed bit of a page or a proof is accepted", () => expectFlipsRefused(1));

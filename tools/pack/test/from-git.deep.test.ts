@@ -1,0 +1,34 @@
+/** The ways of docs/install.md that begin with a git URL. Each builds the package again. */
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { readManifest } from "../src/layout.js";
+import { makeRepository, ROOT, sh } from "./machine.js";
+import { followReadme, newUser } from "./new-user.js";
+
+const { version } = readManifest(ROOT);
+const dir = await mkdtemp(join(tmpdir(), "sealane-from-git-"));
+const gitUrl = `git+file://${dir}/repository`;
+/** The first installation compiles the sources from nothing, and the others find the result. */
+const compiled = { TURBO_CACHE_DIR: join(dir, "compiled") };
+
+beforeAll(() => makeRepository(join(dir, "repository")));
+afterAll(() => rm(dir, { recursive: true, force: true }));
+
+test("the README's first commands work", async () => {
+  await followReadme(await newUser(join(dir, "readme"), compiled), gitUrl);
+});
+
+test("a project installs it", async () => {
+  const user = await newUser(join(dir, "project"), compiled);
+  await sh(`npm init -y && npm install ${gitUrl}`, user);
+  expect(await sh("node_modules/.bin/sealane --version", user)).toBe(`${version}\n`);
+  expect(await sh(`node -e 'import("sealane/node").then((m) => console.log(m.defineApp.name))'`, user)).toBe(
+    "defineApp\n",
+  );
+});
+
+test("npx runs it", async () => {
+  expect(await sh(`npx ${gitUrl} --version`, await newUser(join(dir, "npx"), compiled))).toBe(`${version}\n`);
+});

@@ -1,0 +1,71 @@
+/** Ends a run with the times of its slow files, and fails it if a test was skipped without right. */
+import { existsSync } from "node:fs";
+import { SHARED } from "../support/shared.js";
+import { pathOf, timeLine } from "./times.js";
+
+/** A test that reads the data of other implementations has these words in its name. */
+const OUTSIDE = "outside data";
+/** The summary leaves out faster files. Vitest prints the time of each file when it ends. */
+const SLOW_MS = 2_000;
+
+/** @typedef {import("vitest/node").TestModule} TestModule */
+
+export default class Report {
+  #isFiltered = false;
+
+  /** @param {import("vitest/node").Vitest} vitest */
+  onInit(vitest) {
+    this.#isFiltered = vitest.config.testNamePattern !== undefined || vitest.config.watch;
+  }
+
+  /**
+   * @param {readonly TestModule[]} modules
+   * @param {readonly unknown[]} _errors
+   * @param {string} reason
+   */
+  onTestRunEnd(modules, _errors, reason) {
+    if (this.#isFiltered || reason === "interrupted") return;
+    const slow = modules.filter((module) => msOf(module) >= SLOW_MS).sort((a, b) => msOf(b) - msOf(a));
+    if (slow.length > 1) say("The slowest files:", ...slow.map((module) => timeLine(msOf(module), pathOf(module))));
+
+    // A file that has failed is reported already, and its remaining tests count as skipped.
+    const skipped = modules.filter((module) => module.ok()).flatMap(skippedIn);
+    const hasData = existsSync(SHARED);
+    const wrong = skipped.filter((name) => hasData || !name.includes(OUTSIDE));
+    if (skipped.length > wrong.length) {
+      say(`Skipped: ${skipped.length - wrong.length} tests of ${OUTSIDE}, because there is no folder ${SHARED}.`);
+    }
+    if (wrong.length === 0) return;
+    // Some tests check what only Linux has. There, every test must run.
+    const isFailure = process.platform === "linux";
+    say(
+      isFailure ? "FAILED: these tests were skipped:" : "Skipped on this system:",
+      ...wrong.map((name) => `  ${name}`),
+    );
+    if (isFailure) process.exitCode = 1;
+  }
+}
+
+/**
+ * @param {TestModule} module
+ * @returns {string[]} The names of the skipped tests, and of skipped suites that have no test.
+ */
+export function skippedIn(module) {
+  const empty = [...module.children.allSuites()].filter((suite) => suite.children.size === 0);
+  const skipped = [...module.children.allTests("skipped"), ...empty.filter((suite) => suite.state() === "skipped")];
+  return skipped.map(({ fullName }) => `${pathOf(module)} > ${fullName}`);
+}
+
+/**
+ * @param {TestModule} module
+ * @returns {number} The time to load the file and to run its tests.
+ */
+export function msOf(module) {
+  const { collectDuration, duration } = module.diagnostic();
+  return collectDuration + duration;
+}
+
+/** @param {...string} lines */
+function say(...lines) {
+  process.stdout.write(`${lines.join("\n")}\n\n`);
+}
