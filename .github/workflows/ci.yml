@@ -15,14 +15,19 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
         node: ["20.19", "22", "24", "26"]
+    # The list of programs names packages of Debian. Tests make namespaces, and their processes need
+    # a parent that collects them.
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      options: --privileged --init
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: mamba-org/setup-micromamba@v2
         with:
-          node-version: ${{ matrix.node }}
+          init-shell: none
       - run: .ci/run
