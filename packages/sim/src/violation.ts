@@ -4,7 +4,7 @@ import type { NodeId } from "@sealane/wire";
 export type ViolationCode =
   /** Two nodes have committed different entries. */
   | "agreement"
-  /** An invariant of docs/spec/consensus.md §15 is broken. The message names it. */
+  /** An invariant is broken, such as one of docs/spec/consensus.md §15. The message names it. */
   | "invariant"
   /** A node answered "committed", but the entry is not committed. */
   | "acknowledged-lost"

@@ -18,7 +18,7 @@ export interface ClusterOptions {
   readonly shares?: boolean;
   /**
    * Nodes fetch the entries before their snapshots, and read from their archives and from each
-   * other, as real nodes do. Default: each node reads only its own disk.
+   * other, as real nodes do. With false, each node reads only its own disk. Default: true.
    */
   readonly wholePast?: boolean;
   readonly app?: App;

@@ -19,6 +19,8 @@ import { checkAgreement } from "./check-agreement.js";
 import type { ClusterOptions } from "./cluster-options.js";
 import { Consortium, type OwnConfig } from "./consortium.js";
 import { Joining, type JoiningWorld, type Trust } from "./joining.js";
+import { Milestones } from "./milestones.js";
+import { type NodeObserver, observeAll } from "./node-observer.js";
 import { removeNode } from "./removing.js";
 import type { RequestWorld } from "./repeated-request.js";
 import { Roster } from "./roster.js";
@@ -63,6 +65,8 @@ export class Cluster {
   readonly #places: SimulatedNode[] = [];
   readonly #consortium: Consortium;
   readonly #roster = new Roster();
+  readonly #milestones = new Milestones();
+  readonly #observer: NodeObserver;
   readonly #timeline = new Timeline();
   /** Actions of the cluster's user, such as simulated clients. */
   readonly #agenda = new Timeline();
@@ -79,6 +83,8 @@ export class Cluster {
 
   constructor(options: ClusterOptions) {
     this.#options = options;
+    this.#observer =
+      options.observer === undefined ? this.#milestones : observeAll([options.observer, this.#milestones]);
     this.random = new SeededRandom(options.seed);
     this.#disks = new SeededRandom(options.seed ^ DISKS_STREAM);
     const draw = (length: number): Uint8Array => this.random.bytes(length);
@@ -99,6 +105,7 @@ export class Cluster {
         return cluster.#nowMs;
       },
       change: (node) => this.#change(node),
+      hasLeft: (node) => this.#milestones.hasLeft(node),
       isAttested: options.attested === true,
       join: (place) => this.#join(place),
       bringBack: (old) => this.#join(this.#places.indexOf(old), undefined, old),
@@ -560,11 +567,11 @@ export class Cluster {
       network: this.network,
       trace: this.trace,
       random: this.#disks,
-      observer: this.#options.observer,
+      observer: this.#observer,
       costs: this.#options.costs,
       hasEvents: this.#options.hasEvents,
       networkAt: (apiAddress) => this.#networkAt(apiAddress),
-      ...(this.#options.wholePast === true && { nodeAt: (apiAddress: string) => this.#nodeAt(apiAddress) }),
+      ...(this.#options.wholePast !== false && { nodeAt: (apiAddress: string) => this.#nodeAt(apiAddress) }),
       timesOfOthers: (self) =>
         this.#roster.live
           .filter(({ id }) => id !== self)

@@ -242,7 +242,7 @@ export class SimulatedNode {
     this.snapshots.discard();
     if (start.type === "join") this.#knownNodes = start.nodes;
     const core = new NodeCore(
-      { ...this.config, start, observe: this.#world.hasEvents !== false },
+      { ...this.config, start, tellsHost: true, observe: this.#world.hasEvents !== false },
       this.clock.read(nowMs),
     );
     this.#core = core;
@@ -586,10 +586,12 @@ export class SimulatedNode {
         case "certificate":
           this.#certificate = output.certificate;
           break;
-        // These need `tellsHost`. A simulation looks at the state of the core instead.
+        // An observer follows these three (milestones.ts).
         case "ready":
         case "left":
         case "retired":
+          break;
+        // A simulation has no issuers. A test gives their keys to `handleIssuerKeys`.
         case "fetch-keys":
           break;
         case "wait":

@@ -144,7 +144,7 @@ export type DiskFault =
   | ({ readonly kind: "truncation"; readonly bytes: number } & OfNode & Lasting)
   /** The newest snapshot is damaged or deleted while the node is down. */
   | ({ readonly kind: "snapshot-damage" | "snapshot-lost" } & OfNode & Lasting)
-  /** The ledger loses the entries that the oldest snapshot covers, if all voters have them. */
+  /** The node archives the entries that its oldest snapshot covers, if all voters have them. */
   | ({ readonly kind: "archive" } & OfNode)
   /** The node is killed, and cannot read its ledger for `forMs`. */
   | ({ readonly kind: "read-error" } & OfNode & Lasting)

@@ -21,6 +21,8 @@ export interface FaultyWorld {
    * @returns false when that is impossible.
    */
   change(node: SimulatedNode): boolean;
+  /** Whether a node that was told to leave has said that another one is the primary. */
+  hasLeft(node: SimulatedNode): boolean;
   /** Lets a new node join at a place. */
   join(place: number): Joining;
   /** Whether a node loses its keys when its process ends. */

@@ -5,7 +5,6 @@
  * destroy more nodes than a quorum can lose, and it does not restart a node that has lost synced
  * data. In a real service, the operator must not restart such a node (docs/guarantees.md).
  */
-import { seqno } from "@sealane/wire";
 import type { CrashPoint, Synced } from "../cluster/simulated-disk.js";
 import type { SimulatedNode } from "../cluster/simulated-node.js";
 import type { PowerLoss } from "../cluster/stored-ledger.js";
@@ -310,11 +309,15 @@ export class NodeInjector {
    * Archives the entries that the oldest snapshot covers, unless a voter still needs them.
    * @returns false when there was nothing to archive.
    */
-  #archive({ snapshots, disk }: SimulatedNode): boolean {
+  #archive(node: SimulatedNode): boolean {
+    const { snapshots, disk } = node;
     const { oldest } = snapshots;
     if (oldest === undefined || snapshots.isDamaged(oldest)) return false;
     const held = this.#world.roster.live.map(({ secured }) => secured);
-    return disk.ledger.archive(seqno(Math.min(oldest.seqno, disk.hardState.commitSeqno, ...held)));
+    if (Math.min(disk.hardState.commitSeqno, ...held) < oldest.seqno) return false;
+    const { firstSeqno } = disk.ledger;
+    node.archive(this.#world.nowMs);
+    return disk.ledger.firstSeqno > firstSeqno;
   }
 
   #damage(node: SimulatedNode, fault: Extract<DiskFault, { forMs: number }>, damage: () => boolean): void {
@@ -369,7 +372,7 @@ export class NodeInjector {
   /** Like a real host, the node waits for at most `waitMs`. */
   #stopAfterHandOver(node: SimulatedNode, downMs: number, waitMs: number): void {
     if (!this.#leaving.has(node)) return; // another fault has ended it
-    if (node.role === "primary" && waitMs > 0) {
+    if (!this.#world.hasLeft(node) && waitMs > 0) {
       this.#timers.after(HAND_OVER_POLL_MS, () => this.#stopAfterHandOver(node, downMs, waitMs - HAND_OVER_POLL_MS));
       return;
     }

@@ -51,7 +51,6 @@ export class SimulatedWorld implements World {
     this.#cluster = new Cluster({
       seed,
       shares: true,
-      wholePast: true,
       snapshotEvery: SNAPSHOT_EVERY,
       upgradeAfterMs: 1_000,
       replaceAfterMs: 2_000,
