@@ -90,7 +90,8 @@ export class NodeCore {
     const execution = new Execution({ config, outputs, machine, log, forwarder, issuers });
     const callers = new CallerKeys(config.suite);
     const features = () => this.#features;
-    const parts = { config, outputs, machine, log, entryReads, peers, forwarder, execution, callers, features };
+    const router = () => this.#dispatch.router;
+    const parts = { config, outputs, machine, log, entryReads, peers, forwarder, execution, callers, features, router };
     this.#outputs = outputs;
     this.#parts = parts;
     this.#log = log;

@@ -9,8 +9,7 @@ import { CERTIFICATE_BYTES_MAX } from "@sealane/wire/channel";
 import type { Call, Headers } from "@sealane/wire/session";
 import { type RoutedRequest, refuseBody } from "../../app/accept.js";
 import { malformed, RequestError, stopping } from "../../base/errors.js";
-import { refuseConditions } from "../../base/http.js";
-import { isSerializable, refuseLists, refuseUnknown } from "../../base/query.js";
+import { isSerializable } from "../../base/query.js";
 import {
   type Answering,
   type ClientRequest,
@@ -20,14 +19,15 @@ import {
   type RespondOutput,
   refusal,
 } from "../../base/request.js";
-import { SERVICE_ROUTES, type Way } from "../../base/rights.js";
-import { hasDotSegment, nameOf, parseTarget, patternOf, Router } from "../../base/routing.js";
-import type { Feature, Handler, Listeners, Route, Waiting } from "../feature.js";
+import type { Way } from "../../base/rights.js";
+import { hasDotSegment, nameOf, parseTarget, type Router } from "../../base/routing.js";
+import type { Feature, Listeners, Route, Waiting } from "../feature.js";
 import type { Lane } from "./call-queue.js";
 import { CommitWaiters } from "./commit-waiters.js";
 import { inspectorCheck } from "./inspectors.js";
 import { type Fate, Intake } from "./intake.js";
 import type { NodeParts } from "./node-parts.js";
+import { refuseIgnored, routerOf } from "./routes.js";
 import type { SessionOutput } from "./sessions.js";
 import { Sessions } from "./sessions.js";
 import { primaryChanged, SIGNED_BODY_BYTES_MAX, SignedWrites } from "./signed-writes.js";
@@ -48,9 +48,9 @@ const NO_HEADERS: Headers = {};
 
 export class Dispatch implements Feature {
   readonly sessions: Sessions;
+  readonly router: Router<Route>;
   readonly waiting: readonly Waiting[];
   readonly #parts: NodeParts<RespondOutput | SessionOutput>;
-  readonly #router: Router<Route>;
   readonly #requireInspector: ReturnType<typeof inspectorCheck>;
   readonly #commits = new CommitWaiters();
   readonly #intake: Intake;
@@ -61,7 +61,7 @@ export class Dispatch implements Feature {
 
   constructor(parts: NodeParts<RespondOutput | SessionOutput>, features: readonly Feature[]) {
     this.#parts = parts;
-    this.#router = routerOf(features);
+    this.router = routerOf(features);
     this.#requireInspector = inspectorCheck(parts);
     this.#intake = new Intake(parts, this.#commits);
     this.#writes = new Writes(parts, this.#commits);
@@ -231,8 +231,8 @@ export class Dispatch implements Feature {
     const { callers, log, outputs } = this.#parts;
     const { id, method, headers = NO_HEADERS, body, callerCertificate } = request;
     const { path, query: asked, lists } = parseTarget(request.path);
-    const { route, params } = this.#router.find(method, path);
-    const { right, description, parameters } = route;
+    const { route, params } = this.router.find(method, path);
+    const { right } = route;
     if (from === undefined && outputs.observeTraffic !== undefined) {
       const { traceparent, tracestate } = headers;
       const trace = traceparent === undefined ? undefined : { traceparent, ...(tracestate && { tracestate }) };
@@ -243,24 +243,11 @@ export class Dispatch implements Feature {
     if (log.standing.isRetired && route.type !== "local") throw new RequestError("retired", RETIRED);
     if ((callerCertificate?.length ?? 0) > CERTIFICATE_BYTES_MAX)
       throw new RequestError("too-large", LARGE_CERTIFICATE);
-    if (lists !== undefined) refuseLists(lists, description?.query !== undefined);
-    if (parameters !== undefined) refuseUnknown(asked, parameters);
-    refuseConditions(method, headers, description?.isConditional === true);
+    refuseIgnored(route, asked, lists, headers);
     const node =
       right.sender === "node" ? (from ?? (callerCertificate && callers.of(callerCertificate).id)) : undefined;
     const query = request.from === undefined ? asked : { ...asked, from: `${request.from}` };
     const target = `${method} ${request.path}`;
     return { route, path, input: { target, params, query, lists, headers, body, callerCertificate, node } };
   }
-}
-
-/** Makes one route for each row of the table of rights, so the node serves nothing without one. */
-function routerOf(features: readonly Feature[]): Router<Route> {
-  const handlers = features.flatMap(({ routes = {} }) => Object.entries<Handler>(routes));
-  const routes = Object.entries(SERVICE_ROUTES).map(([name, right]): Route => {
-    const [handler, second] = handlers.flatMap(([answered, each]) => (answered === name ? each : []));
-    if (handler === undefined || second !== undefined) throw new TypeError(`exactly one feature must answer ${name}`);
-    return { ...patternOf(name), right, parameters: [], ...handler };
-  });
-  return new Router([...routes, ...features.flatMap(({ endpoints = [] }) => endpoints)]);
 }

@@ -1,7 +1,8 @@
 /** The parts of a node that every feature may use. */
 import type { Outputs } from "../../base/outputs.js";
+import type { Router } from "../../base/routing.js";
 import type { CoreConfig } from "../config.js";
-import type { Actions, JoinerCheck } from "../feature.js";
+import type { Actions, JoinerCheck, Route } from "../feature.js";
 import type { EntryReads } from "../log/entry-reads.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Peers } from "../peers/peers.js";
@@ -23,4 +24,6 @@ export interface NodeParts<Output = never> {
   readonly callers: CallerKeys;
   /** What all features bring together. It exists from the event `start` on. */
   features(): { readonly actions: Actions; readonly admit: JoinerCheck };
+  /** All routes of this node. They exist from the event `start` on. */
+  router(): Router<Route>;
 }

@@ -6,13 +6,13 @@ import type { Transaction } from "@sealane/kv";
 import { errorCode, formatTxId, fromUtf8 } from "@sealane/wire";
 import { decodeGathered, type GatheredAnswer, type GatheredCall, type GatheredOutcome } from "@sealane/wire/api";
 import type { Circumstances, RoutedRequest } from "../../../app/accept.js";
-import type { WriteRoute } from "../../../app/app.js";
 import { withDetails, writeAnswer } from "../../../app/reply.js";
-import { conflict, malformed, type RequestError, toRequestError } from "../../../base/errors.js";
-import { refuseLists, refuseUnknown } from "../../../base/query.js";
+import { conflict, malformed, RequestError, toRequestError } from "../../../base/errors.js";
 import { answerText, refusal } from "../../../base/request.js";
-import { parseTarget, Router } from "../../../base/routing.js";
+import { parseTarget, type Router } from "../../../base/routing.js";
+import type { Route } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
+import { refuseIgnored } from "../../requests/routes.js";
 
 /** The entry keeps the answers. A call whose answer does not fit any more is sent alone. */
 const ANSWERS_CHARS_MAX = 256 * 1024;
@@ -22,8 +22,8 @@ const NONE = "None of these calls has succeeded. Send each one alone.";
 /** Undefined means that the call has changed nothing, and needs an entry of its own. */
 type Result = GatheredOutcome | undefined;
 
-export function gatheredWrites({ config, execution }: NodeParts) {
-  const router = new Router(config.app.routes.filter((route): route is WriteRoute => route.type === "write"));
+export function gatheredWrites({ config, execution, router }: NodeParts) {
+  const endpoints = new Set<object>(config.app.routes);
 
   function runCall(
     tx: Transaction,
@@ -32,18 +32,19 @@ export function gatheredWrites({ config, execution }: NodeParts) {
     circumstances: Circumstances,
     room: number,
   ): Result {
-    let found: ReturnType<typeof router.find>;
     const { path, query, lists } = parseTarget(call.path);
+    let found: ReturnType<Router<Route>["find"]>;
     try {
-      found = router.find(call.method, path);
-    } catch {
-      return undefined; // The node may have another kind of route for it.
+      found = router().find(call.method, path);
+    } catch (error) {
+      if (error instanceof RequestError) return undefined; // Sent alone, it gets this refusal.
+      throw error;
     }
     const { route, params } = found;
-    if (query.commit !== undefined) return undefined;
-    if (lists !== undefined) refuseLists(lists, route.description?.query !== undefined);
-    if (route.parameters !== undefined) refuseUnknown(query, route.parameters);
+    // The service's own writes have other senders and costs than this request.
+    if (route.type !== "write" || !endpoints.has(route) || query.commit !== undefined) return undefined;
     const { headers, callerCertificate } = outer;
+    refuseIgnored(route, query, lists, headers);
     const request = {
       target: `${call.method} ${call.path}`,
       params,
