@@ -4,7 +4,9 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import type { VerifiedProof } from "@sealane/client";
 import type { Publisher, Round } from "@sealane/operate";
+import type { VerifyOptions } from "@sealane/verify";
 import type { WitnessPolicy } from "@sealane/verify/parts";
 import { errorCode, errorMessage, safeText } from "@sealane/wire";
 import { atIdleEnd } from "./idle-end.js";
@@ -77,8 +79,16 @@ export class Checkpoints {
     return this.#round();
   }
 
-  /** @returns the proof with what the log has for it. After a failure, it is the proof alone. */
-  async addTo(proof: string): Promise<string> {
+  /**
+   * @returns the proof with what the log has for it, and the verdict on that whole file. After a
+   * failure, it is the proof alone.
+   */
+  async addTo(
+    alone: VerifiedProof,
+    trust: Pick<VerifyOptions, "serviceCertificate" | "crypto">,
+  ): Promise<VerifiedProof> {
+    const { proof } = alone;
+    const { verify } = await import("@sealane/verify");
     const { addWitnesses, lastSeqnoOf, parseCheckpoint, readNote, timestampsFor } = await import(
       "@sealane/verify/parts"
     );
@@ -96,10 +106,13 @@ export class Checkpoints {
       const found = first?.isWhole === true ? first : await this.#round().then(look);
       let text = "";
       for await (const part of addWitnesses(proof, log, found.note, found.timestamps)) text += part;
-      return text.trimEnd();
+      const whole = text.trimEnd();
+      const verdict = await verify(whole, { ...trust, kinds: ["proof"] });
+      if (verdict.error !== undefined) throw verdict.error;
+      return { proof: whole, facts: verdict.facts, verdict };
     } catch (cause) {
       this.#report(`a proof has no checkpoint: ${errorMessage(cause)}`, cause);
-      return proof;
+      return alone;
     }
   }
 

@@ -117,7 +117,8 @@ class FolderClient extends ServiceClient implements Embedded<ProvingClient> {
   override async proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof> {
     await this.readCertificate();
     const plain = await super.proof(subject, options);
-    return this.checkpoints === undefined ? plain : { ...plain, proof: await this.checkpoints.addTo(plain.proof) };
+    const { serviceCertificate = this.serviceCertificate, crypto } = options ?? {};
+    return this.checkpoints === undefined ? plain : this.checkpoints.addTo(plain, { serviceCertificate, crypto });
   }
 
   // This client also has a folder to give up, which takes time.
