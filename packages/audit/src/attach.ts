@@ -3,7 +3,7 @@ import { type Client, connect } from "@sealane/client";
 import { errorCode, safeText } from "@sealane/wire";
 import { Audit, openLog, TIMEOUT_MS_DEFAULT } from "./audit.js";
 import { type Query, queryAlone, queryWithin } from "./database.js";
-import { AuditError, copyError } from "./errors.js";
+import { AuditError, copyError, misuse } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
 import { explainRefusal, headOf } from "./log.js";
 import {
@@ -102,7 +102,7 @@ async function begin(
     if (!install)
       throw new AuditError("no-log", "this database has no audit log of this release. Run `sealane audit attach`");
     const name = given ?? own;
-    if (!LOG_NAME.test(name)) throw new TypeError(NAME_RULE);
+    if (!LOG_NAME.test(name)) throw misuse(new TypeError(NAME_RULE));
     // A wrong address, key or name shows before the database is changed. Later, a program must be
     // able to start while the ledger is down.
     const { count } = version === 1 ? { count: 0 } : await headOf({ name, ledger }, new AbortController().signal);

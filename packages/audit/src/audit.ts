@@ -4,7 +4,7 @@ import { errorMessage, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { ACKNOWLEDGEABLE, type Acknowledgeable, acknowledge, check, type Report } from "./check.js";
 import { type Database, queryAlone, queryWithin } from "./database.js";
-import { AuditError } from "./errors.js";
+import { AuditError, misuse } from "./errors.js";
 import { type ExportOptions, exportFile, requireExportOptions } from "./export.js";
 import { type EraseOptions, type Expiry, erase, expire, requirePerson } from "./forget.js";
 import { ROW_BYTES_MAX } from "./limits.js";
@@ -81,9 +81,10 @@ export class Audit {
    * @param database - The client of your transaction, if the event must commit with it.
    */
   async record({ what, who, person, kind, data = null }: AuditEvent, database?: Database): Promise<void> {
-    if (typeof what !== "string" || what === "") throw new TypeError('an event needs a text in "what"');
+    if (typeof what !== "string" || what === "") throw misuse(new TypeError('an event needs a text in "what"'));
     const json = writeJson(data);
-    if (Buffer.byteLength(json) > ROW_BYTES_MAX) throw new RangeError('the "data" of an event must not exceed 12 MiB');
+    if (Buffer.byteLength(json) > ROW_BYTES_MAX)
+      throw misuse(new RangeError('the "data" of an event must not exceed 12 MiB'));
     const query = queryWithin(database ?? this.#options.database, this.#timeoutMs);
     const sql = "select sealane_audit.record($1, $2, $3, $4, $5::text::json)";
     await query(sql, what, who ?? null, person ?? null, kind ?? null, json).catch(explainRefusal);
@@ -127,7 +128,7 @@ export class Audit {
     options: Note & Pick<CheckOptions, "lateMs"> = {},
   ): Promise<number> {
     if (!Array.isArray(problems) || problems.length === 0 || !problems.every((each) => ACKNOWLEDGEABLE.includes(each)))
-      throw new TypeError(`name one or more of these problems: ${ACKNOWLEDGEABLE.join(", ")}`);
+      throw misuse(new TypeError(`name one or more of these problems: ${ACKNOWLEDGEABLE.join(", ")}`));
     return this.#changing(async () => {
       const period = { since: new Date(0), until: await this.#now(true) };
       const checked = await check(this.#log, period, options.lateMs ?? LATE_MS_DEFAULT);
@@ -161,7 +162,7 @@ export class Audit {
    * @throws {AuditError} `ambiguous`, `held`.
    */
   async erase(person: string, options: EraseOptions = {}): Promise<number> {
-    if (typeof person !== "string") throw new TypeError("name the person as text, as the column shows it");
+    if (typeof person !== "string") throw misuse(new TypeError("name the person as text, as the column shows it"));
     return this.#changing(() => erase(this.#log, person, options));
   }
 
@@ -177,7 +178,8 @@ export class Audit {
    * Deletes the content of the events that the ledger got before a time, unless they are on hold.
    */
   async expire({ before, ...note }: Note & { readonly before: Date }): Promise<Expiry> {
-    if (!(before instanceof Date) || Number.isNaN(before.getTime())) throw new TypeError('"before" must be a Date');
+    if (!(before instanceof Date) || Number.isNaN(before.getTime()))
+      throw misuse(new TypeError('"before" must be a Date'));
     return this.#changing(async () => expire(this.#log, before, await this.#now(true), note));
   }
 
@@ -187,9 +189,9 @@ export class Audit {
    */
   async hold(name: string, { person, kind, table, ...note }: Hold = {}): Promise<void> {
     if (typeof name !== "string" || !/^.{1,200}$/u.test(name))
-      throw new TypeError("a hold needs a name of one short line");
+      throw misuse(new TypeError("a hold needs a name of one short line"));
     if (person === undefined ? kind !== undefined : table !== undefined)
-      throw new TypeError("a hold covers a person with its kind, or a table");
+      throw misuse(new TypeError("a hold covers a person with its kind, or a table"));
     const subject = table === undefined ? undefined : await this.#find(table);
     const values = [name, subject?.table ?? null, kind ?? null, person ?? null, ...signed(note)];
     await this.#changing(async () => {

@@ -31,6 +31,11 @@ export class AuditError extends Error {
   }
 }
 
+/** Marks an error as a mistake of the caller, so that a command can tell it from a bug. */
+export function misuse<E extends TypeError | RangeError>(error: E): E {
+  return Object.assign(error, { code: "misuse" });
+}
+
 export function copyError(log: string): AuditError {
   const what = `this database is a copy of the one with the log "${log}", or it is behind that log, so it must not continue it`;
   const restore = "If it replaces that database, declare a restore with `sealane audit attach --restored`";

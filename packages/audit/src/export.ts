@@ -1,7 +1,7 @@
 /** Writes the auditor's file of a log, of one table or of one row (docs/spec/audit-log.md §4). */
 import { auditFileEnd, auditFilePage, auditFileStart, DEPTH, EVENTS_FORMAT_2, Notices } from "@sealane/receipt/audit";
 import { type Compared, compare, isBack, lastBefore, noticePages, readNotices } from "./compare.js";
-import { AuditError } from "./errors.js";
+import { AuditError, misuse } from "./errors.js";
 import { isWhole } from "./event.js";
 import type { OpenLog } from "./log.js";
 import { type Key, type Subject, tagOf } from "./subject.js";
@@ -31,8 +31,9 @@ interface Choice {
 
 export function requireExportOptions({ since, until, table, key, at }: ExportOptions): void {
   if (table === undefined && (key !== undefined || at !== undefined))
-    throw new TypeError('"key" and "at" need "table"');
-  if (at !== undefined && (key ?? since ?? until) !== undefined) throw new TypeError('"at" goes only with "table"');
+    throw misuse(new TypeError('"key" and "at" need "table"'));
+  if (at !== undefined && (key ?? since ?? until) !== undefined)
+    throw misuse(new TypeError('"at" goes only with "table"'));
 }
 
 export async function* exportFile(

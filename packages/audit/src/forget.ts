@@ -2,7 +2,7 @@
 import { DEPTH, type Notices, type Span } from "@sealane/receipt/audit";
 import { safeText } from "@sealane/wire";
 import { lastBefore } from "./compare.js";
-import { AuditError } from "./errors.js";
+import { AuditError, misuse } from "./errors.js";
 import { type Stored, seal } from "./event.js";
 import { type Note, type OpenLog, signed, spansOf } from "./log.js";
 import { type Found, numberedIn, search, storedAt } from "./stored.js";
@@ -97,7 +97,8 @@ function choose<Match extends { kind: string | null }>(
  */
 export async function expire(log: OpenLog, before: Date, now: Date, note: Note): Promise<Expiry> {
   const { query, slowQuery } = log;
-  if (before > now) throw new RangeError(`that time is in the future. The service's time is ${now.toISOString()}`);
+  if (before > now)
+    throw misuse(new RangeError(`that time is in the future. The service's time is ${now.toISOString()}`));
   const last = await lastBefore(log, before);
   const kept = new Set<number>();
   const tables = await query<{ id: number }>(

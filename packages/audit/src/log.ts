@@ -3,7 +3,7 @@ import type { Client, Proofs } from "@sealane/client";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type { Query } from "./database.js";
-import { AuditError } from "./errors.js";
+import { AuditError, misuse } from "./errors.js";
 
 export interface Log {
   readonly name: string;
@@ -35,7 +35,7 @@ export interface Head {
 export async function headOf({ name: log, ledger }: Pick<Log, "name" | "ledger">, signal: AbortSignal): Promise<Head> {
   const { count, mark } = fieldsOf(await ledger.call("GET /audit/logs/:log", { params: { log }, signal }));
   if (typeof count !== "number" || !Number.isSafeInteger(count) || count < 0)
-    throw new TypeError("the service does not run the application of audit logs");
+    throw misuse(new TypeError("the service does not run the application of audit logs"));
   if (typeof mark === "string" || mark === null) return { count, mark };
   throw new AuditError(
     "other-release",

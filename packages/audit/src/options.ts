@@ -2,6 +2,7 @@
 import type { Client, ConnectOptions } from "@sealane/client";
 import { safeText } from "@sealane/wire";
 import type { Database } from "./database.js";
+import { misuse } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
 import type { Note } from "./log.js";
 
@@ -74,8 +75,8 @@ export function requireSettings({ name, tables = {}, writers = [], relays = [] }
   const isText = (value: unknown): value is string =>
     typeof value === "string" && value !== "" && !value.includes("\0");
   const isList = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
-  if (name !== undefined && !(isText(name) && LOG_NAME.test(name))) throw new TypeError(NAME_RULE);
-  if (!isList(writers) || !isList(relays)) throw new TypeError('"writers" and "relays" are lists of roles');
+  if (name !== undefined && !(isText(name) && LOG_NAME.test(name))) throw misuse(new TypeError(NAME_RULE));
+  if (!isList(writers) || !isList(relays)) throw misuse(new TypeError('"writers" and "relays" are lists of roles'));
   for (const [table, watched] of Object.entries(tables)) {
     const isObject = typeof watched === "object" && watched !== null && !Array.isArray(watched);
     const { person, kind, omit = [], reveal = [], ...others } = isObject ? watched : { omit: undefined, unknown: true };
@@ -84,11 +85,11 @@ export function requireSettings({ name, tables = {}, writers = [], relays = [] }
       (kind === undefined || isText(kind));
     if (!hasNames || !isList(omit) || !isList(reveal) || Object.keys(others).length > 0) {
       const form = "{ person?: column, kind?: text, omit?: [columns], reveal?: [columns] }";
-      throw new TypeError(`the table "${safeText(table)}" takes ${form}`);
+      throw misuse(new TypeError(`the table "${safeText(table)}" takes ${form}`));
     }
     const both = omit.find((column) => reveal.includes(column));
     if (both !== undefined)
-      throw new TypeError(`the table "${safeText(table)}" both omits and reveals "${safeText(both)}"`);
+      throw misuse(new TypeError(`the table "${safeText(table)}" both omits and reveals "${safeText(both)}"`));
   }
 }
 

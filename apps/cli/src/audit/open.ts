@@ -8,7 +8,7 @@ import {
   type EmbeddedAuditOptions,
   type Note,
 } from "@sealane/audit";
-import { errorCode } from "@sealane/wire";
+import { errorCode, errorMessage } from "@sealane/wire";
 import { AUDIT_APP, appFileOf } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import type { DatabaseFlags } from "../commands/database-options.js";
@@ -78,9 +78,11 @@ export function failureText(error: unknown): string {
   return isOfDatabase ? `PostgreSQL has failed: ${known.message || errorCode(known)}.` : sentenceOf(known);
 }
 
-function explained(cause: unknown): unknown {
+/** Turns an error of the audit log or of its service into that of a command. */
+export function explained(cause: unknown): unknown {
   if (cause instanceof AuditError) return new CliError(cause.message + (HINTS[cause.code] ?? ""), { cause });
-  if (cause instanceof TypeError || cause instanceof RangeError) return usageError(cause.message, { cause });
+  // Any other TypeError or RangeError is a bug, and must show as one.
+  if (errorCode(cause) === "misuse") return usageError(errorMessage(cause), { cause });
   const hint =
     cause instanceof Error && cause.name === "ClientError" ? SERVICE_HINTS[errorCode(cause) ?? ""] : undefined;
   return hint === undefined ? cause : new CliError(hint, { cause });

@@ -2,12 +2,11 @@
 import { type Audit, attachSql, type Status } from "@sealane/audit";
 import { startAuditMonitor } from "@sealane/monitor";
 import { visibleText } from "@sealane/verify/parts";
-import { errorMessage } from "@sealane/wire";
 import { CliError, usageError } from "../cli-error.js";
 import { type Io, untilStopped } from "../io.js";
 import { Repeats } from "../repeats.js";
 import type { ListenAddress } from "../values.js";
-import { type AuditFlags, failureText, noteOf, withAudit } from "./open.js";
+import { type AuditFlags, explained, failureText, noteOf, withAudit } from "./open.js";
 import { requireWell, statusLines } from "./read.js";
 import { readAuditSettings } from "./settings.js";
 
@@ -26,7 +25,7 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
     try {
       return void (await io.printLine(attachSql(settings).trimEnd()));
     } catch (cause) {
-      throw cause instanceof TypeError ? usageError(errorMessage(cause), { cause }) : cause;
+      throw explained(cause);
     }
   }
   if (serviceCert === undefined) throw usageError("--service-cert is missing");
