@@ -12,6 +12,7 @@ import {
   type VerifyOptions,
   verify,
 } from "@sealane/verify";
+import { refusedFor } from "@sealane/verify/internal";
 import {
   anchorOf,
   ExportCheck,
@@ -257,8 +258,7 @@ export class Proofs {
     return this.confirm(part, check, options).catch((error: unknown) => {
       if (verdict?.error !== undefined) return verdict;
       if (!(error instanceof ContradictionError)) throw error;
-      const title = "The history of the service contradicts this";
-      return { result: "refused", kind: verdict?.kind, title, reason: error.message, error };
+      return refusedFor(verdict?.kind, error);
     });
   }
 

@@ -18,6 +18,7 @@ import { ContradictionError } from "./receipt/contradiction.js";
 import { ReceiptError } from "./receipt/errors.js";
 import { type ReceiptCrypto, webCrypto } from "./receipt/receipt-crypto.js";
 import { compareRecord } from "./record.js";
+import { refusedFor } from "./refusal.js";
 import type { Invalid, Valid, Verdict, VerifyOptions } from "./verdict.js";
 import { Anchors } from "./witness/anchors.js";
 import { WitnessError } from "./witness/errors.js";
@@ -204,13 +205,5 @@ function invalid(kind: Kind | undefined, error: Invalid["error"]): Invalid {
   const reason = error instanceof ProofError ? error.reason : error.message;
   if (error.code === "cannot-check" || error.code === "bad-service-certificate")
     return { result: "unchecked", kind, title: "The file was not checked", reason, error };
-  return { result: "refused", kind, title: titleOf(error), reason, error };
-}
-
-function titleOf(error: Invalid["error"]): string {
-  if (error instanceof ContradictionError) return "The history of the service contradicts this";
-  if (error.code === "other-question") return "The file is not about what you asked for";
-  if (error.code === "other-viewer") return "The page in this file is not one of Sealane's";
-  if (error.code === "bad-timestamp") return "No time stamp confirms this";
-  return error instanceof WitnessError ? "The witnesses do not confirm this" : "This proves nothing";
+  return refusedFor(kind, error, reason);
 }

@@ -13,6 +13,7 @@ import {
   verify,
   WitnessError,
 } from "@sealane/verify";
+import { refusedFor } from "@sealane/verify/internal";
 import { anchorOf, isOtherSigner, visibleText } from "@sealane/verify/parts";
 import { formatTxId, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
@@ -58,12 +59,7 @@ export async function checkFile<K extends Kind>(
     if (!(cause instanceof ReceiptError || cause instanceof ContradictionError || cause instanceof WitnessError))
       throw cause;
     const advice = flags.with === undefined && isOtherSigner(cause) ? await adviceForOldKey(file) : "";
-    const title =
-      cause instanceof ContradictionError ? "The history of the service contradicts this" : "This proves nothing";
-    const verdict: Invalid =
-      refused?.error === cause
-        ? refused
-        : { result: "refused", kind: file.kind, title, reason: cause.message, error: cause };
+    const verdict = refused?.error === cause ? refused : refusedFor(file.kind, cause);
     throw new Refusal(visibleText(refusalText(file, verdict, demands) + advice), verdict);
   }
 }
