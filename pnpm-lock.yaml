@@ -1445,34 +1445,6 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
 
-  tools/acceptance:
-    dependencies:
-      '@sealane/client':
-        specifier: workspace:*
-        version: link:../../packages/client
-      '@sealane/crypto':
-        specifier: workspace:*
-        version: link:../../packages/crypto
-      '@sealane/demo':
-        specifier: workspace:*
-        version: link:../../apps/demo
-      '@sealane/ledger':
-        specifier: workspace:*
-        version: link:../../packages/ledger
-      '@sealane/wire':
-        specifier: workspace:*
-        version: link:../../packages/wire
-    devDependencies:
-      '@sealane/tidy':
-        specifier: workspace:*
-        version: link:../tidy
-      '@types/node':
-        specifier: 'catalog:'
-        version: 20.19.43
-      vitest:
-        specifier: 'catalog:'
-        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
-
   tools/channel-peer:
     dependencies:
       '@sealane/cli':

@@ -5,11 +5,16 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Cluster, FrameSplitter, readSecrets, type Tap, until } from "@sealane/demo";
+import { nativeSuite } from "@sealane/crypto/native";
+import { decodeEntry, LedgerSecrets } from "@sealane/ledger";
+import { fromUtf8 } from "@sealane/wire";
 import { expect } from "vitest";
-import type { Acknowledged } from "../src/append.js";
-import { checkExactlyOnce } from "../src/exactly-once.js";
-import { firstDifference, readLedgerBytes } from "../src/ledger-bytes.js";
+import { Cluster } from "../src/cluster/cluster.js";
+import { FrameSplitter } from "../src/cluster/frame-splitter.js";
+import type { Tap } from "../src/cluster/link-proxy.js";
+import { readSecrets } from "../src/cluster/secrets.js";
+import { until } from "../src/cluster/until.js";
+import { readLedgerBytes } from "./ledger-bytes.js";
 
 const TIMES = { electionTimeoutMs: 1_500, heartbeatMs: 50, commitTimeoutMs: 1_000 };
 const RECOVERY_MS = 240_000;
@@ -21,6 +26,15 @@ export const CONSENSUS = 1;
 export const FORWARDED = 2;
 
 const FRAME_BYTES_MAX = 64 * 1024 * 1024;
+
+/** Each key and each value of a write contains this text. */
+export const SECRET = "confidential";
+
+interface Write {
+  readonly key: string;
+  readonly value: unknown;
+  readonly txId: string;
+}
 
 export type Fits = (frame: Uint8Array) => boolean;
 
@@ -36,6 +50,8 @@ export function isFrame(frame: Uint8Array, type: number, kind: number): boolean 
 
 /** Flips one bit of the next frame that fits, and lets all others pass. */
 class Vandal {
+  /** All frames, as the nodes have sent them. */
+  readonly frames: Buffer[] = [];
   #wanted: { readonly fits: Fits; readonly offset: number } | undefined;
   #done: () => void = () => undefined;
 
@@ -53,6 +69,7 @@ class Vandal {
   };
 
   #change(frame: Uint8Array): Uint8Array {
+    this.frames.push(Buffer.from(frame));
     if (this.#wanted === undefined || !this.#wanted.fits(frame)) return frame;
     const at = this.#wanted.offset < 0 ? frame.length + this.#wanted.offset : this.#wanted.offset;
     this.#wanted = undefined;
@@ -69,7 +86,7 @@ export class TamperedPair {
   readonly refusals = new Map<string, number>();
   readonly #dir: string;
   readonly #vandal: Vandal;
-  readonly #acknowledged: Acknowledged[] = [];
+  readonly #acknowledged: Write[] = [];
   #writes = 0;
 
   private constructor(cluster: Cluster, dir: string, vandal: Vandal) {
@@ -95,6 +112,16 @@ export class TamperedPair {
     return pair;
   }
 
+  /** What an eavesdropper between the nodes has seen. */
+  get frames(): readonly Buffer[] {
+    return this.#vandal.frames;
+  }
+
+  /** The entries in the files of a node. */
+  ledgerOf(index: number): Promise<readonly Buffer[]> {
+    return readLedgerBytes(join(this.cluster.dataDir(index), "ledger"));
+  }
+
   async close(): Promise<void> {
     await this.cluster.close();
     await rm(this.#dir, { recursive: true, force: true });
@@ -112,10 +139,9 @@ export class TamperedPair {
   /** Writes through a node and waits until the write is committed. */
   async write(via: number): Promise<void> {
     this.#writes += 1;
-    const line = { key: `write-${this.#writes}`, text: JSON.stringify({ number: this.#writes, via }) };
-    const options = { timeoutMs: RECOVERY_MS };
-    const { txId, created } = await this.cluster.client(via).put(line.key, JSON.parse(line.text) as unknown, options);
-    this.#acknowledged.push({ line, txId, created });
+    const [key, value] = [`${SECRET}-${this.#writes}`, { text: SECRET, number: this.#writes, via }];
+    const { txId } = await this.cluster.client(via).put(key, value, { timeoutMs: RECOVERY_MS });
+    this.#acknowledged.push({ key, value, txId });
   }
 
   /** A new process has no keys, so the nodes must exchange new ones. */
@@ -124,20 +150,27 @@ export class TamperedPair {
     await this.cluster.restart(1);
   }
 
+  /** @returns the last seqno, once both nodes have committed it. */
+  settle(): Promise<number> {
+    return until("both nodes have committed the same last entry", () => this.#settled(), { timeoutMs: RECOVERY_MS });
+  }
+
   /** Stops both nodes. Their ledgers must be equal and hold each write exactly once. */
   async judge(): Promise<void> {
-    const committed = await until("both nodes have committed the same last entry", () => this.#settled(), {
-      timeoutMs: RECOVERY_MS,
-    });
+    const committed = await this.settle();
     await Promise.all([0, 1].map((index) => this.cluster.node(index).stop()));
-    const dirs = [0, 1].map((index) => join(this.cluster.dataDir(index), "ledger"));
-    const [first, second] = await Promise.all(dirs.map(readLedgerBytes));
-    if (first === undefined || second === undefined) throw new Error("two ledgers expected");
-    expect(firstDifference(first, second, committed)).toBeUndefined();
-    const secrets = await readSecrets(this.cluster.dataDir(0));
-    const findings = checkExactlyOnce(first, committed, secrets, this.#acknowledged);
-    expect(findings.problems).toEqual([]);
-    expect(findings.records).toBe(this.#writes);
+    const entries = (await this.ledgerOf(0)).slice(0, committed);
+    expect(entries).toHaveLength(committed);
+    expect((await this.ledgerOf(1)).slice(0, committed)).toEqual(entries);
+    const secrets = new LedgerSecrets(await readSecrets(this.cluster.dataDir(0)));
+    const stored = entries.flatMap((bytes): Write[] => {
+      const { view, seqno, privateMaps } = decodeEntry(nativeSuite, secrets, bytes);
+      const { writes = [] } = privateMaps?.find(({ name }) => name === "records") ?? {};
+      const txId = `${view}.${seqno}`;
+      return writes.map(([key, value]) => ({ key: fromUtf8(key), value: JSON.parse(fromUtf8(value)), txId }));
+    });
+    expect(stored).toHaveLength(this.#writes);
+    expect(stored).toEqual(expect.arrayContaining(this.#acknowledged));
   }
 
   /** The last write reads the same on both nodes. */
@@ -147,8 +180,8 @@ export class TamperedPair {
     for (const node of [0, 1]) {
       const client = this.cluster.client(node);
       await client.waitForCommit(last.txId, { timeoutMs: RECOVERY_MS });
-      const record = await client.get(last.line.key, { timeoutMs: RECOVERY_MS });
-      expect([record.value, record.txId]).toEqual([JSON.parse(last.line.text), last.txId]);
+      const record = await client.get(last.key, { timeoutMs: RECOVERY_MS });
+      expect([record.value, record.txId]).toEqual([last.value, last.txId]);
     }
   }
 

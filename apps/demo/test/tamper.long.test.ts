@@ -1,9 +1,19 @@
 /**
  * One flipped bit in each kind of frame between two real nodes. The long tests of the channel flip
- * every bit; here the nodes must also recover and lose nothing.
+ * every bit; here the nodes must also recover, lose nothing, and show no record on the wire.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { CHANNEL, CONSENSUS, type Fits, FORWARDED, HEAD_BYTES, isFrame, TamperedPair, u64 } from "./tampered-pair.js";
+import {
+  CHANNEL,
+  CONSENSUS,
+  type Fits,
+  FORWARDED,
+  HEAD_BYTES,
+  isFrame,
+  SECRET,
+  TamperedPair,
+  u64,
+} from "./tampered-pair.js";
 
 /**
  * Where entries start: after a header of 89 bytes, a key id of 4, a counter of 8 and a tag of 16.
@@ -49,6 +59,16 @@ test.each([
   ["confirm", 19, -1],
 ])("the nodes refuse a changed %s message and exchange keys again", async (_, kind, offset) => {
   await pair.flipAndRecover(handshake(kind), offset, () => pair.restartBackup());
+});
+
+test("an eavesdropper sees the entries of the ledger, but no key and no value of a record", async () => {
+  // One of these two writes is forwarded.
+  await Promise.all([pair.write(0), pair.write(1)]);
+  await pair.settle();
+  const entries = await pair.ledgerOf(0);
+  expect(pair.frames.some(forwarded)).toBe(true);
+  expect(entries.filter((entry) => pair.frames.some((frame) => frame.includes(entry))).length).toBeGreaterThan(2);
+  expect([...pair.frames, ...entries].filter((bytes) => bytes.includes(SECRET))).toEqual([]);
 });
 
 test("after all changes both ledgers are equal and hold each write exactly once", async () => {
