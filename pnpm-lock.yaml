@@ -598,18 +598,12 @@ importers:
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../packages/crypto
-      '@sealane/kv':
-        specifier: workspace:*
-        version: link:../packages/kv
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../packages/ledger
       '@sealane/node':
         specifier: workspace:*
         version: link:../packages/node
-      '@sealane/sim':
-        specifier: workspace:*
-        version: link:../packages/sim
       '@sealane/transport':
         specifier: workspace:*
         version: link:../packages/transport

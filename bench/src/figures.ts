@@ -60,26 +60,14 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     JSON.parse(await readFile(new URL(`docs/performance/${name}.json`, ROOT), "utf8")) as T; // written by `writeFigures`
   const etcd = await Promise.all(["etcd-node20", "etcd-node24"].map(read<TableFigures & Conditions>));
   const channel = await read<Report>("channel");
-  const proofs = await read<Report>("proofs");
-  const overload = await read<Report>("overload");
-  const past = await read<Report>("past");
-  const files = await read<Report>("files");
   const audit = await read<Report>("audit");
   const embedded = await read<Report>("embedded");
-  const ruler = await read<Report>("ruler");
-  const releases = await read<Report>("releases");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [conditionsOf(etcd), ...comparisonTable(etcd)]],
     ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
-    ["overload", [overload.conditions, ...verdictTable(verdictsOf(overload))]],
-    ["proofs", [proofs.conditions, ...verdictTable(verdictsOf(proofs))]],
-    ["files", [files.conditions, ...verdictTable(verdictsOf(files))]],
-    ["past", [past.conditions, ...verdictTable(verdictsOf(past))]],
     ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
     ["embedded", [embedded.conditions, ...verdictTable(verdictsOf(embedded))]],
-    ["ruler", [ruler.conditions, ...verdictTable(verdictsOf(ruler))]],
-    ["releases", [releases.conditions, ...verdictTable(verdictsOf(releases))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);

@@ -5,18 +5,12 @@ import { benchAudit } from "./audit/index.js";
 import { benchChannel } from "./channel/index.js";
 import { benchEmbedded } from "./embedded/index.js";
 import { conditionsNow, publish, writeFigures } from "./figures.js";
-import { benchFiles } from "./files/index.js";
 import { benchLedger } from "./ledger/index.js";
 import { buildEtcdGenerator } from "./load/etcd-generator.js";
 import { formatSection, type Section } from "./measure/report.js";
 import { type MillionOptions, runMillion } from "./million/index.js";
-import { benchOverload, OVERLOAD_LINES, type OverloadOptions } from "./overload/index.js";
-import { benchPast } from "./past/index.js";
-import { benchProofs } from "./proofs/index.js";
 import { benchReleases } from "./releases/index.js";
-import { benchRuler, type RulerOptions } from "./ruler/index.js";
 import { etcdVersion } from "./servers/etcd.js";
-import { runSteady, type SteadyOptions } from "./steady/index.js";
 import { benchTable, type TableOptions } from "./table/index.js";
 import { GROUPS } from "./table/lines.js";
 import { comparisonTable, progressLine } from "./table/report.js";
@@ -42,10 +36,6 @@ bench("etcd", "Sealane beside etcd (default)", { isDefault: true })
     say([figures.conditions, "", ...comparisonTable([figures])].join("\n"));
     if (options.json !== undefined) await writeFigures(options.json, figures);
   });
-bench("ruler", "the instructions and allocations of a write, without noise")
-  .option("--only <text...>", "count only the lines whose name contains one of these texts")
-  .option("--instructions", "also count instructions, with Valgrind")
-  .action((options: Options & RulerOptions) => print(one(benchRuler(options)), options));
 bench("releases", "the processor time of a write beside that of an earlier release; fails if it has grown")
   .requiredOption("--release <dir>", "a built checkout of the earlier release")
   .action(async (options: Options & { readonly release: string }) => {
@@ -61,17 +51,6 @@ bench("channel", "connect() and listen() beside TCP and TLS")
 bench("ledger", "entries beside their cryptographic calls").action((options: Options) =>
   print(benchLedger(options.quick), options),
 );
-bench("proofs", "what stamps cost, and histories and proofs in a short and a long ledger").action((options: Options) =>
-  print(benchProofs(options.quick), options),
-);
-bench("files", "auditors' files beside those of an earlier release, and a state of a million keys")
-  .requiredOption("--release <dir>", "a built checkout of the earlier release")
-  .action((options: Options & { readonly release: string }) =>
-    print(benchFiles(options.quick, options.release), options),
-  );
-bench("past", "a new node that fetches 2 GB of older entries, and proofs from an archive").action((options: Options) =>
-  print(benchPast(options.quick), options),
-);
 bench("audit", "the audit log for PostgreSQL beside a plain trigger").action((options: Options) =>
   print(benchAudit(options.quick), options),
 );
@@ -80,26 +59,7 @@ bench("embedded", "a ledger inside one program beside SQLite")
   .action((options: Options & { readonly project: string }) =>
     print(benchEmbedded(options.quick, options.project), options),
   );
-bench("overload", "ten times what a service can do, for a minute; fails unless it stays steady")
-  .option("--only <text...>", "measure only the lines whose name contains one of these texts")
-  .action(async (options: Options & OverloadOptions) => {
-    refuseUnknownLines(options.only, OVERLOAD_LINES);
-    const conditions = conditionsNow(options.quick);
-    const section = await benchOverload(options);
-    say(`${conditions}\n\n${formatSection(section)}`);
-    if (options.json !== undefined) await writeFigures(options.json, { conditions, sections: [section] });
-    if (section.remarks.length > 0) process.exitCode = 1;
-  });
 
-program
-  .command("steady")
-  .description("keep a large service under full load, and fail if it holds an election")
-  .option("--minutes <n>", "how long it is under load", count, 10)
-  .option("--keys <n>", "how many keys it holds", count, 500_000)
-  .action(async (options: SteadyOptions) => {
-    say(conditionsNow());
-    if (!(await runSteady(options, say))) process.exitCode = 1;
-  });
 program
   .command("million")
   .description("follow a service with a million keys, and draw charts for docs/performance.md")

@@ -10,7 +10,6 @@ import { NODE_V8_FLAG } from "@sealane/node/defaults";
 import { freePorts } from "@sealane/node/testing";
 import { type Pauses, watchPauses } from "../measure/pauses.js";
 import { serve } from "../measure/worker.js";
-import { slowApp } from "../overload/slow-app.js";
 import { type Cost, costsOf } from "./costs.js";
 
 let node: RunningNode | undefined;
@@ -18,12 +17,7 @@ let endPauses: (() => Pauses) | undefined;
 const inspector = new Session();
 
 const functions = {
-  async start(options: Pick<NodeOptions, "dataDir" | "service">, formats?: number, isSlow = false, release?: string) {
-    if (typeof formats === "number") {
-      // No option does this, because only a benchmark wants a new service with earlier formats.
-      const { RELEASE } = await import(new URL("host/shared/release.js", import.meta.resolve("@sealane/node")).href);
-      Object.assign(RELEASE, { formats });
-    }
+  async start(options: Pick<NodeOptions, "dataDir" | "service">, release?: string) {
     // A node that is killed needs its ports again. With port 0 it takes those that it had.
     const [nodePort = 0, apiPort = 0] = options.service.type === "resume" ? [] : await freePorts(2);
     const listen = { node: { host: "127.0.0.1", port: nodePort }, api: { host: "127.0.0.1", port: apiPort } };
@@ -33,7 +27,7 @@ const functions = {
     const flag = entry === undefined ? NODE_V8_FLAG : await flagOf(entry);
     if (flag !== undefined) setFlagsFromString(flag);
     const start: typeof startNode = entry === undefined ? startNode : (await import(entry)).startNode;
-    node = await start({ ...options, ...listen, ...(isSlow && { app: slowApp }) });
+    node = await start({ ...options, ...listen });
     const { nodeId, apiUrl, serviceCertificate = "" } = node;
     return { nodeId, apiUrl, serviceCertificate };
   },

@@ -29,24 +29,19 @@ export interface SealaneServers extends Servers {
 
 /** All other options of the nodes have their defaults. */
 export interface SealaneOptions {
-  readonly count?: number;
   readonly curve?: Curve | undefined;
-  /** The newest formats that the nodes say they know. Default: all. */
-  readonly formats?: number | undefined;
-  /** Whether the nodes run `slowApp`. Default: they keep records. */
-  readonly isSlow?: boolean;
   /** A built checkout of the release that the nodes run. Default: this one. */
   readonly release?: string | undefined;
 }
 
 export async function startSealane(dir: string, options: SealaneOptions = {}): Promise<SealaneServers> {
-  const { count = NODES, curve, formats, isSlow = false, release } = options;
+  const { curve, release } = options;
   const nodes: Node[] = [];
   const start = async (index: number, service: NodeOptions["service"]) => {
     const worker = new Worker<NodeFunctions>(new URL("node-process.js", import.meta.url));
     const node: Node = { dataDir: join(dir, `node${index}`), worker, url: "" };
     nodes[index] = node;
-    const started = await worker.call("start", { dataDir: node.dataDir, service }, formats, isSlow, release);
+    const started = await worker.call("start", { dataDir: node.dataDir, service }, release);
     node.url = started.apiUrl;
     return { node, ...started };
   };
@@ -75,7 +70,7 @@ export async function startSealane(dir: string, options: SealaneOptions = {}): P
       await trust(url, ca, member, NodeId.parse(nodeId));
       await untilComplete(node);
     };
-    while (nodes.length < count) await joinService();
+    while (nodes.length < NODES) await joinService();
     return {
       nodes,
       get pids() {
