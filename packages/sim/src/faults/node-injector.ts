@@ -5,16 +5,14 @@
  * destroy more nodes than a quorum can lose, and it does not restart a node that has lost synced
  * data. In a real service, the operator must not restart such a node (docs/guarantees.md).
  */
-import type { CrashPoint, Synced } from "../cluster/simulated-disk.js";
 import type { SimulatedNode } from "../cluster/simulated-node.js";
-import type { PowerLoss } from "../cluster/stored-ledger.js";
+import { ArmedFaults, NO_LATENCY_MS } from "./armed-faults.js";
 import type { ClockFault, DiskFault, Fault, MembershipFault, PowerCut, ProcessFault, TheftFault } from "./fault.js";
 import type { FaultCounter } from "./fault-counter.js";
 import type { FaultTimers, FaultyWorld } from "./faulty-world.js";
 import { KeyThief } from "./key-thief.js";
 import { Restarts } from "./restarts.js";
 
-const NO_LATENCY_MS = [0, 0] as const;
 /** Faults keep the number of voters in this range. */
 const NODES_MIN = 2;
 const NODES_MAX = 7;
@@ -40,15 +38,13 @@ const SAFE_FOR_KEYS: ReadonlySet<Fault["kind"]> = new Set<Fault["kind"]>([
 ]);
 
 export type NodeFault = Extract<Fault, { readonly node: number }>;
-type ArmedFault = PowerCut | (DiskFault & { readonly kind: PowerLoss | "sync-error" | "disk-full" });
 
 export class NodeInjector {
   readonly #world: FaultyWorld;
   readonly #timers: FaultTimers;
   readonly #counter: FaultCounter;
   readonly #restarts: Restarts;
-  /** Faults that wait for the disk of a node to write or sync. */
-  readonly #armed = new Map<SimulatedNode, ArmedFault>();
+  readonly #armed: ArmedFaults;
   readonly #thieves = new Set<KeyThief>();
   /** The nodes that hand their role over before they stop. */
   readonly #leaving = new Set<SimulatedNode>();
@@ -58,6 +54,10 @@ export class NodeInjector {
     this.#timers = timers;
     this.#counter = counter;
     this.#restarts = new Restarts(world);
+    this.#armed = new ArmedFaults(world, timers, counter, (node, forMs) => {
+      this.#leaving.delete(node);
+      this.#restarts.restartAfter(node, forMs);
+    });
   }
 
   disturb(fault: NodeFault): void {
@@ -116,28 +116,12 @@ export class NodeInjector {
   /** Waits for the moment that the fault describes. The fault counts only if that moment comes. */
   cutPower(fault: PowerCut): void {
     if (this.#world.isAttested) return; // only the members' shares survive that
-    const nodes = fault.nodes.flatMap((place) => this.#world.places[place] ?? []).filter(({ isUp }) => isUp);
-    for (const [index, node] of nodes.entries()) {
-      this.#arm(node, fault, fault.withinMs);
-      if (fault.what === "vote" && index > 0) continue;
-      const { disk } = node;
-      disk.latencyMs = [fault.syncMs, fault.syncMs];
-      if (fault.afterMs === 0) disk.armed = crashPoint(node, fault);
-      else disk.onSynced = (synced) => this.#cutLater(node, fault, synced);
-    }
-  }
-
-  #cutLater(node: SimulatedNode, fault: PowerCut, { entries, votedFor }: Synced): void {
-    const isWanted = fault.what === "entries" ? entries : votedFor !== undefined && votedFor !== node.id;
-    if (!isWanted) return;
-    this.#timers.after(fault.afterMs, () => {
-      if (this.#armed.get(node) === fault) this.#trigger(node, fault);
-    });
+    this.#armed.cutPower(fault);
   }
 
   healAll(): void {
     for (const thief of this.#thieves) this.#endTheft(thief);
-    for (const [node, fault] of this.#armed) this.#disarm(node, fault);
+    this.#armed.healAll();
     for (const node of this.#leaving) this.#stopAfterHandOver(node, 0, 0);
     for (const node of this.#world.places) {
       node.clock.setRate(1, this.#world.nowMs);
@@ -214,12 +198,12 @@ export class NodeInjector {
       case "lost-suffix":
       case "torn-write":
       case "reordered-writes":
-        this.#arm(node, fault, fault.withinMs);
+        this.#armed.arm(node, fault, fault.withinMs);
         disk.armed = { at: "write", how: fault.kind };
         return; // counted when the disk writes
       case "sync-error":
       case "disk-full":
-        this.#arm(node, fault, fault.forMs);
+        this.#armed.arm(node, fault, fault.forMs);
         disk.failsToWrite = true;
         return;
       case "bit-rot":
@@ -328,41 +312,6 @@ export class NodeInjector {
     if (damage()) this.#counter.count(fault);
   }
 
-  #arm(node: SimulatedNode, fault: ArmedFault, forMs: number): void {
-    const before = this.#armed.get(node);
-    if (before !== undefined) this.#disarm(node, before);
-    this.#armed.set(node, fault);
-    node.onDownfall = () => {
-      const armed = this.#armed.get(node);
-      if (armed === undefined) throw new Error("a disk fails only because of a fault");
-      this.#trigger(node, armed);
-    };
-    this.#timers.after(forMs, () => this.#disarm(node, fault));
-  }
-
-  /** The moment that a fault waited for has come. A power cut hits all its nodes. */
-  #trigger(node: SimulatedNode, fault: ArmedFault): void {
-    this.#counter.count(fault);
-    const hit =
-      fault.kind === "power-cut" ? [...this.#armed].filter(([, armed]) => armed === fault) : [[node] as const];
-    for (const [each] of hit) {
-      this.#disarm(each, fault);
-      this.#leaving.delete(each);
-      // This has no effect on a node that is already down.
-      each.kill(fault.kind === "power-cut" ? fault.leaves : undefined);
-      this.#restarts.restartAfter(each, fault.forMs);
-    }
-  }
-
-  #disarm(node: SimulatedNode, fault: ArmedFault): void {
-    if (this.#armed.get(node) !== fault) return;
-    this.#armed.delete(node);
-    node.disk.armed = undefined;
-    node.disk.onSynced = undefined;
-    node.disk.failsToWrite = false;
-    if (fault.kind === "power-cut") node.disk.latencyMs = NO_LATENCY_MS;
-  }
-
   #pause(node: SimulatedNode, forMs: number): void {
     if (!node.isUp) return;
     node.pause();
@@ -405,12 +354,7 @@ export class NodeInjector {
 
   #endNode(node: SimulatedNode): void {
     this.#leaving.delete(node);
-    const armed = this.#armed.get(node);
-    if (armed !== undefined) this.#disarm(node, armed);
+    this.#armed.disarm(node);
     node.kill();
   }
-}
-
-function crashPoint(node: SimulatedNode, { what, leaves }: PowerCut): CrashPoint {
-  return what === "vote" ? { at: "vote", self: node.id, how: leaves } : { at: "sync", how: leaves };
 }
