@@ -5,7 +5,7 @@
 import { type CryptoSuite, pemEncode, withRandom } from "@sealane/crypto";
 import { simulatedSuite } from "@sealane/crypto/simulated";
 import type { BackupPlace } from "@sealane/ledger/backup";
-import { recordsApp, SIGNING_DEFAULTS, type TestUser, THIS_RELEASE, userWithKey } from "@sealane/node/core";
+import { type TestUser, userWithKey } from "@sealane/node/core";
 import { type InMemoryNetwork, inMemoryNetwork, NO_FAULTS } from "@sealane/transport";
 import { fromUtf8, type NodeId, parseAddress, type Seqno, type TxId, View } from "@sealane/wire";
 import { type GovernanceAction, type NetworkState, parseNetworkState } from "@sealane/wire/api";
@@ -13,30 +13,18 @@ import type { Fault, FaultKind, TimedFault } from "../faults/fault.js";
 import { FaultInjector } from "../faults/injector.js";
 import { Timeline } from "../faults/timeline.js";
 import { SeededRandom } from "../random.js";
-import { attestedOn, chipAt } from "./attested.js";
 import { readBackup } from "./backups.js";
 import { checkAgreement } from "./check-agreement.js";
 import type { ClusterOptions } from "./cluster-options.js";
-import { Consortium, type OwnConfig } from "./consortium.js";
-import { Joining, type JoiningWorld, type Trust } from "./joining.js";
+import { Consortium } from "./consortium.js";
+import { ELECTION_TIMEOUT_MS, Fleet } from "./fleet.js";
+import type { Trust } from "./joining.js";
 import { Milestones } from "./milestones.js";
-import { type NodeObserver, observeAll } from "./node-observer.js";
-import { removeNode } from "./removing.js";
-import type { RequestWorld } from "./repeated-request.js";
-import { Roster } from "./roster.js";
+import { observeAll } from "./node-observer.js";
+import { Programs } from "./programs.js";
 import { RunTrace } from "./run-trace.js";
-import {
-  type Answer,
-  type NetworkAnswer,
-  type Program,
-  type SimulatedConfig,
-  SimulatedNode,
-  type SimulatedRequest,
-  type SimulatedWorld,
-} from "./simulated-node.js";
-import { openSnapshot, type SnapshotFile } from "./simulated-snapshots.js";
+import type { Answer, Program, SimulatedNode, SimulatedRequest } from "./simulated-node.js";
 
-const ELECTION_TIMEOUT_MS = 1_000;
 /** The time at which a simulation starts. It leaves room to set clocks back. */
 const START_MS = 1_000_000;
 /** The shortest step of virtual time, so that no loop can stop the clock. */
@@ -60,33 +48,22 @@ export class Cluster {
   readonly network: InMemoryNetwork;
   readonly #options: ClusterOptions;
   readonly #suite: CryptoSuite;
-  readonly #nodes: SimulatedNode[] = [];
-  /** The current node at each place. */
-  readonly #places: SimulatedNode[] = [];
+  readonly #programs: Programs;
+  readonly #fleet: Fleet;
   readonly #consortium: Consortium;
-  readonly #roster = new Roster();
-  readonly #milestones = new Milestones();
-  readonly #observer: NodeObserver;
   readonly #timeline = new Timeline();
   /** Actions of the cluster's user, such as simulated clients. */
   readonly #agenda = new Timeline();
   readonly #faults: FaultInjector;
-  readonly #disks: SeededRandom;
-  /** What `install` has put in the place of the program in the options. */
-  #installed: Program = {};
   /** The nodes of the service since its last recovery or restore begin at this index. */
   #firstOfService = 0;
-  #nextNumber = 0;
   /** The number of commits that all nodes had reported at the last check. */
   #checkedCommits = 0;
   #nowMs = START_MS;
 
   constructor(options: ClusterOptions) {
     this.#options = options;
-    this.#observer =
-      options.observer === undefined ? this.#milestones : observeAll([options.observer, this.#milestones]);
     this.random = new SeededRandom(options.seed);
-    this.#disks = new SeededRandom(options.seed ^ DISKS_STREAM);
     const draw = (length: number): Uint8Array => this.random.bytes(length);
     this.#suite = options.suite === undefined ? simulatedSuite(draw) : withRandom(options.suite, draw);
     const network = inMemoryNetwork({ random: () => this.random.float() });
@@ -94,22 +71,38 @@ export class Cluster {
     this.network.advance(this.#nowMs);
     this.#consortium = new Consortium(this.#suite, options.shares, options.curve);
     const cluster = this;
+    const milestones = new Milestones();
+    this.#programs = new Programs(options);
+    this.#fleet = new Fleet(options, this.#programs, {
+      get nowMs() {
+        return cluster.#nowMs;
+      },
+      suite: this.#suite,
+      random: this.random,
+      disks: new SeededRandom(options.seed ^ DISKS_STREAM),
+      network,
+      trace: this.trace,
+      timeline: this.#timeline,
+      consortium: this.#consortium,
+      observer: options.observer === undefined ? milestones : observeAll([options.observer, milestones]),
+      onStarted: () => this.#faults.refresh(),
+    });
     this.#faults = new FaultInjector({
       network,
       calm: { ...NO_FAULTS, ...options.network },
       random: new SeededRandom(options.seed ^ FAULTS_STREAM),
       timeline: this.#timeline,
-      roster: this.#roster,
-      places: this.#places,
+      roster: this.#fleet.roster,
+      places: this.#fleet.places,
       get nowMs() {
         return cluster.#nowMs;
       },
-      change: (node) => this.#change(node),
-      hasLeft: (node) => this.#milestones.hasLeft(node),
+      change: (node) => this.#programs.change(node),
+      hasLeft: (node) => milestones.hasLeft(node),
       isAttested: options.attested === true,
-      join: (place) => this.#join(place),
-      bringBack: (old) => this.#join(this.#places.indexOf(old), undefined, old),
-      remove: (node, whenRetired) => this.#remove(node, whenRetired),
+      join: (place) => this.#fleet.join(place),
+      bringBack: (old) => this.#fleet.join(this.#fleet.places.indexOf(old), undefined, old),
+      remove: (node, whenRetired) => this.#fleet.remove(node, whenRetired),
     });
   }
 
@@ -119,18 +112,18 @@ export class Cluster {
 
   /** The cluster's timeout, or that of a slower node. A node waits up to twice as long. */
   get electionTimeoutMs(): number {
-    const own = this.#places.map(({ config }) => config.timing.electionTimeoutMs);
+    const own = this.#fleet.places.map(({ config }) => config.timing.electionTimeoutMs);
     return Math.max(this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS, ...own);
   }
 
   /** All nodes that were ever created, in order. A node that was recovered counts as new. */
   get nodes(): readonly SimulatedNode[] {
-    return this.#nodes;
+    return this.#fleet.nodes;
   }
 
   /** The current node at each place. Faults name nodes by their place. */
   get places(): readonly SimulatedNode[] {
-    return this.#places;
+    return this.#fleet.places;
   }
 
   /** How often each kind of fault has had an effect. */
@@ -140,7 +133,7 @@ export class Cluster {
 
   /** The number of nodes that are joining or leaving. */
   get changing(): number {
-    return this.#roster.changing;
+    return this.#fleet.roster.changing;
   }
 
   /**
@@ -166,27 +159,27 @@ export class Cluster {
 
   /** Restarts each node that still runs the program from before the upgrade. */
   upgradeAll(): void {
-    for (const node of this.#places)
-      if (this.#isOld(node)) this.inject({ kind: "restart", node: this.#places.indexOf(node) });
-    for (const node of this.#places) node.install(this.#current);
+    for (const node of this.#fleet.places)
+      if (this.#programs.isOld(node)) this.inject({ kind: "restart", node: this.#fleet.places.indexOf(node) });
+    for (const node of this.#fleet.places) node.install(this.#programs.current);
   }
 
   /** New nodes run this program from now on, and each other node after its next start. */
   install(program: Program): void {
-    this.#installed = { ...this.#installed, ...program };
-    for (const node of this.#places) node.install(this.#current);
+    this.#programs.install(program);
+    for (const node of this.#fleet.places) node.install(this.#programs.current);
   }
 
   /** Sets the calendar of all nodes and of the member forward. No timer notices it. */
   skip(durationMs: number): void {
     this.#consortium.skippedMs += durationMs;
-    for (const { clock } of this.#nodes) clock.sleep(durationMs);
+    for (const { clock } of this.#fleet.nodes) clock.sleep(durationMs);
   }
 
   /** Whether the service uses the newest formats, and the data has been through all migrations. */
   get isUpgraded(): boolean {
     const upgrade = this.primary?.upgrade;
-    return upgrade?.next === null && upgrade.application.migrations === this.#current.app.migrations.length;
+    return upgrade?.next === null && upgrade.application.migrations === this.#programs.current.app.migrations.length;
   }
 
   /** Calls back at a later time, between the turns of the nodes. */
@@ -196,10 +189,10 @@ export class Cluster {
 
   /** Starts the service with its first node. */
   found(): SimulatedNode {
-    const config = this.#consortium.founderConfig(this.#ownConfig());
-    const node = this.#add(config, this.#places.length);
+    const config = this.#consortium.founderConfig(this.#fleet.ownConfig());
+    const node = this.#fleet.add(config, this.#fleet.places.length);
     node.start({ type: "new", members: this.#consortium.members }, this.#nowMs);
-    this.#roster.addFounder(node);
+    this.#fleet.roster.addFounder(node);
     if (config.attested !== undefined) this.#decide(node, this.ballot({ type: "allow", rule: "returns" }));
     return node;
   }
@@ -210,7 +203,7 @@ export class Cluster {
    * @throws {Error} when the node is not active in time.
    */
   join(via: SimulatedNode, ballot: Trust = "trust-node"): SimulatedNode {
-    const joining = this.#join(this.#places.length, via, ballot);
+    const joining = this.#fleet.join(this.#fleet.places.length, via, ballot);
     this.until(() => joining.active !== undefined);
     if (joining.active === undefined) throw new Error("the node is active by now");
     return joining.active;
@@ -225,7 +218,7 @@ export class Cluster {
     const whenRetired = (): void => {
       isRetired = true;
     };
-    this.#remove(node, whenRetired, via);
+    this.#fleet.remove(node, whenRetired, via);
     this.until(() => isRetired);
   }
 
@@ -266,7 +259,10 @@ export class Cluster {
    */
   async restore(backup: BackupPlace, serviceCertificate: string, to?: TxId): Promise<SimulatedNode> {
     const found = await readBackup(backup, this.#consortium, { suite: this.#suite, serviceCertificate, to });
-    const node = this.#add({ ...this.#consortium.founderConfig(this.#ownConfig()), ledgerSecrets: found.secrets }, 0);
+    const node = this.#fleet.add(
+      { ...this.#consortium.founderConfig(this.#fleet.ownConfig()), ledgerSecrets: found.secrets },
+      0,
+    );
     node.disk.fill(found.first, found.entries, found.view);
     for (const snapshot of found.snapshots) node.snapshots.keep(snapshot);
     this.#continueWith(node, true);
@@ -274,12 +270,12 @@ export class Cluster {
   }
 
   #continueWith(node: SimulatedNode, fromBackup?: true): void {
-    for (const each of this.#nodes) each.kill();
+    for (const each of this.#fleet.nodes) each.kill();
     // The lost nodes may have committed other entries than the service will.
-    this.#nodes.push(...this.#nodes.splice(this.#nodes.indexOf(node), 1));
-    this.#firstOfService = this.#nodes.length - 1;
-    this.#places.splice(0, this.#places.length, node);
-    this.#roster.startOver(node);
+    this.#fleet.nodes.push(...this.#fleet.nodes.splice(this.#fleet.nodes.indexOf(node), 1));
+    this.#firstOfService = this.#fleet.nodes.length - 1;
+    this.#fleet.places.splice(0, this.#fleet.places.length, node);
+    this.#fleet.roster.startOver(node);
     // The core stamps the recovery at once. In a real process, timers begin with the time of day.
     node.clock.jump(node.clock.timeOfDay(this.#nowMs) - node.clock.read(this.#nowMs));
     const outcome = node.recover(this.#nowMs, {
@@ -332,7 +328,7 @@ export class Cluster {
 
   /** The ballot to trust or remove a node. */
   ballotFor(nodeId: NodeId, type: Trust | "remove-node"): SimulatedRequest {
-    const { apiAddress = "" } = this.#nodes.find(({ id }) => id === nodeId)?.config ?? {};
+    const { apiAddress = "" } = this.#fleet.nodes.find(({ id }) => id === nodeId)?.config ?? {};
     const action = type === "remove-node" ? { type, nodeId } : { type, nodeId, host: parseAddress(apiAddress).host };
     return this.ballot(action);
   }
@@ -376,7 +372,7 @@ export class Cluster {
   get primary(): SimulatedNode | undefined {
     let found: SimulatedNode | undefined;
     let highest = 0;
-    for (const node of this.#nodes) {
+    for (const node of this.#fleet.nodes) {
       const { role, view = 0 } = node.replication ?? {};
       if (role !== "primary" || view <= highest) continue;
       found = node;
@@ -385,36 +381,12 @@ export class Cluster {
     return found;
   }
 
-  get #current(): Required<Program> {
-    return { app: this.#options.app ?? recordsApp, release: THIS_RELEASE, ...this.#installed };
-  }
-
-  #isOld({ config: { app, release } }: SimulatedNode): boolean {
-    const { before } = this.#options;
-    return (
-      before !== undefined && (before.app ?? this.#current.app) === app && (before.release ?? THIS_RELEASE) === release
-    );
-  }
-
-  /**
-   * Installs the other program on a node, which uses it when it starts again.
-   * @returns false when there is no other, or when the node can no longer go back to it.
-   */
-  #change(node: SimulatedNode): boolean {
-    const { before } = this.#options;
-    if (before === undefined) return false;
-    if (this.#isOld(node)) node.install(this.#current);
-    else if ((node.disk.hardState.needs?.formats ?? 1) > (before.release ?? THIS_RELEASE).formats) return false;
-    else node.install({ ...this.#current, ...before });
-    return true;
-  }
-
   #step(endMs: number): void {
     this.#timeline.runDue(this.#nowMs);
     this.#agenda.runDue(this.#nowMs);
     for (let turns = 0; turns < TURNS_PER_STEP_MAX; turns++) {
       let isQuiet = true;
-      for (const node of this.#nodes) {
+      for (const node of this.#fleet.nodes) {
         if (node.wakeMs > this.#nowMs) continue;
         isQuiet = false;
         node.run(this.#nowMs);
@@ -426,7 +398,7 @@ export class Cluster {
       this.#agenda.nextMs,
       this.network.nextDueMs ?? Number.POSITIVE_INFINITY,
     );
-    for (const node of this.#nodes) wakeMs = Math.min(wakeMs, node.wakeMs);
+    for (const node of this.#fleet.nodes) wakeMs = Math.min(wakeMs, node.wakeMs);
     this.#nowMs = Math.min(endMs, Math.max(this.#nowMs + STEP_MS, Math.ceil(wakeMs)));
     this.network.advance(this.#nowMs);
     this.#checkAgreement();
@@ -435,152 +407,9 @@ export class Cluster {
   /** Nodes that agree still agree until one of them commits more. */
   #checkAgreement(): void {
     let commits = 0;
-    for (const node of this.#nodes) commits += node.commits;
+    for (const node of this.#fleet.nodes) commits += node.commits;
     if (commits === this.#checkedCommits) return;
     this.#checkedCommits = commits;
-    checkAgreement(this.#nodes.slice(this.#firstOfService), this.#options.seed);
-  }
-
-  /**
-   * @param place - The place of the node to replace, or the next free place.
-   * @param way - The ballot that lets the node in, or the attested node that it succeeds.
-   */
-  #join(place: number, via?: SimulatedNode, way: Trust | SimulatedNode = "trust-node"): Joining {
-    const old = typeof way === "string" ? undefined : way;
-    const start: JoiningWorld["start"] = (own, network, snapshot, running) => {
-      const config = this.#consortium.joinerConfig(own, network);
-      if (snapshot !== undefined && openSnapshot(snapshot, config) === undefined) {
-        return undefined;
-      }
-      running?.kill();
-      const heir = running === undefined && snapshot === undefined ? old : undefined;
-      const node = running ?? this.#add(config, place, heir);
-      const { nodes, view = View.parse(1) } = network;
-      if (heir !== undefined) node.inherit({ nodes, view }, this.#nowMs);
-      else if (snapshot === undefined) node.start({ type: "join", nodes, view }, this.#nowMs);
-      else node.startFrom(snapshot, config, { nodes, view }, this.#nowMs);
-      this.#faults.refresh();
-      return node;
-    };
-    const snapshotSince = (since: Seqno): SnapshotFile | undefined => this.#snapshotSince(since);
-    const world = Object.assign(this.#requestWorld(), { start, snapshotSince });
-    const joining = new Joining(world, this.#ownConfig(old), way, via);
-    this.#roster.addJoining(joining);
-    return joining;
-  }
-
-  /**
-   * The newest snapshot of a random node, unless it is damaged. All voters must already have its
-   * entries, because a node that starts from it cannot send them (docs/guarantees.md).
-   */
-  #snapshotSince(since: Seqno): SnapshotFile | undefined {
-    const { live } = this.#roster;
-    const known = Math.min(...live.map(({ secured }) => secured));
-    const files = live.flatMap((node) => {
-      const file = node.isUp && !node.isPaused ? node.snapshots.newest : undefined;
-      return file !== undefined && file.seqno >= since && file.seqno <= known ? [{ node, file }] : [];
-    });
-    if (files.length === 0) return undefined;
-    const { node, file } = this.random.pick(files);
-    return node.snapshots.isDamaged(file) ? undefined : file;
-  }
-
-  #remove(node: SimulatedNode, whenRetired: () => void, via?: SimulatedNode): void {
-    this.#roster.addLeaving(node);
-    const retired = (): void => {
-      this.#roster.remove(node);
-      whenRetired();
-    };
-    removeNode(this.#requestWorld(node), node, retired, via);
-  }
-
-  /** @param except - This node gets no requests. */
-  #requestWorld(except?: SimulatedNode): RequestWorld {
-    const cluster = this;
-    return {
-      consortium: this.#consortium,
-      timeline: this.#timeline,
-      get nowMs() {
-        return cluster.#nowMs;
-      },
-      pickNode: (apiAddress) => cluster.#pickMember(apiAddress, except),
-    };
-  }
-
-  #pickMember(apiAddress: string | undefined, except: SimulatedNode | undefined): SimulatedNode | undefined {
-    const up = this.#roster.live.filter((node) => node !== except && node.isUp && !node.isPaused);
-    const known = up.find(({ config }) => config.apiAddress === apiAddress);
-    return known ?? (up.length === 0 ? undefined : this.random.pick(up));
-  }
-
-  /** @param old - The node whose machine the new one has. */
-  #ownConfig(old?: SimulatedNode): OwnConfig {
-    const {
-      electionTimeoutMs: usualMs = ELECTION_TIMEOUT_MS,
-      heartbeatMs = 100,
-      commitTimeoutMs = 3_000,
-      voting = {},
-      snapshotEvery,
-      upgradeAfterMs,
-      replaceAfterMs,
-      before,
-    } = this.#options;
-    // During an upgrade, joiners run either program.
-    const isOld = before !== undefined && (this.#places.length === 0 || this.random.chance(0.5));
-    const { keyPair, id, encryption } = this.#consortium.newIdentity();
-    const number = this.#nextNumber++;
-    const { electionTimeoutMs = usualMs, ...own } = this.#options.settingsOf?.(number) ?? {};
-    const { nodeAddress = `node${number}.sim:7001`, apiAddress = `node${number}.sim:8001` } = old?.config ?? {};
-    return {
-      suite: this.#suite,
-      ...this.#current,
-      ...(isOld && before),
-      id,
-      keyPair,
-      encryption,
-      nodeAddress,
-      apiAddress,
-      ...(this.#options.attested === true && { attested: attestedOn(id, { chipId: chipAt(apiAddress) }) }),
-      timing: { electionTimeoutMs, heartbeatMs, commitTimeoutMs },
-      signing: SIGNING_DEFAULTS,
-      ...voting,
-      ...own,
-      ...(snapshotEvery === undefined ? {} : { snapshotEvery }),
-      ...(upgradeAfterMs === undefined ? {} : { upgradeAfterMs }),
-      ...(replaceAfterMs === undefined ? {} : { replaceAfterMs }),
-    };
-  }
-
-  #nodeAt(apiAddress: string): SimulatedNode | undefined {
-    return this.#nodes.find(({ config, isUp, isPaused }) => config.apiAddress === apiAddress && isUp && !isPaused);
-  }
-
-  #networkAt(apiAddress: string): NetworkAnswer | undefined {
-    const node = this.#nodes.findLast(({ config }) => config.apiAddress === apiAddress);
-    if (node === undefined || node.isPaused) return undefined;
-    const nodes = node.impostor?.() ?? node.state(this.#nowMs)?.nodes;
-    return nodes && { from: node.id, nodes };
-  }
-
-  #add(config: SimulatedConfig, place: number, old?: SimulatedNode): SimulatedNode {
-    const world: SimulatedWorld = {
-      network: this.network,
-      trace: this.trace,
-      random: this.#disks,
-      observer: this.#observer,
-      costs: this.#options.costs,
-      hasEvents: this.#options.hasEvents,
-      networkAt: (apiAddress) => this.#networkAt(apiAddress),
-      ...(this.#options.wholePast !== false && { nodeAt: (apiAddress: string) => this.#nodeAt(apiAddress) }),
-      timesOfOthers: (self) =>
-        this.#roster.live
-          .filter(({ id }) => id !== self)
-          .map(({ isUp, isPaused, clock }) => (isUp && !isPaused ? clock.timeOfDay(this.#nowMs) : undefined)),
-    };
-    const node = new SimulatedNode(config, world, old);
-    node.clock.wrongByMs = this.#consortium.skippedMs;
-    this.#nodes.push(node);
-    this.#places[place] = node;
-    return node;
+    checkAgreement(this.#fleet.nodes.slice(this.#firstOfService), this.#options.seed);
   }
 }
