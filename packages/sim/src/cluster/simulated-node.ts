@@ -1,55 +1,30 @@
-/** A real `NodeCore` on a simulated host, with a simulated clock, network and disk. */
+/**
+ * A simulated machine with a real `NodeCore`. This file has what outlives a process: the disk, the
+ * archive and the clock, and the ways to start from them. `SimulatedHost` runs the process.
+ */
 import {
-  ClockComparisons,
   type CoreConfig,
   endorseNode,
-  type Input,
-  NodeCore,
+  type NodeCore,
   newServiceKeys,
-  type Output,
   type Replication,
   type Role,
   type Start,
 } from "@sealane/node/core";
-import type { InMemoryNetwork, Transport } from "@sealane/transport";
 import { type NodeId, type Seqno, seqno, type View } from "@sealane/wire";
 import type { DiskState, IssuerKeys, NetworkNode, NodeState, UpgradeState } from "@sealane/wire/api";
 import type { SeededRandom } from "../random.js";
 import type { Chunk } from "./chunk-files.js";
+import type { Answer, HostWorld, SessionClient, SimulatedConfig, SimulatedRequest } from "./host-world.js";
 import { NodeClock } from "./node-clock.js";
-import type { NodeObserver } from "./node-observer.js";
-import { Processor, type WorkCosts } from "./processor.js";
 import { type ReadBack, readBack } from "./read-back.js";
-import type { RunTrace } from "./run-trace.js";
 import { SimulatedDisk } from "./simulated-disk.js";
+import { type FetchOutput, type ReadEntries, type ReadOutput, SimulatedHost } from "./simulated-host.js";
 import { SimulatedPast } from "./simulated-past.js";
 import { SimulatedSnapshots, type SnapshotFile } from "./simulated-snapshots.js";
 import type { PowerLoss } from "./stored-ledger.js";
 
-export interface Answer {
-  readonly status: number;
-  readonly body: Uint8Array;
-  readonly location?: string;
-}
-
-export interface SimulatedRequest {
-  readonly method: string;
-  readonly path: string;
-  /** Names are in lower case. */
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: Uint8Array;
-  /** DER. */
-  readonly callerCertificate?: Uint8Array;
-}
-
-/** The client's end of a session. */
-export interface SessionClient {
-  handleMessage(message: Uint8Array): void;
-  /** The node has ended the session, or its process has. */
-  handleEnd(): void;
-}
-
-export type SimulatedConfig = Omit<CoreConfig, "start" | "observe">;
+export type { Answer, NetworkAnswer, SessionClient, SimulatedConfig, SimulatedRequest } from "./host-world.js";
 
 /** The software of a node. */
 export type Program = Partial<Pick<CoreConfig, "app" | "release">>;
@@ -60,25 +35,9 @@ export interface JoinInfo {
   readonly view: View;
 }
 
-/** What a node answers when another one asks which nodes the service has. */
-export type NetworkAnswer = Omit<Extract<Input, { type: "network" }>, "type">;
-
-/** The parts of the simulation that all nodes share. */
-export interface SimulatedWorld {
-  readonly hasEvents?: boolean | undefined;
-  readonly network: InMemoryNetwork;
-  readonly trace: RunTrace;
+export interface SimulatedWorld extends HostWorld {
   /** Used only by the disk. */
   readonly random: SeededRandom;
-  readonly observer?: NodeObserver | undefined;
-  /** Without them, work takes no time. */
-  readonly costs?: WorkCosts | undefined;
-  /**
-   * Asks the node with this API address for the service's nodes. Undefined if it does not answer.
-   */
-  networkAt(apiAddress: string): NetworkAnswer | undefined;
-  /** The time of day of each other voter; undefined for those that do not answer. */
-  timesOfOthers?(self: NodeId): readonly (number | undefined)[];
   /** The node that answers at this API address. Without this, a node reads only its own disk. */
   nodeAt?(apiAddress: string): SimulatedNode | undefined;
 }
@@ -92,48 +51,16 @@ export interface SimulatedWorld {
  */
 export type RestartOutcome = "up" | "unreadable" | "damaged" | "lost";
 
-/** The most turns in one call of `run`. Without disk latency, each sync causes another turn. */
-const TURNS_MAX = 1_000;
-/** Like a real host, a node tells its core when the time of day has jumped by at least this. */
-const CLOCK_STEP_MS = 1_000;
-/** How long other nodes need to tell their time of day. */
-const COMPARISON_MS = 20;
-/** How long one chunk of the past is on its way. */
-const FETCH_MS = 20;
-
 export class SimulatedNode {
   readonly snapshots: SimulatedSnapshots;
   readonly disk: SimulatedDisk;
   readonly clock = new NodeClock();
   #config: SimulatedConfig;
   readonly #world: SimulatedWorld;
-  readonly #answers = new Map<number, (answer: Answer) => void>();
-  #core: NodeCore | undefined;
-  #transport: Transport | undefined;
-  #nextRequestId = 0;
-  readonly #sessions = new Map<number, SessionClient>();
-  #nextSession = 0;
-  /** Something has arrived, so the node needs a turn at once. */
-  #turnIsDue = false;
-  readonly #processor: Processor | undefined;
-  /** While the node works on a turn: when that is over, in simulation time. */
-  #turnEndsMs: number | undefined;
-  /** When the core needs a tick, on the node's own clock. */
-  #untilMs = 0;
-  /** The time of day minus the time of the timers' clock, as last reported to the core. */
-  #aheadMs = 0;
-  #comparisons = new ClockComparisons();
-  /** When the other nodes have next told their time of day, in simulation time. */
-  #compareMs = Number.POSITIVE_INFINITY;
-  #certificate: Uint8Array;
-  #isPaused = false;
+  readonly #host: SimulatedHost;
   /** The service's nodes when this node joined. A real node keeps them in a file. */
   #knownNodes: readonly NetworkNode[] = [];
   readonly #past: SimulatedPast;
-  /** The chunk that is on its way from another node, and when it arrives. */
-  #fetching: (Extract<Output, { type: "fetch-past" }> & { readonly dueMs: number }) | undefined;
-  #committed = seqno(0);
-  #commits = 0;
   #startsFromSnapshot = 0;
   #unusableSnapshots = 0;
   /** While an attacker has the node's place: says which nodes the service has. */
@@ -144,12 +71,14 @@ export class SimulatedNode {
   /** @param old - A node that has stopped. This one gets its files. */
   constructor(config: SimulatedConfig, world: SimulatedWorld, old?: SimulatedNode) {
     this.#config = config;
-    this.#certificate = config.certificate;
     this.#world = world;
-    this.#processor = world.costs && new Processor(world.costs);
     this.disk = old?.disk ?? new SimulatedDisk(world.random);
     this.snapshots = old?.snapshots ?? new SimulatedSnapshots();
     this.#past = old === undefined ? new SimulatedPast(this.disk.ledger) : old.#past;
+    this.#host = new SimulatedHost(this, world, {
+      read: (output) => this.#read(output),
+      fetch: (output, nowMs) => this.#fetch(output, nowMs),
+    });
   }
 
   get config(): SimulatedConfig {
@@ -162,7 +91,7 @@ export class SimulatedNode {
 
   /** The certificate that clients see. DER. */
   get certificate(): Uint8Array {
-    return this.#certificate;
+    return this.#host.certificate;
   }
 
   get startsFromSnapshot(): number {
@@ -175,12 +104,12 @@ export class SimulatedNode {
   }
 
   get isUp(): boolean {
-    return this.#core !== undefined;
+    return this.#host.core !== undefined;
   }
 
   /** A paused node is connected, but it gets no turns. */
   get isPaused(): boolean {
-    return this.#isPaused;
+    return this.#host.isPaused;
   }
 
   /**
@@ -188,36 +117,34 @@ export class SimulatedNode {
    * it can be lower than before, because the node may not have stored those entries.
    */
   get committed(): Seqno {
-    return this.#committed;
+    return this.#host.committed;
   }
 
   /** The number of commits that the node has reported since its first start. */
   get commits(): number {
-    return this.#commits;
+    return this.#host.commits;
   }
 
   /** The node can never lose the entries up to this seqno in a crash. */
   get secured(): Seqno {
-    return seqno(Math.max(this.disk.hardState.commitSeqno, Math.min(this.#committed, this.disk.ledger.syncedSeqno)));
+    return seqno(
+      Math.max(this.disk.hardState.commitSeqno, Math.min(this.#host.committed, this.disk.ledger.syncedSeqno)),
+    );
   }
 
   /** When the node needs its next turn, in simulation time; `Infinity` while it is down. */
   get wakeMs(): number {
-    if (this.#core === undefined || this.#isPaused) return Number.POSITIVE_INFINITY;
-    if (this.#turnEndsMs !== undefined) return this.#turnEndsMs;
-    if (this.#turnIsDue) return 0;
-    const fetchedMs = this.#fetching?.dueMs ?? Number.POSITIVE_INFINITY;
-    return Math.min(this.clock.timeOf(this.#untilMs), this.disk.dueMs, this.#compareMs, fetchedMs);
+    return this.#host.wakeMs;
   }
 
   /** The node's ledger as a real node stores it, with the chunks in its archive. */
   get chunks(): readonly Chunk[] {
-    return this.#past.chunks(this.#committed);
+    return this.#past.chunks(this.#host.committed);
   }
 
   /** Moves the chunks that the oldest snapshot covers to the node's archive. */
   archive(nowMs: number): void {
-    this.#past.archive(this.snapshots.oldest?.seqno ?? 0, this.#committed);
+    this.#past.archive(this.snapshots.oldest?.seqno ?? 0, this.#host.committed);
     this.#tellHeld(nowMs);
   }
 
@@ -230,7 +157,7 @@ export class SimulatedNode {
   }
 
   get vitals(): NodeCore["vitals"] | undefined {
-    return this.#core?.vitals;
+    return this.#host.core?.vitals;
   }
 
   /** The node runs this program from its next start on. */
@@ -241,29 +168,7 @@ export class SimulatedNode {
   start(start: Start, nowMs: number): void {
     this.snapshots.discard();
     if (start.type === "join") this.#knownNodes = start.nodes;
-    const core = new NodeCore(
-      { ...this.config, start, tellsHost: true, observe: this.#world.hasEvents !== false },
-      this.clock.read(nowMs),
-    );
-    this.#core = core;
-    this.#aheadMs = 0;
-    this.clock.takeSleep();
-    this.#certificate = this.config.certificate;
-    this.#transport = this.#world.network.transport({
-      self: this.id,
-      onFrame: ({ from, type, payload, stranger }) => {
-        this.#turnIsDue = true;
-        const { nowMs: atMs } = this.#world.network;
-        this.#world.observer?.handleArrival?.(this, from, payload);
-        const localMs = this.#readClock(atMs, payload.length);
-        const verdict = this.#core?.handleFrame(from, type, payload, localMs, stranger) ?? "unproven";
-        this.#world.trace.handleArrival(atMs, from, this.id, verdict);
-        return verdict;
-      },
-      onPeerDown: (node) => this.#handle({ type: "peer-down", node }, this.#world.network.nowMs),
-    });
-    this.#turnIsDue = true;
-    this.#world.observer?.handleStart(this, core, this.clock.read(nowMs));
+    this.#host.start(start, nowMs);
     this.#tellHeld(nowMs);
   }
 
@@ -333,65 +238,44 @@ export class SimulatedNode {
    * The node loses power. Requests get no answer, and `how` says what is left of unsynced writes.
    */
   kill(how: PowerLoss = "lost-suffix"): void {
-    if (this.#core === undefined) return;
-    this.resume();
-    this.#world.network.crash(this.id);
-    this.#core = undefined;
-    this.#transport = undefined;
-    this.#turnEndsMs = undefined;
-    this.#fetching = undefined;
-    this.#answers.clear();
-    for (const client of this.#sessions.values()) client.handleEnd();
-    this.#sessions.clear();
-    this.disk.crash(how);
-    this.#committed = this.disk.hardState.commitSeqno;
-    this.#world.observer?.handleEnd(this);
+    this.#host.kill(how);
   }
 
   /** The node will stop soon. If it is the primary, it hands its role over. */
   leave(nowMs: number): void {
-    this.#handle({ type: "leave" }, nowMs);
+    this.#host.handle({ type: "leave" }, nowMs);
   }
 
   /** The process ends in order: it answers the clients that wait. */
   stop(nowMs: number): void {
-    this.resume();
-    this.#handle({ type: "stop" }, nowMs);
-    const localMs = this.#readClock(nowMs);
-    this.#core?.handle({ type: "flush" }, localMs);
-    this.#carryOut(nowMs, localMs);
-    this.#workDisk(nowMs, localMs);
-    this.kill();
+    this.#host.stop(nowMs);
   }
 
   /** Stops the process until `resume`. Frames that arrive wait. */
   pause(): void {
-    if (this.#core === undefined) return;
-    this.#isPaused = true;
-    this.#world.network.hold(this.id);
+    this.#host.pause();
   }
 
   resume(): void {
-    this.#isPaused = false;
-    this.#world.network.release(this.id);
+    this.#host.resume();
   }
 
   /** Undefined while the node is down. */
   get role(): Role | undefined {
-    return this.#core?.role;
+    return this.#host.core?.role;
   }
 
   /** Undefined while the node is down. */
   get replication(): Replication | undefined {
-    return this.#core?.replication;
+    return this.#host.core?.replication;
   }
 
   get upgrade(): UpgradeState | undefined {
-    return this.#core?.upgrade;
+    return this.#host.core?.upgrade;
   }
 
   state(nowMs: number): NodeState | undefined {
-    return this.#core?.state(this.clock.read(nowMs));
+    return this.#host.core?.state(this.clock.read(nowMs));
   }
 
   /**
@@ -399,240 +283,57 @@ export class SimulatedNode {
    * @param gone - Aborted when the client disconnects. Then it gets no answer.
    */
   request(request: SimulatedRequest, nowMs: number, answered: (answer: Answer) => void, gone?: AbortSignal): void {
-    if (this.#core === undefined) return;
-    const id = this.#nextRequestId++;
-    gone?.addEventListener("abort", () => {
-      if (this.#answers.delete(id)) this.#handle({ type: "gone", id }, this.#world.network.nowMs);
-    });
-    this.#answers.set(id, answered);
-    const { body = new Uint8Array(0) } = request;
-    this.#handle({ type: "request", request: { ...request, body, id } }, nowMs, body.length);
+    this.#host.request(request, nowMs, answered, gone);
   }
 
   /** The room on the node's disk has changed. */
   handleRoom(state: DiskState, nowMs: number): void {
-    this.#handle({ type: "disk", state }, nowMs);
+    this.#host.handle({ type: "disk", state }, nowMs);
   }
 
   /** The host has fetched the keys with which an issuer signs tokens. */
   handleIssuerKeys(issuer: string, keys: IssuerKeys, nowMs: number): void {
-    this.#handle({ type: "issuer-keys", issuer, keys }, nowMs);
+    this.#host.handle({ type: "issuer-keys", issuer, keys }, nowMs);
   }
 
   /** @returns the number of the session; undefined when the node is down. */
   openSession(client: SessionClient, nowMs: number): number | undefined {
-    if (this.#core === undefined) return undefined;
-    const session = this.#nextSession++;
-    this.#sessions.set(session, client);
-    this.#handle({ type: "session-opened", session, caller: {} }, nowMs);
-    return session;
+    return this.#host.openSession(client, nowMs);
   }
 
   /** A message from the client of a session. */
   handleSessionMessage(session: number, message: Uint8Array, nowMs: number): void {
-    this.#handle({ type: "session-message", session, message }, nowMs, message.length);
+    this.#host.handle({ type: "session-message", session, message }, nowMs, message.length);
   }
 
   /** The connection of a session is broken. */
   closeSession(session: number, nowMs: number): void {
-    this.#sessions.delete(session);
-    this.#handle({ type: "session-closed", session }, nowMs);
-  }
-
-  #handle(input: Input, nowMs: number, bytes = 0): void {
-    this.#core?.handle(input, this.#readClock(nowMs, bytes));
-    this.#turnIsDue = true;
+    this.#host.closeSession(session, nowMs);
   }
 
   /** Runs the host's loop until there is nothing left to do at this time. */
   run(nowMs: number): void {
-    for (let turns = 0; turns < TURNS_MAX && this.wakeMs <= nowMs; turns++) {
-      const endsMs = this.#turnEndsMs ?? this.#turn(nowMs);
-      this.#turnEndsMs = endsMs > nowMs ? endsMs : undefined;
-      if (endsMs > nowMs) return;
-      const localMs = this.#readClock(nowMs);
-      this.#carryOut(nowMs, localMs);
-      this.#workDisk(nowMs, localMs);
-    }
-  }
-
-  /** @returns when the work of this turn is over, so that its outputs can be carried out. */
-  #turn(nowMs: number): number {
-    let localMs = this.#readClock(nowMs);
-    this.#turnIsDue = false;
-    if (this.#compareMs <= nowMs) this.#compareClocks(nowMs, localMs);
-    this.#takeFetched(nowMs);
-    if (this.#untilMs <= localMs) this.#core?.handle({ type: "tick" }, localMs);
-    for (; this.#core?.hasWork(localMs); localMs = this.#readClock(nowMs)) this.#core.handle({ type: "work" }, localMs);
-    this.#core?.handle({ type: "flush" }, localMs);
-    return this.#processor?.timeOfNext(nowMs, this.replication) ?? nowMs;
-  }
-
-  /**
-   * Returns the time for the core's timers. If the time of day has jumped, it first tells the core.
-   * @param bytes - Of the input that arrives. The core gets it when the work before it is done.
-   */
-  #readClock(arrivedMs: number, bytes = 0): number {
-    const nowMs = this.#processor?.timeOfNext(arrivedMs, this.replication, bytes) ?? arrivedMs;
-    const localMs = this.clock.read(nowMs);
-    const wallMs = this.clock.timeOfDay(nowMs);
-    if (Math.abs(wallMs - localMs - this.#aheadMs) >= CLOCK_STEP_MS) {
-      this.#aheadMs = wallMs - localMs;
-      this.#core?.handle({ type: "clock", wallMs, sleptMs: this.clock.takeSleep() }, localMs);
-      this.#core?.handle({ type: "clock-compared", aheadMs: undefined }, localMs);
-      this.#comparisons = new ClockComparisons();
-      this.#compareMs = nowMs + COMPARISON_MS;
-    }
-    return localMs;
-  }
-
-  #compareClocks(nowMs: number, localMs: number): void {
-    const ownMs = this.clock.timeOfDay(nowMs);
-    const answers = (this.#world.timesOfOthers?.(this.id) ?? []).map((ms) =>
-      ms === undefined ? undefined : ms - ownMs,
-    );
-    const { aheadMs, majority, againInMs } = this.#comparisons.handleAnswers(
-      answers,
-      this.replication?.primary !== undefined,
-    );
-    this.#compareMs = nowMs + againInMs;
-    if (aheadMs !== undefined) this.#core?.handle({ type: "clock-compared", aheadMs, majority }, localMs);
+    this.#host.run(nowMs);
   }
 
   #tellHeld(nowMs: number): void {
-    if (this.#world.nodeAt !== undefined) this.#handle(this.#past.held, nowMs);
+    if (this.#world.nodeAt !== undefined) this.#host.handle(this.#past.held, nowMs);
   }
 
-  #takeFetched(nowMs: number): void {
-    if (this.#fetching === undefined || this.#fetching.dueMs > nowMs) return;
-    const { apiAddress, last } = this.#fetching;
-    this.#fetching = undefined;
+  #fetch({ apiAddress, last }: FetchOutput, nowMs: number): boolean {
     const chunk = this.#world.nodeAt?.(apiAddress)?.chunks.find((each) => each.isCommitted && each.last === last);
     const hasWorked = chunk !== undefined && this.#past.prepend(this.config.suite, chunk);
     this.#tellHeld(nowMs);
-    this.#handle({ type: "past-fetched", hasWorked }, nowMs);
+    return hasWorked;
   }
 
-  #read(output: Extract<Output, { type: "read" }>): { entries: readonly Uint8Array[]; problem?: string } {
+  #read(output: ReadOutput): ReadEntries {
     const { source } = output;
     if (source === undefined) return { entries: this.disk.read(output) };
     if ("archive" in source) return { entries: this.#past.read(output) };
     const other = this.#world.nodeAt?.(source.apiAddress);
     if (other === undefined) return { entries: [], problem: "it does not answer" };
-    const range = { ...output, through: seqno(Math.min(output.through, other.#committed)) };
+    const range = { ...output, through: seqno(Math.min(output.through, other.committed)) };
     return { entries: output.from < other.disk.ledger.firstSeqno ? other.#past.read(range) : other.disk.read(range) };
-  }
-
-  #carryOut(nowMs: number, localMs: number): void {
-    const core = this.#core;
-    if (core === undefined) return;
-    // A callback that gets an answer may kill the node, which ends this loop.
-    for (let output = core.pollOutput(); this.#core === core; output = core.pollOutput()) {
-      this.#world.observer?.handleOutput(this, output);
-      switch (output.type) {
-        case "append":
-        case "truncate":
-        case "secrets":
-        case "persist":
-        case "bind":
-          this.disk.handle(output);
-          break;
-        case "commit":
-          this.#committed = output.seqno;
-          this.#commits++;
-          this.disk.handle(output);
-          break;
-        case "snapshot-piece":
-        case "snapshot-committed":
-          this.#keepSnapshot(core, output, localMs);
-          break;
-        case "snapshot-dropped":
-          this.snapshots.handle(output);
-          break;
-        case "transmit":
-          this.#world.trace.handleFrame(nowMs, this.id, output.to, output.frameType, output.parts);
-          this.#transport?.send(output.to, output.frameType, output.parts);
-          break;
-        case "peer":
-          this.#transport?.setPeer(output.id, output.address);
-          break;
-        case "read":
-          core.handle({ type: "entries", id: output.id, ...this.#read(output) }, localMs);
-          break;
-        case "fetch-past":
-          this.#fetching = { ...output, dueMs: nowMs + FETCH_MS };
-          break;
-        case "inquire":
-          for (const address of output.addresses) {
-            const answer = this.#world.networkAt(address);
-            if (answer !== undefined) core.handle({ type: "network", ...answer }, localMs);
-          }
-          break;
-        case "respond":
-          this.#answers.get(output.id)?.(output);
-          this.#answers.delete(output.id);
-          break;
-        case "session-message":
-          this.#sessions.get(output.session)?.handleMessage(output.message);
-          break;
-        case "session-end":
-          this.#sessions.get(output.session)?.handleEnd();
-          this.#sessions.delete(output.session);
-          break;
-        case "event":
-          this.#world.trace.handleEvent(this.id, output.event);
-          break;
-        // After a restart, the node finds the new certificate in its ledger.
-        case "certificate":
-          this.#certificate = output.certificate;
-          break;
-        // An observer follows these three (milestones.ts).
-        case "ready":
-        case "left":
-        case "retired":
-          break;
-        // A simulation has no issuers. A test gives their keys to `handleIssuerKeys`.
-        case "fetch-keys":
-          break;
-        case "wait":
-          this.#untilMs = output.untilMs;
-          this.#world.observer?.handleTurn(this);
-          return;
-        default:
-          output satisfies never;
-      }
-    }
-  }
-
-  #keepSnapshot(
-    core: NodeCore,
-    output: Extract<Output, { type: "snapshot-piece" | "snapshot-committed" }>,
-    localMs: number,
-  ): void {
-    const stored = { type: "snapshot-stored", seqno: output.seqno } as const;
-    if (this.disk.failsToWrite) {
-      this.snapshots.discard();
-      core.handle({ ...stored, failure: "the disk fails to write" }, localMs);
-    } else {
-      this.snapshots.handle(output);
-      core.handle(stored, localMs);
-    }
-  }
-
-  #workDisk(nowMs: number, localMs: number): void {
-    for (let result = this.disk.work(nowMs); result.type !== "idle"; result = this.disk.work(nowMs)) {
-      if (result.type === "durable") {
-        const { token, boundTo } = result;
-        if (token !== undefined) this.#core?.handle({ type: "persisted", token }, localMs);
-        if (boundTo !== undefined) this.#core?.handle({ type: "bound", formats: boundTo }, localMs);
-        this.#turnIsDue ||= token !== undefined || boundTo !== undefined;
-      } else {
-        // After a failed sync, nobody knows what reached the disk. So this counts as a power
-        // failure.
-        this.kill(result.type === "power-lost" ? result.how : "torn-write");
-        this.onDownfall();
-        return;
-      }
-    }
   }
 }
