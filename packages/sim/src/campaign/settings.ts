@@ -89,6 +89,8 @@ const CAMPAIGN_STREAM = 0x63616d70;
  * life.
  */
 const DENSE = 3;
+/** In this one of the three, nodes also stop in order, and hand their role over first. */
+const STOPPING = 2;
 /** Every tenth seed uses real cryptography. */
 const REAL_EVERY = 10;
 const LONG_MS = 3_600_000;
@@ -129,6 +131,7 @@ function campaignRun(seed: number): RunSettings {
       intensity: 2 + random.upTo(12),
       voting: { preVote: random.chance(0.7), leaderStickiness: random.chance(0.7) },
       ...suite,
+      ...(seed % 10 === STOPPING && { kinds: [...FAULT_KINDS, "stop"] }),
     };
   }
   const slow = { electionTimeoutMs: 5_000, heartbeatMs: 500, thinkMs: [2_000, 30_000] } as const;
