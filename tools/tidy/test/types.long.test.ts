@@ -1,4 +1,4 @@
-/** Only the compiler can judge the examples, and a test of public types. Other tests need no types. */
+/** Only the compiler can judge the examples, and tests of public types. Others need no types. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";

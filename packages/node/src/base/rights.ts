@@ -2,7 +2,7 @@
  * Says who may ask a node for what. There is one row for each route of the node's API, and one for
  * each kind of message between nodes. The node finds its routes in these tables, so it serves
  * nothing that has no row. `docs/threat-model.md` says what this means for each attacker.
- * `test/rights.test.ts` tries every request with every key that a thief may hold.
+ * `test/rights.long.test.ts` tries every request with every key that a thief may hold.
  */
 import type { HandshakeMessage } from "@sealane/wire/channel";
 import type { ConsensusMessage, ForwardedHeader } from "@sealane/wire/messages";

@@ -70,7 +70,7 @@ export function allTiers(folders = "") {
 export default allTiers();
 
 /**
- * Resolves each source to the file that the build has made of it, if there is one.
+ * Resolves each source of the product to the file that the build has made of it, if there is one.
  * @returns {import("vite").Plugin}
  */
 function compiledFiles() {
@@ -79,7 +79,7 @@ function compiledFiles() {
     enforce: "pre",
     async resolveId(id, importer, options) {
       const source = await this.resolve(id, importer, options);
-      const compiled = source?.id.replace(/^(.*)\/src\/(.*)\.tsx?$/, "$1/dist/$2.js");
+      const compiled = source?.id.replace(/^(.*\/(?:packages|apps)\/[^/]+)\/src\/(.*)\.tsx?$/, "$1/dist/$2.js");
       return compiled !== undefined && compiled !== source?.id && existsSync(compiled) ? compiled : source;
     },
   };
