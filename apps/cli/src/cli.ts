@@ -52,15 +52,30 @@ import { checkPaths, withoutKeys } from "./paths.js";
 import { sentenceOf } from "./sentence.js";
 import { applySettings } from "./settings.js";
 
-/** All commands, as the help lists them. */
+/** All commands, as the help lists them. The first group has the dozen of a first week. */
 const COMMANDS: readonly (readonly [heading: string, additions: readonly ((program: Command, io: Io) => void)[]])[] = [
-  ["Run nodes:", [addFound, addStart, addJoin, addStatus, addConsole, addRecover, addBoot, addConfig]],
-  ["Write and read records:", [addPut, addGet, addList, addDelete, addAppend, addHistory, addFollow]],
-  ["Prove what was written:", [addVerify, addProof, addReceipt, addLedger, addCheckpoint, addWitness, addQuote]],
-  ["Watch a database:", [addAudit]],
-  ["Keep a copy:", [addBackup, addRestore]],
-  ["Write your own application:", [addInit, addDev, addCall, addSim]],
+  [
+    "Start here:",
+    [
+      addInit,
+      addDev,
+      addStart,
+      addStatus,
+      addPut,
+      addGet,
+      addList,
+      addHistory,
+      addProof,
+      addVerify,
+      addConsole,
+      addBackup,
+    ],
+  ],
+  ["Run several nodes:", [addFound, addJoin, addBoot, addConfig]],
+  ["Work with records and applications:", [addDelete, addAppend, addFollow, addCall, addSim]],
+  ["Prove more:", [addAudit, addReceipt, addLedger, addCheckpoint, addWitness, addQuote]],
   ["Decide as a member:", [addVotes, addMember, addBallot, addUser, addAttestation]],
+  ["After a disaster:", [addRestore, addRecover]],
 ];
 
 /**

@@ -55,8 +55,9 @@ export function addCheckpoint(program: Command, io: Io): void {
 
   addCommand(checkpoint, "verify", {
     summary: "check that a quorum of witnesses has seen a transaction",
+    hidden: true,
     description:
-      "Check a proof without a network: its receipt, its place in the log, and the signatures that your policy demands.",
+      "Deprecated: use `sealane verify --policy`. Check a proof without a network: its receipt, its place in the log, and the signatures that your policy demands.",
     example: "checkpoint verify receipt.tlog-proof --policy policy.txt --service-cert service.pem",
   })
     .argument("<file>", "the proof")

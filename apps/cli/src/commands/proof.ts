@@ -17,13 +17,14 @@ import { addCheckOptions, checkFlagsOf } from "./verify.js";
 
 const FORCE = "replace the file of --out if it exists";
 const example = (...lines: readonly string[]) => lines.map((line) => `proof ${line} --service-cert service.pem`);
+const verifying = (line: string): string => `verify ${line} --service-cert service.pem`;
 
 export function addProof(program: Command, io: Io): void {
   const proof = addCommand(program, "proof", {
     summary: "prove what was written, by whom and when",
     description:
       "Prove a value, all changes of a period, all values at a date, or a file. `sealane verify` checks each of them.",
-    example: example("get ship-1 --out proof.json", "verify proof.json"),
+    example: [...example("get ship-1 --out proof.json"), verifying("proof.json")],
   });
 
   const get = addCommand(proof, "get", {
@@ -103,7 +104,7 @@ export function addProof(program: Command, io: Io): void {
     description:
       "Write the salted digest of a file of any size to a record, and save its proof. Only that proof has the salt, so keep it with " +
       "the file. If the command fails, run it again.",
-    example: example("file contract.pdf", "verify contract.pdf.proof.json --file contract.pdf"),
+    example: [...example("file contract.pdf"), verifying("contract.pdf.proof.json --file contract.pdf")],
   })
     .argument("<file>", "the file; it stays on this machine")
     .option("--key <key>", 'the record to write (default: "file/" and the digest)', recordKey)
@@ -116,9 +117,10 @@ export function addProof(program: Command, io: Io): void {
 
   const verify = addCommand(proof, "verify", {
     summary: "verify a proof or an auditor's file",
+    hidden: true,
     description:
-      "Verify a proof or an auditor's file, and print what it shows. For some files with limits, the exit code is 0 as in " +
-      "release 0.3.0. Prefer `sealane verify`, which exits with 0 only if every part is proven.",
+      "Deprecated: use `sealane verify`, which exits with 0 only if every part is proven. Verify a proof or an auditor's " +
+      "file, and print what it shows. For some files with limits, the exit code is 0 as in release 0.3.0.",
     example: example("verify proof.json", "verify audit.html --list"),
   })
     .argument("<proof>", "the proof, or the file of `sealane proof export`")

@@ -12,10 +12,10 @@ import { attestedOption, serviceCertOption, timeoutOption } from "./service-opti
 
 export function addReceipt(program: Command, io: Io): void {
   const receipt = addCommand(program, "receipt", {
-    summary: "get or verify the receipt of a transaction",
+    summary: "get the receipt of a transaction",
     description:
-      "Get or verify a receipt: a proof that a transaction is committed. To verify one, you need only the service certificate.",
-    example: "receipt verify receipt.json --service-cert service.pem",
+      "Get a receipt: a proof that a transaction is committed. `sealane verify` checks it, and needs only the service certificate.",
+    example: "receipt get https://127.0.0.1:8001 2.17 --service-cert service.pem > receipt.json",
   });
 
   addCommand(receipt, "get", {
@@ -56,8 +56,9 @@ export function addReceipt(program: Command, io: Io): void {
 
   addCommand(receipt, "verify", {
     summary: "verify a receipt",
+    hidden: true,
     description:
-      "Verify a receipt and print what it proves. The file may hold JSON, or the COSE form as bytes or in base64. Expired certificates are accepted.",
+      "Deprecated: use `sealane verify`. Verify a receipt and print what it proves. The file may hold JSON, or the COSE form as bytes or in base64. Expired certificates are accepted.",
     example: "receipt verify receipt.json --service-cert service.pem",
   })
     .argument("<file>", "the receipt")

@@ -1,0 +1,15 @@
+import { expect, test } from "vitest";
+import { command } from "./fake-io.js";
+
+const helpOf = async (...words: string[]) => (await command([...words, "--help"])).out.join("\n");
+
+test("sealane --help begins with the dozen commands of a first week", async () => {
+  const first = (await helpOf()).split("\n\n").find((group) => /^ {2}[a-z]/m.test(group));
+  const names = "init dev start status put get list history proof verify console backup";
+  expect(first?.match(/(?<=^ {2})[a-z]+/gm)).toEqual(names.split(" "));
+});
+
+test.each(["proof", "receipt", "checkpoint"])("`%s verify` is hidden, and names its successor", async (name) => {
+  expect(await helpOf(name)).not.toMatch(new RegExp(`^  verify |${name} verify`, "m"));
+  expect(await helpOf(name, "verify")).toContain("Deprecated: use `sealane verify");
+});
