@@ -6,7 +6,10 @@ import { DATA_START, firstLine, readAuditLines } from "@sealane/verify/parts";
 /** The build creates it. This relative path works from `src` and from `dist`. */
 const VIEWER = new URL("../dist/audit.html", import.meta.url);
 /** The SHA-256 of the viewer of each earlier release. */
-const EARLIER_VIEWERS = ["97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985"]; // 0.3.0
+const EARLIER_VIEWERS = [
+  "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985", // 0.3.0
+  "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0", // 0.4.0
+];
 
 /** What a file says before its first page. */
 export interface AuditFileStart {

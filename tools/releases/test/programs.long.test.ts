@@ -1,12 +1,13 @@
-/** The programs that each release shows to its users run on today's code, and fit today's types. */
+/** The programs of the last release run on today's code, and those of all fit today's types. */
 import { execFile } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
-import { beforeAll, describe, expect, test } from "vitest";
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
 import { entryPoints } from "../src/checkout.js";
 import { REPOSITORY, recordPath, versionsWith } from "../src/release.js";
+import { programsOf, testProgramsOf } from "./programs.js";
 
 /** The type errors that follow from an exception in docs/upgrading.md. These programs still run. */
 const EXPECTED_ERRORS: Readonly<Record<string, readonly string[]>> = {
@@ -14,33 +15,13 @@ const EXPECTED_ERRORS: Readonly<Record<string, readonly string[]>> = {
   "0.1.0": ["21,15", "22,51", "30,35"].map((place) => `texts/consensus/example-1.ts(${place})`),
 };
 
-describe.each(versionsWith("texts"))("%s", (version) => {
-  const files = readdirSync(recordPath(version, ""), { recursive: true, encoding: "utf8" })
-    .map((file) => file.replaceAll(path.sep, "/"))
-    .filter((file) => /^(texts|examples)\/.*\.ts$/.test(file))
-    .sort();
-  const run = async (file: string): Promise<void> => {
-    await import(/* @vite-ignore */ pathToFileURL(recordPath(version, file)).href);
-  };
+const versions = versionsWith("texts");
 
-  // The server of this example reads its built page at the start, and its test never asks for it.
-  beforeAll(() => {
-    const folder = recordPath(version, "examples/browser-channel/dist/page");
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(path.join(folder, "index.html"), "");
-  });
+describe.each(versions.slice(-1))("%s", testProgramsOf);
 
-  // An example that calls the reader's own service can only be compiled.
-  const callsService = (file: string) => readFileSync(recordPath(version, file), "utf8").includes("node0/service.pem");
-  test.each(files.filter((file) => /^texts\/|\/readme\//.test(file) && !callsService(file)))("%s runs", run);
-
-  // Each of these files registers its own tests.
-  describe.each(files.filter((file) => file.endsWith(".test.ts")))("%s", run);
-
-  test("the programs have no type errors but those of exceptions", async () => {
-    const expected = (EXPECTED_ERRORS[version] ?? []).map((place) => expect.stringContaining(place));
-    expect(await typeErrors(version, files)).toEqual(expected);
-  });
+test.each(versions)("the programs of %s have no type errors but those of exceptions", async (version) => {
+  const expected = (EXPECTED_ERRORS[version] ?? []).map((place) => expect.stringContaining(place));
+  expect(await typeErrors(version, programsOf(version))).toEqual(expected);
 });
 
 /** Checks the files against the built types, which are the ones that users get. */
