@@ -1,32 +1,41 @@
-/** The reference covers what packages export, apart from what is deprecated. */
+/** The reference covers the core and the building blocks, apart from what is deprecated. */
 import { readdirSync, readFileSync } from "node:fs";
+import { Comment, CommentTag } from "typedoc";
 
 const DEPRECATED_FILE = /\/src\/(.*\/)?deprecated(\/|\.ts$)/;
-const packages = new URL("../../packages/", import.meta.url);
+const root = new URL("../../", import.meta.url);
+const readJson = (file) => JSON.parse(readFileSync(new URL(file, root), "utf8"));
+const ranks = readJson("tools/releases/ranks.json");
+const GROUPS = { Core: ranks.core, "Building blocks": ranks["building block"] };
 
-/** What a program imports, by the source file behind it. */
-const entryPoints = new Map(
-  readdirSync(packages).flatMap((folder) => {
-    const {
-      name,
-      private: isPrivate,
-      exports,
-    } = JSON.parse(readFileSync(new URL(`${folder}/package.json`, packages), "utf8"));
-    if (isPrivate) return [];
-    return Object.entries(exports).flatMap(([path, { source }]) =>
-      source === undefined || path.endsWith("/internal") || DEPRECATED_FILE.test(source)
-        ? []
-        : [[`${folder}${source.slice(1)}`, name + path.slice(1)]],
-    );
-  }),
+/** The source file behind what a program imports. */
+const sources = new Map(
+  ["packages", "apps"]
+    .flatMap((group) => readdirSync(new URL(group, root)).map((folder) => `${group}/${folder}`))
+    .flatMap((folder) => {
+      const { name, bin, exports = {} } = readJson(`${folder}/package.json`);
+      // Users import the entry points of the command from `sealane`.
+      const prefix = bin?.sealane === undefined ? name : "sealane";
+      return Object.entries(exports).flatMap(([path, { source }]) =>
+        source === undefined || DEPRECATED_FILE.test(source)
+          ? []
+          : [[prefix + path.slice(1), folder + source.slice(1)]],
+      );
+    }),
+);
+/** TypeDoc describes a name in the first module that exports it, so the core comes first. */
+const shown = Object.entries(GROUPS).flatMap(([group, names]) =>
+  names.filter((name) => sources.has(name)).map((name) => ({ group, name, source: sources.get(name) })),
 );
 
 /** @type {Partial<import("typedoc").TypeDocOptions>} */
 export default {
   name: "Reference",
-  entryPoints: [...entryPoints.keys()].map((file) => `../../packages/${file}`),
+  entryPoints: shown.map(({ source }) => `../../${source}`),
+  sortEntryPoints: false,
   tsconfig: "tsconfig.reference.json",
   plugin: ["typedoc-plugin-markdown", nameModules, hideDeprecated],
+  groupOrder: [...Object.keys(GROUPS), "Classes", "Functions", "Variables", "*"],
   out: "reference",
   readme: "none",
   disableSources: true,
@@ -48,11 +57,19 @@ export default {
   ),
 };
 
-/** Otherwise modules have the names of their files. */
+/** Otherwise modules have the names of their files, and stand in one list. */
 function nameModules({ converter }) {
-  const names = new Map([...entryPoints].map(([file, name]) => [file.replace(/(\/index)?\.ts$/, ""), name]));
+  const byFile = new Map(shown.map((entry) => [entry.source.replace(/(\/index)?\.ts$/, ""), entry]));
   converter.on("resolveBegin", ({ project }) => {
-    for (const module of project.children ?? []) module.name = names.get(module.name) ?? module.name;
+    for (const module of project.children ?? []) {
+      const { name, group } = byFile.get(module.name);
+      module.name = name;
+      // The messages between the console's page and its server may change in any release.
+      const views = name === "@sealane/console" && module.getChildByName("views");
+      if (views) project.removeReflection(views);
+      module.comment ??= new Comment();
+      module.comment.blockTags.push(new CommentTag("@group", [{ kind: "text", text: group }]));
+    }
   });
 }
 

@@ -49,6 +49,15 @@ test("the reference has no deprecated names, and has moved ones in their current
   expect(text.get("/reference/@sealane/ledger/snapshot.html")).toContain('id="encodesnapshot"');
 });
 
+test("the reference lists the core first, then the building blocks, and nothing internal", () => {
+  const ranks = JSON.parse(readFileSync(join(folder, "../../tools/releases/ranks.json"), "utf8"));
+  const page = readFileSync(join(folder, "reference/README.md"), "utf8");
+  const [core, blocks] = page.split("## Building blocks").map((part) => part.match(/(?<=^- \[)[^\]]+/gm));
+  expect(core).toEqual(ranks.core);
+  expect(ranks["building block"]).toEqual(expect.arrayContaining(blocks ?? []));
+  expect(blocks).toContain("@sealane/consensus");
+});
+
 /** Puts a line before another one in the application. */
 const insert = (line: string, before: string) => async (frame: FrameLocator) => {
   const application = frame.getByRole("textbox", { name: "Application" });

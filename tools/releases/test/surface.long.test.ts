@@ -2,14 +2,38 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
-import { findBreaks } from "../src/find-breaks.js";
+import { exportsOf, exportsOfFile } from "../src/compiler.js";
+import { findBreaks, openSurface } from "../src/find-breaks.js";
+import { RANKS } from "../src/ranks.js";
 import { KINDS, REPOSITORY, readExceptions } from "../src/release.js";
 
-const breaksByVersion = await findBreaks({ root: REPOSITORY, modules: "src" });
+/** A user can learn this many. */
+const CORE_NAMES_MAX = 330;
+
+const surface = openSurface(REPOSITORY);
+const breaksByVersion = await findBreaks({ root: REPOSITORY, modules: "src" }, surface);
 const guide = readFileSync(path.join(REPOSITORY, "docs/upgrading.md"), "utf8");
 
-test("the first three releases are recorded", () => {
-  expect([...breaksByVersion.keys()].slice(0, 3)).toEqual(["0.1.0", "0.2.0", "0.3.0"]);
+test("the first four releases are recorded", () => {
+  expect([...breaksByVersion.keys()].slice(0, 4)).toEqual(["0.1.0", "0.2.0", "0.3.0", "0.4.0"]);
+});
+
+test("the core stays small", () => {
+  expect(new Set(RANKS.core.flatMap(namesOf)).size).toBeLessThanOrEqual(CORE_NAMES_MAX);
+});
+
+test("no entry point of the rank internal has gained a name since the last release", () => {
+  const { program, records } = surface;
+  const released = exportsOfFile(program, [...records.values()].at(-1) ?? "");
+  // Only the workspace's pages import this one, from its sources. So no release has recorded it.
+  const gained = RANKS.internal
+    .filter((entry) => entry !== "@sealane/console/ui")
+    .flatMap((entry) => {
+      const module = released.get(entry);
+      const old = module && exportsOf(program.getTypeChecker(), module);
+      return namesOf(entry).flatMap((name) => (old?.has(name) ? [] : `${entry} ${name}`));
+    });
+  expect(gained, "Export these from an /internal path. See docs/architecture.md").toEqual([]);
 });
 
 describe.each([...breaksByVersion])("%s", (version, breaks) => {
@@ -44,6 +68,12 @@ describe.each([...breaksByVersion])("%s", (version, breaks) => {
     expect(unnamed, `Add these to the section "Exceptions for ${version}"`).toEqual([]);
   });
 });
+
+/** What an entry point exports today. A plain file, such as a page, exports nothing. */
+function namesOf(entry: string): string[] {
+  const source = surface.sources.get(entry);
+  return source === undefined ? [] : [...exportsOfFile(surface.program, source).keys()];
+}
 
 /** The export, flag or command of a place: `Store` for `@sealane/kv Store.install()`. */
 function nameOf(place: string): string {
