@@ -1567,6 +1567,9 @@ importers:
       '@sealane/client':
         specifier: workspace:*
         version: link:../../packages/client
+      '@sealane/embedded':
+        specifier: workspace:*
+        version: link:../../packages/embedded
       '@sealane/kv':
         specifier: workspace:*
         version: link:../../packages/kv
@@ -1643,6 +1646,9 @@ importers:
       '@sealane/crypto':
         specifier: workspace:*
         version: link:../../packages/crypto
+      '@sealane/embedded':
+        specifier: workspace:*
+        version: link:../../packages/embedded
       '@sealane/kv':
         specifier: workspace:*
         version: link:../../packages/kv
@@ -1655,6 +1661,9 @@ importers:
       '@sealane/node':
         specifier: workspace:*
         version: link:../../packages/node
+      '@sealane/operate':
+        specifier: workspace:*
+        version: link:../../packages/operate
       '@sealane/receipt':
         specifier: workspace:*
         version: link:../../packages/receipt
@@ -1667,6 +1676,9 @@ importers:
       '@sealane/transport':
         specifier: workspace:*
         version: link:../../packages/transport
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../../packages/verify
       '@sealane/wire':
         specifier: workspace:*
         version: link:../../packages/wire

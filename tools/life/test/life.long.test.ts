@@ -4,7 +4,7 @@ import { readTable } from "../src/table.js";
 import { expectGoodLife, simulate } from "./support.js";
 
 /** Each release founds one of these services. */
-test.each([1, 2, 3, 4])("a simulated service keeps every promise with seed %i", (seed) => expectGoodLife({ seed }));
+test.each([1, 2, 3, 4, 5])("a simulated service keeps every promise with seed %i", (seed) => expectGoodLife({ seed }));
 
 test("a ledger that began embedded keeps every promise through an archive and a restore", () =>
   expectGoodLife({ seed: 4, isEmbedded: true, steps: ["archive", "restore"] }, true));

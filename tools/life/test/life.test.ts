@@ -4,11 +4,12 @@ import { guarantees, readTable } from "../src/table.js";
 import { expectGoodLife, simulate } from "./support.js";
 
 test("a simulated service keeps every promise through the tasks that touch its past", () =>
-  expectGoodLife({ seed: 4, steps: ["new nodes", "archive", "migration", "new key", "restore"] }));
+  expectGoodLife({ seed: 4, release: "today", steps: ["new nodes", "archive", "migration", "new key", "restore"] }));
 
 test("a broken promise names the seed, the steps and the command that repeats them", async () => {
   const table = readTable(guarantees().replace(/(\[new key\].*)confirmed/, "$1holds"));
-  const options = { seed: 4, steps: ["new user", "new key", "restart"], promises: ["kept files"], table };
+  const steps = ["new user", "new key", "restart"];
+  const options = { seed: 4, release: "today", steps, promises: ["kept files"], table };
   const lines = failureText(await simulate(options), options, false).split("\n");
   expect([...lines.slice(0, 2), lines.at(-1)]).toEqual([
     'seed 4: "kept files" is broken after "new key"',

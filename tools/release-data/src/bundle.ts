@@ -10,6 +10,7 @@ const LIBRARY = {
   node: "node/dist/index.js",
   audit: "audit/dist/index.js",
   auditApp: "audit/dist/app.js",
+  embedded: "embedded/dist/index.js",
 };
 
 /** Writes `command.mjs`, `library.mjs` and the viewer of auditors' files to a folder. */

@@ -1,22 +1,23 @@
 /**
  * Makes an audit log with the library of a release: the tables of a real PostgreSQL, the node that
  * proves them, and an auditor's file. One person is erased, and the last event still waits in the
- * database.
+ * database. From 0.4.0 on, the log also has expired events, a hold, and a batch that has skipped
+ * the id of that last event.
  */
 import { execFileSync } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import pg from "pg";
-import { type Programs, voting } from "./programs.js";
+import { hasEmbedded, type Programs, until, voting } from "./programs.js";
 import type { AuditLogReport } from "./report.js";
 
 /** The name of the log, and what it watches. */
 export const SHOP = { name: "shop", tables: { invoices: { person: "customer", omit: ["pin"] } } } as const;
 
 /** Writes the folder `audit` in the current directory. `PGDATABASE` names an empty database. */
-export async function makeAuditLog({ command, library }: Programs): Promise<AuditLogReport> {
+export async function makeAuditLog({ name, command, library }: Programs): Promise<AuditLogReport> {
   await mkdir("audit");
-  const database = new pg.Client();
-  await database.connect();
+  const [database, slowWriter] = [new pg.Client(), new pg.Client()];
+  await Promise.all([database.connect(), slowWriter.connect()]);
   const node = await library.node.startNode({
     app: library.auditApp.auditApp,
     dataDir: "audit/node0",
@@ -33,18 +34,26 @@ export async function makeAuditLog({ command, library }: Programs): Promise<Audi
       serviceCertificate: node.serviceCertificate ?? "",
       apiKey: await readFile("audit/shop.key", "utf8"),
     });
+    if (hasEmbedded(name)) {
+      await database.query("insert into invoices values (4, 'Lin', 300, '3456'); update invoices set cents = 350");
+      await audit.flush();
+      const before = new Date(Date.now() + 1);
+      await until(async () => (await audit.expire({ before, who: "dpo" })).expired > 0);
+    }
     await database.query(`
       set audit.who = 'ada';
       insert into invoices values (1, 'Zoë', 900, '1234'), (2, 'Kim', 500, '5678');
       update invoices set cents = 950 where id = 1;
       delete from invoices where customer = 'Kim';
     `);
+    await slowWriter.query("begin; insert into invoices values (3, 'Grace', 100, '9012')");
     await audit.record({ what: "login", who: "web", person: "Zoë" });
     await audit.erase("Kim");
+    if (hasEmbedded(name)) await audit.hold("case-12", { person: "Zoë", kind: "customer" });
     await writeFile("audit/audit.html", audit.export());
     const checked = await audit.check();
     await audit.close();
-    await database.query("insert into invoices values (3, 'Grace', 100, '9012')");
+    await slowWriter.query("commit");
 
     const dump = execFileSync("pg_dump", ["--inserts", "--no-owner"], { encoding: "utf8" });
     // Lines with a backslash are commands of psql, which no server knows.
@@ -52,6 +61,6 @@ export async function makeAuditLog({ command, library }: Programs): Promise<Audi
     const check = ["proof", "verify", "audit.html", "--list", "--service-cert", "node0/service.pem"];
     return { checked, verdicts: [await command.in("audit").verdict(...check)] };
   } finally {
-    await Promise.all([node.stop(), database.end()]);
+    await Promise.all([node.stop(), database.end(), slowWriter.end()]);
   }
 }

@@ -1,12 +1,14 @@
 /**
  * Makes the service `records` with the command of a release: three nodes on P-384, with odd keys
- * and values, a new ledger secret, snapshots, an archive and a backup. At the end all nodes are
- * killed under load.
+ * and values, a new ledger secret, a gathered entry, snapshots, an archive and a backup. At the end
+ * all nodes are killed under load.
  */
-import { readdir, rm } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { commit } from "./ask.js";
-import { FIRST_RELEASE, type Programs, until, voting } from "./programs.js";
+import { GATHERED } from "./make-embedded.js";
+import { FIRST_RELEASE, hasEmbedded, type Programs, until, voting } from "./programs.js";
 import { contentsOf, type RecordsReport, receiptOf } from "./report.js";
 import { Service } from "./service.js";
 
@@ -17,6 +19,8 @@ const listen = (number: number) => [
   "--api",
   `127.24.0.1:${28_000 + number}`,
 ];
+/** In the stored data, this stands for the folder that holds it. */
+export const ANYWHERE = "$DATA";
 const WRITERS = 8;
 const WRITES_BEFORE_KILL = 60;
 
@@ -37,7 +41,7 @@ const FIRST_RECORDS: typeof ODD_RECORDS = [
 ];
 
 /** Writes the folder `records` in the current directory. */
-export async function makeRecords({ name, command }: Programs): Promise<RecordsReport> {
+export async function makeRecords({ name, command, library }: Programs): Promise<RecordsReport> {
   const service = new Service("records", "--snapshot-every", "30");
   const [first, second, third] = service.nodes;
   try {
@@ -51,6 +55,17 @@ export async function makeRecords({ name, command }: Programs): Promise<RecordsR
     };
     for (const [key, value] of [...ODD_RECORDS, ...(name === FIRST_RELEASE ? FIRST_RECORDS : [])])
       await put(key, value);
+    const gathered: string[] = [];
+    if (hasEmbedded(name)) {
+      const { apiUrl, serviceCertificate } = server;
+      const client = library.client.connect({ urls: [apiUrl], serviceCertificate, gather: true });
+      const writes = await Promise.all(GATHERED.map((key) => client.put(key, { of: key }))).finally(() =>
+        client.close(),
+      );
+      gathered.push(...new Set(writes.map(({ txId }) => txId)));
+      if (gathered.length === writes.length) throw new Error("no two writes share an entry");
+      for (const key of GATHERED) paths.add(`/records/${key}`);
+    }
     for (let count = 0; count < 40; count++) {
       if (count === 20) await command.run("rotate-secret", ...voting(first.dir, first));
       await put(`ship-${count % 15}`, { count });
@@ -58,7 +73,8 @@ export async function makeRecords({ name, command }: Programs): Promise<RecordsR
     // Later releases take at most 32,768 values. It comes last, so that few snapshots hold it.
     if (name === FIRST_RELEASE) await put("many", new Array(33_000).fill(0));
     const contents = await contentsOf(server, [...paths], txIds.at(-1) ?? "");
-    const receipts = await Promise.all(txIds.filter((_, at) => at % 9 === 0).map((txId) => receiptOf(server, txId)));
+    const sample = [...txIds.filter((_, at) => at % 9 === 0), ...gathered];
+    const receipts = await Promise.all(sample.map((txId) => receiptOf(server, txId)));
     await until(async () => (await readdir(join(third.dir, "snapshots"))).some((file) => file.endsWith(".committed")));
     await command.run("ledger", "archive", third.dir, "records/archive");
 
@@ -90,8 +106,17 @@ export async function makeRecords({ name, command }: Programs): Promise<RecordsR
       ["ledger", "show", "records/archive", ...secrets],
     ];
     const printed = await Promise.all(commands.map(async (args) => ({ args, lines: await command.json(...args) })));
+    await moveArchive(".", process.cwd(), ANYWHERE);
     return { contents, headers: {}, receipts, confirmed, printed };
   } finally {
     await service.kill();
   }
+}
+
+/** From 0.4.0 on, a node notes the absolute path of its archive. This replaces its beginning. */
+export async function moveArchive(dataDir: string, from: string, to: string): Promise<void> {
+  const file = join(dataDir, "records/node2/archives.json");
+  if (!existsSync(file)) return;
+  const inJson = (path: string): string => JSON.stringify(path).slice(1, -1);
+  await writeFile(file, (await readFile(file, "utf8")).split(inJson(from)).join(inJson(to)));
 }

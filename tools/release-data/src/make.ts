@@ -7,10 +7,11 @@ import { fileURLToPath } from "node:url";
 import { pack } from "./archive.js";
 import { bundle } from "./bundle.js";
 import { makeAuditLog } from "./make-audit-log.js";
+import { makeEmbedded } from "./make-embedded.js";
 import { makeEvidence } from "./make-evidence.js";
 import { makeNotes } from "./make-notes.js";
 import { makeRecords } from "./make-records.js";
-import { hasProofs, loadPrograms } from "./programs.js";
+import { hasEmbedded, hasProofs, loadPrograms } from "./programs.js";
 import type { Report } from "./report.js";
 
 const [release, checkout] = process.argv.slice(2);
@@ -31,7 +32,8 @@ try {
   const records = await makeRecords(programs);
   const notes = await makeNotes(programs);
   const proofs = hasProofs(release) && { evidence: await makeEvidence(programs), audit: await makeAuditLog(programs) };
-  const report: Report = { release, commit, madeAtMs: Date.now(), records, notes, ...proofs };
+  const embedded = hasEmbedded(release) && { embedded: await makeEmbedded(programs) };
+  const report: Report = { release, commit, madeAtMs: Date.now(), records, notes, ...proofs, ...embedded };
   await writeFile("report.json", JSON.stringify(report));
 
   const target = fileURLToPath(new URL(`../${release}`, import.meta.url));

@@ -20,6 +20,11 @@ export function hasProofs(release: string): boolean {
   return release !== FIRST_RELEASE && release !== "0.2.0";
 }
 
+/** Whether a release has `open`, gathered writes, time stamps and the audit log's second schema. */
+export function hasEmbedded(release: string): boolean {
+  return hasProofs(release) && release !== "0.3.0";
+}
+
 /** Today's types describe an earlier release too, as far as its programs still work. */
 export interface Library {
   readonly client: typeof import("@sealane/client");
@@ -28,6 +33,8 @@ export interface Library {
   /** Only a release that has proofs has these two. */
   readonly audit: typeof import("@sealane/audit");
   readonly auditApp: typeof import("@sealane/audit/app");
+  /** Only a release for which `hasEmbedded` holds has this one. */
+  readonly embedded: typeof import("@sealane/embedded");
 }
 
 /** What a command that verifies a file has said about it. */

@@ -15,6 +15,8 @@ export interface Report {
   /** Only a release that has proofs has these two. */
   readonly evidence?: EvidenceReport;
   readonly audit?: AuditLogReport;
+  /** Only a release for which `hasEmbedded` holds has this one. */
+  readonly embedded?: EmbeddedReport;
 }
 
 export interface ServiceReport {
@@ -56,6 +58,13 @@ export interface AuditLogReport {
   /** What `check` found before the last event, which never reached the ledger. */
   readonly checked: AuditCheck;
   /** Their paths are relative to the folder `audit`. */
+  readonly verdicts: readonly Verdict[];
+}
+
+export interface EmbeddedReport {
+  /** What `history` gave for each key. */
+  readonly histories: Readonly<Record<string, readonly unknown[]>>;
+  /** Their paths are relative to the folder `embedded`. */
   readonly verdicts: readonly Verdict[];
 }
 

@@ -10,7 +10,7 @@ import { IDEMPOTENT } from "../src/report.js";
 import { dataOf, expectWhole, freeAddress, RELEASES } from "./support.js";
 
 test("no release is missing", () => {
-  expect(RELEASES).toEqual(expect.arrayContaining(["0.1.0", "0.2.0", "0.3.0"]));
+  expect(RELEASES).toEqual(expect.arrayContaining(["0.1.0", "0.2.0", "0.3.0", "0.4.0"]));
 });
 
 test.each(RELEASES)("an application's data of %s opens whole", async (release) => {
@@ -25,15 +25,19 @@ test.each(RELEASES)("an application's data of %s opens whole", async (release) =
   };
   if (firstAnswer !== undefined) setClock(report.madeAtMs);
 
-  const node = await library.startNode({
-    dataDir: join(dir, "notes"),
-    service: { type: "resume" },
-    app: notesApp(release, { kv, node: library }),
-    node: await freeAddress(),
-    api: await freeAddress(),
-  });
-  onTestFinished(() => node.stop());
-  await untilActive(node);
+  const start = async (): Promise<library.RunningNode> => {
+    const started = await library.startNode({
+      dataDir: join(dir, "notes"),
+      service: { type: "resume" },
+      app: notesApp(release, { kv, node: library }),
+      node: await freeAddress(),
+      api: await freeAddress(),
+    });
+    onTestFinished(() => started.stop());
+    await untilActive(started);
+    return started;
+  };
+  const node = await start();
   await expectWhole(node, report.notes);
   await commit(node, "PUT", "/notes/new", { text: "today" }, headers);
   expect(await contentAt(node, "/notes/new", headers)).toEqual({ text: "today", length: 5 });
@@ -41,6 +45,9 @@ test.each(RELEASES)("an application's data of %s opens whole", async (release) =
 
   expect(await contentAt(node, "/notes/new")).toEqual({ error: "unauthenticated" });
   expect(await ask(node, "POST", "/sessions", undefined, { ...headers, ...IDEMPOTENT })).toEqual(firstAnswer);
+  // A running node would doubt a leap of its clock for a hundredth of it (docs/guarantees.md).
+  await node.stop();
   setClock(report.madeAtMs + SESSION_MS);
-  await expect.poll(() => contentAt(node, "/sessions", headers)).toEqual({ sessions: [] });
+  const later = await start();
+  await expect.poll(() => contentAt(later, "/sessions", headers)).toEqual({ sessions: [] });
 });

@@ -2,13 +2,12 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { verifyProof } from "@sealane/ledger/proof";
-import { webCrypto } from "@sealane/ledger/receipt";
 import { fieldsOf } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { commit, contentAt } from "../src/ask.js";
-import { FIRST_RELEASE, hasProofs, until, untilActive } from "../src/programs.js";
+import { FIRST_RELEASE, untilActive } from "../src/programs.js";
 import { clientOf, dataOf, expectWhole, LISTEN, RELEASES, serviceIn, TODAY } from "./support.js";
+import { HERE } from "./today.js";
 
 test.each(RELEASES)(
   "the ledgers, the archive and the secrets of %s read as that release read them",
@@ -16,16 +15,16 @@ test.each(RELEASES)(
     const { dir, report } = await dataOf(release);
     for (const { args, lines } of report.records.printed) {
       const here = args.map((arg) => (arg.startsWith("records/") ? join(dir, arg) : arg));
-      expect(await TODAY.json(...here), args.join(" ")).toEqual(lines);
+      expect(await HERE.json(...here), args.join(" ")).toEqual(lines);
     }
     const first = join(dir, "records/node0");
     const out = join(dir, "today.json");
     const share = ["--encryption-key", join(first, "member0.encryption.private.pem")];
-    await TODAY.run("ledger", "recover-secrets", first, ...share, "--out", out);
+    await HERE.run("ledger", "recover-secrets", first, ...share, "--out", out);
     const read = async (file: string): Promise<unknown> => JSON.parse(await readFile(file, "utf8"));
     // A failure must not print the secrets.
     expect(isDeepStrictEqual(await read(out), await read(join(dir, "records/secrets.json")))).toBe(true);
-    await TODAY.run("ledger", "verify", join(dir, "notes"), "--service-cert", join(dir, "notes/service.pem"));
+    await HERE.run("ledger", "verify", join(dir, "notes"), "--service-cert", join(dir, "notes/service.pem"));
   },
 );
 
@@ -48,15 +47,15 @@ test.each(RELEASES)("three nodes of %s that were killed under load open whole", 
   }
   if (release === FIRST_RELEASE) {
     const client = clientOf(service.server());
-    expect(await TODAY.run("get", ".", ...service.asking)).toBe('"one dot"\n');
-    expect(await TODAY.json("history", "key", "..", ...service.asking)).toMatchObject([{ value: "two dots" }]);
+    expect(await HERE.run("get", ".", ...service.asking)).toBe('"one dot"\n');
+    expect(await HERE.json("history", "key", "..", ...service.asking)).toMatchObject([{ value: "two dots" }]);
     expect((await client.list({ prefix: "." }).next()).value).toMatchObject({ key: "." });
     expect(await client.remove("..")).toBe(true);
     expect(await contentAt(service.server(), "/records/%2E%2E")).toEqual({ error: "not-found" });
   }
   for (const node of service.nodes) {
     expect(await node.stop()).toBe(0);
-    await TODAY.run("ledger", "verify", node.dir, "--service-cert", service.certificateFile);
+    await HERE.run("ledger", "verify", node.dir, "--service-cert", service.certificateFile);
   }
 });
 
@@ -69,35 +68,4 @@ test.each(RELEASES.filter((each) => each !== FIRST_RELEASE))("the backup of %s r
   await untilActive(service.server());
   await expectWhole(service.server(), report.records);
   await commit(service.server(), "PUT", "/records/new", { value: "today" });
-});
-
-const BEFORE_PROOFS = RELEASES.filter((each) => !hasProofs(each));
-
-test.each(BEFORE_PROOFS)("a service of %s gets stamps, and its receipts and histories stay", async (release) => {
-  const { dir, report } = await dataOf(release);
-  const service = serviceIn(join(dir, "records"));
-  await service.resume(TODAY, service.nodes, "--upgrade-after", "1");
-  await until(async () => Number(fieldsOf(await contentAt(service.server(), "/node/upgrade")).formats) >= 3);
-  const server = service.server();
-  const [[key, oldTxId] = ["", ""]] = Object.entries(report.records.confirmed);
-  const txId = await commit(server, "PUT", `/records/${key}`, { value: "today" });
-  await expectWhole(server, report.records);
-
-  const client = clientOf(server);
-  const trust = { crypto: webCrypto(crypto.subtle), serviceCertificate: server.serviceCertificate ?? "" };
-  const prove = async (query: Record<string, string>) => {
-    const proof = await client.call("GET /records/:key/history", {
-      params: { key },
-      query: { proof: "true", ...query },
-    });
-    return verifyProof(JSON.stringify(proof), trust);
-  };
-  expect(Buffer.from((await prove({})).change?.value ?? []).toString()).toBe('"today"');
-  const { change, older, basis } = await prove({ at: oldTxId });
-  expect([change, `${older?.view}.${older?.seqno}`, basis]).toEqual([undefined, oldTxId, "ledger"]);
-  expect(await contentAt(server, `/records/${key}/history`)).toMatchObject([{ txId: oldTxId }, { txId }]);
-
-  for (const node of service.nodes) expect(await node.stop()).toBe(0);
-  const secrets = ["--secrets", join(dir, "records/secrets.json")];
-  await TODAY.run("ledger", "verify", service.nodes[0].dir, "--service-cert", service.certificateFile, ...secrets);
 });

@@ -12,13 +12,19 @@ import { freePorts } from "@sealane/node/testing";
 import { expect, onTestFinished } from "vitest";
 import { unpack } from "../src/archive.js";
 import { contentAt, type Server } from "../src/ask.js";
+import { ANYWHERE, moveArchive } from "../src/make-records.js";
 import { Command, loadPrograms, PATIENCE_MS, type Programs } from "../src/programs.js";
 import type { Report, ServiceReport } from "../src/report.js";
 import { Service } from "../src/service.js";
 
 const PACKAGE = fileURLToPath(new URL("..", import.meta.url));
 
-export const RELEASES = readdirSync(PACKAGE).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
+export const RELEASES = readdirSync(PACKAGE)
+  .filter((name) => /^\d+\.\d+\.\d+$/.test(name))
+  .sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+/** CI runs the programs of the last release, and the deep run those of the older ones. */
+export const LAST_RELEASE = RELEASES.at(-1) ?? "";
+export const OLDER_RELEASES = RELEASES.slice(0, -1);
 
 /** `pnpm test:long` builds it first. */
 export const TODAY = new Command(join(PACKAGE, "../../apps/cli/dist/main.js"));
@@ -47,6 +53,7 @@ export async function programsOf(release: string): Promise<Programs> {
 export async function dataOf(release: string): Promise<{ readonly dir: string; readonly report: Report }> {
   const dir = await temporaryDir();
   await unpack(join(PACKAGE, release, "data.json.br"), dir);
+  await moveArchive(dir, ANYWHERE, dir);
   return { dir, report: JSON.parse(await readFile(join(dir, "report.json"), "utf8")) };
 }
 

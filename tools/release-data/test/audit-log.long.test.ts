@@ -1,0 +1,99 @@
+/** Today's audit log continues on the tables of each release, and sends the event that waited. */
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { PGlite } from "@electric-sql/pglite";
+import { type Audit, attach } from "@sealane/audit";
+import { auditApp } from "@sealane/audit/app";
+import { startNode } from "@sealane/node";
+import { expect, onTestFinished, test } from "vitest";
+import { SHOP } from "../src/make-audit-log.js";
+import { hasEmbedded } from "../src/programs.js";
+import { dataOf, freeAddress, RELEASES } from "./support.js";
+import { todayIn } from "./today.js";
+
+/** The event that waited is as old as the release. */
+const NEVER_LATE = { lateMs: Number.POSITIVE_INFINITY };
+
+async function load(release: string) {
+  const { dir, report } = await dataOf(release);
+  const { checked } = report.audit ?? expect.fail('the report has no part "audit"');
+  const at = (file: string): string => join(dir, "audit", file);
+  const database = new PGlite();
+  onTestFinished(() => database.close());
+  await database.exec(`${await readFile(at("database.sql"), "utf8")}; set search_path = public`);
+  const addresses = { node: await freeAddress(), api: await freeAddress() };
+  const node = await startNode({ app: auditApp, dataDir: at("node0"), service: { type: "resume" }, ...addresses });
+  onTestFinished(() => node.stop());
+  await node.ready;
+  const apiKey = await readFile(at("shop.key"), "utf8");
+  const options = { ...SHOP, database, urls: [node.apiUrl], serviceCertificate: node.serviceCertificate ?? "", apiKey };
+
+  /** The settings still omit a column and erase a person, and an auditor accepts the whole log. */
+  async function expectContinued(audit: Audit): Promise<void> {
+    const before = await audit.check(NEVER_LATE);
+    await database.exec(
+      "alter table invoices rename pin to code; update invoices set code = 'top secret' where id = 1",
+    );
+    await database.exec("delete from invoices where customer = 'Grace'");
+    const erased = await audit.erase("Grace");
+    expect(erased).toBe(hasEmbedded(release) ? 2 : 3);
+    // The update, the deletion, the erasure and two notices of the new column are events too.
+    expect(await audit.check(NEVER_LATE)).toEqual({
+      ...before,
+      events: before.events + 5,
+      erased: checked.erased + erased,
+    });
+    await writeFile(at("today.html"), audit.export());
+    expect(await readFile(at("today.html"), "utf8")).not.toMatch(/top secret|Grace/);
+    await todayIn(at(".")).run("proof", "verify", "today.html", "--service-cert", "node0/service.pem");
+  }
+  return { checked, database, options, expectContinued };
+}
+
+test("the audit log of 0.3.0 is migrated, and continues", async () => {
+  const { checked, database, options, expectContinued } = await load("0.3.0");
+  const audit = await attach(options);
+  onTestFinished(() => audit.close());
+  // The migration adds four notices, and the baseline has both rows.
+  expect(await audit.check(NEVER_LATE)).toEqual({ ...checked, events: checked.events + 1 + 4 + 2 });
+  await expectContinued(audit);
+
+  await database.exec("update sealane_audit.events set event = replace(event, '950', '590')");
+  expect((await audit.check(NEVER_LATE)).findings).toMatchObject([{ problem: "changed" }]);
+});
+
+test.each(RELEASES.filter(hasEmbedded))(
+  "the audit log of %s keeps its settings and holds, and continues",
+  async (release) => {
+    const { checked, database, options, expectContinued } = await load(release);
+    // These tables know their database, and a dump is a copy of it.
+    await expect(attach(options)).rejects.toMatchObject({ code: "copy" });
+    const audit = await attach({ ...options, tables: {}, restored: { who: "dba" } });
+    onTestFinished(() => audit.close());
+    expect(audit.restored).toEqual({ lost: 0, erasedAgain: 0 });
+    const { erased, expired } = checked;
+    expect(await audit.check(NEVER_LATE)).toMatchObject({ erased, expired, findings: [{ problem: "gap" }] });
+    await audit.acknowledge(["gap"], NEVER_LATE);
+    expect(await audit.check(NEVER_LATE)).toMatchObject({ erased, expired, problems: 0 });
+    expect(await audit.status()).toMatchObject({
+      waiting: 0,
+      holds: ["case-12"],
+      tables: [{ table: "public.invoices", state: "watched", omit: ["pin"], person: "customer" }],
+    });
+    await expect(audit.erase("Zoë")).rejects.toMatchObject({ code: "held" });
+    const historyOf = async (id: number) => {
+      const events: unknown[] = [];
+      for await (const event of audit.history("invoices", id)) events.push(JSON.parse(event.text));
+      return events;
+    };
+    expect(await historyOf(1)).toMatchObject([
+      { what: "insert", who: "ada" },
+      { what: "update", who: "ada" },
+    ]);
+    expect(await historyOf(3)).toMatchObject([{ what: "insert" }]);
+    await expectContinued(audit);
+
+    await database.exec("update sealane_audit.events set who = 'eve' where what = 'login'");
+    expect((await audit.check(NEVER_LATE)).findings).toMatchObject([{ problem: "changed" }]);
+  },
+);

@@ -1,0 +1,73 @@
+/** Today's `open` continues the folder, the log and the time stamps that each release has stored. */
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { ProvingClient } from "@sealane/client";
+import { type Embedded, type OpenOptions, open } from "@sealane/embedded";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { startAuthority } from "../src/authority.js";
+import { GATHERED, STAMPED, TRUSTING } from "../src/make-embedded.js";
+import { hasEmbedded } from "../src/programs.js";
+import type { Report } from "../src/report.js";
+import { dataOf, RELEASES } from "./support.js";
+import { expectVerdicts, todayIn } from "./today.js";
+
+async function openWhole(folder: string, report: Report, options: OpenOptions): Promise<Embedded<ProvingClient>> {
+  const { histories } = report.embedded ?? expect.fail('the report has no part "embedded"');
+  const ledger = await open(folder, options);
+  onTestFinished(() => ledger.close());
+  for (const [key, history] of Object.entries(histories)) {
+    const changes: unknown[] = [];
+    for await (const change of ledger.history(key)) changes.push(change);
+    expect(changes, key).toMatchObject(history);
+  }
+  const [first, second] = await Promise.all([ledger.get("line-1"), ledger.get("line-2")]);
+  expect(second).toEqual({ key: "line-2", value: { of: "line-2" }, txId: first.txId });
+  await expect(ledger.get("line-3")).rejects.toMatchObject({ code: "not-found" });
+  return ledger;
+}
+
+describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (release) => {
+  test("gets the same exit code and facts for each file", async () => {
+    const { dir, report } = await dataOf(release);
+    await expectVerdicts(join(dir, "embedded"), report.embedded?.verdicts);
+  });
+
+  test("opens whole, keeps its time stamps, and gets new ones", async () => {
+    const { dir, report } = await dataOf(release);
+    const at = (file: string): string => join(dir, "embedded", file);
+    const command = todayIn(at("."));
+    const authority = await startAuthority(at("authority"));
+    onTestFinished(() => authority.stop());
+    const errors: Error[] = [];
+    const checkpoints = { timestamp: authority.url, onError: (error: Error) => errors.push(error) };
+    const ledger = await openWhole(at("ledger"), report, { as: "kim", gather: true, checkpoints });
+    const prove = async (key: string) => {
+      const { proof, facts } = await ledger.proof(key);
+      await writeFile(at("today.json"), proof);
+      await command.run("verify", "today.json", "--key", key, ...STAMPED);
+      return { tokens: JSON.parse(proof).timestamps.map(({ token }) => token), change: facts.change };
+    };
+
+    const writes = await Promise.all(GATHERED.map((key) => ledger.put(`next-${key}`, "today")));
+    expect(new Set(writes.map(({ txId }) => txId)).size).toBe(1);
+    const [fresh, old] = [await prove("next-line-2"), await prove("line-2")];
+    const [{ token }] = JSON.parse(await readFile(at("gathered.json"), "utf8")).timestamps;
+    expect(old).toMatchObject({ tokens: [token], change: { caller: "ada (program's word)" } });
+    expect(fresh).toMatchObject({ change: { caller: "kim (program's word)" } });
+    expect(fresh.tokens).not.toContain(token);
+
+    await ledger.close();
+    expect(errors).toEqual([]);
+    expect(await readFile(at("ledger/log/checkpoint"), "utf8")).toMatch(/^example\.com\/embedded\n/);
+    const kept = ["single.json", "gathered.json", "export.html"].flatMap((file) => ["--contains", file]);
+    await command.run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json", ...kept);
+  });
+
+  test("is restored whole from its backup", async () => {
+    const { dir, report } = await dataOf(release);
+    const restoring = ["--embedded", "--data-dir", "restored", "--secrets", "secrets.json", ...TRUSTING];
+    await todayIn(join(dir, "embedded")).run("restore", "backup", ...restoring);
+    const ledger = await openWhole(join(dir, "embedded/restored"), report, {});
+    expect(await ledger.put("invoice", "today")).toMatchObject({ created: false });
+  });
+});

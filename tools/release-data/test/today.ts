@@ -1,0 +1,33 @@
+/** Runs today's command in the test's process, which saves the start of a process for each call. */
+import { expect } from "vitest";
+import { command } from "../../../apps/cli/test/fake-io.js";
+import { Command, type Verdict } from "../src/programs.js";
+import { TODAY } from "./support.js";
+
+/** Only one call may run at a time, because it changes the working directory of the process. */
+class CommandHere extends Command {
+  override async run(...args: readonly string[]): Promise<string> {
+    const before = process.cwd();
+    process.chdir(this.cwd);
+    const { code, out, err } = await command(args).finally(() => process.chdir(before));
+    const stdout = out.map((line) => `${line}\n`).join("");
+    if (code !== 0) throw Object.assign(new Error(`sealane ${args.join(" ")}: ${err}`), { code, stdout });
+    return stdout;
+  }
+}
+
+export function todayIn(dir: string): Command {
+  return new CommandHere(TODAY.main, dir);
+}
+
+export const HERE = todayIn(".");
+
+/** Today's command gives each file the exit code and the facts that the release gave it. */
+export async function expectVerdicts(dir: string, verdicts: readonly Verdict[] = []): Promise<void> {
+  expect(verdicts).not.toEqual([]);
+  for (const verdict of verdicts) {
+    // A cosignature grows older.
+    const lasting = JSON.parse(JSON.stringify(verdict, (name, value) => (name === "ageSeconds" ? undefined : value)));
+    expect.soft(await todayIn(dir).verdict(...verdict.args), verdict.args.join(" ")).toMatchObject(lasting);
+  }
+}
