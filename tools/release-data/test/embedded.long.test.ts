@@ -3,6 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ProvingClient } from "@sealane/client";
 import { type Embedded, type OpenOptions, open } from "@sealane/embedded";
+import { need } from "@sealane/tidy/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startAuthority } from "../src/authority.js";
 import { GATHERED, STAMPED, TRUSTING } from "../src/make-embedded.js";
@@ -33,6 +34,7 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
   });
 
   test("opens whole, keeps its time stamps, and gets new ones", async () => {
+    need("openssl");
     const { dir, report } = await dataOf(release);
     const at = (file: string): string => join(dir, "embedded", file);
     const command = todayIn(at("."));
