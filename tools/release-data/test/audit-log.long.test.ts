@@ -28,7 +28,7 @@ async function load(release: string) {
   const apiKey = await readFile(at("shop.key"), "utf8");
   const options = { ...SHOP, database, urls: [node.apiUrl], serviceCertificate: node.serviceCertificate ?? "", apiKey };
 
-  /** The settings still omit a column and erase a person, and an auditor accepts the whole log. */
+  /** The settings still omit a column and erase a person, and an auditor finds every event. */
   async function expectContinued(audit: Audit): Promise<void> {
     const before = await audit.check(NEVER_LATE);
     await database.exec(
@@ -45,7 +45,10 @@ async function load(release: string) {
     });
     await writeFile(at("today.html"), audit.export());
     expect(await readFile(at("today.html"), "utf8")).not.toMatch(/top secret|Grace/);
-    await todayIn(at(".")).run("proof", "verify", "today.html", "--service-cert", "node0/service.pem");
+    const { lines } = await todayIn(at(".")).verdict("verify", "today.html", "--service-cert", "node0/service.pem");
+    // The file still shows the gap of a restore.
+    const result = hasEmbedded(release) ? "limited" : "proven";
+    expect(lines).toMatchObject([{ result, events: { count: before.events + 5, missing: 0 } }]);
   }
   return { checked, database, options, expectContinued };
 }

@@ -1,4 +1,4 @@
-/** Today's `open` continues the folder, the log and the time stamps that each release has stored. */
+/** Today's `open` continues the folder, the log and the time stamps of each release. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ProvingClient } from "@sealane/client";

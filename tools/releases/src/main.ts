@@ -8,7 +8,7 @@ import { findBreaks } from "./find-breaks.js";
 import { formatLists, readLists } from "./lists.js";
 import { recordPrograms } from "./record-programs.js";
 import { recordTypes } from "./record-types.js";
-import { REPOSITORY, readExceptions, recordPath } from "./release.js";
+import { readExceptions, recordPath, TODAY } from "./release.js";
 
 program
   .command("record")
@@ -43,7 +43,7 @@ async function record(version: string, root: string): Promise<void> {
 
 async function recordBytes(version: string): Promise<void> {
   const recorded = recordedBytes();
-  for (const [key, sample] of await allSamples({ root: REPOSITORY, modules: "dist" })) {
+  for (const [key, sample] of await allSamples(TODAY)) {
     if (recorded.has(key)) continue;
     mkdirSync(recordPath(version, ""), { recursive: true });
     appendFileSync(recordPath(version, "bytes.txt"), `${key} ${recordOf(sample)}\n`);
@@ -51,7 +51,7 @@ async function recordBytes(version: string): Promise<void> {
 }
 
 async function printBreaks(text = ""): Promise<void> {
-  for (const [version, breaks] of await findBreaks({ root: REPOSITORY, modules: "dist" })) {
+  for (const [version, breaks] of await findBreaks(TODAY)) {
     const allowed = new Set(Object.values(readExceptions(version)).flat());
     for (const { place, what } of breaks) {
       const line = `${version}: ${place} ${what}\n`;

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import type { Checkout } from "./checkout.js";
 
 /** Something that a release offers and today's code does not. */
 export interface Break {
@@ -18,6 +19,9 @@ export type Exceptions = Partial<Record<(typeof KINDS)[number], readonly string[
 
 const FOLDER = fileURLToPath(new URL("..", import.meta.url));
 export const REPOSITORY = path.resolve(FOLDER, "../..");
+
+/** Today's code. A test that runs these sources loads the other packages' sources too. */
+export const TODAY: Checkout = { root: REPOSITORY, modules: import.meta.url.endsWith(".ts") ? "src" : "dist" };
 
 /** The versions whose record has this file or folder, the oldest first. */
 export function versionsWith(file: string): readonly string[] {

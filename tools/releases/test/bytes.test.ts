@@ -2,10 +2,10 @@
 import { fromHex, utf8, WireError } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { allSamples, recordedBytes, recordOf } from "../src/bytes.js";
-import { REPOSITORY } from "../src/release.js";
+import { TODAY } from "../src/release.js";
 import type { Sample } from "../src/samples/sample.js";
 
-const samples = await allSamples({ root: REPOSITORY, modules: "src" });
+const samples = await allSamples(TODAY);
 const recorded = recordedBytes();
 const HOW_TO_RECORD = "Each message needs a sample and a record. See tools/releases/README.md";
 

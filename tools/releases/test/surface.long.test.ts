@@ -5,13 +5,13 @@ import { describe, expect, test } from "vitest";
 import { exportsOf, exportsOfFile } from "../src/compiler.js";
 import { findBreaks, openSurface } from "../src/find-breaks.js";
 import { RANKS } from "../src/ranks.js";
-import { KINDS, REPOSITORY, readExceptions } from "../src/release.js";
+import { KINDS, REPOSITORY, readExceptions, TODAY } from "../src/release.js";
 
 /** A user can learn this many. */
 const CORE_NAMES_MAX = 330;
 
 const surface = openSurface(REPOSITORY);
-const breaksByVersion = await findBreaks({ root: REPOSITORY, modules: "src" }, surface);
+const breaksByVersion = await findBreaks(TODAY, surface);
 const guide = readFileSync(path.join(REPOSITORY, "docs/upgrading.md"), "utf8");
 
 test("the first four releases are recorded", () => {
