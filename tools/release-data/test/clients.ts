@@ -21,7 +21,7 @@ export function joining({ apiUrl: url, serviceCertificate = "" }: Server): Pick<
 
 /**
  * A client that sends one HTTP request for each call. 0.1.0 has no other.
- * @param isImpatient - Its clock jumps past the time limit with each answer.
+ * @param isImpatient - Its clock jumps past the time limit with each answer to a write.
  */
 export function fetchingClient(
   { name, library }: Programs,
@@ -32,13 +32,14 @@ export function fetchingClient(
   onTestFinished(() => dispatcher.destroy());
   const make = name === FIRST_RELEASE ? library.client.createClient : library.client.connect;
   let jumpedMs = 0;
-  const jump = (): void => {
-    if (isImpatient) jumpedMs += PATIENCE_MS;
+  // From 0.4.0 on, a client reads the node's last commit before its first write.
+  const jump = (method = "GET"): void => {
+    if (isImpatient && method !== "GET") jumpedMs += PATIENCE_MS;
   };
   return make({
     urls: [apiUrl],
     timeoutMs: PATIENCE_MS,
-    fetch: (url, init) => fetch(url, { ...init, dispatcher }).finally(jump),
+    fetch: (url, init) => fetch(url, { ...init, dispatcher }).finally(() => jump(init?.method)),
     clock: {
       nowMs: () => performance.now() + jumpedMs,
       after(ms, callback) {

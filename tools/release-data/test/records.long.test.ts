@@ -53,8 +53,10 @@ test.each(RELEASES)("three nodes of %s that were killed under load open whole", 
     expect(await client.remove("..")).toBe(true);
     expect(await contentAt(service.server(), "/records/%2E%2E")).toEqual({ error: "not-found" });
   }
+  expect(await service.nodes[0].stop()).toBe(0);
+  // The last primary would wait for an election timeout, in case another node takes over.
+  await service.kill();
   for (const node of service.nodes) {
-    expect(await node.stop()).toBe(0);
     await HERE.run("ledger", "verify", node.dir, "--service-cert", service.certificateFile);
   }
 });
