@@ -1,15 +1,10 @@
 /** Runs the command as a process. */
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
-import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
 
-const PACKAGE = fileURLToPath(new URL("..", import.meta.url));
-export const MAIN = join(PACKAGE, "dist", "main.js");
-// Takes about a second when nothing changed.
-const tsc = join(dirname(createRequire(import.meta.url).resolve("typescript/package.json")), "bin", "tsc");
-execFileSync(process.execPath, [tsc, "-b"], { cwd: PACKAGE, stdio: "inherit" });
+import { type ChildProcess, spawn } from "node:child_process";
+import { createInterface } from "node:readline";
+import { SEALANE } from "@sealane/tidy/programs";
+
+export const MAIN = SEALANE;
 
 /**
  * What the command gets of the environment. The last two let the tests search its output for keys.

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { SEALANE } from "@sealane/tidy/programs";
 import { fieldsOf } from "@sealane/wire";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -15,7 +16,6 @@ import { fileOf, readFile as readEvents } from "./log.js";
 import { launch, POSTGRES, type Running, startPostgres } from "./processes.js";
 
 const built = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
-const CLI = built("apps/cli/dist/main.js");
 const PERSON = "zoe.quartz@example.com";
 const PATIENT = { timeout: 300_000, interval: 100 };
 
@@ -30,13 +30,13 @@ let audit: Audit;
 const at = (...path: string[]) => join(dir, ...path);
 async function sealane(...args: string[]): Promise<string> {
   const env = { ...process.env, SEALANE_SERVICE_CERT: at("node0/service.pem") };
-  return (await promisify(execFile)(process.execPath, [CLI, ...args], { env, maxBuffer: 1e9 })).stdout;
+  return (await promisify(execFile)(process.execPath, [SEALANE, ...args], { env, maxBuffer: 1e9 })).stdout;
 }
 
 async function startNode(number: number, ...args: string[]) {
   const own = ["--data-dir", at(`node${number}`), "--node", "127.0.0.2:0", "--api", "127.0.0.2:0"];
   const app = ["--app", built("packages/audit/dist/app.js"), "--snapshot-every", "10", "--election-timeout", "5s"];
-  const running = await launch(all, /clients: +\S+\s/, process.execPath, [CLI, ...args, ...own, ...app]);
+  const running = await launch(all, /clients: +\S+\s/, process.execPath, [SEALANE, ...args, ...own, ...app]);
   nodes[number] = { running, url: /clients: +(\S+)/.exec(running.output)?.[1] ?? "" };
   return running;
 }

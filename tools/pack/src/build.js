@@ -2,11 +2,13 @@
  * Builds the folder `dist` of the package `sealane`. It works on a copy of the sources with the
  * locked dependencies, so the result never depends on what a clone has installed or built before.
  */
+
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, dirname, join, relative, sep } from "node:path";
-import { readManifest, readParts, withRelativeImports } from "./layout.js";
+import { basename, join, relative } from "node:path";
+import { assemble } from "./assemble.js";
+import { readManifest, readParts } from "./layout.js";
 
 /** What an install or a build leaves in a clone. */
 const NOT_SOURCE = /^(node_modules|dist|\.git|\.turbo|\.sealane|.*\.tsbuildinfo|.*\.tgz)$/;
@@ -34,14 +36,7 @@ export function build(root) {
       "--output-logs=errors-only",
       ...filters,
     );
-    fs.rmSync(join(root, "dist"), { recursive: true, force: true });
-    for (const part of parts) addPart(part, parts, copy, root);
-    const bundling = spawnSync(process.execPath, [join(copy, "tools/pack/src/bundle.js"), root], {
-      stdio: ["ignore", process.stderr, process.stderr],
-      timeout: STEP_MS_MAX,
-    });
-    if (bundling.status !== 0)
-      throw new Error("Sealane cannot be built: its modules cannot be bundled", { cause: bundling.error });
+    assemble(copy, root);
     for (const name of readManifest(root).bundleDependencies ?? []) {
       const folder = join("node_modules", name);
       if (fs.existsSync(join(root, folder))) continue;
@@ -63,31 +58,4 @@ function pnpm(cwd, ...args) {
     timeout: STEP_MS_MAX,
   });
   if (status !== 0) throw new Error(`Sealane cannot be built: "pnpm ${args.join(" ")}" failed`, { cause: error });
-}
-
-/**
- * @param {import("./layout.js").Part} part
- * @param {readonly import("./layout.js").Part[]} parts
- * @param {string} from - The built workspace.
- * @param {string} to - The root of the package.
- */
-function addPart({ source, target, manifest }, parts, from, to) {
-  const { name, version, sideEffects, files = [], bin = {} } = manifest;
-  for (const folder of files.filter((each) => /^\w+$/.test(each) && each !== "src")) {
-    for (const item of fs.readdirSync(join(from, source, folder), { recursive: true, withFileTypes: true })) {
-      if (!item.isFile() || /\.(map|tsbuildinfo)$/.test(item.name)) continue;
-      const original = join(item.parentPath, item.name);
-      const file = [target, ...relative(join(from, source), original).split(sep)].join("/");
-      const bytes = fs.readFileSync(original);
-      const isCode = folder === "dist" && /\.(js|d\.ts)$/.test(file);
-      fs.mkdirSync(dirname(join(to, file)), { recursive: true });
-      fs.writeFileSync(join(to, file), isCode ? withRelativeImports(String(bytes), file, parts) : bytes);
-    }
-  }
-  for (const file of files.filter((each) => each.endsWith(".py")))
-    fs.copyFileSync(join(from, source, file), join(to, target, file));
-  for (const file of Object.values(bin)) fs.chmodSync(join(to, target, file), 0o755);
-  // The code reads its version here, and bundlers read what they may leave out.
-  const text = JSON.stringify({ name, version, type: "module", sideEffects }, undefined, 2);
-  fs.writeFileSync(join(to, target, "package.json"), `${text}\n`);
 }

@@ -1,4 +1,5 @@
 /** The releases in this package, and the checks that all their services share. */
+
 import { readdirSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -9,6 +10,7 @@ import { Auditor } from "@sealane/client/auditor";
 import { verifyReceipt, webCrypto } from "@sealane/ledger/receipt";
 import type { ListenOptions } from "@sealane/node";
 import { freePorts } from "@sealane/node/testing";
+import { SEALANE } from "@sealane/tidy/programs";
 import { expect, onTestFinished } from "vitest";
 import { unpack } from "../src/archive.js";
 import { contentAt, type Server } from "../src/ask.js";
@@ -27,7 +29,7 @@ export const LAST_RELEASE = RELEASES.at(-1) ?? "";
 export const OLDER_RELEASES = RELEASES.slice(0, -1);
 
 /** `pnpm test:long` builds it first. */
-export const TODAY = new Command(join(PACKAGE, "../../apps/cli/dist/main.js"));
+export const TODAY = new Command(SEALANE);
 
 /** No client takes a port of this address while its node is down. */
 export const LISTEN = ["--node", "127.0.0.2:0", "--api", "127.0.0.2:0"];

@@ -1,3 +1,5 @@
+/** The command `sealane`, bundled as in the package. `pnpm build` makes it. */
+export const SEALANE: string;
 /** Debian keeps the sources of Go's libraries here. */
 export const GOPATH: string;
 /** Returns the path of a program of the list in `programs.js`. Throws if it is missing. */

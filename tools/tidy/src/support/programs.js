@@ -17,6 +17,8 @@ import { fileURLToPath } from "node:url";
 
 /** The programs of conda-forge are installed here. */
 export const CONDA_PREFIX = fileURLToPath(new URL("../../../../.sealane/programs", import.meta.url));
+/** The command `sealane`, bundled as in the package. `pnpm build` makes it. */
+export const SEALANE = fileURLToPath(new URL("../../../pack/dist/dist/cli/dist/main.js", import.meta.url));
 /** Debian keeps the sources of Go's libraries here. */
 export const GOPATH = "/usr/share/gocode";
 const POSTGRES_VERSIONS = "/usr/lib/postgresql";

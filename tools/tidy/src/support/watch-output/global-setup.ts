@@ -6,13 +6,15 @@ import { fileURLToPath } from "node:url";
 import { KeySearch } from "./search.js";
 
 const RECORD = new URL("./record.js", import.meta.url);
+const QUICK_RSA = new URL("../quick-rsa.js", import.meta.url);
 
 export default async function watchOutput(): Promise<(() => void) | undefined> {
   // In a run of several packages, only the first call starts to watch.
   if (process.env.SEALANE_WATCH !== undefined) return undefined;
   const folder = mkdtempSync(path.join(tmpdir(), "sealane-watch-"));
   process.env.SEALANE_WATCH = folder;
-  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --import=${RECORD.href}`.trim();
+  process.env.NODE_OPTIONS =
+    `${process.env.NODE_OPTIONS ?? ""} --import=${QUICK_RSA.href} --import=${RECORD.href}`.trim();
   await import(fileURLToPath(RECORD)); // this process prints the output of the tests
   return () => {
     try {
