@@ -61,6 +61,11 @@ export function checkLinks(repository: Repository, exists: (path: string) => boo
       }
     }
     if (!file.endsWith(".md")) continue;
+    // A page names a test by the end of its path. The name `x` stands for any test.
+    for (const [, name = ""] of text.matchAll(/`(?!x\.)([a-z][\w./-]*\.test\.ts)`/g)) {
+      const isThere = [...repository.keys()].some((each) => `/${each}`.endsWith(`/${name}`));
+      if (!isThere) violations.push(`${file}: there is no ${name}`);
+    }
     for (const [, link = ""] of withoutCode(text).matchAll(/(?:\]\(|\bsrc(?:set)?=")([^()\s"]+)[")]/g)) {
       if (/^[a-z]+:/.test(link)) continue;
       const [to = "", anchor] = link.split("#");
