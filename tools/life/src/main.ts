@@ -1,4 +1,4 @@
-/** The commands `pnpm life` and `pnpm life --real`. */
+/** The commands `pnpm test:life` and `pnpm test:life:real`. */
 import { parseArgs } from "node:util";
 import { errorMessage } from "@sealane/wire";
 import { type LifeOptions, live } from "./life.js";
@@ -11,8 +11,8 @@ import { SimulatedWorld } from "./simulator/simulated-world.js";
 import { TODAY } from "./world.js";
 
 const STEPS = Object.keys(OPERATIONS).filter((name) => name !== UPGRADE);
-const USAGE = `Usage: pnpm life [options]         in the simulator
-       pnpm life --real [options]    on real processes
+const USAGE = `Usage: pnpm test:life [options]         in the simulator
+       pnpm test:life:real [options]    on real processes
 
 Takes a service through years of operation, and checks every promise after each step.
 

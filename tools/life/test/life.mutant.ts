@@ -1,4 +1,4 @@
-/** Runs simulated lives with one planted fault, until one fails. `pnpm mutants` starts it. */
+/** Runs simulated lives with one planted fault, until one fails. `pnpm test:mutants` starts it. */
 import { expect, test } from "vitest";
 import { simulate } from "./support.js";
 

@@ -14,6 +14,6 @@ test("a broken promise names the seed, the steps and the command that repeats th
   expect([...lines.slice(0, 2), lines.at(-1)]).toEqual([
     'seed 4: "kept files" is broken after "new key"',
     "steps: founding on today, new user, new key",
-    'To repeat it: pnpm life --seeds 4 --release today --steps "new user,new key" --promises "kept files"',
+    'To repeat it: pnpm test:life --seeds 4 --release today --steps "new user,new key" --promises "kept files"',
   ]);
 });

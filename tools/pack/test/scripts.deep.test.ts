@@ -43,7 +43,7 @@ describe("in a fresh clone", () => {
   afterAll(() => rm(dir, { recursive: true, force: true }));
 
   // These build everything. They come last, so that they hide no build that another script lacks.
-  const buildsAll = (script: string) => Number(/^(build|mutants|pack:all|test|test:long|test:deep)$/.test(script));
+  const buildsAll = (script: string) => Number(/^(build|pack:all|test|test:(long|deep|mutants))$/.test(script));
   test.each([...scripts].sort((a, b) => buildsAll(a) - buildsAll(b)))("pnpm %s starts", async (script) => {
     const [args, expected] = SPECIAL[script] ?? USUAL;
     const run = script === "docs" ? "run " : ""; // pnpm has a command of this name

@@ -9,7 +9,7 @@ import { startVitest } from "vitest/node";
 
 if (process.argv.includes("--help")) {
   process.stdout.write(
-    "Usage: [FAULTS=NAME,NAME] pnpm mutants\n\nPlants each known fault, and prints which checks find it.\n" +
+    "Usage: [FAULTS=NAME,NAME] pnpm test:mutants\n\nPlants each known fault, and prints which checks find it.\n" +
       'FAULTS chooses faults by their names or first words, such as "B1" or "client:".\n',
   );
   process.exit(0);
