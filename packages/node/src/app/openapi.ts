@@ -66,7 +66,7 @@ const CHANGE_AT = {
 };
 const PROOF = {
   type: "object",
-  description: "With `proof=true`: a proof, or a page of an export or a state. `sealane proof verify` checks it.",
+  description: "With `proof=true`: a proof, or a page of an export or a state. `sealane verify` checks it.",
   properties: { format: { type: "string" } },
   required: ["format"],
 };
