@@ -4,12 +4,13 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { CONDA_PREFIX, findProgram, missing, PROGRAMS } from "../tools/tidy/src/support/programs.js";
+import { findProgram, missing, PREFIXES, PROGRAMS } from "../tools/tidy/src/support/programs.js";
 
 const absent = () => Object.keys(PROGRAMS).filter((name) => findProgram(name) === undefined);
 const wanted = absent().map((name) => PROGRAMS[name]);
 const debian = [...new Set(wanted.flatMap((entry) => entry?.debian ?? []))];
 const conda = wanted.flatMap((entry) => entry?.conda ?? []);
+const npm = wanted.flatMap((entry) => entry?.npm ?? []);
 
 if (debian.length > 0) {
   const asRoot = process.getuid?.() === 0 ? [] : ["sudo"];
@@ -18,8 +19,13 @@ if (debian.length > 0) {
   run(...apt, "install", "-y", "--no-install-recommends", ...debian);
 }
 if (conda.length > 0) {
-  const verb = existsSync(CONDA_PREFIX) ? "install" : "create";
-  run("micromamba", verb, "-q", "-y", "-p", CONDA_PREFIX, "-c", "conda-forge", ...conda);
+  const verb = existsSync(PREFIXES.conda) ? "install" : "create";
+  run("micromamba", verb, "-q", "-y", "-p", PREFIXES.conda, "-c", "conda-forge", ...conda);
+}
+for (const wantedPackage of npm) {
+  // Its script puts the program for this system in place.
+  const allowed = `--allow-scripts=${wantedPackage.replace(/@[^@]*$/, "")}`;
+  run("npm", "install", "--global", "--prefix", PREFIXES.npm, allowed, wantedPackage);
 }
 
 const left = absent();

@@ -7,7 +7,7 @@ import { VIEW_MAX } from "@sealane/wire";
 import { type ConsensusMessage, decodeConsensus } from "@sealane/wire/messages";
 import fc from "fast-check";
 import { afterAll, afterEach, expect, test } from "vitest";
-import { Outputs } from "../../node/src/base/outputs.js";
+import { OutputQueue } from "../../node/src/base/outputs.js";
 import { Peers } from "../../node/src/core/peers/peers.js";
 import { putAtPrimary, readFrom, startCluster } from "./support.js";
 
@@ -18,13 +18,13 @@ const forge = { next: undefined as Forging | undefined };
 // A node seals the forged header, and then sends it in place of the true one.
 const forgedHeaders = new WeakMap<Uint8Array, Uint8Array>();
 const { seal } = Peers.prototype;
-const { push } = Outputs.prototype;
+const { push } = OutputQueue.prototype;
 Peers.prototype.seal = function (to, header, nowMs) {
   const sealed = forge.next?.(decodeConsensus(header).message, header) ?? header;
   forgedHeaders.set(header, sealed);
   return seal.call(this, to, sealed, nowMs);
 };
-Outputs.prototype.push = function (output) {
+OutputQueue.prototype.push = function (output) {
   if (output.type !== "transmit") return push.call(this, output);
   return push.call(this, { ...output, parts: output.parts.map((part) => forgedHeaders.get(part) ?? part) });
 };
@@ -34,7 +34,7 @@ afterEach(() => {
 });
 afterAll(() => {
   Peers.prototype.seal = seal;
-  Outputs.prototype.push = push;
+  OutputQueue.prototype.push = push;
 });
 
 const word = fc.oneof(

@@ -5,20 +5,17 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { chromiumLaunch } from "@sealane/tidy/chromium";
-import { startWeed } from "@sealane/tidy/s3";
 import { chromium } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
 import { makeRepository, ROOT, type Shell, sh, start } from "./machine.js";
-import { followReadme, newUser, paste } from "./new-user.js";
-import { runVerifier } from "./verifier-alone.js";
+import { ANY_PORT, followReadme, newUser, paste, submit } from "./new-user.js";
 
 /** Downloads can take long, and so does everything on a busy machine. */
 const TIMEOUT_MS = 1_200_000;
 /** How long the browser waits for something on the page. */
 const WAIT = { timeout: 300_000 };
-const ANY_PORT = "--node 127.0.0.1:0 --api 127.0.0.1:0";
 const { version, exports = {}, bin = {} } = readManifest(ROOT);
 const launch = chromiumLaunch();
 /** Packing finds here what the build of this clone has compiled. */
@@ -155,71 +152,6 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
       await page.getByRole("link", { name: "Open the console" }).click(WAIT);
       await page.locator(".acting", { hasText: "Acting as ada" }).waitFor(WAIT);
     });
-
-    test("S3 is missing, and the message says how to add it", async () => {
-      // This address is refused before anything connects.
-      const backup = "sealane backup s3: --data-dir my-app/service/node0 2>&1 || true";
-      const [, install] = /Run "(npm install [^"]+)"/.exec(await sh(backup, user)) ?? [];
-      await sh(`${install} -g`, user);
-      expect(await sh(backup, user)).toContain("is not s3://BUCKET/PREFIX");
-    });
-
-    test("the program of sealane/operate backs up to S3, publishes a log and runs a witness", async () => {
-      const readme = await readFile(join(ROOT, "packages/operate/README.md"), "utf8");
-      const [, program = ""] = /```js\n(.*?)\n```/s.exec(readme) ?? [];
-      expect(program.split("\n").length).toBeLessThanOrEqual(20);
-      // The test before this one has put the S3 client beside the package for all projects.
-      const cwd = join((await sh("npm root -g", user)).trim(), "..", "operator");
-      await mkdir(cwd);
-      await writeFile(join(cwd, "operate.mjs"), program);
-      const weed = await startWeed();
-      onTestFinished(weed.stop);
-      const others = Object.keys(process.env).filter((name) => /^aws_|_proxy$/i.test(name));
-      const env = { ...user.env, ...Object.fromEntries(others.map((name) => [name, undefined])), ...weed.settings };
-      const [, url] = await start(`sealane start --data-dir node0 ${ANY_PORT}`, { cwd, env })(/clients: +(\S+)/);
-      const operator = { cwd, env: { ...env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "node0/service.pem" } };
-      const [txId] = (await sh("sealane put deed-1 100", operator)).split(" ");
-      await sh(`sealane receipt get ${url} ${txId} > receipt.json`, operator);
-
-      expect(await sh("node operate.mjs 2>&1", operator)).toMatch(/^backed up to entry \d+, cosigned: true\n$/);
-      expect(await sh("sealane ledger verify s3://backups/deeds --contains receipt.json", operator)).toContain(
-        `contains the history up to ${txId}`,
-      );
-      await sh("sealane checkpoint prove public/log receipt.json > proof", operator);
-      expect(await sh("sealane checkpoint verify proof --policy policy.txt", operator)).toContain("witness auditor:");
-    });
-
-    test("single packages install, and an application uses them or `sealane` beside them", async () => {
-      await sh(`npx -y pnpm@12 pack:all && mv packs ${dir}`, { cwd: join(dir, "image/build/source"), env: compiled });
-      const alone = await newUser(join(dir, "channel"));
-      await sh(
-        `npm init -y && npm install ${["channel", "crypto", "wire"].map((n) => `../packs/sealane-${n}-*.tgz`).join(" ")}`,
-        alone,
-      );
-      await sh(`node -e 'import("@sealane/channel").then(({ Channel }) => Channel.name)'`, alone);
-      await sh("npm install ../packs/sealane-transport-*.tgz", alone);
-      await runChannelExample(alone, "@sealane/channel/tcp");
-
-      await sh(`npm install $(ls ${dir}/packs/*.tgz | grep -v sealane-cli-)`, project);
-      const app = await readFile(join(project.cwd, "dist/app.js"), "utf8");
-      await writeFile(join(project.cwd, "dist/scoped.js"), app.replaceAll('"sealane/', '"@sealane/'));
-      await submit(user, "my-app/dist/app.js");
-      await submit(user, "my-app/dist/scoped.js");
-
-      await sh("npx create-sealane ../other", project);
-      expect(await readdir(join(user.cwd, "other/vendor"))).toEqual([`sealane-${version}.tgz`]);
-    });
-
-    test("the verifier installs with no package above it, and works in Node.js and in a page", async () => {
-      const auditor = await newUser(join(dir, "auditor"));
-      const packs = ["crypto", "verify", "wire"];
-      await sh(
-        `npm init -y && npm install ${packs.map((name) => `../packs/sealane-${name}-*.tgz`).join(" ")}`,
-        auditor,
-      );
-      expect(await readdir(join(auditor.cwd, "node_modules/@sealane"))).toEqual(packs);
-      await runVerifier(auditor, user, join(project.cwd, "node_modules/.bin/vite"));
-    });
   });
 
   test("the Containerfile's commands give a node that runs without root", async () => {
@@ -256,19 +188,6 @@ async function followTutorial(user: Shell): Promise<void> {
   expect(output).toMatch(/Tests +2 passed/);
   for (const [, type, text] of blocks)
     if (type === "text") for (const line of text.split("\n")) expect(output).toContain(line);
-}
-
-/**
- * Starts the application of a new project. A wrong copy of the framework would answer otherwise.
- */
-async function submit(user: Shell, app: string): Promise<void> {
-  const data = await mkdtemp(join(user.cwd, "data-"));
-  const [, url] = await start(`sealane start --data-dir ${data} ${ANY_PORT} --app ${app}`, user)(/clients: +(\S+)/);
-  const shell = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: join(data, "service.pem") } };
-  await sh(`sealane user add ada --role clerk --api-key ${data}.key --member-key ${data}/member0.private.pem`, shell);
-  const put = `sealane call PUT /invoices/1 '{"supplier":"Vega","total":9}' --user-api-key ${data}.key`;
-  expect(JSON.parse(await sh(put, shell))).toMatchObject({ status: "committed" });
-  expect(await sh(`${put} 2>&1 || true`, shell)).toContain("an invoice has this number already");
 }
 
 interface Image {

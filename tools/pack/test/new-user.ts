@@ -2,7 +2,9 @@
 import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { ownNpm, ROOT, type Shell, start } from "./machine.js";
+import { ownNpm, ROOT, type Shell, sh, start } from "./machine.js";
+
+export const ANY_PORT = "--node 127.0.0.1:0 --api 127.0.0.1:0";
 
 /** An empty folder, and an npm that has nothing installed for all projects. */
 export async function newUser(cwd: string, env: NodeJS.ProcessEnv = {}): Promise<Shell> {
@@ -22,4 +24,17 @@ export async function followReadme(user: Shell, from: string): Promise<void> {
   expect(await paste([block.replace("git+URL", from), "wait"], user)).toMatch(
     /Value: .*"Vega".*\nMap: invoices\nCaller: ada\n/,
   );
+}
+
+/**
+ * Starts the application of a new project. A wrong copy of the framework would answer otherwise.
+ */
+export async function submit(user: Shell, app: string): Promise<void> {
+  const data = await mkdtemp(join(user.cwd, "data-"));
+  const [, url] = await start(`sealane start --data-dir ${data} ${ANY_PORT} --app ${app}`, user)(/clients: +(\S+)/);
+  const shell = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: join(data, "service.pem") } };
+  await sh(`sealane user add ada --role clerk --api-key ${data}.key --member-key ${data}/member0.private.pem`, shell);
+  const put = `sealane call PUT /invoices/1 '{"supplier":"Vega","total":9}' --user-api-key ${data}.key`;
+  expect(JSON.parse(await sh(put, shell))).toMatchObject({ status: "committed" });
+  expect(await sh(`${put} 2>&1 || true`, shell)).toContain("an invoice has this number already");
 }

@@ -47,7 +47,7 @@ async function describe(program: string): Promise<Runtime | undefined> {
   const major = /\d+/.exec(output)?.[0];
   const file = basename(program);
   if (file.startsWith("deno")) return { name: `Deno ${major}`, program, args: ["run", "--allow-all"] };
-  if (file.startsWith("bun")) return { name: `Bun ${major}`, program, args: [] };
+  if (file.startsWith("bun")) return { name: `Bun ${/\d+\.\d+/.exec(output)?.[0]}`, program, args: [] };
   return { name: `Node.js ${major}`, program, args: [] };
 }
 

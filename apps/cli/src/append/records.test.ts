@@ -1,6 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { CSV, type Input, type Options, read } from "../../test/read-records.js";
+import { testRecordProperties } from "../../test/record-properties.js";
 import { RECORD_CHARS_MAX } from "./reader.js";
 import { readRecords } from "./records.js";
 import { unpacked } from "./text.js";
@@ -135,3 +136,5 @@ test.each(["1\n", "[1]\n[", 'a,b\n"x",y\n', "a;b\rx;y\r"])(
     expect([...(value ?? [])].length).toBe(1);
   },
 );
+
+testRecordProperties(100);

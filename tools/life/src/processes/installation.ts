@@ -1,15 +1,15 @@
 /** What is installed on the machines of a service: a release, and a version of the application. */
-
 import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { Command, FIRST_RELEASE } from "@sealane/release-data/programs";
-import { SEALANE } from "@sealane/tidy/programs";
 import { unpackPrograms } from "../releases.js";
 import { SNAPSHOT_EVERY, TODAY } from "../world.js";
 
 /** Other processes need built code. This relative path works from `src` and from `dist`. */
 const BUILT = new URL("../../dist/", import.meta.url);
+const CLI = join(dirname(createRequire(import.meta.url).resolve("@sealane/cli/package.json")), "dist/main.js");
 
 export interface Installation {
   readonly release: string;
@@ -35,7 +35,7 @@ export async function install(dir: string, release: string, version: number): Pr
   ];
   await writeFile(app, lines.join("\n"));
 
-  const command = new Command(release === TODAY ? SEALANE : join(folder, "command.mjs"), dir);
+  const command = new Command(release === TODAY ? CLI : join(folder, "command.mjs"), dir);
   const flags = ["--app", app, "--snapshot-every", `${SNAPSHOT_EVERY}`];
   if (release === FIRST_RELEASE) {
     const node = new Command(fileURLToPath(new URL("processes/first-release.js", BUILT)), dir);

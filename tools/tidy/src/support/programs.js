@@ -11,12 +11,16 @@ import { fileURLToPath } from "node:url";
  * @typedef {object} Program
  * @property {readonly string[]} [debian] - The packages of Debian that bring it.
  * @property {string} [conda] - Its package at conda-forge, if Debian has none.
+ * @property {string} [npm] - The package of its own makers at npm, if that of conda-forge is too old.
  * @property {readonly string[]} [probe] - With these arguments it ends with 0 if it can do its job.
- * @property {() => readonly (string | undefined)[]} [places] - Where it may be, instead of the PATH.
+ * @property {() => readonly string[]} [places] - Where it may be, instead of the PATH.
  */
 
-/** The programs of conda-forge are installed here. */
-export const CONDA_PREFIX = fileURLToPath(new URL("../../../../.sealane/programs", import.meta.url));
+/** The programs from conda-forge and from npm are installed in these folders. */
+export const PREFIXES = {
+  conda: fileURLToPath(new URL("../../../../.sealane/programs/conda", import.meta.url)),
+  npm: fileURLToPath(new URL("../../../../.sealane/programs/npm", import.meta.url)),
+};
 /** The command `sealane`, bundled as in the package. `pnpm build` makes it. */
 export const SEALANE = fileURLToPath(new URL("../../../pack/dist/dist/cli/dist/main.js", import.meta.url));
 /** Debian keeps the sources of Go's libraries here. */
@@ -25,13 +29,13 @@ const POSTGRES_VERSIONS = "/usr/lib/postgresql";
 
 /** @type {Readonly<Record<string, Program>>} */
 export const PROGRAMS = {
-  bun: { conda: "bun" },
+  bun: { npm: "bun@1.5.0", probe: ["-e", "process.exit(+!Bun.semver.satisfies(Bun.version, '>=1.5'))"] },
   chromium: {
     debian: ["chromium"],
     places: () =>
       process.env.CHROMIUM_PATH
         ? [process.env.CHROMIUM_PATH]
-        : ["chromium", "chromium-browser", "google-chrome"].map(onPath),
+        : ["chromium", "chromium-browser", "google-chrome"].flatMap(onPath),
   },
   curl: { debian: ["curl"] },
   deno: { conda: "deno" },
@@ -54,7 +58,7 @@ export const PROGRAMS = {
   python3: {
     debian: ["python3", "python3-cryptography"],
     probe: ["-c", "import cryptography"],
-    places: () => [onPath("python3"), "/usr/bin/python3"],
+    places: () => [...onPath("python3"), "/usr/bin/python3"],
   },
   script: { debian: ["bsdutils"] },
   "softhsm2-util": { debian: ["softhsm2"] },
@@ -92,11 +96,11 @@ export function need(...names) {
  * @returns {string | undefined}
  */
 export function findProgram(name) {
-  const { probe, places = () => [onPath(name)] } = entryOf(name);
+  const { probe, places = () => onPath(name) } = entryOf(name);
   const env = { ...process.env, GOPATH, GO111MODULE: "off" };
   const works = (/** @type {string} */ path) =>
     probe === undefined || spawnSync(path, probe, { env, timeout: 60_000 }).status === 0;
-  return places().find((path) => path !== undefined && existsSync(path) && works(path));
+  return places().find((path) => existsSync(path) && works(path));
 }
 
 /**
@@ -104,9 +108,9 @@ export function findProgram(name) {
  * @returns {string} Says that the program is missing, and where it comes from.
  */
 export function missing(name) {
-  const { debian, conda, probe } = entryOf(name);
+  const { debian, conda, npm, probe } = entryOf(name);
   const what = probe === undefined ? "" : `, or "${name} ${probe.join(" ")}" fails`;
-  const source = debian === undefined ? `${conda} of conda-forge` : `${debian.join(" and ")} of Debian`;
+  const source = debian ? `${debian.join(" and ")} of Debian` : conda ? `${conda} of conda-forge` : `${npm} of npm`;
   return `The program ${name} is missing${what}. It comes with ${source}.`;
 }
 
@@ -119,8 +123,8 @@ function entryOf(name) {
 
 /** @param {string} name */
 function onPath(name) {
-  const folders = [...(process.env.PATH ?? "").split(delimiter), join(CONDA_PREFIX, "bin")];
-  return folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
+  const own = Object.values(PREFIXES).map((prefix) => join(prefix, "bin"));
+  return [...(process.env.PATH ?? "").split(delimiter), ...own].map((folder) => join(folder, name));
 }
 
 /** The newest version comes first. */

@@ -1,0 +1,3 @@
+import { testRecordProperties } from "./record-properties.js";
+
+testRecordProperties(10_000);
