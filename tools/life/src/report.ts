@@ -24,6 +24,6 @@ export function failureText(
     `steps: founding on ${release}, ${steps.join(", ")}`,
     failure.cause instanceof Error && failure.cause.cause === undefined ? failure.cause.stack : inspect(failure.cause),
     ...(failure.logs ? [failure.logs] : []),
-    `To repeat it: pnpm ${isReal ? "life --real" : "life"} ${flags.join(" ")}`,
+    `To repeat it: pnpm ${isReal ? "test:life:real" : "test:life"} ${flags.join(" ")}`,
   ].join("\n");
 }
