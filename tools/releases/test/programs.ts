@@ -1,4 +1,5 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, describe, test } from "vitest";
@@ -23,6 +24,16 @@ export function testProgramsOf(version: string): void {
     const folder = recordPath(version, "examples/browser-channel/dist/page");
     mkdirSync(folder, { recursive: true });
     writeFileSync(path.join(folder, "index.html"), "");
+  });
+
+  // An example may keep its data in the current folder, such as in "./ledger".
+  beforeAll(() => {
+    const [before, own] = [process.cwd(), mkdtempSync(path.join(tmpdir(), "sealane-programs-"))];
+    process.chdir(own);
+    return () => {
+      process.chdir(before);
+      rmSync(own, { recursive: true });
+    };
   });
 
   // An example that calls the reader's own service can only be compiled.
