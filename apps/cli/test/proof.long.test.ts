@@ -71,7 +71,7 @@ test("a value at a time or a transaction, and its proof, which shows no other ke
   expect(await verify("saved")).toEqual(await verify("then"));
   await writeFile(at("false"), proof.replace('"first', '"worst'));
   expect(await command(["proof", "verify", at("false"), ...trust])).toEqual(fails(/the proof is not valid/));
-  expect(await command(["receipt", "verify", at("then"), ...trust])).toEqual(fails(/Use `sealane proof verify`/));
+  expect(await command(["receipt", "verify", at("then"), ...trust])).toEqual(fails(/Use `sealane verify`/));
   expect(await command(["proof", "verify", at("node0/service.pem"), ...trust])).toEqual(fails(/is neither a proof/));
 });
 

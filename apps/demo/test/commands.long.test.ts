@@ -54,7 +54,7 @@ test("the commands for sealane", async () => {
   expect(await shell(decryptCommands(target, txId).sealane)).toContain(VALUE.cargo);
 });
 
-test("the commands for curl, if it is installed", async () => {
+test("the commands for curl", async () => {
   expect(JSON.parse(await shell(writeCommands(target, "lyra-1", VALUE).curl))).toMatchObject({ status: "committed" });
   expect(JSON.parse(await shell(proofCommands(target, txId).curl))).toHaveProperty("signature");
   expect(await shell(auditorCommands(target, "vega-1", txId).curl)).toContain(VALUE.cargo);

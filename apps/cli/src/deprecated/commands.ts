@@ -10,7 +10,9 @@ export function addDeprecated(program: Command, argv: readonly string[], io: Io)
   if (argv[0] === "channel") program.enablePositionalOptions();
   const channel = program
     .command("channel", { hidden: true })
-    .description("Deprecated. Run one end of one channel over TCP, without a node, and count what it accepts.");
+    .description(
+      "Deprecated: use the library sealane/channel. Run one end of one channel over TCP, without a node, and count what it accepts.",
+    );
   const run = async (type: "listen" | "connect", address: ListenAddress, flags: ChannelFlags): Promise<void> => {
     const { runChannel } = await import("./channel/run.js");
     await runChannel(io, { type, ...address }, flags);
@@ -29,7 +31,9 @@ export function addDeprecated(program: Command, argv: readonly string[], io: Io)
   program.commands
     .find((command) => command.name() === "ledger")
     ?.command("figures", { hidden: true })
-    .description("Deprecated. Verify a ledger, and print one JSON line for each entry and one for the whole ledger.")
+    .description(
+      "Deprecated: use verifiedEntries of sealane/ledger. Verify a ledger, and print one JSON line for each entry and one for the whole ledger.",
+    )
     .argument("<dir>", "a ledger directory, or a node's data directory")
     .option("--secrets <file>", "decrypt private maps with these ledger secrets")
     .action(async (directory: string, flags: { readonly secrets?: string }) => {

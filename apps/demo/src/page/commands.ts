@@ -82,7 +82,7 @@ export function proofCommands(target: CommandTarget, txId: string): Commands {
     sealane: lines(
       `${SEALANE} receipt get ${node.apiUrl} ${txId}`,
       `--service-cert ${certificate} > /tmp/receipt.json &&`,
-      `${SEALANE} receipt verify /tmp/receipt.json --service-cert ${certificate}`,
+      `${SEALANE} verify /tmp/receipt.json --service-cert ${certificate}`,
     ),
     typescript: inClient(
       target,
