@@ -37,11 +37,16 @@ const GROUPS = [
 ];
 /** Names of faults, or their first words, such as "client:". Default: all faults. */
 const only = process.env.FAULTS ? process.env.FAULTS.split(",") : undefined;
+const isNamed = (fault: Fault, words: string) => `${fault.name} `.startsWith(`${words} `);
+for (const words of only ?? []) {
+  const isKnown = GROUPS.some(({ faults }) => faults.some((fault) => isNamed(fault, words)));
+  if (!isKnown) throw new RangeError(`FAULTS: no planted fault begins with "${words}"`);
+}
 
 export default defineConfig({
   test: {
     projects: GROUPS.flatMap(({ faults, tests }) => faults.map((fault) => ({ fault, tests })))
-      .filter(({ fault }) => only?.some((words) => `${fault.name} `.startsWith(`${words} `)) ?? true)
+      .filter(({ fault }) => only?.some((words) => isNamed(fault, words)) ?? true)
       .map(({ fault, tests }) => ({
         ...shared,
         plugins: [plant(fault)],

@@ -1,6 +1,6 @@
 /** Every test runs, in the tier that its file's name says. */
 import { fileURLToPath } from "node:url";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { createVitest } from "vitest/node";
 import { checkTestSettings, checkTiers } from "../src/checks/check-tests.js";
 import { readRepository } from "../src/checks/repository.js";
@@ -11,7 +11,8 @@ const repository = readRepository(root, /\.([cm]?[jt]sx?|json)$/);
 
 test("every test file is in one tier", async () => {
   const vitest = await createVitest("test", { root, watch: false });
-  const files = await vitest.globTestSpecifications().finally(() => vitest.close());
+  onTestFinished(() => vitest.close());
+  const files = await vitest.globTestSpecifications();
   const listed = new Map(files.map((file) => [pathOf(file), file.project.name]));
   expect(listed.size).toBe(files.length);
   expect(checkTiers(repository, listed)).toEqual([]);

@@ -26,12 +26,23 @@ test("accepts each tier, and a helper that declares tests", () => {
   expect(checkTiers(files.set("packages/kv/test/suite.ts", TESTS), listed)).toEqual([]);
 });
 
+test("finds a test that has the name of its source", () => {
+  const files = new Map([
+    ["packages/kv/src/index.ts", 'import "./codec.js";'],
+    ["packages/kv/test/codec.ts", TESTS],
+  ]);
+  expect(checkTiers(files, new Map())).toEqual([expect.stringContaining("test/codec.ts: it is in no tier")]);
+});
+
 test("finds two deep parts with one name", () => {
   const listed = new Map(["kv", "wire"].map((name) => [`packages/${name}/test/a.deep.test.ts`, "deep"]));
   expect(checkTiers(listed, listed)).toEqual(["a.deep.test.ts: two parts of the deep run have this name"]);
 });
 
-test.each(["process.env.CI", 'process.env["CI"]', "const { PATH, CI } = process.env"])("finds %s in a test", (code) => {
-  const files = new Map([["packages/kv/test/support.ts", `${code}; process.env.SEALANE_SEED`]]);
-  expect(checkTestSettings(files)).toEqual(["packages/kv/test/support.ts: a test must not read CI"]);
-});
+test.each(["process.env.CI", 'process.env["CI"]', "import.meta.env.CI", 'const { PATH, CI = "" } = process.env'])(
+  "finds %s in a test",
+  (code) => {
+    const files = new Map([["packages/kv/test/support.ts", `${code}; process.env.SEALANE_SEED`]]);
+    expect(checkTestSettings(files)).toEqual(["packages/kv/test/support.ts: a test must not read CI"]);
+  },
+);

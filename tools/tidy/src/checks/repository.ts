@@ -8,7 +8,9 @@ export type Repository = ReadonlyMap<string, string>;
 /** A line that says in which file a rule is broken, and how. */
 export type Violation = string;
 
-const SKIPPED = new Set(["node_modules", "dist", "coverage", "reference"]);
+const SKIPPED = new Set(["node_modules", "dist", "coverage"]);
+/** The build of the site writes it. */
+const REFERENCE = "apps/site/reference";
 /** A folder such as `0.1.0` keeps files of that release, which nobody may change. */
 const RELEASE = /^\d+\.\d+\.\d+$/;
 const READ = /\.(tsx?|md|json)$/;
@@ -23,6 +25,7 @@ export function readRepository(root: string, kinds = READ): Repository {
     for (const item of readdirSync(path.join(root, folder), { withFileTypes: true })) {
       if (SKIPPED.has(item.name) || RELEASE.test(item.name) || item.name.startsWith(".")) continue;
       const name = folder === "" ? item.name : `${folder}/${item.name}`;
+      if (name === REFERENCE) continue;
       if (item.isDirectory()) visit(name);
       else if (kinds.test(item.name)) files.set(name, readFileSync(path.join(root, name), "utf8"));
     }

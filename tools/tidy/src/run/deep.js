@@ -1,115 +1,105 @@
 /**
- * `pnpm test:deep`. Each file `NAME.deep.test.ts` is the part NAME. A part that has passed on this
- * commit is not run again, so a run that was stopped continues with the next call.
+ * `pnpm test:deep`. Each file `NAME.deep.test.ts` is the part NAME, and runs in a process of its
+ * own. A part that has passed on this commit is not run again, so a run that was stopped continues
+ * with the next call.
  */
-import { execFileSync } from "node:child_process";
-import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { basename, dirname, join } from "node:path";
-import { createVitest } from "vitest/node";
-import { msOf, skippedIn } from "./report.js";
-import { ROOT, timeLine } from "./times.js";
+import { basename, join } from "node:path";
+import { ROOT, SLOW_FILES, timeLine } from "./times.js";
 
 const USAGE = `Usage: pnpm test:deep [--again] [PART...]
 
 Runs these parts, or all. It leaves out those that have passed on this commit.
+In place of a name, a piece of a path chooses all parts whose files have it.
 
-  --again   runs them all the same
+  --again   also runs the parts that have passed
   --list    prints the names of the parts`;
+const VITEST = ["node_modules/vitest/vitest.mjs", "run", "--mode", "built", "--project", "deep"];
 
 const say = (/** @type {string} */ line) => void process.stdout.write(`${line}\n`);
-const partOf = (/** @type {{ moduleId: string }} */ { moduleId }) => basename(moduleId, ".deep.test.ts");
 const git = (/** @type {string[]} */ ...args) =>
   execFileSync("git", ["-c", "safe.directory=*", ...args], { cwd: ROOT, encoding: "utf8" }).trim();
 
-const args = process.argv.slice(2);
-const names = args.filter((word) => !["--again", "--list", "--help"].includes(word));
+/** @typedef {{ name: string, file: string }} Part */
+const parts = git("ls-files", "-co", "--exclude-standard", "*.deep.test.ts")
+  .split("\n")
+  .filter((file) => existsSync(join(ROOT, file)))
+  .map((file) => ({ name: basename(file, ".deep.test.ts"), file }))
+  .sort((a, b) => a.name.localeCompare(b.name));
 const commit = git("rev-parse", "HEAD");
-const record = join(ROOT, ".sealane", "deep", `${commit}.txt`);
-/** A result counts for the commit only if the files were those of the commit. */
-const isAtCommit = () => git("status", "--porcelain") === "" && git("rev-parse", "HEAD") === commit;
-const wasAtCommit = isAtCommit();
-/** The milliseconds of each part that has passed. */
-const passed = wasAtCommit ? readRecord() : new Map();
-/** @type {Set<string>} */
-const failed = new Set();
+/** It has a file with the milliseconds of each part that has passed. */
+const records = join(ROOT, ".sealane", "deep", `${commit}-seed-${process.env.SEALANE_SEED ?? 1}`);
+/** A result counts for the commit only if the files were those of the commit all the time. */
+let isAtCommit = isUnchanged();
+/** @type {Map<string, number | "FAILED">} */
+const results = new Map();
 
-process.env.TEST = "true"; // as the command `vitest` does
-const vitest = await createVitest("test", {
-  root: ROOT,
-  mode: "built",
-  project: ["deep"],
-  watch: false,
-  maxWorkers: availableParallelism(),
-  reporters: ["default", { onTestModuleEnd: note }],
-});
-try {
-  process.exitCode = (await main()) || process.exitCode;
-} finally {
-  await vitest.close();
-}
+const args = process.argv.slice(2);
+if (args.includes("--help") || args.includes("-h")) say(USAGE);
+else if (args.includes("--list")) say(parts.map(({ name }) => name).join("\n"));
+else process.exitCode = await main(args.filter((word) => word !== "--again"));
 
-/** @returns {Promise<number>} The exit code. */
-async function main() {
-  const files = await vitest.globTestSpecifications();
-  const parts = files.map(partOf).sort();
-  const unknown = names.filter((name) => !parts.includes(name));
+/** @param {readonly string[]} words @returns {Promise<number>} The exit code. */
+async function main(words) {
+  const unknown = words.filter((word) => partsFor(word).length === 0);
   if (unknown.length > 0) {
-    process.stderr.write(`There is no part ${unknown.join(", ")}. The parts are: ${parts.join(", ")}.\n`);
+    process.stderr.write(`There is no part ${unknown.join(", ")}. "pnpm test:deep --list" names them.\n`);
     return 2;
   }
-  if (args.includes("--help") || args.includes("--list")) {
-    say(args.includes("--help") ? USAGE : parts.join("\n"));
-    return 0;
-  }
-  const chosen = names.length > 0 ? names : parts;
-  if (args.includes("--again")) for (const part of chosen) forget(part);
-  const open = files.filter((file) => chosen.includes(partOf(file)) && !passed.has(partOf(file)));
-  if (open.length > 0) {
-    await vitest.standalone();
-    const { unhandledErrors } = await vitest.runTestSpecifications(open, true);
-    // Such an error belongs to no file, so it counts against each part of this run.
-    if (unhandledErrors.length > 0) for (const part of open.map(partOf)) fail(part);
+  const chosen = words.length > 0 ? [...new Set(words.flatMap(partsFor))] : parts;
+  for (const part of isAtCommit ? parts : []) {
+    const record = join(records, part.name);
+    if (args.includes("--again") && chosen.includes(part)) rmSync(record, { force: true });
+    if (existsSync(record)) results.set(part.name, Number(readFileSync(record, "utf8")));
   }
 
-  say(wasAtCommit && isAtCommit() ? `\nThe parts on commit ${commit}:` : "\nThe files differ from the commit:");
-  for (const part of parts) {
-    const ms = passed.get(part);
-    say(ms === undefined ? `${(failed.has(part) ? "FAILED" : "not run").padStart(9)}  ${part}` : timeLine(ms, part));
+  const seconds = (/** @type {Part} */ { file }) => SLOW_FILES.get(file) ?? 0;
+  const open = chosen.filter(({ name }) => !results.has(name)).sort((a, b) => seconds(b) - seconds(a));
+  const work = async () => {
+    for (let part = open.shift(); part !== undefined; part = open.shift()) await run(part);
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, work));
+
+  say(
+    isAtCommit
+      ? `\nThe parts on commit ${commit}:`
+      : '\nThese results are not kept, because "git status" shows changes:',
+  );
+  for (const { name } of parts) {
+    const result = results.get(name) ?? "not run";
+    say(typeof result === "number" ? timeLine(result, name) : `${result.padStart(9)}  ${name}`);
   }
-  say(`${parts.filter((part) => passed.has(part)).length} of ${parts.length} parts have passed.`);
-  return chosen.every((part) => passed.has(part)) ? 0 : 1;
+  const hasPassed = (/** @type {Part} */ { name }) => typeof results.get(name) === "number";
+  say(`${parts.filter(hasPassed).length} of ${parts.length} parts have passed.`);
+  return chosen.every(hasPassed) ? 0 : 1;
 }
 
-/** @param {import("vitest/node").TestModule} module */
-function note(module) {
-  const part = partOf(module);
-  if (module.state() !== "passed" || skippedIn(module).length > 0) return fail(part);
-  passed.set(part, msOf(module));
-  write(`${part} ${Math.round(msOf(module))}`);
+/** @param {string} word */
+function partsFor(word) {
+  const named = parts.filter(({ name }) => name === word);
+  return named.length > 0 || word.startsWith("-") ? named : parts.filter(({ file }) => file.includes(word));
 }
 
-/** @param {string} part */
-function fail(part) {
-  failed.add(part);
-  forget(part);
+/**
+ * The exit code has the whole verdict, also that on skipped tests and on printed keys.
+ * @param {Part} part
+ */
+async function run({ name, file }) {
+  const startMs = performance.now();
+  const child = spawn(process.execPath, [...VITEST, file], { cwd: ROOT, stdio: ["ignore", "inherit", "inherit"] });
+  const [code] = await once(child, "exit");
+  const ms = Math.round(performance.now() - startMs);
+  results.set(name, code === 0 ? ms : "FAILED");
+  say(timeLine(ms, `${name} ${code === 0 ? "has passed" : "has FAILED"}`));
+  isAtCommit &&= isUnchanged();
+  if (code !== 0 || !isAtCommit) return;
+  mkdirSync(records, { recursive: true });
+  writeFileSync(join(records, name), `${ms}\n`);
 }
 
-/** @param {string} part */
-function forget(part) {
-  if (passed.delete(part)) write(`${part} open`);
-}
-
-/** @param {string} line */
-function write(line) {
-  if (!wasAtCommit || !isAtCommit()) return;
-  mkdirSync(dirname(record), { recursive: true });
-  appendFileSync(record, `${line}\n`);
-}
-
-/** @returns {Map<string, number>} The last line about a part counts. */
-function readRecord() {
-  const text = existsSync(record) ? readFileSync(record, "utf8") : "";
-  const last = new Map([...text.matchAll(/^(\S+) (\w+)\n/gm)].map(([, part = "", ms]) => [part, Number(ms)]));
-  return new Map([...last].filter(([, ms]) => !Number.isNaN(ms)));
+function isUnchanged() {
+  return git("status", "--porcelain") === "" && git("rev-parse", "HEAD") === commit;
 }

@@ -12,10 +12,12 @@ const SLOW_MS = 2_000;
 
 export default class Report {
   #isFiltered = false;
+  #isWatching = false;
 
   /** @param {import("vitest/node").Vitest} vitest */
   onInit(vitest) {
-    this.#isFiltered = vitest.config.testNamePattern !== undefined || vitest.config.watch;
+    this.#isFiltered = vitest.config.testNamePattern !== undefined;
+    this.#isWatching = vitest.config.watch;
   }
 
   /**
@@ -24,13 +26,21 @@ export default class Report {
    * @param {string} reason
    */
   onTestRunEnd(modules, _errors, reason) {
-    if (this.#isFiltered || reason === "interrupted") return;
+    if (this.#isWatching || reason === "interrupted") return;
+    if (this.#isFiltered) {
+      const tests = modules.flatMap((module) => [...module.children.allTests()]);
+      if (tests.some((test) => test.result().state !== "skipped")) return;
+      say("FAILED: no test has that name.");
+      process.exitCode = 1;
+      return;
+    }
     const slow = modules.filter((module) => msOf(module) >= SLOW_MS).sort((a, b) => msOf(b) - msOf(a));
     if (slow.length > 1) say("The slowest files:", ...slow.map((module) => timeLine(msOf(module), pathOf(module))));
 
     // A file that has failed is reported already, and its remaining tests count as skipped.
     const skipped = modules.filter((module) => module.ok()).flatMap(skippedIn);
-    const hasData = existsSync(SHARED);
+    // Somebody who names the folder wants these tests to run.
+    const hasData = existsSync(SHARED) || process.env.SEALANE_SHARED !== undefined;
     const wrong = skipped.filter((name) => hasData || !name.includes(OUTSIDE));
     if (skipped.length > wrong.length) {
       say(`Skipped: ${skipped.length - wrong.length} tests of ${OUTSIDE}, because there is no folder ${SHARED}.`);
@@ -50,7 +60,7 @@ export default class Report {
  * @param {TestModule} module
  * @returns {string[]} The names of the skipped tests, and of skipped suites that have no test.
  */
-export function skippedIn(module) {
+function skippedIn(module) {
   const empty = [...module.children.allSuites()].filter((suite) => suite.children.size === 0);
   const skipped = [...module.children.allTests("skipped"), ...empty.filter((suite) => suite.state() === "skipped")];
   return skipped.map(({ fullName }) => `${pathOf(module)} > ${fullName}`);
@@ -60,7 +70,7 @@ export function skippedIn(module) {
  * @param {TestModule} module
  * @returns {number} The time to load the file and to run its tests.
  */
-export function msOf(module) {
+function msOf(module) {
   const { collectDuration, duration } = module.diagnostic();
   return collectDuration + duration;
 }

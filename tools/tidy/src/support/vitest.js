@@ -57,9 +57,12 @@ export function tierConfig(tier, { folders = "", isBuilt = false } = {}) {
 export function allTiers(folders = "") {
   return defineConfig(({ mode }) => ({
     test: {
-      projects: TIER_NAMES.map((tier) => tierConfig(tier, { folders, isBuilt: mode === "built" })),
+      projects: TIER_NAMES.map((tier) => {
+        const config = tierConfig(tier, { folders, isBuilt: mode === "built" });
+        return { ...config, plugins: [...config.plugins, alwaysReport()] };
+      }),
       globalSetup: [here("./watch-output/global-setup.ts")],
-      reporters: ["default", here("../run/report.js")],
+      reporters: ["default"],
       sequence: { sequencer: SlowestFirst },
       // Many tests wait for nodes rather than for a processor.
       maxWorkers: availableParallelism() + 1,
@@ -81,6 +84,21 @@ function compiledFiles() {
       const source = await this.resolve(id, importer, options);
       const compiled = source?.id.replace(/^(.*\/(?:packages|apps)\/[^/]+)\/src\/(.*)\.tsx?$/, "$1/dist/$2.js");
       return compiled !== undefined && compiled !== source?.id && existsSync(compiled) ? compiled : source;
+    },
+  };
+}
+
+/**
+ * Adds the report that fails for skipped tests. The flag `--reporter` would replace a setting.
+ * @returns {import("vite").Plugin}
+ */
+function alwaysReport() {
+  const report = here("../run/report.js");
+  return {
+    name: "always-report",
+    configureVitest({ vitest: { config } }) {
+      const isThere = config.reporters.some((reporter) => Array.isArray(reporter) && reporter[0] === report);
+      if (!isThere) config.reporters.push([report, {}]);
     },
   };
 }

@@ -40,5 +40,5 @@ export function searchOutput(folder: string): string {
   const lines = outputs.flatMap((text) => search.find(text).map(({ form, before }) => `as ${form}, after "${before}"`));
   if (lines.length > 0) throw new Error(`a key was printed:\n${lines.join("\n")}`);
   const characters = outputs.reduce((sum, text) => sum + text.length, 0);
-  return `none of ${search.keys} keys in ${characters} characters printed by ${outputs.length} processes`;
+  return `No key was printed: none of ${search.keys} keys in ${characters} characters printed by ${outputs.length} processes`;
 }

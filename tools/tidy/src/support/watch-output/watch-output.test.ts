@@ -55,7 +55,9 @@ it("accepts printed public keys and parts of a key", () => {
     console.log(publicKey.export({ format: "pem", type: "spki" }), key.subarray(0, 8));
     createCipheriv("aes-256-gcm", key, Buffer.alloc(12));
   `);
-  expect(searchOutput(folder)).toMatch(/^none of 2 keys in \d{3} characters printed by 1 processes$/);
+  expect(searchOutput(folder)).toMatch(
+    /^No key was printed: none of 2 keys in \d{3} characters printed by 1 processes$/,
+  );
 });
 
 it.each([
