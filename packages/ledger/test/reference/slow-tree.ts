@@ -41,7 +41,7 @@ export function foldPath(leaf: Uint8Array, path: readonly ProofStep[]): Uint8Arr
   );
 }
 
-/** The proof that the first `older` leaves begin all `leaves`, by the definition in §9.5. */
+/** Proves that the first `older` leaves begin all `leaves` (docs/spec/ledger.md §9.5). */
 export function slowConsistency(
   leaves: readonly Uint8Array[],
   older: number,
