@@ -1,4 +1,5 @@
 /** Runs the same tests once for each planted fault, and once without a fault. */
+import { availableParallelism } from "node:os";
 import { tierConfig } from "@sealane/tidy/vitest";
 import { defineConfig } from "vitest/config";
 import { CLIENT_FAULTS } from "./test/mutants/client-faults.js";
@@ -45,6 +46,7 @@ for (const words of only ?? []) {
 
 export default defineConfig({
   test: {
+    maxWorkers: availableParallelism(),
     projects: GROUPS.flatMap(({ faults, tests }) => faults.map((fault) => ({ fault, tests })))
       .filter(({ fault }) => only?.some((words) => isNamed(fault, words)) ?? true)
       .map(({ fault, tests }) => ({
