@@ -77,7 +77,7 @@ test.runIf(ccfLedgersPresent).each([
   ["expired_service", 16, 61, 74],
   // The first 62 of these entries, with a recovery among them, are older than the snapshot.
   ["sgx_service", 38, 99, 153],
-] as const)("%s verifies from entry %i on with the snapshot at %i", async (service, first, base, last) => {
+] as const)("outside data: %s verifies from entry %i with the snapshot at %i", async (service, first, base, last) => {
   const chunks = ledgerDirectory(ledgerDirectoryOf(service));
   const late = { files: async () => (await chunks.files()).filter(({ name }) => Number(/\d+/.exec(name)) >= first) };
   const expected = expectedOf(service);
