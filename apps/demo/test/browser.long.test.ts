@@ -1,5 +1,6 @@
+import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { focus, open, takeTour, useBrowser } from "./page.js";
+import { browser, focus, open, takeTour, useBrowser } from "./page.js";
 
 useBrowser();
 

@@ -24,7 +24,7 @@ const ATTACKS = {
   stranger: ["Knock as a stranger", "forbidden"],
 } as const;
 
-let browser: Browser;
+export let browser: Browser;
 let axe = "";
 
 /** The tests of a file share one browser. */
