@@ -29,6 +29,7 @@ import { NOW_MS, type Shown, shown } from "./certificates/issue.js";
 
 need("openssl");
 
+const isOpenssl30 = execFileSync("openssl", ["version"], { encoding: "utf8" }).startsWith("OpenSSL 3.0.");
 const YEAR_MS = 365 * 86_400_000;
 const times = { notBefore: new Date(Date.now() - YEAR_MS), notAfter: new Date(Date.now() + YEAR_MS) };
 
@@ -146,7 +147,7 @@ test("OpenSSL accepts what we accept, except where the table says why not", asyn
     if (ours !== theirs && !reason)
       differences.push(`${name}: we say ${verdict}, OpenSSL ${theirs ? "accepts" : "refuses"}`);
     // The reasons are those for OpenSSL 3.0. A later version may refuse more.
-    if (ours === theirs && departure !== undefined && version?.startsWith("OpenSSL 3.0.") === true) {
+    if (ours === theirs && departure !== undefined && isOpenssl30) {
       differences.push(`${name}: OpenSSL agrees, so there is nothing to explain`);
     }
   }

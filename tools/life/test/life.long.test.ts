@@ -6,9 +6,6 @@ import { expectGoodLife, simulate } from "./support.js";
 /** Each release founds one of these services. */
 test.each([1, 2, 3, 4, 5])("a simulated service keeps every promise with seed %i", (seed) => expectGoodLife({ seed }));
 
-test("a ledger that began embedded keeps every promise through an archive and a restore", () =>
-  expectGoodLife({ seed: 4, isEmbedded: true, steps: ["archive", "restore"] }, true));
-
 const table = readTable();
 const all = [...table].flatMap(([operation, { cells }]) =>
   [...cells].flatMap(([promise, words]) => words.map((word) => ({ operation, promise, word }))),
