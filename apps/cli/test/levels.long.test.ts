@@ -162,7 +162,7 @@ test("no file from old disks passes two witnesses or the true service, and each 
   expect((await readdir(at("."))).filter((name) => /\.part$|^witnessed\.unwitnessed/.test(name))).toEqual([]);
 });
 
-test("a file passes only for its own question, and shows its callers and the service's fingerprint", async (_context) => {
+test("a file passes only for its own question, and shows its callers and the service's fingerprint", async () => {
   const at = await newDirectory();
   const app = ["--app", fileURLToPath(new URL("consents.js", import.meta.url))];
   const { service, trust } = await run(at("node0"), "start", ...LISTEN, ...app);

@@ -239,7 +239,7 @@ test("a long export is made and checked under a small heap, and one that ends ea
   expect((await stat(at("audit.html"))).size).toBeGreaterThan(54_000_000);
 });
 
-test("a file is proven with a salt that is durable before the write, and that the ledger never has", async (_context) => {
+test("a file is proven with a salt that is durable before the write, and that the ledger never has", async () => {
   const at = await newDirectory();
   const node = await run(at("node0"), "start", ...LISTEN);
   const content = new Uint8Array(3_000_001).fill(7);

@@ -260,7 +260,7 @@ test("a log outlasts a new service key and a whole restore, but not one that los
   );
 });
 
-test("Go's sumdb accepts the checkpoints, tiles and proofs of a publisher that was killed", async (_context) => {
+test("Go's sumdb accepts the checkpoints, tiles and proofs of a publisher that was killed", async () => {
   const { at, save, node, publish, publishArgs, witness } = await newWorld();
   const { put, fill, cert } = await node("node");
   const receipt = await put("first");

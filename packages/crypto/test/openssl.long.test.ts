@@ -187,12 +187,3 @@ function run(folder: string, words: readonly string[]): Promise<string> {
     execFile("openssl", words, { cwd: folder }, (_, stdout) => resolve(stdout));
   });
 }
-
-function _opensslVersion(): string | undefined {
-  try {
-    const text = execFileSync("openssl", ["version"], { stdio: "pipe" }).toString();
-    return /^OpenSSL 3\.\S+/.exec(text)?.[0];
-  } catch {
-    return undefined;
-  }
-}
