@@ -1,4 +1,4 @@
-/** Each commit gets seeds of its own, so the search goes on as long as the project does. */
+/** Each commit gets seeds of its own, so the simulator keeps trying new runs. */
 import { execFileSync } from "node:child_process";
 import { expectToPass } from "@sealane/tidy/pass";
 import { program } from "@sealane/tidy/programs";
