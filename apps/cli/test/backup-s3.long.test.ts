@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CreateBucketCommand, GetObjectRetentionCommand, PutObjectLockConfigurationCommand } from "@aws-sdk/client-s3";
 import { startNode } from "@sealane/node";
+import { freePorts } from "@sealane/node/testing";
 import { openStore } from "@sealane/operate/store";
 import { need } from "@sealane/tidy/programs";
 import { breakDownloads, forward, serve, startProxy, startWeed, type Weed } from "@sealane/tidy/s3";
@@ -44,7 +45,7 @@ describe("with SeaweedFS", () => {
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), "sealane-s3-"));
     data = join(dir, "node0");
-    weed = await startWeed();
+    weed = await startWeed(freePorts);
     await write("first");
   }, 400_000);
   beforeEach(() => weed.useSettings());

@@ -1,5 +1,6 @@
 /** A bucket on a real S3 server. The tests need `weed`, the program of SeaweedFS. */
 import { HeadObjectCommand } from "@aws-sdk/client-s3";
+import { freePorts } from "@sealane/node/testing";
 import { breakDownloads, startWeed, type Weed } from "@sealane/tidy/s3";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { logPlace } from "../src/store/log-place.js";
@@ -13,7 +14,7 @@ describe("a bucket", () => {
   let count = 0;
 
   beforeAll(async () => {
-    weed = await startWeed();
+    weed = await startWeed(freePorts);
   }, 400_000);
   beforeEach(() => weed.useSettings());
   afterEach(() => void vi.unstubAllEnvs());

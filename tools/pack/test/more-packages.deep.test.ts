@@ -2,6 +2,7 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { freePorts } from "@sealane/node/testing";
 import { startWeed } from "@sealane/tidy/s3";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { readManifest } from "../src/layout.js";
@@ -43,7 +44,7 @@ test("the program of sealane/operate backs up to S3, publishes a log and runs a 
   const cwd = join((await sh("npm root -g", user)).trim(), "..", "operator");
   await mkdir(cwd);
   await writeFile(join(cwd, "operate.mjs"), program);
-  const weed = await startWeed();
+  const weed = await startWeed(freePorts);
   onTestFinished(weed.stop);
   const others = Object.keys(process.env).filter((name) => /^aws_|_proxy$/i.test(name));
   const env = { ...user.env, ...Object.fromEntries(others.map((name) => [name, undefined])), ...weed.settings };

@@ -1,7 +1,6 @@
 /** A real S3 server, a proxy, and a way to the server that breaks. All listen on loopback. */
 
 import { spawn } from "node:child_process";
-import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type RequestListener, request, type ServerResponse } from "node:http";
@@ -24,8 +23,11 @@ export interface Weed {
   stop(): Promise<void>;
 }
 
-/** Starts SeaweedFS with the empty bucket `backups`. That takes some seconds. */
-export async function startWeed(): Promise<Weed> {
+/**
+ * Starts SeaweedFS with the empty bucket `backups`. That takes some seconds.
+ * @param freePorts - That of `@sealane/node/testing`, on which this tool cannot depend.
+ */
+export async function startWeed(freePorts: (count: number) => Promise<number[]>): Promise<Weed> {
   const dir = await mkdtemp(join(tmpdir(), "sealane-weed-"));
   const keys = { accessKey: credentials.accessKeyId, secretKey: credentials.secretAccessKey };
   const identity = { name: "test", credentials: [keys], actions: ["Admin", "Read", "List", "Tagging", "Write"] };
@@ -87,23 +89,6 @@ export async function startWeed(): Promise<Weed> {
     vi.unstubAllEnvs();
   }
   return running;
-}
-
-/** The ports lie below those that the system gives to outgoing connections and for port 0. */
-async function freePorts(count: number): Promise<number[]> {
-  const ports = new Set<number>();
-  while (ports.size < count) {
-    const port = randomInt(10_000, 32_768);
-    const server = createServer().listen(port, "127.0.0.1");
-    try {
-      await once(server, "listening");
-      await once(server.close(), "close");
-      ports.add(port);
-    } catch (error) {
-      if (!(error instanceof Error && "code" in error && error.code === "EADDRINUSE")) throw error;
-    }
-  }
-  return [...ports];
 }
 
 /** Serves until the test ends. */
