@@ -176,6 +176,12 @@ describe("under faults", () => {
     expect(report.reached.get("upgrade")).toBeGreaterThan(0);
   });
 
+  it("nothing counts as lost when all nodes start again just before the end", () => {
+    const costs = { writeMs: 1, entryMs: 1, kibMs: 0.1 };
+    const report = simulate({ seed: 1, subject: registersSubject(), before: {}, costs, durationMs: 5_000 });
+    expect(report.violation).toBeUndefined();
+  });
+
   it.each([1, 2])("each entry is migrated once while nodes get a new application, with seed %i", (seed) => {
     const registers = map("registers", { key: utf8Text, value: rawBytes });
     const migrated = map("migrated", { key: utf8Text, value: u64 });

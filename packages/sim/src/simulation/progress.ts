@@ -94,6 +94,8 @@ export function* checkProgress<Input, Output>(options: ProgressOptions<Input, Ou
 export function* checkUpgrade(cluster: Cluster): Phase {
   cluster.upgradeAll(); // some have joined with the earlier program since the last time
   yield* within(cluster, UPGRADE_MS, "the service is upgraded", () => cluster.isUpgraded);
+  // A node that has just started again does not yet know how much of its log is committed.
+  yield* within(cluster, CONVERGENCE_MS, "all nodes agree again", () => cluster.isUpgraded && agree(cluster));
 }
 
 /** Whether a client with a correct clock accepts the node's certificate. */
