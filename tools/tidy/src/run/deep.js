@@ -30,12 +30,14 @@ const parts = git("ls-files", "-co", "--exclude-standard", "*.deep.test.ts")
   .map((file) => ({ name: basename(file, ".deep.test.ts"), file }))
   .sort((a, b) => a.name.localeCompare(b.name));
 const commit = git("rev-parse", "HEAD");
-/** It has a file with the milliseconds of each part that has passed. */
+/** It has a file for each part that has passed, with its line of the table. */
 const records = join(ROOT, ".sealane", "deep", `${commit}-seed-${process.env.SEALANE_SEED ?? 1}`);
 /** A result counts for the commit only if the files were those of the commit all the time. */
 let isAtCommit = isUnchanged();
-/** @type {Map<string, number | "FAILED">} */
-const results = new Map();
+/** @type {Map<string, string>} */
+const passed = new Map();
+/** @type {Set<string>} */
+const failed = new Set();
 
 const args = process.argv.slice(2);
 if (args.includes("--help") || args.includes("-h")) say(USAGE);
@@ -53,11 +55,11 @@ async function main(words) {
   for (const part of isAtCommit ? parts : []) {
     const record = join(records, part.name);
     if (args.includes("--again") && chosen.includes(part)) rmSync(record, { force: true });
-    if (existsSync(record)) results.set(part.name, Number(readFileSync(record, "utf8")));
+    if (existsSync(record)) passed.set(part.name, readFileSync(record, "utf8"));
   }
 
   const seconds = (/** @type {Part} */ { file }) => SLOW_FILES.get(file) ?? 0;
-  const open = chosen.filter(({ name }) => !results.has(name)).sort((a, b) => seconds(b) - seconds(a));
+  const open = chosen.filter(({ name }) => !passed.has(name)).sort((a, b) => seconds(b) - seconds(a));
   const work = async () => {
     for (let part = open.shift(); part !== undefined; part = open.shift()) await run(part);
   };
@@ -68,13 +70,9 @@ async function main(words) {
       ? `\nThe parts on commit ${commit}:`
       : '\nThese results are not kept, because "git status" shows changes:',
   );
-  for (const { name } of parts) {
-    const result = results.get(name) ?? "not run";
-    say(typeof result === "number" ? timeLine(result, name) : `${result.padStart(9)}  ${name}`);
-  }
-  const hasPassed = (/** @type {Part} */ { name }) => typeof results.get(name) === "number";
-  say(`${parts.filter(hasPassed).length} of ${parts.length} parts have passed.`);
-  return chosen.every(hasPassed) ? 0 : 1;
+  for (const { name } of parts) say(passed.get(name) ?? `${failed.has(name) ? "   FAILED" : "  not run"}  ${name}`);
+  say(`${passed.size} of ${parts.length} parts have passed.`);
+  return chosen.every(({ name }) => passed.has(name)) ? 0 : 1;
 }
 
 /** @param {string} word */
@@ -92,12 +90,14 @@ async function run({ name, file }) {
   const child = spawn(process.execPath, [...VITEST, file], { cwd: ROOT, stdio: ["ignore", "inherit", "inherit"] });
   const [code] = await once(child, "exit");
   const ms = Math.round(performance.now() - startMs);
-  results.set(name, code === 0 ? ms : "FAILED");
+  const line = timeLine(ms, `${name}, with Node.js ${process.versions.node}`);
+  if (code === 0) passed.set(name, line);
+  else failed.add(name);
   say(timeLine(ms, `${name} ${code === 0 ? "has passed" : "has FAILED"}`));
   isAtCommit &&= isUnchanged();
   if (code !== 0 || !isAtCommit) return;
   mkdirSync(records, { recursive: true });
-  writeFileSync(join(records, name), `${ms}\n`);
+  writeFileSync(join(records, name), line);
 }
 
 function isUnchanged() {
