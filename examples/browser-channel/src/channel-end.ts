@@ -6,7 +6,6 @@
 import { Channel, type ExchangeStep } from "@sealane/channel";
 import type { CryptoSuite, KeyPair } from "@sealane/crypto";
 import { concatBytes, fromUtf8, hex, type NodeId, utf8, view, WireError } from "@sealane/wire";
-import type { ChannelState } from "@sealane/wire/api";
 import { RECORD_TRAILER_BYTES } from "@sealane/wire/channel";
 import { Reader, Writer } from "@sealane/wire/codec";
 import {
@@ -29,6 +28,8 @@ const REKEY_AT_RECORDS = 12;
 
 /** The other end answers a ping with a pong, which has the same number and text. */
 export type MessageKind = "ping" | "pong";
+
+export type ChannelState = ReturnType<Channel["describe"]>;
 
 /** An event at one end, as plain data. */
 export type EndEvent =

@@ -11,7 +11,11 @@ import type { NodeFlags } from "./run-node.js";
 const WIDTH = 96;
 
 export function addConfig(program: Command, io: Io): void {
-  const group = program.command("config").summary("check a file of settings, or print an example");
+  const group = addCommand(program, "config", {
+    summary: "check a file of settings, or print an example",
+    description: "Check a file of settings for `sealane start` or `sealane join`, or print an example of one.",
+    example: "config check node0.yaml",
+  });
   const commandFor = (name: "start" | "join"): Command => {
     const found = program.commands.find((command) => command.name() === name);
     if (found === undefined) throw new Error(`sealane has the command ${name}`);

@@ -1,5 +1,5 @@
 /** Shows one end of a channel: its name, its id and the state of its channel. */
-import type { ChannelState } from "@sealane/wire/api";
+import type { ChannelState } from "../channel-end.js";
 import { element } from "./dom.js";
 
 export interface EndTitle {

@@ -14,6 +14,7 @@ import { fileURLToPath } from "node:url";
  * @property {string} [npm] - The package of its own makers at npm, if that of conda-forge is too old.
  * @property {readonly string[]} [probe] - With these arguments it ends with 0 if it can do its job.
  * @property {() => readonly string[]} [places] - Where it may be, instead of the PATH.
+ * @property {string} [variable] - The environment variable that can name its place.
  */
 
 /** The programs from conda-forge and from npm are installed in these folders. */
@@ -32,6 +33,7 @@ export const PROGRAMS = {
   bun: { npm: "bun@1.5.0", probe: ["-e", "process.exit(+!Bun.semver.satisfies(Bun.version, '>=1.5'))"] },
   chromium: {
     debian: ["chromium"],
+    variable: "CHROMIUM_PATH",
     places: () =>
       process.env.CHROMIUM_PATH
         ? [process.env.CHROMIUM_PATH]
@@ -49,7 +51,11 @@ export const PROGRAMS = {
   pdftotext: { debian: ["poppler-utils"] },
   "pkcs11-tool": { debian: ["opensc"] },
   // The other programs of PostgreSQL are beside it. SEALANE_POSTGRES names another such folder.
-  postgres: { debian: ["postgresql"], places: () => postgresFolders().map((folder) => join(folder, "postgres")) },
+  postgres: {
+    debian: ["postgresql"],
+    variable: "SEALANE_POSTGRES",
+    places: () => postgresFolders().map((folder) => join(folder, "postgres")),
+  },
   prlimit: { debian: ["util-linux"] },
   prometheus: { debian: ["prometheus"] },
   promtool: { debian: ["prometheus"] },
@@ -108,7 +114,8 @@ export function findProgram(name) {
  * @returns {string} Says that the program is missing, and where it comes from.
  */
 export function missing(name) {
-  const { debian, conda, npm, probe } = entryOf(name);
+  const { debian, conda, npm, probe, variable } = entryOf(name);
+  if (variable !== undefined && process.env[variable]) return `The program ${name} is not where ${variable} says.`;
   const what = probe === undefined ? "" : `, or "${name} ${probe.join(" ")}" fails`;
   const source = debian ? `${debian.join(" and ")} of Debian` : conda ? `${conda} of conda-forge` : `${npm} of npm`;
   return `The program ${name} is missing${what}. It comes with ${source}.`;
