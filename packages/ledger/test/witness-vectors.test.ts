@@ -73,22 +73,18 @@ describe.skipIf(!existsSync(join(SHARED, "witness")))("outside data: witnesses o
     }
   });
 
-  test.skipIf(!ccfLedgersPresent)(
-    "outside data: our tiles give the recorded requests and the recorded proof",
-    async () => {
-      const leaves = [new Uint8Array(32), ...transactionsOf("double_sealed_service").map(({ leaf }) => fromHex(leaf))];
-      for (const { request, status } of json("witness-exchange.json").steps) {
-        if (status !== 200) continue;
-        const { size, root } = parseCheckpoint(noteIn(request));
-        const { place, tree } = await logOf(leaves.slice(0, size));
-        expect(tree.root).toEqual(root);
-        const [tiles, oldSize] = [new TileReader(place, tree), Number(/\d+/.exec(request))];
-        expect(formatCosignRequest(oldSize, await tiles.consistencyProof(oldSize), noteIn(request))).toBe(request);
-        if (size === 506)
-          expect(await tiles.inclusionProof(150)).toEqual(parseProof(text("entry-150.tlog-proof")).path);
-      }
-    },
-  );
+  test.skipIf(!ccfLedgersPresent)("our tiles give the recorded requests and the recorded proof", async () => {
+    const leaves = [new Uint8Array(32), ...transactionsOf("double_sealed_service").map(({ leaf }) => fromHex(leaf))];
+    for (const { request, status } of json("witness-exchange.json").steps) {
+      if (status !== 200) continue;
+      const { size, root } = parseCheckpoint(noteIn(request));
+      const { place, tree } = await logOf(leaves.slice(0, size));
+      expect(tree.root).toEqual(root);
+      const [tiles, oldSize] = [new TileReader(place, tree), Number(/\d+/.exec(request))];
+      expect(formatCosignRequest(oldSize, await tiles.consistencyProof(oldSize), noteIn(request))).toBe(request);
+      if (size === 506) expect(await tiles.inclusionProof(150)).toEqual(parseProof(text("entry-150.tlog-proof")).path);
+    }
+  });
 
   test("the recorded proof meets a policy", () => {
     const { logKey, witnessKey } = json("witness-exchange.json");

@@ -36,7 +36,7 @@ describe.each([
   it.each(seeds(4))("each error code says what happened to its write: seed %i", (seed) => {
     const { cluster, nodes } = startCluster(seed);
     const [primary, ...backups] = nodes;
-    const writes = writeThrough(cluster, nodes, 10 + seed, "before");
+    const writes = writeThrough(cluster, nodes, 10 + (seed % 10), "before");
     lose(cluster, primary);
     writes.push(...writeThrough(cluster, backups, 5, "after"));
     cluster.run(400);
@@ -81,7 +81,7 @@ it.each(seeds(4))("a batch that is sent again after the primary died is written 
   const { cluster, nodes } = startCluster(seed);
   const [primary, ...backups] = nodes;
   const batches: SentBatch[] = [];
-  for (let ms = 0; ms < 10 + seed; ms++) {
+  for (let ms = 0; ms < 10 + (seed % 10); ms++) {
     for (const node of nodes) {
       const batch: SentBatch = { records: BATCH.map((name) => [`${name}${batches.length}`, name]) };
       batches.push(batch);

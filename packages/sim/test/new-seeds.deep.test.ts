@@ -4,7 +4,8 @@ import { expectToPass } from "@sealane/tidy/pass";
 import { program } from "@sealane/tidy/programs";
 import { test } from "vitest";
 
-const commit = execFileSync(program("git"), ["-c", "safe.directory=*", "rev-parse", "HEAD"], { encoding: "utf8" });
+const git = (...args) => execFileSync(program("git"), ["-c", "safe.directory=*", ...args], { encoding: "utf8" });
+const commit = git("rev-parse", "HEAD");
 /** A seed of the simulator has 32 bits. This one has 20, so a thousand times as much still fits. */
 const SEED = 2 + Number.parseInt(commit.slice(0, 5), 16);
 const CAMPAIGN = `${1_000 * SEED + 1}..${1_000 * SEED + 30}`;
@@ -13,7 +14,10 @@ test(`the service survives a campaign with the seeds ${CAMPAIGN}`, () =>
   expectToPass(["packages/sim/dist/campaign/main.js", "--campaign", "--seeds", CAMPAIGN]));
 
 test(`the simulator's tests pass with SEALANE_SEED=${SEED}`, () => {
-  const tiers = ["--project", "quick", "--project", "long", "--exclude", "**/{exploration,page}.long.test.ts"];
-  const vitest = ["node_modules/vitest/vitest.mjs", "run", "--mode", "built", ...tiers, "packages/sim/"];
+  // The exploration and the page take no seed.
+  const files = git("ls-files", "--full-name", ":/packages/sim/*.test.ts")
+    .split("\n")
+    .filter((file) => file !== "" && !/(\.deep|(exploration|page)\.long)\.test\.ts$/.test(file));
+  const vitest = ["node_modules/vitest/vitest.mjs", "run", "--mode", "built", ...files];
   return expectToPass(vitest, { SEALANE_SEED: `${SEED}` });
 });

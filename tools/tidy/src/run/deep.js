@@ -18,6 +18,8 @@ In place of a name, a piece of a path chooses all parts whose files have it.
   --again   also runs the parts that have passed
   --list    prints the names of the parts`;
 const VITEST = ["node_modules/vitest/vitest.mjs", "run", "--mode", "built", "--project", "deep"];
+/** Vitest cannot end a test that is in an endless loop. */
+const PART_MS_MAX = 280 * 60_000;
 
 const say = (/** @type {string} */ line) => void process.stdout.write(`${line}\n`);
 const git = (/** @type {string[]} */ ...args) =>
@@ -87,7 +89,11 @@ function partsFor(word) {
  */
 async function run({ name, file }) {
   const startMs = performance.now();
-  const child = spawn(process.execPath, [...VITEST, file], { cwd: ROOT, stdio: ["ignore", "inherit", "inherit"] });
+  const child = spawn(process.execPath, [...VITEST, file], {
+    cwd: ROOT,
+    stdio: ["ignore", "inherit", "inherit"],
+    timeout: PART_MS_MAX,
+  });
   const [code] = await once(child, "exit");
   const ms = Math.round(performance.now() - startMs);
   const line = timeLine(ms, `${name}, with Node.js ${process.versions.node}`);
