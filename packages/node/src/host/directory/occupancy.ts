@@ -230,7 +230,8 @@ async function moveIn(
  */
 async function watch(file: OccupantFile, forMs: number, isOver: (seen?: Seen) => boolean): Promise<Seen | undefined> {
   for (const endMs = performance.now() + forMs; ; ) {
-    await delay(Math.min(LOOK_MS, endMs - performance.now()));
+    // Since version 22, Node.js warns of a negative delay.
+    await delay(Math.max(0, Math.min(LOOK_MS, endMs - performance.now())));
     const isLast = performance.now() >= endMs;
     const seen = await look(file);
     if (isLast || isOver(seen)) return seen;

@@ -57,6 +57,11 @@ test("a node that stops keeps its message only if no other code has a part in it
   }
 });
 
+test.each(["ENOTDIR", "ELOOP", "EACCES", "EIO"])("a file that fails with %s is not called a bug", (code) => {
+  const error = Object.assign(new Error(`${code}: open 'backup/ledger'`), { code });
+  expect(quietError(asNodeError(error)).message).toBe(`The node cannot use its files: ${code}: open 'backup/ledger'.`);
+});
+
 test.each([
   ["snp", false],
   ["virtual", true],

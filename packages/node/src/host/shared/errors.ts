@@ -102,9 +102,13 @@ export function retiredError(id: NodeId): NodeError {
   return new NodeError("retired", `${what}. Start a new node in another directory, and let that one join.`);
 }
 
+/** What a system answers when a file or its disk is not as it should be. */
+const FILE_CODES =
+  /^E(ACCES|DQUOT|EXIST|FBIG|IO|ISDIR|LOOP|MFILE|MLINK|NAMETOOLONG|NOENT|NOSPC|NOTDIR|NOTEMPTY|NXIO|PERM|ROFS|STALE)$/;
+
 export function asNodeError(error: unknown): NodeError {
   if (error instanceof NodeError) return error;
-  if (error instanceof LedgerError || errorCode(error) === "ENOENT" || errorCode(error) === "EPERM") {
+  if (error instanceof LedgerError || FILE_CODES.test(errorCode(error) ?? "")) {
     return new NodeError("fault", `The node cannot use its files: ${errorMessage(error)}.`, { cause: error });
   }
   if (!(error instanceof FaultError)) {
