@@ -194,7 +194,10 @@ export async function runTrial({ way, moves, atCall }: Trial, world: World): Pro
     return undefined;
   }
   const deadline = new AbortController();
-  const hangs = delay(TRIAL_MS_MAX, undefined, deadline).then(() => expect.fail("the node neither serves nor refuses"));
+  const hangs = delay(TRIAL_MS_MAX, undefined, deadline).then(() => {
+    const states = JSON.stringify({ node: node?.state(), primary: founder.node.state() });
+    expect.fail(`the node neither serves nor refuses: ${states}`);
+  });
   let refusal: string | undefined;
   try {
     refusal = await Promise.race([serve(), hangs]).catch(asRefusal);

@@ -23,7 +23,7 @@ export async function trialsOf(way: Way, world: World): Promise<Trial[]> {
   );
 }
 
-/** In each trial, the node must refuse or stay right. */
+/** In each trial, the node must refuse or stay right. The test goes on after a failure. */
 export async function expectHarmless(trials: readonly Trial[], world: World): Promise<void> {
   const failures: string[] = [];
   for (const trial of trials) {
@@ -31,5 +31,5 @@ export async function expectHarmless(trials: readonly Trial[], world: World): Pr
       failures.push(`seed ${SEED}, ${JSON.stringify(trial)}: ${error.stack}`),
     );
   }
-  expect(failures).toEqual([]);
+  expect.soft(failures).toEqual([]);
 }

@@ -39,6 +39,7 @@ export interface World {
   readonly knownId: string;
   /** The file of a receipt for the write of `PRIVATE_TEXT`. */
   readonly receipt: string;
+  stop(): Promise<unknown>;
 }
 
 export function copyOf(dataDir: string, to = newDirectory()): string {
@@ -92,7 +93,7 @@ export async function buildWorld(): Promise<World> {
   const asked = new Set<string>();
   const observer = (event) => void (event.type === "joiner" && asked.add(event.id));
   const founder = await found([alice], 1, { snapshotEvery: SNAPSHOT_EVERY, observer });
-  await add(founder, alice, {});
+  const second = await add(founder, alice, {});
   const addresses = await freeAddresses();
   const third = await add(founder, alice, addresses);
   await writeUntilSnapshot(founder.flags, third.dataDir, "an older text");
@@ -103,5 +104,6 @@ export async function buildWorld(): Promise<World> {
   await third.node.stop();
   await decide(founder, [alice], "remove", third.node.nodeId);
   const supplies = { own: own.dataDir, foreign: foreign.dataDir, older };
-  return { alice, founder, asked, supplies, stopped: third.dataDir, addresses, knownId: own.id, receipt };
+  const stop = () => Promise.all([founder.node.stop(), second.node.stop()]);
+  return { alice, founder, asked, supplies, stopped: third.dataDir, addresses, knownId: own.id, receipt, stop };
 }
