@@ -54,11 +54,9 @@ async function main(words) {
     return 2;
   }
   const chosen = words.length > 0 ? [...new Set(words.flatMap(partsFor))] : parts;
-  for (const part of isAtCommit ? parts : []) {
-    const record = join(records, part.name);
-    if (args.includes("--again") && chosen.includes(part)) rmSync(record, { force: true });
-    if (existsSync(record)) passed.set(part.name, readFileSync(record, "utf8"));
-  }
+  if (isAtCommit && args.includes("--again"))
+    for (const { name } of chosen) rmSync(join(records, name), { force: true });
+  readRecords();
 
   const seconds = (/** @type {Part} */ { file }) => SLOW_FILES.get(file) ?? 0;
   const open = chosen.filter(({ name }) => !passed.has(name)).sort((a, b) => seconds(b) - seconds(a));
@@ -66,6 +64,7 @@ async function main(words) {
     for (let part = open.shift(); part !== undefined; part = open.shift()) await run(part);
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
+  readRecords(); // Another call may have run other parts meanwhile.
 
   say(
     isAtCommit
@@ -75,6 +74,13 @@ async function main(words) {
   for (const { name } of parts) say(passed.get(name) ?? `${failed.has(name) ? "   FAILED" : "  not run"}  ${name}`);
   say(`${passed.size} of ${parts.length} parts have passed.`);
   return chosen.every(({ name }) => passed.has(name)) ? 0 : 1;
+}
+
+function readRecords() {
+  for (const { name } of isAtCommit ? parts : []) {
+    const record = join(records, name);
+    if (existsSync(record) && !failed.has(name)) passed.set(name, readFileSync(record, "utf8"));
+  }
 }
 
 /** @param {string} word */
