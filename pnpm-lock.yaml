@@ -1537,9 +1537,6 @@ importers:
 
   tools/pack:
     devDependencies:
-      '@sealane/node':
-        specifier: workspace:*
-        version: link:../../packages/node
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../tidy

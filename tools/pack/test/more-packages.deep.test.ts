@@ -2,9 +2,10 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePorts } from "@sealane/node/testing";
 import { startWeed } from "@sealane/tidy/s3";
 import { afterAll, expect, onTestFinished, test } from "vitest";
+// With this package among its dependencies, the bundled command would take it for its own copy.
+import { freePorts } from "../../../packages/node/src/testing.js";
 import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
 import { makeRepository, ROOT, type Shell, sh, start } from "./machine.js";

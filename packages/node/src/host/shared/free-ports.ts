@@ -59,8 +59,8 @@ async function claimOf(port: number): Promise<Socket | undefined> {
   let socket: Socket | undefined;
   try {
     socket = createSocket("udp4");
+    socket.unref(); // Deno ignores this once the socket is bound.
     await once(socket.bind({ address: HOST, port, exclusive: true }), "listening");
-    socket.unref();
     return socket;
   } catch (error) {
     socket?.close();
