@@ -27,18 +27,25 @@ const sh = (command: string): string =>
   execSync(command, { cwd: dir, encoding: "utf8", stdio: "pipe", env: { ...process.env, ...env } });
 const vote = (...flags: string[]): string[] => ["user", "add", "ada", ...flags];
 
-/** Runs a line of shell on a terminal, and types an answer at each prompt. */
-function onTerminal(line: string, prompt: RegExp, answers: string[]): Promise<Finished> {
+/**
+ * Runs a line of shell on a terminal, and types an answer at each prompt.
+ * @param isDeafAtFirst - The program prints its prompt, and only then discards what was typed. No
+ * output shows when it listens, so the answer is repeated until the program ends.
+ */
+function onTerminal(line: string, prompt: RegExp, answers: string[], isDeafAtFirst = false): Promise<Finished> {
   const script = `sealane() { ${shellWord(process.execPath)} ${shellWord(MAIN)} "$@"; }; ${line}`;
   const child = spawn("script", ["-qec", script, "/dev/null"], { cwd: dir, env: { PATH: process.env.PATH, ...env } });
   let seen = "";
+  let again: NodeJS.Timeout | undefined;
   child.stdout.on("data", (chunk) => {
     seen += String(chunk);
     if (!prompt.test(seen)) return;
     seen = "";
     child.stdin.write(answers.length > 1 ? answers.shift() : answers[0]);
+    if (isDeafAtFirst) again ??= setInterval(() => child.stdin.write(answers[0]), 1_000);
   });
-  return finished(child);
+  child.stdin.on("error", () => {}); // It may end just before an answer.
+  return finished(child).finally(() => clearInterval(again));
 }
 
 describe("files from OpenSSL", () => {
@@ -141,7 +148,12 @@ describe("files from OpenSSL", () => {
       softhsm2-util --import ada.p8 --token ada --label ada --id 01 --pin 246810`);
     const guide = readFileSync(new URL("../../../docs/planned-changes.md", import.meta.url), "utf8");
     const [printed] = /--sign-with 'pkcs11-tool[^']+'/.exec(guide) ?? [];
-    const { stdout } = await onTerminal(`sealane user add cy --member ada.crt ${printed}`, /PIN: $/, ["246810\r"]);
+    const { stdout } = await onTerminal(
+      `sealane user add cy --member ada.crt ${printed}`,
+      /PIN: $/,
+      ["246810\r"],
+      true,
+    );
     expect(stdout).toContain("accepted in");
   });
 
