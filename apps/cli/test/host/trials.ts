@@ -23,7 +23,7 @@ export async function trialsOf(way: Way, world: World): Promise<Trial[]> {
   );
 }
 
-/** In each trial, the node must refuse or stay right. The test goes on after a failure. */
+/** In each trial, the node must refuse to serve, or give correct answers. All trials run. */
 export async function expectHarmless(trials: readonly Trial[], world: World): Promise<void> {
   const failures: string[] = [];
   for (const trial of trials) {
