@@ -111,6 +111,22 @@ describe("the disk", () => {
     expect(found.type !== "opened" || found.lostSynced).toBe(true);
   });
 
+  it("reports a flipped flag, although the entry still decrypts", () => {
+    const disk = new SimulatedDisk(new SeededRandom(1));
+    append(disk, 0, 7);
+    persist(disk);
+    disk.crash("lost-suffix");
+    const before = ENTRIES.findIndex((entry, at) => at > 0 && !decodeEntry(nativeSuite, undefined, entry).isSignature);
+    // Bit 1 of the second byte says that the chunk ends before this entry.
+    const bitsOf = (count) => 8 * ENTRIES.slice(0, count).reduce((sum, { length }) => sum + length, 0);
+    disk.ledger.flipBit((bitsOf(before) + 9.5) / bitsOf(7));
+    expect(disk.open(isIntact)).toMatchObject({ type: "opened", lostSynced: false });
+    expect(disk.ledger.entries.every(isIntact)).toBe(true);
+    expect([before, before + 1].map((to) => disk.ledger.isChangedUpTo(seqno(to)))).toEqual([false, true]);
+    disk.ledger.truncate(seqno(before));
+    expect(disk.ledger.isChangedUpTo(seqno(7))).toBe(false);
+  });
+
   it("reports lost entries, and refuses to open when committed ones are lost", () => {
     const disk = new SimulatedDisk(new SeededRandom(1));
     append(disk, 0, 4);

@@ -48,7 +48,8 @@ export function readBack(
     for (const entry of ledger.entries.slice(covered)) replay.handleEntry(entry);
     for (const { seqno } of restart.finish()) snapshots.committed.delete(seqno);
     // A node does not read the entries before its snapshot, so it does not notice damage there.
-    const hasDamage = ledger.entries.slice(0, covered).some((entry) => !decoder.isIntact(entry));
+    const hasDamage =
+      ledger.isChangedUpTo(start) || ledger.entries.slice(0, covered).some((entry) => !decoder.isIntact(entry));
     return { type: "read", replay, unusable: restart.skipped, lostSynced: opened.lostSynced || hasDamage };
   } catch (error) {
     if (error instanceof FaultError) return { type: "damaged" };

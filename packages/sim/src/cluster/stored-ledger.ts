@@ -5,7 +5,7 @@
  * The ledger is simpler than a real one: it is a single file of any size. Its first entries can be
  * archived.
  */
-import { concatBytes, type Seqno, seqno } from "@sealane/wire";
+import { concatBytes, equalBytes, type Seqno, seqno } from "@sealane/wire";
 import type { SeededRandom } from "../random.js";
 import { LEDGER_HEADER_BYTES, readLedgerImage, SECTOR_BYTES } from "./ledger-image.js";
 
@@ -37,6 +37,8 @@ export class StoredLedger {
   #image: Uint8Array | undefined;
   /** The number of entries that were synced before the crash. */
   #promised = 0;
+  /** The first entry that was read with other bytes than were written. */
+  #firstChanged = Number.POSITIVE_INFINITY;
 
   constructor(random: SeededRandom) {
     this.#random = random;
@@ -73,6 +75,11 @@ export class StoredLedger {
     return this.#unsynced.length;
   }
 
+  /** Whether damage has changed an entry up to `to`. It may still decrypt, as with another flag. */
+  isChangedUpTo(to: Seqno): boolean {
+    return this.#firstChanged <= to;
+  }
+
   append(entries: readonly { readonly seqno: Seqno; readonly bytes: Uint8Array }[]): void {
     for (const [index, entry] of entries.entries()) {
       const previous = this.lastSeqno + index;
@@ -103,6 +110,7 @@ export class StoredLedger {
     this.#entries = [];
     this.#image = undefined;
     this.#promised = 0;
+    this.#firstChanged = Number.POSITIVE_INFINITY;
     this.startAfter(snapshotSeqno);
   }
 
@@ -182,6 +190,8 @@ export class StoredLedger {
     const found = readLedgerImage(this.#bytes(), this.#firstSeqno, durable, isIntact);
     if (found === "corrupt") return { type: "corrupt" };
     const lostSynced = found.length < this.#promised;
+    const changed = found.findIndex((entry, index) => !equalBytes(entry, this.#entries[index] ?? entry));
+    if (changed >= 0) this.#firstChanged = Math.min(this.#firstChanged, this.#firstSeqno + changed);
     this.#entries = found;
     this.#promised = found.length;
     this.#image = undefined;
@@ -190,6 +200,7 @@ export class StoredLedger {
 
   /** Removes and returns the entries after `to`. */
   #cut(to: number): Uint8Array[] {
+    if (to < this.#firstChanged) this.#firstChanged = Number.POSITIVE_INFINITY;
     return this.#entries.splice(Math.max(to - this.#firstSeqno + 1, 0));
   }
 
