@@ -1,3 +1,4 @@
+import { spawn } from "node:child_process";
 import crypto from "node:crypto";
 import { once } from "node:events";
 import { syncBuiltinESMExports } from "node:module";
@@ -25,6 +26,19 @@ test("a port is not given out again while its server is down, and the server can
   const server = createServer().listen(port, "127.0.0.1");
   await once(server, "listening");
   server.close();
+});
+
+test("a port that another process got is not given out", async () => {
+  const program = `import { freePorts } from "@sealane/node/testing";
+    console.log(String(await freePorts(1)));
+    process.stdin.resume();`;
+  const other = spawn(process.execPath, ["--input-type=module", "-e", program], { cwd: import.meta.dirname });
+  onTestFinished(() => void other.kill());
+  const port = Number(String(await once(other.stdout, "data")));
+  expect(port).toBeGreaterThan(0);
+  const draw = drawNext(port);
+  expect(await freePorts(1)).not.toContain(port);
+  expect(draw).toHaveNthReturnedWith(1, port);
 });
 
 test("a port on which a server listens is not given out", async () => {
