@@ -1,4 +1,4 @@
-/** Ends a run with the times of its slow files, and fails it if a test was skipped without right. */
+/** Ends a run with the times of its slow files, and fails it if it did less than it was asked to. */
 import { existsSync } from "node:fs";
 import { SHARED } from "../support/shared.js";
 import { pathOf, timeLine } from "./times.js";
@@ -13,9 +13,12 @@ const SLOW_MS = 2_000;
 export default class Report {
   #isFiltered = false;
   #isWatching = false;
+  /** @type {import("vitest/node").Vitest | undefined} */
+  #vitest;
 
   /** @param {import("vitest/node").Vitest} vitest */
   onInit(vitest) {
+    this.#vitest = vitest;
     this.#isFiltered = vitest.config.testNamePattern !== undefined;
     this.#isWatching = vitest.config.watch;
   }
@@ -25,8 +28,12 @@ export default class Report {
    * @param {readonly unknown[]} _errors
    * @param {string} reason
    */
-  onTestRunEnd(modules, _errors, reason) {
+  async onTestRunEnd(modules, _errors, reason) {
     if (this.#isWatching || reason === "interrupted") return;
+    for (const filter of await idleFilters(this.#vitest)) {
+      say(`FAILED: no test file of this run has "${filter}" in its path.`);
+      process.exitCode = 1;
+    }
     if (this.#isFiltered) {
       const tests = modules.flatMap((module) => [...module.children.allTests()]);
       if (tests.some((test) => test.result().state !== "skipped")) return;
@@ -54,6 +61,19 @@ export default class Report {
     );
     if (isFailure) process.exitCode = 1;
   }
+}
+
+/**
+ * Vitest ignores a mistyped path as long as another one matches.
+ * @param {import("vitest/node").Vitest | undefined} vitest
+ * @returns {Promise<string[]>} The paths on the command line that match no file.
+ */
+async function idleFilters(vitest) {
+  if (vitest === undefined) return [];
+  // Vitest has no public name for them, so a test checks that this one still works.
+  const /** @type {string[]} */ filters = Reflect.get(vitest, "filenamePattern") ?? [];
+  const files = await Promise.all(filters.map((filter) => vitest.globTestSpecifications([filter])));
+  return filters.filter((_, index) => files[index]?.length === 0);
 }
 
 /**
