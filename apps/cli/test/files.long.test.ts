@@ -88,7 +88,9 @@ describe("files from OpenSSL", () => {
   });
 
   test("a certificate that has expired gets a warning", async () => {
-    sh("openssl req -new -key ada.key -subj /CN=old | openssl x509 -req -key ada.key -days -1 -out old.crt");
+    const sign = "openssl req -new -key ada.key -subj /CN=old | openssl x509 -req -key ada.key -out old.crt";
+    // Older versions of OpenSSL know only the second way, and newer ones refuse it.
+    sh(`${sign} -not_before 20200101000000Z -not_after 20210101000000Z || ${sign} -days -1`);
     const { stderr } = await sealane(vote("--preview", "--certificate", file("old.crt")), { env });
     expect(stderr).toMatch(/old.crt" expired on \d{4}-/);
   });
