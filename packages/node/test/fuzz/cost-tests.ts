@@ -8,7 +8,8 @@ import { sessions } from "./sessions.js";
 
 /**
  * One input may keep a processor busy for this many times as long as `JSON.parse` needs for a body
- * of long numbers. A time would fail on a slow machine.
+ * of small objects. A time would fail on a slow machine. Numbers are no good measure, because newer
+ * versions of Node.js parse them five times as fast.
  */
 const BUSY_RATIO_MAX = 20;
 /** One input may make a node use this much more memory for a moment, in bytes. */
@@ -30,9 +31,9 @@ const targets = [
 export function testHostileInput(inputs: number): void {
   test("no input from a stranger makes a node fail, stall, or use much memory", async () => {
     const { slowest, largest } = await report("anybody", inputs);
-    const numbers = `[${"9007199254740993,".repeat(BODY_BYTES_MAX / 17)}0]`;
+    const objects = `[${'{"a":1},'.repeat(BODY_BYTES_MAX / 8)}0]`;
     const ratio =
-      slowest.value / (await quickest({ name: "JSON.parse", run: () => JSON.parse(numbers) }, new Uint8Array()));
+      slowest.value / (await quickest({ name: "JSON.parse", run: () => JSON.parse(objects) }, new Uint8Array()));
     process.stdout.write(`the slowest took ${ratio.toFixed(1)} times as long as JSON.parse\n`);
     expect(ratio).toBeLessThan(BUSY_RATIO_MAX);
     expect(largest.value).toBeLessThan(MEMORY_BYTES_MAX);
