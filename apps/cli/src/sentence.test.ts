@@ -86,7 +86,7 @@ test("a node's own message stays, with a hint at the flags", () => {
 });
 
 test("a message is bounded, and so is a ring of causes", () => {
-  expect(sentenceOf(new CliError("x".repeat(10_000))).length).toBeLessThan(700);
+  expect(sentenceOf(new CliError("x".repeat(10_000)))).toMatch(/^x{600}…$/);
   const ring = new Error("a");
   ring.cause = ring;
   expect(sentenceOf(ring)).toBe("unexpected failure: a.");

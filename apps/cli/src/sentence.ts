@@ -4,7 +4,7 @@
  */
 import { errorCode, safeText } from "@sealane/wire";
 
-/** Longer messages are cut. None of ours is so long. */
+/** Longer messages are cut, and end with an ellipsis. */
 const SENTENCE_CHARS_MAX = 600;
 /** How many causes of an error are read. */
 const CAUSES_MAX = 8;
@@ -185,8 +185,8 @@ function chainOf(error: unknown): readonly Facts[] {
 
 // This also keeps the control characters of a hostile message away from the terminal.
 function oneLine(text: string): string {
-  const line = safeText(text.replace(/[\t\r\n]+/g, " ").trim())
-    .slice(0, SENTENCE_CHARS_MAX)
-    .replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase()); // it follows "sealane: "
+  const safe = safeText(text.replace(/[\t\r\n]+/g, " ").trim());
+  const line = safe.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase()); // it follows "sealane: "
+  if (line.length > SENTENCE_CHARS_MAX) return `${line.slice(0, SENTENCE_CHARS_MAX)}…`;
   return /[.!?)]$/.test(line) ? line : `${line}.`;
 }

@@ -6,6 +6,8 @@ import { CliError } from "../cli-error.js";
 import { bytesOf, type Content } from "../history/stored-change.js";
 
 const PAGE_ENTRIES = "1000";
+/** An error names at most this many maps. */
+const OFFERED_MAPS_MAX = 10;
 
 export interface Row {
   readonly key: Content;
@@ -94,10 +96,11 @@ async function mapNames(client: Client): Promise<readonly string[]> {
 }
 
 function offer(names: readonly string[]): string {
-  // Every service has the maps of its governance, so those of the application come first.
-  const isPublic = (name: string): number => Number(name.startsWith("public:"));
-  const sorted = [...names].sort((a, b) => isPublic(a) - isPublic(b));
-  return names.length === 0 ? "" : `. You may list ${sorted.join(", ")}`;
+  // Every service has many maps of its own, which would hide those of the application.
+  const ofApplication = names.filter((name) => !/^public:(ccf|sealane)\./.test(name));
+  const shown = (ofApplication.length > 0 ? ofApplication : names).slice(0, OFFERED_MAPS_MAX);
+  const more = names.length > shown.length ? `, and ${names.length - shown.length} more` : "";
+  return names.length === 0 ? "" : `. You may list ${shown.join(", ")}${more}`;
 }
 
 function parameter(name: string, content: Content): Record<string, string> {
