@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { command } from "./fake-io.js";
 
@@ -5,8 +6,11 @@ const helpOf = async (...words: string[]) => (await command([...words, "--help"]
 
 test("sealane --help begins with the dozen commands of a first week", async () => {
   const first = (await helpOf()).split("\n\n").find((group) => /^ {2}[a-z]/m.test(group));
-  const names = "init dev start status put get list history proof verify console backup";
+  const names = "init dev found start status call list history proof verify console backup";
   expect(first?.match(/(?<=^ {2})[a-z]+/gm)).toEqual(names.split(" "));
+  const readme = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
+  const used = readme.match(/(?<=(?:^|; |do )sealane )[a-z]+/gm);
+  expect(names.split(" ")).toEqual(expect.arrayContaining(used));
 });
 
 test.each(["proof", "receipt", "checkpoint"])("`%s verify` is hidden, and names its successor", async (name) => {
