@@ -1,15 +1,26 @@
 /** A run that does less than it was asked to must fail. */
 import { spawnSync } from "node:child_process";
-import { expect, test } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
 import { ROOT } from "../src/run/times.js";
 
-const VITEST = ["node_modules/vitest/vitest.mjs", "run", "--mode", "built", "--project", "quick"];
+const dir = mkdtempSync(join(tmpdir(), "sealane-report-"));
+writeFileSync(join(dir, "ships.test.js"), 'test("ship one", () => {});\ntest.skip("ship two", () => {});\n');
+afterAll(() => rmSync(dir, { recursive: true }));
 
 test.each([
-  [["check-stacks", "check-stakcs"], 'no test file of this run has "check-stakcs" in its path'],
-  [["check-stacks", "-t", "a name that no test has"], "no test has that name"],
-])("a run with %j fails", (words, why) => {
-  const { status, stdout } = spawnSync(process.execPath, [...VITEST, ...words], { cwd: ROOT, encoding: "utf8" });
-  expect(stdout).toContain(`FAILED: ${why}`);
-  expect(status).toBe(1);
+  [[], "FAILED: these tests were skipped"],
+  [["-t", "ship"], "FAILED: these tests were skipped"],
+  [["-t", "boat"], "FAILED: no test with that name"],
+  [["-t", "one", "ships", "boats"], 'FAILED: no test file of this run has "boats" in its path'],
+  [["-t", "one", "ships"], undefined],
+  [["ships.test.js:1"], undefined],
+])("a run with %j says: %s", (words, failure) => {
+  const vitest = [join(ROOT, "node_modules/vitest/vitest.mjs"), "run", "--globals"];
+  const report = ["--reporter", join(ROOT, "tools/tidy/src/run/report.js")];
+  const { status, stdout } = spawnSync(process.execPath, [...vitest, ...report, ...words], { cwd: dir });
+  expect(String(stdout)).toContain(failure ?? "");
+  expect(status).toBe(failure === undefined ? 0 : 1);
 });

@@ -107,11 +107,13 @@ async function run({ name, file }) {
   else failed.add(name);
   say(timeLine(ms, `${name} ${code === 0 ? "has passed" : "has FAILED"}`));
   isAtCommit &&= isUnchanged();
+  // A failure may have nothing to do with the changed files, so an earlier pass no longer counts.
+  if (code !== 0) rmSync(join(records, name), { force: true });
   if (code !== 0 || !isAtCommit) return;
   mkdirSync(records, { recursive: true });
   writeFileSync(join(records, name), line);
 }
 
 function isUnchanged() {
-  return git("status", "--porcelain") === "" && git("rev-parse", "HEAD") === commit;
+  return git("status", "--porcelain", "--untracked-files=normal") === "" && git("rev-parse", "HEAD") === commit;
 }

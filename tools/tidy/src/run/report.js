@@ -11,16 +11,12 @@ const SLOW_MS = 2_000;
 /** @typedef {import("vitest/node").TestModule} TestModule */
 
 export default class Report {
-  #isFiltered = false;
-  #isWatching = false;
   /** @type {import("vitest/node").Vitest | undefined} */
   #vitest;
 
   /** @param {import("vitest/node").Vitest} vitest */
   onInit(vitest) {
     this.#vitest = vitest;
-    this.#isFiltered = vitest.config.testNamePattern !== undefined;
-    this.#isWatching = vitest.config.watch;
   }
 
   /**
@@ -29,23 +25,30 @@ export default class Report {
    * @param {string} reason
    */
   async onTestRunEnd(modules, _errors, reason) {
-    if (this.#isWatching || reason === "interrupted") return;
-    for (const filter of await idleFilters(this.#vitest)) {
+    const vitest = this.#vitest;
+    if (vitest === undefined || vitest.config.watch || reason === "interrupted") return;
+    // Vitest has no public name for the paths on its command line, so a test checks this one.
+    const /** @type {string[]} */ filters = Reflect.get(vitest, "filenamePattern") ?? [];
+    for (const filter of filters) {
+      // It ignores a mistyped path as long as another one matches.
+      if ((await vitest.globTestSpecifications([filter])).length > 0) continue;
       say(`FAILED: no test file of this run has "${filter}" in its path.`);
       process.exitCode = 1;
     }
-    if (this.#isFiltered) {
-      const tests = modules.flatMap((module) => [...module.children.allTests()]);
-      if (tests.some((test) => test.result().state !== "skipped")) return;
-      say("FAILED: no test has that name.");
+    const pattern = vitest.config.testNamePattern;
+    const hasLine = filters.some((filter) => /:\d+$/.test(filter));
+    const tests = modules.flatMap((module) => [...module.children.allTests()]);
+    if ((pattern !== undefined || hasLine) && tests.every((test) => test.result().state === "skipped")) {
+      say("FAILED: no test with that name or line has run.");
       process.exitCode = 1;
       return;
     }
+    if (hasLine) return;
     const slow = modules.filter((module) => msOf(module) >= SLOW_MS).sort((a, b) => msOf(b) - msOf(a));
     if (slow.length > 1) say("The slowest files:", ...slow.map((module) => timeLine(msOf(module), pathOf(module))));
 
     // A file that has failed is reported already, and its remaining tests count as skipped.
-    const skipped = modules.filter((module) => module.ok()).flatMap(skippedIn);
+    const skipped = modules.filter((module) => module.ok()).flatMap((module) => skippedIn(module, pattern));
     // Somebody who names the folder wants these tests to run.
     const hasData = existsSync(SHARED) || process.env.SEALANE_SHARED !== undefined;
     const wrong = skipped.filter((name) => hasData || !name.includes(OUTSIDE));
@@ -64,26 +67,15 @@ export default class Report {
 }
 
 /**
- * Vitest ignores a mistyped path as long as another one matches.
- * @param {import("vitest/node").Vitest | undefined} vitest
- * @returns {Promise<string[]>} The paths on the command line that match no file.
- */
-async function idleFilters(vitest) {
-  if (vitest === undefined) return [];
-  // Vitest has no public name for them, so a test checks that this one still works.
-  const /** @type {string[]} */ filters = Reflect.get(vitest, "filenamePattern") ?? [];
-  const files = await Promise.all(filters.map((filter) => vitest.globTestSpecifications([filter])));
-  return filters.filter((_, index) => files[index]?.length === 0);
-}
-
-/**
  * @param {TestModule} module
+ * @param {RegExp} [pattern] - Only the tests with such a name were asked for.
  * @returns {string[]} The names of the skipped tests, and of skipped suites that have no test.
  */
-function skippedIn(module) {
+function skippedIn(module, pattern) {
   const empty = [...module.children.allSuites()].filter((suite) => suite.children.size === 0);
   const skipped = [...module.children.allTests("skipped"), ...empty.filter((suite) => suite.state() === "skipped")];
-  return skipped.map(({ fullName }) => `${pathOf(module)} > ${fullName}`);
+  const asked = skipped.filter(({ fullName }) => pattern?.test(fullName.replaceAll(" > ", " ")) ?? true);
+  return asked.map(({ fullName }) => `${pathOf(module)} > ${fullName}`);
 }
 
 /**
