@@ -6,6 +6,9 @@ import { expectGoodLife, simulate } from "./support.js";
 test("a simulated service keeps every promise through the tasks that touch its past", () =>
   expectGoodLife({ seed: 4, release: "today", steps: ["new nodes", "archive", "migration", "new key", "restore"] }));
 
+test("a write succeeds although a primary with a full disk hands over before it answers", () =>
+  expectGoodLife({ seed: 4, release: "0.3.0", steps: ["full disk"] }));
+
 test("a broken promise names the seed, the steps and the command that repeats them", async () => {
   const table = readTable(guarantees().replace(/(\[new key\].*)confirmed/, "$1holds"));
   const steps = ["new user", "new key", "restart"];

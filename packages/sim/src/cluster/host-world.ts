@@ -13,6 +13,7 @@ export interface Answer {
   readonly status: number;
   readonly body: Uint8Array;
   readonly location?: string;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 export interface SimulatedRequest {

@@ -15,7 +15,9 @@ export function simulatedClient(
   const origin = `https://${node.config.apiAddress}`;
   const fetch: Fetch = async (url, { method, headers, body }) => {
     const answer = ask(cluster, node, { method, path: url.slice(origin.length), headers, body: utf8(body ?? "") });
-    return { status: answer.status, headers: [], arrayBuffer: async () => answer.body.slice().buffer };
+    // One header names the last commit. Without it, a write that loses its answer stays undecided.
+    const told = Object.entries(answer.headers ?? {});
+    return { status: answer.status, headers: told, arrayBuffer: async () => answer.body.slice().buffer };
   };
   return connect({
     urls: [origin],
