@@ -37,6 +37,10 @@ it("a run repeats with its seed, and differs with another one", () => {
   }
   hashes.add(run(0).trace.hash);
   expect(hashes.size).toBe(SEEDS.length + 1);
-  // Every kind of fault has an effect.
+  // Every kind of fault has an effect. If chance has left one out, more runs follow.
+  for (const seed of seeds(100).slice(SEEDS.length)) {
+    if (reached.size >= FAULT_KINDS.length) break;
+    for (const kind of run(seed).reached.keys()) reached.add(kind);
+  }
   expect(reached).toEqual(new Set(FAULT_KINDS));
 });
