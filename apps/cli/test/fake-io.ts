@@ -87,4 +87,4 @@ export async function command(args: readonly string[], input = "", env = {}): Pr
 }
 
 /** One line after the command's name, without a stack trace. */
-export const ONE_LINE = /^sealane: (?!.*\bat .*\.js:\d)[^\n]+[.!?)]\n$/;
+export const ONE_LINE = /^sealane: (?!.*\bat .*\.js:\d)[^\n]+[.!?)…]\n$/;
