@@ -35,8 +35,19 @@ const DURATIONS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0
 const ROLES = ["primary", "backup", "candidate", "none"] as const;
 const DISK_STATES = ["ok", "low", "full"] as const;
 
+let ofProcess: Registry | undefined;
+
+/** All nodes of a process share these, because nothing can stop their timer and their observer. */
+function processMetrics(): Registry {
+  if (ofProcess === undefined) {
+    ofProcess = new Registry();
+    collectDefaultMetrics({ register: ofProcess });
+  }
+  return ofProcess;
+}
+
 export class Metrics {
-  readonly #registry = new Registry();
+  readonly #registry = Registry.merge([processMetrics()]);
   readonly #roles = this.#counter("role_changes_total", "How often the node took this role.", "role");
   readonly #refused = this.#counter("refused_messages_total", "Messages between nodes that were refused.", "code");
   readonly #messages = this.#counter("messages_total", "Messages between nodes.", "direction", "kind");
@@ -56,10 +67,6 @@ export class Metrics {
   #isPrimary = false;
   /** The entry whose way to its commit is being timed. One at a time is enough. */
   #timed: { readonly seqno: number; readonly atMs: number } | undefined;
-
-  constructor() {
-    collectDefaultMetrics({ register: this.#registry });
-  }
 
   handleEvent(event: NodeEvent): void {
     switch (event.type) {

@@ -83,13 +83,14 @@ export async function startMonitor(options: MonitorOptions): Promise<Monitor> {
 
 class NodeMonitor implements Monitor {
   readonly #options: MonitorOptions;
-  readonly #metrics = new Metrics();
   readonly #requests = new Requests();
   readonly #timer: NodeJS.Timeout;
   readonly #measure: () => Promise<DiskSpace>;
   /** The work whose failure the log has shown. */
   readonly #failed = new Set<string>();
   #server: Server | undefined;
+  /** Only a monitor with a port has them, because they wake the process 100 times a second. */
+  #metrics: Metrics | undefined;
   #node: RunningNode | undefined;
   #disk: DiskSpace | undefined;
   // What the log said last.
@@ -124,13 +125,15 @@ class NodeMonitor implements Monitor {
 
   async listen(address: { readonly host: string; readonly port: number }): Promise<void> {
     const onError = (error: unknown): void => this.#fail("answer its monitoring", error);
+    const metrics = new Metrics();
+    this.#metrics = metrics;
     this.#server = await openPort(address, onError, {
       "/live": () => ({ status: 200, text: "This process runs." }),
       "/ready": () => readiness(this.#standing, this.#node),
       "/metrics": async () => ({
         status: 200,
-        contentType: this.#metrics.contentType,
-        text: await this.#metrics.text({
+        contentType: metrics.contentType,
+        text: await metrics.text({
           state: this.#node?.state(),
           upgrade: this.#node?.upgrade,
           vitals: this.#node?.vitals,
@@ -144,9 +147,9 @@ class NodeMonitor implements Monitor {
   }
 
   readonly observer = (event: NodeEvent): void => {
-    if (this.#server !== undefined) this.#metrics.handleEvent(event);
+    this.#metrics?.handleEvent(event);
     const answered = this.#requests.handleEvent(event);
-    if (answered !== undefined && this.#server !== undefined) this.#metrics.countAnswer(answered);
+    if (answered !== undefined) this.#metrics?.countAnswer(answered);
     if (event.type === "shed") this.#overload.handleShed(event.count);
     else if (event.type === "application-failed") this.#log(this.#failures.line(event));
     else this.#log(event.type === "issuer" ? this.#issuers.line(event) : eventLine(event));
