@@ -11,5 +11,7 @@ test.each([
 ])("an error offers the application's maps, and counts the rest: %#", async (names, offered) => {
   const client = { call: async () => ({ maps: names.map((name) => ({ name })) }) };
   const { message } = await noRecords(client, "Name a map", undefined);
-  expect(message).toBe(`this application has no records. Name a map. You may list ${offered}`);
+  expect(message).toBe(
+    `this application has no records. Name a map. You may list ${offered} (see "sealane call GET /node/maps")`,
+  );
 });

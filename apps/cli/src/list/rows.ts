@@ -99,7 +99,8 @@ function offer(names: readonly string[]): string {
   // Every service has many maps of its own, which would hide those of the application.
   const ofApplication = names.filter((name) => !/^public:(ccf|sealane)\./.test(name));
   const shown = (ofApplication.length > 0 ? ofApplication : names).slice(0, OFFERED_MAPS_MAX);
-  const more = names.length > shown.length ? `, and ${names.length - shown.length} more` : "";
+  const more =
+    names.length > shown.length ? `, and ${names.length - shown.length} more (see "sealane call GET /node/maps")` : "";
   return names.length === 0 ? "" : `. You may list ${shown.join(", ")}${more}`;
 }
 
