@@ -34,6 +34,7 @@ export default {
   entryPoints: shown.map(({ source }) => `../../${source}`),
   sortEntryPoints: false,
   tsconfig: "tsconfig.reference.json",
+  skipErrorChecking: true, // The build checks the types, with a much faster compiler.
   plugin: ["typedoc-plugin-markdown", nameModules, hideDeprecated],
   groupOrder: [...Object.keys(GROUPS), "Classes", "Functions", "Variables", "*"],
   out: "reference",

@@ -132,6 +132,7 @@ describe("with a real server", () => {
     await database.connect();
     onTestFinished(() => database.end());
     await database.query(`${attachSql({})} alter table sealane_audit.events set (autovacuum_enabled = off)`);
+    await database.query("set jit = off"); // as the library does around each of its queries
     const add = (count: number) =>
       database.query(`insert into sealane_audit.events (what) select 'test' from generate_series(1, ${count})`);
     const take = async (recorded: number) =>
@@ -167,8 +168,8 @@ describe("with a real server", () => {
     const writer = async () => {
       while (!isOver) {
         const from = next;
-        next += 20;
-        await pool.query(`begin; insert into invoices select n, 'load' from generate_series(${from}, ${from + 19}) n;
+        next += 5;
+        await pool.query(`begin; insert into invoices select n, 'load' from generate_series(${from}, ${from + 4}) n;
           select pg_sleep(random() / 20); commit`);
       }
     };

@@ -17,7 +17,8 @@ test(`the simulator's tests pass with SEALANE_SEED=${SEED}`, () => {
   // The exploration and the page take no seed.
   const files = git("ls-files", "--full-name", ":/packages/sim/*.test.ts")
     .split("\n")
-    .filter((file) => file !== "" && !/(\.deep|(exploration|page)\.long)\.test\.ts$/.test(file));
+    .filter((file) => file !== "" && !/(\.deep|(exploration|page|real-client)\.long)\.test\.ts$/.test(file))
+    .concat("packages/sim/test/real-client/real-client.deep.test.ts");
   const vitest = ["node_modules/vitest/vitest.mjs", "run", "--mode", "built", ...files];
   return expectToPass(vitest, { SEALANE_SEED: `${SEED}` });
 });

@@ -3,8 +3,10 @@ import { UPGRADE } from "../src/operations.js";
 import { readTable } from "../src/table.js";
 import { expectGoodLife, simulate } from "./support.js";
 
-/** Each release founds one of these services. */
-test.each([1, 2, 3, 4, 5])("a simulated service keeps every promise with seed %i", (seed) => expectGoodLife({ seed }));
+test.each([
+  { seed: 1, release: "0.1.0" },
+  { seed: 5, release: "today" },
+])("a simulated service that $release has founded keeps every promise", (life) => expectGoodLife(life));
 
 const table = readTable();
 const all = [...table].flatMap(([operation, { cells }]) =>

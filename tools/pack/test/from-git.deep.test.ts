@@ -1,11 +1,11 @@
 /** The ways of docs/install.md that begin with a git URL. Each builds the package again. */
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readManifest } from "../src/layout.js";
 import { makeRepository, ROOT, sh } from "./machine.js";
-import { followReadme, newUser } from "./new-user.js";
+import { followReadme, followTutorial, newUser } from "./new-user.js";
 
 const { version } = readManifest(ROOT);
 const dir = await mkdtemp(join(tmpdir(), "sealane-from-git-"));
@@ -16,8 +16,11 @@ const compiled = { TURBO_CACHE_DIR: join(dir, "compiled") };
 beforeAll(() => makeRepository(join(dir, "repository")));
 afterAll(() => rm(dir, { recursive: true, force: true }));
 
-test("the README's first commands work", async () => {
-  await followReadme(await newUser(join(dir, "readme"), compiled), gitUrl);
+test("the README's first commands work, and so does the tutorial when each block is pasted whole", async () => {
+  const user = await newUser(join(dir, "readme"), compiled);
+  await followReadme(user, gitUrl);
+  await mkdir(join(dir, "tutorial"));
+  await followTutorial({ ...user, cwd: join(dir, "tutorial") });
 });
 
 test("a project installs it", async () => {

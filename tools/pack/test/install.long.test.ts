@@ -1,6 +1,6 @@
 /** Packs Sealane once, installs that file, and uses it as a new user would. */
 
-import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
 import { makeRepository, ROOT, type Shell, sh, start } from "./machine.js";
-import { ANY_PORT, followReadme, newUser, paste, submit } from "./new-user.js";
+import { ANY_PORT, followReadme, newUser, submit } from "./new-user.js";
 
 /** Downloads can take long, and so does everything on a busy machine. */
 const TIMEOUT_MS = 1_200_000;
@@ -51,11 +51,6 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
       expect(await readdir(join(project.cwd, "node_modules"))).not.toContain("@sealane");
       await sh("npm run check", project);
       expect(await sh("npm run sim -- --seeds 4..5", project)).toContain("seed 4 passed\nseed 5 passed\n");
-    });
-
-    test("the tutorial works when each block is pasted whole", async () => {
-      await mkdir(join(dir, "tutorial"));
-      await followTutorial({ ...user, cwd: join(dir, "tutorial") });
     });
 
     test("the embedded example runs without a network, and ends by itself", async () => {
@@ -167,29 +162,6 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-/** A block `diff` becomes an edit of the application. A block `text` is a part of the output. */
-async function followTutorial(user: Shell): Promise<void> {
-  const blocks = [...(await readFile(join(ROOT, "docs/tutorial.md"), "utf8")).matchAll(/^```(\w+)\n(.*?)^```$/gms)];
-  const edit = (diff: string): string => {
-    const side = (hunk: string, sign: string) =>
-      hunk
-        .split("\n")
-        .flatMap((line) => (line[0] === sign ? line.slice(1) : []))
-        .join("\n");
-    const edits = diff.split("\n\n").map((hunk) => [side(hunk, "-"), side(hunk, "+")]);
-    return `node <<'END'
-      const fs = require("node:fs");
-      let text = fs.readFileSync("src/app.ts", "utf8");
-      for (const [from, to] of ${JSON.stringify(edits)}) text = text.includes(from) ? text.replace(from, to) : process.exit(1);
-      fs.writeFileSync("src/app.ts", text);\nEND\nnpm run check`;
-  };
-  const steps = blocks.flatMap(([, type, text]) => (type === "text" ? [] : type === "diff" ? edit(text) : text));
-  const output = await paste(steps, user);
-  expect(output).toMatch(/Tests +2 passed/);
-  for (const [, type, text] of blocks)
-    if (type === "text") for (const line of text.split("\n")) expect(output).toContain(line);
-}
-
 interface Image {
   readonly root: string;
   readonly entryPoint: string;
@@ -211,7 +183,9 @@ async function buildImage(context: string, dir: string, env: NodeJS.ProcessEnv):
     } else if (word === "WORKDIR") {
       cwd = join(image.root, first);
     } else if (word === "COPY" && first.startsWith("--from=")) {
-      await cp(join(dir, first.slice(7), second), join(image.root, third), { recursive: true, verbatimSymlinks: true });
+      // The files are moved, so the last stage cannot depend on their first place.
+      await mkdir(dirname(join(image.root, third)), { recursive: true });
+      await rename(join(dir, first.slice(7), second), join(image.root, third));
     } else if (word === "COPY") {
       await cp(join(context, first), join(cwd, second), { recursive: true });
     } else if (word === "RUN") {
@@ -223,6 +197,5 @@ async function buildImage(context: string, dir: string, env: NodeJS.ProcessEnv):
       image = { ...image, entryPoint: JSON.parse(rest).join(" ") };
     }
   }
-  await rm(join(dir, "build/opt"), { recursive: true }); // the last stage must not depend on it
   return image;
 }

@@ -13,7 +13,7 @@ export async function newUser(cwd: string, env: NodeJS.ProcessEnv = {}): Promise
 }
 
 /** Pastes blocks into one shell, each at once. Any command that fails ends it. */
-export async function paste(blocks: readonly string[], user: Shell): Promise<string> {
+async function paste(blocks: readonly string[], user: Shell): Promise<string> {
   const script = join(await mkdtemp(join(user.cwd, "..", "paste-")), "script");
   await writeFile(script, `${blocks.join("\n")}\necho "all is pasted"\n`);
   return (await start(`bash -e ${script}`, user)(/^.*all is pasted/s))[0];
@@ -24,6 +24,29 @@ export async function followReadme(user: Shell, from: string): Promise<void> {
   expect(await paste([block.replace("git+URL", from), "wait"], user)).toMatch(
     /Value: .*"Vega".*\nMap: invoices\nCaller: ada\n/,
   );
+}
+
+/** A block `diff` becomes an edit of the application. A block `text` is a part of the output. */
+export async function followTutorial(user: Shell): Promise<void> {
+  const blocks = [...(await readFile(join(ROOT, "docs/tutorial.md"), "utf8")).matchAll(/^```(\w+)\n(.*?)^```$/gms)];
+  const edit = (diff: string): string => {
+    const side = (hunk: string, sign: string) =>
+      hunk
+        .split("\n")
+        .flatMap((line) => (line[0] === sign ? line.slice(1) : []))
+        .join("\n");
+    const edits = diff.split("\n\n").map((hunk) => [side(hunk, "-"), side(hunk, "+")]);
+    return `node <<'END'
+      const fs = require("node:fs");
+      let text = fs.readFileSync("src/app.ts", "utf8");
+      for (const [from, to] of ${JSON.stringify(edits)}) text = text.includes(from) ? text.replace(from, to) : process.exit(1);
+      fs.writeFileSync("src/app.ts", text);\nEND\nnpm run check`;
+  };
+  const steps = blocks.flatMap(([, type, text]) => (type === "text" ? [] : type === "diff" ? edit(text) : text));
+  const output = await paste(steps, user);
+  expect(output).toMatch(/Tests +2 passed/);
+  for (const [, type, text] of blocks)
+    if (type === "text") for (const line of text.split("\n")) expect(output).toContain(line);
 }
 
 /**

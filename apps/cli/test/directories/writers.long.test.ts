@@ -1,3 +1,3 @@
 import { testWriters } from "./property.js";
 
-testWriters(100, 40);
+testWriters(100, 12);

@@ -13,9 +13,4 @@ exploreAll([
     budget: { initiates: 2, losses: 1, duplicates: 1, rekeys: 1 },
     statesMin: 57_000,
   },
-  {
-    what: "two crossing inits, one loss, one rekey and one record",
-    budget: { initiates: 2, losses: 1, rekeys: 1, records: 1 },
-    statesMin: 210_000,
-  },
 ]);

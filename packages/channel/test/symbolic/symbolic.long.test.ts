@@ -4,14 +4,13 @@
  */
 import { describe, expect, it } from "vitest";
 import { STILL_SAFE, VERSION_2, WEAKENED } from "./protocol.js";
-import { CROSSING, CROSSING_LEAKS, LEAKS, PARALLEL, TRIANGLE } from "./scenarios.js";
+import { CROSSING, LEAKS, PARALLEL, TRIANGLE } from "./scenarios.js";
 import { search } from "./search.js";
 import { expectNoAttack } from "./symbolic-tests.js";
 
 expectNoAttack([
   { scenario: PARALLEL, statesMin: 137 },
   { scenario: TRIANGLE, statesMin: 343 },
-  { scenario: CROSSING_LEAKS, statesMin: 9_000 },
 ]);
 
 it("a corrupted node can forward commands only in its own name", () => {

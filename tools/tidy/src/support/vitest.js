@@ -45,6 +45,8 @@ export function tierConfig(tier, { folders = "", isBuilt = false } = {}) {
       env: tier === "quick" ? { PATH: here("./no-programs") } : {},
       // Loading the modules takes longer than most test files, so the files of one process share them.
       isolate: false,
+      // The simulator makes many short-lived objects. With more room, fewer of them are copied.
+      execArgv: ["--max-semi-space-size=64"],
       server: { deps: { external: [/\/dist\//] } },
       testTimeout: TIMEOUT_MS[tier],
       hookTimeout: TIMEOUT_MS[tier],

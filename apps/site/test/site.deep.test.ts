@@ -20,7 +20,7 @@ beforeAll(async () => {
   await run(bin("vitepress"), ["build"], { cwd: folder }); // fails when a page does not exist
   const pages = readdirSync(site, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".html"));
   text = new Map(pages.map((name) => [`/${name}`, readFileSync(join(site, name), "utf8")]));
-}, 600_000);
+});
 
 test("all links lead somewhere, and no page needs another server", () => {
   const broken: string[] = [];
@@ -128,5 +128,4 @@ test.each(SIMULATIONS)(
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
     expect(complaints).toEqual([]);
   },
-  600_000,
 );

@@ -1,0 +1,3 @@
+import { testWriters } from "./property.js";
+
+testWriters(100, 200);

@@ -1,0 +1,22 @@
+/** Registers the simulated runs with the real client. */
+import { expect, test } from "vitest";
+import { seeds } from "../support.js";
+import { simulateClients } from "./simulate-clients.js";
+import { simulateGathering } from "./simulate-gathering.js";
+
+export function testClients(runs: { readonly single: number; readonly gathered: number }): void {
+  test.each(seeds(runs.single))("the real client's writes run once and its answers are true: seed %i", async (seed) => {
+    const { violation } = await simulateClients(seed);
+    expect(violation?.message).toBeUndefined();
+  });
+
+  test("each gathered call runs once, and gets its own answer", async () => {
+    let shared = 0;
+    for (const seed of seeds(runs.gathered)) {
+      const { report, answers } = await simulateGathering(seed);
+      expect(report.violation, `seed ${seed}`).toBeUndefined();
+      shared += answers.length - new Set(answers.map(({ txId }) => txId)).size;
+    }
+    expect(shared).toBeGreaterThan(20 * runs.gathered);
+  });
+}
