@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import perfHooks from "node:perf_hooks";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { startAuditMonitor } from "./audit.js";
 import { Metrics, type Reading } from "./metrics.js";
 import { startPublisherMonitor } from "./publisher.js";
@@ -33,18 +32,6 @@ const READING = {
   backedUp: new Date(0),
   certificateEnds: new Map([["web", 0]]),
 } as unknown as Reading;
-
-test("each node shows the metrics of the process, and leaves no timer of its own behind", async () => {
-  const first = new Metrics();
-  const timers = vi.spyOn(perfHooks, "monitorEventLoopDelay");
-  onTestFinished(() => timers.mockRestore());
-  const second = new Metrics();
-  expect(timers).not.toHaveBeenCalled();
-  second.handleEvent({ type: "shed", count: 7 });
-  const texts = [await first.text(READING), await second.text(READING)];
-  for (const text of texts) expect(text).toMatch(/^nodejs_eventloop_lag_p99_seconds /m);
-  expect(texts.map((text) => /^sealane_shed_requests_total (\d+)/m.exec(text)?.[1])).toEqual(["0", "7"]);
-});
 
 test("the metrics say which entries the node has, and which the nodes that answer have", async () => {
   expect((await new Metrics().text(READING)).match(/^sealane_\w*first\w* \d+$/gm)).toEqual([

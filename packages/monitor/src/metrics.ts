@@ -35,19 +35,21 @@ const DURATIONS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0
 const ROLES = ["primary", "backup", "candidate", "none"] as const;
 const DISK_STATES = ["ok", "low", "full"] as const;
 
-let ofProcess: Registry | undefined;
+/**
+ * Metrics of the process that no node uses now. Nothing can stop their timer and their observer, so
+ * the next node takes them. Running nodes cannot share them, because a reading resets the delays.
+ */
+const unused = new Set<Registry>();
 
-/** All nodes of a process share these, because nothing can stop their timer and their observer. */
-function processMetrics(): Registry {
-  if (ofProcess === undefined) {
-    ofProcess = new Registry();
-    collectDefaultMetrics({ register: ofProcess });
-  }
-  return ofProcess;
+function takeProcessMetrics(): Registry {
+  const [registry = new Registry()] = unused;
+  if (!unused.delete(registry)) collectDefaultMetrics({ register: registry });
+  return registry;
 }
 
 export class Metrics {
-  readonly #registry = Registry.merge([processMetrics()]);
+  readonly #ofProcess = takeProcessMetrics();
+  readonly #registry = Registry.merge([this.#ofProcess]);
   readonly #roles = this.#counter("role_changes_total", "How often the node took this role.", "role");
   readonly #refused = this.#counter("refused_messages_total", "Messages between nodes that were refused.", "code");
   readonly #messages = this.#counter("messages_total", "Messages between nodes.", "direction", "kind");
@@ -67,6 +69,11 @@ export class Metrics {
   #isPrimary = false;
   /** The entry whose way to its commit is being timed. One at a time is enough. */
   #timed: { readonly seqno: number; readonly atMs: number } | undefined;
+
+  /** Call it once, when nobody reads these metrics any more. */
+  end(): void {
+    unused.add(this.#ofProcess);
+  }
 
   handleEvent(event: NodeEvent): void {
     switch (event.type) {

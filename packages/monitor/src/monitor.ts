@@ -77,7 +77,12 @@ const DISK_FREE_BYTES_MIN = 2 ** 30;
  */
 export async function startMonitor(options: MonitorOptions): Promise<Monitor> {
   const monitor = new NodeMonitor(options);
-  if (options.listen !== undefined) await monitor.listen(options.listen);
+  try {
+    if (options.listen !== undefined) await monitor.listen(options.listen);
+  } catch (error) {
+    monitor.stop();
+    throw error;
+  }
   return monitor;
 }
 
@@ -165,6 +170,8 @@ class NodeMonitor implements Monitor {
     clearInterval(this.#timer);
     this.#server?.close();
     this.#server?.closeAllConnections();
+    this.#metrics?.end();
+    this.#metrics = undefined;
   }
 
   get #standing(): Standing {

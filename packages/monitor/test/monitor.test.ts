@@ -2,8 +2,9 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import perfHooks from "node:perf_hooks";
 import { type NodeOptions, noteBackup, type RunningNode, startNode } from "@sealane/node";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { type Monitor, startMonitor } from "../src/index.js";
 
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
@@ -100,4 +101,34 @@ test("metrics, readiness and log tell when the service works, and when it does n
   expect(await ask(second.monitor, "/ready")).toMatchObject({ status: 503, text: expect.stringContaining("pending") });
   const joiner = expect.objectContaining({ event: "joiner", node: second.node.nodeId });
   await expect.poll(() => first.lines).toContainEqual(joiner);
+});
+
+test("monitors that have stopped or failed leave no more timers behind than ran at once", async () => {
+  const dataDir = await temporaryDir();
+  const { monitor: running } = await monitorFor(dataDir);
+  const busy = { ...LOOPBACK, port: Number(new URL(running.url).port) };
+  const timers = vi.spyOn(perfHooks, "monitorEventLoopDelay");
+  onTestFinished(() => timers.mockRestore());
+  for (let turn = 0; turn < 50; turn++) {
+    (await monitorFor(dataDir)).monitor.stop();
+    await expect(startMonitor({ dataDir, listen: busy })).rejects.toMatchObject({ code: "EADDRINUSE" });
+  }
+  expect(timers.mock.calls.length).toBeLessThanOrEqual(1);
+});
+
+test("each monitor of a process shows a pause of the event loop, although another was asked first", async () => {
+  const dataDir = await temporaryDir();
+  const { monitor: stopped } = await monitorFor(dataDir);
+  stopped.stop();
+  const { monitor: first } = await monitorFor(dataDir);
+  stopped.stop();
+  const { monitor: second } = await monitorFor(dataDir);
+  const longest = async (monitor) =>
+    Number(/^nodejs_eventloop_lag_max_seconds (.*)/m.exec((await ask(monitor, "/metrics")).text)[1]);
+  // Each side of the pause needs a tick of the timer that measures it. A later timer follows that tick.
+  const tick = () => new Promise((resolve) => setTimeout(resolve, 30));
+  await tick();
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
+  await tick();
+  for (const monitor of [first, second]) expect(await longest(monitor)).toBeGreaterThan(0.19);
 });
