@@ -125,7 +125,7 @@ test("each monitor of a process shows a pause of the event loop, although anothe
   const { monitor: second } = await monitorFor(dataDir);
   const longest = async (monitor) =>
     Number(/^nodejs_eventloop_lag_max_seconds (.*)/m.exec((await ask(monitor, "/metrics")).text)[1]);
-  // Each side of the pause needs a tick of the timer that measures it. A later timer follows that tick.
+  // The timer that measures must tick before and after the pause. A later timer follows its tick.
   const tick = () => new Promise((resolve) => setTimeout(resolve, 30));
   await tick();
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
