@@ -41,14 +41,15 @@ function stopPrinting({ code, message }: NodeJS.ErrnoException): void {
 
 /** Replaces an earlier result, but no key and no binary file, such as a ledger. */
 function replaceText(path: string, text: string): void {
-  const before = existsSync(path) && statSync(path).isFile() ? readFileSync(path, "latin1") : "";
+  const before = existsSync(path) && statSync(path, { bigint: true }).isFile() ? readFileSync(path, "latin1") : "";
   if (/PRIVATE KEY-----|"from_seqno"|^[0-9a-f]{64}\s*$/.test(before) || before.includes("\0"))
     throw new Error("it holds a key or binary data. Choose another file");
   try {
     writeFileSync(path, text);
   } catch (error) {
     // The first lines of a scenario or a trace would look like a whole one.
-    if ((error as NodeJS.ErrnoException).syscall === "write" && statSync(path).isFile()) truncateSync(path);
+    if ((error as NodeJS.ErrnoException).syscall === "write" && statSync(path, { bigint: true }).isFile())
+      truncateSync(path);
     throw error;
   }
 }
