@@ -168,8 +168,8 @@ describe("with a real server", () => {
     const writer = async () => {
       while (!isOver) {
         const from = next;
-        next += 5;
-        await pool.query(`begin; insert into invoices select n, 'load' from generate_series(${from}, ${from + 4}) n;
+        next += 20;
+        await pool.query(`begin; insert into invoices select n, 'load' from generate_series(${from}, ${from + 19}) n;
           select pg_sleep(random() / 20); commit`);
       }
     };
