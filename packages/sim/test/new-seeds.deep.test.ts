@@ -14,7 +14,7 @@ test(`the service survives a campaign with the seeds ${CAMPAIGN}`, () =>
   expectToPass(["packages/sim/dist/campaign/main.js", "--campaign", "--seeds", CAMPAIGN]));
 
 test(`the simulator's tests pass with SEALANE_SEED=${SEED}`, () => {
-  // The exploration and the page take no seed.
+  // The exploration and the page take no seed. The real client has more seeds in its deep file.
   const files = git("ls-files", "--full-name", ":/packages/sim/*.test.ts")
     .split("\n")
     .filter((file) => file !== "" && !/(\.deep|(exploration|page|real-client)\.long)\.test\.ts$/.test(file))

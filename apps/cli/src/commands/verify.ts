@@ -94,6 +94,7 @@ export function addCheckOptions(command: Command): Command {
 export function checkFlagsOf(command: Command): JudgeFlags {
   const flags = command.opts<JudgeFlags>();
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
+  // The name may be a pipe. `output.ts` says why that needs `bigint`.
   const isFile = (name: string): boolean => existsSync(name) && statSync(name, { bigint: true }).isFile();
   if (flags.checkpoints !== undefined && flags.policy === undefined) throw usageError("--checkpoints needs --policy");
   if (flags.maxAge !== undefined && flags.policy === undefined) throw usageError("--max-age needs --policy");
