@@ -1,13 +1,21 @@
 /** Finds the committed entries in the ledger of a node, also while the node writes to it. */
 
 import { errorCode } from "@sealane/wire";
+import { setU32 } from "@sealane/wire/codec";
+import { committedChunkName, openChunkName } from "../chunks/chunk-name.js";
 import { type ChunkFile, entriesFrom, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
 import { type LedgerFile, type LedgerSource, WindowReader } from "../chunks/ledger-source.js";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
-import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES } from "../limits.js";
+import {
+  CHUNK_HEADER_BYTES,
+  ENTRY_HEADER_BYTES,
+  FLAG_CHUNK_ENDS_AFTER,
+  FLAG_CHUNK_ENDS_BEFORE,
+  POSITION_BYTES,
+} from "../limits.js";
 import type { LedgerVerified, VerifyResult } from "../verify/verification.js";
-import type { Stretch } from "./place.js";
+import { renamed, type Stretch } from "./place.js";
 
 const ATTEMPTS = 5;
 
@@ -30,16 +38,41 @@ export interface CommittedPart {
  */
 export async function committedPart(source: LedgerSource, committedSeqno: number): Promise<CommittedPart> {
   const chunks: FixedPart[] = [];
-  for (const chunk of orderChunks(await source.files())) {
+  const found = orderChunks(await source.files());
+  for (const [index, chunk] of found.entries()) {
     const { name, first, last, committed, file } = chunk;
     if (committed && last !== undefined) {
       chunks.push({ name, first, last, file });
       continue;
     }
-    // If other chunks follow, the node is about to rename this one. The next run finds them.
-    return { chunks, tail: first > committedSeqno ? undefined : await firstEntries(chunk, committedSeqno) };
+    if (first > committedSeqno) {
+      // An entry that is not committed may be the only reason why the chunk before it is finished.
+      const previous = found[index - 1];
+      if (previous === undefined || !(await mayEndPrevious(file))) break;
+      const part = await firstEntries(previous, first - 1);
+      if (part.endsChunk) break;
+      const tail = { ...part, file: renamed(part.file, openChunkName(part.first)) };
+      return { chunks: chunks.slice(0, -1), tail };
+    }
+    const part = await firstEntries(chunk, committedSeqno);
+    const isFollowed = found[index + 1]?.first === part.last + 1 && part.last < committedSeqno;
+    if (!part.endsChunk && !isFollowed) return { chunks, tail: part };
+    // The whole chunk is committed. The node is about to rename it, or was killed before it could.
+    const newName = committedChunkName(first, part.last);
+    chunks.push({ name: newName, first, last: part.last, file: renamed(isFollowed ? file : part.file, newName) });
   }
   return { chunks, tail: undefined };
+}
+
+/** Whether the first entry of a chunk ends the chunk before it, or cannot be read yet. */
+async function mayEndPrevious(file: LedgerFile): Promise<boolean> {
+  try {
+    const { flags } = parseEntryHeader(await file.read(CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES));
+    return (flags & FLAG_CHUNK_ENDS_BEFORE) !== 0;
+  } catch (error) {
+    if (error instanceof LedgerError) return true;
+    throw error;
+  }
 }
 
 /**
@@ -62,36 +95,56 @@ export async function lastWritten(source: LedgerSource): Promise<number> {
 }
 
 /**
- * Makes an open chunk of the first entries of a chunk.
+ * Makes a valid chunk of the first entries of a chunk. It is an open one, unless the last of these
+ * entries ends its chunk.
  * @param to - The last entry to take. If the chunk ends before, all its entries are taken.
  * @throws {LedgerError} `truncated`, and the errors of `parseEntryHeader`.
  */
-export async function firstEntries({ file, name, first }: ChunkFile, to: number): Promise<FixedPart> {
+export async function firstEntries(
+  { file, name, first }: ChunkFile,
+  to: number,
+): Promise<FixedPart & { readonly endsChunk: boolean }> {
   const reader = new WindowReader(file);
   const table = tableOffsetIn(await reader.take(0, CHUNK_HEADER_BYTES));
   const limit = table === 0 ? file.size : table;
+  const offsets: number[] = [];
   let end = CHUNK_HEADER_BYTES;
-  let last = first - 1;
-  while (last < to && end < limit) {
-    end += parseEntryHeader(await reader.take(end, ENTRY_HEADER_BYTES)).bytes;
-    last++;
+  let endsChunk = false;
+  while (first + offsets.length <= to && end < limit) {
+    const { bytes, flags } = parseEntryHeader(await reader.take(end, ENTRY_HEADER_BYTES));
+    offsets.push(end);
+    end += bytes;
+    endsChunk = (flags & FLAG_CHUNK_ENDS_AFTER) !== 0;
   }
+  const last = first + offsets.length - 1;
   if (end > limit) throw new LedgerError("truncated", `entry ${last} of ${name} is cut short`);
-  return { name, first, last, file: openChunk(file, end) };
+  return { name, first, last, endsChunk, file: chunkOf(file, end, endsChunk ? offsets : []) };
 }
 
-/** The file up to `end`, with the header of an open chunk. */
-function openChunk({ name, ...file }: LedgerFile, end: number): LedgerFile {
+/**
+ * The entries of a file up to `end`, as a chunk. The header and the table do not come from the
+ * file, because the node may finish the chunk meanwhile, or was killed while it did.
+ * @param offsets - The positions table. An open chunk has none.
+ */
+function chunkOf(file: LedgerFile, end: number, offsets: readonly number[]): LedgerFile {
+  const header = new Uint8Array(CHUNK_HEADER_BYTES);
+  if (offsets.length > 0) new DataView(header.buffer).setBigUint64(0, BigInt(end), true);
+  const table = new Uint8Array(offsets.length * POSITION_BYTES);
+  for (const [index, offset] of offsets.entries()) setU32(table, index * POSITION_BYTES, offset);
   return {
-    name,
-    size: end,
+    name: file.name,
+    size: end + table.length,
     async read(offset, length) {
-      const bytes = await file.read(offset, Math.min(length, end - offset));
-      if (offset >= CHUNK_HEADER_BYTES) return bytes;
-      // The node may finish the chunk meanwhile.
-      const copy = bytes.slice();
-      copy.fill(0, 0, CHUNK_HEADER_BYTES - offset);
-      return copy;
+      const stop = offset + length;
+      const entries = offset < end ? await file.read(offset, Math.min(stop, end) - offset) : new Uint8Array();
+      // If the file has become shorter, the result is short too.
+      const rest = table.subarray(Math.max(offset - end, 0), offset + entries.length < end ? 0 : stop - end);
+      if (offset >= CHUNK_HEADER_BYTES && rest.length === 0) return entries;
+      const bytes = new Uint8Array(entries.length + rest.length);
+      bytes.set(entries);
+      bytes.set(header.subarray(offset, offset + entries.length));
+      bytes.set(rest, entries.length);
+      return bytes;
     },
   };
 }

@@ -209,8 +209,11 @@ async function verifyAll(
 
 /** Removes everything after the entry `last`. */
 async function cut(target: BackupPlace, last: number): Promise<void> {
-  for (const chunk of orderChunks(await filesIn(target, LEDGER_FOLDER).files())) {
-    if (chunk.last !== undefined && chunk.last <= last) continue;
+  const chunks = orderChunks(await filesIn(target, LEDGER_FOLDER).files());
+  for (const [index, chunk] of chunks.entries()) {
+    // The name of a chunk has its last entry only if the chunk is committed.
+    const isFollowed = (chunks[index + 1]?.first ?? Number.POSITIVE_INFINITY) <= last;
+    if (isFollowed || (chunk.last !== undefined && chunk.last <= last)) continue;
     if (chunk.first <= last) {
       const { file } = await firstEntries(chunk, last);
       await target.write(renamed(file, `${LEDGER_FOLDER}${openChunkName(chunk.first)}`));

@@ -8,8 +8,8 @@
  * - has an invalid frame in such a sector, or
  * - is refused by `isIntact`.
  *
- * Bytes after an entry that ends the chunk must be removed too. They are a positions table without
- * its header.
+ * A positions table without its header must be removed too. It follows an entry that ends the
+ * chunk, or else the next entry would have begun a new chunk.
  *
  * A crash cannot cause any other damage, and it cannot damage an entry up to `durable`. If there is
  * such damage, `scanOpenChunk` throws and the file stays as it is.
@@ -53,12 +53,17 @@ export async function scanOpenChunk(
     const seqno = first + positions.count;
     const header = await readFrame(reader, file, end, seqno);
     if (header === "torn") break;
+    if (header === "invalid") {
+      if (await isTableRemnant(file, end, positions)) break;
+      throw new LedgerError("corrupt", `${file.name} has no valid entry ${seqno} at offset ${end}`);
+    }
     if (seqno > durable && !isIntact(await reader.take(end, header.bytes))) break;
     positions.push(end);
     end += header.bytes;
     ends = (header.flags & FLAG_CHUNK_ENDS_AFTER) !== 0;
   }
-  if (ends) await checkTableRemnant(file, end, positions);
+  if (ends && !(await isTableRemnant(file, end, positions)))
+    throw new LedgerError("corrupt", `${file.name} continues at offset ${end}, after an entry that ends the chunk`);
   const last = first + positions.count - 1;
   if (last < durable) {
     throw new LedgerError(
@@ -74,7 +79,7 @@ async function readFrame(
   file: LedgerFile,
   offset: number,
   seqno: number,
-): Promise<EntryHeader | "torn"> {
+): Promise<EntryHeader | "torn" | "invalid"> {
   if (file.size - offset < PUBLIC_OFFSET) return "torn";
   const frame = await reader.take(offset, PUBLIC_OFFSET);
   try {
@@ -85,8 +90,7 @@ async function readFrame(
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;
   }
-  if (await touchesLostSector(reader, file, offset)) return "torn";
-  throw new LedgerError("corrupt", `${file.name} has no valid entry ${seqno} at offset ${offset}`);
+  return (await touchesLostSector(reader, file, offset)) ? "torn" : "invalid";
 }
 
 /**
@@ -104,12 +108,10 @@ async function touchesLostSector(reader: WindowReader, file: LedgerFile, offset:
   return false;
 }
 
-/** After an entry that ends the chunk, only a positions table may follow, or a part of one. */
-async function checkTableRemnant(file: LedgerFile, end: number, positions: Positions): Promise<void> {
+/** Whether the rest of the file is the positions table of these entries, or a part of it. */
+async function isTableRemnant(file: LedgerFile, end: number, positions: Positions): Promise<boolean> {
   const table = positions.encode();
   const length = file.size - end;
-  const remnant = length > table.length ? undefined : await file.read(end, length);
-  if (remnant === undefined || !remnant.every((byte, index) => byte === 0 || byte === table[index])) {
-    throw new LedgerError("corrupt", `${file.name} continues at offset ${end}, after an entry that ends the chunk`);
-  }
+  if (length > table.length) return false;
+  return (await file.read(end, length)).every((byte, index) => byte === 0 || byte === table[index]);
 }
