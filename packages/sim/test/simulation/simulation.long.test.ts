@@ -8,12 +8,17 @@ import { seeds } from "../support.js";
 
 const SETTINGS = { subject: registersSubject(), durationMs: 10_000 };
 
-it.each(seeds(12))("the service survives all kinds of faults: seed %i", (seed) => {
-  const report = simulate({ ...SETTINGS, seed, nodes: seed % 2 === 0 ? 3 : 5 });
-  expect(report.violation).toBeUndefined();
-  expect(report.operations.ok).toBeGreaterThan(50);
-  expect(report.checks).toBeGreaterThan(100);
-  expect(report.reached.size).toBeGreaterThan(3);
+it("the service survives all kinds of faults", () => {
+  const kinds = seeds(12).flatMap((seed) => {
+    const report = simulate({ ...SETTINGS, seed, nodes: seed % 2 === 0 ? 3 : 5 });
+    expect(report.violation, `seed ${seed}`).toBeUndefined();
+    expect(report.operations.ok, `seed ${seed}`).toBeGreaterThan(50);
+    expect(report.checks, `seed ${seed}`).toBeGreaterThan(100);
+    return [...report.reached.keys()];
+  });
+  // One run may draw few faults by chance, so they are counted over all runs.
+  expect(kinds.length).toBeGreaterThan(4 * 12);
+  expect(new Set(kinds).size).toBeGreaterThan(25);
 });
 
 it.each(seeds(6))("no operation is lost or done twice when sessions break: seed %i", (seed) => {
