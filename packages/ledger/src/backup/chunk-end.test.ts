@@ -5,6 +5,7 @@ import { beforeAll, expect, test } from "vitest";
 import { createLedger, genesis, node, put, secrets, servicePem, sign, suite, V2 } from "../../test/fixture.js";
 import { entriesFrom } from "../chunks/chunk-walk.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
+import { LedgerError } from "../errors.js";
 import { backupDirectory } from "../files/directory-store.js";
 import { ledgerDirectory, snapshotDirectory } from "../files/ledger-directory.js";
 import { FLAG_CHUNK_ENDS_BEFORE } from "../limits.js";
@@ -12,7 +13,7 @@ import { MemoryDisk } from "../testing/memory-disk.js";
 import { memoryLedger } from "../testing/memory-ledger.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { backUp } from "./back-up.js";
-import { backupContents } from "./place.js";
+import { backupContents, filesIn } from "./place.js";
 import { planRestore, restoreLedger } from "./restore.js";
 import { restoreSource } from "./restore-source.js";
 
@@ -26,6 +27,16 @@ function diskWith(files: Map<string, Uint8Array>): MemoryDisk {
   for (const [name, bytes] of files) disk.put(`node/ledger/${name}`, bytes);
   return disk;
 }
+
+function sourceOn(disk: MemoryDisk, committed: number) {
+  return {
+    ledger: ledgerDirectory("node/ledger", disk),
+    snapshots: snapshotDirectory("node/snapshots", disk),
+    committedSeqno: async () => seqno(committed),
+  };
+}
+
+const u64 = (value: number) => new Uint8Array(new BigUint64Array([BigInt(value)]).buffer);
 
 async function repairedSignature(files: Map<string, Uint8Array>): Promise<number> {
   const disk = new MemoryDisk();
@@ -85,6 +96,9 @@ test("a restore gets every signed entry from the files of a node, at whichever s
   expect(moments.length).toBeGreaterThan(40);
   for (const { files, signed } of moments) {
     const place = backupDirectory("node", diskWith(files));
+    let last = 0;
+    for await (const entry of entriesFrom(filesIn(place, "ledger/"), 1)) last = entry.seqno;
+    expect(last).toBeGreaterThanOrEqual(signed);
     const whole = { ok: true, lastSigned: { seqno: signed }, unsigned: 0 };
     expect(await verifyLedger((await restoreSource(place)).ledger, options)).toMatchObject(whole);
 
@@ -96,19 +110,13 @@ test("a restore gets every signed entry from the files of a node, at whichever s
 
 test("a backup gets every committed entry, also before the node has renamed its chunks", async () => {
   for (const { files, durable } of moments) {
-    const disk = diskWith(files);
-    const source = {
-      ledger: ledgerDirectory("node/ledger", disk),
-      snapshots: snapshotDirectory("node/snapshots", disk),
-      committedSeqno: async () => seqno(durable),
-    };
     const place = backupDirectory("place", new MemoryDisk());
-    expect((await backUp(source, place, options)).last?.seqno).toBe(durable);
+    expect((await backUp(sourceOn(diskWith(files), durable), place, options)).last?.seqno).toBe(durable);
     for (const file of await backupContents(place).ledger.files())
       if (file.name.endsWith(".committed"))
         expect(hex(await file.read(0, file.size))).toBe(hex(finalFiles.get(file.name)));
 
-    const later = { ...source, ledger: ledgerDirectory("node/ledger", diskWith(finalFiles)) };
+    const later = sourceOn(diskWith(finalFiles), durable);
     expect((await backUp(later, place, options)).last?.seqno).toBe(moments.at(-1).durable);
   }
 });
@@ -119,4 +127,27 @@ test("a restore refuses entries that follow the end of their chunk, and does not
   const entry = (await entriesFrom(ledgerDirectory("node/ledger", diskWith(finalFiles)), 26).next()).value;
   const place = backupDirectory("node", diskWith(new Map([[name, new Uint8Array([...bytes, ...entry.bytes])]])));
   expect(await verifyLedger((await restoreSource(place)).ledger, options)).toMatchObject({ code: "bad-chunk-end" });
+});
+
+test.each([
+  ["a header that points to an entry", (bytes, offset) => [...u64(offset), ...bytes.subarray(8)]],
+  ["a lost end", (bytes, offset) => [...u64(0), ...bytes.subarray(8, offset)]],
+  ["a wrong size of an entry", (bytes, offset) => bytes.with(offset + 4, 1)],
+])("neither a restore nor a backup takes a part of a finished chunk with %s", async (_, damage) => {
+  const committed = "ledger_1-4.committed";
+  const source = ledgerDirectory("node/ledger", diskWith(finalFiles));
+  // The first chunk has two signatures. Without its last two entries it would look whole.
+  const { offset } = (await entriesFrom(source, 3).next()).value;
+  for (const name of [committed, "ledger_1"]) {
+    const damaged = new Map([[name, new Uint8Array(damage(finalFiles.get(committed), offset))]]);
+    const disk = diskWith(damaged.set("ledger_5", new Uint8Array(8)));
+    await expect(restoreSource(backupDirectory("node", disk))).rejects.toThrow(LedgerError);
+    await expect(backUp(sourceOn(disk, 4), backupDirectory("place", disk), options)).rejects.toThrow(LedgerError);
+  }
+});
+
+test("a restore notices a lost chunk before an empty one", async () => {
+  const files = new Map([...finalFiles].filter(([name]) => name.startsWith("ledger_1-")));
+  const place = backupDirectory("node", diskWith(files.set("ledger_27", new Uint8Array(8))));
+  await expect(restoreSource(place)).rejects.toMatchObject({ code: "gap" });
 });

@@ -1,19 +1,13 @@
 /** Finds the committed entries in the ledger of a node, also while the node writes to it. */
 
-import { errorCode } from "@sealane/wire";
-import { setU32 } from "@sealane/wire/codec";
+import { equalBytes, errorCode } from "@sealane/wire";
 import { committedChunkName, openChunkName } from "../chunks/chunk-name.js";
 import { type ChunkFile, entriesFrom, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
 import { type LedgerFile, type LedgerSource, WindowReader } from "../chunks/ledger-source.js";
-import { parseEntryHeader } from "../entry/entry-header.js";
+import { Positions } from "../chunks/positions.js";
+import { type EntryHeader, parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
-import {
-  CHUNK_HEADER_BYTES,
-  ENTRY_HEADER_BYTES,
-  FLAG_CHUNK_ENDS_AFTER,
-  FLAG_CHUNK_ENDS_BEFORE,
-  POSITION_BYTES,
-} from "../limits.js";
+import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES, FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE } from "../limits.js";
 import type { LedgerVerified, VerifyResult } from "../verify/verification.js";
 import { renamed, type Stretch } from "./place.js";
 
@@ -22,6 +16,11 @@ const ATTEMPTS = 5;
 /** A part of a ledger that no longer changes. */
 export interface FixedPart extends Stretch {
   readonly file: LedgerFile;
+}
+
+interface ChunkPart extends FixedPart {
+  /** Whether the last entry has the flag that ends its chunk. */
+  readonly endsChunk: boolean;
 }
 
 export interface CommittedPart {
@@ -49,13 +48,13 @@ export async function committedPart(source: LedgerSource, committedSeqno: number
       // An entry that is not committed may be the only reason why the chunk before it is finished.
       const previous = found[index - 1];
       if (previous === undefined || !(await mayEndPrevious(file))) break;
-      const part = await firstEntries(previous, first - 1);
+      const part = await entriesBefore(previous, chunk);
       if (part.endsChunk) break;
       const tail = { ...part, file: renamed(part.file, openChunkName(part.first)) };
       return { chunks: chunks.slice(0, -1), tail };
     }
     const part = await firstEntries(chunk, committedSeqno);
-    const isFollowed = found[index + 1]?.first === part.last + 1 && part.last < committedSeqno;
+    const isFollowed = part.last < committedSeqno && index + 1 < found.length;
     if (!part.endsChunk && !isFollowed) return { chunks, tail: part };
     // The whole chunk is committed. The node is about to rename it, or was killed before it could.
     const newName = committedChunkName(first, part.last);
@@ -98,39 +97,56 @@ export async function lastWritten(source: LedgerSource): Promise<number> {
  * Makes a valid chunk of the first entries of a chunk. It is an open one, unless the last of these
  * entries ends its chunk.
  * @param to - The last entry to take. If the chunk ends before, all its entries are taken.
- * @throws {LedgerError} `truncated`, and the errors of `parseEntryHeader`.
+ * @throws {LedgerError} `truncated`, `bad-positions`, `bad-file-name`, and the errors of
+ * `parseEntryHeader`.
  */
-export async function firstEntries(
-  { file, name, first }: ChunkFile,
-  to: number,
-): Promise<FixedPart & { readonly endsChunk: boolean }> {
+export async function firstEntries({ file, name, first, last: named }: ChunkFile, to: number): Promise<ChunkPart> {
   const reader = new WindowReader(file);
-  const table = tableOffsetIn(await reader.take(0, CHUNK_HEADER_BYTES));
-  const limit = table === 0 ? file.size : table;
-  const offsets: number[] = [];
+  const tableOffset = tableOffsetIn(await reader.take(0, CHUNK_HEADER_BYTES));
+  if (tableOffset === 0 && named !== undefined)
+    throw new LedgerError("bad-file-name", `${name} is an open chunk, but has the name of a finished one`);
+  const limit = tableOffset === 0 ? file.size : tableOffset;
+  const positions = new Positions();
   let end = CHUNK_HEADER_BYTES;
   let endsChunk = false;
-  while (first + offsets.length <= to && end < limit) {
-    const { bytes, flags } = parseEntryHeader(await reader.take(end, ENTRY_HEADER_BYTES));
-    offsets.push(end);
+  while (first + positions.count <= to && end < limit) {
+    const { bytes, flags } = await headerAt(reader, name, end);
+    positions.push(end);
     end += bytes;
     endsChunk = (flags & FLAG_CHUNK_ENDS_AFTER) !== 0;
   }
-  const last = first + offsets.length - 1;
+  const last = first + positions.count - 1;
   if (end > limit) throw new LedgerError("truncated", `entry ${last} of ${name} is cut short`);
-  return { name, first, last, endsChunk, file: chunkOf(file, end, endsChunk ? offsets : []) };
+  const table = positions.encode();
+  if (end === tableOffset && !equalBytes(await file.read(end, table.length + 1), table))
+    throw new LedgerError("bad-positions", `the positions table of ${name} does not fit its entries`);
+  return { name, first, last, endsChunk, file: chunkOf(file, end, endsChunk ? table : new Uint8Array()) };
+}
+
+async function headerAt(reader: WindowReader, name: string, offset: number): Promise<EntryHeader> {
+  try {
+    return parseEntryHeader(await reader.take(offset, ENTRY_HEADER_BYTES));
+  } catch (cause) {
+    if (!(cause instanceof LedgerError)) throw cause;
+    throw new LedgerError(cause.code, `${name} holds no entry at offset ${offset}: ${cause.message}`, { cause });
+  }
+}
+
+/** All entries of a chunk. @throws {LedgerError} `gap`, and the errors of `firstEntries`. */
+export async function entriesBefore(chunk: ChunkFile, next: ChunkFile): Promise<ChunkPart> {
+  const part = await firstEntries(chunk, Number.POSITIVE_INFINITY);
+  if (part.last + 1 !== next.first) throw new LedgerError("gap", `${next.name} does not follow entry ${part.last}`);
+  return part;
 }
 
 /**
  * The entries of a file up to `end`, as a chunk. The header and the table do not come from the
  * file, because the node may finish the chunk meanwhile, or was killed while it did.
- * @param offsets - The positions table. An open chunk has none.
+ * @param table - Empty for an open chunk.
  */
-function chunkOf(file: LedgerFile, end: number, offsets: readonly number[]): LedgerFile {
+function chunkOf(file: LedgerFile, end: number, table: Uint8Array): LedgerFile {
   const header = new Uint8Array(CHUNK_HEADER_BYTES);
-  if (offsets.length > 0) new DataView(header.buffer).setBigUint64(0, BigInt(end), true);
-  const table = new Uint8Array(offsets.length * POSITION_BYTES);
-  for (const [index, offset] of offsets.entries()) setU32(table, index * POSITION_BYTES, offset);
+  if (table.length > 0) new DataView(header.buffer).setBigUint64(0, BigInt(end), true);
   return {
     name: file.name,
     size: end + table.length,

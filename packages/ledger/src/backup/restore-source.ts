@@ -1,11 +1,10 @@
 /** Opens what a restore reads: a backup, or the directory of a node that cannot start any more. */
-import { getU32 } from "@sealane/wire/codec";
 import { openChunkName } from "../chunks/chunk-name.js";
-import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
+import { type ChunkFile, entriesFrom, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
-import { CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
-import { firstEntries } from "./committed-part.js";
+import { CHUNK_HEADER_BYTES } from "../limits.js";
+import { entriesBefore, firstEntries } from "./committed-part.js";
 import {
   type BackupContents,
   type BackupPlace,
@@ -33,27 +32,21 @@ export async function restoreSource(place: Pick<BackupPlace, "files">): Promise<
 async function signedPart(chunks: readonly ChunkFile[]): Promise<LedgerFile[]> {
   const final = chunks.at(-1);
   if (final === undefined || final.last !== undefined) return chunks.map(({ file }) => file);
-  const signed = await lastSignature(final);
-  const kept = signed === undefined ? chunks.slice(0, -1) : chunks;
-  const files = kept.map(({ file }) => file);
-  const last = kept.at(-1);
-  if (last === undefined) return files;
-  // The chunk that was left out may be the only reason why the one before it is finished.
-  const { file, endsChunk } = await firstEntries(last, signed ?? final.first - 1);
-  if (endsChunk && last !== final) return files;
-  return [...files.slice(0, -1), renamed(file, openChunkName(last.first))];
+  const before = chunks.slice(0, -1).map(({ file }) => file);
+  const isFinished = tableOffsetIn(await final.file.read(0, CHUNK_HEADER_BYTES)) !== 0;
+  const signed = isFinished ? Number.POSITIVE_INFINITY : await lastSignature(final);
+  if (signed !== undefined) return [...before, (await firstEntries(final, signed)).file];
+  const previous = chunks.at(-2);
+  if (previous === undefined) return [];
+  // The chunk that is left out may be the only reason why the one before it is finished.
+  const { file, endsChunk } = await entriesBefore(previous, final);
+  return endsChunk ? before : [...before.slice(0, -1), renamed(file, openChunkName(previous.first))];
 }
 
 async function lastSignature({ file, first }: ChunkFile): Promise<number | undefined> {
   let signed: number | undefined;
-  for await (const { seqno, offset, bytes } of entriesFrom({ files: async () => [file] }, first)) {
-    if (!isSignatureEntry(bytes)) continue;
-    signed = seqno;
-    // A node that was killed may have written the positions table, but not yet the header for it.
-    const end = offset + bytes.length;
-    if (file.size - end > (seqno - first + 1) * POSITION_BYTES) continue;
-    // The table begins with the offset of the first entry. No entry begins with these bytes.
-    if (getU32(await file.read(end, POSITION_BYTES), 0) === CHUNK_HEADER_BYTES) break;
+  for await (const { seqno, bytes } of entriesFrom({ files: async () => [file] }, first)) {
+    if (isSignatureEntry(bytes)) signed = seqno;
   }
   return signed;
 }

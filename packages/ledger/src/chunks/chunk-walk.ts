@@ -9,6 +9,7 @@ import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES } from "../limits.js";
 import { type ChunkName, parseChunkNames } from "./chunk-name.js";
 import { type LedgerFile, type LedgerSource, WindowReader } from "./ledger-source.js";
+import { Positions } from "./positions.js";
 
 export interface ChunkFile extends ChunkName {
   readonly file: LedgerFile;
@@ -38,8 +39,8 @@ export interface PlacedEntry {
 
 /**
  * Yields the entries from seqno `from` on. It does not open older chunks, and it skips the entries
- * before `from` by their headers. It ends with the ledger, or at a torn last entry: a node may be
- * writing it now.
+ * before `from` by their headers. It ends with the ledger, at a torn last entry, or at a positions
+ * table that has no header yet: a node may be writing them now.
  * @throws {LedgerError} `bad-file-name`, `gap`, `bad-positions`, and the errors of
  * `parseEntryHeader`.
  */
@@ -54,21 +55,22 @@ export async function* entriesFrom(source: LedgerSource, from: number): AsyncGen
     if (first !== next) throw new LedgerError("gap", `${name} does not follow entry ${(next ?? 0) - 1}`);
     const reader = new WindowReader(file);
     const end = await endOfEntries(file, reader);
+    const positions = new Positions();
     for (let offset = CHUNK_HEADER_BYTES; end - offset >= ENTRY_HEADER_BYTES; next++) {
-      const length = entryLength(await reader.take(offset, ENTRY_HEADER_BYTES), name, offset);
+      const header = await reader.take(offset, ENTRY_HEADER_BYTES);
+      let length: number;
+      try {
+        length = parseEntryHeader(header).bytes;
+      } catch (cause) {
+        if (!(cause instanceof LedgerError)) throw cause;
+        if (await positions.isRemnantIn(file, offset)) break;
+        throw new LedgerError(cause.code, `${name} holds no entry at offset ${offset}: ${cause.message}`, { cause });
+      }
+      positions.push(offset);
       if (length > end - offset) return;
       if (next >= from) yield { seqno: next, file: file.name, offset, bytes: await reader.take(offset, length) };
       offset += length;
     }
-  }
-}
-
-function entryLength(header: Uint8Array, name: string, offset: number): number {
-  try {
-    return parseEntryHeader(header).bytes;
-  } catch (cause) {
-    if (!(cause instanceof LedgerError)) throw cause;
-    throw new LedgerError(cause.code, `${name} holds no entry at offset ${offset}: ${cause.message}`, { cause });
   }
 }
 

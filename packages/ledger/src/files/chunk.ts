@@ -3,10 +3,10 @@
  * crash (docs/spec/ledger.md §1.2).
  */
 import { committedChunkName, openChunkName } from "../chunks/chunk-name.js";
+import { Positions } from "../chunks/positions.js";
 import { assert, LedgerError } from "../errors.js";
 import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
 import { type Disk, type DiskFile, withFile } from "./disk.js";
-import { Positions } from "./positions.js";
 
 /** Shared by all chunks of a directory. */
 export interface ChunkContext {

@@ -15,10 +15,10 @@
  * such damage, `scanOpenChunk` throws and the file stays as it is.
  */
 import { type LedgerFile, WindowReader } from "../chunks/ledger-source.js";
+import { Positions } from "../chunks/positions.js";
 import { type EntryHeader, parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES, FLAG_CHUNK_ENDS_AFTER, IV_OFFSET, PUBLIC_OFFSET } from "../limits.js";
-import { Positions } from "./positions.js";
 
 /** Disks write at least one sector as a whole. */
 const SECTOR_BYTES = 512;
@@ -54,7 +54,7 @@ export async function scanOpenChunk(
     const header = await readFrame(reader, file, end, seqno);
     if (header === "torn") break;
     if (header === "invalid") {
-      if (await isTableRemnant(file, end, positions)) break;
+      if (await positions.isRemnantIn(file, end)) break;
       throw new LedgerError("corrupt", `${file.name} has no valid entry ${seqno} at offset ${end}`);
     }
     if (seqno > durable && !isIntact(await reader.take(end, header.bytes))) break;
@@ -62,7 +62,7 @@ export async function scanOpenChunk(
     end += header.bytes;
     ends = (header.flags & FLAG_CHUNK_ENDS_AFTER) !== 0;
   }
-  if (ends && !(await isTableRemnant(file, end, positions)))
+  if (ends && !(await positions.isRemnantIn(file, end)))
     throw new LedgerError("corrupt", `${file.name} continues at offset ${end}, after an entry that ends the chunk`);
   const last = first + positions.count - 1;
   if (last < durable) {
@@ -106,12 +106,4 @@ async function touchesLostSector(reader: WindowReader, file: LedgerFile, offset:
     start = sectorEnd;
   }
   return false;
-}
-
-/** Whether the rest of the file is the positions table of these entries, or a part of it. */
-async function isTableRemnant(file: LedgerFile, end: number, positions: Positions): Promise<boolean> {
-  const table = positions.encode();
-  const length = file.size - end;
-  if (length > table.length) return false;
-  return (await file.read(end, length)).every((byte, index) => byte === 0 || byte === table[index]);
 }

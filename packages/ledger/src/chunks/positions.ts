@@ -4,6 +4,7 @@
  */
 import { assert } from "../errors.js";
 import { POSITION_BYTES } from "../limits.js";
+import type { LedgerFile } from "./ledger-source.js";
 
 export class Positions {
   readonly #offsets: number[] = [];
@@ -33,6 +34,17 @@ export class Positions {
     const data = new DataView(bytes.buffer);
     for (let entry = 0; entry < count; entry++) data.setUint32(entry * POSITION_BYTES, this.at(index + entry), true);
     return bytes;
+  }
+
+  /**
+   * Whether the file has only this table from `end` on, or a part of it. A crash leaves that if it
+   * comes before the header that points to the table. Sectors that it has lost read as zeros.
+   */
+  async isRemnantIn(file: LedgerFile, end: number): Promise<boolean> {
+    const table = this.encode();
+    const length = file.size - end;
+    if (length > table.length) return false;
+    return (await file.read(end, length)).every((byte, index) => byte === 0 || byte === table[index]);
   }
 
   static decode(bytes: Uint8Array): Positions {
