@@ -76,6 +76,7 @@ test("says which entries it leaves out, because the node has not noted their com
   const noted = parseTxId(node.state().committed).seqno;
   await write("second", 1);
   await node.stop();
+  await command(["backup", join(dir, "whole"), "--data-dir", data]);
   await writeFile(state, JSON.stringify({ ...JSON.parse(await readFile(state, "utf8")), commitSeqno: noted }));
   // After a jump of the clock, the entries look too old to wait for.
   for (const name of await readdir(join(data, "ledger"))) await utimes(join(data, "ledger", name), 0, 0);
@@ -83,6 +84,10 @@ test("says which entries it leaves out, because the node has not noted their com
   expect(await run(["backup", join(dir, "backup"), "--data-dir", data], io)).toBe(0);
   expect(io.out).toEqual([expect.stringContaining(`backed up to 2.${noted}:`)]);
   expect(io.err).toEqual([expect.stringContaining(`left out the entries ${noted + 1} to `)]);
+  // An entry that the backup has is not left out.
+  const again = new FakeIo();
+  expect(await run(["backup", join(dir, "whole"), "--data-dir", data], again)).toBe(0);
+  expect(again.err).toEqual([]);
 });
 
 test("backs up again and again until it is stopped, and only reports what fails later", async () => {

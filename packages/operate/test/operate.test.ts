@@ -1,6 +1,6 @@
 /** The functions as a program calls them, with one real node. */
 import { existsSync } from "node:fs";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startNode } from "@sealane/node";
@@ -47,6 +47,26 @@ test("a backup passes the check, and a restore would keep all of it", async () =
   });
   expect(service).toMatchObject({ type: "restore", plan: { last, backedUp: last } });
   expect(service.ledgerSecrets).toEqual([{ from: 1, key: new Uint8Array(32).fill(7) }]);
+});
+
+test("a ledger that has lost its end is neither backed up nor restored as if it were whole", async () => {
+  const at = await temporary();
+  const from = at("node");
+  await cp(dataDir, from, { recursive: true });
+  const { last } = await backUpNode({ dataDir: from, to: at("whole") });
+  const ledgerSecrets = JSON.stringify([{ from_seqno: 1, key: "07".repeat(32) }]);
+  const restore = { from, serviceCertificate, ledgerSecrets };
+  expect((await prepareRestore(restore)).plan.last).toEqual(last);
+
+  const state = JSON.parse(await readFile(join(from, "state.json"), "utf8"));
+  await writeFile(join(from, "state.json"), JSON.stringify({ ...state, commitSeqno: last.seqno + 2 }));
+  const lost = { code: "gap", message: expect.stringContaining(`noted the commit of entry ${last.seqno + 2}`) };
+  await expect(backUpNode({ dataDir: from, to: at("short") })).rejects.toMatchObject(lost);
+  await expect(prepareRestore(restore)).rejects.toMatchObject(lost);
+  expect((await prepareRestore({ ...restore, upTo: last })).plan.last).toEqual(last);
+
+  await rm(join(from, "ledger", "ledger_1"));
+  await expect(backUpNode({ dataDir: from, to: at("empty") })).rejects.toMatchObject(lost);
 });
 
 test("a signal stops a backup while it writes, and the next run completes it", async () => {

@@ -1,6 +1,8 @@
 /** Brings the backup of a node up to date. */
 import { nativeSuite } from "@sealane/crypto/native";
-import { type BackedUp, backUp, backupPlace } from "@sealane/ledger/backup";
+import { LedgerError, type LedgerSource } from "@sealane/ledger";
+import { type BackedUp, type BackupSource, backUp, backupPlace } from "@sealane/ledger/backup";
+import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
 import { OperateError, requireOptions } from "../errors.js";
@@ -41,12 +43,38 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   const node = backupSource(dataDir, (first, last) => {
     leftOut = { first, last };
   });
-  const source = { ...node, ledger: stoppable(node.ledger, signal), snapshots: stoppable(node.snapshots, signal) };
+  let noted = 0;
+  const source: BackupSource = {
+    ledger: stoppable(node.ledger, signal),
+    snapshots: stoppable(node.snapshots, signal),
+    async committedSeqno() {
+      const committed = await node.committedSeqno();
+      noted = committed;
+      return committed;
+    },
+  };
   const place = { ...backupPlace(store), ...stoppable(backupPlace(store), signal) };
   const settings = { suite: nativeSuite, ...(snapshotsKept !== undefined && { snapshotsKept }) };
   const done = await withCertificate(serviceCertificate, (pem) =>
     backUp(source, place, { ...settings, serviceCertificate: pem }),
   );
-  await noteBackup(dataDir, done.last?.seqno);
-  return { ...done, leftOut };
+  const reached = done.last?.seqno;
+  // A node that began with a snapshot may have no entries yet.
+  const held = reached ?? (await newestSnapshot(source.snapshots));
+  if (held < noted) {
+    const what = `the node has noted the commit of entry ${noted}, but the backup only reaches entry ${reached ?? 0}`;
+    throw new LedgerError("gap", `${what}. The ledger has lost entries, so back up another node`);
+  }
+  await noteBackup(dataDir, reached);
+  return { ...done, leftOut: lacking(leftOut, reached) };
+}
+
+async function newestSnapshot(snapshots: LedgerSource): Promise<number> {
+  return Math.max(0, ...(await snapshots.files()).map(({ name }) => parseSnapshotName(name)?.seqno ?? 0));
+}
+
+/** The name of a chunk, or the run of another node, may know of a later commit than this node. */
+function lacking(leftOut: NodeBackedUp["leftOut"], reached = 0): NodeBackedUp["leftOut"] {
+  if (leftOut === undefined || leftOut.last <= reached) return undefined;
+  return { first: Math.max(leftOut.first, reached + 1), last: leftOut.last };
 }

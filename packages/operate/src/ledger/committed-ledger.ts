@@ -18,7 +18,8 @@ export async function openCommitted(
   return { source, committed: isBackup ? Number.MAX_SAFE_INTEGER : await notedByNode(location) };
 }
 
-async function notedByNode(directory: string): Promise<number> {
+/** The commit seqno in the `state.json` of a node, or 0 if the directory has no such file. */
+export async function notedByNode(directory: string): Promise<number> {
   const path = join(directory, "state.json");
   try {
     const { commitSeqno } = fieldsOf(JSON.parse(await readFile(path, "utf8")));
