@@ -33,7 +33,7 @@ export interface CommittedPart {
 /**
  * @param committedSeqno - A signature that is known to be committed. The node may know of later
  * ones.
- * @throws {LedgerError} `bad-file-name`, `corrupt`, and the errors of `parseEntryHeader`.
+ * @throws {LedgerError} `bad-file-name`, `corrupt`, and the errors of `entriesBefore`.
  */
 export async function committedPart(source: LedgerSource, committedSeqno: number): Promise<CommittedPart> {
   const chunks: FixedPart[] = [];

@@ -29,7 +29,8 @@ export interface NodeBackedUp extends BackedUp {
 
 /**
  * Copies the committed entries and snapshots that the backup lacks, and verifies them there.
- * @throws {OperateError}, the `LedgerError` of `backUp`, or the reason of the signal.
+ * @throws {OperateError}, the `LedgerError` of `backUp`, or the reason of the signal. Also `gap`
+ * if the ledger of the node has lost committed entries.
  * @example
  * const { last } = await backUpNode({ dataDir: "node0", to: "s3://backups/deeds" });
  */
