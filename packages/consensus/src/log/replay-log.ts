@@ -9,7 +9,8 @@ export interface ReplayOptions {
   readonly hardState: HardState;
   /**
    * The highest commit seqno that the owner remembers, or 0. It may be too low, or above the last
-   * entry.
+   * entry. But store it only after all earlier rollbacks are durable. Otherwise it could make
+   * entries committed that the replica has rolled back.
    */
   readonly commitSeqno: Seqno;
   /** All durable entries in order, from seqno 1 or from the one after `base`. */

@@ -21,18 +21,20 @@ async function openStorage(nowMs = () => 0) {
   let persisted: (token: number) => void = () => {};
   const hardState = { view: view(2), votedFor: undefined, commitSeqno: seqno(0) };
   const onSynced = vi.fn();
+  const onFailed = vi.fn((error) => {
+    throw error;
+  });
   const storage = storageOf(files, dataDir, hardState, nowMs, {
     onPersisted: (token) => persisted(token),
     onBound: () => {},
     onSynced,
-    onFailed: (error) => {
-      throw error;
-    },
+    onFailed,
   });
   onTestFinished(() => storage.close());
   return {
     files,
     onSynced,
+    onFailed,
     dataDir,
     storage,
     append(text: string): void {
@@ -103,6 +105,22 @@ it("acknowledges entries before it stores the commit seqno, but a vote only afte
   storage.handle({ type: "persist", token: 2, hardState: { view: view(3), commitSeqno: seqno(1) } });
   order.push(await persist(3));
   expect(order).toEqual([1, "view 2", "view 3", 3]);
+});
+
+it("stores no commit seqno whose entries a failed disk may lack", async () => {
+  const { dataDir, files, storage, onFailed, append, persist } = await openStorage();
+  append("first");
+  storage.handle({ type: "commit", seqno: seqno(1), reconfigures: false });
+  await persist(1);
+  const failed = new Promise((resolve) => onFailed.mockImplementation(resolve));
+  vi.spyOn(files, "flush").mockRejectedValueOnce(new Error("EIO"));
+  append("second");
+  storage.handle({ type: "commit", seqno: seqno(2), reconfigures: false });
+  await failed;
+  // The last turn of the core comes after the failure.
+  storage.handle({ type: "commit", seqno: seqno(2), reconfigures: true });
+  await storage.close();
+  expect((await dataDir.readHardState()).commitSeqno).toBe(1);
 });
 
 it("continues when a timer finds nothing to store", async () => {

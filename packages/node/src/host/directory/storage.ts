@@ -41,7 +41,10 @@ export function storageOf(
 ) {
   let queue: StorageOutput[] = [];
   let hardState = stored;
+  /** The last commit whose entries are on the disk. A restart trusts all entries up to there. */
   let { commitSeqno } = stored;
+  /** After a failure the disk may lack any earlier decision, so no later one is carried out. */
+  let hasFailed = false;
   let hintWrittenMs = 0;
   let hintedSeqno = stored.commitSeqno;
   let hintTimer: NodeJS.Timeout | undefined;
@@ -70,7 +73,7 @@ export function storageOf(
    * end before `working` is set, or nothing would ever begin again.
    */
   function begin(): void {
-    working ??= Promise.resolve().then(work);
+    if (!hasFailed) working ??= Promise.resolve().then(work);
   }
 
   async function work(): Promise<void> {
@@ -84,6 +87,7 @@ export function storageOf(
       // A node that becomes idle has nothing else to write.
       if (hintIsOld()) hintTimer ??= setTimeout(handleHintTimer, COMMIT_HINT_MS).unref();
     } catch (cause) {
+      hasFailed = true;
       handlers.onFailed(asStorageError(cause));
     } finally {
       working = undefined;
@@ -108,6 +112,7 @@ export function storageOf(
     let token: number | undefined;
     let isUrgent = false;
     let boundTo: number | undefined;
+    let committed = commitSeqno;
     for (const output of group) {
       switch (output.type) {
         case "append":
@@ -128,7 +133,7 @@ export function storageOf(
           break;
         case "commit":
           ledger.commit(output.seqno);
-          if (output.seqno > commitSeqno) commitSeqno = output.seqno;
+          if (output.seqno > committed) committed = output.seqno;
           isUrgent ||= output.reconfigures;
           break;
         case "persist":
@@ -148,6 +153,7 @@ export function storageOf(
     }
     const startMs = performance.now();
     await ledger.flush();
+    commitSeqno = committed;
     if (isUrgent) await writeState();
     if (isUrgent || group.some(({ type }) => type === "append")) handlers.onSynced(performance.now() - startMs);
     if (token !== undefined) handlers.onPersisted(token);
