@@ -57,15 +57,17 @@ function checkElectionSafety(leader: Observed, other: Observed): void {
 }
 
 /**
- * LeaderCompletenessInv: a primary has all entries that were committed by a signature of its view
- * or an earlier view.
+ * LeaderCompletenessInv: a primary has all entries that were committed in its view or an earlier
+ * one.
  *
- * The view of the signature matters, not the view of the entries. In figure 8 of the Raft paper,
- * old entries are committed in a later view, and a primary of a view in between never had them.
+ * The view of the entries says nothing about that. In figure 8 of the Raft paper, old entries are
+ * committed in a later view, and a primary of a view in between never had them. A backup may learn
+ * of only a part of that commit, which ends with an old signature. So the commit of a node in a
+ * later view proves nothing here. `Invariants` checks it by the view in which it was made.
  */
 function checkLeaderCompleteness(leader: Observed, { id, replica, log }: Observed): void {
   const { commitSeqno } = replica;
-  if (log.viewAt(commitSeqno) > leader.replica.view) return;
+  if (Math.max(replica.view, log.viewAt(commitSeqno)) > leader.replica.view) return;
   if (!leader.log.holdsPrefix(log, commitSeqno)) {
     fail("LeaderCompletenessInv", `primary ${leader.id} lacks part of ${commitSeqno}, committed on ${id}`);
   }

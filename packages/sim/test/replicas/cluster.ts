@@ -349,14 +349,17 @@ export class Cluster {
     for (const request of node.disk.requests.splice(0, this.#random.upTo(node.disk.requests.length))) {
       node.disk.carryOut(request); // the disk did this, but the replica does not know
     }
+    // An owner stores a commit seqno only after the rollbacks before it.
+    const lostCuts = node.disk.requests.flatMap((request) => (request.type === "truncate" ? [request.to] : []));
     node.disk.requests = [];
     node.log = new ObservedLog();
     node.log.append(...node.disk.ledger);
-    const commitSeqno = seqno(this.#random.upTo(node.replica.commitSeqno));
+    const commitSeqno = seqno(Math.min(this.#random.upTo(node.replica.commitSeqno), ...lostCuts));
     const { id, disk, nowMs } = node;
     const { entries } = node.log;
     node.replica = this.#replica(id, replayLog({ id, hardState: disk.hardState, commitSeqno, entries }), nowMs);
     node.learners = [];
+    node.toCleanUp = []; // After the restart, it may not yet know that the removal is committed.
     this.invariants.forget(id);
     this.#check();
   }

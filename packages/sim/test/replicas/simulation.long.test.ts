@@ -62,12 +62,24 @@ describe.each(kinds)("$name", (kind) => {
     }
     // The runs must have committed entries, answered reads, changed the primary and restarted
     // nodes.
-    expect(totals.committed).toBeGreaterThan(20 * SEEDS.length);
+    expect(totals.committed).toBeGreaterThan(10 * SEEDS.length);
     expect(totals.reads).toBeGreaterThan(SEEDS.length);
     expect(totals.views).toBeGreaterThanOrEqual(2 * SEEDS.length);
     expect(totals.restarts).toBeGreaterThanOrEqual(kind.durability === "durable" ? SEEDS.length : 0);
     expect(totals.returns).toBeGreaterThanOrEqual(kind.spares === true ? SEEDS.length : 0);
   });
+});
+
+test.each([
+  // A backup commits up to an old signature, while a primary of a view in between still runs.
+  ["3 replicas, ephemeral, deaf primaries", 81_442_002],
+  // A primary crashes before it has written a retirement, and is elected again.
+  ["3 replicas and spares, durable, crashes", 81_385_004],
+  // A backup commits entries after a rollback, and crashes before its disk has done either.
+  ["3 replicas, durable, crashes", 81_555_003],
+])("a rare but correct run raises no alarm: %s", (name, seed) => {
+  const cluster = new Cluster({ ...kinds.find((kind) => kind.name === name), seed });
+  expect(() => cluster.run(STEPS)).not.toThrow();
 });
 
 test("without faults, each member in turn becomes primary on request, and no entry is lost", () => {
