@@ -62,7 +62,7 @@ describe.each(kinds)("$name", (kind) => {
     }
     // The runs must have committed entries, answered reads, changed the primary and restarted
     // nodes.
-    expect(totals.committed).toBeGreaterThan(10 * SEEDS.length);
+    expect(totals.committed).toBeGreaterThan(20 * SEEDS.length);
     expect(totals.reads).toBeGreaterThan(SEEDS.length);
     expect(totals.views).toBeGreaterThanOrEqual(2 * SEEDS.length);
     expect(totals.restarts).toBeGreaterThanOrEqual(kind.durability === "durable" ? SEEDS.length : 0);
