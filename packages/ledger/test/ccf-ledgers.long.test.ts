@@ -22,7 +22,7 @@ import {
 
 if (!ccfLedgersPresent) test.skip(ABSENT, () => {});
 
-describe.each(CCF_LEDGERS)("%s", (name) => {
+describe.each(CCF_LEDGERS)("outside data: %s", (name) => {
   const expected = expectedOf(name);
   const source = ledgerDirectory(ledgerDirectoryOf(name));
   const secrets = secretsOf(expected);

@@ -27,7 +27,7 @@ import {
 
 if (!ccfLedgersPresent) test.skip(ABSENT, () => {});
 
-describe.each(CCF_SNAPSHOTS)("%s %s", (service, name) => {
+describe.each(CCF_SNAPSHOTS)("outside data: %s %s", (service, name) => {
   const file = new Uint8Array(readFileSync(join(snapshotDirectoryOf(service), name)));
   const expected = expectedOf(service);
   const secrets = secretsOf(expected);

@@ -43,7 +43,7 @@ test.skipIf(FILES.length === 0)("outside data: all 28 files are there, with each
   expect(FILES).toEqual(expect.arrayContaining(Object.keys({ ...SETTINGS, ...DIFFERENCES })));
 });
 
-describe.each(FILES)("%s", (name) => {
+describe.each(FILES)("outside data: %s", (name) => {
   const [failure, why] = DIFFERENCES[name] ?? [];
   test(why === undefined ? "passes" : `differs on purpose: ${why}`, () => {
     const text = readFileSync(join(FOLDER, name), "utf8");

@@ -40,7 +40,7 @@ export function tierConfig(tier, { folders = "", isBuilt = false } = {}) {
       name: tier,
       include: [`${folders}{src,test}/${TIERS[tier].include}`],
       exclude: [...configDefaults.exclude, ...TIERS[tier].exclude],
-      setupFiles: [here("./seed-setup.ts"), here("./links-setup.ts")],
+      setupFiles: [here("./seed-setup.ts"), here("./links-setup.ts"), here("./tables-setup.ts")],
       // A quick test needs only Node.js. It finds no other program, also on a machine that has one.
       env: tier === "quick" ? { PATH: here("./no-programs") } : {},
       // Loading the modules takes longer than most test files, so the files of one process share them.
