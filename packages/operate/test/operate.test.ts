@@ -62,6 +62,7 @@ test("a ledger that has lost its end is neither backed up nor restored as if it 
   await writeFile(join(from, "state.json"), JSON.stringify({ ...state, commitSeqno: last.seqno + 2 }));
   const lost = { code: "gap", message: expect.stringContaining(`noted the commit of entry ${last.seqno + 2}`) };
   await expect(backUpNode({ dataDir: from, to: at("short") })).rejects.toMatchObject(lost);
+  expect(existsSync(at("short"))).toBe(false);
   await expect(prepareRestore(restore)).rejects.toMatchObject(lost);
   expect((await prepareRestore({ ...restore, upTo: last })).plan.last).toEqual(last);
 

@@ -5,6 +5,7 @@ import { startNode } from "../../test/backup-node.js";
 import { createNode, createService, servicePem, suite } from "../../test/fixture.js";
 import { proveSnapshot } from "../../test/state.js";
 import { backupDirectory } from "../files/directory-store.js";
+import { ledgerDirectory } from "../files/ledger-directory.js";
 import { MemoryDisk } from "../testing/memory-disk.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { backUp } from "./back-up.js";
@@ -87,6 +88,34 @@ test("copies only what is new, and replaces a tail by its chunk", async () => {
   expect(written).toEqual(["ledger/ledger_1-27.committed", "ledger/tail_28-29"]);
   const names = (await place.files()).map(({ name }) => name);
   expect(names.sort()).toEqual(["checkpoint_0.json", "checkpoint_27.json", ...written]);
+});
+
+test("writes nothing for a node that has lost its end, unless the place has that end", async () => {
+  const source = await startNode();
+  const place = backupDirectory("place", new MemoryDisk());
+  const names = async () => (await place.files()).map(({ name }) => name);
+  await source.write(1);
+  await backUp(source, place, options);
+  const before = await names();
+  await source.write(30);
+  await source.write(1, false);
+  const signed = await source.committedSeqno();
+  const noting = (noted) => ({ ...source, isCommitStored: true, committedSeqno: async () => noted });
+  // The first of these entries is there, but no signature follows it.
+  for (const noted of [signed + 1, signed + 2]) {
+    const message = expect.stringContaining(`entry ${noted}, but its files only reach entry ${signed}.`);
+    await expect(backUp(noting(noted), place, options)).rejects.toMatchObject({ code: "gap", message });
+    expect(await names()).toEqual(before);
+  }
+
+  const short = ledgerDirectory(
+    "ledger",
+    source.disk.crash(() => 1),
+  );
+  await source.write(0);
+  const { last } = await backUp(source, place, options);
+  expect(await backUp({ ...noting(signed + 2), ledger: short }, place, options)).toMatchObject({ written: [], last });
+  expect(last?.seqno).toBe(signed + 2);
 });
 
 test("refuses a node of another service, also while the backup has no whole chunk", async () => {

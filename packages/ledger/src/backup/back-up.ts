@@ -32,6 +32,8 @@ export interface BackupSource {
   readonly snapshots: LedgerSource;
   /** The newest signature that is known to be committed, or 0. Later entries are not copied. */
   readonly committedSeqno: () => Promise<Seqno>;
+  /** Set if that signature was on the disk. A ledger that ends before it has then lost entries. */
+  readonly isCommitStored?: boolean;
 }
 
 export interface BackupOptions {
@@ -66,9 +68,15 @@ export async function backUp(source: BackupSource, place: BackupPlace, options: 
 
 async function runOnce(source: BackupSource, place: BackupPlace, options: BackupOptions): Promise<BackedUp> {
   const { suite, serviceCertificate, snapshotsKept } = options;
-  const { chunks, tail } = await committedPart(source.ledger, await source.committedSeqno());
-  if (chunks.length === 0 && tail === undefined) return { written: [], writtenBytes: 0, last: undefined };
+  const committed = await source.committedSeqno();
+  const due = source.isCommitStored === true ? committed : 0;
+  const { chunks, tail } = await committedPart(source.ledger, committed);
   const snapshots = await committedSnapshots(source.snapshots);
+  if (chunks.length === 0 && tail === undefined) {
+    // A node that began with a snapshot may have no entries yet.
+    checkReaches(snapshots.at(-1)?.seqno ?? 0, due);
+    return { written: [], writtenBytes: 0, last: undefined };
+  }
   const files = await place.files();
   const before = await newestCheckpoint(files);
   checkIsBackup(files, before !== undefined);
@@ -92,9 +100,11 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
   const own = { files: async () => parts.map(({ file }) => file) };
   const planned = { files: async () => plan.snapshots.map((snapshot) => snapshot.file) };
   const proven = after === undefined ? source.snapshots : planned;
-  const { serviceCertificates } = await verify(own, proven, "the ledger of this node does not fit the backup");
-  if (before !== undefined) checkOwner(before, serviceCertificates, suite);
+  const found = await verify(own, proven, "the ledger of this node does not fit the backup");
+  if (before !== undefined) checkOwner(before, found.serviceCertificates, suite);
   for (const there of names.tails) await checkSameHistory(there, files, parts);
+  // A run on another node may have copied what this node has lost.
+  if (((currentTail(names) ?? names.chunks.at(-1))?.last ?? 0) < due) checkReaches(found.lastSigned?.seqno ?? 0, due);
   if (before === undefined) await place.write(checkpointFile(firstCheckpoint(serviceCertificate)));
 
   const written = [
@@ -124,6 +134,13 @@ async function runOnce(source: BackupSource, place: BackupPlace, options: Backup
     last: lastSigned,
     ...(startsAt > 1 && { startsAt }),
   };
+}
+
+/** A ledger that has lost its end looks whole. Only the commit that its node has noted shows it. */
+function checkReaches(last: number, noted: number): void {
+  if (last >= noted) return;
+  const what = `the node has noted the commit of entry ${noted}, but its files only reach entry ${last}`;
+  throw new LedgerError("gap", `${what}. The ledger has lost entries, so back up another node`);
 }
 
 /**

@@ -1,8 +1,6 @@
 /** Brings the backup of a node up to date. */
 import { nativeSuite } from "@sealane/crypto/native";
-import { LedgerError, type LedgerSource } from "@sealane/ledger";
-import { type BackedUp, type BackupSource, backUp, backupPlace } from "@sealane/ledger/backup";
-import { parseSnapshotName } from "@sealane/ledger/snapshot";
+import { type BackedUp, backUp, backupPlace } from "@sealane/ledger/backup";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
 import { OperateError, requireOptions } from "../errors.js";
@@ -29,8 +27,7 @@ export interface NodeBackedUp extends BackedUp {
 
 /**
  * Copies the committed entries and snapshots that the backup lacks, and verifies them there.
- * @throws {OperateError}, the `LedgerError` of `backUp`, or the reason of the signal. Also `gap`
- * if the ledger of the node has lost committed entries.
+ * @throws {OperateError}, the `LedgerError` of `backUp`, or the reason of the signal.
  * @example
  * const { last } = await backUpNode({ dataDir: "node0", to: "s3://backups/deeds" });
  */
@@ -44,34 +41,15 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   const node = backupSource(dataDir, (first, last) => {
     leftOut = { first, last };
   });
-  let noted = 0;
-  const source: BackupSource = {
-    ledger: stoppable(node.ledger, signal),
-    snapshots: stoppable(node.snapshots, signal),
-    async committedSeqno() {
-      const committed = await node.committedSeqno();
-      noted = committed;
-      return committed;
-    },
-  };
+  const source = { ...node, ledger: stoppable(node.ledger, signal), snapshots: stoppable(node.snapshots, signal) };
   const place = { ...backupPlace(store), ...stoppable(backupPlace(store), signal) };
   const settings = { suite: nativeSuite, ...(snapshotsKept !== undefined && { snapshotsKept }) };
   const done = await withCertificate(serviceCertificate, (pem) =>
     backUp(source, place, { ...settings, serviceCertificate: pem }),
   );
   const reached = done.last?.seqno;
-  // A node that began with a snapshot may have no entries yet.
-  const held = reached ?? (await newestSnapshot(source.snapshots));
-  if (held < noted) {
-    const what = `the node has noted the commit of entry ${noted}, but the backup only reaches entry ${reached ?? 0}`;
-    throw new LedgerError("gap", `${what}. The ledger has lost entries, so back up another node`);
-  }
   await noteBackup(dataDir, reached);
   return { ...done, leftOut: lacking(leftOut, reached) };
-}
-
-async function newestSnapshot(snapshots: LedgerSource): Promise<number> {
-  return Math.max(0, ...(await snapshots.files()).map(({ name }) => parseSnapshotName(name)?.seqno ?? 0));
 }
 
 /** The name of a chunk, or the run of another node, may know of a later commit than this node. */

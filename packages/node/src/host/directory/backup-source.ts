@@ -34,6 +34,7 @@ export function backupSource(path: string, onLeftOut?: (first: number, last: num
   return {
     ledger: ledgerWithArchives(dataDir.ledgerPath),
     snapshots: snapshotDirectory(dataDir.snapshotsPath),
+    isCommitStored: true,
     async committedSeqno() {
       const written = await lastWritten(ledgerDirectory(dataDir.ledgerPath));
       const noted = await notedCommit(dataDir, written);
