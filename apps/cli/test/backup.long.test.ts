@@ -88,6 +88,10 @@ test("says which entries it leaves out, because the node has not noted their com
   const again = new FakeIo();
   expect(await run(["backup", join(dir, "whole"), "--data-dir", data], again)).toBe(0);
   expect(again.err).toEqual([]);
+  // Without this file, a ledger that has lost its end looks whole.
+  await rm(state);
+  const blind = await command(["backup", join(dir, "whole"), "--data-dir", data]);
+  expect(blind.err).toContain("no state.json, so this run cannot tell whether its ledger has lost entries");
 });
 
 test("backs up again and again until it is stopped, and only reports what fails later", async () => {

@@ -53,6 +53,10 @@ export function addBackup(program: Command, io: Io): void {
         const done = await backUpNode(options);
         await report(io, done, json === true);
         if (done.startsAt !== undefined) repeats.warn(lackOf(done.startsAt));
+        if (!existsSync(join(dataDir, "state.json")))
+          io.warnLine(
+            "sealane: the node has no state.json, so this run cannot tell whether its ledger has lost entries.",
+          );
       };
       // Only the first run ends the command if it fails.
       await runOnce();
@@ -81,8 +85,8 @@ function keyAdvice(dataDir: string): string {
 }
 
 function lackOf(startsAt: number): string {
-  const what = `the backup lacks the entries 1 to ${startsAt - 1}, which the node has neither on its disk nor in the folders of archives.json`;
-  return `${what}. It can be restored, but gives no proofs. A later run adds them once the node has them.`;
+  const what = `the backup lacks the entries 1 to ${startsAt - 1}, and the node has the last of them neither on its disk nor in the folders of archives.json`;
+  return `${what}. The backup can be restored, but gives no proofs. A later run adds them once the node has them.`;
 }
 
 function lineOf({ written, writtenBytes, last }: NodeBackedUp): string {
