@@ -2,7 +2,7 @@
  * Runs each command that writes files on directories that were damaged at random. After a refusal,
  * every byte is as it was. After a success, no entry and no key is gone.
  */
-import { cp, link, lstat, mkdir, readdir, realpath, rm, symlink, writeFile } from "node:fs/promises";
+import { cp, link, lstat, mkdir, readdir, realpath, rm, symlink, utimes, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { NodeError } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
@@ -75,7 +75,12 @@ const WRITERS: Readonly<Record<string, Writer>> = {
   },
   backup: {
     targets: ["backup", "backup", "backup", "new", ...DIRECTORIES],
-    run: ({ at, target }) => command(["backup", target, "--data-dir", at("node0"), "--keep-snapshots", "1"]),
+    async run({ at, target }) {
+      // It would wait five seconds for the commit of entries that look new.
+      for (const name of await readdir(at("node0/ledger")).catch(() => []))
+        await utimes(at(`node0/ledger/${name}`), 0, 0).catch(() => undefined);
+      return command(["backup", target, "--data-dir", at("node0"), "--keep-snapshots", "1"]);
+    },
   },
   "ledger archive": {
     targets: ["new", "new", "new", ...DIRECTORIES],
