@@ -77,6 +77,19 @@ describe("a node", () => {
     await expectRefusal(at(), /do not open the ledger/, () => recoverIn(at("stale")));
   });
 
+  test("keeps a copy of a chunk before it cuts off entries that do not decrypt", async () => {
+    const at = await copies("stale");
+    const state = JSON.parse(await readFile(at("stale", "state.json"), "utf8"));
+    await writeFile(at("stale", "state.json"), JSON.stringify({ ...state, commitSeqno: 2 }));
+    const chunk = await readFile(at("stale", "ledger", "ledger_1"));
+    chunk[chunk.length - 1] ^= 1;
+    await writeFile(at("stale", "ledger", "ledger_1"), chunk);
+    for (const _ of ["repairs", "has nothing to repair"]) await expectSuccess(startIn(at("stale")));
+    const kept = (await readdir(at("stale", "ledger"))).filter((name) => name.endsWith(".ignored"));
+    expect(await Promise.all(kept.map((name) => readFile(at("stale", "ledger", name))))).toEqual([chunk]);
+    await expectSuccess(command(["ledger", "verify", at("stale")]));
+  });
+
   test("does not start with the keys of another node, or with a link to its ledger", async () => {
     const at = await copies("node", "stale", "other");
     await replace(at("node"), "other", "node.private.json");

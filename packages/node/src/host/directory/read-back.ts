@@ -2,14 +2,17 @@
  * Reads the files of a node that restarts. The core decides how it continues (`Restart`). Nothing
  * is repaired or removed until it has accepted all of them.
  */
+import { join } from "node:path";
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { LedgerError, LedgerSecrets, verifyLedger } from "@sealane/ledger";
 import {
   type FoundLedger,
   inspectLedger,
   ledgerDirectory,
+  piecesOf,
   SnapshotDirectory,
   snapshotDirectory,
+  writeAtomically,
 } from "@sealane/ledger/files";
 import { type SnapshotName, verifySnapshotFile } from "@sealane/ledger/snapshot";
 import { errorMessage, hex, seqno } from "@sealane/wire";
@@ -25,6 +28,7 @@ import { RELEASE } from "../shared/release.js";
 import type { DataDir } from "./data-dir.js";
 import { PieceDigests } from "./piece-digests.js";
 import { diskWith } from "./room.js";
+import { cannotUse } from "./small-files.js";
 import type { KnownSnapshot } from "./snapshot-store.js";
 
 /** A service has far fewer elections in its life, and can have 2^31. */
@@ -143,12 +147,26 @@ async function findLedger(
   if (allDecrypt) return found;
   const base = found.firstSeqno > 1 ? { snapshots: snapshotDirectory(snapshotsPath, disk) } : {};
   const result = await verifyLedger(ledgerDirectory(ledgerPath, disk), { suite, ...base });
-  if (!result.ok || (result.lastSigned?.seqno ?? 0) <= found.lastSeqno) return found;
+  if (!result.ok || (result.lastSigned?.seqno ?? 0) <= found.lastSeqno)
+    return { ...found, open: () => keepOpenChunk(dataDir).then(found.open) };
   if (attestation !== undefined)
     throw new NodeError("fault", "The secrets of the service do not open the ledger of this node. It is another one.");
   const what = "The secrets in node.private.json do not open the ledger of this node";
   const why = "The file is older than the ledger, or belongs to another service";
   throw new NodeError("fault", `${what}. ${why}. Put the right files back, or let a new node join in its place.`);
+}
+
+/** Whole entries from another ledger look torn too. So their bytes are kept before the repair. */
+async function keepOpenChunk(dataDir: DataDir): Promise<void> {
+  const disk = diskWith(dataDir);
+  const files = await ledgerDirectory(dataDir.ledgerPath, disk).files();
+  for (const file of files.filter(({ name }) => /^ledger_\d+$/.test(name))) {
+    const path = join(dataDir.ledgerPath, file.name);
+    const copy = `${path}.${Date.now()}.ignored`;
+    await writeAtomically(copy, piecesOf(file), { disk, draft: `${path}.draft.ignored` }).catch((cause: unknown) => {
+      throw cannotUse(copy, "written", cause);
+    });
+  }
 }
 
 /** @returns the state in a snapshot, or why it does not verify. */
