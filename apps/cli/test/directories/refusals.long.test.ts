@@ -84,6 +84,10 @@ describe("a node", () => {
     const chunk = await readFile(at("stale", "ledger", "ledger_1"));
     chunk[chunk.length - 1] ^= 1;
     await writeFile(at("stale", "ledger", "ledger_1"), chunk);
+    const inTheWay = at("stale", "ledger", "ledger_1.draft.ignored");
+    await mkdir(inTheWay);
+    await expectRefusal(at(), /ledger_1\.\d+\.ignored/, () => startIn(at("stale")));
+    await rm(inTheWay, { recursive: true });
     for (const _ of ["repairs", "has nothing to repair"]) await expectSuccess(startIn(at("stale")));
     const kept = (await readdir(at("stale", "ledger"))).filter((name) => name.endsWith(".ignored"));
     expect(await Promise.all(kept.map((name) => readFile(at("stale", "ledger", name))))).toEqual([chunk]);
