@@ -90,7 +90,8 @@ test("says which entries it leaves out, because the node has not noted their com
   expect(again.err).toEqual([]);
   // Without this file, a ledger that has lost its end looks whole.
   await rm(state);
-  const blind = await command(["backup", join(dir, "whole"), "--data-dir", data]);
+  const blind = await command(["backup", join(dir, "whole"), "--data-dir", data, "--json"]);
+  expect(JSON.parse(blind.out.join())).toMatchObject({ lacksState: true });
   expect(blind.err).toContain("no state.json, so this run cannot tell whether its ledger has lost entries");
 });
 

@@ -48,15 +48,13 @@ export function addBackup(program: Command, io: Io): void {
       if (isEmbedded && `${resolve(place)}${sep}`.startsWith(`${resolve(dataDir, "log")}${sep}`))
         throw usageError(`${join(dataDir, "log")} may be published, so keep no backup in it`);
       const options = { dataDir, to: await openStore(place), serviceCertificate, snapshotsKept };
-      const repeats = new Repeats(io);
+      const [noBeginning, noState] = [new Repeats(io), new Repeats(io)];
       const runOnce = async (): Promise<void> => {
         const done = await backUpNode(options);
         await report(io, done, json === true);
-        if (done.startsAt !== undefined) repeats.warn(lackOf(done.startsAt));
-        if (!existsSync(join(dataDir, "state.json")))
-          io.warnLine(
-            "sealane: the node has no state.json, so this run cannot tell whether its ledger has lost entries.",
-          );
+        if (done.startsAt !== undefined) noBeginning.warn(lackOf(done.startsAt));
+        if (done.lacksState)
+          noState.warn("the node has no state.json, so this run cannot tell whether its ledger has lost entries.");
       };
       // Only the first run ends the command if it fails.
       await runOnce();
@@ -66,8 +64,8 @@ export function addBackup(program: Command, io: Io): void {
 }
 
 async function report(io: Io, done: NodeBackedUp, isJson: boolean): Promise<void> {
-  const { written, writtenBytes, last, leftOut, startsAt } = done;
-  const json = { written, writtenBytes, last: last === undefined ? null : formatTxId(last), startsAt };
+  const { written, writtenBytes, last, leftOut, startsAt, lacksState } = done;
+  const json = { written, writtenBytes, last: last === undefined ? null : formatTxId(last), startsAt, lacksState };
   await io.printLine(isJson ? JSON.stringify(json) : lineOf(done));
   if (leftOut === undefined) return;
   const what =

@@ -1,4 +1,6 @@
 /** Brings the backup of a node up to date. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { nativeSuite } from "@sealane/crypto/native";
 import { type BackedUp, backUp, backupPlace } from "@sealane/ledger/backup";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
@@ -23,6 +25,8 @@ export interface BackUpNodeOptions {
 export interface NodeBackedUp extends BackedUp {
   /** The entries that the backup lacks, because the node has not noted their commit. */
   readonly leftOut: { readonly first: number; readonly last: number } | undefined;
+  /** The node has no `state.json`, so the run cannot tell whether its ledger has lost entries. */
+  readonly lacksState?: true;
 }
 
 /**
@@ -49,7 +53,8 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   );
   const reached = done.last?.seqno;
   await noteBackup(dataDir, reached);
-  return { ...done, leftOut: lacking(leftOut, reached) };
+  const lacksState = !existsSync(join(dataDir, "state.json"));
+  return { ...done, leftOut: lacking(leftOut, reached), ...(lacksState && { lacksState }) };
 }
 
 /** The name of a chunk, or the run of another node, may know of a later commit than this node. */
