@@ -88,8 +88,11 @@ test("says which entries it leaves out, because the node has not noted their com
   const again = new FakeIo();
   expect(await run(["backup", join(dir, "whole"), "--data-dir", data], again)).toBe(0);
   expect(again.err).toEqual([]);
-  // Without this file, a ledger that has lost its end looks whole.
   await rm(state);
+  const nothing = await command(["backup", join(dir, "none"), "--data-dir", data]);
+  expect(nothing).toMatchObject({ code: 1, err: expect.stringContaining("nothing was backed up") });
+  // Without that file, a ledger that has lost its entries looks whole.
+  for (const name of await readdir(join(data, "ledger"))) await rm(join(data, "ledger", name));
   const blind = await command(["backup", join(dir, "whole"), "--data-dir", data, "--json"]);
   expect(JSON.parse(blind.out.join())).toMatchObject({ lacksState: true });
   expect(blind.err).toContain("no state.json, so this run cannot tell whether its ledger has lost entries");

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { nativeSuite } from "@sealane/crypto/native";
+import { LedgerError } from "@sealane/ledger";
 import { type BackedUp, backUp, backupPlace } from "@sealane/ledger/backup";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
@@ -31,7 +32,8 @@ export interface NodeBackedUp extends BackedUp {
 
 /**
  * Copies the committed entries and snapshots that the backup lacks, and verifies them there.
- * @throws {OperateError}, the `LedgerError` of `backUp`, or the reason of the signal.
+ * @throws {OperateError}, the `LedgerError` of `backUp`, or the reason of the signal. Also `gap`
+ * if no entry can be copied because `state.json` is missing.
  * @example
  * const { last } = await backUpNode({ dataDir: "node0", to: "s3://backups/deeds" });
  */
@@ -52,8 +54,12 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
     backUp(source, place, { ...settings, serviceCertificate: pem }),
   );
   const reached = done.last?.seqno;
-  await noteBackup(dataDir, reached);
   const lacksState = !existsSync(join(dataDir, "state.json"));
+  if (lacksState && reached === undefined && leftOut !== undefined) {
+    const why = "the node has entries, but no state.json that says which are committed";
+    throw new LedgerError("gap", `nothing was backed up: ${why}. Put the file back, or back up another node`);
+  }
+  await noteBackup(dataDir, reached);
   return { ...done, leftOut: lacking(leftOut, reached), ...(lacksState && { lacksState }) };
 }
 
