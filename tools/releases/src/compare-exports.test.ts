@@ -24,6 +24,11 @@ const CASES: readonly Case[] = [
     "interface Report { a: 1 } function f(report: Report): 1",
     "interface Report { a: 1; b: 1 }; function f(report: Report): 1",
   ],
+  [
+    "a field in what a program's own method gets",
+    "interface Report { a: 1 } function f(c: { get(): { put(report: Report): 1 } }): 1",
+    "interface Report { a: 1; b: 1 }; function f(c: { get(): { put(report: Report): 1 } }): 1",
+  ],
   ["a new method", "class A { f(a: A): void }", "class A { #b; f(a: A): void; g(): void }"],
 
   ["a removed export", "const a: 1, b: 1", "const a: 1", "b is gone"],
@@ -34,6 +39,18 @@ const CASES: readonly Case[] = [
   ["a required argument", "function f(): 1", "function f(a: 1): 1", "f(a) is new and required"],
   ["an argument that is no longer optional", "function f(a?: 1): 1", "function f(a: 1): 1", "f(a) is required"],
   ["a required field", "function f(o: { a: 1 }): 1", "function f(o: { a: 1; b: 1 }): 1", "f(o).b is new and required"],
+  [
+    "a field in what a program's own method returns",
+    "interface Report { a: 1 } interface C { get(): Promise<Report[]> } function f(c: C): 1",
+    "interface Report { a: 1; b: 1 } interface C { get(): Promise<Report[]> }; function f(c: C): 1",
+    "Report.b is new and required",
+  ],
+  [
+    "a field in what a client returns, although no function takes a client",
+    "interface Client { get(): { a: 1 } }",
+    "interface Client { get(): { a: 1; b: 1 } }",
+    "Client.get().b is new and required",
+  ],
   ["a removed option", "interface O { a: 1; b?: 1 }", "interface O { a: 1 }", "O.b is gone"],
   ["a smaller result", "function f(): Promise<{ a: 1 }[]>", "function f(): Promise<{}[]>", "f()[].a is gone"],
   ["a result with gaps", "function f(): { a: 1 }", "function f(): { a?: 1 }", "f().a may be missing"],

@@ -3,7 +3,7 @@ import ts from "typescript-api";
 import { plainName, type Role, TypeComparison } from "./compare-types.js";
 import { exportsOf, exportsOfFile, isValue, resolved } from "./compiler.js";
 import type { Break } from "./release.js";
-import { RESULTS } from "./results.js";
+import { IMPLEMENTED, RESULTS } from "./results.js";
 
 const TYPE_CHARS_MAX = 70;
 
@@ -58,7 +58,9 @@ export function compareExports(
         else breaks.push({ place, what: "is only a type" });
       }
       if (old.flags & ts.SymbolFlags.Type) {
-        if (now.flags & ts.SymbolFlags.Type) compare((symbol) => checker.getDeclaredTypeOfSymbol(symbol), "either");
+        const declared = (symbol: ts.Symbol): ts.Type => checker.getDeclaredTypeOfSymbol(symbol);
+        const roles: readonly Role[] = IMPLEMENTED.has(name) ? ["either", "argument"] : ["either"];
+        if (now.flags & ts.SymbolFlags.Type) for (const role of roles) compare(declared, role);
         else breaks.push({ place, what: "is no longer a type" });
       }
     }
