@@ -77,6 +77,21 @@ test("an application's endpoint gives its callers, and keys that are not text", 
   ]);
 });
 
+test.each(["DO", "WITH"])("after its signal, it returns only when its statement %s has ended", async (first) => {
+  const { client, follow } = following(`stop_${first.toLowerCase()}`);
+  await client.put(`stop_${first.toLowerCase()}`, 1);
+  const stop = new AbortController();
+  let running = 0;
+  const query: Database["query"] = async (text, values) => {
+    running++;
+    if (text.startsWith(first)) stop.abort();
+    await new Promise(setImmediate);
+    return database.query(text, values).finally(() => running--);
+  };
+  await follow({ database: { query }, watch: true, signal: stop.signal });
+  expect(running).toBe(0);
+});
+
 test("each change arrives once if another follower is faster, or an answer is lost", async () => {
   const { client, follow } = following("once");
   const meanwhile: ((run: () => Promise<unknown>) => Promise<unknown>)[] = [

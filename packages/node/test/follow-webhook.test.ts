@@ -23,6 +23,21 @@ async function following(prefix: string, url: string) {
   };
 }
 
+/** Time passes only in `expireAll`, which ends every wait that is open. */
+function clockByHand() {
+  let nowMs = 0;
+  const rings = new Set<() => void>();
+  function after(_: number, ring: () => void) {
+    rings.add(ring);
+    return () => void rings.delete(ring);
+  }
+  function expireAll() {
+    nowMs += 60_000;
+    for (const ring of [...rings]) ring();
+  }
+  return { clock: { nowMs: () => nowMs, after }, expireAll };
+}
+
 test("writes and removals arrive whole and signed, and a second run sends only what is new", async () => {
   const { url, messages } = await receiver();
   const { client, follow } = await following("a/", url);
@@ -69,6 +84,51 @@ test("after its signal, it returns only when the cursor is saved", async () => {
   }
   await follow({ watch: true, signal: stop.signal, cursor: { load: () => undefined, save } });
   expect(isSaved).toBe(true);
+});
+
+test("a save that outlasts its time limit is neither overtaken nor left behind", async () => {
+  const { client, follow } = await following("slow/", (await receiver()).url);
+  await client.put("slow/", 1);
+  for (const isStopped of [false, true]) {
+    const stop = new AbortController();
+    const { clock, expireAll } = clockByHand();
+    const events: string[] = [];
+    let finish = (): void => {};
+    async function save() {
+      events.push("save");
+      if (events.length > 1) return;
+      setImmediate(expireAll);
+      await new Promise<void>((resolve) => {
+        finish = resolve;
+      });
+      events.push("saved");
+    }
+    const load = async () => void (events.length > 0 && events.push("load"));
+    async function onRetry() {
+      await new Promise(setImmediate);
+      if (isStopped) stop.abort();
+      else expireAll();
+      await new Promise(setImmediate);
+      finish();
+    }
+    await follow({ clock, cursor: { load, save }, signal: stop.signal, retryForMs: Infinity, onRetry });
+    expect.soft(events.slice(0, 3)).toEqual(isStopped ? ["save", "saved"] : ["save", "saved", "load"]);
+  }
+});
+
+test("a save that never ends makes the follower fail, also after its signal", async () => {
+  const { client, follow } = await following("stuck/", (await receiver()).url);
+  await client.put("stuck/", 1);
+  const stop = new AbortController();
+  const { clock, expireAll } = clockByHand();
+  const cursor = { load: async () => null, save: () => new Promise(() => setImmediate(expireAll)) };
+  function onRetry() {
+    stop.abort();
+    setImmediate(expireAll);
+  }
+  await expect(follow({ clock, cursor, signal: stop.signal, retryForMs: Infinity, onRetry })).rejects.toMatchObject({
+    code: "timeout",
+  });
 });
 
 test("a message that fails comes again with its id, before any later one, after longer and longer pauses", async () => {

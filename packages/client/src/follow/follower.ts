@@ -41,8 +41,8 @@ export interface FollowOptions {
   /** With false, the follower returns when it has all that was committed at its start. */
   readonly watch?: boolean | undefined;
   /**
-   * Ends the follower, which then returns. A follower to a webhook first finishes saving its
-   * cursor. That takes at most `timeoutMs`, and the follower may throw if the save fails.
+   * Ends the follower, which then returns. It first waits for a statement or a save of its cursor
+   * that is under way. If that fails or outlasts `timeoutMs`, the follower may throw.
    */
   readonly signal?: AbortSignal | undefined;
   /** The time limit for one statement, or one request to the webhook. Default 30,000. */

@@ -112,8 +112,9 @@ class Table implements Target {
     return moved.length > 0;
   }
 
+  /** The signal does not end the wait, because nothing can take a statement back. */
   #query(text: string, values: (string | null)[] = []): Promise<readonly unknown[]> {
-    return this.#within("the database", async () => {
+    const run = async (): Promise<readonly unknown[]> => {
       try {
         return (await this.#database.query(text, values)).rows;
       } catch (error) {
@@ -125,7 +126,8 @@ class Table implements Target {
         const what = `the database refuses the changes for ${this.#table}: ${message} (${code})`;
         throw new DeliveryError("refused", what, { retryable: PASSING.test(code) });
       }
-    });
+    };
+    return this.#within("the database", run, { mustFinish: true });
   }
 }
 

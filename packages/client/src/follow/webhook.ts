@@ -6,7 +6,7 @@ import { createHash, createHmac } from "node:crypto";
 import { fromBase64 } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { malformed } from "../errors.js";
-import { type CursorStore, cursorFile } from "./cursor-file.js";
+import { type CursorStore, cursorFile, type StoppableStore } from "./cursor-file.js";
 import { type AnyClient, Follower, type FollowOptions } from "./follower.js";
 import type { FollowedTransaction } from "./source.js";
 import { DeliveryError, reasonOf, type Target, type Within } from "./target.js";
@@ -14,6 +14,7 @@ import { DeliveryError, reasonOf, type Target, type Within } from "./target.js";
 const KEY_BYTES_MIN = 24;
 const KEY_BYTES_MAX = 64;
 const GONE = 410;
+const STORE = "the store of the cursor";
 
 export interface WebhookOptions extends FollowOptions {
   /** Errors never show it, because it may contain a secret. */
@@ -37,39 +38,51 @@ export interface WebhookOptions extends FollowOptions {
  */
 export async function followToWebhook(client: AnyClient, options: WebhookOptions): Promise<void> {
   const follower = new Follower(client, options);
-  await follower.run(new Webhook(options, follower.within));
+  const webhook = new Webhook(options, follower.within);
+  await follower.run(webhook);
+  await webhook.awaitSave({ mustFinish: true });
 }
 
 class Webhook implements Target {
   readonly isAtomic = false;
   readonly #url: URL;
   readonly #keys: readonly Uint8Array[];
-  readonly #store: CursorStore;
+  readonly #store: StoppableStore;
   readonly #within: Within;
+  /** The end of the last save, which may come after its time limit. It never rejects. */
+  #saved: Promise<unknown> = Promise.resolve();
 
   constructor({ url, secret, cursor }: WebhookOptions, within: Within) {
     const parsed = URL.canParse(url) ? new URL(url) : undefined;
     if (parsed === undefined || !/^https?:$/.test(parsed.protocol) || parsed.username + parsed.password !== "")
       throw malformed('"url" begins with https:// or http://, and has no user or password');
-    const store = typeof cursor === "string" && cursor !== "" ? cursorFile(cursor) : cursor;
-    if (typeof store === "string" || typeof store?.load !== "function" || typeof store.save !== "function")
-      throw malformed('"cursor" is the path of a file, or has the methods `load` and `save`');
+    this.#store = storeOf(cursor);
     const [first, ...others] = [secret].flat();
     this.#url = parsed;
     this.#keys = [first, ...others].map(keyOf);
-    this.#store = store;
     this.#within = within;
   }
 
   async open(): Promise<string | undefined> {
-    return (await this.#within("the store of the cursor", () => this.#store.load())) ?? undefined;
+    await this.awaitSave({ mustFinish: false });
+    return (await this.#within(STORE, () => this.#store.load())) ?? undefined;
+  }
+
+  /** A late save could overwrite a newer cursor, of this follower or of the next one. */
+  async awaitSave(options: { readonly mustFinish: boolean }): Promise<void> {
+    await this.#within(STORE, () => this.#saved, options);
   }
 
   async deliver(transactions: readonly FollowedTransaction[], cursor: string): Promise<boolean> {
     for (const each of transactions) await this.#within("the webhook", (signal) => this.#post(each, signal));
-    // A save that outlived this follower could overwrite the cursor of the next one.
-    await this.#within("the store of the cursor", () => this.#store.save(cursor), { mustFinish: true });
+    await this.#within(STORE, (signal) => this.#save(cursor, signal), { mustFinish: true });
     return true;
+  }
+
+  #save(cursor: string, signal: AbortSignal): Promise<unknown> {
+    const saving = this.#store.save(cursor, signal);
+    this.#saved = Promise.allSettled([saving]);
+    return saving;
   }
 
   async #post(transaction: FollowedTransaction, signal: AbortSignal): Promise<void> {
@@ -105,6 +118,13 @@ class Webhook implements Target {
       retryAfterMs: retryAfterMsOf(response.headers.get("retry-after") ?? ""),
     });
   }
+}
+
+function storeOf(cursor: string | CursorStore): StoppableStore {
+  if (typeof cursor === "string" && cursor !== "") return cursorFile(cursor);
+  if (typeof cursor === "string" || typeof cursor?.load !== "function" || typeof cursor.save !== "function")
+    throw malformed('"cursor" is the path of a file, or has the methods `load` and `save`');
+  return { load: () => cursor.load(), save: (text) => cursor.save(text) };
 }
 
 function keyOf(secret: string | undefined): Uint8Array {
