@@ -74,6 +74,9 @@ test("after a new key, a node or a ledger confirms a true file whole, and refuse
       );
   };
   await judge(apiUrl);
+  await ok("proof", "get", "a/1", "--out", at("today"), ...service);
+  const { rootTxId } = await verdictOf(at("outdated"), ...trust, "--with", apiUrl);
+  await writeFile(at("consistency"), await ok("receipt", "get", apiUrl, rootTxId, "--consistency", ...trust));
 
   const serviceCertificate = await readFile(at("node0/service.pem"), "utf8");
   const { url, stop } = await startConsole({ urls: [apiUrl], credentials: () => ({ serviceCertificate }) });
@@ -90,6 +93,16 @@ test("after a new key, a node or a ledger confirms a true file whole, and refuse
   await node.stop();
   const advice = { code: 1, basis: "former-key", err: expect.stringMatching(/--secrets/) };
   expect(await verdictOf(at("prefix"), ...trust, "--with", at("node0"))).toMatchObject(advice);
+  // Neither source can say whether a change is missing, so a thief's file looks like a true one.
+  for (const [name, source] of [
+    ["today", "node0"],
+    ["current", "node0"],
+    ["false-value", "node0"],
+    ["false-value", "consistency"],
+  ]) {
+    const verdict = await verdictOf(at(name), ...trust, "--with", at(source));
+    expect.soft(verdict, `${name} with ${source}`).toMatchObject({ ok: false, code: 1, err: advice.err });
+  }
   expect(await command(["proof", "verify", at("prefix"), ...trust])).toEqual(fails(/add --with/));
   await judge(at("node0"), ...(await secretsOf(at, at("node0"))));
 });

@@ -223,6 +223,9 @@ test("a file passes only for its own question, and shows its callers and the ser
     at("year"),
     ...as("olga"),
   );
+  // The node does not show this history to a caller without a key.
+  const unanswered = await command(["proof", "verify", at("year"), ...trust, "--with", service[1], "--json"]);
+  expect([JSON.parse(unanswered.out[0]).ok, unanswered.code]).toEqual([false, 1]);
   for (const [name, right, ...wrong] of [
     ["proof", ["--key", "zoe\u200b", "--map", "consents", "--at", now], ["--key", "zoe"], ["--at", "2020-01-01"], EVER],
     ["year", [...EVER, "--to", "2020-12-31"], ["--to", "2021-01-01"], ["--from", "2019-12-31"], ["--log", "consents"]],

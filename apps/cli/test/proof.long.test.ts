@@ -135,7 +135,14 @@ test("three nodes with users: only auditors get proofs, from every node, and the
   }
   const olga = [...nodes[2].service, "--user-api-key", at("olga")];
   await ok(...exporting, ...olga);
-  expect(await json("proof", "verify", at("audit.html"), "--list", "--with", apiUrl, ...trust)).toMatchObject([
+  const older = await command(["proof", "verify", at("audit.html"), "--list", "--with", apiUrl, ...trust, "--json"]);
+  expect(older).toMatchObject({ code: 1, err: expect.stringMatching(/--user-api-key/) });
+  expect(
+    older.out
+      .join("\n")
+      .split("\n")
+      .map((line) => JSON.parse(line)),
+  ).toMatchObject([
     { ok: false, changes: 2, unconfirmed: expect.stringMatching(/does not let this caller/) },
     { txId: yes, caller: "ada", value: "yes" },
     { txId: no, caller: "ada", value: "no" },
@@ -296,12 +303,11 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
       const confirmed = await json("proof", "verify", at("kept.json"), ...trust, "--with", source);
       expect(confirmed).toMatchObject([{ ok: true, standing: "confirmed", basis: "ledger" }]);
       // No earlier change shows where these periods begin. A node says that they are complete, and
-      // a ledger needs its secrets for that. Release 0.3.0 let the one with a later change pass.
+      // a ledger needs its secrets for that.
       const basis = { [link]: "none", [dataDir]: "former-key", [apiUrl]: "service" }[source];
-      const passing = { "kept.html": [apiUrl, dataDir], "open.html": [apiUrl] };
-      for (const [name, sources] of Object.entries(passing)) {
+      for (const name of ["kept.html", "open.html"]) {
         const { code, out } = await verify(name, "--with", source, "--json");
-        const expected = [sources.includes(source) ? 0 : 1, { ok: source === apiUrl, standing: "confirmed", basis }];
+        const expected = [source === apiUrl ? 0 : 1, { ok: source === apiUrl, standing: "confirmed", basis }];
         expect([code, JSON.parse(out.join())]).toMatchObject(expected);
       }
     }

@@ -47,6 +47,12 @@ export function sidePartsOf(facts: PagedFacts): SidePart[] {
   return [facts.callers, "erasures" in facts ? facts.erasures : undefined].filter((side) => side !== undefined);
 }
 
+/** Why a service or a ledger that the reader has named could not confirm what the file needs. */
+export function unansweredOf(facts: PagedFacts, level: Level): ReadonlySet<string> {
+  const doubts = [...(facts.isSelfContained ? [] : [facts]), ...(level === "witnessed" ? [] : sidePartsOf(facts))];
+  return new Set(doubts.flatMap(({ unconfirmed }) => unconfirmed ?? []));
+}
+
 function levelOfOwnPages(facts: PagedFacts, isWitnessed: boolean): Level {
   const { isSelfContained, standing, confirmedBy } = facts;
   if (lacksContent(facts)) return "unconfirmed";

@@ -1,8 +1,9 @@
 /**
  * `sealane proof verify`. It checks as `sealane verify` does, but keeps the output and the exit
- * codes that scripts for release 0.3.0 expect.
+ * codes that scripts for release 0.3.0 expect. A check that got no answer never passes.
  */
 import type { Valid } from "@sealane/verify";
+import { unansweredOf } from "@sealane/verify/internal";
 import { visibleText } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import { isProofOfValues, openEvidence } from "../evidence/evidence-file.js";
@@ -43,15 +44,15 @@ export async function verifyProofFile(io: Io, path: string, flags: JudgeFlags): 
   io.warnLine(`sealane: ${whyLimited(verdict)}. ${SEE_VERIFY}.`);
 }
 
-/** Whether release 0.3.0 let such a file pass, and a key of the service signed it. */
+/** Whether release 0.3.0 let such a file pass, and each check that the reader asked for was made. */
 function hasPassedBefore(verdict: Valid<(typeof KINDS)[number]>): boolean {
   const { standing, basis, isUnsigned, callers } = verdict.facts;
   if (verdict.kind === "state-file" || isUnsigned || callers !== undefined) return false;
   if (verdict.dated !== undefined) return false; // That release had no --timestamp-ca.
-  if (standing === "former" || basis === "none") return false;
+  if (standing === "former" || basis === "none" || basis === "former-key") return false;
+  if (unansweredOf(verdict.facts, verdict.level).size > 0) return false;
   if (verdict.kind === "proof") return true;
-  const { isOver, hasOlder, events, recoveries, isLinkedFromZero } = verdict.facts;
+  const { isOver, hasOlder, events, recoveries } = verdict.facts;
   if (!isOver || hasOlder || events?.missing || recoveries?.length) return false;
-  if (events?.gaps || events?.lost || events?.table !== undefined) return false;
-  return basis !== "former-key" || isLinkedFromZero === true;
+  return !events?.gaps && !events?.lost && events?.table === undefined;
 }

@@ -1,7 +1,7 @@
 /** Puts proofs, periods and states into words. Each headline ends with its level. */
 import { formatTxId, PROGRAM_SUFFIX } from "@sealane/wire";
 import type { AuditFacts } from "../audit-file/events.js";
-import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, sidePartsOf } from "../level.js";
+import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, unansweredOf } from "../level.js";
 import type { ProofFacts, Recovery, SidePart, StateFacts } from "../proof/facts.js";
 import { quoted, visibleText } from "../visible-text.js";
 import { eventWords } from "./events.js";
@@ -148,8 +148,7 @@ function ended(facts: PagedFacts, checked: Checked, { title, isWhole, fields, pa
   const { recoveries = [], standing, isUnsigned, issuedAt, callers } = facts;
   const level = levelOfPages(facts, checked.isWitnessed === true);
   // Somebody who names a service or a ledger wants more than the word of the file's signer.
-  const doubts = [...(facts.isSelfContained ? [] : [facts]), ...(level === "witnessed" ? [] : sidePartsOf(facts))];
-  const reasons = new Set(doubts.flatMap(({ unconfirmed }) => unconfirmed ?? []));
+  const reasons = unansweredOf(facts, level);
   let issued = level === "witnessed" ? "Proof issued (not witnessed)" : "Proof issued";
   if (isUnsigned) issued = "End of the ledger (not signed)";
   // Such a file has left no statement in any ledger.
