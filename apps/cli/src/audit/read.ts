@@ -1,16 +1,14 @@
 /** `sealane audit status`, `check`, `history` and `export`. */
 import type { Finding, Status, TableStatus } from "@sealane/audit";
-import { isOwnViewer } from "@sealane/receipt/audit";
 import { actorText, counted, keyText, nameText, showEvent, visibleText } from "@sealane/verify/parts";
 import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
-import { checkFile } from "../evidence/check.js";
-import { openEvidence } from "../evidence/evidence-file.js";
 import { whyLimited } from "../evidence/limits.js";
 import type { Io } from "../io.js";
-import { requireFree, writeNewFile } from "../proof/new-file.js";
+import { requireFree } from "../proof/new-file.js";
 import { timestampFlagsOf } from "../proof/record-options.js";
 import { descriptionLines, factsJson } from "../proof/render.js";
+import { writeVerifiedFile } from "../proof/verified-file.js";
 import { firstTarget, openWitnessing, witnessFile } from "../proof/witnessing.js";
 import { type AuditFlags, withAudit } from "./open.js";
 
@@ -145,17 +143,12 @@ export async function exportLog(io: Io, flags: ExportFlags, command: Command): P
   await requireFree({ out, force });
   const stamping = await openWitnessing(timestampFlagsOf(command));
   const plain = firstTarget({ out, force }, stamping);
-  await withAudit(io, flags, async (audit) => {
+  const alone = await withAudit(io, flags, async (audit) => {
     await audit.baseline();
     await audit.flush();
-    await writeNewFile(plain, audit.export({ since, until, table, key, at, record }));
+    return writeVerifiedFile(plain, audit.export({ since, until, table, key, at, record }), { serviceCert });
   });
-  if (stamping !== undefined) await witnessFile(io, plain, { out, force }, stamping);
-  const { verdict } = await checkFile(
-    await openEvidence(out, "the auditor's file"),
-    { serviceCert },
-    { isKnownViewer: isOwnViewer },
-  );
+  const verdict = stamping === undefined ? alone : await witnessFile(io, plain, { out, force }, stamping);
   const { result, level } = verdict;
   const json = JSON.stringify({ ok: result === "proven", level, ...factsJson(verdict), out });
   const lines = flags.json === true ? [json] : [...descriptionLines(verdict), `written to ${out}`];

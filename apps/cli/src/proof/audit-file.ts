@@ -1,17 +1,17 @@
 /** Writes pages to one file for an auditor, as they arrive and pass their check. */
 import type { ExportPage } from "@sealane/client/proofs";
-import { auditFileEnd, auditFilePage, auditFileStart, isOwnViewer } from "@sealane/receipt/audit";
+import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
+import type { Valid } from "@sealane/verify";
 import { CALLERS_LINE, type Description, visibleText } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import type { SubjectFlags } from "../commands/subject.js";
-import { checkFile } from "../evidence/check.js";
-import { openEvidence } from "../evidence/evidence-file.js";
 import { LOST_IN_RECOVERY } from "../evidence/limits.js";
 import { type Io, signalExitCode } from "../io.js";
 import { type NewFile, requireFree, writeNewFile } from "./new-file.js";
 import { progress } from "./progress.js";
 import type { RecordFlags } from "./record-options.js";
 import { descriptionLines, descriptionOf } from "./render.js";
+import { writeVerifiedFile } from "./verified-file.js";
 import { firstTarget, openWitnessing, witnessFile } from "./witnessing.js";
 
 export interface AuditFileFlags extends SubjectFlags {
@@ -46,18 +46,15 @@ export async function writeAuditFile<Facts extends { readonly recoveries?: reado
   { callers, witnesses }: RecordFlags,
   maker: Maker<Facts>,
 ): Promise<void> {
-  const { out, force = false, serviceCert } = flags;
+  const { out, force = false } = flags;
   await requireFree({ out, force });
   const witnessing = await openWitnessing(witnesses);
   const plain = firstTarget({ out, force }, witnessing);
-  const facts = await save(io, plain, maker, flags);
-  let description = maker.describe(facts, { now: Date.now() });
-  if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, plain, { out, force }, witnessing));
-  else if (callers) {
-    // Only the whole file shows whether its callers lower its level.
-    const file = await openEvidence(out, "the auditor's file");
-    description = descriptionOf((await checkFile(file, { serviceCert }, { isKnownViewer: isOwnViewer })).verdict);
-  }
+  // Only the whole file shows whether its callers fit it. `witnessFile` checks the whole file anyway.
+  const checksWhole = Boolean(callers) && witnessing === undefined;
+  const { facts, verdict: alone } = await save(io, plain, maker, { ...flags, checksWhole });
+  const verdict = witnessing === undefined ? alone : await witnessFile(io, plain, { out, force }, witnessing);
+  const description = verdict === undefined ? maker.describe(facts, { now: Date.now() }) : descriptionOf(verdict);
   const { isWhole, level } = description;
   const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });
   const lines = flags.json === true ? [json] : [...descriptionLines(description), `written to ${out}`];
@@ -70,14 +67,15 @@ async function save<Facts>(
   io: Io,
   target: NewFile,
   maker: Maker<Facts>,
-  { title, issuer }: AuditFileFlags,
-): Promise<Facts> {
+  { title, issuer, serviceCert, checksWhole }: AuditFileFlags & { readonly checksWhole: boolean },
+): Promise<{ readonly facts: Facts; readonly verdict: Valid | undefined }> {
   const stop = new AbortController();
   const { signal } = stop;
   const restoreSignals = io.onStopSignal((name) =>
     stop.abort(new CliError("the export was stopped, and has written no file", { exitCode: signalExitCode(name) })),
   );
   let facts: Facts | undefined;
+  let verdict: Valid | undefined;
   async function* parts({ pem, version, callers, pages }: Content<Facts>): AsyncGenerator<string> {
     const shown = progress(io);
     try {
@@ -95,12 +93,15 @@ async function save<Facts>(
     }
   }
   try {
-    await maker.make((content) => writeNewFile(target, parts(content)), signal);
+    await maker.make(async (content) => {
+      if (checksWhole) verdict = await writeVerifiedFile(target, parts(content), { serviceCert, signal });
+      else await writeNewFile(target, parts(content));
+    }, signal);
   } catch (error) {
     throw signal.aborted ? signal.reason : error;
   } finally {
     restoreSignals();
   }
   if (facts === undefined) throw new TypeError("the last page of a file has its facts");
-  return facts;
+  return { facts, verdict };
 }

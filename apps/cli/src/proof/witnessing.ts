@@ -48,7 +48,8 @@ export async function openWitnessing(flags: WitnessFlags | undefined): Promise<W
  * their signatures, so it stays until the new one has them too.
  */
 export function firstTarget(target: NewFile, witnessing: Witnessing | undefined): NewFile {
-  if (witnessing === undefined || !existsSync(target.out)) return target;
+  // Without --force, a file that has appeared during the work must make the write fail.
+  if (witnessing === undefined || target.force !== true || !existsSync(target.out)) return target;
   const { dir, name, ext } = parse(target.out);
   return { ...target, out: join(dir, `${name}.unwitnessed-${randomBytes(4).toString("hex")}${ext}`), force: false };
 }
