@@ -60,6 +60,8 @@ test("the audit log of 0.3.0 is migrated, and continues", async () => {
   // The migration adds four notices, and the baseline has both rows.
   expect(await audit.check(NEVER_LATE)).toEqual({ ...checked, events: checked.events + 1 + 4 + 2 });
   await expectContinued(audit);
+  // That release accepted another name. The page on upgrading lists this refusal.
+  await expect(attach({ ...options, name: "till" })).rejects.toMatchObject({ code: "other-log" });
 
   await database.exec("update sealane_audit.events set event = replace(event, '950', '590')");
   expect((await audit.check(NEVER_LATE)).findings).toMatchObject([{ problem: "changed" }]);
