@@ -1,7 +1,7 @@
 /**
  * `pnpm conformance:ledger` reads ledgers that CCF wrote. It compares each one with the figures and
- * receipts stored beside it. The exit code is 0 if nothing differs. If the folder is missing, the
- * command says so and succeeds.
+ * receipts stored beside it. The exit code is 0 if nothing differs. If the folder is missing,
+ * nothing was compared, and so the command fails.
  */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -13,10 +13,11 @@ import { head, line, type Row } from "./report.js";
 const folder = join(SHARED, "ccf-ledgers");
 
 if (existsSync(join(folder, "expected.json"))) process.exitCode = await conformAll();
-else
-  process.stdout.write(
-    `Skipped: ${folder} has no ledgers. Set SEALANE_SHARED to the folder that contains ccf-ledgers.\n`,
-  );
+else {
+  const advice = "Set SEALANE_SHARED to the folder that contains ccf-ledgers";
+  process.stderr.write(`Nothing was compared: ${folder} has no ledgers. ${advice}.\n`);
+  process.exitCode = 1;
+}
 
 async function conformAll(): Promise<number> {
   const expected: Record<string, ExpectedLedger> = JSON.parse(readFileSync(join(folder, "expected.json"), "utf8"));

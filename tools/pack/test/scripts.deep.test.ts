@@ -15,8 +15,8 @@ const USUAL = ["--help", /^\s*usage/im] as const;
 const SPECIAL: Record<string, readonly [string, RegExp]> = {
   install: ["", /Done in/],
   build: ["", /Tasks: +(\d+) successful, \1 total/],
-  "conformance:channel": ["", /^Skipped: /m],
-  "conformance:ledger": ["", /^Skipped: /m],
+  "conformance:channel": ["", /^Nothing was compared: /m],
+  "conformance:ledger": ["", /^Nothing was compared: /m],
   docs: ["", /\$ typedoc/], // apps/site tests the rest
   "pack:all": ["", /sealane-wire-.*\.tgz/],
   runtimes: ["", /^\| runtime /m],

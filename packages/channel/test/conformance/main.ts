@@ -8,7 +8,9 @@ import { readVectors, vectorsFile } from "./vectors.js";
 
 const vectors = readVectors();
 if (vectors === undefined) {
-  process.stdout.write(`Skipped: ${vectorsFile()} is missing. Set SEALANE_SHARED to the folder that holds it.\n`);
+  const advice = "Set SEALANE_SHARED to the folder that holds it";
+  process.stderr.write(`Nothing was compared: ${vectorsFile()} is missing. ${advice}.\n`);
+  process.exitCode = 1;
 } else {
   const judgement = judge(vectors);
   process.stdout.write(report(judgement));
