@@ -50,7 +50,7 @@ export async function writeAuditFile<Facts extends { readonly recoveries?: reado
   await requireFree({ out, force });
   const witnessing = await openWitnessing(witnesses);
   const plain = firstTarget({ out, force }, witnessing);
-  // Only the whole file shows whether its callers fit it. `witnessFile` checks the whole file anyway.
+  // Only the whole file shows whether its callers fit it. `witnessFile` checks that anyway.
   const checksWhole = Boolean(callers) && witnessing === undefined;
   const { facts, verdict: alone } = await save(io, plain, maker, { ...flags, checksWhole });
   const verdict = witnessing === undefined ? alone : await witnessFile(io, plain, { out, force }, witnessing);

@@ -44,7 +44,7 @@ export async function verifyProofFile(io: Io, path: string, flags: JudgeFlags): 
   io.warnLine(`sealane: ${whyLimited(verdict)}. ${SEE_VERIFY}.`);
 }
 
-/** Whether release 0.3.0 let such a file pass, and each check that the reader asked for was made. */
+/** Whether release 0.3.0 let such a file pass, and each check that was asked for was made. */
 function hasPassedBefore(verdict: Valid<(typeof KINDS)[number]>): boolean {
   const { standing, basis, isUnsigned, callers } = verdict.facts;
   if (verdict.kind === "state-file" || isUnsigned || callers !== undefined) return false;

@@ -7,7 +7,7 @@ import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files"
 export interface CursorStore {
   /** @returns undefined or null if nothing was saved yet. */
   load(): Promise<string | null | undefined>;
-  /** Must replace the whole text or nothing. The follower makes no other call until it has ended. */
+  /** Must replace the whole text or nothing. No other call comes until it has ended. */
   save(cursor: string): Promise<unknown>;
 }
 
