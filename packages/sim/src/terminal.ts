@@ -1,5 +1,15 @@
 /** The real files and terminal, for the two commands. */
-import { existsSync, fstatSync, readFileSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  fstatSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { resolve } from "node:path";
 import type { CommandHost } from "./command-line.js";
 
@@ -41,15 +51,22 @@ function stopPrinting({ code, message }: NodeJS.ErrnoException): void {
 
 /** Replaces an earlier result, but no key and no binary file, such as a ledger. */
 function replaceText(path: string, text: string): void {
-  const before = existsSync(path) && statSync(path, { bigint: true }).isFile() ? readFileSync(path, "latin1") : "";
+  const old = statSync(path, { bigint: true, throwIfNoEntry: false });
+  if (old?.isFile() === false) {
+    writeFileSync(path, text); // a pipe or a device
+    return;
+  }
+  const before = old === undefined ? "" : readFileSync(path, "latin1");
   if (/PRIVATE KEY-----|"from_seqno"|^[0-9a-f]{64}\s*$/.test(before) || before.includes("\0"))
     throw new Error("it holds a key or binary data. Choose another file");
+  if (old !== undefined) accessSync(path, constants.W_OK);
+  // The old file may be somebody's own scenario, so it stays until the new one is whole.
+  const target = old === undefined ? path : realpathSync(path);
+  const draft = `${target}.${process.pid}.part`;
   try {
-    writeFileSync(path, text);
-  } catch (error) {
-    // The first lines of a scenario or a trace would look like a whole one.
-    if ((error as NodeJS.ErrnoException).syscall === "write" && statSync(path, { bigint: true }).isFile())
-      truncateSync(path);
-    throw error;
+    writeFileSync(draft, text, { flag: "wx", flush: true, mode: Number(old?.mode ?? 0o666) & 0o777 });
+    renameSync(draft, target);
+  } finally {
+    rmSync(draft, { force: true });
   }
 }
