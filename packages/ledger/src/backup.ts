@@ -6,7 +6,8 @@ export { lastWritten } from "./backup/committed-part.js";
 export { type BackupExtent, backupExtent } from "./backup/extent.js";
 export { backupPlace, type FileHeaders, type FileStore } from "./backup/file-store.js";
 export { type BackupContents, type BackupPlace, backupContents } from "./backup/place.js";
-export { planRestore, type RestoreOptions, type RestorePlan, restoreLedger } from "./backup/restore.js";
+export { type RestoreOptions, restoreLedger } from "./backup/restore.js";
+export { planRestore, type RestorePlan } from "./backup/restore-plan.js";
 export { restoreSource } from "./backup/restore-source.js";
 export { EarlierChunk, type Leaf, leafBefore } from "./chunks/earlier-chunk.js";
 export {

@@ -15,19 +15,17 @@ import {
   shownMaps,
 } from "@sealane/ledger";
 import { ledgerDirectory } from "@sealane/ledger/files";
-import { base64, errorCode, type Seqno } from "@sealane/wire";
+import { base64, type Seqno } from "@sealane/wire";
 import { readSecrets } from "../cluster/secrets.js";
 import { DemoError } from "../errors.js";
 import type { LedgerPageView, OpenedEntryView, ReceiptView } from "./feed.js";
 
 /** An answer larger than this gets no more entries. */
 const PAGE_BYTES_MAX = 1024 * 1024;
-/** The node may rename a chunk file after it was listed and before it was opened. */
-const READ_ATTEMPTS = 3;
 
 /** @param count - At most `PAGE_ENTRIES_MAX`. */
 export async function ledgerPage(dataDir: string, from: number, count: number): Promise<LedgerPageView> {
-  return withRetries(async () => {
+  return explained(async () => {
     const entries: LedgerPageView["entries"][number][] = [];
     let pageBytes = 0;
     for await (const { seqno, file, offset, bytes } of entriesFrom(source(dataDir), from)) {
@@ -56,7 +54,7 @@ export async function receiptFor(dataDir: string, at: Seqno, committed: Seqno): 
     secretsOf(dataDir),
     readFile(join(dataDir, "service.pem"), "utf8"),
   ]);
-  return withRetries(async () => {
+  return explained(async () => {
     const txId = decodeEntry(nativeSuite, undefined, bytes);
     const { json } = await buildReceipt(source(dataDir), txId, { suite: nativeSuite, secrets, committed });
     return { receipt: JSON.stringify(json), serviceCertificate };
@@ -72,22 +70,12 @@ async function secretsOf(dataDir: string): Promise<LedgerSecrets> {
 }
 
 async function entryAt(dataDir: string, at: Seqno): Promise<PlacedEntry> {
-  const found = await withRetries(async () => {
+  const found = await explained(async () => {
     for await (const entry of entriesFrom(source(dataDir), at)) return entry;
     return undefined;
   });
   if (found?.seqno !== at) throw new DemoError(`This node's ledger has no entry ${at}.`);
   return found;
-}
-
-async function withRetries<T>(read: () => Promise<T>): Promise<T> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await explained(read);
-    } catch (error) {
-      if (errorCode(error) !== "ENOENT" || attempt === READ_ATTEMPTS) throw error;
-    }
-  }
 }
 
 async function explained<T>(work: () => Promise<T>): Promise<T> {

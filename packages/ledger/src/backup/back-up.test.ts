@@ -114,7 +114,11 @@ test("writes nothing for a node that has lost its end, unless the place has that
   );
   await source.write(0);
   const { last } = await backUp(source, place, options);
-  expect(await backUp({ ...noting(signed + 2), ledger: short }, place, options)).toMatchObject({ written: [], last });
+  expect(await backUp({ ...noting(signed + 2), ledger: short }, place, options)).toMatchObject({
+    written: [],
+    last,
+    lostByNode: { first: signed + 2, last: signed + 2 },
+  });
   expect(last?.seqno).toBe(signed + 2);
 });
 

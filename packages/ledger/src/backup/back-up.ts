@@ -3,28 +3,32 @@
  * meanwhile, and so may other backups to the same place.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import type { Seqno, TxId } from "@sealane/wire";
-import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
+import { errorCode, errorMessage, formatTxId, type Seqno, type TxId } from "@sealane/wire";
+import { orderChunks } from "../chunks/chunk-walk.js";
+import { holding, type LedgerFile, type LedgerSource } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
 import { committedSnapshots } from "../snapshot/snapshot-name.js";
-import type { LedgerVerified } from "../verify/verification.js";
+import type { Checkpoint, VerifyResult } from "../verify/verification.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { checkOwner, checkpointFile, firstCheckpoint, newestCheckpoint } from "./checkpoint-file.js";
-import { accepted, againIfGone, committedPart, type FixedPart } from "./committed-part.js";
+import { accepted, committedPart } from "./committed-part.js";
 import { copyEarlierChunks } from "./earlier-chunks.js";
 import {
   type BackupPlace,
   backupContents,
   currentTail,
   LEDGER_FOLDER,
+  type PlaceNames,
   readNames,
   renamed,
   SNAPSHOTS_FOLDER,
-  type Stretch,
   tailName,
 } from "./place.js";
-import { planBackup, planRemoval } from "./plan.js";
-import { hasEntriesOf, sharedFile } from "./same-entries.js";
+import { holesIn, planBackup, planEarlier, planRemoval } from "./plan.js";
+import { checkIsBackup, checkReaches, checkSameHistory, checkSharesNothing } from "./refusals.js";
+
+/** A run begins again if another run to the same place has removed a file that it was using. */
+const ATTEMPTS = 5;
 
 /** The files of a node that a backup reads. It needs none of the node's keys. */
 export interface BackupSource {
@@ -42,6 +46,8 @@ export interface BackupOptions {
   readonly serviceCertificate: string;
   /** How many snapshots to keep, at least 1. Default: all. */
   readonly snapshotsKept?: number;
+  /** Checks the node and the place, and changes nothing. The result says what a run would do. */
+  readonly dryRun?: boolean;
 }
 
 export interface BackedUp {
@@ -52,123 +58,202 @@ export interface BackedUp {
   readonly last: TxId | undefined;
   /** Set if the backup lacks the entries before this one, because the node lacks them too. */
   readonly startsAt?: number;
+  /** The first entries that the node has lost, if the backup has them. The node is damaged. */
+  readonly lostByNode?: { readonly first: number; readonly last: number };
+  /** The snapshots that `snapshotsKept` has removed. */
+  readonly removed?: readonly string[];
+  /** The snapshot that stays in spite of `snapshotsKept`, because it replaces the first entries. */
+  readonly spared?: string;
+  /** Sentences about the steps that failed, and that the backup does not need. */
+  readonly warnings?: readonly string[];
 }
 
 /**
  * Brings a backup up to date. The first run copies everything, and later ones what is new.
  * @throws {LedgerError} `other-service` if the place belongs to another service, `gap` if the node
  * no longer has all entries that the place lacks, and the errors of `verifyLedger`, with a message
- * that names the bad file. What was in the place before stays usable.
+ * that names the bad file. What was in the place before stays usable. If only a snapshot or an
+ * earlier chunk is bad, the run first copies all the rest.
  * @example
  * const { last } = await backUp(source, backupDirectory("/mnt/backup"), { suite, serviceCertificate });
  */
 export async function backUp(source: BackupSource, place: BackupPlace, options: BackupOptions): Promise<BackedUp> {
-  return againIfGone(() => runOnce(source, place, options));
+  // A busy node removes its snapshots sooner than a long run reaches them.
+  return holding(source.snapshots, async (snapshots) => {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await runOnce(source, snapshots, place, options);
+      } catch (error) {
+        if (errorCode(error) !== "ENOENT" || attempt === ATTEMPTS) throw error;
+      }
+    }
+  });
 }
 
-async function runOnce(source: BackupSource, place: BackupPlace, options: BackupOptions): Promise<BackedUp> {
-  const { suite, serviceCertificate, snapshotsKept } = options;
+async function runOnce(
+  source: BackupSource,
+  held: LedgerSource,
+  place: BackupPlace,
+  options: BackupOptions,
+): Promise<BackedUp> {
+  const run = await prepare(source, held, place, options);
+  if (run === undefined) return { written: [], writtenBytes: 0, last: undefined };
+  const { failures, lostByNode } = run;
+  const warnings: string[] = [];
+  const { written, last, now } = await (options.dryRun === true ? predict(run) : copy(run, place, options, warnings));
+  for (const { first, last: end } of holesIn(now.chunks)) {
+    const what = `it lacks the entries ${first} to ${end}`;
+    failures.push(new LedgerError("gap", `${what}. Back up a node that has them, to the same place`));
+  }
+
+  // While entries are missing, an old snapshot may be the only way to a restore.
+  const snapshotsKept = failures.length === 0 ? options.snapshotsKept : undefined;
+  const removed: string[] = [];
+  for (const name of planRemoval(now, snapshotsKept)) {
+    const isAsked = name.startsWith(SNAPSHOTS_FOLDER);
+    try {
+      if (options.dryRun !== true) await place.remove(name);
+      if (isAsked) removed.push(name);
+    } catch (cause) {
+      const message = `${name} is no longer needed, but cannot be removed: ${errorMessage(cause)}`;
+      if (isAsked) failures.push(new LedgerError("storage-failed", message));
+      else warnings.push(message);
+    }
+  }
+  const [failure] = failures;
+  if (failure !== undefined) {
+    const reach = `${options.dryRun === true ? "would reach" : "reaches"} ${last ? formatTxId(last) : "no entry"}`;
+    const all = failures.map(({ message }) => message).join(". Also, ");
+    throw new LedgerError(failure.code, `the backup ${reach}, but ${all}`);
+  }
+
+  const startsAt = (now.chunks[0] ?? currentTail(now))?.first ?? 1;
+  const spared = startsAt > 1 && now.snapshots.length > (snapshotsKept ?? Number.POSITIVE_INFINITY) && now.snapshots[0];
+  return {
+    written: written.map(({ name }) => name),
+    writtenBytes: written.reduce((bytes, { size }) => bytes + size, 0),
+    last,
+    ...(startsAt > 1 && { startsAt }),
+    ...(lostByNode && { lostByNode }),
+    ...(removed.length > 0 && { removed }),
+    ...(spared && { spared: `${SNAPSHOTS_FOLDER}${spared.name}` }),
+    ...(warnings.length > 0 && { warnings }),
+  };
+}
+
+type Run = NonNullable<Awaited<ReturnType<typeof prepare>>>;
+
+interface Copied {
+  readonly written: readonly LedgerFile[];
+  readonly last: TxId | undefined;
+  /** What the place has afterwards. */
+  readonly now: PlaceNames;
+}
+
+/**
+ * Makes certain that the node continues this very ledger. It writes nothing.
+ * @returns undefined if the node has no committed entries.
+ */
+async function prepare(source: BackupSource, held: LedgerSource, place: BackupPlace, options: BackupOptions) {
   const committed = await source.committedSeqno();
   const due = source.isCommitStored === true ? committed : 0;
-  const { chunks, tail } = await committedPart(source.ledger, committed);
-  const snapshots = await committedSnapshots(source.snapshots);
-  if (chunks.length === 0 && tail === undefined) {
+  const listed = await source.ledger.files();
+  const lastFile = orderChunks(listed).at(-1)?.name;
+  const { chunks, tail } = await committedPart({ files: async () => listed }, committed);
+  const parts = [...chunks, ...(tail === undefined ? [] : [tail])];
+  const ownLast = parts.at(-1)?.last;
+  let snapshots = await committedSnapshots(held);
+  if (ownLast === undefined) {
     // A node that began with a snapshot may have no entries yet.
-    checkReaches(snapshots.at(-1)?.seqno ?? 0, due);
-    return { written: [], writtenBytes: 0, last: undefined };
+    checkReaches(snapshots.at(-1)?.seqno ?? 0, due, lastFile);
+    return undefined;
   }
   const files = await place.files();
   const before = await newestCheckpoint(files);
   checkIsBackup(files, before !== undefined);
-  const kept = files.filter(({ name }) => name.startsWith(SNAPSHOTS_FOLDER));
-  const shared = await sharedFile(
-    kept,
-    snapshots.map(({ file }) => file),
-  );
-  if (shared !== undefined)
-    throw new LedgerError("corrupt", `${shared.name} is the node's own file, through a link. Choose an empty place`);
+  await checkSharesNothing(files, await filesOf(snapshots).files());
   const names = readNames(files.map(({ name }) => name));
-  const plan = planBackup({ chunks, tail, snapshots }, names);
-
   const after = before === undefined || before.seqno === 0 ? undefined : before;
-  const verify = async (ledger: LedgerSource, proven: LedgerSource, bad: string): Promise<LedgerVerified> => {
-    const more = after === undefined ? {} : { after };
-    return accepted(await verifyLedger(ledger, { suite, serviceCertificate, snapshots: proven, ...more }), bad);
-  };
-  // Write nothing before it is certain that the node continues this very ledger.
-  const parts = [...chunks, ...(tail === undefined ? [] : [tail])];
-  const own = { files: async () => parts.map(({ file }) => file) };
-  const planned = { files: async () => plan.snapshots.map((snapshot) => snapshot.file) };
-  const proven = after === undefined ? source.snapshots : planned;
-  const found = await verify(own, proven, "the ledger of this node does not fit the backup");
-  if (before !== undefined) checkOwner(before, found.serviceCertificates, suite);
+
+  const failures: LedgerError[] = [];
+  let result: VerifyResult;
+  for (;;) {
+    const fresh = planBackup({ chunks, tail, snapshots }, names).snapshots;
+    result = await verify(filesOf(parts), filesOf(after === undefined ? snapshots : fresh), after, options);
+    if (result.ok) break;
+    const { at, code, message } = result;
+    // A bad snapshot must not keep the entries from being copied, if they can do without it.
+    const others = snapshots.filter(({ name }) => name !== at.file);
+    const hasBase = after !== undefined || parts[0]?.first === 1 || others.length > 0;
+    if (others.length === snapshots.length || code === "other-service" || !hasBase) break;
+    failures.push(new LedgerError(code, `the node's ${at.file} is bad, and was not copied: ${message}`));
+    snapshots = others;
+  }
+  const bad = after === undefined ? "is not valid" : "is damaged, or does not fit the backup";
+  const found = accepted(result, `the ledger of this node ${bad}`);
+  if (before !== undefined) checkOwner(before, found.serviceCertificates, options.suite);
   for (const there of names.tails) await checkSameHistory(there, files, parts);
   // A run on another node may have copied what this node has lost.
-  if (((currentTail(names) ?? names.chunks.at(-1))?.last ?? 0) < due) checkReaches(found.lastSigned?.seqno ?? 0, due);
-  if (before === undefined) await place.write(checkpointFile(firstCheckpoint(serviceCertificate)));
+  const placeLast = (currentTail(names) ?? names.chunks.at(-1))?.last ?? 0;
+  if (placeLast < due) checkReaches(found.lastSigned?.seqno ?? 0, due, lastFile);
+  const lostByNode = holesIn(parts)[0] ?? (ownLast < due ? { first: ownLast + 1, last: due } : undefined);
 
-  const written = [
+  const plan = planBackup({ chunks, tail, snapshots }, names);
+  const newFiles = [
     ...plan.chunks.map((chunk) => renamed(chunk.file, `${LEDGER_FOLDER}${chunk.name}`)),
     ...(plan.tail === undefined ? [] : [renamed(plan.tail.file, tailName(plan.tail))]),
     ...plan.snapshots.map((snapshot) => renamed(snapshot.file, `${SNAPSHOTS_FOLDER}${snapshot.name}`)),
   ];
-  for (const file of written) await place.write(file);
+  const earlier = planEarlier(chunks, names);
+  return { files, names, before, after, newFiles, earlier, failures, lostByNode, last: found.lastSigned };
+}
 
+async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnings: string[]): Promise<Copied> {
+  const { names, before, newFiles, earlier, failures } = run;
+  const written = [...newFiles];
+  const copyEarlier = (chunks: Run["earlier"][number] = []): Promise<void> =>
+    copyEarlierChunks(options.suite, chunks, place, (file) => written.push(file)).catch((error: unknown) => {
+      if (!(error instanceof LedgerError)) throw error;
+      failures.push(error);
+    });
+  if (before === undefined) await place.write(checkpointFile(firstCheckpoint(options.serviceCertificate)));
+  for (const file of newFiles) await place.write(file);
+  for (const chunks of earlier.slice(0, -1)) await copyEarlier(chunks);
+
+  // The checkpoint says nothing about a file that the place had lost, and has now got again.
+  const after = (run.after?.seqno ?? 0) <= (names.chunks.at(-1)?.last ?? 0) ? run.after : undefined;
   const contents = backupContents(place);
-  const isNew = new Set(plan.snapshots.map(({ name }) => name));
-  const newSnapshots = { files: async () => (await contents.snapshots.files()).filter(({ name }) => isNew.has(name)) };
-  const { lastSigned, checkpoint } = await verify(
-    contents.ledger,
-    after === undefined ? contents.snapshots : newSnapshots,
+  const isNew = new Set(newFiles.map(({ name }) => name));
+  const isChecked = ({ name }: LedgerFile): boolean => after === undefined || isNew.has(`${SNAPSHOTS_FOLDER}${name}`);
+  const snapshots = { files: async () => (await contents.snapshots.files()).filter(isChecked) };
+  const { lastSigned, checkpoint } = accepted(
+    await verify(contents.ledger, snapshots, after, options),
     "the backup is damaged. Remove the file that this names, and run the backup again",
   );
-  if (checkpoint !== undefined) await place.write(checkpointFile(checkpoint));
-  written.push(...(await copyEarlierChunks(suite, chunks, place, names)));
-  const now = readNames((await place.files()).map(({ name }) => name));
-  for (const name of planRemoval(now, snapshotsKept)) await place.remove(name);
-  const writtenBytes = written.reduce((bytes, { size }) => bytes + size, 0);
-  const startsAt = (now.chunks[0] ?? currentTail(now))?.first ?? 1;
-  return {
-    written: written.map(({ name }) => name),
-    writtenBytes,
-    last: lastSigned,
-    ...(startsAt > 1 && { startsAt }),
-  };
+  if (checkpoint !== undefined)
+    await place.write(checkpointFile(checkpoint)).catch((error: unknown) => {
+      // Another run has written the same file.
+      if (errorCode(error) === "ENOENT") return;
+      warnings.push(`the next run verifies these entries again, because a checkpoint failed: ${errorMessage(error)}`);
+    });
+  await copyEarlier(earlier.at(-1));
+  return { written, last: lastSigned, now: readNames((await place.files()).map(({ name }) => name)) };
 }
 
-/** A ledger that has lost its end looks whole. Only the commit that its node has noted shows it. */
-function checkReaches(last: number, noted: number): void {
-  if (last >= noted) return;
-  const what = `the node has noted the commit of entry ${noted}, but its files only reach entry ${last}`;
-  throw new LedgerError("gap", `${what}. The ledger has lost entries, so back up another node`);
+function predict({ files, newFiles, earlier, last }: Run): Copied {
+  const written = [...newFiles, ...earlier.flat().map(({ file, name }) => renamed(file, `${LEDGER_FOLDER}${name}`))];
+  return { written, last, now: readNames([...files, ...written].map(({ name }) => name)) };
 }
 
-/**
- * Refuses the directory of a node, of its ledger or of an archive, by what is in it. So it does not
- * matter through which link the place was named.
- */
-function checkIsBackup(files: readonly LedgerFile[], hasCheckpoint: boolean): void {
-  const foreign = hasCheckpoint ? /^ledger\/ledger_[0-9-]+$/ : /^(ledger\/|snapshots\/)?(ledger|snapshot)_[0-9]/;
-  const other = files.find(({ name }) => foreign.test(name));
-  if (other === undefined) return;
-  throw new LedgerError("corrupt", `the place has ${other.name}, which no backup wrote. Choose an empty place`);
+function verify(
+  ledger: LedgerSource,
+  snapshots: LedgerSource,
+  after: Checkpoint | undefined,
+  { suite, serviceCertificate }: BackupOptions,
+): Promise<VerifyResult> {
+  return verifyLedger(ledger, { suite, serviceCertificate, snapshots, ...(after && { after }) });
 }
 
-/**
- * No checkpoint covers a tail, and a longer file replaces it. So the bytes must show that the node
- * has the same entries, and not others that it wrote after a restore.
- */
-async function checkSameHistory(
-  tail: Stretch,
-  files: readonly LedgerFile[],
-  parts: readonly FixedPart[],
-): Promise<void> {
-  const there = files.find(({ name }) => name === tail.name);
-  const own = parts.find(({ first }) => first === tail.first);
-  if (there === undefined || own === undefined) return;
-  if (await (own.last >= tail.last ? hasEntriesOf(own.file, there) : hasEntriesOf(there, own.file))) return;
-  throw new LedgerError(
-    "other-service",
-    `${tail.name} in the backup has other entries than this node. Keep that backup, and choose a new place`,
-  );
+function filesOf(parts: readonly { readonly file: LedgerFile }[]): LedgerSource {
+  return { files: async () => parts.map(({ file }) => file) };
 }

@@ -14,7 +14,8 @@ import { memoryLedger } from "../testing/memory-ledger.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { backUp } from "./back-up.js";
 import { backupContents, filesIn } from "./place.js";
-import { planRestore, restoreLedger } from "./restore.js";
+import { restoreLedger } from "./restore.js";
+import { planRestore } from "./restore-plan.js";
 import { restoreSource } from "./restore-source.js";
 
 const options = { suite, serviceCertificate: servicePem, secrets };

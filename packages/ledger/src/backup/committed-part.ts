@@ -1,6 +1,6 @@
 /** Finds the committed entries in the ledger of a node, also while the node writes to it. */
 
-import { equalBytes, errorCode } from "@sealane/wire";
+import { equalBytes } from "@sealane/wire";
 import { committedChunkName, openChunkName } from "../chunks/chunk-name.js";
 import { type ChunkFile, entriesFrom, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
 import { type LedgerFile, type LedgerSource, WindowReader } from "../chunks/ledger-source.js";
@@ -10,8 +10,6 @@ import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES, FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE } from "../limits.js";
 import type { LedgerVerified, VerifyResult } from "../verify/verification.js";
 import { renamed, type Stretch } from "./place.js";
-
-const ATTEMPTS = 5;
 
 /** A part of a ledger that no longer changes. */
 export interface FixedPart extends Stretch {
@@ -44,7 +42,8 @@ export async function committedPart(source: LedgerSource, committedSeqno: number
       chunks.push({ name, first, last, file });
       continue;
     }
-    if (first > committedSeqno) {
+    // The caller notices if an empty last chunk should have committed entries.
+    if (first > committedSeqno || (file.size <= CHUNK_HEADER_BYTES && index === found.length - 1)) {
       // An entry that is not committed may be the only reason why the chunk before it is finished.
       const previous = found[index - 1];
       if (previous === undefined || !(await mayEndPrevious(file))) break;
@@ -163,17 +162,6 @@ function chunkOf(file: LedgerFile, end: number, table: Uint8Array): LedgerFile {
       return bytes;
     },
   };
-}
-
-/** Runs `work` again when a node or another run removes or renames a file that it is reading. */
-export async function againIfGone<T>(work: () => Promise<T>): Promise<T> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await work();
-    } catch (error) {
-      if (errorCode(error) !== "ENOENT" || attempt === ATTEMPTS) throw error;
-    }
-  }
 }
 
 /** @throws {LedgerError} what the verifier has found, after the words `bad`. */

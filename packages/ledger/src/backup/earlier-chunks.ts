@@ -1,4 +1,7 @@
-/** Extends a backup backwards, when its node has fetched the entries before the backup's first. */
+/**
+ * Extends a backup backwards, when its node has fetched the entries before the backup's first. It
+ * fills a hole in the same way, such as that of a damaged file that somebody has removed.
+ */
 import type { CryptoSuite } from "@sealane/crypto";
 import { entriesFrom } from "../chunks/chunk-walk.js";
 import { type Leaf, leafBefore } from "../chunks/earlier-chunk.js";
@@ -6,40 +9,52 @@ import { checkEarlierChunk, finishedChunk } from "../chunks/finished-chunk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
 import type { FixedPart } from "./committed-part.js";
-import { type BackupPlace, backupContents, currentTail, LEDGER_FOLDER, type PlaceNames, renamed } from "./place.js";
+import { type BackupPlace, backupContents, LEDGER_FOLDER, renamed } from "./place.js";
 
 /**
- * Copies the newest chunk first, so that the backup never has a gap.
- * @param chunks - The node's, oldest first.
- * @returns the files that were written.
- * @throws {LedgerError} that names a chunk which does not lead to the backup's first entry.
+ * Copies the newest chunk first, so that the backup gets no new gap.
+ * @param earlier - Chunks of the node, newest first. The first one ends before an entry that the
+ * backup has.
+ * @param onWritten - Hears of each file, also if a later one fails.
+ * @throws {LedgerError} that names a chunk which does not lead to that entry.
  */
 export async function copyEarlierChunks(
   suite: CryptoSuite,
-  chunks: readonly FixedPart[],
+  earlier: readonly FixedPart[],
   place: BackupPlace,
-  names: PlaceNames,
-): Promise<LedgerFile[]> {
-  const start = (names.chunks[0] ?? currentTail(names))?.first ?? 1;
-  const earlier = chunks.filter(({ last }) => last < start).reverse();
-  if (earlier[0]?.last !== start - 1) return [];
-  const startLeaf = await leafBeforeBackup(suite, place, start);
-  const written: LedgerFile[] = [];
+  onWritten: (file: LedgerFile) => void,
+): Promise<void> {
+  if (earlier[0] === undefined) return;
+  const startLeaf = await leafBeforeBackup(suite, place, earlier[0].last + 1);
+  const written: string[] = [];
   let leaf = startLeaf;
-  for (const chunk of earlier) {
-    leaf = await checkEarlierChunk(suite, chunk, leaf);
-    const file = renamed(chunk.file, `${LEDGER_FOLDER}${chunk.name}`);
-    await place.write(file);
-    written.push(file);
+  try {
+    for (const chunk of earlier) {
+      leaf = await checkEarlierChunk(suite, chunk, leaf);
+      const file = renamed(chunk.file, `${LEDGER_FOLDER}${chunk.name}`);
+      await place.write(file);
+      written.push(file.name);
+      onWritten(file);
+    }
+  } finally {
+    // No later run reads these copies.
+    await checkCopies(suite, place, written, startLeaf);
   }
+}
+
+async function checkCopies(
+  suite: CryptoSuite,
+  place: BackupPlace,
+  names: readonly string[],
+  last: Leaf,
+): Promise<void> {
   const copies = new Map((await place.files()).map((file) => [file.name, finishedChunk(file)]));
-  leaf = startLeaf;
-  for (const { name } of written) {
+  let leaf = last;
+  for (const name of names) {
     const copy = copies.get(name);
     if (copy === undefined) throw new LedgerError("gap", `${name} is missing from the backup. Run the backup again`);
-    leaf = await checkEarlierChunk(suite, copy, leaf);
+    leaf = await checkEarlierChunk(suite, { ...copy, name: `the copy ${name}` }, leaf);
   }
-  return written;
 }
 
 async function leafBeforeBackup(suite: CryptoSuite, place: BackupPlace, start: number): Promise<Leaf> {

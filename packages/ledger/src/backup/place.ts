@@ -7,7 +7,10 @@
  *
  * All of it is as the nodes store it. Private maps are encrypted, and no secret is among the files.
  */
+
+import { errorCode } from "@sealane/wire";
 import { openChunkName, parseChunkName } from "../chunks/chunk-name.js";
+import { asOpenChunk } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
 
@@ -111,7 +114,7 @@ export function backupContents(place: Pick<BackupPlace, "files">): BackupContent
         const names = readNames(files.map(({ name }) => name));
         const tail = currentTail(names);
         return files.flatMap((file) => {
-          if (file.name === tail?.name) return [renamed(file, openChunkName(tail.first))];
+          if (file.name === tail?.name) return [followed(place, file, tail)];
           return names.chunks.some(({ name }) => name === file.name)
             ? [renamed(file, file.name.slice(LEDGER_FOLDER.length))]
             : [];
@@ -125,6 +128,40 @@ export function backupContents(place: Pick<BackupPlace, "files">): BackupContent
         return files.filter(({ name }) => parseSnapshotName(name)?.committed === true);
       },
     },
+  };
+}
+
+/**
+ * A tail as an open chunk. A backup that runs meanwhile replaces the tail with a longer one, or with
+ * its chunk. Both begin with the same entries.
+ */
+function followed(place: Pick<BackupPlace, "files">, listed: LedgerFile, tail: Stretch): LedgerFile {
+  let file = listed;
+  async function read(offset: number, length: number, into?: Uint8Array): Promise<Uint8Array> {
+    const tried = file;
+    try {
+      return await tried.read(offset, Math.max(0, Math.min(length, listed.size - offset)), into);
+    } catch (error) {
+      if (errorCode(error) !== "ENOENT") throw error;
+      const files = await place.files();
+      const { chunks, tails } = readNames(files.map(({ name }) => name));
+      const longest = [...tails, ...chunks].findLast(({ first, last }) => first === tail.first && last >= tail.last);
+      const next = files.find(({ name }) => name === longest?.name);
+      if (next === undefined || next.name === tried.name) throw error;
+      file = next;
+      return read(offset, length, into);
+    }
+  }
+  const own = renamed(listed, openChunkName(tail.first));
+  // The header of the tail itself stays as it is, so that the verifier checks it.
+  const replaced = asOpenChunk({ ...own, read });
+  return {
+    ...own,
+    read: (offset, length, into) =>
+      own.read(offset, length, into).catch((error: unknown) => {
+        if (errorCode(error) !== "ENOENT") throw error;
+        return replaced.read(offset, length, into);
+      }),
   };
 }
 

@@ -29,16 +29,19 @@ export function planBackup<Chunk extends Stretch, Snapshot extends SnapshotName>
   const chunks: Chunk[] = [];
   /** Where the place continues. `undefined` while it is empty. */
   let next = place.chunks.length > 0 ? (place.chunks.at(-1)?.last ?? 0) + 1 : there?.first;
+  const holes = holesIn(place.chunks);
+  const ownStart = (node.chunks[0] ?? node.tail)?.first;
   for (const chunk of node.chunks) {
     if (chunk.last < start || known.has(`${chunk.first}-${chunk.last}`)) continue;
-    checkFollows(chunk, next);
+    if (holes.some(({ first, last }) => first <= chunk.first && chunk.last <= last)) continue;
+    checkFollows(chunk, next, ownStart);
     if (chunk.first < (next ?? 0) || (there?.first === chunk.first && there.last > chunk.last)) throw lost(chunk);
     chunks.push(chunk);
     next = chunk.last + 1;
   }
   let tail = node.tail;
   if (tail !== undefined) {
-    checkFollows(tail, next);
+    checkFollows(tail, next, ownStart);
     const isBehind = tail.first < (next ?? 0) || (there?.first === tail.first && there.last >= tail.last);
     if (isBehind) tail = undefined;
   }
@@ -50,6 +53,29 @@ export function planBackup<Chunk extends Stretch, Snapshot extends SnapshotName>
     // Without the entry that proves it, a snapshot would not fit the ledger in the place.
     snapshots: node.snapshots.filter(({ seqno, evidenceSeqno }) => seqno > newest && evidenceSeqno <= last),
   };
+}
+
+/** The entries that are missing between stretches. @param stretches - Oldest first. */
+export function holesIn(stretches: readonly Stretch[]): Omit<Stretch, "name">[] {
+  return stretches.flatMap(({ first }, index) => {
+    const next = (stretches[index - 1]?.last ?? first) + 1;
+    return next < first ? [{ first: next, last: first - 1 }] : [];
+  });
+}
+
+/**
+ * @param chunks - The node's, oldest first.
+ * @returns For each hole of the place, and then for its beginning, the chunks that go there. They
+ * are in the order of copying, the newest first.
+ */
+export function planEarlier<Chunk extends Stretch>(chunks: readonly Chunk[], place: PlaceNames): Chunk[][] {
+  const start = (place.chunks[0] ?? currentTail(place))?.first ?? 1;
+  return [...holesIn(place.chunks), { first: 1, last: start - 1 }].map((hole) => {
+    const earlier: Chunk[] = [];
+    for (const chunk of chunks.toReversed())
+      if (chunk.first >= hole.first && chunk.last === (earlier.at(-1)?.first ?? hole.last + 1) - 1) earlier.push(chunk);
+    return earlier;
+  });
 }
 
 /**
@@ -68,8 +94,13 @@ export function planRemoval(place: PlaceNames, snapshotsKept = Number.POSITIVE_I
   ];
 }
 
-function checkFollows({ first }: Stretch, next: number | undefined): void {
+/** @param ownStart - The first entry of the node. */
+function checkFollows({ name, first }: Stretch, next: number | undefined, ownStart: number | undefined): void {
   if (next === undefined || first <= next) return;
+  if (first !== ownStart) {
+    const what = `the ledger of this node lacks the entries ${next} to ${first - 1}, before ${name}`;
+    throw new LedgerError("gap", `${what}. Put their files back, or back up another node`);
+  }
   throw new LedgerError(
     "gap",
     `the backup needs entry ${next} next, but the ledger of this node starts with entry ${first}. Back up a node that has all entries since then, or choose a new place`,

@@ -3,6 +3,7 @@ import { openChunkName } from "../chunks/chunk-name.js";
 import { type ChunkFile, entriesFrom, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
+import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES } from "../limits.js";
 import { entriesBefore, firstEntries } from "./committed-part.js";
 import {
@@ -14,18 +15,46 @@ import {
   readNames,
   renamed,
 } from "./place.js";
+import { beforeLostSector } from "./torn-end.js";
 
 /**
  * The ledger of a node counts up to its last signature, as in a recovery. A backup has only
  * committed entries, and a checkpoint that says whose they are.
  */
 export async function restoreSource(place: Pick<BackupPlace, "files">): Promise<BackupContents> {
+  const { contents, refusal } = await readablePart(place);
+  if (refusal !== undefined) throw refusal;
+  return contents;
+}
+
+export interface ReadablePart {
+  readonly contents: BackupContents;
+  /** The chunk whose end a power failure has torn. `contents` lacks that end. */
+  readonly torn?: string;
+  /** Why the end of the ledger cannot be found. `contents` then has the files as they are. */
+  readonly refusal?: LedgerError;
+}
+
+/** Like `restoreSource`, but damage at the end is a result. */
+export async function readablePart(place: Pick<BackupPlace, "files">): Promise<ReadablePart> {
   const contents = backupContents(place);
   const { checkpoints, tails } = readNames((await place.files()).map(({ name }) => name));
-  if (checkpoints.length + tails.length > 0) return contents;
+  if (checkpoints.length + tails.length > 0) return { contents };
+  const withFiles = (files: readonly LedgerFile[]) => ({ ...contents, ledger: { files: async () => files } });
   const chunks = orderChunks(await filesIn(place, LEDGER_FOLDER).files());
-  const files = await signedPart(chunks);
-  return { ...contents, ledger: { files: async () => files } };
+  const final = chunks.at(-1);
+  const file = final !== undefined && (await isOpen(final)) ? await beforeLostSector(final) : undefined;
+  const whole = final === undefined || file === undefined ? chunks : chunks.with(-1, { ...final, file });
+  try {
+    return { contents: withFiles(await signedPart(whole)), ...(file && { torn: file.name }) };
+  } catch (refusal) {
+    if (!(refusal instanceof LedgerError)) throw refusal;
+    return { contents: withFiles(chunks.map((chunk) => chunk.file)), refusal };
+  }
+}
+
+async function isOpen({ file, last }: ChunkFile): Promise<boolean> {
+  return last === undefined && tableOffsetIn(await file.read(0, CHUNK_HEADER_BYTES)) === 0;
 }
 
 /** A finished chunk ends with a signature. Its name shows that only once it is committed. */
@@ -33,8 +62,7 @@ async function signedPart(chunks: readonly ChunkFile[]): Promise<LedgerFile[]> {
   const final = chunks.at(-1);
   if (final === undefined || final.last !== undefined) return chunks.map(({ file }) => file);
   const before = chunks.slice(0, -1).map(({ file }) => file);
-  const isFinished = tableOffsetIn(await final.file.read(0, CHUNK_HEADER_BYTES)) !== 0;
-  const signed = isFinished ? Number.POSITIVE_INFINITY : await lastSignature(final);
+  const signed = (await isOpen(final)) ? await lastSignature(final) : Number.POSITIVE_INFINITY;
   if (signed !== undefined) return [...before, (await firstEntries(final, signed)).file];
   const previous = chunks.at(-2);
   if (previous === undefined) return [];

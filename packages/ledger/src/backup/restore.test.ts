@@ -3,19 +3,23 @@ import { beforeAll, expect, test } from "vitest";
 import { startNode } from "../../test/backup-node.js";
 import { decode, secrets, servicePem, suite, V2 } from "../../test/fixture.js";
 import { entriesFrom } from "../chunks/chunk-walk.js";
+import { memorySource } from "../chunks/ledger-source.js";
+import { LedgerError } from "../errors.js";
 import { backupDirectory } from "../files/directory-store.js";
 import { ledgerDirectory } from "../files/ledger-directory.js";
 import { MemoryDisk } from "../testing/memory-disk.js";
 import { memoryLedger } from "../testing/memory-ledger.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { backUp } from "./back-up.js";
-import { planRestore, restoreLedger } from "./restore.js";
+import { restoreLedger } from "./restore.js";
+import { planRestore } from "./restore-plan.js";
 
 const options = { suite, serviceCertificate: servicePem, secrets };
 const disk = new MemoryDisk();
 const place = backupDirectory("place", disk);
 /** The seqnos of the entries that are no signatures. */
 const writes: number[] = [];
+let nodeFiles: Map<string, Uint8Array>;
 
 beforeAll(async () => {
   const source = await startNode();
@@ -24,6 +28,9 @@ beforeAll(async () => {
   for await (const entry of entriesFrom(source.ledger, 1)) {
     if (!decode(entry).isSignature) writes.push(entry.seqno);
   }
+  // The node has the entries 46 to 50 in an open chunk, and 47 is a signature.
+  for (const count of [1, 2]) await source.write(count);
+  nodeFiles = source.disk.contents();
 });
 
 const at = (value: number) => ({ view: V2, seqno: seqno(value) });
@@ -90,4 +97,52 @@ test("refuses a damaged backup and a directory with a ledger, and leaves the dir
   const before = node.contents();
   await expect(restoreLedger(place, target, plan, options)).rejects.toThrow("already has a ledger");
   expect(node.contents()).toEqual(before);
+});
+
+/** A copy of some files, in which `change` has altered the one with the entry `seqno`. */
+async function damagedAt(files: Map<string, Uint8Array>, seqno: number, change) {
+  const { file, offset } = (await entriesFrom(memorySource(files), seqno).next()).value;
+  const copy = new MemoryDisk();
+  for (const [name, bytes] of files)
+    copy.put(`node/ledger/${name}`, name === file ? change(bytes.slice(), offset) : bytes);
+  return backupDirectory("node", copy);
+}
+
+async function restored(from, to?) {
+  const node = new MemoryDisk();
+  const plan = await planRestore(from, to);
+  await restoreLedger(from, backupDirectory(".", node), plan, options);
+  const result = await verifyLedger(ledgerDirectory("./ledger", node), options);
+  expect(result).toMatchObject({ ok: true, lastSigned: plan.last, unsigned: 0 });
+  return plan;
+}
+
+test.each([
+  ["a changed byte", (bytes, offset) => bytes.with(offset + 10, bytes[offset + 10] ^ 1)],
+  ["a broken header", (bytes, offset) => bytes.with(offset, 9)],
+])("%s stops only a restore that would keep it", async (_, change) => {
+  // Entry 48 is in the last chunk, and entry 8 is in a committed one.
+  for (const [bad, good] of [
+    [48, 47],
+    [7, 5],
+  ]) {
+    const from = await damagedAt(nodeFiles, bad, change);
+    await expect(restored(from)).rejects.toThrow(LedgerError);
+    await expect(restored(from, at(50))).rejects.toThrow(LedgerError);
+    expect((await restored(from, at(good))).last).toEqual(at(good));
+  }
+});
+
+test("a restore from a node ends before the zeros of a power failure, and says so", async () => {
+  const sector = (offset) => (Math.floor(offset / 512) + 1) * 512;
+  for (const seqno of [48, 49, 50]) {
+    for (const zeroed of [
+      (bytes, offset) => bytes.fill(0, offset),
+      (bytes, offset) => bytes.fill(0, offset, sector(offset)),
+      (bytes, offset) => bytes.fill(0, sector(offset), sector(offset) + 512),
+    ]) {
+      const plan = await restored(await damagedAt(nodeFiles, seqno, zeroed));
+      expect(plan).toMatchObject({ last: at(47), damage: expect.stringContaining("power failure") });
+    }
+  }
 });

@@ -3,115 +3,22 @@
  * service from it (docs/spec/ledger.md §11.3).
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { formatTxId, type TxId } from "@sealane/wire";
 import { openChunkName, parseChunkName } from "../chunks/chunk-name.js";
-import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
+import { asOpenChunk, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
-import { readFrame } from "../entry/entry-frame.js";
-import { isSignatureEntry } from "../entry/is-signature-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES } from "../limits.js";
-import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
+import { parseSnapshotName } from "../snapshot/snapshot-name.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { firstEntries } from "./committed-part.js";
-import {
-  type BackupContents,
-  type BackupPlace,
-  filesIn,
-  LEDGER_FOLDER,
-  readNames,
-  renamed,
-  SNAPSHOTS_FOLDER,
-} from "./place.js";
-import { restoreSource } from "./restore-source.js";
+import { type BackupContents, type BackupPlace, filesIn, LEDGER_FOLDER, renamed, SNAPSHOTS_FOLDER } from "./place.js";
+import type { RestorePlan } from "./restore-plan.js";
+import { readablePart } from "./restore-source.js";
 import { hasEntriesOf, isCopy, sharedFile } from "./same-entries.js";
 
-export interface RestorePlan {
-  /** The last entry to restore. A ledger can only end with a signature. */
-  readonly last: TxId;
-  /** The last entry in the backup. What comes after `last` is lost. */
-  readonly backedUp: TxId;
-  /** If the chosen transaction is lost too: the first signature that keeps it. */
-  readonly keeps?: TxId;
-  /** Set if the backup lacks the entries before this one. A snapshot has their result. */
-  readonly startsAt?: number;
-}
-
-/**
- * Finds where a restored ledger will end. Nothing after `to` is kept, except for a signature that
- * follows directly.
- * @param to - Default: the end of the backup.
- * @throws {LedgerError} `not-found` if the backup is empty, or if `to` is not in it; `no-snapshot`
- * if the backup does not start with entry 1, and has no state from before `to`; `gap`.
- * @example
- * const { last, backedUp } = await planRestore(place, parseTxId("2.57"));
- */
-export async function planRestore(place: Pick<BackupPlace, "files">, to?: TxId): Promise<RestorePlan> {
-  const names = readNames((await place.files()).map(({ name }) => name));
-  const chunks = orderChunks(await (await restoreSource(place)).ledger.files());
-  const plan = await endOf(chunks, to);
-  const start = chunks[0]?.first ?? 1;
-  const isBase = ({ seqno, evidenceSeqno }: SnapshotName): boolean =>
-    seqno >= start - 1 && evidenceSeqno <= plan.last.seqno;
-  for (const [index, { name, first }] of chunks.entries()) {
-    const before = chunks[index - 1]?.last ?? first - 1;
-    if (before < first - 1 && first <= plan.last.seqno)
-      throw new LedgerError("gap", `the backup lacks the entries ${before + 1} to ${first - 1}, before ${name}`);
-  }
-  if (start === 1) return plan;
-  if (names.snapshots.some(isBase)) return { ...plan, startsAt: start };
-  throw new LedgerError(
-    "no-snapshot",
-    `the backup starts with entry ${start}, and no snapshot has the state up to ${formatTxId(plan.last)}. Choose a later transaction`,
-  );
-}
-
-async function endOf(chunks: readonly ChunkFile[], to: TxId | undefined): Promise<RestorePlan> {
-  const final = chunks.at(-1);
-  if (final === undefined) throw new LedgerError("not-found", "there is no backup in this place");
-  const end = await signaturesAround(final, Number.MAX_SAFE_INTEGER);
-  const backedUp = end.before;
-  if (backedUp === undefined) throw new LedgerError("bad-chunk-end", `${final.name} has no signature`);
-  if (to === undefined) return { last: backedUp, backedUp };
-
-  const older = chunks.filter(({ first }) => first <= to.seqno);
-  let keeps: TxId | undefined;
-  for (const chunk of older.reverse()) {
-    const { at, before, after } = await signaturesAround(chunk, to.seqno);
-    if (chunk === older[0] && at?.view !== to.view)
-      throw new LedgerError(
-        "not-found",
-        `transaction ${formatTxId(to)} is not in the backup, which ends with ${formatTxId(backedUp)}`,
-      );
-    keeps ??= after;
-    if (after?.seqno === to.seqno + 1) return { last: after, backedUp };
-    if (before === undefined) continue;
-    return { last: before, backedUp, ...(before.seqno < to.seqno && keeps !== undefined && { keeps }) };
-  }
-  throw new LedgerError(
-    "not-found",
-    `the backup has no signature before ${formatTxId(to)}. Choose a later transaction`,
-  );
-}
-
-/** Finds the entry at a seqno, the last signature up to there, and the first one after it. */
-async function signaturesAround(
-  chunk: ChunkFile,
-  seqno: number,
-): Promise<{ readonly at?: TxId; readonly before?: TxId; readonly after?: TxId }> {
-  let at: TxId | undefined;
-  let before: TxId | undefined;
-  for await (const { bytes } of entriesFrom({ files: async () => [chunk.file] }, chunk.first)) {
-    const { view, seqno: found } = readFrame(bytes);
-    const txId = { view, seqno: found };
-    if (found === seqno) at = txId;
-    if (!isSignatureEntry(bytes)) continue;
-    if (found > seqno) return { ...(at && { at }), ...(before && { before }), after: txId };
-    before = txId;
-  }
-  return { ...(at && { at }), ...(before && { before }) };
-}
+/** A service has far fewer elections in its life. A larger step comes from a damaged entry. */
+const VIEWS_AHEAD_MAX = 1_000_000;
 
 export interface RestoreOptions {
   readonly suite: CryptoSuite;
@@ -129,7 +36,8 @@ export interface RestoreOptions {
 }
 
 /**
- * Copies a ledger and its snapshots, verifies all of it, and then cuts it at `plan.last`.
+ * Copies a ledger and its snapshots, verifies all of it, and then cuts it at `plan.last`. If only
+ * the part that the plan gives up is damaged, it copies and verifies the rest.
  * @param place - A backup, or the directory of a node.
  * @param target - The directory of a node, without a ledger. If something fails, it is empty again.
  * @returns the certificates (PEM) of all service identities in the backup, oldest first.
@@ -141,13 +49,59 @@ export async function restoreLedger(
   plan: RestorePlan,
   options: RestoreOptions,
 ): Promise<readonly string[]> {
-  const source = await restoreSource(place);
+  const { contents, refusal } = await readablePart(place);
+  const { last, backedUp, damage } = plan;
+  const copy = (source: BackupContents) => copyVerified({ place, contents, source }, target, last.seqno, options);
+  try {
+    if (refusal !== undefined) throw refusal;
+    return await copy(contents);
+  } catch (error) {
+    // The whole backup is tried first, because only its end knows the newest service certificate.
+    const isDamage = error instanceof LedgerError && error.code !== "committed" && error.code !== "other-service";
+    const givesUp = last.seqno < backedUp.seqno || damage !== undefined;
+    const viewsAhead = backedUp.view - last.view;
+    if (!isDamage || !givesUp || viewsAhead < 0 || viewsAhead > VIEWS_AHEAD_MAX) throw error;
+    return copy(await upTo(contents, last.seqno)).catch((cause: unknown) => {
+      if (!(cause instanceof LedgerError) || cause.code !== "other-service") throw cause;
+      const advice = `Give the certificate that the service had at entry ${last.seqno}`;
+      throw new LedgerError(cause.code, `${error.message}. ${advice}`, { cause });
+    });
+  }
+}
+
+/** The entries up to `last`, and the snapshots that they prove. It reads no later entry. */
+async function upTo({ ledger, snapshots }: BackupContents, last: number): Promise<BackupContents> {
+  const chunks = orderChunks(await ledger.files()).filter(({ first }) => first <= last);
+  const files = chunks.map(({ file }) => file);
+  const final = chunks.at(-1);
+  if (final !== undefined) {
+    const { file } = await firstEntries({ ...final, last: undefined, file: asOpenChunk(final.file) }, last);
+    files[files.length - 1] = renamed(file, openChunkName(final.first));
+  }
+  const proven = (await snapshots.files()).filter(({ name }) => (parseSnapshotName(name)?.evidenceSeqno ?? 0) <= last);
+  return { ledger: { files: async () => files }, snapshots: { files: async () => proven } };
+}
+
+interface Origin {
+  readonly place: Pick<BackupPlace, "files">;
+  /** All that the place has. */
+  readonly contents: BackupContents;
+  /** The part of it to copy. */
+  readonly source: BackupContents;
+}
+
+async function copyVerified(
+  { place, contents, source }: Origin,
+  target: BackupPlace,
+  last: number,
+  options: RestoreOptions,
+): Promise<readonly string[]> {
   const found = await target.files();
   if (found.length > 0) {
     if (options.replacesCopies !== true) throw occupied("the directory already has a ledger");
     if ((await sharedFile(found, await place.files())) !== undefined)
       throw occupied("the directory is the backup itself, or shares files with it");
-    await checkCopies(found, source);
+    await checkCopies(found, contents);
     await verifyAll(source, options); // The copies stay unless the backup is good.
     for (const { name } of found) await target.remove(name);
   }
@@ -155,7 +109,7 @@ export async function restoreLedger(
     await copyAll(source, target, options.signal);
     const copied = { ledger: filesIn(target, LEDGER_FOLDER), snapshots: filesIn(target, SNAPSHOTS_FOLDER) };
     const services = await verifyAll(copied, options);
-    await cut(target, plan.last.seqno);
+    await cut(target, last);
     return services;
   } catch (error) {
     for (const { name } of await target.files()) await target.remove(name);

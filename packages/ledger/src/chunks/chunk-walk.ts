@@ -28,6 +28,19 @@ export function tableOffsetIn(header: Uint8Array): number {
   return getU32(header, 0) + 2 ** 32 * getU32(header, 4);
 }
 
+/** An open chunk that keeps its header, also when somebody finishes the file meanwhile. */
+export function asOpenChunk(file: LedgerFile): LedgerFile {
+  return {
+    ...file,
+    async read(offset, length, into) {
+      const bytes = await file.read(offset, length, into);
+      const header = bytes.subarray(0, Math.max(0, CHUNK_HEADER_BYTES - offset));
+      // The bytes may be borrowed.
+      return header.every((byte) => byte === 0) ? bytes : Uint8Array.from(bytes).fill(0, 0, header.length);
+    },
+  };
+}
+
 /** One entry and its place. */
 export interface PlacedEntry {
   readonly seqno: number;

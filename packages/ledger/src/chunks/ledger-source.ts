@@ -22,6 +22,20 @@ export interface LedgerFile {
 /** All files of one ledger directory. Readers skip files that do not belong to the ledger. */
 export interface LedgerSource {
   files(): Promise<readonly LedgerFile[]>;
+  /**
+   * Lists the files, and keeps them readable until `use` ends, even if somebody removes them. A
+   * source whose files stay needs no such method.
+   */
+  hold?<T>(use: (files: readonly LedgerFile[]) => Promise<T>): Promise<T>;
+}
+
+/** Runs `use` with one listing of a source, which it holds if it can. */
+export async function holding<T>(
+  source: LedgerSource | undefined,
+  use: (held: LedgerSource) => Promise<T>,
+): Promise<T> {
+  const run = (files: readonly LedgerFile[]): Promise<T> => use({ files: async () => files });
+  return source?.hold === undefined ? run((await source?.files()) ?? []) : source.hold(run);
 }
 
 /** Serves a ledger directory from memory. @param files - Contents by file name. Borrowed. */
@@ -72,12 +86,13 @@ export class WindowReader {
   async take(offset: number, length: number): Promise<Uint8Array> {
     const held = this.peek(offset, length);
     if (held !== undefined) return held;
-    if (offset + length > this.#file.size) throw new LedgerError("truncated", "the file ends too early");
+    if (offset + length > this.#file.size) throw new LedgerError("truncated", `${this.#file.name} ends too early`);
     const wanted = Math.min(Math.max(length, WINDOW_BYTES), this.#file.size - offset);
     if (this.#memory !== undefined && this.#memory.length < wanted) this.#memory = new Uint8Array(wanted);
     this.#window = await this.#file.read(offset, wanted, this.#memory);
     this.#start = offset;
-    if (this.#window.length < length) throw new LedgerError("truncated", "the file became shorter while it was read");
+    if (this.#window.length < length)
+      throw new LedgerError("truncated", `${this.#file.name} became shorter while it was read`);
     return this.#window.subarray(0, length);
   }
 

@@ -6,12 +6,9 @@
  */
 import { join, resolve } from "node:path";
 import { fieldsOf, fromUtf8 } from "@sealane/wire";
-import { orderChunks } from "../chunks/chunk-walk.js";
-import { type FinishedChunk, finishedChunk } from "../chunks/finished-chunk.js";
-import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
 import { type Disk, unlessMissing } from "./disk.js";
-import { ledgerDirectory, ledgerFile } from "./ledger-directory.js";
+import { ledgerFile } from "./ledger-file.js";
 import { nodeDisk } from "./node-disk.js";
 import { writeAtomically } from "./whole-file.js";
 
@@ -49,53 +46,6 @@ export async function noteArchive(disk: Disk, directory: string, folder: string,
   const folders = [...before.folders.filter((other) => other !== target), target];
   const note = { version: 1, last: Math.max(last, before.last), folders };
   await writeAtomically(join(above, NOTE), `${JSON.stringify(note, undefined, 2)}\n`, { disk });
-}
-
-/**
- * The files of a ledger directory, and the chunks that were archived from it. Those count as far
- * back as none is missing.
- * @example
- * const result = await verifyLedger(ledgerWithArchives("data/ledger"), { suite });
- */
-export function ledgerWithArchives(directory: string, disk: Disk = nodeDisk): LedgerSource {
-  return {
-    async files() {
-      const own = await ledgerDirectory(directory, disk).files();
-      const { folders } = await readArchiveNote(directory, disk);
-      const byLast = await archivedChunks(folders, disk);
-      const earlier: LedgerFile[] = [];
-      let chunk = byLast.size === 0 ? undefined : byLast.get((orderChunks(own)[0]?.first ?? 0) - 1);
-      for (; chunk !== undefined; chunk = byLast.get(chunk.first - 1)) earlier.push(chunk.file);
-      return [...earlier.reverse(), ...own];
-    },
-  };
-}
-
-/**
- * Looks for archived entries that `ledgerWithArchives` cannot reach.
- * @param first - The first entry that it has found.
- * @returns undefined if the note names no folder. `isGap` means that earlier chunks are there.
- */
-export async function missingFromArchives(
-  directory: string,
-  first: number,
-): Promise<{ readonly from: number; readonly isGap: boolean; readonly folders: readonly string[] } | undefined> {
-  const { folders } = await readArchiveNote(directory);
-  if (first === 1 || folders.length === 0) return undefined;
-  const earlier = [...(await archivedChunks(folders, nodeDisk)).keys()].filter((last) => last < first);
-  return { from: earlier.reduce((a, b) => Math.max(a, b), 0) + 1, isGap: earlier.length > 0, folders };
-}
-
-/** @returns the chunks by their last entries. */
-async function archivedChunks(folders: readonly string[], disk: Disk): Promise<Map<number, FinishedChunk>> {
-  const byLast = new Map<number, FinishedChunk>();
-  for (const folder of folders) {
-    for (const file of (await ledgerDirectory(folder, disk).files().catch(unlessMissing)) ?? []) {
-      const chunk = finishedChunk(file);
-      if (chunk !== undefined) byLast.set(chunk.last, chunk);
-    }
-  }
-  return byLast;
 }
 
 function parsed(bytes: Uint8Array): unknown {

@@ -3,7 +3,7 @@ import { isCopy } from "../backup/same-entries.js";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
 import { LedgerError } from "../errors.js";
 import { type Disk, locate, unless } from "./disk.js";
-import { ledgerFile } from "./ledger-directory.js";
+import { ledgerFile } from "./ledger-file.js";
 
 export interface ArchivePaths {
   readonly ledger: string;

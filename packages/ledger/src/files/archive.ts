@@ -11,9 +11,9 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Seqno } from "@sealane/wire";
-import { againIfGone } from "../backup/committed-part.js";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
 import { entriesFrom } from "../chunks/chunk-walk.js";
+import { holding, type LedgerSource } from "../chunks/ledger-source.js";
 import { checkEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
@@ -22,7 +22,8 @@ import { noteArchive } from "./archive-note.js";
 import { checkTarget } from "./archive-target.js";
 import type { Disk } from "./disk.js";
 import { guarded, unless } from "./disk.js";
-import { ledgerDirectory, ledgerFile, snapshotDirectory } from "./ledger-directory.js";
+import { ledgerDirectory, snapshotDirectory } from "./ledger-directory.js";
+import { ledgerFile } from "./ledger-file.js";
 import { nodeDisk } from "./node-disk.js";
 import { piecesOf, writeAtomically } from "./whole-file.js";
 
@@ -41,6 +42,8 @@ export interface ArchiveOptions {
    * that the snapshot itself names.
    */
   readonly serviceCertificate?: string;
+  /** Checks everything and changes nothing. The result says what would move. */
+  readonly dryRun?: boolean;
   /** Default: the local disk. */
   readonly disk?: Disk;
 }
@@ -71,10 +74,12 @@ export interface Archived {
 export async function archiveBelow(directory: string, target: string, options: ArchiveOptions): Promise<Archived> {
   const { disk = nodeDisk } = options;
   return guarded("archive", async () => {
-    orderNames(await disk.list(directory));
-    // A node that runs removes its oldest snapshot when it has made a new one.
-    const snapshot = await againIfGone(() => oldestSnapshot(directory, options, disk));
-    const chunks = orderNames(await disk.list(directory));
+    const ledger = ledgerDirectory(directory, disk);
+    await listChunks(ledger);
+    const snapshot = await holding(snapshotDirectory(options.snapshots, disk), (held) =>
+      oldestSnapshot(ledger, held, options),
+    );
+    const chunks = await listChunks(ledger);
     const last = chunks.at(-1);
     if (last === undefined || (last.last ?? last.first) < snapshot.seqno)
       throw new LedgerError("gap", `the ledger ends before ${snapshot.name}, so nothing can be archived`);
@@ -84,13 +89,14 @@ export async function archiveBelow(directory: string, target: string, options: A
     const isOld = ({ committed, last: to = end }: ChunkName): boolean => committed && to <= end;
     const first = chunks.slice(0, -1).find((chunk) => !isOld(chunk))?.first ?? last.first;
     const listOld = async (): Promise<ChunkName[]> => {
-      const old = orderNames(await disk.list(directory)).filter((chunk) => chunk.first < first);
+      const old = (await listChunks(ledger)).filter((chunk) => chunk.first < first);
       await checkTarget(disk, paths, old);
       return old;
     };
-    const isEmpty = (await listOld()).length === 0;
+    const planned = (await listOld()).map(({ name }) => name);
+    if (options.dryRun === true) return { moved: planned, firstSeqno: first, snapshot };
     await disk.makeDirectory(target);
-    if (isEmpty) return { moved: [], firstSeqno: first, snapshot };
+    if (planned.length === 0) return { moved: [], firstSeqno: first, snapshot };
     // A full disk has room for the note only after the first chunk has left.
     const note = () => noteArchive(disk, directory, target, first - 1).then(() => true);
     const noteIfRoom = () => note().catch(unless("ENOSPC", false)).catch(unless("EDQUOT", false));
@@ -108,20 +114,18 @@ export async function archiveBelow(directory: string, target: string, options: A
 }
 
 async function oldestSnapshot(
-  directory: string,
-  { suite, secrets, serviceCertificate, snapshots }: ArchiveOptions,
-  disk: Disk,
+  ledger: LedgerSource,
+  snapshots: LedgerSource,
+  { suite, secrets, serviceCertificate }: ArchiveOptions,
 ): Promise<{ name: string; seqno: number }> {
-  const audit = await SnapshotAudit.of(snapshotDirectory(snapshots, disk), {
-    suite,
-    ...(secrets === undefined ? {} : { secrets }),
-  });
+  const audit = new SnapshotAudit({ suite, ...(secrets === undefined ? {} : { secrets }) });
+  await audit.list(snapshots);
   const [oldest] = audit.files;
   if (oldest === undefined)
     throw new LedgerError("no-snapshot", "there is no committed snapshot, so every chunk is still needed");
   const { name, seqno } = oldest;
   // The snapshot of another service verifies too. The leaf of its last entry shows whose it is.
-  for await (const entry of entriesFrom(ledgerDirectory(directory, disk), seqno)) {
+  for await (const entry of entriesFrom(ledger, seqno)) {
     audit.observe(checkEntry(suite, entry.bytes));
     break;
   }
@@ -129,8 +133,8 @@ async function oldestSnapshot(
   return { name, seqno };
 }
 
-function orderNames(names: readonly string[]): ChunkName[] {
-  const chunks = parseChunkNames(names);
+async function listChunks(ledger: LedgerSource): Promise<ChunkName[]> {
+  const chunks = parseChunkNames((await ledger.files()).map(({ name }) => name));
   for (const [index, { name, last, committed }] of chunks.entries()) {
     const next = chunks[index + 1];
     if (next === undefined) continue;

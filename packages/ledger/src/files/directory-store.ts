@@ -1,13 +1,16 @@
 /** A directory as a store of files. It is made by the first write. */
 import { rm } from "node:fs/promises";
 import { dirname } from "node:path";
+import { errorCode } from "@sealane/wire";
 import { backupPlace, type FileStore } from "../backup/file-store.js";
 import type { BackupPlace } from "../backup/place.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { type Disk, locate, unless, unlessMissing } from "./disk.js";
-import { ledgerFile } from "./ledger-directory.js";
+import { ledgerFile } from "./ledger-file.js";
 import { nodeDisk } from "./node-disk.js";
 import { piecesOf, writeAtomically } from "./whole-file.js";
+
+const LISTINGS_MAX = 10;
 
 /** @param disk - `removeFolder` always uses the local disk. */
 export function directoryStore(directory: string, disk: Disk = nodeDisk): FileStore {
@@ -35,14 +38,15 @@ export function backupDirectory(directory: string, disk: Disk = nodeDisk): Backu
 function filesOn(disk: Disk, directory: string): Pick<FileStore, "list" | "write" | "remove"> {
   return {
     async list(prefixes) {
-      const files: LedgerFile[] = [];
-      for (const folder of new Set(prefixes.map((prefix) => prefix.replace(/[^/]*$/, "")))) {
-        const names = await disk.list(`${directory}/${folder}`.replace(/\/$/, ""), true).catch(unless("ENOENT", []));
-        for (const name of names.flatMap((each) => (each.includes("/") ? [] : `${folder}${each}`))) {
-          if (isListed(name, prefixes)) files.push(await ledgerFile(disk, `${directory}/${name}`, name));
+      // A writer removes a file after it has written the one that replaces it. This listing may
+      // lack both.
+      for (let listings = 1; ; listings++) {
+        try {
+          return await listOnce(disk, directory, prefixes);
+        } catch (error) {
+          if (errorCode(error) !== "ENOENT" || listings === LISTINGS_MAX) throw error;
         }
       }
-      return files;
     },
     async write(name, content) {
       const path = `${directory}/${name}`;
@@ -52,6 +56,18 @@ function filesOn(disk: Disk, directory: string): Pick<FileStore, "list" | "write
     },
     remove: (name) => disk.remove(`${directory}/${name}`).catch(unlessMissing),
   };
+}
+
+async function listOnce(disk: Disk, directory: string, prefixes: readonly string[]): Promise<LedgerFile[]> {
+  const files: LedgerFile[] = [];
+  for (const folder of new Set(prefixes.map((prefix) => prefix.replace(/[^/]*$/, "")))) {
+    const found = await disk.list(`${directory}/${folder}`.replace(/\/$/, ""), true).catch(unless("ENOENT", []));
+    const names = found.flatMap((each) => (each.includes("/") ? [] : `${folder}${each}`));
+    // Opening thousands of files takes long, so those that may go soon are opened first.
+    for (const name of names.sort((a, b) => Number(a.endsWith(".committed")) - Number(b.endsWith(".committed"))))
+      if (isListed(name, prefixes)) files.push(await ledgerFile(disk, `${directory}/${name}`, name));
+  }
+  return files;
 }
 
 /** Whether `FileStore.list` returns the file with this name. */

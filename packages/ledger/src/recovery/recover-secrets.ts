@@ -9,7 +9,7 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import { type Seqno, seqno } from "@sealane/wire";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
-import type { LedgerSource } from "../chunks/ledger-source.js";
+import { holding, type LedgerSource } from "../chunks/ledger-source.js";
 import { decodeEntry } from "../entry/decode-entry.js";
 import type { LedgerSecret } from "../entry/ledger-secrets.js";
 import { valueIn } from "../entry/order.js";
@@ -61,7 +61,7 @@ export async function readRecovery(
   snapshots?: LedgerSource,
 ): Promise<RecoveryRecords> {
   const start = orderChunks(await source.files())[0]?.first ?? 1;
-  const earlier = start === 1 ? undefined : await recordsBefore(start, snapshots, suite);
+  const earlier = start === 1 ? undefined : await holding(snapshots, (held) => recordsBefore(start, held, suite));
   const historical = new Map<Seqno, HistoricalSecret>(earlier?.historical);
   /** Records that no signature covers yet. A view change may remove them. */
   let unsigned: { at: Seqno; shares: RecoveryShares | undefined; link: HistoricalSecret | undefined }[] = [];

@@ -28,21 +28,21 @@ interface AuditOptions {
 export class SnapshotAudit {
   readonly #options: AuditOptions;
   /** Committed snapshots, oldest first. Others have no receipt yet and prove nothing. */
-  readonly files: readonly SnapshotFile[];
-  readonly #leafWanted: ReadonlySet<number>;
-  readonly #evidenceWanted: ReadonlySet<number>;
+  files: readonly SnapshotFile[] = [];
+  #leafWanted: ReadonlySet<number> = new Set();
+  #evidenceWanted: ReadonlySet<number> = new Set();
   readonly #leaves = new Map<number, Uint8Array>();
   readonly #evidence = new Map<number, Uint8Array | undefined>();
 
-  private constructor(options: AuditOptions, files: readonly SnapshotFile[]) {
+  constructor(options: AuditOptions) {
     this.#options = options;
-    this.files = files;
-    this.#leafWanted = new Set(files.map(({ seqno }) => seqno));
-    this.#evidenceWanted = new Set(files.map(({ evidenceSeqno }) => evidenceSeqno));
   }
 
-  static async of(source: LedgerSource | undefined, options: AuditOptions): Promise<SnapshotAudit> {
-    return new SnapshotAudit(options, await committedSnapshots(source));
+  /** Finds the snapshots. Call it before the first entry. */
+  async list(source: LedgerSource): Promise<void> {
+    this.files = await committedSnapshots(source);
+    this.#leafWanted = new Set(this.files.map(({ seqno }) => seqno));
+    this.#evidenceWanted = new Set(this.files.map(({ evidenceSeqno }) => evidenceSeqno));
   }
 
   /** Keeps what `check` needs from this entry. */
@@ -64,20 +64,23 @@ export class SnapshotAudit {
     take: TakeState = takeNothing,
   ): Promise<VerifiedSnapshot> {
     const { suite, secrets, serviceCertificate } = this.#options;
-    const { file, name, seqno, evidenceSeqno } = snapshotFile;
-    const verified = await verifySnapshotFile(snapshotFile, file, {
+    const verified = await verifySnapshotFile(snapshotFile, snapshotFile.file, {
       suite,
       take,
       ...(secrets === undefined ? {} : { secrets }),
       serviceCertificates: [...services, ...(serviceCertificate === undefined ? [] : [serviceCertificate])],
     });
-    const { snapshot } = verified;
+    this.compare(snapshotFile, verified);
+    return verified;
+  }
+
+  /** Compares a snapshot with the entries so far. @throws {LedgerError} `bad-snapshot`. */
+  compare({ name, seqno, evidenceSeqno }: SnapshotFile, { snapshot }: VerifiedSnapshot): void {
     const leaf = this.#leaves.get(seqno);
     if (leaf !== undefined && !equalBytes(leaf, snapshot.leaf))
       throw new LedgerError("bad-snapshot", `${name} does not belong to this ledger: entry ${seqno} has another leaf`);
     if (this.#evidence.has(evidenceSeqno) && !isEvidenceOf(this.#evidence.get(evidenceSeqno), snapshot))
       throw new LedgerError("bad-snapshot", `entry ${evidenceSeqno} does not name ${name} as its snapshot`);
-    return verified;
   }
 
   /**

@@ -4,7 +4,17 @@
  */
 
 import type { CryptoSuite } from "@sealane/crypto";
-import { base64, equalBytes, fromBase64, type MapWrites, type Seqno, seqno, type TxId, view } from "@sealane/wire";
+import {
+  base64,
+  equalBytes,
+  errorCode,
+  fromBase64,
+  type MapWrites,
+  type Seqno,
+  seqno,
+  type TxId,
+  view,
+} from "@sealane/wire";
 import { ChunkEntries } from "../chunks/chunk-entries.js";
 import { type ChunkFile, entriesFrom } from "../chunks/chunk-walk.js";
 import type { LedgerSource } from "../chunks/ledger-source.js";
@@ -18,6 +28,7 @@ import { LedgerError } from "../errors.js";
 import { FLAG_CHUNK_ENDS_BEFORE } from "../limits.js";
 import type { SnapshotMap } from "../snapshot/layout.js";
 import { baseTree } from "../snapshot/snapshot-base.js";
+import type { VerifiedSnapshot } from "../snapshot/verify-snapshot.js";
 import { ViewStarts } from "../snapshot/view-starts.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
 import { type SnapshotAudit, serviceCertificateIn } from "./snapshot-audit.js";
@@ -56,14 +67,9 @@ export class VerifierWalk {
    * its root.
    */
   #base:
-    | {
-        readonly seqno: Seqno;
-        readonly file: string;
-        readonly digest: Uint8Array;
-        readonly root: Uint8Array;
-        readonly maps: readonly SnapshotMap[];
-      }
+    | { readonly seqno: Seqno; readonly file: string; readonly root: Uint8Array; readonly verified: VerifiedSnapshot }
     | undefined;
+  #snapshots = 0;
   #checkpoint: Checkpoint | undefined;
   #signatures = 0;
   #lastSigned: { readonly txId: TxId; readonly service: string | undefined } | undefined;
@@ -147,8 +153,7 @@ export class VerifierWalk {
     this.#trust.install(snapshot.publicMaps);
     this.#watcher?.handleSnapshot(watched, newest);
     const tree = baseTree(this.#suite, base);
-    const { digest, publicMaps: maps } = snapshot;
-    this.#base = { seqno: base.seqno, file: file.name, digest, root: tree.root(), maps };
+    this.#base = { seqno: base.seqno, file: file.name, root: tree.root(), verified };
     // The receipt covers the whole snapshot, including the entry at its seqno.
     this.#lastSigned = { txId: { view: base.view, seqno: base.seqno }, service: this.#trust.serviceCertificate };
     this.#firstSeqno = first;
@@ -186,21 +191,29 @@ export class VerifierWalk {
       this.#locateAt(after, this.#base.file, 0);
       if (this.#lastSeqno < this.#base.seqno)
         throw new LedgerError("gap", `the ledger ends with entry ${this.#lastSeqno}, before its oldest snapshot`);
-      this.#requireSameService(this.#base.maps);
+      const { publicMaps } = this.#base.verified.snapshot;
+      this.#requireSameService(publicMaps);
       // It belongs to the service, so what it says about earlier identities is true.
-      this.#trust.installFormer(this.#base.maps);
+      this.#trust.installFormer(publicMaps);
     }
     for (const file of this.#audit.files) {
       this.#locateAt(after, file.name, 0);
       // An older identity of the service may have signed a snapshot from before the first entry.
       // Only the snapshot itself names that identity.
       const isOlder = file.seqno < this.#firstSeqno - 1;
-      const verified = await (isOlder
-        ? this.#audit.checkBase(file)
-        : this.#audit.check(file, this.#trust.serviceCertificates));
+      const base = file.name === this.#base?.file ? this.#base.verified : undefined;
+      const reading = isOlder ? this.#audit.checkBase(file) : this.#audit.check(file, this.#trust.serviceCertificates);
+      // A node that runs removes its old snapshots. The walk rests only on the one that it began with.
+      const verified = await reading.catch((error: unknown) => {
+        if (errorCode(error) !== "ENOENT") throw error;
+        if (base !== undefined) this.#audit.compare(file, base);
+        return base;
+      });
+      if (verified === undefined) continue;
       // Only this reading is compared with the evidence, but the walk began with an earlier one.
-      if (file.name === this.#base?.file && !equalBytes(verified.snapshot.digest, this.#base.digest))
+      if (base !== undefined && !equalBytes(verified.snapshot.digest, base.snapshot.digest))
         throw new LedgerError("bad-snapshot", `${file.name} has changed while it was read`);
+      this.#snapshots++;
       if (isOlder) this.#requireSameService(verified.snapshot.publicMaps);
       await onSnapshot?.(file, verified);
     }
@@ -261,7 +274,7 @@ export class VerifierWalk {
       entries: this.#lastSeqno - this.#firstSeqno + 1,
       firstSeqno: seqno(this.#firstSeqno),
       ...(this.#base === undefined ? {} : { base: { seqno: this.#base.seqno, file: this.#base.file } }),
-      snapshots: this.#audit.files.length,
+      snapshots: this.#snapshots,
       signatures: this.#signatures,
       ...(this.#lastSigned === undefined ? {} : { lastSigned: this.#lastSigned.txId }),
       unsigned: this.#lastSeqno - (this.#lastSigned?.txId.seqno ?? 0),

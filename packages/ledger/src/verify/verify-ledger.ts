@@ -20,13 +20,13 @@
  * cannot check whether their signers were allowed to sign, because that is in the archived entries.
  */
 
-import { orderChunks } from "../chunks/chunk-walk.js";
-import type { LedgerSource } from "../chunks/ledger-source.js";
+import { type ChunkFile, orderChunks } from "../chunks/chunk-walk.js";
+import { holding, type LedgerSource } from "../chunks/ledger-source.js";
 import { readHooks, type WalkHooks } from "../deprecated/walk-hooks.js";
 import { SignatureChecker } from "../entry/check-signature.js";
 import { LedgerError, type VerifyErrorCode } from "../errors.js";
 import { SnapshotAudit } from "./snapshot-audit.js";
-import type { VerifiedEntry, VerifyOptions, VerifyResult } from "./verification.js";
+import type { LedgerRefused, VerifiedEntry, VerifyOptions, VerifyResult } from "./verification.js";
 import { VerifierWalk } from "./verifier-walk.js";
 
 /**
@@ -43,11 +43,13 @@ export async function verifyLedger(
   options: VerifyOptions,
   checker: SignatureChecker | WalkHooks = new SignatureChecker(options.suite),
 ): Promise<VerifyResult> {
-  const walk = walkLedger(source, options, checker, false);
-  for (;;) {
-    const step = await walk.next();
-    if (step.done === true) return step.value;
-  }
+  return holding(options.snapshots, async (snapshots) => {
+    const walk = walkLedger(source, { ...options, snapshots }, checker, false);
+    for (;;) {
+      const step = await walk.next();
+      if (step.done === true) return step.value;
+    }
+  });
 }
 
 /**
@@ -72,15 +74,27 @@ async function* walkLedger(
   yieldsEntries: boolean,
 ): AsyncGenerator<VerifiedEntry, VerifyResult, undefined> {
   const { checker, onBase, onSnapshot } = readHooks(third, options);
-  const files = await source.files();
-  const audit = await SnapshotAudit.of(options.snapshots, options);
+  const { after } = options;
+  const audit = new SnapshotAudit(options);
   const walk = new VerifierWalk(options, audit, checker);
+  // A caller may drop the generator at any entry, so the snapshots are held only before the first.
+  // They are listed before the chunks, so that none is newer than the ledger.
+  const begin = async (snapshots: LedgerSource): Promise<ChunkFile[] | LedgerRefused> => {
+    await audit.list(snapshots);
+    const files = await source.files();
+    try {
+      if (after !== undefined) walk.resume(after);
+      const chunks = orderChunks(files).filter(({ first }) => first > (after?.seqno ?? 0));
+      const first = chunks[0]?.first ?? 1;
+      if (after === undefined && first > 1) await walk.start({ files: async () => files }, first, onBase);
+      return chunks;
+    } catch (error) {
+      return refusal(walk, error);
+    }
+  };
+  const chunks = await holding(options.snapshots, begin);
+  if (!Array.isArray(chunks)) return chunks;
   try {
-    const { after } = options;
-    if (after !== undefined) walk.resume(after);
-    const chunks = orderChunks(files).filter(({ first }) => first > (after?.seqno ?? 0));
-    const first = chunks[0]?.first ?? 1;
-    if (after === undefined && first > 1) await walk.start(source, first, onBase);
     for (const [index, chunk] of chunks.entries()) {
       const next = chunks[index + 1];
       yield* walk.checkChunk(chunk, next, yieldsEntries);
@@ -89,8 +103,12 @@ async function* walkLedger(
     await walk.checkSnapshots(onSnapshot);
     return walk.finish();
   } catch (error) {
-    if (!(error instanceof LedgerError)) throw error;
-    // Only a `LedgerStorage` throws the other codes, and the verifier does not use one.
-    return { ok: false, at: walk.at, code: error.code as VerifyErrorCode, message: error.message };
+    return refusal(walk, error);
   }
+}
+
+function refusal({ at }: VerifierWalk, error: unknown): LedgerRefused {
+  if (!(error instanceof LedgerError)) throw error;
+  // Only a `LedgerStorage` throws the other codes, and the verifier does not use one.
+  return { ok: false, at, code: error.code as VerifyErrorCode, message: error.message };
 }

@@ -8,11 +8,11 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import type { LogCheckpoint } from "@sealane/verify/parts";
 import { DIGEST_BYTES, type LogPlace, TileReader, WitnessError } from "@sealane/verify/parts";
-import { base64, equalBytes, errorCode, fromBase64 } from "@sealane/wire";
+import { base64, equalBytes, fromBase64 } from "@sealane/wire";
 import type { BackupSource } from "../backup/back-up.js";
-import { accepted, againIfGone, committedPart, type FixedPart, firstEntries } from "../backup/committed-part.js";
-import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
-import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
+import { accepted, committedPart } from "../backup/committed-part.js";
+import { entriesFrom } from "../chunks/chunk-walk.js";
+import type { LedgerSource } from "../chunks/ledger-source.js";
 import { decodeEntry } from "../entry/decode-entry.js";
 import { assert, LedgerError } from "../errors.js";
 import type { Checkpoint, VerifyOptions } from "../verify/verification.js";
@@ -66,14 +66,10 @@ export async function extendLog(
   place: LogPlace,
   options: ExtendOptions,
 ): Promise<ExtendedLog | undefined> {
-  return againIfGone(async () => extendOnce(await committedEntries(source), place, options));
+  return extend(await committedEntries(source), place, options);
 }
 
-async function extendOnce(
-  ledger: Committed,
-  place: LogPlace,
-  options: ExtendOptions,
-): Promise<ExtendedLog | undefined> {
+async function extend(ledger: Committed, place: LogPlace, options: ExtendOptions): Promise<ExtendedLog | undefined> {
   const { suite, serviceCertificate, published, progress } = options;
   if (progress !== undefined) await checkHas(ledger, progress.size - 1, fromBase64(progress.leaf), suite);
   if (published !== undefined && published.size > 0) {
@@ -155,25 +151,8 @@ async function checkHas(ledger: Committed, seqno: number, leaf: Uint8Array, suit
 
 async function committedEntries({ ledger, committedSeqno }: Omit<BackupSource, "snapshots">): Promise<Committed> {
   const { chunks, tail } = await committedPart(ledger, await committedSeqno());
-  const files = [...chunks.map(({ file }) => file), ...(tail === undefined ? [] : [followed(ledger, tail)])];
+  const files = [...chunks.map(({ file }) => file), ...(tail === undefined ? [] : [tail.file])];
   return { files: async () => files, first: (chunks[0] ?? tail)?.first ?? 1, last: (tail ?? chunks.at(-1))?.last ?? 0 };
-}
-
-/** A busy node renames its open chunk before a long run reaches it. This finds the chunk again. */
-function followed(ledger: LedgerSource, tail: FixedPart): LedgerFile {
-  let { file } = tail;
-  return {
-    name: file.name,
-    size: file.size,
-    read: (offset, length) =>
-      file.read(offset, length).catch(async (error: unknown) => {
-        if (errorCode(error) !== "ENOENT") throw error;
-        const chunk = orderChunks(await ledger.files()).find(({ first }) => first === tail.first);
-        if (chunk === undefined) throw error;
-        ({ file } = await firstEntries(chunk, tail.last));
-        return file.read(offset, length);
-      }),
-  };
 }
 
 function fork(seqno: number): WitnessError {

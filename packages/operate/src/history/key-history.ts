@@ -188,7 +188,8 @@ async function open({ ledger, secrets, serviceCertificate, isCommitted, signal }
   const { snapshots } = first === 1 ? { snapshots: undefined } : await openLedgerFiles(ledger);
   const checks = { suite, secrets, serviceCertificate, ...(snapshots && { snapshots }) };
   const noted = known === Number.MAX_SAFE_INTEGER ? 0 : known;
-  return { source: { files: async () => files }, checks, committed, noted };
+  // The verifier lists the chunks again after the snapshots, so that it has entries for each.
+  return { source: snapshots === undefined ? { files: async () => files } : source, checks, committed, noted };
 }
 
 function mapIn({ writeSet }: DecodedEntry, map: string) {

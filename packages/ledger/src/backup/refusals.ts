@@ -1,0 +1,55 @@
+/** The checks that a node and a place must pass before a backup writes anything. */
+import type { LedgerFile } from "../chunks/ledger-source.js";
+import { LedgerError } from "../errors.js";
+import type { FixedPart } from "./committed-part.js";
+import { SNAPSHOTS_FOLDER, type Stretch } from "./place.js";
+import { hasEntriesOf, sharedFile } from "./same-entries.js";
+
+/** A ledger that has lost its end looks whole. Only the commit that its node has noted shows it. */
+export function checkReaches(last: number, noted: number, lastFile: string | undefined): void {
+  if (last >= noted) return;
+  const what = `the node has noted the commit of entry ${noted}, but its files only reach entry ${last}`;
+  const end = lastFile === undefined ? "" : ` The last of them is ${lastFile}.`;
+  throw new LedgerError("gap", `${what}.${end} The ledger has lost entries, so back up another node`);
+}
+
+/**
+ * Refuses the directory of a node, of its ledger or of an archive, by what is in it. So it does not
+ * matter through which link the place was named.
+ */
+export function checkIsBackup(files: readonly LedgerFile[], hasCheckpoint: boolean): void {
+  const foreign = hasCheckpoint ? /^ledger\/ledger_[0-9-]+$/ : /^(ledger\/|snapshots\/)?(ledger|snapshot)_[0-9]/;
+  const other = files.find(({ name }) => foreign.test(name));
+  if (other === undefined) return;
+  throw new LedgerError("corrupt", `the place has ${other.name}, which no backup wrote. Choose an empty place`);
+}
+
+/**
+ * No checkpoint covers a tail, and a longer file replaces it. So the bytes must show that the node
+ * has the same entries, and not others that it wrote after a restore.
+ */
+export async function checkSameHistory(
+  tail: Stretch,
+  files: readonly LedgerFile[],
+  parts: readonly FixedPart[],
+): Promise<void> {
+  const there = files.find(({ name }) => name === tail.name);
+  const own = parts.find(({ first }) => first === tail.first);
+  if (there === undefined || own === undefined) return;
+  if (await (own.last >= tail.last ? hasEntriesOf(own.file, there) : hasEntriesOf(there, own.file))) return;
+  throw new LedgerError(
+    "other-service",
+    `${tail.name} in the backup has other entries than this node. Keep that backup, and choose a new place`,
+  );
+}
+
+/** A run may remove snapshots from the place, so none of them may be the node's own. */
+export async function checkSharesNothing(
+  files: readonly LedgerFile[],
+  snapshots: readonly LedgerFile[],
+): Promise<void> {
+  const kept = files.filter(({ name }) => name.startsWith(SNAPSHOTS_FOLDER));
+  const shared = await sharedFile(kept, snapshots);
+  if (shared === undefined) return;
+  throw new LedgerError("corrupt", `${shared.name} is the node's own file, through a link. Choose an empty place`);
+}
