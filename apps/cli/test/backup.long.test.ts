@@ -1,5 +1,5 @@
 /** Backs up a running node, and reads the backup. */
-import { mkdtemp, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { holdsNode, lastBackup, type NodeOptions, startNode } from "@sealane/node";
@@ -65,37 +65,6 @@ test("a backup has the write that was committed just before it", async () => {
     const { out } = await command(["backup", place, "--data-dir", data, "--json"]);
     expect(parseTxId(JSON.parse(out.join()).last).seqno).toBeGreaterThanOrEqual(parseTxId(committed).seqno);
   }
-});
-
-test("says which entries it leaves out, because the node has not noted their commit", async () => {
-  const dir = await newDirectory();
-  const data = join(dir, "node0");
-  const state = join(dir, "node0", "state.json");
-  const { node, write } = await startService(data);
-  await write("first", 1);
-  const noted = parseTxId(node.state().committed).seqno;
-  await write("second", 1);
-  await node.stop();
-  await command(["backup", join(dir, "whole"), "--data-dir", data]);
-  await writeFile(state, JSON.stringify({ ...JSON.parse(await readFile(state, "utf8")), commitSeqno: noted }));
-  // After a jump of the clock, the entries look too old to wait for.
-  for (const name of await readdir(join(data, "ledger"))) await utimes(join(data, "ledger", name), 0, 0);
-  const io = new FakeIo();
-  expect(await run(["backup", join(dir, "backup"), "--data-dir", data], io)).toBe(0);
-  expect(io.out).toEqual([expect.stringContaining(`backed up to 2.${noted}:`)]);
-  expect(io.err).toEqual([expect.stringContaining(`left out the entries ${noted + 1} to `)]);
-  // An entry that the backup has is not left out.
-  const again = new FakeIo();
-  expect(await run(["backup", join(dir, "whole"), "--data-dir", data], again)).toBe(0);
-  expect(again.err).toEqual([]);
-  await rm(state);
-  const nothing = await command(["backup", join(dir, "none"), "--data-dir", data]);
-  expect(nothing).toMatchObject({ code: 1, err: expect.stringContaining("nothing was backed up") });
-  // Without that file, a ledger that has lost its entries looks whole.
-  for (const name of await readdir(join(data, "ledger"))) await rm(join(data, "ledger", name));
-  const blind = await command(["backup", join(dir, "whole"), "--data-dir", data, "--json"]);
-  expect(JSON.parse(blind.out.join())).toMatchObject({ lacksState: true });
-  expect(blind.err).toContain("no state.json, so this run cannot tell whether its ledger has lost entries");
 });
 
 test("backs up again and again until it is stopped, and only reports what fails later", async () => {

@@ -79,7 +79,7 @@ export async function sealane(args: readonly string[], options: RunOptions = {})
   if (options.keepStdinOpen !== true) child.stdin?.end();
   const end = await finished(child);
   // Whether a command has to wait depends on how busy the machine is.
-  return { ...end, stderr: end.stderr.replace(/^sealane: (waiting for|this run left out) .*\n/gm, "") };
+  return { ...end, stderr: end.stderr.replace(/^sealane: waiting for .*\n/gm, "") };
 }
 
 export async function finished(child: ChildProcess, runMsMax = RUN_MS_MAX): Promise<Finished> {

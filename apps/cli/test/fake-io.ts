@@ -81,9 +81,7 @@ export async function command(args: readonly string[], input = "", env = {}): Pr
   const io = new FakeIo(chunksOf(input));
   io.env = env;
   const code = await run(args, io);
-  // Whether a running node notes its last commit in time depends on how busy the machine is.
-  const err = io.err.filter((line) => !line.startsWith("sealane: this run left out "));
-  return { code, out: io.out, err: err.map((line) => `${line}\n`).join("") };
+  return { code, out: io.out, err: io.err.map((line) => `${line}\n`).join("") };
 }
 
 /** One line after the command's name, without a stack trace. */

@@ -55,6 +55,7 @@ export const CHOOSERS = {
   "log-level": "image",
   "log-json": "image",
   json: "image",
+  "dry-run": "image",
   preview: "image",
   embedded: "image",
   secrets: "nobody",

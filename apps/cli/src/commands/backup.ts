@@ -3,10 +3,11 @@ import { existsSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import type { NodeBackedUp } from "@sealane/operate";
 import { formatTxId } from "@sealane/wire";
-import type { Command } from "commander";
-import { usageError } from "../cli-error.js";
+import { type Command, Option } from "commander";
+import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { everyOption, Repeats, repeatEvery } from "../repeats.js";
+import { sentenceOf } from "../sentence.js";
 import { wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
 import { serviceCertOption } from "./service-options.js";
@@ -16,6 +17,7 @@ interface BackupFlags {
   readonly serviceCert?: string;
   readonly every?: number;
   readonly keepSnapshots?: number;
+  readonly dryRun?: boolean;
   readonly json?: boolean;
 }
 
@@ -24,7 +26,8 @@ export function addBackup(program: Command, io: Io): void {
     summary: "copy a node's ledger to a safe place",
     description:
       "Copy all committed entries and the snapshots of a node to a directory, and verify them there. Later runs copy only what is new. The " +
-      "node may run meanwhile. The backup holds no keys: what is encrypted stays so. Back up any node, or several of them to the same place.",
+      "node may run meanwhile. The backup holds no keys: what is encrypted stays so. Back up any node, or several of them to the same place. " +
+      "If confirmed writes may be missing, the command copies what it can, and fails.",
     example: "backup /mnt/backup --data-dir ./node0",
   })
     .argument("<place>", "a directory, which is made if it does not exist, or s3://BUCKET/PREFIX")
@@ -36,9 +39,10 @@ export function addBackup(program: Command, io: Io): void {
       "remove older snapshots (default: keep all); no entry is ever removed",
       wholeNumber(1, Number.MAX_SAFE_INTEGER),
     )
+    .addOption(new Option("--dry-run", "say what would be copied and removed, and change nothing").conflicts("every"))
     .option("--json", "print the result as one JSON line")
     .action(async (place: string, flags: BackupFlags) => {
-      const { dataDir, serviceCert, keepSnapshots: snapshotsKept, every, json } = flags;
+      const { dataDir, serviceCert, keepSnapshots: snapshotsKept, every, dryRun } = flags;
       const { backUpNode } = await import("@sealane/operate");
       const { openStore } = await import("@sealane/operate/store");
       const { readServicePem } = await import("../inputs.js");
@@ -47,31 +51,42 @@ export function addBackup(program: Command, io: Io): void {
         (await (await import("@sealane/node/embedded")).readFolder(dataDir))?.embeddedApp !== undefined;
       if (isEmbedded && `${resolve(place)}${sep}`.startsWith(`${resolve(dataDir, "log")}${sep}`))
         throw usageError(`${join(dataDir, "log")} may be published, so keep no backup in it`);
-      const options = { dataDir, to: await openStore(place), serviceCertificate, snapshotsKept };
-      const [noBeginning, noState] = [new Repeats(io), new Repeats(io)];
-      const runOnce = async (): Promise<void> => {
+      const options = { dataDir, to: await openStore(place), serviceCertificate, snapshotsKept, dryRun };
+      // Each run of `--every` would repeat the same sentences.
+      let said = new Map<string, Repeats>();
+      const warn = (sentences: readonly string[]): void => {
+        said = new Map(sentences.map((sentence) => [sentence, said.get(sentence) ?? new Repeats(io)]));
+        for (const [sentence, repeats] of said) repeats.warn(sentenceOf(new CliError(sentence)));
+      };
+      const runOnce = async (): Promise<readonly string[]> => {
         const done = await backUpNode(options);
-        await report(io, done, json === true);
-        if (done.startsAt !== undefined) noBeginning.warn(lackOf(done.startsAt));
-        if (done.lacksState)
-          noState.warn("the node has no state.json, so this run cannot tell whether its ledger has lost entries.");
+        await report(io, done, flags);
+        const { startsAt, warnings = [], problems } = done;
+        const lack = startsAt === undefined ? [] : [lackOf(startsAt)];
+        // A single run ends with its last problem.
+        warn([...lack, ...warnings, ...(every === undefined ? problems.slice(0, -1) : problems)]);
+        return problems;
       };
       // Only the first run ends the command if it fails.
-      await runOnce();
+      const problem = (await runOnce()).at(-1);
       if (isEmbedded) io.warnLine(`sealane: ${keyAdvice(dataDir)}`);
       if (every !== undefined) await repeatEvery(io, every, runOnce);
+      else if (problem !== undefined) throw new CliError(problem);
     });
 }
 
-async function report(io: Io, done: NodeBackedUp, isJson: boolean): Promise<void> {
-  const { written, writtenBytes, last, leftOut, startsAt, lacksState } = done;
-  const json = { written, writtenBytes, last: last === undefined ? null : formatTxId(last), startsAt, lacksState };
-  await io.printLine(isJson ? JSON.stringify(json) : lineOf(done));
-  if (leftOut === undefined) return;
-  const what =
-    leftOut.first === leftOut.last ? `entry ${leftOut.first}` : `the entries ${leftOut.first} to ${leftOut.last}`;
-  const advice = "Back up again when the node is running and has a quorum.";
-  io.warnLine(`sealane: this run left out ${what}, whose commit the node has not noted. ${advice}`);
+async function report(io: Io, done: NodeBackedUp, { json, dryRun = false }: BackupFlags): Promise<void> {
+  const { last, removed = [], spared } = done;
+  if (json === true) {
+    const result = { ...done, last: last === undefined ? null : formatTxId(last), ...(dryRun && { dryRun }) };
+    return void (await io.printLine(JSON.stringify(result)));
+  }
+  const lines = [
+    lineOf(done, dryRun),
+    ...removed.map((name) => `${dryRun ? "would remove" : "removed"} ${name}`),
+    ...(spared === undefined ? [] : [`${spared} stays, because it replaces the entries that the backup lacks`]),
+  ];
+  for (const line of lines) await io.printLine(line);
 }
 
 /** The user of an embedded ledger has never heard of its member. */
@@ -87,9 +102,12 @@ function lackOf(startsAt: number): string {
   return `${what}. The backup can be restored, but gives no proofs. A later run adds them once the node has them.`;
 }
 
-function lineOf({ written, writtenBytes, last }: NodeBackedUp): string {
-  if (last === undefined) return "nothing to back up: this node has no committed entries yet";
+function lineOf({ ok, written, writtenBytes, last, startsAt }: NodeBackedUp, dryRun: boolean): string {
+  if (last === undefined)
+    return ok ? "nothing to back up: this node has no committed entries yet" : "incomplete: nothing was backed up";
   const files = written.length === 1 ? "1 new file" : `${written.length} new files`;
   const what = written.length === 0 ? "nothing new" : `${files}, ${(writtenBytes / 1024 ** 2).toFixed(1)} MiB`;
-  return `backed up to ${formatTxId(last)}: ${what}`;
+  const range = `${startsAt === undefined ? "" : `from entry ${startsAt} `}to ${formatTxId(last)}`;
+  if (!ok) return `incomplete: the backup ${dryRun ? "would go" : "goes"} ${range}: ${what}`;
+  return `${dryRun ? "would back up" : "backed up"} ${range}: ${what}`;
 }

@@ -54,6 +54,7 @@ export function addLedger(program: Command, io: Io): void {
   })
     .argument("<dir>", DIRECTORY)
     .argument("<target>", "where to move the files; created if it does not exist")
+    .option("--dry-run", "say which files would move, and change nothing")
     .option("--below <seqno>", "move only files that end before this entry", seqno)
     .option("--secrets <file>", `check the snapshot's encryption too, with these ledger secrets: ${SECRETS_FORMAT}`)
     .option("--service-cert <file>", "check that the snapshot belongs to the service with this certificate (PEM)")

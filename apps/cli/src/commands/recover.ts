@@ -4,6 +4,10 @@ import type { Io } from "../io.js";
 import { addCommand } from "./command.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 
+interface RecoverFlags extends NodeFlags {
+  readonly dryRun?: boolean;
+}
+
 export function addRecover(program: Command, io: Io): void {
   const command = addCommand(program, "recover", {
     summary: "continue with one node after a majority is lost for good",
@@ -18,5 +22,33 @@ export function addRecover(program: Command, io: Io): void {
       "--majority-is-lost",
       "confirm that the majority will never come back; if nodes are only down, start them with `sealane start`",
     )
-    .action((flags: NodeFlags) => runNode(io, flags, async () => ({ type: "recover" })));
+    .option("--dry-run", "only say what will be lost")
+    .action((flags: RecoverFlags) => recoverNode(io, flags));
+}
+
+async function recoverNode(io: Io, flags: RecoverFlags): Promise<void> {
+  const { dataDir, attestation, dryRun, json } = flags;
+  const plan = async () =>
+    (await import("../ledger/recovery-plan.js")).planRecovery(dataDir, attestation !== undefined);
+  if (dryRun !== true) {
+    return runNode(io, flags, async (isHeld) => {
+      // The members of an attested node see its ledger before they give their shares. And the node
+      // itself says what is wrong with files that give no plan.
+      const found = isHeld && attestation === undefined ? await plan().catch(() => undefined) : undefined;
+      for (const line of found?.dropped ?? []) io.warnLine(`sealane: ${line}`);
+      return { type: "recover" };
+    });
+  }
+  const { kept, dropped } = await plan();
+  const lines = [
+    kept,
+    ...dropped,
+    "lost: everything that only the other nodes have",
+    "replaced: the key of the service. The other nodes can never take part again",
+  ];
+  for (const line of lines) {
+    // With --json, stdout has only the line that describes the node.
+    if (json === true) io.warnLine(`sealane: ${line}`);
+    else await io.printLine(line);
+  }
 }

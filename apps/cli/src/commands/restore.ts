@@ -2,7 +2,7 @@
 
 import type { RestorePlan } from "@sealane/ledger/backup";
 import { formatTxId, type TxId } from "@sealane/wire";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { usageError } from "../cli-error.js";
 import type { Input } from "../inputs.js";
@@ -16,6 +16,8 @@ interface RestoreFlags extends NodeFlags {
   readonly serviceCert: Input;
   readonly secrets?: string;
   readonly to?: TxId;
+  readonly dryRun?: boolean;
+  /** The older name of `dryRun`. */
   readonly preview?: boolean;
   readonly embedded?: boolean;
 }
@@ -45,7 +47,8 @@ export function addRestore(program: Command, io: Io): void {
     )
     .option("--to <tx>", "keep nothing that is later than this transaction (default: keep everything)", txId)
     .option("--embedded", "make a folder for `open`: the command opens no port, and ends when it is done")
-    .option("--preview", "only say what will be lost")
+    .option("--dry-run", "only say what will be lost")
+    .addOption(new Option("--preview", "the older name of --dry-run").hideHelp())
     .addHelpText(
       "after",
       "\nExample:\n  $ sealane restore /mnt/backup --data-dir ./restored --secrets secrets.json --service-cert service.pem",
@@ -55,7 +58,7 @@ export function addRestore(program: Command, io: Io): void {
 
 export async function restoreNode(io: Io, place: string, flags: RestoreFlags): Promise<void> {
   await checkChoosers(settingsIn(flags));
-  const { serviceCert, secrets, to, preview, json } = flags;
+  const { serviceCert, secrets, to, dryRun, preview, json } = flags;
   if (secrets === undefined && flags.attestation === undefined)
     throw usageError('--secrets <file> is missing. Run "sealane restore --help" for an example');
   if (flags.embedded === true && (flags.attestation ?? flags.api ?? flags.node) !== undefined)
@@ -71,19 +74,20 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
     if (json === true) io.warnLine(`sealane: ${line}`);
     else await io.printLine(line);
   }
-  if (preview === true) return;
+  if (dryRun === true || preview === true) return;
   if (flags.embedded !== true) return runNode(io, flags, async () => service);
   await (await import("../folder.js")).restoreFolder(flags.dataDir, service);
   const done = `${flags.dataDir} is ready for \`open\`. Auditors need its new service.pem. Put the keys member0.* back into it`;
   await io.printLine(json === true ? JSON.stringify({ dataDir: flags.dataDir }) : done);
 }
 
-function lines({ last, backedUp, keeps, startsAt }: RestorePlan, to: TxId | undefined): string[] {
+function lines({ last, backedUp, keeps, startsAt, damage }: RestorePlan, to: TxId | undefined): string[] {
   const count = backedUp.seqno - last.seqno;
   const what = count === 1 ? "1 entry" : `${count} entries`;
   return [
     `the service will have everything up to ${formatTxId(last)}`,
     ...(count === 0 ? [] : [`lost: ${what} of the backup, up to ${formatTxId(backedUp)}`]),
+    ...(damage === undefined ? [] : [`lost: what cannot be read after ${formatTxId(backedUp)} (${damage})`]),
     ...(keeps === undefined || to === undefined
       ? []
       : [`lost too: ${formatTxId(to)}, because a ledger ends with a signature. "--to ${formatTxId(keeps)}" keeps it`]),

@@ -10,6 +10,7 @@ import { readLedgerSecrets } from "./secrets.js";
 
 export interface ArchiveFlags {
   readonly below?: number;
+  readonly dryRun?: boolean;
   readonly secrets?: string;
   readonly serviceCert?: string;
 }
@@ -19,7 +20,7 @@ export async function archive(
   io: Io,
   directory: string,
   target: string,
-  { below, secrets, serviceCert }: ArchiveFlags,
+  { below, dryRun = false, secrets, serviceCert }: ArchiveFlags,
 ): Promise<void> {
   const { ledger: chunks, snapshots } = (await openLedgerFiles(directory)).directories;
   if (chunks === undefined || snapshots === undefined)
@@ -28,21 +29,25 @@ export async function archive(
   const done = await archiveBelow(chunks, target, {
     suite: nativeSuite,
     snapshots,
+    dryRun,
     ...(below !== undefined && { below: seqno(below) }),
     ...(keys && { secrets: keys }),
     ...(serviceCert !== undefined && { serviceCertificate: await readServicePem(serviceCert) }),
   }).catch((cause: unknown) => {
     if (!(cause instanceof LedgerError)) throw cause;
-    throw new CliError(`nothing was archived: ${cause.message}`, { cause });
+    if (cause.code !== "storage-failed" || dryRun)
+      throw new CliError(`nothing was archived: ${cause.message}`, { cause });
+    const advice = "Some files may have moved, and none is lost. Run the command again";
+    throw new CliError(`the archive is not finished: ${cause.message}. ${advice}`, { cause });
   });
-  for (const line of lines(done, target)) if (!(await io.printLine(line))) return;
+  for (const line of lines(done, target, dryRun)) if (!(await io.printLine(line))) return;
 }
 
-function lines({ moved, firstSeqno, snapshot }: Archived, target: string): string[] {
+function lines({ moved, firstSeqno, snapshot }: Archived, target: string, dryRun: boolean): string[] {
   return [
-    ...moved.map((name) => `moved ${name} to ${target}`),
+    ...moved.map((name) => `${dryRun ? "would move" : "moved"} ${name} to ${target}`),
     moved.length === 0
       ? `nothing to move: the node still needs all files since ${snapshot.name}`
-      : `the ledger now starts with entry ${firstSeqno}, and the node starts from ${snapshot.name} or a newer snapshot`,
+      : `the ledger ${dryRun ? "would start" : "now starts"} with entry ${firstSeqno}, and the node starts from ${snapshot.name} or a newer snapshot`,
   ];
 }

@@ -108,6 +108,7 @@ function reporter(io: Io, key: string, { json }: PublishFlags, monitor: Publishe
       if (asked.type !== "failed") said.handleSuccess();
       else said.warn(sentenceOf(new CliError(`the time-stamp authority ${asked.host} ${asked.reason}`)));
     }
+    for (const warning of round?.warnings ?? []) io.warnLine(`sealane: ${sentenceOf(new CliError(warning))}`);
     const result = { key, ...jsonOf(round), monitorUrl: monitor?.url ?? null };
     await io.printLine(json === true ? JSON.stringify(result) : `${heading}${lineOf(round)}`);
     heading = "";

@@ -1,6 +1,7 @@
 /**
  * Runs each command that writes files on directories that were damaged at random. After a refusal,
- * every byte is as it was. After a success, no entry and no key is gone.
+ * every byte is as it was. After a success, no entry and no key is gone. A backup that fails may
+ * have copied what it could, but then it says so, and has changed only its place.
  */
 import { cp, link, lstat, mkdir, readdir, realpath, rm, symlink, utimes, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
@@ -9,7 +10,7 @@ import { startCluster } from "@sealane/node/testing";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { command, type Ended } from "../fake-io.js";
-import { contentsOf, digestsOf, entriesOf, keysOf } from "./contents.js";
+import { type Contents, contentsOf, digestsOf, entriesOf, keysOf } from "./contents.js";
 import { MEMBER_KEY, QUICK, start, World } from "./world.js";
 
 /** `node0` is the node, `backup` an old backup of it, and `link` a link to `node0/ledger`. */
@@ -54,7 +55,7 @@ interface Case {
 interface Writer {
   /** Where it may be told to write. */
   readonly targets: readonly string[];
-  readonly run: (given: Case) => Promise<Pick<Ended, "code" | "err">>;
+  readonly run: (given: Case) => Promise<Pick<Ended, "code" | "err"> & Partial<Ended>>;
 }
 
 /** Most runs of a node use the damaged directory. */
@@ -147,10 +148,16 @@ async function check(
   for (const damage of chosen) await apply(world, at, damage);
 
   const before = await contentsOf(root);
-  const { code, err } = await writer.run({ world, at, target: at(target) });
+  const { code, out = [], err } = await writer.run({ world, at, target: at(target) });
   const after = await contentsOf(root);
   expect(err).not.toMatch(/unexpected failure|because of a bug/);
-  if (code !== 0) expect(digestsOf(after), err).toEqual(digestsOf(before));
+  const isPartial = /^incomplete: the backup goes|^sealane: the backup reaches/m.test([...out, err].join("\n"));
+  // Through a link, a folder of the place may lie in another backup.
+  const place = isPartial ? [target, `${target}/ledger`].map((path) => realpath(at(path))) : [];
+  const changing = (await Promise.all(place)).map((path) => `${relative(root, path)}/`);
+  const others = (contents: Contents) =>
+    digestsOf(new Map([...contents].filter(([path]) => !changing.some((folder) => path.startsWith(folder)))));
+  if (code !== 0) expect(others(after), err).toEqual(others(before));
 
   const archive = name === "ledger archive" && code === 0 ? relative(root, await realpath(at(target))) : undefined;
   for (const owner of ["node0", "backup", "other", "other-backup", "new"]) {

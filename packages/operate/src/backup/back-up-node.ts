@@ -3,12 +3,15 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
-import { type BackedUp, backUp, backupPlace } from "@sealane/ledger/backup";
+import { type BackedUp, type BackupSource, backUp, backupPlace } from "@sealane/ledger/backup";
+import { missingFromArchives } from "@sealane/ledger/files";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
+import { errorMessage, seqno } from "@sealane/wire";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
 import { OperateError, requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
+import { lastSignature, lastSignedAlone } from "./unnoted.js";
 
 export interface BackUpNodeOptions {
   /** The directory of the node, which may run meanwhile. */
@@ -19,48 +22,106 @@ export interface BackUpNodeOptions {
   readonly serviceCertificate?: CertificateSource | undefined;
   /** How many snapshots to keep, at least 1. Default: all. */
   readonly snapshotsKept?: number | undefined;
+  /** Checks the node and the place, and changes nothing. The result says what a run would do. */
+  readonly dryRun?: boolean | undefined;
   /** Stops the run before its next read. The backup stays usable, and the next run completes it. */
   readonly signal?: AbortSignal;
 }
 
 export interface NodeBackedUp extends BackedUp {
-  /** The entries that the backup lacks, because the node has not noted their commit. */
+  /** False if there are `problems`. The run has still copied all that it could. */
+  readonly ok: boolean;
+  /** Sentences that say why confirmed writes may be missing from the backup, or from the node. */
+  readonly problems: readonly string[];
+  /** The signed entries that the backup lacks, because the node has not noted their commit. */
   readonly leftOut: { readonly first: number; readonly last: number } | undefined;
   /** The node has no `state.json`, so the run cannot tell whether its ledger has lost entries. */
   readonly lacksState?: true;
 }
 
 /**
- * Copies the committed entries and snapshots that the backup lacks, and verifies them there.
+ * Copies the committed entries and snapshots that the backup lacks, and verifies them there. Look at
+ * `ok` in the result.
  * @throws {OperateError}, the `LedgerError` of `backUp`, or the reason of the signal. Also `gap`
  * if no entry can be copied because `state.json` is missing.
  * @example
- * const { last } = await backUpNode({ dataDir: "node0", to: "s3://backups/deeds" });
+ * const { ok, last } = await backUpNode({ dataDir: "node0", to: "s3://backups/deeds" });
  */
 export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBackedUp> {
-  requireOptions(options, ["dataDir", "to"], ["serviceCertificate", "snapshotsKept", "signal"]);
-  const { dataDir, serviceCertificate = certificateOfNode(dataDir), snapshotsKept, signal } = options;
+  requireOptions(options, ["dataDir", "to"], ["serviceCertificate", "snapshotsKept", "dryRun", "signal"]);
+  const { dataDir, serviceCertificate = certificateOfNode(dataDir), snapshotsKept, dryRun = false, signal } = options;
   const store = await openOwnStore(options.to);
   if (await holdsNode(store.location))
     throw new OperateError("unsafe-location", `"${store.location}" holds a node. Choose another place for the backup`);
-  let leftOut: NodeBackedUp["leftOut"];
+  let unnoted: NodeBackedUp["leftOut"];
   const node = backupSource(dataDir, (first, last) => {
-    leftOut = { first, last };
+    unnoted = { first, last };
   });
-  const source = { ...node, ledger: stoppable(node.ledger, signal), snapshots: stoppable(node.snapshots, signal) };
+  const source: BackupSource = {
+    ...node,
+    ledger: stoppable(node.ledger, signal),
+    snapshots: stoppable(node.snapshots, signal),
+    async committedSeqno() {
+      unnoted = undefined;
+      const noted = await node.committedSeqno();
+      unnoted = await signedPart(source, unnoted);
+      return unnoted ? seqno(Math.max(noted, await lastSignedAlone(dataDir, source, unnoted.last))) : noted;
+    },
+  };
   const place = { ...backupPlace(store), ...stoppable(backupPlace(store), signal) };
-  const settings = { suite: nativeSuite, ...(snapshotsKept !== undefined && { snapshotsKept }) };
+  const settings = { suite: nativeSuite, dryRun, ...(snapshotsKept !== undefined && { snapshotsKept }) };
   const done = await withCertificate(serviceCertificate, (pem) =>
     backUp(source, place, { ...settings, serviceCertificate: pem }),
   );
   const reached = done.last?.seqno;
+  const leftOut = lacking(unnoted, reached);
   const lacksState = !existsSync(join(dataDir, "state.json"));
   if (lacksState && reached === undefined && leftOut !== undefined) {
     const why = "the node has entries, but no state.json that says which are committed";
     throw new LedgerError("gap", `nothing was backed up: ${why}. Put the file back, or back up another node`);
   }
-  await noteBackup(dataDir, reached);
-  return { ...done, leftOut: lacking(leftOut, reached), ...(lacksState && { lacksState }) };
+  const found: Omit<NodeBackedUp, "ok" | "problems"> = { ...done, leftOut, ...(lacksState && { lacksState }) };
+  const problems = await problemsOf(dataDir, found);
+  const warnings = [...(done.warnings ?? [])];
+  // Without a new note, the alerts of the node go off.
+  if (problems.length === 0 && !dryRun)
+    await noteBackup(dataDir, reached, (error) => {
+      const why = `its directory takes no note: ${errorMessage(error)}`;
+      warnings.push(`the backup is good, but the metrics of the node will not show it, because ${why}`);
+    });
+  return { ...found, ok: problems.length === 0, problems, ...(warnings.length > 0 && { warnings }) };
+}
+
+async function signedPart({ ledger }: BackupSource, range: NodeBackedUp["leftOut"]): Promise<NodeBackedUp["leftOut"]> {
+  const last = range && (await lastSignature(ledger, range.first, range.last));
+  return range === undefined || last === undefined ? undefined : { first: range.first, last };
+}
+
+async function problemsOf(dataDir: string, found: Omit<NodeBackedUp, "ok" | "problems">): Promise<string[]> {
+  const { leftOut, lacksState, lostByNode, startsAt = 1 } = found;
+  const problems: string[] = [];
+  if (leftOut !== undefined) {
+    const what = `this run left out ${entries(leftOut)}, whose commit the node has not noted`;
+    problems.push(`${what}. Confirmed writes may be among them. Back up again when the node runs and has a quorum`);
+  }
+  if (lacksState) {
+    const what = "the node has no state.json, so this run cannot tell whether its ledger has lost entries";
+    problems.push(`${what}. Put the file back, or back up another node`);
+  }
+  if (lostByNode !== undefined) {
+    const what = `the node has lost ${entries(lostByNode)}`;
+    problems.push(`${what}. Keep this backup, and put the files of the node back or replace the node`);
+  }
+  const missing = await missingFromArchives(join(dataDir, "ledger"), startsAt);
+  if (missing !== undefined) {
+    const what = `the node's archives (${missing.folders.join(", ")}) lack ${entries({ first: missing.from, last: startsAt - 1 })}`;
+    problems.push(`${what}. Put their files back, or mend the paths in archives.json`);
+  }
+  return problems;
+}
+
+function entries({ first, last }: { readonly first: number; readonly last: number }): string {
+  return first === last ? `entry ${first}` : `the entries ${first} to ${last}`;
 }
 
 /** The name of a chunk, or the run of another node, may know of a later commit than this node. */

@@ -16,7 +16,7 @@ import {
   WitnessError,
   type WitnessPolicy,
 } from "@sealane/ledger/witness";
-import { utf8 } from "@sealane/wire";
+import { errorMessage, utf8 } from "@sealane/wire";
 import { OperateError } from "../errors.js";
 import type { StateDirectory } from "../state-directory.js";
 import { logPlace } from "../store/log-place.js";
@@ -45,6 +45,8 @@ export interface Round {
   readonly isPublished: boolean;
   /** One for each time-stamp authority, in their order. */
   readonly timestamps?: readonly TimestampAnswer[];
+  /** Sentences about the steps that failed, and that the log does not need. */
+  readonly warnings?: readonly string[];
 }
 
 /**
@@ -68,9 +70,14 @@ export async function publishRound(parts: RoundParts, serviceCertificate: string
   // While witnesses are away, proofs for older transactions can still be made.
   const isPublished = hasQuorum || before?.hasQuorum !== true;
   if (isPublished) await place.write("checkpoint", utf8(`${note}${cosignatures.map(({ line }) => line).join("")}`));
-  for (const folder of log.outgrown) await store.removeFolder(folder);
+  const warnings: string[] = [];
+  for (const folder of log.outgrown)
+    await store.removeFolder(folder).catch((error: unknown) => {
+      warnings.push(`the log no longer needs the folder ${folder}, but it cannot be removed: ${errorMessage(error)}`);
+    });
   const timestamps = await stampAll(parts.authorities, note, size, place);
-  return { size, root, answers, hasQuorum, isPublished, ...(timestamps.length > 0 && { timestamps }) };
+  const more = { ...(timestamps.length > 0 && { timestamps }), ...(warnings.length > 0 && { warnings }) };
+  return { size, root, answers, hasQuorum, isPublished, ...more };
 }
 
 function published(file: Uint8Array | undefined, { directory, policy }: RoundParts) {

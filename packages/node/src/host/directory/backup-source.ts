@@ -23,7 +23,8 @@ const LOOK_EVERY_MS = 50;
 
 /**
  * Reads the directory without locking it, so the node may run. It never reads a private file. It
- * waits up to five seconds for the commit of the entries that the node has just written.
+ * waits for the commit of the entries that the node has just written, until the node has noted no
+ * further commit for five seconds.
  * @param onLeftOut - Hears of the last entries if the node has not noted their commit by then. A
  * backup lacks them, although a client may have seen them committed.
  * @example
@@ -47,11 +48,14 @@ export function backupSource(path: string, onLeftOut?: (first: number, last: num
 /** Without the wait, a backup would lack a write that a client saw committed a moment ago. */
 async function notedCommit(dataDir: DataDir, written: number): Promise<Seqno> {
   const ageMs = Math.max(0, Date.now() - (await lastChangeMs(dataDir.ledgerPath)));
-  const untilMs = performance.now() + NOTED_MS_MAX - ageMs;
-  for (;;) {
-    const isLate = performance.now() >= untilMs;
+  // Looks are counted in place of time, because a machine that stands still delays the node too.
+  let looksLeft = (NOTED_MS_MAX - ageMs) / LOOK_EVERY_MS;
+  for (let before: Seqno | undefined; ; looksLeft--) {
     const { commitSeqno } = await dataDir.readHardState();
-    if (commitSeqno >= written || isLate) return commitSeqno;
+    // A busy node that is catching up gets more time. It cannot do so more often than it has entries.
+    if (commitSeqno > (before ?? commitSeqno)) looksLeft = NOTED_MS_MAX / LOOK_EVERY_MS;
+    before = commitSeqno;
+    if (commitSeqno >= written || looksLeft <= 0) return commitSeqno;
     await delay(LOOK_EVERY_MS);
   }
 }
@@ -66,13 +70,14 @@ async function lastChangeMs(ledgerPath: string): Promise<number> {
 const BACKED_UP = "backed-up";
 
 /**
- * Notes that the node was backed up now, so that its metrics can say when. A backup that may only
- * read the directory leaves no note.
+ * Notes that the node was backed up now, so that its metrics can say when. It never fails, because
+ * a backup is good without the note. A backup that may only read the directory leaves none.
  * @param lastSeqno - The last entry that the backup has.
+ * @param onFailed - Hears of every other reason why there is no note, such as a full disk.
  */
-export async function noteBackup(path: string, lastSeqno?: number): Promise<void> {
+export async function noteBackup(path: string, lastSeqno?: number, onFailed?: (error: unknown) => void): Promise<void> {
   await writeFile(join(path, BACKED_UP), `${lastSeqno ?? ""}`).catch((error: unknown) => {
-    if (!["EACCES", "EPERM", "EROFS"].includes(errorCode(error) ?? "")) throw error;
+    if (!["EACCES", "EPERM", "EROFS"].includes(errorCode(error) ?? "")) onFailed?.(error);
   });
 }
 

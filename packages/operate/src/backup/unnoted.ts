@@ -1,0 +1,99 @@
+/**
+ * Judges the entries after the commit that a node has noted. A node notes a commit up to a second
+ * after it has confirmed the write, so a killed node leaves confirmed writes among them.
+ */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { nativeSuite as suite } from "@sealane/crypto/native";
+import {
+  decodeEntry,
+  entriesFrom,
+  LedgerError,
+  type LedgerFile,
+  type LedgerSource,
+  type TableWatcher,
+  verifiedEntries,
+} from "@sealane/ledger";
+import { type BackupSource, finishedChunk } from "@sealane/ledger/backup";
+import { parseSnapshotName } from "@sealane/ledger/snapshot";
+import { fieldsOf, fromUtf8, type WriteSet } from "@sealane/wire";
+
+const NODES_TABLE = "public:ccf.gov.nodes.info";
+
+/**
+ * Only an entry that a signature follows can be committed.
+ * @returns the last entry from `first` to `last` that is a signature, or that may hide one because
+ * it cannot be read. Undefined if there is none.
+ */
+export async function lastSignature(ledger: LedgerSource, first: number, last: number): Promise<number | undefined> {
+  const files = await ledger.files();
+  // A committed chunk ends with a signature.
+  const sealed = files.reduce((end, file) => Math.max(end, finishedChunk(file)?.last ?? 0), 0);
+  let signed = sealed >= first ? Math.min(sealed, last) : undefined;
+  try {
+    for await (const { seqno, bytes } of entriesFrom({ files: async () => files }, Math.max(first, sealed + 1))) {
+      if (seqno > last) break;
+      if (decodeEntry(suite, undefined, bytes).isSignature) signed = seqno;
+      if (seqno === last) break;
+    }
+    return signed;
+  } catch (error) {
+    if (error instanceof LedgerError) return last;
+    throw error;
+  }
+}
+
+/**
+ * The only node of a service needs no other to commit. It keeps each signature on its disk, also
+ * after a restart.
+ * @returns the last valid signature up to `last` that this node has made alone, or 0.
+ */
+export async function lastSignedAlone(dataDir: string, source: BackupSource, last: number): Promise<number> {
+  const own = await nodeIdIn(dataDir);
+  if (own === undefined) return 0;
+  // The newest snapshot spares the walk through the whole ledger.
+  const seqnoOf = ({ name }: LedgerFile): number => {
+    const snapshot = parseSnapshotName(name);
+    return snapshot?.committed === true && snapshot.seqno < last ? snapshot.seqno : 0;
+  };
+  const snapshots = await source.snapshots.files();
+  const base = snapshots.reduce((newest, file) => Math.max(newest, seqnoOf(file)), 0);
+  const chunks = (await source.ledger.files()).filter((file) => (finishedChunk(file)?.last ?? base + 1) > base);
+  // A retired node may still be needed for a commit, until its retirement is known to be committed.
+  const members = new Set<string>();
+  const handleRows = (rows: WriteSet): void => {
+    for (const [id, value] of rows.find(({ name }) => name === NODES_TABLE)?.writes ?? []) {
+      const { status, retired_committed: isGone } = fieldsOf(jsonIn(fromUtf8(value)));
+      if (status === "Pending" || isGone === true) members.delete(fromUtf8(id));
+      else members.add(fromUtf8(id));
+    }
+  };
+  const watcher: TableWatcher = {
+    tables: [NODES_TABLE],
+    handleSnapshot: handleRows,
+    handleEntry: async (_, changes) => handleRows(changes),
+  };
+  const used = snapshots.filter((file) => base > 0 && seqnoOf(file) === base);
+  const checks = { suite, watcher, snapshots: { files: async () => used } };
+  let signed = 0;
+  // The walk ends without an error at the first entry that a crash has torn.
+  for await (const { entry } of verifiedEntries({ files: async () => chunks }, checks)) {
+    if (entry.seqno > last) break;
+    if (entry.signature?.node === own && members.size === 1 && members.has(own)) signed = entry.seqno;
+  }
+  return signed;
+}
+
+/** @returns undefined if `node.json` does not say it. Then no further entry counts as committed. */
+async function nodeIdIn(dataDir: string): Promise<string | undefined> {
+  const { nodeId } = fieldsOf(jsonIn(await readFile(join(dataDir, "node.json"), "utf8").catch(() => "")));
+  return typeof nodeId === "string" ? nodeId : undefined;
+}
+
+function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
