@@ -132,8 +132,8 @@ export function backupContents(place: Pick<BackupPlace, "files">): BackupContent
 }
 
 /**
- * A tail as an open chunk. A backup that runs meanwhile replaces the tail with a longer one, or with
- * its chunk. Both begin with the same entries.
+ * A tail as an open chunk. A backup that runs meanwhile replaces the tail with a longer one, or
+ * with its chunk. Both begin with the same entries.
  */
 function followed(place: Pick<BackupPlace, "files">, listed: LedgerFile, tail: Stretch): LedgerFile {
   let file = listed;

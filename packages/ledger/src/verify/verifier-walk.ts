@@ -203,7 +203,7 @@ export class VerifierWalk {
       const isOlder = file.seqno < this.#firstSeqno - 1;
       const base = file.name === this.#base?.file ? this.#base.verified : undefined;
       const reading = isOlder ? this.#audit.checkBase(file) : this.#audit.check(file, this.#trust.serviceCertificates);
-      // A node that runs removes its old snapshots. The walk rests only on the one that it began with.
+      // A node that runs removes its old snapshots. The walk rests only on its base.
       const verified = await reading.catch((error: unknown) => {
         if (errorCode(error) !== "ENOENT") throw error;
         if (base !== undefined) this.#audit.compare(file, base);

@@ -40,8 +40,8 @@ export interface NodeBackedUp extends BackedUp {
 }
 
 /**
- * Copies the committed entries and snapshots that the backup lacks, and verifies them there. Look at
- * `ok` in the result.
+ * Copies the committed entries and snapshots that the backup lacks, and verifies them there. Look
+ * at `ok` in the result.
  * @throws {OperateError}, the `LedgerError` of `backUp`, or the reason of the signal. Also `gap`
  * if no entry can be copied because `state.json` is missing.
  * @example

@@ -15,10 +15,11 @@ import {
   verifiedEntries,
 } from "@sealane/ledger";
 import { type BackupSource, finishedChunk } from "@sealane/ledger/backup";
-import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { fieldsOf, fromUtf8, type WriteSet } from "@sealane/wire";
 
 const NODES_TABLE = "public:ccf.gov.nodes.info";
+/** The name of a snapshot that has its receipt (docs/spec/ledger.md §10.1). */
+const SNAPSHOT_NAME = /^snapshot_(\d+)_\d+\.committed$/;
 
 /**
  * Only an entry that a signature follows can be committed.
@@ -53,8 +54,8 @@ export async function lastSignedAlone(dataDir: string, source: BackupSource, las
   if (own === undefined) return 0;
   // The newest snapshot spares the walk through the whole ledger.
   const seqnoOf = ({ name }: LedgerFile): number => {
-    const snapshot = parseSnapshotName(name);
-    return snapshot?.committed === true && snapshot.seqno < last ? snapshot.seqno : 0;
+    const at = Number(SNAPSHOT_NAME.exec(name)?.[1] ?? 0);
+    return at < last ? at : 0;
   };
   const snapshots = await source.snapshots.files();
   const base = snapshots.reduce((newest, file) => Math.max(newest, seqnoOf(file)), 0);

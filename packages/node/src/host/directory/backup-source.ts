@@ -52,7 +52,7 @@ async function notedCommit(dataDir: DataDir, written: number): Promise<Seqno> {
   let looksLeft = (NOTED_MS_MAX - ageMs) / LOOK_EVERY_MS;
   for (let before: Seqno | undefined; ; looksLeft--) {
     const { commitSeqno } = await dataDir.readHardState();
-    // A busy node that is catching up gets more time. It cannot do so more often than it has entries.
+    // A busy node that is catching up gets more time. That ends when it reaches `written`.
     if (commitSeqno > (before ?? commitSeqno)) looksLeft = NOTED_MS_MAX / LOOK_EVERY_MS;
     before = commitSeqno;
     if (commitSeqno >= written || looksLeft <= 0) return commitSeqno;
