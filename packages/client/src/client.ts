@@ -2,12 +2,11 @@
  * The methods of a client. Each one makes a request and reads its answer. `Writer` and `Exchange`
  * do the rest.
  */
-import { fieldsOf, fromUtf8, parseTxId, WireError } from "@sealane/wire";
+import { fieldsOf, fromUtf8, parseTxId } from "@sealane/wire";
 import {
   BATCH_RECORDS_MAX,
   type Ballot,
   type BallotAnswer,
-  type BatchAnswer,
   exactNumber,
   type GovernanceState,
   type HistoricalEntry,
@@ -15,11 +14,9 @@ import {
   type NodeState,
   type NumberReader,
   parseBallotAnswer,
-  parseBatchAnswer,
   parseEntriesPage,
   parseGovernanceState,
   parseHistoricalEntry,
-  parseJson,
   parseJsonNumbers,
   parseKeyHistoryPage,
   parseNetworkState,
@@ -28,22 +25,21 @@ import {
   parseRecordsHistoryPage,
   parseRecordsPage,
   parseRemoveAnswer,
-  parseWriteAnswer,
   plainNumber,
   type RecordAnswer,
   type TxStatus,
 } from "@sealane/wire/api";
 import type { Reply } from "@sealane/wire/session";
+import { fromHead, hasBody, json, parsePutAnswer, readBatch, withCommitStatus } from "./answers.js";
 import { batchAnswerOf } from "./batch-answer.js";
 import type { CallOptions } from "./call-options.js";
-import type { Request } from "./carriers/carrier.js";
 import { FetchCarrier } from "./carriers/fetch-carrier.js";
 import type { Platform } from "./carriers/platform.js";
 import { Sessions } from "./carriers/sessions.js";
 import { type Clock, systemClock, systemRandom } from "./clock.js";
 import { ClientError, malformed } from "./errors.js";
 import type { ProofRequest, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
-import { Exchange } from "./exchange.js";
+import { Exchange, type Question } from "./exchange.js";
 import { Gatherer } from "./gatherer.js";
 import {
   type Book,
@@ -66,19 +62,23 @@ import type {
   ReceiptOptions,
   RemoveOptions,
 } from "./interface.js";
+import { OpenWrites } from "./open-writes.js";
 import {
   conditionOf,
   get,
+  headersOf,
   jsonText,
   recordKey,
   recordPath,
+  recordsOf,
   requestTo,
   txIdText,
   withQuery,
   write,
 } from "./requests.js";
 import type { Deadline } from "./waits.js";
-import { isAsynchronous, Writer, type WriteStatus } from "./writer.js";
+import { type OrderedWrite, WriteOrder } from "./write-order.js";
+import { isAsynchronous, type Rebuild, Writer, type WriteStatus } from "./writer.js";
 
 /** The default time limit for a call, including all retries. */
 export const TIMEOUT_MS_DEFAULT = 30_000;
@@ -89,13 +89,20 @@ export const URLS_MAX = 64;
 
 const NO_NAMES = "only an embedded ledger takes `as`. A service needs the credentials of a user";
 
+interface Way extends Pick<OrderedWrite<unknown>, "records" | "canFence"> {
+  readonly mayGather: boolean;
+}
+
 export class ServiceClient implements ProvingClient {
   readonly #exchange: Exchange;
   readonly #writer: Writer;
+  readonly #order: WriteOrder;
   readonly #gatherer: Gatherer | undefined;
+  readonly #open: OpenWrites | undefined;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #readNumber: NumberReader;
+  readonly #headers: ConnectOptions["headers"];
   readonly #folder: Platform["folder"];
   readonly serviceCertificate: string | undefined;
 
@@ -108,6 +115,7 @@ export class ServiceClient implements ProvingClient {
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
     this.#readNumber = options.numbers === "exact" ? exactNumber : plainNumber;
     this.serviceCertificate = options.serviceCertificate;
+    this.#headers = options.headers;
     this.#folder = platform.folder;
     const origins = platform.folder ? [platform.folder.path] : originsOf(options.urls, platform.pageOrigin);
     const attemptTimeoutMs = duration(options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS_DEFAULT);
@@ -123,12 +131,14 @@ export class ServiceClient implements ProvingClient {
       headers: options.headers,
       // The service names the ports for programs. No browser trusts their certificates.
       follow: options.follow ?? (origins.length > 1 && platform.pageOrigin === undefined),
+      explain: platform.folder?.explain,
     });
     this.#writer = new Writer(this.#exchange, this.#clock, random);
+    this.#order = new WriteOrder(this.#writer, this.#exchange, this.#clock);
+    this.#open = platform.folder && new OpenWrites();
     const { clock } = options;
     const afterTurn = clock === undefined ? platform.afterTurn : (then: () => void) => void clock.after(0, then);
-    if (options.gather === true)
-      this.#gatherer = new Gatherer({ writer: this.#writer, clock: this.#clock, headers: options.headers, afterTurn });
+    if (options.gather === true) this.#gatherer = new Gatherer({ writer: this.#writer, clock: this.#clock, afterTurn });
   }
 
   async call(endpoint: string, request: CallRequest = {}): Promise<unknown> {
@@ -136,13 +146,22 @@ export class ServiceClient implements ProvingClient {
     const readAny = this.#values((value) => value);
     const question = { read: (reply: Reply) => (hasBody(reply) ? readAny(reply) : fromHead(asked, reply)), ...asked };
     const deadline = this.#deadline(request);
-    return asked.method === "GET"
-      ? this.#exchange.ask(question, deadline)
-      : this.#writerFor(request).write(question, deadline);
+    if (asked.method === "GET") return this.#exchange.ask(question, deadline);
+    return this.#write(question, deadline, { mayGather: mayGather(request), ...recordsOf(asked, request.body) });
   }
 
   close(): void {
     this.#exchange.close();
+  }
+
+  /** The newest transaction that this client has been told is committed. */
+  protected get confirmed(): string | undefined {
+    return this.#writer.confirmed;
+  }
+
+  /** Only an embedded ledger keeps count of its writes. See `finish` of `OpenWrites`. */
+  protected async finishWrites(): Promise<readonly unknown[]> {
+    return (await this.#open?.finish((txId) => this.waitForCommit(txId))) ?? [];
   }
 
   async put(key: string, value: unknown, options: PutOptions = {}): Promise<PutAnswer> {
@@ -151,15 +170,18 @@ export class ServiceClient implements ProvingClient {
     const path = recordPath(recordKey(key)) + (query === "" ? "" : `?${query}`);
     const text = jsonText(value);
     const question = write("PUT", path, `{"value":${text}}`, json(parsePutAnswer));
-    return this.#writerFor(options).write(question, deadline, async (txId, status, wasRepeated) => {
-      if (!wasRepeated) return { txId, status, created: false };
+    const way = { records: [key], canFence: true, mayGather: mayGather(options) };
+    return this.#write(question, deadline, way, async (txId, status, wasRepeated) => {
+      const written = { txId, status, created: options.if === "absent" };
+      if (!wasRepeated) return written;
       const { results } = await batchAnswerOf(
         this,
         txId,
         [[key, parseJsonNumbers(text, this.#readNumber)]],
         this.#restOf(deadline),
       );
-      return { txId: results[0]?.result === "unchanged" ? results[0].txId : txId, status, created: false };
+      if (results[0]?.result !== "unchanged") return written;
+      return { txId: results[0].txId, status, created: false, unchanged: true };
     });
   }
 
@@ -171,11 +193,13 @@ export class ServiceClient implements ProvingClient {
     if (!Array.isArray(records) || !records.every(Array.isArray)) throw malformed("a batch is a list of [key, value]");
     if (records.length > BATCH_RECORDS_MAX)
       throw malformed(`a batch has at most ${BATCH_RECORDS_MAX} records, not ${records.length}`);
+    if (options.if !== undefined && options.if !== "absent") throw malformed('a batch takes only `if: "absent"`');
     const pairs = records.map(([key, value]) => `[${JSON.stringify(recordKey(key))},${jsonText(value)}]`);
     const body = `{"records":[${pairs.join()}]}`;
     const path = options.if === "absent" ? "/records?if=absent" : "/records";
     const question = write("POST", path, body, (reply) => readBatch(records.length, reply));
-    const { txId, results } = await this.#writer.write(question, deadline, (txId) => {
+    const way = { records: records.map(([key]) => key), canFence: true, mayGather: false };
+    const { txId, results } = await this.#write(question, deadline, way, (txId) => {
       const sent = parseJsonNumbers(body, this.#readNumber) as { records: [string, unknown][] }; // it is our own text
       return batchAnswerOf(this, txId, sent.records, this.#restOf(deadline));
     });
@@ -197,7 +221,8 @@ export class ServiceClient implements ProvingClient {
       return { txId, status, removed: !done };
     };
     const read = json((value) => parseRemoveAnswer(withCommitStatus(value)));
-    return (await this.#writerFor(options).write(write("DELETE", path, "", read), deadline, lost)).removed;
+    const way = { records: [key], canFence: true, mayGather: mayGather(options) };
+    return (await this.#write(write("DELETE", path, "", read), deadline, way, lost)).removed;
   }
 
   async *list({ prefix, after, order, ...options }: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
@@ -273,12 +298,27 @@ export class ServiceClient implements ProvingClient {
 
   async ballot(ballot: Ballot, options: CallOptions = {}): Promise<BallotAnswer> {
     const question = write("POST", "/governance/ballots", jsonText(ballot), json(parseBallotAnswer));
-    return this.#writer.write(question, this.#deadline(options));
+    return this.#write(question, this.#deadline(options), { records: [], canFence: false, mayGather: false });
   }
 
-  /** Gathered calls end together, so one with an end of its own goes alone. */
-  #writerFor({ signal, timeoutMs }: CallOptions): Pick<Writer, "write"> {
-    return ((signal ?? timeoutMs) === undefined && this.#gatherer) || this.#writer;
+  /** A write waits for its turn, and then leaves with others or alone. */
+  #write<T>(question: Question<T>, given: Deadline, way: Way, rebuild?: Rebuild<T>): Promise<T> {
+    const gatherer = way.mayGather && this.#gatherer?.takes(question) ? this.#gatherer : undefined;
+    const deadline = gatherer !== undefined || this.#order.mustWait(way.records) ? this.#withHeaders(given) : given;
+    const send = (): Promise<T> => {
+      if (gatherer === undefined) this.#gatherer?.flush();
+      return (gatherer ?? this.#writer).write(question, deadline, rebuild);
+    };
+    const ordered = { records: way.records, canFence: way.canFence, bodyBytes: question.body.length, deadline, send };
+    if (this.#open === undefined) return this.#order.run(ordered);
+    return this.#open.add(() => this.#order.run(ordered), isAsynchronous(question.path), given.signal);
+  }
+
+  /** The option `headers` may depend on who calls. So it runs now for a write that leaves later. */
+  #withHeaders(deadline: Deadline): Deadline {
+    if (this.#headers === undefined) return deadline;
+    const { atMs, signal } = deadline;
+    return { atMs, signal, headers: { ...headersOf(this.#headers()), ...deadline.headers }, hasAllHeaders: true };
   }
 
   async #get<T>(path: string, read: (reply: Reply) => T, options: CallOptions): Promise<T> {
@@ -311,44 +351,16 @@ export class ServiceClient implements ProvingClient {
   }
 }
 
+/** Gathered calls end together, so one with an end of its own goes alone. */
+function mayGather({ signal, timeoutMs }: CallOptions): boolean {
+  return (signal ?? timeoutMs) === undefined;
+}
+
 /** The verifier is larger than the client, and most pages never need it. */
 function loadEvidence(): Promise<typeof import("./evidence.js")> {
   return import("./evidence.js").catch((cause: unknown) => {
     throw new ClientError("unreachable", "the page could not load the verifier", { retryable: true, cause });
   });
-}
-
-function json<T>(parse: (value: unknown) => T): (reply: Reply) => T {
-  return ({ body }) => parse(parseJson(body));
-}
-
-/** HTTP allows no body with 204 and 205. A session still carries it. */
-function hasBody({ status, body }: Reply): boolean {
-  return status !== 304 && (body.length > 0 || (status !== 204 && status !== 205));
-}
-
-/** What is left of an answer without its body. */
-function fromHead({ method, path }: Request, { headers }: Reply): object | undefined {
-  if (method === "GET") return undefined;
-  return { txId: headers["sealane-tx-id"], status: isAsynchronous(path) ? "pending" : "committed" };
-}
-
-/** An application may serve the paths of records, and return a `status` of its own. */
-function withCommitStatus(answer: unknown): unknown {
-  const fields = fieldsOf(answer);
-  return fields.txStatus === undefined ? answer : { ...fields, status: fields.txStatus };
-}
-
-function parsePutAnswer(value: unknown): PutAnswer {
-  const { txId, status, created } = parseWriteAnswer(withCommitStatus(value));
-  if (typeof created !== "boolean") throw new WireError("malformed", 'the field "created" is not true or false');
-  return { txId, status, created };
-}
-
-function readBatch(records: number, { body }: Reply): BatchAnswer {
-  const answer = parseBatchAnswer(withCommitStatus(parseJson(body)));
-  if (answer.results.length === records) return answer;
-  throw new WireError("malformed", `it has ${answer.results.length} results for ${records} records`);
 }
 
 function originsOf(urls: readonly string[], pageOrigin: string | undefined): readonly string[] {

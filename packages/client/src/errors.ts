@@ -22,11 +22,26 @@ import type { ErrorCode } from "@sealane/wire/api";
  * - `untrusted`: no node has a valid certificate or attestation, so the client sent nothing.
  * - `aborted`: the caller's signal ended the call.
  *
+ * An embedded ledger cannot use its folder. Calls work again once that is mended:
+ * - `no-ledger`: the ledger was removed, or another one or an older copy has replaced it.
+ * - `storage-failed`: the disk is full or has failed, or a file is damaged.
+ * - `other-app`, `not-embedded`: as for `open`.
+ *
  * A call that runs out of time fails with the last error that it got, or with `timeout`. A write
  * may have been executed only after `undecided` and `aborted`. If you repeat the call, that is
  * another write, which may replace what others have written since.
  */
-export type ClientErrorCode = ErrorCode | "unreachable" | "bad-answer" | "bad-receipt" | "untrusted" | "aborted";
+export type ClientErrorCode =
+  | ErrorCode
+  | "unreachable"
+  | "bad-answer"
+  | "bad-receipt"
+  | "untrusted"
+  | "aborted"
+  | "no-ledger"
+  | "storage-failed"
+  | "other-app"
+  | "not-embedded";
 
 /** Why the client must not use a server. */
 export interface Distrust {

@@ -13,6 +13,7 @@ import { Attempt, type Carrier, type Request } from "./carriers/carrier.js";
 import { Pushes } from "./carriers/pushes.js";
 import type { Clock } from "./clock.js";
 import { ClientError, malformed, namesTransaction } from "./errors.js";
+import { OpenCalls } from "./open-calls.js";
 import { NO_PLACE, type Outcome, Pacing, type Permit } from "./pacing.js";
 import { readError } from "./refusals.js";
 import { type Asked, get, headersOf } from "./requests.js";
@@ -23,9 +24,6 @@ import type { WriteId } from "./write-ids.js";
  * The pauses between retries. An election can take seconds, and clients should notice its end soon.
  */
 export const PAUSES: BackoffRange = { minMs: 25, maxMs: 2_000 };
-/** The most calls at the same time, and the most bytes in their bodies. */
-export const CALLS_MAX = 16_384;
-export const CALLS_BYTES_MAX = 64 * 1024 * 1024;
 /**
  * A call that has waited for a busy service is not sent in its last so many ms, or in the second
  * half of a shorter time. Its answer might come too late, and then a write would end in doubt.
@@ -60,11 +58,14 @@ export interface ExchangeConfig {
   readonly headers: (() => Headers) | undefined;
   /** Whether to ask the service for more nodes. */
   readonly follow: boolean;
+  /** Replaces the error with which a request ends. */
+  readonly explain?: ((error: ClientError) => ClientError) | undefined;
 }
 
 export class Exchange {
+  readonly waits: Waits;
+  readonly calls: OpenCalls = new OpenCalls();
   readonly #config: ExchangeConfig;
-  readonly #waits: Waits;
   readonly #pacing: Pacing;
   /** The configured origins, then those that the service has named. */
   #origins: readonly string[];
@@ -72,13 +73,11 @@ export class Exchange {
   #preferred: string;
   /** When the client last asked for the list of nodes; undefined when it must ask again. */
   #learnedAtMs: number | undefined;
-  #calls = 0;
-  #callsBytes = 0;
 
   constructor(config: ExchangeConfig) {
     this.#config = config;
-    this.#waits = new Waits(config.clock);
-    this.#pacing = new Pacing(config.clock, this.#waits);
+    this.waits = new Waits(config.clock);
+    this.#pacing = new Pacing(config.clock, this.waits);
     this.#origins = config.origins;
     this.#preferred = config.origins[0] ?? "";
   }
@@ -90,14 +89,13 @@ export class Exchange {
    */
   async ask<T>(question: Question<T>, deadline: Deadline): Promise<T> {
     const bytes = question.body.length;
-    if (this.#calls >= CALLS_MAX || this.#callsBytes + bytes > CALLS_BYTES_MAX) throw tooManyCalls();
-    this.#calls += 1;
-    this.#callsBytes += bytes;
+    this.calls.enter(bytes);
     try {
       return await this.#ask(question, deadline);
+    } catch (error) {
+      throw (error instanceof ClientError && this.#config.explain?.(error)) || error;
     } finally {
-      this.#calls -= 1;
-      this.#callsBytes -= bytes;
+      this.calls.leave(bytes);
     }
   }
 
@@ -110,7 +108,7 @@ export class Exchange {
    */
   async *watch<T>(question: Question<T>, deadline: Deadline): AsyncGenerator<T, void, undefined> {
     const { clock, attemptTimeoutMs } = this.#config;
-    const pushes = new Pushes(this.#waits);
+    const pushes = new Pushes(this.waits);
     try {
       yield await this.ask({ ...question, pushes }, deadline);
       for (;;) {
@@ -125,12 +123,12 @@ export class Exchange {
 
   /** Waits before a retry. @throws {ClientError} `aborted` */
   pause(ms: number, { signal }: Deadline): Promise<void> {
-    return this.#waits.pause(ms, signal);
+    return this.waits.pause(ms, signal);
   }
 
   /** Ends all calls with `aborted`, and closes all connections. */
   close(): void {
-    this.#waits.close();
+    this.waits.close();
     this.#config.carrier.close();
   }
 
@@ -139,7 +137,7 @@ export class Exchange {
     let reason: ClientError | undefined;
     /** The nodes that can never help with this request. */
     let hopeless: Set<string> | undefined;
-    const lastSendMs = deadline.atMs - Math.min(LAST_ANSWER_MS, (deadline.atMs - clock.nowMs()) / 2);
+    const lastSendMs = lastSendOf(deadline, clock.nowMs());
     for (let attempt = 0; ; attempt += 1) {
       const permit = this.#permit(question) ?? (await this.#waitForPermit(question, reason, lastSendMs, deadline));
       const origin = this.#preferred;
@@ -152,6 +150,7 @@ export class Exchange {
         this.#pacing.leave(permit, outcomeOf(error));
         if (!(error instanceof ClientError) || !(error.retryable || error.code === "untrusted")) throw error;
         if (question.writeId !== undefined && namesTransaction(error)) throw error;
+        if (question.writeId?.isFence && error.code === "undecided") throw error;
         // `undecided` stays true, whatever happens later. A timeout without an answer says less
         // than an earlier error.
         const gotNoAnswer = error.code === "timeout" && error.status === undefined;
@@ -264,7 +263,7 @@ export class Exchange {
       return this.#attempt(question, origin, deadline);
     }
     const attempt = new Attempt(origin, request, { atMs: Math.min(atMs, clock.nowMs() + attemptTimeoutMs), signal });
-    const replied = this.#waits.add(attempt);
+    const replied = this.waits.add(attempt);
     carrier.carry(attempt);
     let reply: Reply;
     try {
@@ -306,6 +305,11 @@ const NETWORK: Question<ReturnType<typeof parseNetworkState>> = {
   read: ({ body }) => parseNetworkState(parseJson(body)),
 };
 
+/** The last moment at which a call that has had to wait is sent. */
+export function lastSendOf({ atMs }: Deadline, nowMs: number): number {
+  return atMs - Math.min(LAST_ANSWER_MS, (atMs - nowMs) / 2);
+}
+
 function isSuccess({ method }: Request, { status }: Reply): boolean {
   return (status >= 200 && status < 300) || (status === 304 && method === "GET");
 }
@@ -338,11 +342,6 @@ function outcomeOf(error: unknown): Outcome {
 }
 
 function waitedTooLong(): ClientError {
-  const message = "the service did not answer earlier calls in time, so this one was not sent. Make fewer calls";
-  return new ClientError("overloaded", message, { retryable: true });
-}
-
-function tooManyCalls(): ClientError {
-  const message = "this client has too many calls under way. Wait for some of them";
+  const message = "earlier calls got no answer in time, so this one was not sent. Make fewer calls";
   return new ClientError("overloaded", message, { retryable: true });
 }

@@ -17,7 +17,6 @@ import type { Clock } from "./clock.js";
 import { ClientError } from "./errors.js";
 import { type Question, readAnswer } from "./exchange.js";
 import { readError } from "./refusals.js";
-import { headersOf } from "./requests.js";
 import type { Deadline } from "./waits.js";
 import { isAsynchronous, type Rebuild, type Writer } from "./writer.js";
 
@@ -59,7 +58,6 @@ interface Lane {
 export interface GathererConfig {
   readonly writer: Writer;
   readonly clock: Clock;
-  readonly headers: (() => Headers) | undefined;
   afterTurn(callback: () => void): void;
 }
 
@@ -73,18 +71,25 @@ export class Gatherer {
     this.#config = config;
   }
 
-  /** Like `write` of the writer. The deadlines of all calls must be equally long. */
-  write<T>(question: Question<T>, deadline: Deadline, rebuild?: Rebuild<T>): Promise<T> {
-    const { writer, clock, headers } = this.#config;
+  /** Whether a call can share a request. */
+  takes(question: Question<unknown>): boolean {
     const isOwn = isAsynchronous(question.path) || Object.keys(question.headers).length > 0;
-    const isPaused = this.#aloneUntilMs > 0 && clock.nowMs() < this.#aloneUntilMs;
-    if (isOwn || isPaused || question.body.length > CALL_BYTES_MAX || !canGather(question))
-      return writer.write(question, deadline, rebuild);
-    // The function may depend on who calls, so it runs now, and not when the request leaves.
-    const lane = this.#laneOf(
-      headers === undefined ? deadline.headers : { ...headersOf(headers()), ...deadline.headers },
-    );
+    const isPaused = this.#aloneUntilMs > 0 && this.#config.clock.nowMs() < this.#aloneUntilMs;
+    return !isOwn && !isPaused && question.body.length <= CALL_BYTES_MAX && canGather(question);
+  }
+
+  /**
+   * Like `write` of the writer. A group ends at the earliest deadline of its calls.
+   * @param deadline - It has all headers of the call.
+   */
+  write<T>(question: Question<T>, deadline: Deadline, rebuild?: Rebuild<T>): Promise<T> {
+    const lane = this.#laneOf(deadline.headers);
     return new Promise((resolve, reject) => this.#add(lane, { question, deadline, rebuild, resolve, reject }));
+  }
+
+  /** Sends the calls that wait, so that a call which goes alone does not overtake them. */
+  flush(): void {
+    for (const lane of this.#lanes.values()) this.#send(lane);
   }
 
   #add(lane: Lane, call: Call): void {

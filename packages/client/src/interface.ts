@@ -112,9 +112,8 @@ export interface PutOptions extends CallOptions {
    */
   readonly commit?: "committed" | "async" | undefined;
   /**
-   * With `absent`, the call fails with `conflict` when the record has another value. With the id of
-   * a transaction, it does so unless that transaction has written the current value. The same value
-   * is not a conflict, so the call can be repeated.
+   * Compare-and-set. With `absent`, the call fails with `conflict` when the record exists. With the
+   * id of a transaction, it does so unless that transaction has written the current value.
    */
   readonly if?: string | undefined;
 }
@@ -154,12 +153,17 @@ export interface PutAnswer {
   /** The id of the transaction that wrote the value. */
   readonly txId: string;
   readonly status: "committed" | "pending";
-  /** Whether the record is new. False when the answer to the write was lost. */
+  /** Whether the record is new. False when the answer to a write without `if` was lost. */
   readonly created: boolean;
+  /** Set if the record had this value already. Then its history has nothing of this call. */
+  readonly unchanged?: true;
 }
 
 export interface PutManyOptions extends CallOptions {
-  /** With `absent`, records that have another value keep it. Their result is `conflict`. */
+  /**
+   * With `absent`, records that exist stay as they are. Their result is `unchanged` if they have
+   * the same value, and otherwise `conflict`. Only `written` means that this call created one.
+   */
   readonly if?: "absent" | undefined;
 }
 
@@ -250,7 +254,7 @@ export interface Client {
    */
   call(endpoint: string, request?: CallRequest): Promise<unknown>;
   /**
-   * Writes a record. If it has this value already, nothing changes.
+   * Writes a record. If it has this value already, nothing is written, and the answer says so.
    * @param key - 1 to 256 characters, such as `ada@example.org` or `orders/2024/17`.
    * @param value - A JSON value, at most 1 MiB as text and with about 131,000 values and names. It
    * may hold a `bigint` or a `Decimal`.

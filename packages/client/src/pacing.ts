@@ -6,7 +6,7 @@
  */
 import { SESSION_CALLS_MAX } from "@sealane/wire/session";
 import type { Clock } from "./clock.js";
-import { Chance, type Deadline, type Waits } from "./waits.js";
+import { Chance, coarse, type Deadline, type Waits } from "./waits.js";
 
 /** The limit is in places. An attempt takes one, and one more for so many bytes of its body. */
 const PLACE_BYTES = 8 * 1024;
@@ -15,8 +15,6 @@ export const PLACES_MIN = 8;
 export const PLACES_MAX = SESSION_CALLS_MAX;
 /** An answer that takes this much longer than the fastest one has waited in a queue. */
 const QUEUED_MS = 250;
-/** Waits end at multiples of this, so that thousands of them need few turns of the timer. */
-const GRAIN_MS = 50;
 
 /** What an attempt holds while it is under way. */
 export interface Permit {
@@ -57,8 +55,8 @@ export class Pacing {
    * @returns undefined at the deadline.
    * @throws {ClientError} `aborted`
    */
-  async wait(bodyBytes: number, isUrgent: boolean, { atMs, signal }: Deadline): Promise<Permit | undefined> {
-    const waiter = new Waiter(bodyBytes, { atMs: atMs - (atMs % GRAIN_MS), signal });
+  async wait(bodyBytes: number, isUrgent: boolean, deadline: Deadline): Promise<Permit | undefined> {
+    const waiter = new Waiter(bodyBytes, coarse(deadline));
     const line = isUrgent ? this.#urgent : this.#ordinary;
     const permitted = this.#waits.add(waiter);
     line.waiters.add(waiter);

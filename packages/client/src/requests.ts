@@ -86,6 +86,25 @@ export function conditionOf(condition: string | undefined): readonly string[] {
   return [`if=${condition === "absent" ? condition : txIdText(condition)}`];
 }
 
+/**
+ * What a `call` changes, as far as the client can tell. A path names what `PUT`, `PATCH` and
+ * `DELETE` change (RFC 9110 §9.3), but `POST` may do anything.
+ */
+export function recordsOf({ method, path }: Request, body: unknown): { records: string[]; canFence: boolean } {
+  const [target = ""] = path.split("?");
+  if (method === "POST") {
+    const { records } = fieldsOf(target === "/records" ? body : undefined);
+    return { records: Array.isArray(records) ? records.map((pair) => `${fieldsOf(pair)[0]}`) : [], canFence: true };
+  }
+  const [, key] = /^\/records\/([^/]+)$/.exec(target) ?? [];
+  try {
+    if (key !== undefined) return { records: [decodeURIComponent(key)], canFence: true };
+  } catch {
+    // The node refuses this path.
+  }
+  return { records: [target], canFence: false };
+}
+
 export function recordPath(key: string): string {
   // Release 0.1.0 could store these two keys. A URL keeps them only if they are escaped twice.
   return `/records/${key === "." || key === ".." ? "%252E".repeat(key.length) : encodeURIComponent(recordKey(key))}`;

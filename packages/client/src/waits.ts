@@ -16,6 +16,13 @@ export interface Deadline {
   readonly hasAllHeaders?: boolean;
 }
 
+/** Waits in a line end at multiples of this, so that thousands need few turns of the timer. */
+const GRAIN_MS = 50;
+
+export function coarse({ atMs, signal }: Deadline): Deadline {
+  return { atMs: atMs - (atMs % GRAIN_MS), signal };
+}
+
 /** What `Waits` knows of a wait. */
 interface Open {
   readonly endsAtMs: number;

@@ -13,6 +13,9 @@ export class WriteIds {
   /** Nobody else can guess it, so nobody can use up the id of a write that is still to come. */
   readonly #prefix = WRITE_ID_V2 + base64(crypto.getRandomValues(new Uint8Array(PREFIX_BYTES)));
   #count = 0;
+  /** The newest transaction that this client has been told is committed. */
+  confirmed: string | undefined;
+  #confirmedSeqno = 0;
   readonly #known: KnownCommit = { seqno: FIRST_SEQNO, hasAsked: false };
 
   /** @param needsAnswer - Whether the service has to remember the answer to the first attempt. */
@@ -23,7 +26,11 @@ export class WriteIds {
 
   /** @param txId - From an answer. Nothing has checked those of an application. */
   handleCommitted(txId: unknown): void {
-    this.#known.seqno = Math.max(this.#known.seqno, seqnoOf(txId));
+    const seqno = seqnoOf(txId);
+    this.#known.seqno = Math.max(this.#known.seqno, seqno);
+    if (seqno <= this.#confirmedSeqno) return;
+    this.#confirmedSeqno = seqno;
+    this.confirmed = `${txId}`;
   }
 }
 
@@ -45,12 +52,24 @@ export class WriteId {
    */
   #after = 0;
   readonly #needsAnswer: boolean;
-  #isInDoubt = false;
+  #isInDoubt: boolean;
+  /** Whether it belongs to a write that only uses up the id of another one. */
+  readonly isFence: boolean;
 
-  constructor(id: string, known: KnownCommit, needsAnswer: boolean) {
+  constructor(id: string, known: KnownCommit, needsAnswer: boolean, isFence = false) {
     this.#id = id;
     this.#known = known;
     this.#needsAnswer = needsAnswer;
+    this.#isInDoubt = isFence;
+    this.isFence = isFence;
+  }
+
+  /**
+   * The same id for a fence. It asks for a new seqno, because nodes may have forgotten the ids
+   * after the old one. An attempt that ran before the new seqno can no longer overtake anything.
+   */
+  forFence(): WriteId {
+    return new WriteId(this.#id, { seqno: this.#after, hasAsked: false }, false, true);
   }
 
   /** Whether the client must ask a node for its last commit before it sends this write. */
@@ -78,7 +97,9 @@ export class WriteId {
   /** @param txId - A node's last commit before the first attempt. Nodes of 0.3.0 name none. */
   handleLastCommit(txId: string | undefined): void {
     this.#known.hasAsked = true;
-    this.#known.seqno = Math.max(this.#known.seqno, seqnoOf(txId));
+    // After a restore, the old seqno of a fence may lie beyond the ledger.
+    if (this.isFence) this.#known.seqno = seqnoOf(txId) || this.#known.seqno;
+    else this.#known.seqno = Math.max(this.#known.seqno, seqnoOf(txId));
   }
 
   handleDoubt(): void {

@@ -5,7 +5,7 @@ import type { Clock } from "./clock.js";
 import { ClientError, namesTransaction } from "./errors.js";
 import { type Exchange, PAUSES, type Question } from "./exchange.js";
 import type { PutAnswer } from "./interface.js";
-import { get, txIdText } from "./requests.js";
+import { get, txIdText, write } from "./requests.js";
 import type { Deadline } from "./waits.js";
 import { type WriteId, WriteIds } from "./write-ids.js";
 
@@ -13,9 +13,20 @@ export type WriteStatus = PutAnswer["status"];
 /** @param wasRepeated - A repeated attempt leaves an entry even if it changes nothing. */
 export type Rebuild<T> = (txId: string, status: WriteStatus, wasRepeated?: boolean) => T | Promise<T>;
 
+/** A write that has ended while one of its attempts may still arrive. */
+export interface Doubt extends Pick<Deadline, "headers" | "hasAllHeaders"> {
+  readonly writeId: WriteId;
+}
+
+/** A write that changes nothing. As a repeated attempt, it still leaves its id in an entry. */
+const EMPTY_BATCH = write("POST", "/records", '{"records":[]}', () => {});
+/** A node that cannot tell so many times what became of an id would not run its write either. */
+const CANNOT_TELL_MAX = 3;
+
 export class Writer {
   readonly #exchange: Exchange;
   readonly #writeIds = new WriteIds();
+  readonly #doubts = new WeakMap<ClientError, Doubt>();
   readonly #clock: Clock;
   readonly #random: () => number;
 
@@ -62,9 +73,43 @@ export class Writer {
     } catch (error) {
       // A repeated write gets these codes only when no attempt can succeed any more.
       const isRefused = error instanceof ClientError && (error.code === "conflict" || error.code === "not-found");
-      throw txId === undefined && (isRefused || !writeId.isInDoubt) ? error : undecided(txId, false, error);
+      if (txId === undefined && (isRefused || !writeId.isInDoubt)) throw error;
+      const open = undecided(txId, false, error);
+      if (open instanceof ClientError && writeId.isInDoubt) this.#doubts.set(open, { ...deadline, writeId });
+      throw open;
     }
     return this.#lostAnswer(named, txId, deadline, rebuild);
+  }
+
+  get confirmed(): string | undefined {
+    return this.#writeIds.confirmed;
+  }
+
+  /** @param error - What `write` has thrown. */
+  doubtOf(error: unknown): Doubt | undefined {
+    return error instanceof ClientError ? this.#doubts.get(error) : undefined;
+  }
+
+  /**
+   * Returns when a write has either taken effect, or never will. The first entry with an id decides
+   * for all its attempts, so an empty write with that id shuts out those that are still under way.
+   */
+  async fence({ writeId, headers, hasAllHeaders = false }: Doubt, { atMs, signal }: Deadline): Promise<void> {
+    const deadline = { atMs, signal, headers, hasAllHeaders }; // Each caller has ids of their own.
+    const question = { writeId: writeId.forFence(), ...EMPTY_BATCH };
+    for (let unknown = 0; unknown < CANNOT_TELL_MAX; ) {
+      try {
+        return await this.#exchange.ask(question, deadline);
+      } catch (error) {
+        if (!(error instanceof ClientError)) throw error;
+        // A refusal means that the id is used up, or that this caller can write nothing.
+        if (error.status !== undefined && !error.retryable) return;
+        if (error.code !== "undecided") throw error;
+        if (error.txId === undefined) unknown += 1;
+        else if (await this.#isCommitted(error.txId, deadline)) return;
+      }
+      await this.#exchange.pause(backoffMs(unknown, PAUSES, this.#random()), deadline);
+    }
   }
 
   async status(txId: string, deadline: Deadline): Promise<TxStatus> {
@@ -132,8 +177,8 @@ function undecided(txId: string | undefined, isCommitted: boolean, cause: unknow
   if (cause.code === "undecided" && txId === undefined) return cause;
   let message = `the write may have been executed. Read its data before you repeat it. The cause: ${cause.message}`;
   if (isCommitted) message = `the write is committed as transaction ${txId}, but its answer is lost. Do not repeat it`;
-  else if (txId !== undefined) {
-    message = `no node could say in time whether transaction ${txId} is committed; ask for its status later`;
+  else if (txId !== undefined && cause.retryable) {
+    message = `nobody could say in time whether transaction ${txId} is committed; ask for its status later`;
   }
   return new ClientError("undecided", message, {
     retryable: !isCommitted && cause.retryable,

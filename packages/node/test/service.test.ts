@@ -30,7 +30,7 @@ describe("a service of one node", () => {
     const { node } = lone();
     const first = await call(node, "PUT", "/records/again", { value: 1 });
     const second = await call(node, "PUT", "/records/again", { value: 1 });
-    expect(second.body).toEqual({ ...(first.body as object), created: false });
+    expect(second.body).toEqual({ ...(first.body as object), created: false, unchanged: true });
     expect(await call(node, "PUT", "/records/again", { value: 2 })).toMatchObject({ body: { created: false } });
     expect(await call(node, "GET", "/records/again")).toMatchObject({ body: { value: 2 } });
   });

@@ -51,6 +51,14 @@ test("after a refused batch, the records go one by one up to the invalid one", a
   expect(client.keys).toEqual(["k-1", "k-2", "k-3"]);
 });
 
+test("a single record that an earlier run has stored is no conflict", async () => {
+  const client = (result) => ({ put: () => Promise.reject(refused("conflict")), putMany: async () => [result] });
+  expect(await putBatch(client({ result: "unchanged", txId: "2.4" }), batch(1), signal)).toEqual([{ txId: "2.4" }]);
+  expect(await putBatch(client({ result: "conflict" }), batch(1), signal)).toMatchObject([
+    { error: { code: "conflict" } },
+  ]);
+});
+
 test("a batch without a quorum fails as a whole", async () => {
   const client = clientOf(refused("no-quorum"));
   await expect(putBatch(client, batch(1, 2), signal)).rejects.toMatchObject({ code: "no-quorum" });

@@ -1,5 +1,5 @@
 /** Writes one batch of `append`, and says what became of each line. */
-import { type Client, ClientError } from "@sealane/client";
+import { type Client, ClientError, type PutManyResult } from "@sealane/client";
 import { errorCode } from "@sealane/wire";
 import type { Fate, KeyedRecord } from "./pipeline.js";
 
@@ -25,7 +25,7 @@ export async function putBatch(
     try {
       const pairs = batch.map(({ key, value }) => [key, value] as const);
       const results = await client.putMany(pairs, options);
-      return results.map((each) => (each.result === "conflict" ? { error: CONFLICT } : { txId: each.txId }));
+      return results.map(fateOf);
     } catch (error) {
       if (!ONE_BY_ONE.has(errorCode(error))) throw error;
     }
@@ -35,8 +35,19 @@ export async function putBatch(
     try {
       fates.push({ txId: (await client.put(key, value, options)).txId });
     } catch (error) {
-      return [...fates, { error }];
+      if (errorCode(error) !== "conflict") return [...fates, { error }];
+      // Only a batch says whether the record has this very value, as it does after an earlier run.
+      const fate = await client.putMany([[key, value]], options).then(
+        ([result]) => fateOf(result),
+        (cause: unknown) => ({ error: ONE_BY_ONE.has(errorCode(cause)) ? error : cause }),
+      );
+      fates.push(fate);
+      if ("error" in fate) break;
     }
   }
   return fates;
+}
+
+function fateOf(answer: PutManyResult | undefined): Fate {
+  return answer === undefined || answer.result === "conflict" ? { error: CONFLICT } : { txId: answer.txId };
 }

@@ -25,11 +25,13 @@ export function addPut(program: Command, io: Io): void {
   })
     .argument("<key>", "the record's key", recordKey)
     .argument("<value>", "the value as JSON", (text) => exactJson(text, "the value", HINT, EXIT_USAGE))
-    .option("--if <txid>", 'only if this transaction wrote the current value; "absent" replaces no value', condition)
+    .option("--if <txid>", 'only if this transaction wrote the current value; "absent" only creates', condition)
     .option("--json", "print the answer as one JSON line");
   addUserOptions(command).action(async (key: string, value: unknown, flags: PutFlags) => {
     const answer = await withRecords(flags, (client) => client.put(key, value, { if: flags.if }));
     await io.printLine(flags.json === true ? JSON.stringify(answer) : `${answer.txId} ${key}`);
+    if (answer.unchanged === true && flags.json !== true)
+      io.warnLine(`sealane: nothing was written, because transaction ${answer.txId} has written this value already.`);
   });
 }
 

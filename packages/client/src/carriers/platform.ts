@@ -1,6 +1,6 @@
 /** What the client needs from the platform that it runs on. `node/` and `browser/` provide it. */
 import type { NamedCaller } from "../call-options.js";
-import type { Distrust } from "../errors.js";
+import type { ClientError, Distrust } from "../errors.js";
 
 export interface Socket {
   send(bytes: Uint8Array): void;
@@ -47,7 +47,12 @@ export interface Platform {
   /** Whether its connections obey the option `attested`. */
   readonly attests?: boolean;
   /** Only an embedded ledger has this. Its `path` stands in the place of the URLs. */
-  readonly folder?: { readonly path: string; headersFor(caller: NamedCaller): Record<string, string> };
+  readonly folder?: {
+    readonly path: string;
+    headersFor(caller: NamedCaller): Record<string, string>;
+    /** Says in the words of a folder why a request has failed. */
+    readonly explain?: (error: ClientError) => ClientError;
+  };
   close(): void;
 }
 

@@ -52,7 +52,7 @@ describe("a record's value", () => {
   });
 });
 
-it("a write with ?if=absent replaces nothing, whoever else writes at the same moment", () => {
+it("a write with ?if=absent only creates, whoever else writes at the same moment", () => {
   const put = (id: number, value: number, query = "?if=absent"): void => {
     const request = { id, method: "PUT", path: `/records/ship-1${query}`, body: utf8(`{"value":${value}}`) };
     lone.core.handle({ type: "request", request }, 0);
@@ -66,7 +66,7 @@ it("a write with ?if=absent replaces nothing, whoever else writes at the same mo
   const [first, other, same, unknown] = read.sort((a, b) => a.id - b.id);
   expect(first).toMatchObject({ status: 200, body: { created: true } });
   expect(other).toMatchObject({ status: 409, body: { error: { code: "conflict", retryable: false } } });
-  expect(same).toMatchObject({ status: 200, body: { created: false, txId: first?.body.txId } });
+  expect(same).toMatchObject({ status: 409, body: { error: { code: "conflict" } } });
   expect(unknown).toMatchObject({ status: 400, body: { error: { code: "malformed" } } });
   expect(ask("GET", "/records/ship-1").text).toContain('"value":1');
   put(5, 2, "");
@@ -85,7 +85,10 @@ it("a write with ?if= and a transaction replaces only what that transaction has 
   const second = send("PUT", first, 2);
   expect(second).toMatchObject({ status: 200, created: false });
   expect(send("PUT", first, 3).error.code).toBe("conflict");
-  expect(send("PUT", first, 2)).toMatchObject({ status: 200, txId: second.txId }); // the same write, repeated
+  expect(send("PUT", first, 2).error.code).toBe("conflict"); // Somebody else has counted from 1 to 2.
+  for (const condition of ["", second.txId])
+    expect(send("PUT", condition, 2)).toEqual({ status: 200, created: false, unchanged: true, txId: second.txId });
+  expect(second).not.toHaveProperty("unchanged");
   expect(send("DELETE", first).status).toBe(409);
   expect(send("DELETE", second.txId)).toMatchObject({ status: 200, removed: true });
   expect(send("DELETE", "")).toMatchObject({ status: 200, removed: false });

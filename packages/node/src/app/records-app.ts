@@ -94,9 +94,9 @@ const app = defineApp({
       key: ({ params }) => storedKey(params.key),
     }),
     /**
-     * A client may repeat a write. If the key already has this value, nothing is written, and the
-     * answer names the transaction that wrote it. With `?if=absent` a write never replaces another
-     * value. With `?if=2.17` it replaces only the value that this transaction has written.
+     * With `?if=absent` a write only creates a record. With `?if=2.17` it replaces only the value
+     * that this transaction has written. If the key already has this value, nothing is written. The
+     * answer then says `unchanged`, and names the transaction that wrote the value.
      */
     "PUT /records/:key": write({
       allow: everyone,
@@ -107,9 +107,12 @@ const app = defineApp({
       handler(tx, { params, query, body, conditions }) {
         const key = recordKey(params.key);
         if (conditions !== undefined) assertHolds(conditions, tx.map(records).versionOf(key));
-        const outcome = store(tx, key, body.value, conditionOf(query.if));
-        if (outcome === "conflict") throw changed(key, query.if);
-        if (typeof outcome === "object") return detailed({ created: false }, { txId: outcome });
+        const condition = conditionOf(query.if);
+        const outcome = store(tx, key, body.value, condition);
+        // An equal value proves no repetition, because two clients may both count from 0 to 1.
+        if (outcome === "conflict" || (typeof outcome === "object" && !fits(outcome, condition)))
+          throw changed(key, query.if);
+        if (typeof outcome === "object") return detailed({ created: false, unchanged: true }, { txId: outcome });
         return { created: outcome === "created" };
       },
     }),
@@ -125,9 +128,9 @@ const app = defineApp({
       },
     }),
     /**
-     * Writes many records in one transaction. The answer says for each record what a write of its
-     * own would have said. So a conflict does not stop the other records, and a client may repeat
-     * the whole batch.
+     * Writes many records in one transaction. The answer says what became of each record, and a
+     * conflict does not stop the others. `unchanged` tells an import which records it has stored
+     * before. So with `?if=absent`, only `written` means that this request created the record.
      */
     "POST /records": write({
       allow: everyone,
@@ -207,7 +210,7 @@ function fits(version: TxId | undefined, condition: Condition): boolean {
 
 function changed(key: string, condition = ""): RequestError {
   return condition === "absent"
-    ? conflict(`The record ${key} already holds another value. Leave out "?if=absent" to replace it.`)
+    ? conflict(`The record ${key} exists already. Leave out "?if=absent" to replace it.`)
     : conflict(`The record ${key} is no longer the one that transaction ${condition} has written. Read it again.`);
 }
 

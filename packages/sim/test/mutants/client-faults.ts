@@ -34,7 +34,22 @@ export const CLIENT_FAULTS: readonly Fault[] = [
   fault("batch written again", "putMany sends its batch again to learn the results", [
     CLIENT,
     "batchAnswerOf(this, txId, sent.records, this.#restOf(deadline));",
-    'this.putMany(records, { ...this.#restOf(deadline), if: "absent" }).then((results) => ({ txId, results }));',
+    'this.#writer.write({ ...question, path: "/records?if=absent" }, deadline).then((again) => ({ ...again, txId }));',
+  ]),
+  fault("equal value passes a condition", "a stale condition holds if the record has the new value already", [
+    "node/src/app/records-app.ts",
+    ' || (typeof outcome === "object" && !fits(outcome, condition))',
+    "",
+  ]),
+  fault("no turns", "a write does not wait for the earlier ones of its record", [
+    "client/src/write-order.ts",
+    "const isBehind = ",
+    "const isBehind = false && ",
+  ]),
+  fault("no fence", "a write that has ended in doubt can overtake the next one", [
+    "client/src/write-order.ts",
+    "if (write.canFence) this.#noteDoubt(write.records, error);",
+    "",
   ]),
   fault("call without id", "call sends only an idempotency key", [
     WRITE_IDS,

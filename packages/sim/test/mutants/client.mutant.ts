@@ -5,6 +5,7 @@
 import { expect, test } from "vitest";
 import { simulateClients, simulateCutOffPrimary } from "../real-client/simulate-clients.js";
 import { simulateGathering } from "../real-client/simulate-gathering.js";
+import { simulateOrder } from "../real-client/simulate-order.js";
 
 const SEEDS = 200;
 /** Without a fault, a few seeds are enough. */
@@ -13,13 +14,16 @@ const SEEDS_WITHOUT_FAULT = 6;
 test("the fault is found", async ({ task }) => {
   const seeds = process.env.FAULT === "none" ? SEEDS_WITHOUT_FAULT : SEEDS;
   const found: string[] = [];
-  if (/gathered/.test(process.env.FAULT ?? "")) {
-    for (let seed = 1; seed <= 20 && found.length === 0; seed++) {
-      const violation = await simulateGathering(seed).then(
+  for (const [faults, simulate, calls] of [
+    [/gathered/, simulateGathering, "gathered calls"],
+    [/no turns|no fence/, simulateOrder, "calls that nobody awaits"],
+  ]) {
+    for (let seed = 1; seed <= 20 && found.length === 0 && faults.test(process.env.FAULT ?? ""); seed++) {
+      const violation = await simulate(seed).then(
         ({ report }) => report.violation,
         (error) => error,
       );
-      if (violation !== undefined) found.push(`${violation.code ?? violation.name} (seed ${seed} with gathered calls)`);
+      if (violation !== undefined) found.push(`${violation.code ?? violation.name} (seed ${seed} with ${calls})`);
     }
   }
   if (/^none$|refusal at once/.test(process.env.FAULT ?? "")) {

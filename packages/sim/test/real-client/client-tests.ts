@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { seeds } from "../support.js";
 import { simulateClients } from "./simulate-clients.js";
 import { simulateGathering } from "./simulate-gathering.js";
+import { simulateOrder } from "./simulate-order.js";
 
 export function testClients(runs: { readonly single: number; readonly gathered: number }): void {
   test.each(seeds(runs.single))("the real client's writes run once and its answers are true: seed %i", async (seed) => {
@@ -18,5 +19,16 @@ export function testClients(runs: { readonly single: number; readonly gathered: 
       shared += answers.length - new Set(answers.map(({ txId }) => txId)).size;
     }
     expect(shared).toBeGreaterThan(20 * runs.gathered);
+  });
+
+  test("one client's writes of a record take effect in the order of its calls", async () => {
+    const all = [];
+    for (const seed of seeds(runs.gathered)) {
+      const { report, ends } = await simulateOrder(seed);
+      expect(report.violation, `seed ${seed}`).toBeUndefined();
+      all.push(...ends);
+    }
+    expect(all.filter((end) => end === "ok").length).toBeGreaterThan(10 * runs.gathered);
+    expect(all).toEqual(expect.arrayContaining(["undecided", "aborted", "overloaded"]));
   });
 }

@@ -78,10 +78,11 @@ function stepsOf(input: Input, end: Output, execution: Execution | undefined): r
   return input.records.map(([key, value], index) => {
     const isWritten = fieldsOf(fieldsOf(execution?.body.results)[index]).result === "written";
     const { result, txId } = fieldsOf("answer" in end ? fieldsOf(end.answer)[index] : undefined);
+    const version = result === "unchanged" ? `${txId} unchanged` : (txId ?? result);
     // No model has this answer, so a result that differs from the ledger fails the check.
-    const told = result !== undefined && (result === "written") !== isWritten ? `wrongly ${result}` : (txId ?? result);
+    const told = result !== undefined && (result === "written") !== isWritten ? `wrongly ${result}` : version;
     return [
-      { type: "put", key, value, if: input.if },
+      { type: "put", key, value, if: input.if, isInBatch: true },
       { wrote: isWritten ? wrote : undefined, told },
     ];
   });
@@ -89,7 +90,8 @@ function stepsOf(input: Input, end: Output, execution: Execution | undefined): r
 
 function toldOf({ type }: Step, end: Output): string | undefined {
   if ("code" in end) return REFUSALS.has(end.code) ? end.code : undefined;
-  const { value, txId, balance, owner } = fieldsOf(end.answer);
-  const told = { get: `${value} from ${txId}`, put: txId, remove: end.answer, balance, pay: balance, give: owner };
+  const { value, txId, balance, owner, unchanged } = fieldsOf(end.answer);
+  const put = unchanged ? `${txId} unchanged` : txId;
+  const told = { get: `${value} from ${txId}`, put, remove: end.answer, balance, pay: balance, give: owner };
   return `${told[type]}`;
 }

@@ -4,7 +4,7 @@ import { OWNERS } from "./application.js";
 import type { Input } from "./operations.js";
 
 /** An operation on one key. A batch has one for each of its records. */
-export type Step = Exclude<Input, { readonly type: "putMany" | "note" }>;
+export type Step = Exclude<Input, { readonly type: "putMany" | "note" }> & { readonly isInBatch?: true };
 
 /** What the ledger and the client say about a step. */
 export interface Seen {
@@ -37,7 +37,8 @@ function expected(held: State, step: Step, txId = "?"): { readonly answer: strin
     case "get":
       return { answer: held === undefined ? "not-found" : `${held.value} from ${held.txId}` };
     case "put":
-      if (held?.value === step.value) return { answer: held.txId };
+      // Only a batch tells an import that a record which exists has this very value.
+      if (held?.value === step.value && (step.isInBatch || fits(step.if))) return { answer: `${held.txId} unchanged` };
       return fits(step.if) ? { answer: txId, writes: step.value } : { answer: "conflict" };
     case "remove":
       if (!fits(step.if)) return { answer: "conflict" };

@@ -56,8 +56,8 @@ export class Operations {
     const generation = Math.floor(number / OPERATIONS_PER_GENERATION);
     const keys = [`a${generation}`, `b${generation}`];
     const key = random.pick(keys);
-    // Some writes find their value already there, and change nothing.
-    const value = (): string => (random.chance(0.25) ? "same" : `v${number}`);
+    // Many writes find their value already there, also those whose condition no longer holds.
+    const value = (): string => (random.chance(0.6) ? random.pick(["on", "off"]) : `v${number}`);
     const version = this.#versions.get(key);
     const account = `account${generation}`;
     const type = random.pick(this.#types.filter((each) => user !== READER || each === "get" || each === "balance"));
