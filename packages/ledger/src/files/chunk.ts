@@ -91,6 +91,11 @@ export class Chunk {
     return `${this.#context.directory}/${this.#name}`;
   }
 
+  /** The size of its file, once all entries are written. */
+  get bytes(): number {
+    return this.finished ? this.#end + (this.#last - this.first + 1) * POSITION_BYTES : this.#end;
+  }
+
   /** Adds the next entry. It stays in memory until `write`. @throws {LedgerError} `chunk-full`. */
   add(bytes: Uint8Array): void {
     assert(this.#positions !== undefined, "only an open chunk takes entries");
@@ -192,7 +197,7 @@ export class Chunk {
     if (this.#committed || this.#last <= durable) return;
     const kept = Math.max(durable + 1 - this.first, 0);
     const table = await this.positions(this.first + kept, this.first + kept);
-    const end = this.finished ? this.#end + (this.#last - this.first + 1) * POSITION_BYTES : this.#end;
+    const end = this.bytes;
     for (let position = Positions.decode(table).at(0); position < end; position += PIECE_BYTES) {
       await this.#write([await this.#read(position, Math.min(PIECE_BYTES, end - position))], position);
     }

@@ -130,6 +130,18 @@ export class FileLedger implements LedgerStorage {
     return chunk?.committed === true ? chunk.name : undefined;
   }
 
+  /**
+   * The files that have entries after this seqno, newest first. The last file is always among them.
+   * The sizes are true only between a `flush` and the next change.
+   */
+  *filesAfter(at: number): Generator<{ readonly path: string; readonly bytes: number }, void, undefined> {
+    for (let index = this.#chunks.length - 1; index >= 0; index--) {
+      const chunk = this.#chunks[index];
+      if (chunk === undefined || (chunk.last <= at && index < this.#chunks.length - 1)) return;
+      yield { path: chunk.path, bytes: chunk.bytes };
+    }
+  }
+
   /** Notices the chunks that `archiveBelow` has moved, so that `firstSeqno` is true again. */
   async forgetArchived(): Promise<void> {
     for (let [chunk] = this.#chunks; chunk?.committed === true; [chunk] = this.#chunks) {

@@ -239,7 +239,8 @@ export class LocalNode implements RunningNode {
     // A start that has just ended may have left a joiner that waits.
     for (let seen: unknown; seen !== this.#starting; await seen) seen = this.#starting;
     await this.#site.record.settled;
-    await this.#site.dataDir.release();
+    // The disk may be the very thing that has failed.
+    results.push(...(await Promise.allSettled([this.#site.dataDir.release()])));
     const failed = results.find((result) => result.status === "rejected");
     const why = error ?? (failed && this.#shown(failed.reason));
     if (why === undefined) this.#closed.resolve();

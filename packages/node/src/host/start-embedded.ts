@@ -7,7 +7,7 @@ import { recordsApp } from "../app/records-app.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
-import { requireSameApp } from "./directory/growing.js";
+import { nameInFolder, requireSameApp } from "./directory/growing.js";
 import type { Whereabouts } from "./directory/node-record.js";
 import { type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { LocalNode } from "./local-node.js";
@@ -32,11 +32,13 @@ const ALONE = { heartbeatMs: 1_000, upgradeAfterMs: 0 };
 const OF_A_NODE = /^(embedded\.json|node\.(private\.)?json|ledger$)/;
 const HARMLESS = /^(\.DS_Store|\.gitkeep|lost\+found|occupant.*|lock\..*|guests)$/;
 
-export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer"> {
+export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer" | "signal"> {
   /** With `unknown`, a folder of an application gets a stand-in without endpoints. */
   readonly app: App | "unknown" | undefined;
   /** Reads the name that a program gives its caller. It comes before those of the application. */
   readonly naming: Authenticator;
+  /** With false, a folder without a ledger is refused, and stays as it is. */
+  readonly create?: boolean;
   /** Fills a new folder from a backup. */
   readonly restoring?: RestoreService;
 }
@@ -50,10 +52,11 @@ export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
 
 /**
  * Founds a service in the directory, or continues the one that is there.
- * @throws NodeError `data-dir-in-use`, `other-app`, `not-embedded`, and those of `startNode`.
+ * @throws NodeError `data-dir-in-use`, `data-dir-empty`, `other-app`, `not-embedded`, and those of
+ * `startNode`.
  */
 export async function startEmbeddedNode(options: EmbeddedOptions): Promise<EmbeddedNode> {
-  const { naming, app: given, restoring, ...rest } = options;
+  const { naming, app: given, restoring, create = true, ...rest } = options;
   if (typeof given === "object" && !isOwnApp(given))
     throw new TypeError('"app" must come from `defineApp` of the same copy of Sealane as `open`');
   const dataDir = new DataDir(options.dataDir, options.observer);
@@ -62,6 +65,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
     await survey(dataDir).catch((error: unknown) => {
       if (error instanceof NodeError && error.code === "data-dir-in-use") throw notEmbedded(error.message);
     });
+    if (!create) throw noLedger(dataDir);
     await requireNoForeignFile(dataDir);
   }
   await dataDir.claim();
@@ -70,6 +74,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
     const app = given === "unknown" ? standIn(before) : (given ?? recordsApp);
     if (before !== undefined) requireSameApp(dataDir, before, app);
     const held = await heldIn(dataDir, restoring !== undefined);
+    if (held === undefined && !create) throw noLedger(dataDir);
     const curve = restoring === undefined ? "P-256" : readService(suite, restoring.serviceCertificate).curve;
     const keys = held?.keys ?? newNodeKeys(suite, wrapping, curve);
     // The owner of the folder may know why a handler has failed.
@@ -85,10 +90,13 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
     };
     const node = await LocalNode.start(setup, openPorts, async (site) => {
       if (restoring === undefined) return begin(site, held, app);
-      await dataDir.noteEmbedded(app.name);
+      await dataDir.noteEmbedded(nameInFolder(app));
       return restore(site, restoring);
     });
-    await node.ready;
+    await node.ready.catch(async (cause: unknown) => {
+      await node.stop();
+      throw cause;
+    });
     return {
       app,
       closed: node.closed,
@@ -99,7 +107,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
       openSession: (link) => handlers?.openSession({}, link),
     };
   } catch (cause) {
-    await dataDir.release();
+    await dataDir.release().catch(() => {}); // The first error says why.
     throw cause;
   }
 }
@@ -108,8 +116,8 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
 export async function readFolder(path: string) {
   const dataDir = new DataDir(path);
   if (!(await dataDir.holdsNode())) return undefined;
-  const { apiAddress, serviceCertificate } = await dataDir.readNode();
-  return { apiAddress, serviceCertificate, embeddedApp: await dataDir.readEmbedded() };
+  const { nodeId, apiAddress, serviceCertificate } = await dataDir.readNode();
+  return { nodeId, apiAddress, serviceCertificate, embeddedApp: await dataDir.readEmbedded() };
 }
 
 /** A new ledger would replace a file such as service.pem, and put private keys among the others. */
@@ -137,8 +145,9 @@ async function heldIn(dataDir: DataDir, isRestore: boolean): Promise<HeldNode | 
   return held;
 }
 
-async function begin(site: Site, held: HeldNode | undefined, { name }: App): Promise<Beginning> {
+async function begin(site: Site, held: HeldNode | undefined, app: App): Promise<Beginning> {
   const { dataDir, keys } = site;
+  const name = nameInFolder(app);
   if (held === undefined) {
     await dataDir.noteEmbedded(name);
     return found(site, { type: "new" });
@@ -183,6 +192,10 @@ function hasPeers({ path }: DataDir): NodeError {
   return notEmbedded(
     `${path} holds one of several nodes of a service. Start it with \`sealane start\`, and use \`connect\`.`,
   );
+}
+
+function noLedger({ path }: DataDir): NodeError {
+  return new NodeError("data-dir-empty", `${path} holds no ledger.`);
 }
 
 function notEmbedded(message: string): NodeError {

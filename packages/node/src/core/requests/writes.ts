@@ -71,7 +71,7 @@ export class Writes {
     const { length, limit } = this.#commits.queue;
     if (length >= limit) throw overloaded("Too many requests wait for their commit.");
     if (this.#parts.machine.disk !== "ok" && route.right.sender === "user") {
-      throw overloaded("The disk of the primary is nearly full, and another node has to take over.");
+      throw overloaded(this.#log.replica.activeNodes.length > 1 ? PRIMARY_IS_FULL : ONLY_DISK_IS_FULL);
     }
     try {
       this.#execution.orExplain(route, () => this.#execute(route, request, listener, nowMs));
@@ -246,6 +246,8 @@ function isRefusal(error: unknown, codes: ReadonlySet<string>): error is Request
   return error instanceof RequestError && codes.has(error.code);
 }
 
+const PRIMARY_IS_FULL = "The disk of the primary is nearly full, and another node has to take over.";
+const ONLY_DISK_IS_FULL = "The disk of the ledger is nearly full, and takes no writes. Make room on it first.";
 const CANNOT_TELL = undecided("This node cannot tell whether this write was executed before.", undefined);
 const EXECUTED_BEFORE = "This write was executed before.";
 /** The status is that of the IETF's draft "The Idempotency-Key HTTP Header Field". */

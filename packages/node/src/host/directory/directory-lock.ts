@@ -60,9 +60,12 @@ export function lockWithSocket(directory: string, machine: string): Promise<Dire
     const server = await listen(join(short, `${name}.new`), decision.promise);
     if (server === undefined) return "unsupported";
     const release = async (): Promise<void> => {
-      await removeSocket(join(directory, name));
-      decision.resolve(false); // This has no effect if we held the lock.
-      server.close();
+      try {
+        await removeSocket(join(directory, name));
+      } finally {
+        decision.resolve(false); // This has no effect if we held the lock.
+        server.close();
+      }
     };
     let hasWon = false;
     try {
@@ -114,7 +117,7 @@ function listen(path: string, decision: Promise<boolean>): Promise<Server | unde
       void decision.then((isHeld) => (isHeld ? visitor.end("held") : visitor.destroy()));
     });
     server.unref();
-    server.once("error", () => resolve(undefined));
+    server.on("error", () => resolve(undefined)); // Later errors, such as EMFILE, concern one visitor.
     // Without `exclusive`, workers of `node:cluster` would share one socket.
     server.listen({ path, exclusive: true }, () => resolve(server));
   });

@@ -28,10 +28,16 @@ export async function requireMayGrow(dataDir: DataDir, app: App, isConfirmed: bo
  * A program may begin with records, and get an application later.
  * @throws NodeError `other-app`.
  */
-export function requireSameApp({ path }: DataDir, before: string, { name }: App): void {
+export function requireSameApp({ path }: DataDir, before: string, app: App): void {
+  const name = nameInFolder(app);
   if (before === name || before === recordsApp.name) return;
   const what = `The ledger in ${path} belongs to the application "${safeText(before)}", and not to "${safeText(name)}"`;
   throw new NodeError("other-app", `${what}. Give that one. If you have renamed it, change embedded.json there.`);
+}
+
+/** Only the default application has its name, so that no other one passes for it. */
+export function nameInFolder({ name, routes }: App): string {
+  return name === recordsApp.name && routes !== recordsApp.routes ? `${name} (not the default)` : name;
 }
 
 function openPartsOf({ routes, inspect, browse }: App): string[] {

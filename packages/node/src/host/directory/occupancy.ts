@@ -119,7 +119,7 @@ export class Occupancy {
       await lock?.removeOthers?.();
       return new Occupancy(file, name, lock, times, problems);
     } catch (cause) {
-      await lock?.release();
+      await lock?.release().catch(() => {}); // The first error says why.
       throw cause;
     }
   }

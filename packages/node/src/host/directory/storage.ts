@@ -10,6 +10,7 @@ import type { StorageOutput as LogStorageOutput } from "../../core/log/log-outpu
 import type { HardState } from "../../core/state/replay.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
+import { OwnFiles } from "./own-files.js";
 
 export type StorageOutput = LogStorageOutput | BindOutput;
 
@@ -39,6 +40,7 @@ export function storageOf(
   nowMs: () => number,
   handlers: StorageHandlers,
 ) {
+  const own = new OwnFiles(dataDir, ledger);
   let queue: StorageOutput[] = [];
   let hardState = stored;
   /** The last commit whose entries are on the disk. A restart trusts all entries up to there. */
@@ -108,7 +110,10 @@ export function storageOf(
   }
 
   async function carryOut(group: readonly StorageOutput[]): Promise<void> {
-    await dataDir.room.use(() => dataDir.checkLately());
+    await dataDir.room.use(async () => {
+      await dataDir.checkLately();
+      await own.check();
+    });
     let token: number | undefined;
     let isUrgent = false;
     let boundTo: number | undefined;
@@ -130,6 +135,8 @@ export function storageOf(
           // Entries that were rolled back must leave the disk before their secret does.
           await ledger.flush();
           await dataDir.keyFiles?.writeLedgerSecrets(output.secrets);
+          own.handleNewKeys();
+          await dataDir.room.use(() => own.check());
           break;
         case "commit":
           ledger.commit(output.seqno);
@@ -174,6 +181,8 @@ export function storageOf(
   }
 
   async function writeState(): Promise<void> {
+    // An older copy must not get a commit that it lacks. After a failed write, sizes prove nothing.
+    if (!hasFailed || own.areLost) await dataDir.room.use(() => own.check());
     hintWrittenMs = nowMs();
     hardState = { ...hardState, commitSeqno };
     await dataDir.writeHardState(hardState);
@@ -185,6 +194,6 @@ export function storageOf(
 
 function asStorageError(cause: unknown): NodeError {
   if (cause instanceof NodeError) return cause;
-  const message = `The ledger cannot be written: ${errorMessage(cause)}. Check the disk, then resume the node.`;
+  const message = `The ledger cannot be written: ${errorMessage(cause)}. Check the disk, then start again.`;
   return new NodeError("storage-failed", message, { cause });
 }
