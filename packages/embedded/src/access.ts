@@ -4,15 +4,16 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Socket as Link, Platform, SocketHandlers } from "@sealane/client/platform";
-import { ClientError } from "@sealane/client/platform";
 import { readFolder } from "@sealane/node/embedded";
 import { errorCode, errorMessage } from "@sealane/wire";
 import { FolderError } from "./errors.js";
+import { explainCall, Unusable } from "./explain.js";
 import { visit } from "./guest.js";
 import { Holder, type HolderOptions } from "./holder.js";
 import { atIdleEnd } from "./idle-end.js";
 import { headersFor } from "./naming.js";
 import { versionOf } from "./pipe.js";
+import { SameLedger } from "./same-ledger.js";
 
 /** The pause while another process starts or stops its node. Chance adds up to as much again. */
 const PAUSE_MS = 15;
@@ -22,29 +23,44 @@ const GIVE_WAY_MS = 2_000;
 const SERVICE_MS = 2_000;
 const NOBODY: SocketHandlers = { opened() {}, received() {}, closed() {} };
 
+export interface AccessOptions extends HolderOptions {
+  /** The newest transaction that the client has been told is committed. */
+  confirmed(): string | undefined;
+}
+
 export class Access implements Platform {
   readonly folder: NonNullable<Platform["folder"]>;
-  readonly #options: HolderOptions;
+  readonly ledger: SameLedger;
+  readonly #options: AccessOptions;
   readonly #app: string | undefined;
   readonly #closing = new AbortController();
   #holder: Holder | undefined;
   #starting: Promise<void> | undefined;
+  /** Ends a start of this process that nobody needs any more. */
+  #endStart = (): void => {};
   #notBeforeMs = 0;
+  /** Whether the last start has found the lock of another process. */
+  #hasLostRace = false;
 
-  constructor(options: HolderOptions) {
+  constructor(options: AccessOptions) {
+    const { folder } = options;
     this.#options = options;
     this.#app = options.isVisitor ? undefined : versionOf(options.app);
-    this.folder = { path: options.folder, headersFor };
+    this.folder = { path: folder, headersFor, explain: (error) => explainCall(folder, error) };
+    this.ledger = new SameLedger(folder);
   }
 
-  /** Returns once a node answers. @throws what keeps this process from using the folder. */
-  async open(timeoutMs: number): Promise<void> {
-    const late = new AbortController();
-    const timer = setTimeout(() => late.abort(), timeoutMs); // It also keeps the process alive.
-    const link = await this.#reach(NOBODY, late.signal).finally(() => clearTimeout(timer));
-    if (link !== undefined) return link.close();
-    const what = `another process holds ${this.folder.path}, and has not answered in ${timeoutMs} ms`;
-    throw new ClientError("timeout", `${what}. It may be suspended`, { retryable: true });
+  /** Whether this process is taking the folder itself, as far as it knows. */
+  get isLoading(): boolean {
+    return this.#holder !== undefined || (this.#starting !== undefined && !this.#hasLostRace);
+  }
+
+  /**
+   * Returns once a node answers, or after `close`. The caller must keep the process alive.
+   * @throws what keeps this process from using the folder.
+   */
+  async open(): Promise<void> {
+    (await this.#reach(NOBODY, this.#closing.signal))?.close();
   }
 
   readonly openSocket: Platform["openSocket"] = (_url, handlers) => {
@@ -83,6 +99,7 @@ export class Access implements Platform {
 
   close(): void {
     this.#closing.abort();
+    this.#endStart();
   }
 
   /** Leaves the folder to other processes. */
@@ -93,34 +110,74 @@ export class Access implements Platform {
 
   /** @returns undefined after an abort. */
   async #reach(handlers: SocketHandlers, signal: AbortSignal): Promise<Link | undefined> {
-    const { folder } = this.#options;
-    for (const beganMs = performance.now(); !signal.aborted && !this.#closing.signal.aborted; ) {
-      const link = this.#holder ? this.#holder.link(handlers) : await visit(folder, this.#app, handlers, signal);
-      if (link !== undefined || signal.aborted || this.#closing.signal.aborted) return link;
+    const isOver = (): boolean => signal.aborted || this.#closing.signal.aborted;
+    for (const beganMs = performance.now(); !isOver(); ) {
+      const link = await this.#checkedLink(handlers, signal);
+      if (link !== undefined || isOver()) return link;
       if (this.#holder === undefined && performance.now() >= this.#notBeforeMs) {
         this.#starting ??= this.#hold().finally(() => {
           this.#starting = undefined;
         });
         await this.#starting;
-        const own = this.#ownLink(handlers);
+        const own = await this.#checkedLink(handlers, signal);
         if (own !== undefined) return own;
-        if (performance.now() - beganMs > SERVICE_MS) await refuseService(folder);
+        if (performance.now() - beganMs > SERVICE_MS) await refuseService(this.#options.folder);
       }
+      // Each caller that waits has a timer of its own, which keeps the process alive.
       await delay(PAUSE_MS * (1 + Math.random()), undefined, { ref: false });
     }
     return undefined;
   }
 
-  #ownLink(handlers: SocketHandlers): Link | undefined {
-    return this.#holder?.link(handlers);
+  /**
+   * The checks come after the link is made, so they see what it leads to or something newer. If the
+   * folder changes later, its node confirms nothing more.
+   * @throws {FolderError} `no-ledger`, `other-app`.
+   */
+  async #checkedLink(handlers: SocketHandlers, signal: AbortSignal): Promise<Link | undefined> {
+    if (!this.ledger.isKnown) return this.#link(handlers, signal);
+    await this.ledger.requireFiles();
+    let state: "checking" | "broken" | "open" = "checking";
+    const closed: SocketHandlers["closed"] = (end) => {
+      if (state === "open") handlers.closed(end);
+      else state = "broken";
+    };
+    const link = await this.#link({ ...handlers, closed }, signal);
+    if (link === undefined) return undefined;
+    try {
+      await this.ledger.requireFiles();
+      const txId = this.#options.confirmed();
+      const isRight = !txId || (await this.ledger.requireTransaction(txId, (own) => this.#link(own, signal), signal));
+      if (isRight && state === "checking") state = "open";
+    } catch (cause) {
+      // This handle has no business in that folder.
+      if (errorCode(cause) === "no-ledger") await this.#holder?.stop().catch(() => {});
+      throw cause;
+    } finally {
+      if (state !== "open") link.close();
+    }
+    return state === "open" ? link : undefined;
+  }
+
+  async #link(handlers: SocketHandlers, signal: AbortSignal): Promise<Link | undefined> {
+    return this.#holder ? this.#holder.link(handlers) : visit(this.#options.folder, this.#app, handlers, signal);
   }
 
   /** Does nothing if another process has the lock. Nobody takes it from a process that lives. */
   async #hold(): Promise<void> {
     if (this.#holder !== undefined) return;
-    const holder = await Holder.start(this.#options).catch((error: unknown) => {
-      if (errorCode(error) !== "data-dir-in-use") throw error;
+    const { folder } = this.#options;
+    const create = this.#options.create && !this.ledger.isKnown;
+    const starting = new AbortController();
+    this.#endStart = () => starting.abort();
+    const holder = await Holder.start({ ...this.#options, create }, starting.signal).catch((error: unknown) => {
+      if (errorCode(error) === "data-dir-in-use") return undefined;
+      if (create || errorCode(error) !== "data-dir-empty") throw error;
+      const advice = this.ledger.isKnown ? "Put it back" : "Check the path, or leave out `create: false`";
+      throw new FolderError("no-ledger", `${folder} holds no ledger. ${advice}`, { cause: error });
     });
+    this.#endStart = () => {};
+    this.#hasLostRace = holder === undefined;
     if (holder === undefined) return;
     this.#holder = holder;
     // Otherwise a backup would not know that the last writes are committed.
@@ -139,6 +196,3 @@ async function refuseService(folder: string): Promise<void> {
   const message = `a node of a service runs in ${folder}. Use \`connect\` with https://${found.apiAddress}`;
   throw new FolderError("not-embedded", message);
 }
-
-/** Another attempt would fail in the same way. */
-class Unusable extends Error {}

@@ -10,11 +10,13 @@ import type { VerifyOptions } from "@sealane/verify";
 import type { WitnessPolicy } from "@sealane/verify/parts";
 import { errorCode, errorMessage, safeText } from "@sealane/wire";
 import { atIdleEnd } from "./idle-end.js";
+import { TIMER_MS_MAX } from "./in-time.js";
+import { listener } from "./listener.js";
+import type { SameLedger } from "./same-ledger.js";
 
 const EVERY_MS_DEFAULT = 3_600_000;
 /** A program that is killed often still gets its rounds. */
 const FIRST_MS_MAX = 60_000;
-const TIMER_MS_MAX = 2 ** 31 - 1;
 /** Another process of the folder may be in a round, which waits up to 10 s for each answer. */
 const IN_USE_MS_MAX = 30_000;
 const IN_USE_PAUSE_MS = 100;
@@ -33,7 +35,9 @@ export interface CheckpointOptions {
 }
 
 export class Checkpoints {
+  readonly #ledger: SameLedger;
   readonly #folder: string;
+  readonly #onError: (error: Error) => void;
   readonly #options: CheckpointOptions;
   readonly #authorities: readonly string[];
   readonly #policy: WitnessPolicy | undefined;
@@ -43,15 +47,17 @@ export class Checkpoints {
   #last: Promise<void> = Promise.resolve();
   #next: Promise<void> | undefined;
 
-  private constructor(folder: string, options: CheckpointOptions, policy: WitnessPolicy | undefined) {
-    this.#folder = folder;
+  private constructor(ledger: SameLedger, options: CheckpointOptions, policy: WitnessPolicy | undefined) {
+    this.#ledger = ledger;
+    this.#folder = ledger.folder;
+    this.#onError = listener("onError", options.onError ?? (({ message }) => process.emitWarning(message, "Sealane")));
     this.#options = options;
     this.#authorities = [options.timestamp ?? []].flat();
     this.#policy = policy;
   }
 
   /** Checks the options. @throws {TypeError}, {WitnessError} `bad-policy`. */
-  static async begin(folder: string, options: CheckpointOptions): Promise<Checkpoints> {
+  static async begin(ledger: SameLedger, options: CheckpointOptions): Promise<Checkpoints> {
     const { timestamp = [], policy, origin: _, everyMs = EVERY_MS_DEFAULT, onError: __, ...others } = options;
     const urls = [timestamp].flat();
     const isUrl = (url: string): boolean => URL.canParse(url) && /^https?:/.test(url);
@@ -59,7 +65,7 @@ export class Checkpoints {
       throw new TypeError('"checkpoints" needs "timestamp" with an http or https address, or a "policy"');
     if (!(everyMs >= 1 && everyMs <= TIMER_MS_MAX)) throw new TypeError(`"everyMs" must be 1 to ${TIMER_MS_MAX}`);
     const parsed = policy === undefined ? undefined : (await import("@sealane/verify/parts")).parsePolicy(policy);
-    return new Checkpoints(folder, options, parsed);
+    return new Checkpoints(ledger, options, parsed);
   }
 
   start(): void {
@@ -72,10 +78,15 @@ export class Checkpoints {
     this.#cancelLast = atIdleEnd(() => this.#round());
   }
 
-  close(): Promise<void> {
+  stop(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#cancelLast();
+  }
+
+  /** Stops after a last round. */
+  close(): Promise<void> {
+    this.stop();
     return this.#round();
   }
 
@@ -129,6 +140,7 @@ export class Checkpoints {
   }
 
   async #publish(): Promise<void> {
+    await this.#ledger.requireFiles();
     const publisher = await this.#openPublisher();
     let round: Round | undefined;
     try {
@@ -161,7 +173,6 @@ export class Checkpoints {
   }
 
   #report(text: string, cause?: unknown): void {
-    const { onError = ({ message }) => process.emitWarning(message, "Sealane") } = this.#options;
-    onError(new Error(safeText(text), { cause }));
+    this.#onError(new Error(safeText(text), { cause }));
   }
 }

@@ -7,7 +7,9 @@ export type FolderErrorCode =
   /** A migration of the application has thrown. Its transaction has changed nothing. */
   | "migration-failed"
   /** The folder has a node with ports, which needs `connect`, or it has other files. */
-  | "not-embedded";
+  | "not-embedded"
+  /** The folder holds no ledger, or no longer the one that was opened. Check the path. */
+  | "no-ledger";
 
 export class FolderError extends CodedError<FolderErrorCode> {
   override readonly name = "FolderError";

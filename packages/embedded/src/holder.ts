@@ -1,12 +1,12 @@
 /** The process that holds a folder runs its node, for itself and for all other processes. */
 import { randomBytes } from "node:crypto";
-import { chmod, mkdir, rename, unlink } from "node:fs/promises";
+import { chmod, lstat, mkdir, rename, unlink } from "node:fs/promises";
 import { createServer, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import type { Socket as Link, SocketHandlers } from "@sealane/client/platform";
 import type { App, NodeEvent } from "@sealane/node";
 import { type EmbeddedNode, type OpenSession, startEmbeddedNode } from "@sealane/node/embedded";
-import { fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
+import { errorCode, fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
 import { naming } from "./naming.js";
 import { GUESTS, receive, SOCKET, send, VERSION, versionOf, withAddresses } from "./pipe.js";
 
@@ -18,6 +18,8 @@ export interface HolderOptions {
   readonly folder: string;
   readonly app: App | undefined;
   readonly isVisitor: boolean;
+  /** Whether a folder without a ledger gets one. */
+  readonly create: boolean;
   readonly observer: ((event: NodeEvent) => void) | undefined;
 }
 
@@ -30,6 +32,7 @@ export class Holder {
   readonly #node: EmbeddedNode;
   readonly #server: Server = createServer((socket) => this.#handleGuest(socket)).unref();
   readonly #guests = new Set<Socket>();
+  #socketInode: bigint | undefined;
   #stopping: Promise<void> | undefined;
 
   private constructor(options: HolderOptions, node: EmbeddedNode) {
@@ -46,16 +49,16 @@ export class Holder {
   }
 
   /** @throws NodeError `data-dir-in-use` if another process is faster. */
-  static async start(options: HolderOptions): Promise<Holder> {
-    const { folder, app, isVisitor, observer } = options;
-    await mkdir(folder, { recursive: true, mode: 0o700 }).catch(() => {}); // The node says what is wrong.
-    const given = { dataDir: folder, app: app ?? (isVisitor ? "unknown" : undefined), naming } as const;
+  static async start(options: HolderOptions, signal: AbortSignal): Promise<Holder> {
+    const { folder, app, isVisitor, create, observer } = options;
+    if (create) await mkdir(folder, { recursive: true, mode: 0o700 }).catch(() => {}); // The node says what is wrong.
+    const given = { dataDir: folder, app: app ?? (isVisitor ? "unknown" : undefined), naming, create, signal } as const;
     const holder = new Holder(options, await startEmbeddedNode({ ...given, ...(observer && { observer }) }));
     try {
       await holder.#listen();
       return holder;
     } catch (cause) {
-      await holder.stop();
+      await holder.stop().catch(() => {}); // The first error says why.
       throw cause;
     }
   }
@@ -79,8 +82,10 @@ export class Holder {
   }
 
   async #stop(): Promise<void> {
-    // Tools that copy a folder stumble over a socket. The name is ours only while we have the lock.
-    if (this.#server.listening) await unlink(join(this.#options.folder, GUESTS, SOCKET)).catch(() => {});
+    // Tools that copy a folder stumble over a socket. The name is ours only while we have the lock,
+    // and only if nobody has put another folder in this place.
+    const socket = join(this.#options.folder, GUESTS, SOCKET);
+    if (this.#server.listening && (await inodeOf(socket)) === this.#socketInode) await unlink(socket).catch(() => {});
     await this.#node.stop();
     await this.ended;
     await this.#node.closed;
@@ -89,7 +94,9 @@ export class Holder {
   /** Node.js removes the name of a server that closes. By then that name could be another's. */
   async #listen(): Promise<void> {
     const guests = join(this.#options.folder, GUESTS);
-    await mkdir(guests, { recursive: true, mode: 0o700 });
+    await mkdir(guests, 0o700).catch((error: unknown) => {
+      if (errorCode(error) !== "EEXIST") throw error;
+    });
     await chmod(guests, 0o700);
     const own = randomBytes(8).toString("hex");
     await withAddresses(this.#options.folder, async (addressOf) => {
@@ -99,6 +106,7 @@ export class Holder {
       );
       if (addressOf(own) !== addressOf(SOCKET)) await rename(addressOf(own), addressOf(SOCKET));
     });
+    this.#socketInode = await inodeOf(join(guests, SOCKET));
   }
 
   #handleGuest(socket: Socket): void {
@@ -134,4 +142,8 @@ export class Holder {
     this.hasGivenWay = true;
     this.stop().catch(() => {}); // The next holder reports what is wrong.
   }
+}
+
+async function inodeOf(path: string): Promise<bigint | undefined> {
+  return (await lstat(path, { bigint: true }).catch(() => undefined))?.ino;
 }

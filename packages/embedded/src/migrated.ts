@@ -3,6 +3,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Client } from "@sealane/client";
+import { ClientError } from "@sealane/client/platform";
 import type { App } from "@sealane/node";
 import { parseUpgradeState } from "@sealane/wire/api";
 import { FolderError } from "./errors.js";
@@ -12,8 +13,10 @@ const LOOK_EVERY_MS = 10;
 /**
  * Returns when all migrations have run. Each of their transactions is bounded, and so is each look.
  * @throws {FolderError} `other-app`, `migration-failed`.
+ * @throws {ClientError} `timeout` when none of their transactions is committed for `timeoutMs`.
  */
-export async function untilMigrated(client: Client, { migrations }: App): Promise<void> {
+export async function untilMigrated(client: Client, { migrations }: App, timeoutMs: number): Promise<void> {
+  let last = { committed: "", atMs: 0 };
   for (; ; await delay(LOOK_EVERY_MS)) {
     const {
       migrations: done,
@@ -24,5 +27,10 @@ export async function untilMigrated(client: Client, { migrations }: App): Promis
     if (done > migrations.length || (done === migrations.length && current !== null))
       throw new FolderError("other-app", "a later version of this application has migrated the data. Use that one");
     if (done === migrations.length) return;
+    const { committed } = await client.state();
+    if (committed !== last.committed) last = { committed, atMs: performance.now() };
+    if (performance.now() - last.atMs <= timeoutMs) continue;
+    const what = `the migration "${migrations[done]?.name}" has made no progress in ${timeoutMs} ms`;
+    throw new ClientError("timeout", `${what}. The disk may be full`, { retryable: true });
   }
 }

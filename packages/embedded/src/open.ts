@@ -1,24 +1,12 @@
 /** Opens a folder, and returns the client for it. */
 
-import { readFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type {
-  ApplicationClient,
-  ConnectOptions,
-  NamedCaller,
-  ProofRequest,
-  ProvingClient,
-  ReceiptOptions,
-  Subject,
-  VerifiedProof,
-  VerifiedReceipt,
-} from "@sealane/client";
-import { ServiceClient, TIMEOUT_MS_DEFAULT } from "@sealane/client/platform";
+import type { ApplicationClient, ConnectOptions, NamedCaller, ProvingClient } from "@sealane/client";
 import type { App, NodeEvent } from "@sealane/node";
-import { Access } from "./access.js";
-import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
-import { untilMigrated } from "./migrated.js";
+import type { CheckpointOptions } from "./checkpoints.js";
+import { FolderClient } from "./folder-client.js";
+import { listener } from "./listener.js";
 import { headersFor } from "./naming.js";
 
 export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers" | "gather"> {
@@ -30,6 +18,8 @@ export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs
   readonly as?: NamedCaller | undefined;
   /** Gets time stamps or signatures of witnesses for the ledger, and puts them into proofs. */
   readonly checkpoints?: CheckpointOptions | undefined;
+  /** With false, a folder without a ledger gets none, and `open` fails with `no-ledger`. */
+  readonly create?: boolean | undefined;
   /** Hears what the node does while this process holds the folder, such as why a handler failed. */
   readonly observer?: ((event: NodeEvent) => void) | undefined;
   /**
@@ -44,17 +34,21 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
   AsyncDisposable & {
     /** An auditor needs it. It is also the file `service.pem` in the folder. */
     readonly serviceCertificate: string;
-    /** Ends open calls with `aborted`. Resolves when other processes can have the folder. */
+    /**
+     * Finishes the writes that were begun, and refuses new ones. Then it ends all other calls with
+     * `aborted`. It resolves when other processes can have the folder.
+     * @throws the code of a write that it could not store, or `timeout` after `timeoutMs`.
+     */
     close(): Promise<void>;
   };
 
-const NAMES = ["app", "as", "checkpoints", "observer", "visit", "numbers", "timeoutMs", "headers", "gather"];
+const NAMES = ["app", "as", "checkpoints", "create", "observer", "visit", "numbers", "timeoutMs", "headers", "gather"];
 
 /**
  * Opens the ledger in a folder. If the folder has no ledger, this creates one. Several processes of
  * one machine may open it at the same time.
- * @throws an error with the `code` `other-app`, `not-embedded`, `migration-failed` or `timeout`, or
- * that of a node which cannot start.
+ * @throws an error with the `code` `other-app`, `not-embedded`, `no-ledger`, `migration-failed` or
+ * `timeout`, or that of a node which cannot start.
  * @example
  * const ledger = await open("./ledger", { as: "ada" });
  * await ledger.put("invoice-1", { total: 900 });
@@ -72,64 +66,11 @@ export async function open(folder: string | URL, options: OpenOptions = {}): Pro
   const given = folder instanceof URL ? fileURLToPath(folder) : folder;
   if (typeof given !== "string" || given === "") throw new TypeError("open needs the path of a folder");
   if (/^~(\/|$)/.test(given)) throw new TypeError("only a shell knows what ~ means. Use `homedir` of node:os");
-  const { app, as, checkpoints, observer, visit = false, headers, ...rest } = options;
+  const { app, as, checkpoints, create = true, observer, visit = false, headers, ...rest } = options;
   if (app !== undefined && !Array.isArray(app?.routes)) throw new TypeError('"app" must come from `defineApp`');
-  const path = resolve(given);
-  const access = new Access({ folder: path, app, isVisitor: visit, observer });
+  if (typeof create !== "boolean") throw new TypeError('"create" must be true or false');
   const named = as === undefined ? undefined : headersFor(as);
   const settings = { ...rest, urls: [], headers: named ? () => ({ ...headers?.(), ...named }) : headers };
-  const client = new FolderClient(settings, access);
-  try {
-    client.checkpoints = checkpoints && (await Checkpoints.begin(path, checkpoints));
-    await access.open(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
-    if (app !== undefined) await untilMigrated(client, app);
-    await client.readCertificate();
-    client.checkpoints?.start();
-  } catch (cause) {
-    client.checkpoints = undefined;
-    await client.close().catch(() => {}); // The first error says why.
-    throw cause;
-  }
-  return client;
-}
-
-class FolderClient extends ServiceClient implements Embedded<ProvingClient> {
-  declare serviceCertificate: string;
-  checkpoints: Checkpoints | undefined;
-  readonly #access: Access;
-  #closing: Promise<void> | undefined;
-
-  constructor(options: ConnectOptions, access: Access) {
-    super(options, access);
-    this.#access = access;
-  }
-
-  /** The folder always has the current one, also after the service has got a new key. */
-  async readCertificate(): Promise<void> {
-    this.serviceCertificate = await readFile(join(this.#access.folder.path, "service.pem"), "utf8");
-  }
-
-  override async receipt(txId: string, options?: ReceiptOptions): Promise<VerifiedReceipt> {
-    await this.readCertificate();
-    return super.receipt(txId, options);
-  }
-
-  override async proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof> {
-    await this.readCertificate();
-    const plain = await super.proof(subject, options);
-    const { serviceCertificate = this.serviceCertificate, crypto } = options ?? {};
-    return this.checkpoints === undefined ? plain : this.checkpoints.addTo(plain, { serviceCertificate, crypto });
-  }
-
-  // This client also has a folder to give up, which takes time.
-  // oxlint-disable-next-line typescript/no-misused-promises
-  override close(): Promise<void> {
-    super.close();
-    this.#closing ??= this.#access.release().then(() => this.checkpoints?.close());
-    return this.#closing;
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close();
-  }
+  const holding = { app, isVisitor: visit, create, observer: observer && listener("observer", observer) };
+  return FolderClient.open(settings, { folder: resolve(given), ...holding }, checkpoints);
 }

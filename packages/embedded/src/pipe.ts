@@ -10,6 +10,7 @@ import { realpath } from "node:fs/promises";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { App } from "@sealane/node";
+import { recordsApp } from "@sealane/node/app";
 import { withShortPath } from "@sealane/node/lock";
 
 export const VERSION = 1;
@@ -22,7 +23,7 @@ const MESSAGE_BYTES_MAX = 32 * 1024 * 1024;
 
 /** Two programs may share a folder if this text is the same for their applications. */
 export function versionOf(app: App | undefined): string {
-  if (app === undefined || app.name === "records") return "records";
+  if (app === undefined || app === recordsApp) return "records";
   const endpoints = app.routes.map(({ method, segments }) => [method, ...segments].join("/")).sort();
   const parts = JSON.stringify([endpoints, app.migrations.map(({ name }) => name)]);
   return `${app.name} (${createHash("sha256").update(parts).digest("hex").slice(0, 8)})`;

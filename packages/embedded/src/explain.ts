@@ -1,0 +1,59 @@
+/**
+ * The node and the client speak of a service, with a primary and a quorum. The user of a folder has
+ * neither. So these functions say what has happened to the folder, and keep the first error as the
+ * cause.
+ */
+import { ClientError } from "@sealane/client/platform";
+import { errorCode, errorMessage, fieldsOf } from "@sealane/wire";
+
+/** For a ledger that is alone, each of these codes means that no answer came. */
+const NO_ANSWER = /^(no-quorum|no-primary|stopping|unreachable|timeout|undecided)$/;
+const SYSTEM_CODE = /^E[A-Z]+$/;
+const NO_ROOM = /^(ENOSPC|EDQUOT)$/;
+const CAUSES_MAX = 8;
+
+/** Another attempt would fail in the same way. Its cause is why `open` would fail. */
+export class Unusable extends Error {}
+
+/** @returns the error of a call. */
+export function explainCall(folder: string, error: ClientError): ClientError {
+  const { code, retryable, status, txId, cause } = error;
+  if (cause instanceof Unusable) return unusable(folder, cause.cause);
+  if (!NO_ANSWER.test(code)) return error;
+  const why = "Its disk may be full or slow, or the process that holds it may be busy or suspended";
+  const message = `the ledger in ${folder} has not answered in time. ${why}`;
+  return new ClientError(code, message, { retryable, status, txId, cause: error });
+}
+
+/** @returns the error of a call that fails for the same reason as `open` would. */
+export function unusable(folder: string, error: unknown): ClientError {
+  const cause = explainOpen(folder, error);
+  const code = errorCode(cause);
+  const isOwn = code === "no-ledger" || code === "other-app" || code === "not-embedded";
+  const message = SYSTEM_CODE.test(code ?? "") ? cannotUse(folder, cause) : errorMessage(cause);
+  return new ClientError(isOwn ? code : "storage-failed", message, { retryable: false, cause });
+}
+
+/** @returns the error of `open` or `close`. It keeps its class and its code. */
+export function explainOpen(folder: string, error: unknown): unknown {
+  if (!(error instanceof Error) || error.name !== "NodeError") return error;
+  const system = systemErrorIn(error);
+  const code = errorCode(error);
+  if (code === "data-dir-taken") {
+    error.message = `${folder} was removed or replaced, or another machine has taken it. Nothing more is written.`;
+  } else if (system !== undefined && (code !== "data-dir-damaged" || NO_ROOM.test(errorCode(system) ?? ""))) {
+    error.message = cannotUse(folder, system);
+  }
+  return error;
+}
+
+function cannotUse(folder: string, system: unknown): string {
+  const advice = NO_ROOM.test(errorCode(system) ?? "") ? "Make room on its disk" : "Check it and its disk";
+  return `The folder ${folder} cannot be used: ${errorMessage(system)}. ${advice}.`;
+}
+
+function systemErrorIn(error: unknown): unknown {
+  for (let [at, depth] = [error, 0]; at !== undefined && depth < CAUSES_MAX; at = fieldsOf(at).cause, depth++)
+    if (SYSTEM_CODE.test(errorCode(at) ?? "")) return at;
+  return undefined;
+}

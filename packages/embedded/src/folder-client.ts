@@ -1,0 +1,156 @@
+/** The client of a folder, from `open` to `close`. Each of its promises settles in time. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import type {
+  ConnectOptions,
+  ProofRequest,
+  ReceiptOptions,
+  Subject,
+  VerifiedProof,
+  VerifiedReceipt,
+} from "@sealane/client";
+import { ClientError, ServiceClient, TIMEOUT_MS_DEFAULT } from "@sealane/client/platform";
+import { errorMessage } from "@sealane/wire";
+import { Access } from "./access.js";
+import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
+import { explainOpen, unusable } from "./explain.js";
+import type { HolderOptions } from "./holder.js";
+import { inTime } from "./in-time.js";
+import { untilMigrated } from "./migrated.js";
+
+/** Unless the program has set a limit, its own process may load a large ledger for this long. */
+const LOAD_MS_DEFAULT = 600_000;
+/** However short the limit for calls is, the disk gets this long to take the last state. */
+const RELEASE_MS_MIN = 5_000;
+/** An `open` that has failed waits this long for the folder to be free, and then reports anyway. */
+const CLEAN_UP_MS = 1_000;
+
+export class FolderClient extends ServiceClient {
+  declare serviceCertificate: string;
+  readonly #access: Access;
+  readonly #path: string;
+  readonly #timeoutMs: number;
+  #checkpoints: Checkpoints | undefined;
+  #closing: Promise<void> | undefined;
+
+  private constructor(options: ConnectOptions, access: Access) {
+    super(options, access);
+    this.#access = access;
+    this.#path = access.folder.path;
+    this.#timeoutMs = options.timeoutMs ?? TIMEOUT_MS_DEFAULT;
+  }
+
+  static async open(
+    options: ConnectOptions,
+    holding: HolderOptions,
+    given: CheckpointOptions | undefined,
+  ): Promise<FolderClient> {
+    const access: Access = new Access({ ...holding, confirmed: () => client.confirmed });
+    const client = new FolderClient(options, access);
+    const checkpoints = given && (await Checkpoints.begin(access.ledger, given));
+    try {
+      await client.#reach(options.timeoutMs === undefined);
+      if (holding.app !== undefined) await untilMigrated(client, holding.app, client.#timeoutMs);
+    } catch (cause) {
+      await client.#release(CLEAN_UP_MS).catch(() => {}); // The first error says why.
+      throw explainOpen(holding.folder, cause);
+    }
+    client.#checkpoints = checkpoints;
+    checkpoints?.start();
+    return client;
+  }
+
+  override async receipt(txId: string, options?: ReceiptOptions): Promise<VerifiedReceipt> {
+    await this.#renewCertificate(options?.timeoutMs);
+    return super.receipt(txId, options);
+  }
+
+  override async proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof> {
+    await this.#renewCertificate(options?.timeoutMs);
+    const plain = await super.proof(subject, options);
+    const { serviceCertificate = this.serviceCertificate, crypto } = options ?? {};
+    return this.#checkpoints === undefined ? plain : this.#checkpoints.addTo(plain, { serviceCertificate, crypto });
+  }
+
+  // This client also has a folder to give up, which takes time.
+  // oxlint-disable-next-line typescript/no-misused-promises
+  override close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #reach(mayLoadLong: boolean): Promise<void> {
+    const reached = this.#access.open().then(() => this.#readCertificate());
+    let limitMs = this.#timeoutMs;
+    const late = (): ClientError =>
+      this.#access.isLoading
+        ? timeout(`${this.#path} has not opened in ${limitMs} ms. Check its disk, or raise timeoutMs`)
+        : timeout(`another process holds ${this.#path}, and has not answered in ${limitMs} ms. It may be suspended`);
+    await inTime(reached, limitMs, late).catch((error: unknown) => {
+      if (!mayLoadLong || !this.#access.isLoading) throw error;
+      limitMs = LOAD_MS_DEFAULT;
+      return inTime(reached, limitMs - this.#timeoutMs, late);
+    });
+  }
+
+  async #readCertificate(): Promise<void> {
+    const text = await readFile(join(this.#path, "service.pem"), "utf8").catch(async (cause: unknown) => {
+      await this.#access.ledger.requireFiles();
+      throw cause;
+    });
+    await this.#access.ledger.requireFiles();
+    this.serviceCertificate = text;
+  }
+
+  /** The folder always has the current one, also after the service has got a new key. */
+  #renewCertificate(timeoutMs = this.#timeoutMs): Promise<void> {
+    const renewed = this.#readCertificate().catch((cause: unknown) => Promise.reject(unusable(this.#path, cause)));
+    return inTime(renewed, timeoutMs, () => this.#silentDisk(timeoutMs));
+  }
+
+  async #close(): Promise<void> {
+    // The limit ends the open calls, and then they count as failures.
+    const finished = this.finishWrites();
+    const isLate = await inTime(finished, this.#timeoutMs, () => timeout("")).then(
+      () => false,
+      () => true,
+    );
+    const [released] = await Promise.allSettled([this.#release(Math.max(this.#timeoutMs, RELEASE_MS_MIN))]);
+    const failures = await finished;
+    if (released.status === "fulfilled") await this.#checkpoints?.close();
+    else this.#checkpoints?.stop();
+    if (failures.length > 0) throw unfinished(this.#path, failures, isLate ? this.#timeoutMs : undefined);
+    if (released.status === "rejected") throw explainOpen(this.#path, released.reason);
+  }
+
+  #release(timeoutMs: number): Promise<void> {
+    super.close();
+    return inTime(this.#access.release(), timeoutMs, () => this.#silentDisk(timeoutMs));
+  }
+
+  #silentDisk(timeoutMs: number): ClientError {
+    return timeout(`the disk of ${this.#path} has not answered in ${timeoutMs} ms`);
+  }
+}
+
+function timeout(message: string): ClientError {
+  return new ClientError("timeout", message, { retryable: true });
+}
+
+/** @param lateMs - Set if the time limit has ended the writes. */
+function unfinished(path: string, failures: readonly unknown[], lateMs: number | undefined): ClientError {
+  const [cause] = failures;
+  const what = `${path} is closed, but ${failures.length} of its last writes may not be stored`;
+  if (lateMs !== undefined || !(cause instanceof ClientError)) {
+    const why = lateMs === undefined ? errorMessage(cause) : `They were not finished in ${lateMs} ms`;
+    return new ClientError(lateMs === undefined ? "internal" : "timeout", `${what}. ${why}`, {
+      retryable: false,
+      cause,
+    });
+  }
+  return new ClientError(cause.code, `${what}: ${cause.message}`, { retryable: false, cause });
+}

@@ -1,0 +1,3 @@
+import { testBareProcesses } from "./trials.js";
+
+testBareProcesses(1);

@@ -1,0 +1,110 @@
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { defineApp, everyone, read } from "@sealane/node/app";
+import { expect, test } from "vitest";
+import { open } from "../src/index.js";
+import { newFolder, opened } from "./support.js";
+
+const remove = (...path) => rmSync(join(...path), { recursive: true });
+const copy = (from, to) => cpSync(from, to, { recursive: true, filter: (path) => !/lock\.|guests/.test(path) });
+const chunks = (folder) => readdirSync(join(folder, "ledger")).map((name) => join(folder, "ledger", name));
+const codeOf = (call) => call.then(JSON.stringify, ({ code }) => code);
+
+/** Each one gets the folder, and a copy from before its last write. */
+const HARMS = {
+  "is removed": (folder) => remove(folder),
+  "is emptied": (folder) => remove(folder) ?? mkdirSync(folder),
+  "is replaced by another ledger": async (folder) => {
+    await (await open(`${folder}-other`)).close();
+    remove(folder);
+    renameSync(`${folder}-other`, folder);
+  },
+  "is replaced by an older copy": (folder, older) => remove(folder) ?? renameSync(older, folder),
+  "is overwritten with an older copy": (folder, older) => copy(older, folder),
+  "loses its keys": (folder) => remove(folder, "node.private.json"),
+};
+
+test.each(Object.keys(HARMS).flatMap((harm) => ["holder", "guest"].map((who) => [harm, who])))(
+  "when the folder %s, a %s confirms nothing more",
+  async (harm, who) => {
+    const folder = await newFolder();
+    const holder = await opened(folder);
+    const ledger = who === "guest" ? await opened(folder) : holder;
+    const { serviceCertificate } = ledger;
+    await ledger.put("first", 1);
+    copy(folder, `${folder}-older`);
+    await ledger.put("second", 2);
+    await HARMS[harm](folder, `${folder}-older`);
+    expect(await codeOf(ledger.put("third", 3))).toMatch(/^(undecided|no-ledger)$/);
+    for (const call of [() => ledger.put("fourth", 4), () => ledger.get("first"), () => ledger.proof("first")])
+      expect(await codeOf(call())).toBe("no-ledger");
+    expect(ledger.serviceCertificate).toBe(serviceCertificate);
+    await Promise.allSettled([ledger.close(), holder.close()]);
+    if (harm === "is removed") expect(existsSync(folder)).toBe(false);
+    if (harm === "is emptied") expect(readdirSync(folder)).toEqual([]);
+    // The copy is not damaged, and a new handle may use it.
+    if (/older/.test(harm)) expect((await (await opened(folder)).get("first")).value).toBe(1);
+  },
+);
+
+test.each([
+  ["the folder of chunks is removed", (folder) => remove(folder, "ledger")],
+  ["the chunks are removed", (folder) => chunks(folder).map((path) => remove(path))],
+  ["a full chunk is removed", (folder) => remove(chunks(folder).find((path) => statSync(path).size > 1e6))],
+  ["the keys are changed", (folder) => appendFileSync(join(folder, "node.private.json"), "x")],
+])("no write is confirmed after %s", async (_, harm) => {
+  const folder = await newFolder();
+  const ledger = await opened(folder, { timeoutMs: 5_000 });
+  const writes = /full/.test(_) ? 8 : 1;
+  for (let index = 0; index < writes; index++) await ledger.put("large", `${index}`.repeat(900_000));
+  await ledger.put("small", 1);
+  harm(folder);
+  expect(await codeOf(ledger.put("next", 1))).toMatch(/^(undecided|storage-failed)$/);
+  expect(await codeOf(ledger.put("later", 1))).toMatch(/^(storage-failed|no-ledger)$/);
+});
+
+test("a handle continues when its folder is back", async () => {
+  const folder = await newFolder();
+  const ledger = await opened(folder);
+  await ledger.put("first", 1);
+  renameSync(folder, `${folder}-away`);
+  await expect(ledger.put("second", 2)).rejects.toThrow(/was removed/);
+  renameSync(`${folder}-away`, folder);
+  await expect.poll(() => codeOf(ledger.put("second", 3))).toContain("committed");
+  expect([(await ledger.get("first")).value, (await ledger.get("second")).value]).toEqual([1, 3]);
+});
+
+test("an old handle leaves the socket of a new ledger alone", async () => {
+  const folder = await newFolder();
+  const old = await opened(folder);
+  remove(folder);
+  await opened(folder);
+  await old.close().catch(() => {});
+  await opened(folder, { timeoutMs: 5_000 });
+});
+
+test("`create: false` opens only a ledger that exists", async () => {
+  const folder = await newFolder();
+  await expect(open(folder, { create: false })).rejects.toMatchObject({ code: "no-ledger" });
+  expect(existsSync(folder)).toBe(false);
+  mkdirSync(folder);
+  await expect(open(folder, { create: false })).rejects.toMatchObject({ code: "no-ledger" });
+  expect(readdirSync(folder)).toEqual([]);
+  await expect(open(folder, { create: "no" })).rejects.toThrow(TypeError);
+  await (await open(folder)).close();
+  await (await opened(folder, { create: false })).put("a", 1);
+});
+
+test("an application that is named records does not pass for the default one", async () => {
+  const folder = await newFolder();
+  const app = defineApp({ name: "records", endpoints: { "GET /own": read({ allow: everyone, handler: () => 1 }) } });
+  const plain = await opened(folder);
+  await expect(open(folder, { app })).rejects.toMatchObject({ code: "other-app" });
+  await plain.close();
+  const own = await opened(folder, { app });
+  await expect(open(folder)).rejects.toMatchObject({ code: "other-app" });
+  await own.close();
+  await expect(open(folder)).rejects.toMatchObject({ code: "other-app" });
+  await expect((await opened(folder, { visit: true })).put("a", 1)).rejects.toMatchObject({ code: "not-found" });
+  expect(await (await opened(folder, { app })).call("GET /own")).toBe(1);
+});
