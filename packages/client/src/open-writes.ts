@@ -8,7 +8,9 @@ const TX_ID = /^(\d+)\.(\d+)$/;
 
 export class OpenWrites {
   #count = 0;
-  /** For each view, the last seqno that `commit=async` has answered. Its commit covers the others. */
+  /**
+   * For each view, the last seqno that `commit=async` has answered. Its commit covers the others.
+   */
   readonly #pending = new Map<string, number>();
   #finishing: { readonly failures: unknown[]; readonly resolve: () => void } | undefined;
 

@@ -131,15 +131,12 @@ export class FileLedger implements LedgerStorage {
   }
 
   /**
-   * The files that have entries after this seqno, newest first. The last file is always among them.
+   * The files that have entries after this seqno. The last file is always among them.
    * The sizes are true only between a `flush` and the next change.
    */
-  *filesAfter(at: number): Generator<{ readonly path: string; readonly bytes: number }, void, undefined> {
-    for (let index = this.#chunks.length - 1; index >= 0; index--) {
-      const chunk = this.#chunks[index];
-      if (chunk === undefined || (chunk.last <= at && index < this.#chunks.length - 1)) return;
-      yield { path: chunk.path, bytes: chunk.bytes };
-    }
+  filesAfter(at: number): { readonly path: string; readonly bytes: number }[] {
+    const first = Math.min(this.#chunks.findLastIndex(({ last }) => last <= at) + 1, this.#chunks.length - 1);
+    return this.#chunks.slice(first).map(({ path, bytes }) => ({ path, bytes }));
   }
 
   /** Notices the chunks that `archiveBelow` has moved, so that `firstSeqno` is true again. */

@@ -274,6 +274,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/client",
         "@sealane/client/platform",
         "@sealane/node",
+        "@sealane/node/app",
         "@sealane/node/embedded",
         "@sealane/node/lock",
         "@sealane/operate",

@@ -3,7 +3,8 @@
  * process write to a removed file, and reports success. So the node looks before each write, and a
  * write that begins after such a change is never confirmed (docs/spec/node.md §4.2).
  *
- * It compares sizes and not inodes, because a copy that is put back may keep the inode of its target.
+ * It compares sizes and not inodes, because a copy that is put back may keep the inode of its
+ * target.
  */
 import { type Stats, statSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -65,7 +66,7 @@ export class OwnFiles {
   /** A restart needs the chunks after the newest snapshot. Earlier ones may move to an archive. */
   async #requireChunks(): Promise<void> {
     const after = await this.#newestSnapshot();
-    for (const { path } of [...this.#ledger.filesAfter(after)]) {
+    for (const { path } of this.#ledger.filesAfter(after)) {
       if ((await this.#status(path)) !== undefined) continue;
       if ((await this.#newestSnapshot()) > after) return this.#requireChunks();
       this.#fail(path, "removed");

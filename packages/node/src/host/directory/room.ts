@@ -95,7 +95,8 @@ export class Room {
           waits = true;
           this.#lacksDescriptors = NO_DESCRIPTOR.has(errorCode(cause) ?? "");
           this.#tell();
-          // After an abort, the write fails once more. A program that has given up may end meanwhile.
+          // After an abort, the write fails once more. A program that has given up may end
+          // meanwhile.
           await delay(LOOK_MS, undefined, { signal, ref: false }).catch(() => {});
         }
       }
