@@ -15,13 +15,20 @@ import {
   rolesOf,
   wishesOf,
 } from "./options.js";
+import { isDryRun } from "./removal.js";
 import { declareRestore } from "./restore.js";
-import { INSTALL, SCHEMA_VERSION, VERSION_FOUND } from "./sql/install.js";
+import { INSTALL, VERSION_FOUND } from "./sql/install.js";
+import { SCHEMA_VERSION } from "./sql/tables.js";
 import { TRIES } from "./sql/watching.js";
+import { tablesOf, withKinds } from "./status.js";
 import { mend } from "./upkeep.js";
 
 /** With an older snapshot, the loser of two installations gets one of these. */
 const RACE_CODES = ["40001", "40P01", "23505", "42P06", "42P07", "42723"];
+/** A log of release 0.4.0 can record and relay until its owner migrates it. */
+const VERSION_MIN = 2;
+/** Whether this role has installed the log, or is a superuser. */
+const IS_OWNER = `select pg_has_role(proowner, 'usage') as "isOwner" from pg_proc where oid = 'take'::regproc`;
 
 /**
  * Creates the log if the database has none, watches the tables, and starts the relay. Call it at
@@ -31,8 +38,9 @@ const RACE_CODES = ["40001", "40P01", "23505", "42P06", "42P07", "42723"];
  * @example
  * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} } });
  */
-export async function attach(given: AuditOptions | EmbeddedAuditOptions): Promise<Audit> {
-  requireSettings(given);
+export async function attach(wanted: AuditOptions | EmbeddedAuditOptions): Promise<Audit> {
+  requireSettings(wanted);
+  const given = wanted.restored && isDryRun(wanted.restored) ? { ...wanted, install: false, relay: false } : wanted;
   const { database, databaseTimeoutMs = TIMEOUT_MS_DEFAULT, relay = true, install = true, restored } = given;
   // A typed client has `call` too.
   const ledger = "ledger" in given ? (given.ledger as Client) : connectTo(given);
@@ -49,12 +57,23 @@ export async function attach(given: AuditOptions | EmbeddedAuditOptions): Promis
     );
     if (relay && !mayRelay)
       throw new AuditError("forbidden", 'this role is not among the "relays" of the log. Attach with relay: false');
-    if (install && mayRelay) await mend(log);
+    const { onWarning = (text: string) => process.emitWarning(text, "SealaneAudit") } = given;
+    if (install && mayRelay) {
+      await mend(log);
+      for (const { table, person, kindBy } of await withKinds(query, await tablesOf(query)))
+        if (kindBy === "guess") onWarning(guessWarning(table, person ?? ""));
+    }
+    for (const { advice } of restore?.undone ?? []) onWarning(safeText(`a restore has undone a decision. ${advice}`));
     return new Audit({ name, query, ledger }, options, restore);
   } catch (error) {
     if (!("ledger" in given)) ledger.close();
     return explainRefusal(error);
   }
+}
+
+function guessWarning(table: string, person: string): string {
+  const what = `the catalog does not prove which persons the column ${JSON.stringify(person)} of ${table} names`;
+  return safeText(`${what}. Set "kind" for that table, or \`erase\` refuses a value that other tables have too`);
 }
 
 function connectTo({ apiKey, headers, ...options }: AuditOptions): Client {
@@ -97,7 +116,12 @@ async function begin(
   const standing = async () => (await query<{ name: string | null; is_copy: boolean }>("select * from standing()"))[0];
   const { own, version } = await look();
   if (version > SCHEMA_VERSION) throw new AuditError("other-release", "a newer Sealane has made this audit log");
-  let found = version === SCHEMA_VERSION ? await standing() : undefined;
+  const migrate = () =>
+    plainQuery(INSTALL).catch((error: unknown) => {
+      if (!RACE_CODES.includes(errorCode(error) ?? "")) throw error;
+      return plainQuery(INSTALL);
+    });
+  let found = version >= VERSION_MIN ? await standing() : undefined;
   if (typeof found?.name !== "string") {
     if (!install)
       throw new AuditError("no-log", "this database has no audit log of this release. Run `sealane audit attach`");
@@ -107,12 +131,9 @@ async function begin(
     // able to start while the ledger is down.
     const { count } = version === 1 ? { count: 0 } : await headOf({ name, ledger }, new AbortController().signal);
     // Another program may have begun this very log meanwhile.
-    if (count > 0 && restored === undefined && !((await look()).version === SCHEMA_VERSION && (await standing())?.name))
+    if (count > 0 && restored === undefined && !((await look()).version >= VERSION_MIN && (await standing())?.name))
       throw takenError(name);
-    await plainQuery(INSTALL).catch((error: unknown) => {
-      if (!RACE_CODES.includes(errorCode(error) ?? "")) throw error;
-      return plainQuery(INSTALL);
-    });
+    await migrate();
     await query("select begin_log($1)", name);
     found = await standing();
   }
@@ -123,7 +144,12 @@ async function begin(
       `this database has the log "${safeText(name)}". Leave "name" out, or give that one`,
     );
   if (found?.is_copy && restored === undefined) throw copyError(name);
+  if (install && version === VERSION_MIN && (await isOwner(query))) await migrate();
   return name;
+}
+
+async function isOwner(query: Query): Promise<boolean> {
+  return (await query<{ isOwner: boolean }>(IS_OWNER))[0]?.isOwner === true;
 }
 
 function takenError(name: string): AuditError {
@@ -137,9 +163,12 @@ function takenError(name: string): AuditError {
 /** A mistake in any table shows before the first one is changed. */
 async function apply(plainQuery: Query, query: Query, settings: AuditSettings): Promise<void> {
   const due: [oid: string | undefined, wishes: string][] = [];
+  // Another role may attach although the log does not know that its kind was stated.
+  const isChosen = (await isOwner(query)) ? "is_chosen($1::oid, $2::jsonb)" : "true";
+  const sql = `select case when is_met($1::oid, $2::jsonb) then ${isChosen} end as is_met`;
   for (const [table, watched] of Object.entries(settings.tables ?? {})) {
     const [found] = await plainQuery<{ oid: string }>("select $1::text::regclass::oid::text as oid", table);
-    const [row] = await query<{ is_met: boolean }>("select is_met($1::oid, $2::jsonb)", found?.oid, wishesOf(watched));
+    const [row] = await query<{ is_met: boolean }>(sql, found?.oid, wishesOf(watched));
     if (row?.is_met !== true) due.push([found?.oid, wishesOf(watched)]);
   }
   for (const [role, mayRelay] of rolesOf(settings)) await query("select allow($1, $2::boolean)", role, mayRelay);

@@ -4,16 +4,20 @@ import { errorMessage, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { ACKNOWLEDGEABLE, type Acknowledgeable, acknowledge, check, type Report } from "./check.js";
 import { type Database, queryAlone, queryWithin } from "./database.js";
+import { type EraseOptions, erase, tablesWith } from "./erase.js";
 import { AuditError, misuse } from "./errors.js";
 import { type ExportOptions, exportFile, requireExportOptions } from "./export.js";
-import { type EraseOptions, type Expiry, erase, expire, requirePerson } from "./forget.js";
+import { type ExpireOptions, type Expiry, expire } from "./forget.js";
+import { type Hold, hold, type ReleaseOptions, release } from "./holding.js";
 import { ROW_BYTES_MAX } from "./limits.js";
-import { explainRefusal, type Log, type Note, type OpenLog, signed } from "./log.js";
+import { explainRefusal, type Log, type Note, type OpenLog } from "./log.js";
 import type { AuditOptions, EmbeddedAuditOptions } from "./options.js";
 import { flush, repeat } from "./relay.js";
+import { type DryRun, isDryRun } from "./removal.js";
 import type { Restored } from "./restore.js";
-import { type Status, statusOf } from "./status.js";
+import { isMigrated, type Status, statusOf } from "./status.js";
 import { findTable, type HistoryEvent, historyOf, type Key, type Subject } from "./subject.js";
+import { requireDecided } from "./undone.js";
 import { mend, settle } from "./upkeep.js";
 
 export const TIMEOUT_MS_DEFAULT = 60_000;
@@ -36,13 +40,6 @@ export interface CheckOptions {
   readonly lateMs?: number | undefined;
   /** Skips the events that reached the ledger before this time. */
   readonly since?: Date | undefined;
-}
-
-/** A hold covers the events of a person, those of a table, or else all. */
-export interface Hold extends Note {
-  readonly person?: string | undefined;
-  readonly kind?: string | undefined;
-  readonly table?: string | undefined;
 }
 
 type OpenOptions = AuditOptions | (EmbeddedAuditOptions & { readonly serviceCertificate: string });
@@ -159,28 +156,39 @@ export class Audit {
    * Deletes the content and the salts of a person's events, and records that in the ledger. Delete
    * the person's own rows first, because that makes events too. The note stays for ever.
    * @returns How many events it has erased.
-   * @throws {AuditError} `ambiguous`, `held`.
+   * @throws {AuditError} `ambiguous`, `held` or `undone`, and then it has erased nothing. After
+   * `incomplete` it has erased what is certain, and names events that may also be the person's.
    */
   async erase(person: string, options: EraseOptions = {}): Promise<number> {
     if (typeof person !== "string") throw misuse(new TypeError("name the person as text, as the column shows it"));
-    return this.#changing(() => erase(this.#log, person, options));
+    if (![undefined, "erase", "keep"].includes(options.withoutKind))
+      throw misuse(new TypeError('"withoutKind" must be "erase" or "keep"'));
+    isDryRun(options);
+    return this.#deciding(async () => {
+      await requireDecided(this.#log);
+      return erase(this.#log, person, options);
+    });
   }
 
   /** Names the tables that still have a row of this person. `erase` does not change them. */
   async tablesWith(person: string, kind?: string): Promise<string[]> {
-    const rows = await this.#log
-      .slowQuery<{ name: string }>("select tables_with($1, $2) as name", person, kind ?? null)
-      .catch(explainRefusal);
-    return rows.map(({ name }) => name);
+    await this.#requireMigrated();
+    return tablesWith(this.#log, person, kind).catch(explainRefusal);
   }
 
   /**
    * Deletes the content of the events that the ledger got before a time, unless they are on hold.
+   * @throws {AuditError} `undone`.
    */
-  async expire({ before, ...note }: Note & { readonly before: Date }): Promise<Expiry> {
+  async expire(options: ExpireOptions): Promise<Expiry> {
+    const { before } = options;
     if (!(before instanceof Date) || Number.isNaN(before.getTime()))
       throw misuse(new TypeError('"before" must be a Date'));
-    return this.#changing(async () => expire(this.#log, before, await this.#now(true), note));
+    isDryRun(options);
+    return this.#deciding(async () => {
+      await requireDecided(this.#log);
+      return expire(this.#log, await this.#now(true), options);
+    });
   }
 
   /**
@@ -193,23 +201,22 @@ export class Audit {
     if (person === undefined ? kind !== undefined : table !== undefined)
       throw misuse(new TypeError("a hold covers a person with its kind, or a table"));
     const subject = table === undefined ? undefined : await this.#find(table);
-    const values = [name, subject?.table ?? null, kind ?? null, person ?? null, ...signed(note)];
-    await this.#changing(async () => {
-      if (person !== undefined) await requirePerson(this.#log, person, kind);
-      await this.#log.query("select hold($1, $2, $3, $4, $5, $6)", ...values);
-    });
+    await this.#deciding(() => hold(this.#log, name, { ...note, person, kind, table: subject?.table }));
   }
 
-  async release(name: string, note: Note = {}): Promise<void> {
-    await this.#changing(() => this.#log.query("select release($1, $2, $3)", name, ...signed(note)));
+  /** Ends a hold, also one that a restore has lost. */
+  async release(name: string, options: ReleaseOptions = {}): Promise<void> {
+    isDryRun(options);
+    await this.#deciding(() => release(this.#log, name, options));
   }
 
   /**
    * Removes the triggers of these tables, or of all. Their events stay, and so does the proof.
    * @returns The names of the tables.
    */
-  async detach(tables?: readonly string[]): Promise<string[]> {
+  async detach(tables?: readonly string[], options: DryRun = {}): Promise<string[]> {
     const { query } = this.#log;
+    const dryRun = isDryRun(options);
     const chosen: Pick<Subject, "id" | "table">[] = [];
     for (const subject of await Promise.all(tables?.map((table) => this.#find(table)) ?? [])) {
       if (!subject.isWatched)
@@ -220,7 +227,7 @@ export class Audit {
       await mend(this.#log);
       const all = "select id, settings->>'table' as table from tables where ended is null order by id";
       if (tables === undefined) chosen.push(...(await query<Subject>(all)));
-      for (const { id } of chosen) await query("select detach($1::int)", id);
+      for (const { id } of dryRun ? [] : chosen) await query("select detach($1::int)", id);
       return chosen.map(({ table }) => table);
     });
   }
@@ -245,6 +252,16 @@ export class Audit {
     const result = await work();
     await this.flush();
     return result;
+  }
+
+  /** Like `#changing`, for work that must know the kinds of persons. */
+  #deciding<T>(work: () => Promise<T>): Promise<T> {
+    return this.#changing(() => this.#requireMigrated().then(work));
+  }
+
+  async #requireMigrated(): Promise<void> {
+    if (await isMigrated(this.#log.query)) return;
+    throw new AuditError("no-log", "this log is of release 0.4.0. Run `sealane audit attach` as its owner first");
   }
 
   /** A time of the service by which the ledger has all events so far. */

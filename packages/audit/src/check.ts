@@ -1,11 +1,12 @@
 /** Compares the events with the ledger, and the tables with the events. */
 import { setTimeout as delay } from "node:timers/promises";
 import { DEPTH, type Notices } from "@sealane/receipt/audit";
-import { type Compared, compare, isBack, type Period, readNotices } from "./compare.js";
+import { type Compared, compare, isBack, type Period } from "./compare.js";
 import { isWhole, rowsIn } from "./event.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { groupsOf, type Note, type OpenLog, signed, spansOf } from "./log.js";
 import { backlogOf, tablesOf } from "./status.js";
+import { readDecisions, undoneIn } from "./undone.js";
 import { BUSY_MS, mend } from "./upkeep.js";
 
 /** A report lists at most this many findings of each problem, and counts the others. */
@@ -28,6 +29,10 @@ const BUSY_TRIES = 50;
  * - `unread`: it could not be compared, or its baseline is not done.
  * - `unerasable`: the column of its `person` is gone, so its new events cannot be erased.
  *
+ * About a decision that a restore has undone. `erase` and `expire` refuse while there is one:
+ * - `hold`: a hold is lost, or a released one is back. Make it again, or release it.
+ * - `undone`: a setting is lost. Repeat it if you want it, and acknowledge this.
+ *
  * `waiting` means that an event has waited for a relay for too long.
  */
 export type Finding =
@@ -44,10 +49,11 @@ export type Finding =
       readonly key: string;
       readonly how: "changed" | "added" | "removed";
     }
+  | { readonly problem: "hold" | "undone"; readonly number: number; readonly advice: string }
   | { readonly problem: "waiting"; readonly since: string };
 
 /** The other problems end when their cause does. */
-export const ACKNOWLEDGEABLE = ["changed", "removed", "added", "late", "gap", "differs"] as const;
+export const ACKNOWLEDGEABLE = ["changed", "removed", "added", "late", "gap", "differs", "undone"] as const;
 export type Acknowledgeable = (typeof ACKNOWLEDGEABLE)[number];
 
 /** The optional counts are there only if they are not 0. */
@@ -73,7 +79,7 @@ export interface Checked {
 }
 
 export async function check(log: OpenLog, period: Period, lateMs: number): Promise<Checked> {
-  const notices = await readNotices(log, period.until);
+  const notices = await readDecisions(log, period.until);
   const counts = { events: 0, erased: 0, expired: 0, lost: 0, acknowledged: 0, problems: 0 };
   const findings: Finding[] = [];
   const open: Map<string, { count: number; spans: [number, number][]; tables: Set<number> }> = new Map();
@@ -101,6 +107,8 @@ export async function check(log: OpenLog, period: Period, lateMs: number): Promi
        and not exists (select from batches, unnest(ids) as own where own = e.id) order by id limit ${FINDINGS_MAX}`,
   );
   for (const { id } of strangers) add({ problem: "added", number: 0, id }, { number: id });
+  for (const { what, number, advice } of await undoneIn(log.query, notices))
+    add({ problem: what === "hold" || what === "release" ? "hold" : "undone", number, advice }, { number });
   await addGaps(log, notices, add);
   await compareTables(log, add);
   const { oldest } = await backlogOf(log.query);

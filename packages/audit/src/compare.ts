@@ -85,8 +85,7 @@ export async function* noticePages(
   }
 }
 
-export async function readNotices(log: OpenLog, until: Date): Promise<Notices> {
-  const notices = new Notices();
+export async function readNotices(log: OpenLog, until: Date, notices = new Notices()): Promise<Notices> {
   // A restored dump may not know all erasures of release 0.3.0.
   for (const endpoint of ["/audit/erasures", "/audit/notices"])
     for await (const _ of noticePages(log, { until }, notices, endpoint));

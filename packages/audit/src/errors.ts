@@ -9,12 +9,18 @@ export type AuditErrorCode =
   | "other-log"
   /** This role may not do that. Use the role that has installed the log. */
   | "forbidden"
-  /** The nodes run the application of release 0.3.0, or a later release has made the log. */
+  /** The nodes run another application than that of this release, or a later one made the log. */
   | "other-release"
-  /** The person could be several. Nothing was erased. Say the kind. */
+  /** The person could be several. Nothing was erased. Say the kind, or set it for a table. */
   | "ambiguous"
   /** A hold covers events of the person. Nothing was erased. */
   | "held"
+  /** `erase` has removed what is certain, and names events that may also be the person's. */
+  | "incomplete"
+  /** A restore has undone a hold or a setting. Nothing was removed. Decide it again. */
+  | "undone"
+  /** Neither the database nor the ledger has a hold of that name. */
+  | "no-hold"
   /** The log has never watched that table or row. */
   | "not-watched"
   /** The database has not answered. The statement may still complete. */

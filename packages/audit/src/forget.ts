@@ -1,17 +1,21 @@
-/** Takes the content out of events: those of one person, and those of a certain age. */
-import { DEPTH, type Notices, type Span } from "@sealane/receipt/audit";
-import { safeText } from "@sealane/wire";
+/** Takes the content out of events, and lets those of a certain age expire. */
+import { DEPTH } from "@sealane/receipt/audit";
+import { errorCode } from "@sealane/wire";
+import { type Facts, factsSql, HAS_CONTENT, oldColumnsOf, TABLE_ID } from "./claims.js";
 import { lastBefore } from "./compare.js";
 import { AuditError, misuse } from "./errors.js";
 import { type Stored, seal } from "./event.js";
+import { covers, readHolds, type StoredHold } from "./holds.js";
+import { readKinds } from "./kinds.js";
 import { type Note, type OpenLog, signed, spansOf } from "./log.js";
-import { type Found, numberedIn, search, storedAt } from "./stored.js";
+import { type DryRun, type TableCount, Tally } from "./removal.js";
+import { NEW_HOLD } from "./sql/forgetting.js";
+import { type Found, search, storedAt } from "./stored.js";
 
-export interface EraseOptions extends Note {
-  /** What the person is, such as "customer". You need it if the same value names several. */
-  readonly kind?: string;
-  /** What to do with events that name the person, but no kind. It is needed only if in doubt. */
-  readonly withoutKind?: "erase" | "keep";
+export interface ExpireOptions extends Note, DryRun {
+  readonly before: Date;
+  /** Gets the result for each table. */
+  readonly onReport?: (report: ExpiryReport) => void;
 }
 
 export interface Expiry {
@@ -20,83 +24,21 @@ export interface Expiry {
   readonly held: number;
 }
 
-const HAS_CONTENT = `case when e.digest is null then coalesce(e.depth, ${DEPTH.whole}) > ${DEPTH.head} else e.event is not null end`;
-
-/** All events must have their numbers. @throws {AuditError} `ambiguous`, `held`. */
-export async function erase(log: OpenLog, person: string, options: EraseOptions): Promise<number> {
-  const { query } = log;
-  type Match = { kind: string | null; hold: string | null };
-  const sql = {
-    columns: "kind_of(e) as kind, hold_on(e) as hold",
-    where: "$3 = any(e.persons) and (e.is_erasable or e.digest is not null)",
-  };
-  const matches: (Found & Match)[] = [];
-  for await (const found of search<Match>(query, await numberedIn(query), sql, person))
-    for (const each of found) matches.push(each);
-  const known = await query<{ kind: string }>(
-    "select distinct settings->>'kind' as kind from tables where settings->>'kind' is not null",
-  );
-  const chosen = choose(
-    matches,
-    known.map(({ kind }) => kind),
-    options,
-  );
-  const hold = chosen.find((each) => each.hold !== null)?.hold;
-  if (hold)
-    throw new AuditError("held", `the hold "${safeText(hold)}" covers events of this person. Nothing was erased`);
-  // A row that has passed to somebody else is now that one's data.
-  const keepsRow = (event: Stored) => event.after !== null && event.person !== person;
-  return strip(log, chosen, keepsRow, { what: "erase", facts: {}, note: options });
-}
-
-/** A hold with a typo would protect nothing. @throws {AuditError} `ambiguous`. */
-export async function requirePerson({ query }: OpenLog, person: string, kind: string | undefined): Promise<void> {
-  const sql = { columns: "kind_of(e) as kind", where: "$3 = any(e.persons)" };
-  const kinds = new Set<string | null>();
-  for await (const found of search<{ kind: string | null }>(query, await numberedIn(query), sql, person)) {
-    for (const each of found) kinds.add(each.kind);
-    if (kind === undefined ? kinds.size > 0 : kinds.has(kind)) return;
-  }
-  if (kinds.delete(null) && kinds.size === 0) return; // An event without a kind is of each.
-  const others = safeText([...kinds].map((each) => JSON.stringify(each)).join(", "));
-  const why = kinds.size === 0 ? "no event names this person" : `events name this person only with the kind ${others}`;
-  throw new AuditError("ambiguous", `${why}. No hold was made`);
-}
-
-function choose<Match extends { kind: string | null }>(
-  matches: readonly Match[],
-  known: readonly string[],
-  options: EraseOptions,
-): Match[] {
-  const { kind, withoutKind } = options;
-  const found = [...new Set(matches.flatMap((each) => each.kind ?? []))];
-  const all = [...new Set([...known, ...found])];
-  const listed = (kinds: readonly string[]) =>
-    safeText(
-      kinds
-        .toSorted()
-        .map((each) => JSON.stringify(each))
-        .join(", ") || "none",
-    );
-  const refuse = (why: string) => new AuditError("ambiguous", `${why}. Nothing was erased`);
-  if (kind === undefined && found.length > 1)
-    throw refuse(`this value names persons of the kinds ${listed(found)}. Say which kind you mean`);
-  if (kind !== undefined && all.length > 0 && !all.includes(kind) && withoutKind === undefined)
-    throw refuse(`no table and no event of this person has that kind. The log knows ${listed(all)}`);
-  const unclear = matches.filter((each) => each.kind === null).length;
-  if (kind !== undefined && unclear > 0 && withoutKind === undefined && all.some((other) => other !== kind))
-    throw refuse(`${unclear} events name this value without a kind. Say whether to erase or keep those`);
-  return matches.filter((each) =>
-    each.kind === null ? withoutKind !== "keep" : kind === undefined || each.kind === kind,
-  );
+export interface ExpiryReport {
+  readonly tables: readonly TableCount[];
+  /** The old events that a hold has kept whole. */
+  readonly heldIn: readonly TableCount[];
+  /** The old events that keep their row, because the table still had it at that time. */
+  readonly rowsKeptIn: readonly TableCount[];
 }
 
 /**
  * The rows that the tables had at that time stay, without who wrote them and what was there before.
  * So the log can still be compared with the tables, and can prove them at any later date.
  */
-export async function expire(log: OpenLog, before: Date, now: Date, note: Note): Promise<Expiry> {
+export async function expire(log: OpenLog, now: Date, options: ExpireOptions): Promise<Expiry> {
   const { query, slowQuery } = log;
+  const { before, dryRun, onReport } = options;
   if (before > now)
     throw misuse(new RangeError(`that time is in the future. The service's time is ${now.toISOString()}`));
   const last = await lastBefore(log, before);
@@ -111,53 +53,54 @@ export async function expire(log: OpenLog, before: Date, now: Date, note: Note):
     const [row] = await slowQuery<{ numbers: number[] }>(sql, id, last);
     for (const number of row?.numbers ?? []) kept.add(number);
   }
-  const result = { expired: 0, held: 0 };
+  const [kinds, holds] = [await readKinds(query), await readHolds(query)];
+  const [expired, held, rows] = [new Tally(kinds), new Tally(kinds), new Tally(kinds)];
   const sql = {
-    columns: "e.depth, case when exists (select from holds) then hold_on(e) end as hold",
+    // Only a hold of a person reads more than the table.
+    columns: `e.depth, ${holds.some(({ person }) => person !== null) ? factsSql(kinds) : `${TABLE_ID} as "tableId"`}`,
     where: `e.notice is null and ${HAS_CONTENT} and (e.at < $3::timestamptz) is not false`,
   };
-  for await (const found of search<{ depth: number | null; hold: string | null }>(
-    query,
-    last,
-    sql,
-    before.toISOString(),
-  )) {
-    const due = found.filter(({ number, depth }) => depth === null || !kept.has(number));
-    const free = due.filter(({ hold }) => hold === null);
-    result.held += due.length - free.length;
-    const notice = { what: "expire", facts: { before: before.toISOString() }, note };
-    result.expired += await strip(log, free, ({ number, after }) => after !== null && kept.has(number), notice);
+  const notice = { what: "expire", facts: { before: before.toISOString() }, note: options, holds };
+  const values = [before.toISOString(), oldColumnsOf(kinds)];
+  for await (const found of search<Facts & { depth: number | null }>(query, last, sql, ...values)) {
+    const free: Found[] = [];
+    for (const event of found) {
+      const isDue = event.depth === null || !kept.has(event.number);
+      if (isDue && holds.some((hold) => covers(kinds, hold, event))) {
+        held.add(event.tableId);
+        continue;
+      }
+      if (kept.has(event.number)) rows.add(event.tableId);
+      if (!isDue) continue;
+      expired.add(event.tableId);
+      free.push(event);
+    }
+    if (dryRun !== true) await strip(log, free, ({ number, after }) => after !== null && kept.has(number), notice);
   }
-  return result;
+  onReport?.({ tables: expired.counts, heldIn: held.counts, rowsKeptIn: rows.counts });
+  return { expired: expired.sum, held: held.sum };
+}
+
+interface Decision {
+  readonly what: string;
+  readonly facts: object;
+  readonly note: Note;
+  /** The holds that the caller has respected. */
+  readonly holds: readonly StoredHold[];
 }
 
 /**
- * Repeats each erasure and expiry that the ledger knows. @returns how many events it has changed.
+ * Each group of events loses its content in one transaction with its notice.
+ * @param notice - It is absent if the ledger already has that decision.
+ * @throws {AuditError} `held` if a hold has begun meanwhile.
  */
-export async function forgetAgain(log: OpenLog, notices: Notices): Promise<number> {
-  const has = (spans: readonly Span[], number: number) =>
-    spans.some(([first, last]) => first <= number && number <= last);
-  const removals = notices.all.filter(({ what }) => what === "erase" || what === "expire");
-  const keepsRow = (number: number) => removals.every(({ events, kept }) => !has(events, number) || has(kept, number));
-  let count = 0;
-  for await (const found of search<{ depth: number | null }>(log.query, await numberedIn(log.query), {
-    columns: "e.depth",
-    where: HAS_CONTENT,
-  })) {
-    const named = found.filter(({ number }) => notices.naming("erase", number) ?? notices.naming("expire", number));
-    const due = named.filter(({ number, depth }) => depth === null || !keepsRow(number));
-    count += await strip(log, due, ({ number, after }) => after !== null && keepsRow(number));
-  }
-  return count;
-}
-
-/** Each group of events loses its content in one transaction with its notice. */
-async function strip(
+export async function strip(
   { query, signal }: OpenLog,
   found: readonly Found[],
   keepsRow: (event: Stored) => boolean,
-  notice?: { readonly what: string; readonly facts: object; readonly note: Note },
-): Promise<number> {
+  notice?: Decision,
+): Promise<void> {
+  const sql = `select strip($1::json, $2, $3::jsonb, $4, $5) ${notice === undefined ? "" : "from require_holds($6::jsonb)"}`;
   for await (const events of storedAt(query, found)) {
     signal.throwIfAborted();
     const stripped = events.map((event) => {
@@ -167,13 +110,12 @@ async function strip(
     const numbers = (depth: number) =>
       spansOf(stripped.filter((each) => each.depth >= depth).map(({ number }) => number));
     const facts = { ...notice?.facts, events: numbers(DEPTH.head), kept: numbers(DEPTH.row) };
-    await query(
-      "select strip($1::json, $2, $3::jsonb, $4, $5)",
-      stripped,
-      notice?.what ?? null,
-      facts,
-      ...signed(notice?.note ?? {}),
+    await query(sql, stripped, notice?.what ?? null, facts, ...signed(notice?.note ?? {}), notice?.holds ?? null).catch(
+      (cause: unknown) => {
+        if (errorCode(cause) !== NEW_HOLD) throw cause;
+        const what = "a hold has begun meanwhile, and nothing was removed since then. Run this again for the rest";
+        throw new AuditError("held", what, { cause });
+      },
     );
   }
-  return found.length;
 }

@@ -1,9 +1,9 @@
 /** What each part of the library works on. */
 import type { Client, Proofs } from "@sealane/client";
-import { errorCode, fieldsOf } from "@sealane/wire";
+import { errorCode, fieldsOf, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import type { Query } from "./database.js";
-import { AuditError, misuse } from "./errors.js";
+import { AuditError } from "./errors.js";
 
 export interface Log {
   readonly name: string;
@@ -35,7 +35,7 @@ export interface Head {
 export async function headOf({ name: log, ledger }: Pick<Log, "name" | "ledger">, signal: AbortSignal): Promise<Head> {
   const { count, mark } = fieldsOf(await ledger.call("GET /audit/logs/:log", { params: { log }, signal }));
   if (typeof count !== "number" || !Number.isSafeInteger(count) || count < 0)
-    throw misuse(new TypeError("the service does not run the application of audit logs"));
+    throw new AuditError("other-release", "the service does not run the application of audit logs");
   if (typeof mark === "string" || mark === null) return { count, mark };
   throw new AuditError(
     "other-release",
@@ -55,6 +55,12 @@ export function explainRefusal(cause: unknown): never {
   const how =
     'Only the role that has installed the log may change or erase it. That role can name "writers" and "relays"';
   throw new AuditError("forbidden", `${what}. ${how}`, { cause });
+}
+
+/** Quotes names for a message. */
+export function listed(names: Iterable<string>): string {
+  const quoted = [...names].sort().map((name) => JSON.stringify(name));
+  return safeText(quoted.join(", ") || "none");
 }
 
 /** The numbers must ascend. */

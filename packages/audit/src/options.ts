@@ -5,13 +5,15 @@ import type { Database } from "./database.js";
 import { misuse } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
 import type { Note } from "./log.js";
+import type { DryRun } from "./removal.js";
 
 export interface Watched {
-  /** The column that says whose data a row is, for `erase`. Only null takes an earlier one away. */
+  /** The column that says whose data a row is, for `erase`. Null says that the rows are nobody's. */
   readonly person?: string | null;
   /**
    * What those persons are, such as "customer". Tables with the same kind have the same persons.
-   * Default: the table that the column refers to or is the key of, or else the column's name.
+   * Default: the table whose key the column is, or to which its foreign keys lead. If the catalog
+   * proves no such table, `attach` warns, and `erase` may refuse.
    */
   readonly kind?: string;
   /** Columns that the log must not have, such as the hash of a password. They stay omitted. */
@@ -59,15 +61,18 @@ export interface CommonOptions extends AuditSettings {
   readonly install?: boolean;
   /**
    * Declares that this database is a restored copy, and replaces the original. Never leave it in a
-   * program, because any copy could then take the log over.
+   * program, because any copy could then take the log over. With `dryRun`, `attach` changes nothing,
+   * and `restored` of its result says what the declaration would do.
    */
-  readonly restored?: Note | undefined;
+  readonly restored?: (Note & DryRun) | undefined;
   /**
    * The longest wait for one statement, or 60 times that for a whole table. Default: one minute.
    */
   readonly databaseTimeoutMs?: number;
   /** Gets each failure of the relay, which then tries again. Default: a warning of the process. */
   readonly onError?: (error: unknown) => void;
+  /** Hears of each kind that is a guess, and of each undone decision. Default: a warning of the process. */
+  readonly onWarning?: (text: string) => void;
 }
 
 /** @throws {TypeError} */

@@ -1,45 +1,80 @@
 /** Lets a restored database continue the log of the one that it replaces. */
+import type { Span } from "@sealane/receipt/audit";
 import { errorCode } from "@sealane/wire";
-import { compare, readNotices, recorded } from "./compare.js";
+import { HAS_CONTENT } from "./claims.js";
+import { compare, recorded } from "./compare.js";
 import { seal } from "./event.js";
-import { forgetAgain } from "./forget.js";
+import { strip } from "./forget.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
-import { groupsOf, type Head, headOf, type Note, type OpenLog, signed, spansOf } from "./log.js";
+import { groupsOf, headOf, type Note, type OpenLog, signed, spansOf } from "./log.js";
 import { take } from "./relay.js";
-import { storedAt } from "./stored.js";
+import type { DryRun, TableCount } from "./removal.js";
+import { type Found, numberedIn, search, storedAt } from "./stored.js";
+import { type Decisions, readDecisions, type Undone, undoneIn } from "./undone.js";
 
+/** The optional lists are there only if they are not empty. */
 export interface Restored {
   /** Events of the ledger that this database lacks. */
   readonly lost: number;
   /** Events that were erased or had expired, and that the restore had brought back. */
   readonly erasedAgain: number;
+  readonly erasedAgainIn?: readonly TableCount[];
+  /** Decisions that the log cannot repeat. `erase` and `expire` refuse until somebody does. */
+  readonly undone?: readonly Undone[];
+}
+
+/** How the events of a copy relate to those of the ledger. */
+interface Plan {
+  /** Up to this number they are the same. */
+  readonly agreed: number;
+  /** The id of each later event that the copy has, by its number. */
+  readonly matched: Readonly<Record<number, number>>;
+  readonly lost: readonly Span[];
 }
 
 /** It may run again after an interruption. */
-export async function declareRestore(log: OpenLog, note: Note): Promise<Restored> {
-  const head = await headOf(log, log.signal);
-  const until = await log.proofs.endOfPeriod({ signal: log.signal });
-  const lost = await take(log, head, false).then(
-    () => 0,
+export async function declareRestore(log: OpenLog, options: Note & DryRun): Promise<Restored> {
+  const { query, slowQuery, signal } = log;
+  const head = await headOf(log, signal);
+  const until = await log.proofs.endOfPeriod({ signal });
+  const plan = await take(log, head, false).then(
+    () => undefined,
     (error: unknown) => {
       if (errorCode(error) !== "copy") throw error;
-      return renumber(log, head, until, note);
+      return planOf(log, until);
     },
   );
-  return { lost, erasedAgain: await forgetAgain(log, await readNotices(log, until)) };
+  const { agreed = await numberedIn(query), matched = {}, lost = [] } = plan ?? {};
+  const isReal = options.dryRun !== true;
+  if (plan !== undefined && isReal) {
+    // The original may still be running. Then it wins, and the next batch here is refused.
+    const notices = lost.length === 0 ? [[]] : [...groupsOf(lost, BATCH_EVENTS_MAX)];
+    const sql = "select restore($1::bigint, $2::bigint, $3::uuid, $4::jsonb, $5::jsonb, $6, $7)";
+    await slowQuery(sql, Math.min(agreed, head.count), head.count, head.mark, matched, notices, ...signed(options));
+  }
+  const decisions = await readDecisions(log, until);
+  const erasedAgainIn = await forgetAgain(log, decisions, { agreed, matched, lost }, isReal);
+  const isLost = (number: number) => has(lost, number) || decisions.naming("restore", number) !== undefined;
+  if (isReal) await acceptAgain(log, decisions, isLost);
+  const undone = await undoneIn(query, decisions, isLost);
+  return {
+    lost: lost.reduce((sum, [first, last]) => sum + last - first + 1, 0),
+    erasedAgain: erasedAgainIn.reduce((sum, { events }) => sum + events, 0),
+    ...(erasedAgainIn.length > 0 && { erasedAgainIn }),
+    ...(undone.length > 0 && { undone }),
+  };
 }
 
 /**
  * A dump may have events that got their numbers only later. They must get the same ones, or an
  * erased event would be sent again as a new one.
  */
-async function renumber(log: OpenLog, head: Head, until: Date, note: Note): Promise<number> {
-  const { slowQuery } = log;
+async function planOf(log: OpenLog, until: Date): Promise<Plan> {
   let agreed = { number: 0, time: 0 };
   for await (const each of compare(log, { since: new Date(0), until }))
     if (!("page" in each) && each.sealed) agreed = each;
 
-  const candidates = await slowQuery<{ id: number; number: number }>(
+  const candidates = await log.slowQuery<{ id: number; number: number }>(
     `select id, id as number from events as e where not exists (select from numbered(1, $1::bigint) as n where n.id = e.id) order by 1`,
     agreed.number,
   );
@@ -49,17 +84,53 @@ async function renumber(log: OpenLog, head: Head, until: Date, note: Note): Prom
 
   const matched: Record<number, number> = {};
   const lost: [number, number][] = [];
-  let count = 0;
   for await (const each of recorded(log, { since: new Date(agreed.time), until })) {
     if ("page" in each || each.number <= agreed.number) continue;
     const id = ids.get(each.digest);
     if (id === undefined) spansOf([each.number], lost);
     else matched[each.number] = id;
-    count += Number(id === undefined);
   }
-  // The original may still be running. Then it wins, and the next batch here is refused.
-  const notices = lost.length === 0 ? [[]] : [...groupsOf(lost, BATCH_EVENTS_MAX)];
-  const sql = "select restore($1::bigint, $2::bigint, $3::uuid, $4::jsonb, $5::jsonb, $6, $7)";
-  await slowQuery(sql, Math.min(agreed.number, head.count), head.count, head.mark, matched, notices, ...signed(note));
-  return count;
+  return { agreed: agreed.number, matched, lost };
+}
+
+/** Repeats each erasure and expiry that the ledger knows. */
+async function forgetAgain(log: OpenLog, decisions: Decisions, plan: Plan, isReal: boolean): Promise<TableCount[]> {
+  type Row = Found & { depth: number | null; table: string | null };
+  const sql = {
+    columns: `e.depth, (select settings->>'table' from tables where id = table_of(e)) as table`,
+    where: HAS_CONTENT,
+  };
+  async function* withContent(): AsyncGenerator<readonly Row[]> {
+    yield* search<Row>(log.query, plan.agreed, sql);
+    for (const pairs of groupsOf(Object.entries(plan.matched), BATCH_EVENTS_MAX))
+      yield await log.query<Row>(
+        `select (pair->>0)::bigint as number, e.id, ${sql.columns} from json_array_elements($1::json) as pair
+         join events as e on e.id = (pair->>1)::bigint where ${sql.where} order by 1`,
+        pairs,
+      );
+  }
+  const removals = decisions.all.filter(({ what }) => what === "erase" || what === "expire");
+  const keepsRow = (number: number) => removals.every(({ events, kept }) => !has(events, number) || has(kept, number));
+  const counts = new Map<string | null, number>();
+  for await (const found of withContent()) {
+    const named = found.filter(({ number }) => decisions.naming("erase", number) ?? decisions.naming("expire", number));
+    const due = named.filter(({ number, depth }) => depth === null || !keepsRow(number));
+    for (const { table } of due) counts.set(table, (counts.get(table) ?? 0) + 1);
+    if (isReal) await strip(log, due, ({ number, after }) => after !== null && keepsRow(number));
+  }
+  return [...counts].map(([table, events]) => ({ table, events }));
+}
+
+/** The ledger keeps an acknowledgement, but a table of the copy may still wait for it. */
+async function acceptAgain({ query }: OpenLog, decisions: Decisions, isLost: (number: number) => boolean) {
+  const gaps = decisions.all.filter(({ what }) => what === "gap");
+  for (const { tableId, number } of new Map(gaps.map((gap) => [gap.tableId, gap])).values()) {
+    const seen = decisions.naming("acknowledge gap", number);
+    if (seen !== undefined && isLost(seen.number) && !isLost(number))
+      await query("select accept(id) from tables where id = $1::int and has_gap", tableId);
+  }
+}
+
+function has(spans: readonly Span[], number: number): boolean {
+  return spans.some(([first, last]) => first <= number && number <= last);
 }

@@ -1,8 +1,10 @@
 /** What waits for the ledger, and which tables are watched. It changes nothing. */
 import { errorMessage } from "@sealane/wire";
 import type { Query } from "./database.js";
+import { readKinds } from "./kinds.js";
 import { headOf, type OpenLog } from "./log.js";
 import { take } from "./relay.js";
+import { SCHEMA_VERSION } from "./sql/tables.js";
 
 const WAITING_MAX = 1_000_000;
 /** A monitor needs its answer also while the ledger is down. */
@@ -21,6 +23,11 @@ export interface TableStatus {
   readonly omitsKey: boolean;
   readonly person: string | null;
   readonly kind: string | null;
+  /**
+   * Who says that kind. `erase` refuses while its result depends on a guess. It is absent without a
+   * person, for a table that is no longer watched, and until a log of release 0.4.0 is migrated.
+   */
+  readonly kindBy?: "catalog" | "settings" | "guess";
 }
 
 export interface Status {
@@ -53,7 +60,7 @@ export async function statusOf(log: OpenLog): Promise<Status> {
     `select exists (select from pg_event_trigger where evtname = 'sealane_audit' and evtenabled = 'A') as "isGuarded",
        array(select name from holds order by 1) as holds`,
   );
-  const tables = (await tablesOf(query)).map(({ id: _, isUnerasable: __, ...table }) => table);
+  const tables = (await withKinds(query, await tablesOf(query))).map(({ id: _, isUnerasable: __, ...table }) => table);
   return { log: name, recorded, problem, ...(await backlogOf(query, recorded)), isGuarded, tables, holds };
 }
 
@@ -73,6 +80,29 @@ export async function backlogOf(
   const oldest = row?.oldest ?? undefined;
   const oldestAgeMs = Math.max(0, Date.parse(row?.now ?? "") - Date.parse(oldest ?? "") || 0);
   return { waiting: row?.waiting ?? 0, oldest, oldestAgeMs };
+}
+
+/** Replaces the label of each table's events by its kind. */
+export async function withKinds<Row extends TableStatus & { id: number | null }>(
+  query: Query,
+  tables: readonly Row[],
+): Promise<readonly Row[]> {
+  if (!(await isMigrated(query))) return tables;
+  const kinds = await readKinds(query);
+  return tables.map((row) => {
+    const own = kinds.tables.get(row.id ?? 0);
+    const column = own?.isWatched ? own.columns.find(({ role }) => role === "person") : undefined;
+    if (column === undefined) return row;
+    const { kind, isStated, label } = column;
+    if (kind.by === "guess") return { ...row, kindBy: kind.by };
+    return isStated
+      ? { ...row, kind: label, kindBy: "settings" }
+      : { ...row, kind: kinds.nameOf(kind), kindBy: "catalog" };
+  });
+}
+
+export async function isMigrated(query: Query): Promise<boolean> {
+  return (await query<{ version: number }>("select schema_version() as version"))[0]?.version === SCHEMA_VERSION;
 }
 
 /** A table that should be watched, and is not yet, has no id. */

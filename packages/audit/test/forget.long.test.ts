@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { testDrawnLives } from "./drawn-lives.js";
 import { useServer } from "./server.js";
 
 const SHOP = `create table customers (id int primary key, name text); create table staff (id int primary key, name text);
@@ -12,7 +13,8 @@ const WATCHED = {
 const CLEAN = { problems: 0, findings: [] };
 
 describe("forgetting", () => {
-  const { newDatabase, restored, dumpOf, exported, checked } = useServer();
+  const server = useServer();
+  const { newDatabase, restored, dumpOf, exported, checked } = server;
   const textOf = async (name: string) => readFile(await dumpOf(name, "--schema", "sealane_audit"), "utf8");
 
   test("erase removes all of one person and nothing else", async () => {
@@ -71,6 +73,8 @@ describe("forgetting", () => {
     expect(await checked(audit)).toMatchObject(CLEAN);
     expect((await exported(audit)).isWhole).toBe(true);
   });
+
+  testDrawnLives(server, 4);
 
   test("erase refuses to guess, follows a new name of a kind, and respects a hold", async () => {
     const { app, open } = await newDatabase(SHOP);
@@ -168,7 +172,11 @@ describe("forgetting", () => {
     const copy = await restored(dump);
     await copy.app.query("insert into staff values (5, 'after the restore')");
     const next = await copy.open({ restored: { who: "dba" } });
-    expect(next.restored).toEqual({ lost: 2, erasedAgain: 3 });
+    expect(next.restored).toEqual({
+      lost: 2,
+      erasedAgain: 3,
+      erasedAgainIn: [{ table: "public.customers", events: 3 }],
+    });
     expect(await textOf(copy.name)).not.toContain("Zoe ");
     const { title, data, changes } = await exported(next);
     expect([title, data.includes("Zoe "), changes.at(-1).after.id]).toEqual([

@@ -13,8 +13,12 @@ import { type Audit, type AuditOptions, attach } from "../src/index.js";
 import { apiKey, fileOf, readFile, users } from "./log.js";
 import { POSTGRES, type Running, startPostgres } from "./processes.js";
 
-/** Call it inside `describe`. The user `owner` is a superuser. */
-export function useServer() {
+/**
+ * Call it inside `describe`. The user `owner` is a superuser.
+ * @param isConcurrent - The connections of tests that run side by side stay open until all have ended.
+ */
+export function useServer(isConcurrent = false) {
+  const atEnd: (() => Promise<void>)[] = [];
   const all: Running[] = [];
   const server = { dir: "", host: "", cluster: undefined, count: 0 };
   beforeAll(async () => {
@@ -25,6 +29,7 @@ export function useServer() {
     await run("psql", "postgres", "-c", "create role app login; create role clerk login; create role anna");
   });
   afterAll(async () => {
+    await Promise.all(atEnd.map((close) => close()));
     await server.cluster?.stop();
     await all[0]?.kill("SIGQUIT");
     await rm(server.dir, { recursive: true, force: true });
@@ -40,9 +45,11 @@ export function useServer() {
     const name = `db${server.count++}`;
     await run("psql", "postgres", "-c", `create database ${name} owner app ${clauses}`);
     const closing: (() => Promise<unknown>)[] = [];
-    onTestFinished(async () => {
+    const closeAll = async () => {
       for (const close of closing.toReversed()) await close();
-    });
+    };
+    if (isConcurrent) atEnd.push(closeAll);
+    else onTestFinished(closeAll);
     const connection = (user: string) => ({ host: server.host, user, database: name });
     async function session(user = "app") {
       const client = new pg.Client(connection(user));
@@ -54,7 +61,15 @@ export function useServer() {
       const database = new pg.Pool(connection(user));
       closing.push(() => database.end());
       const { urls, serviceCertificate } = server.cluster;
-      const audit = await attach({ database, urls, serviceCertificate, apiKey, relay: false, ...options });
+      const audit = await attach({
+        database,
+        urls,
+        serviceCertificate,
+        apiKey,
+        relay: false,
+        onWarning() {},
+        ...options,
+      });
       closing.push(() => audit.close());
       return audit;
     }

@@ -5,10 +5,11 @@ import { PGlite } from "@electric-sql/pglite";
 import { type Audit, attach } from "@sealane/audit";
 import { auditApp } from "@sealane/audit/app";
 import { startNode } from "@sealane/node";
+import { startCluster } from "@sealane/node/testing";
 import { expect, onTestFinished, test } from "vitest";
 import { SHOP } from "../src/make-audit-log.js";
 import { hasEmbedded } from "../src/programs.js";
-import { dataOf, freeAddress, RELEASES } from "./support.js";
+import { dataOf, freeAddress, programsOf, RELEASES } from "./support.js";
 import { todayIn } from "./today.js";
 
 /** The event that waited is as old as the release. */
@@ -102,3 +103,56 @@ test.each(RELEASES.filter(hasEmbedded))(
     expect((await audit.check(NEVER_LATE)).findings).toMatchObject([{ problem: "changed" }]);
   },
 );
+
+test("a running log of 0.4.0 is migrated without a gap, and its guesses decide nothing", async () => {
+  const { library } = await programsOf("0.4.0");
+  const apiKey = "the key of the relay";
+  const cluster = await startCluster({ app: auditApp, nodes: 1, users: { relay: { apiKey, roles: ["recorder"] } } });
+  const database = new PGlite();
+  onTestFinished(async () => void (await Promise.all([cluster.stop(), database.close()])));
+  await database.exec(`create role shop; create schema north; create schema south;
+    create table north.customers (id int primary key); create table south.customers (id int primary key);
+    create table notes (author int); create table orders (id int primary key, buyer int references north.customers)`);
+  const { urls, serviceCertificate } = cluster;
+  const options = { database, urls, serviceCertificate, apiKey, relay: false };
+  const tables = {
+    "north.customers": { person: "id" },
+    "south.customers": { person: "id" },
+    notes: { person: "author" },
+    orders: { person: "buyer" },
+  };
+  const old = await library.audit.attach({ ...options, tables: { ...tables, orders: {} }, relays: ["shop"] });
+  onTestFinished(() => old.close());
+  await old.baseline();
+  await database.exec(`insert into north.customers values (17); insert into south.customers values (17);
+    insert into notes values (17); insert into orders values (1, 17)`);
+  await old.hold("case-12", { person: "17", kind: "customers" });
+  const warnings: string[] = [];
+  async function opened(role: string, more = {}): Promise<Audit> {
+    await database.exec(`set role ${role}`);
+    const audit = await attach({ ...options, ...more, onWarning: (text) => warnings.push(text) });
+    onTestFinished(() => audit.close());
+    return audit;
+  }
+
+  // A relay may be upgraded before the owner migrates the log, and keeps its rights afterwards.
+  const relay = await opened("shop", { tables: { notes: tables.notes } });
+  await relay.flush();
+  expect(await relay.status()).toMatchObject({ waiting: 0 });
+  await expect((await opened("postgres", { install: false })).erase("17")).rejects.toMatchObject({ code: "no-log" });
+  const audit = await opened("postgres", { tables });
+  expect(warnings).toEqual([expect.stringContaining("public.notes")]);
+  await database.exec("set role shop");
+  await relay.record({ what: "start" });
+  expect((await relay.status()).tables.map(({ kindBy }) => kindBy)).toEqual(["catalog", "guess", "catalog", "catalog"]);
+  await database.exec("reset role");
+
+  const north = { kind: "north.customers" };
+  await expect(audit.erase("17", north)).rejects.toMatchObject({ code: "ambiguous" });
+  await opened("postgres", { tables: { notes: north } });
+  await expect(audit.erase("17", north)).rejects.toMatchObject({ code: "held" });
+  await old.release("case-12");
+  expect(await audit.erase("17", north)).toBe(3);
+  const report = { erased: 2, expired: 1, problems: 0 };
+  expect(await Promise.all([audit.check(), old.check()])).toMatchObject([report, report]);
+});

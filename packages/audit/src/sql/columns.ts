@@ -11,6 +11,8 @@
  *     omit, person         all names that such columns have had
  *     kind, aliases        the kind of its persons, and what earlier kinds are called now
  *     secret               makes the tags of its rows
+ *
+ * `persons.ts` adds some more.
  */
 import { ROW_BYTES_MAX } from "../limits.js";
 import { PRINTING } from "./settings.js";
@@ -19,9 +21,6 @@ import { PRINTING } from "./settings.js";
 const LARGE_BYTES = 8_000;
 
 export const COLUMNS = `
-  create type sealane_audit.known_column as (
-    slot int, attnum int, name text, type oid, omit boolean, person boolean, virtual boolean, fill text
-  );
   create function sealane_audit.columns_in(s jsonb) returns setof known_column language sql immutable as $$
     select * from jsonb_populate_recordset(null::known_column, s->'columns') order by slot
   $$;

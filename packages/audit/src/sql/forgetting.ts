@@ -2,6 +2,9 @@
  * Erasure, expiry, holds and acknowledgements. Only the owner of the log has the rights for them.
  */
 
+/** The SQLSTATE with which a database says that it has a hold that its caller has not seen. */
+export const NEW_HOLD = "SL002";
+
 export const FORGETTING = String.raw`
   create function sealane_audit.require_owner() returns void language sql as $$ update holds set name = name where false $$;
 
@@ -12,6 +15,7 @@ export const FORGETTING = String.raw`
         (select substring(coalesce(e.event, e.data) from E'^\\{(?:"at" : .*?"what" : "[a-z]+", )?"table" : ("(?:[^"\\\\]|\\\\.)*")')::json #>> '{}') as own (name)
       where name = any(names) or (name is not null and is_below(table_named(name), relation_of(t)))))
   $$;
+  -- Only the running programs of release 0.4.0 call these two.
   create function sealane_audit.kind_of(e events) returns text language sql stable as $$
     select coalesce((select coalesce(settings->'aliases'->>e.kind, e.kind, settings->>'kind') from tables where id = table_of(e)), e.kind)
   $$;
@@ -33,6 +37,13 @@ export const FORGETTING = String.raw`
       execute format('select exists (select from %s as r where %s = $1)', rel, person_sql(resolve(rel, s), 'r')) into has_row using given;
       if has_row then return next rel::text; end if;
     end loop;
+  end $$;
+
+  -- No hold can begin until this transaction ends.
+  create function sealane_audit.require_holds(known jsonb) returns void language plpgsql as $$
+  begin
+    lock table holds in share mode;
+    if exists (select from holds as h where not known @> jsonb_build_array(h)) then raise sqlstate '${NEW_HOLD}'; end if;
   end $$;
 
   -- Takes the inner layers off events. The seed is the digest of what goes, so the rest stays proven.
@@ -66,6 +77,13 @@ export const FORGETTING = String.raw`
     if not found then raise exception 'there is no hold "%"', given; end if;
     perform announce('release', jsonb_build_object('hold', given), actor => actor, more => more);
   end $$;
+
+  -- After a restore, the database may have another hold of that name than the ledger, or none.
+  create function sealane_audit.hold_again(given text, held_table text, held_kind text, held_person text, actor text, more text)
+  returns void language sql as $$
+    delete from holds where name = given;
+    select hold(given, held_table, held_kind, held_person, actor, more);
+  $$;
 
   -- The next step of settle then records how the table differs from the log.
   create function sealane_audit.accept(which int) returns void language sql as $$

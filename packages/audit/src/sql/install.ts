@@ -1,16 +1,19 @@
-/** The statements that make the schema `sealane_audit`, or migrate it from release 0.3.0. */
+/** The statements that make the schema `sealane_audit`, or migrate it from an earlier release. */
 import { COLUMNS } from "./columns.js";
 import { COMPARING } from "./comparing.js";
 import { FORGETTING } from "./forgetting.js";
 import { MENDING } from "./mending.js";
 import { NOTING } from "./noting.js";
 import { NUMBERING } from "./numbering.js";
+import { PERSONS } from "./persons.js";
 import { LOCK_BRIEFLY, SESSION } from "./session.js";
-import { REFUSE_REPLICATED, TO_VERSION_2, VERSION_1 } from "./tables.js";
+import { REFUSE_REPLICATED, SCHEMA_VERSION, TO_VERSION_2, VERSION_1 } from "./tables.js";
 import { WATCHING } from "./watching.js";
 
-/** The version of the tables and functions. A change of them needs a new one, and a migration. */
-export const SCHEMA_VERSION = 2;
+/** A function that is replaced keeps its rights. The functions of the triggers are not among these. */
+const FUNCTIONS = [SESSION, COLUMNS, NOTING, MENDING, PERSONS, WATCHING, NUMBERING, COMPARING, FORGETTING]
+  .join("\n")
+  .replace(/^ {2}create (?=function|procedure)/gm, "  create or replace ");
 
 /**
  * 0 if there is no log. It needs no rights, and no row, which a dump of the schema alone lacks.
@@ -23,7 +26,7 @@ export const VERSION_FOUND = `coalesce(
     'select 0')`;
 
 /** Default privileges of the database must not give the application a way into the log. */
-const RIGHTS = `
+const REVOKE = `
   for own in
     select format('revoke all on %s from %s', what, coalesce(nullif(grantee, 0)::regrole::text, 'public')) from (
       select 'schema sealane_audit', nspowner, nspacl from pg_namespace where nspname = 'sealane_audit'
@@ -33,10 +36,17 @@ const RIGHTS = `
       union all select 'function ' || oid::regprocedure, proowner, coalesce(proacl, acldefault('f', proowner)) from pg_proc
       where pronamespace = 'sealane_audit'::regnamespace and prosecdef and prorettype <> 'trigger'::regtype
     ) as objects (what, owner, acl), aclexplode(acl) where grantee <> owner and (is_new or what not like 'schema %')
-  loop execute own; end loop;
-  -- The other functions run with the rights of their caller.
-  for own in select oid::regprocedure from pg_proc where pronamespace = 'sealane_audit'::regnamespace and not prosecdef
-  loop execute format('grant execute on routine %s to public', own); end loop;`;
+  loop execute own; end loop;`;
+
+/**
+ * The other functions run with the rights of their caller. If a superuser adds one, the owner of the
+ * log must still be able to replace it.
+ */
+const GRANT = `
+  for own in select oid::regprocedure from pg_proc where pronamespace = 'sealane_audit'::regnamespace and not prosecdef loop
+    execute format('grant execute on routine %s to public', own);
+    execute format('alter routine %s owner to %s', own, (select proowner::regrole from pg_proc where oid = 'take'::regproc));
+  end loop;`;
 
 /** One statement, so it is atomic with a pool too. It does nothing if the log is up to date. */
 export const INSTALL = `do $install$
@@ -47,16 +57,22 @@ declare
 begin
   perform pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('sealane_audit'));
   found_version := ${VERSION_FOUND};
-  if found_version not in ('select 0', 'select 1') then return; end if;
+  if found_version not in ('select 0', 'select 1', 'select 2') then return; end if;
   is_new := found_version = 'select 0';
   set local search_path = pg_catalog, sealane_audit, pg_temp;
   set local check_function_bodies = off;
   set local client_min_messages = warning;
   if is_new then ${VERSION_1}
   end if;
-  ${[LOCK_BRIEFLY, TO_VERSION_2, REFUSE_REPLICATED, SESSION, COLUMNS, NOTING, MENDING, WATCHING, NUMBERING, COMPARING, FORGETTING].join("\n")}
-  create function sealane_audit.schema_version() returns int language sql as 'select ${SCHEMA_VERSION}';
-  insert into state (version) values (${SCHEMA_VERSION});
-  ${RIGHTS}
+  if found_version <> 'select 2' then ${[LOCK_BRIEFLY, TO_VERSION_2, REFUSE_REPLICATED].join("\n")}
+  end if;
+  ${FUNCTIONS}
+  create or replace function sealane_audit.schema_version() returns int language sql as 'select ${SCHEMA_VERSION}';
+  if found_version = 'select 2' then
+    update state set version = ${SCHEMA_VERSION};
+  else
+    insert into state (version) values (${SCHEMA_VERSION}); ${REVOKE}
+  end if;
+  ${GRANT}
   perform set_config(name, value, true) from unnest(names, earlier) as setting (name, value);
 end $install$`;

@@ -52,6 +52,8 @@ export const MENDING = `
       'triggers', (select jsonb_object_agg(concat_ws(' ', part, tgname), concat_ws(' ', t.oid, t.xmin))
         from parts_of(rel) join pg_trigger as t on tgrelid = part
         where tgfoid = function_of(which) and (tgname = trigger_name(which) or part = rel)),
+      'keys', array(select concat_ws(' ', c.oid, confrelid::regclass) from parts_of(rel)
+        join pg_constraint as c on conrelid = part and contype in ('f', 'p', 'u') order by 1),
       'files', coalesce((select jsonb_object_agg(part, file) from parts_of(rel) where kind <> 'p'), '{}'),
       'shape', jsonb_build_array(rel::regclass::text,
         (select conkey from pg_constraint where conrelid = rel and contype = 'p'),
@@ -91,7 +93,7 @@ export const MENDING = `
   language plpgsql ${OWN_PATH} set timezone = utc set extra_float_digits = 3 as $$
   declare
     t tables; rel regclass; s jsonb; found_now jsonb; since text; source text; lack record;
-    is_broken boolean; is_gap boolean; is_altered boolean;
+    is_broken boolean; is_gap boolean; is_altered boolean; changed text[];
   begin
     select * into t from tables where id = which and ended is null for update;
     if not found then return; end if;
@@ -108,7 +110,9 @@ export const MENDING = `
     is_gap := t.seen is not null and (is_broken
       or (found_now->'relation', found_now->'function') is distinct from (t.seen->'relation', t.seen->'function')
       or exists (select from jsonb_each(t.seen->'triggers') where value <> found_now->'triggers'->key));
-    s := completed(wished(resolve(rel, t.settings), wishes), (t.settings->>'top')::int);
+    s := resolve(rel, with_person(t.settings));
+    changed := array(select key from jsonb_each(choices(wished(s, wishes))) where value <> choices(s)->key);
+    s := with_roots(rel, completed(wished(s, wishes), (t.settings->>'top')::int));
     is_altered := description(s) <> description(t.settings) or found_now->'shape' <> t.seen->'shape'
       or not (found_now->'files') @> (t.seen->'files')
       or exists (select from jsonb_object_keys(found_now->'files') as part
@@ -138,8 +142,10 @@ export const MENDING = `
       t.page := 0;
       t.since_xid := pg_current_xact_id()::xid;
     elsif is_altered then
-      perform announce('alter', jsonb_build_object('since', since, 'isRekeyed', key_in(s) <> key_in(t.settings)),
+      perform announce('alter', jsonb_build_object('since', since, 'isRekeyed', key_in(s) <> key_in(t.settings), 'changed', changed),
         which, rel::text, description(s));
+    elsif changed <> '{}' then
+      perform announce('settings', jsonb_build_object('changed', changed), which, rel::text);
     end if;
     if is_gap then perform announce('gap', jsonb_build_object('since', since), which, rel::text); end if;
     update tables set is_mending = false, settings = s, floor = t.floor, parts = t.parts, page = t.page,

@@ -4,6 +4,12 @@
  */
 import { BATCH_EVENTS_MAX } from "../limits.js";
 
+/**
+ * The version of the tables and functions. A change of them needs a new one, and a migration.
+ * Version 3 has the tables of version 2, so a subscriber of a logical replication may migrate later.
+ */
+export const SCHEMA_VERSION = 3;
+
 export const VERSION_1 = `
   create schema if not exists sealane_audit;
   create table sealane_audit.state (version int not null, numbered bigint not null);
@@ -52,6 +58,9 @@ export const TO_VERSION_2 = `
     parts oid[], page bigint, since_xid xid, -- what the baseline has yet to read
     is_mending boolean not null default false, -- no other transaction ever sees true
     ended text, ended_at timestamptz
+  );
+  create type sealane_audit.known_column as (
+    slot int, attnum int, name text, type oid, omit boolean, person boolean, virtual boolean, fill text
   );
   create table sealane_audit.holds (name text primary key, table_name text, kind text, person text);
   create sequence sealane_audit.echo minvalue -9223372036854775808 cycle;

@@ -1,6 +1,7 @@
 /** What an administrator does: begin the log, choose its tables and roles, and detach. */
 import { LOG_NAME, NAME_RULE } from "../limits.js";
 import { OWN_PATH, SHORT_WAITS } from "./settings.js";
+import { SCHEMA_VERSION } from "./tables.js";
 
 /** About half a minute. */
 export const TRIES = 75;
@@ -10,7 +11,7 @@ export const WATCHING = `
   declare
     top bigint;
   begin
-    insert into state (version) values (2) on conflict do nothing;
+    insert into state (version) values (${SCHEMA_VERSION}) on conflict do nothing;
     update state set name = coalesce(given, current_database()), place = place() where name is null;
     if not found then return; end if;
     if (select name !~ '${LOG_NAME.source}' from state) then raise exception '${NAME_RULE}'; end if;
@@ -31,7 +32,8 @@ export const WATCHING = `
   create function sealane_audit.standing() returns table (name text, is_copy boolean)
   language sql security definer ${OWN_PATH} as $$ select name, place <> place() from state $$;
 
-  -- The table that a foreign key leads to, or the table whose key this is, or the column's name.
+  -- The label of events whose kind nobody has stated: the table that a foreign key leads to, or the
+  -- table whose key this is, or the column's name. It proves nothing. See persons.ts.
   create function sealane_audit.likely_kind(rel oid, own int) returns text language sql stable as $$
     select coalesce(
       (select relname from pg_constraint join pg_class as c on c.oid = case contype when 'f' then confrelid else conrelid end
@@ -50,8 +52,10 @@ export const WATCHING = `
     was text := (select name from columns_in(s) where person);
     chosen text := wishes->>'person';
     new_kind text := coalesce(wishes->>'kind', s->>'kind');
-    unknown text;
+    is_stated boolean := wishes ? 'kind' or s @> '{"isStated": true}';
+    unknown text; earlier jsonb;
   begin
+    s := with_person(s);
     unknown := (select min(name) from (
       select unnest(omitted) except select jsonb_array_elements_text(s->'omit')
       union select unnest(revealed) except select jsonb_array_elements_text(s->'omit')
@@ -61,7 +65,10 @@ export const WATCHING = `
       chosen := was;
     elsif chosen is null or chosen is distinct from was then
       s := s || jsonb_build_object('person', array_remove(array[chosen], null));
-      new_kind := coalesce(wishes->>'kind', (select likely_kind((s->>'oid')::oid, attnum) from columns_in(s) where name = chosen));
+      earlier := (select own from columns_in(s), jsonb_extract_path(s, 'persons', slot::text) as own
+        where name = chosen and own @> '{"isStated": true}');
+      is_stated := wishes ? 'kind' or earlier is not null;
+      new_kind := coalesce(wishes->>'kind', earlier->>'kind', (select likely_kind((s->>'oid')::oid, attnum) from columns_in(s) where name = chosen));
     end if;
     if s->'person' = '[]' then
       if wishes ? 'kind' then raise exception 'the table % has no "person", so it can have no "kind"', s->>'table'; end if;
@@ -70,10 +77,11 @@ export const WATCHING = `
       s := s || jsonb_build_object('aliases', (select jsonb_object_agg(key, case value when s->>'kind' then new_kind else value end)
         from jsonb_each_text(s->'aliases' || jsonb_build_object(s->>'kind', new_kind))) - new_kind);
     end if;
-    return s || jsonb_build_object('kind', new_kind,
+    if wishes ? 'person' then s := s || jsonb_build_object('isNobodys', wishes->'person' = 'null'); end if;
+    return with_person(s || jsonb_build_object('kind', new_kind, 'isStated', is_stated,
       'omit', array(select jsonb_array_elements_text(s->'omit') except select unnest(revealed) union select unnest(omitted) order by 1),
       'columns', array(select to_jsonb(c) || jsonb_build_object('person', name is not distinct from chosen,
-        'omit', name = any(omitted) or (omit and name <> all(revealed))) from columns_in(s) as c));
+        'omit', name = any(omitted) or (omit and name <> all(revealed))) from columns_in(s) as c)));
   end $$;
 
   create function sealane_audit.watched(rel oid) returns tables language sql stable as $$
@@ -99,10 +107,16 @@ export const WATCHING = `
     from watched(rel) as t, resolve(rel, coalesce(t.settings, first_settings(rel))) as s, wished(s, wishes) as wanted
   $$;
 
+  -- Some wishes change no event: a kind that equals the label, and a null for a table without a person.
+  create function sealane_audit.is_chosen(rel regclass, wishes jsonb) returns boolean language sql ${OWN_PATH} as $$
+    select choices(wished(s, wishes)) = choices(s) from watched(rel) as t, resolve(rel, t.settings) as s
+  $$;
+
   create function sealane_audit.watch(rel regclass, wishes jsonb, tries int default ${TRIES}, is_at_once boolean default false)
   returns void language plpgsql ${OWN_PATH} as $$
   declare
     which int := (watched(rel)).id; source tables; s jsonb; old record; child oid; since timestamptz; is_heir boolean;
+    earlier jsonb := (watched(rel)).settings;
   begin
     if not exists (select from pg_class where oid = rel and relkind in ('r', 'p') and relpersistence <> 't') then
       raise exception '% is not an ordinary table, so the audit log cannot watch it', rel;
@@ -140,6 +154,13 @@ export const WATCHING = `
     -- An omission holds for the tables that inherit from this one too.
     for child in select inhrelid from pg_inherits where inhparent = rel and wishes ? 'omit' and (watched(inhrelid)).id is not null loop
       perform watch(child, jsonb_build_object('omit', array(select name from columns_in((watched(rel)).settings) where omit)), tries);
+    end loop;
+    -- So do a person and a kind, unless that table has its own.
+    for child in
+      select inhrelid from pg_inherits, watched(inhrelid) as t where inhparent = rel and wishes ?| '{person,kind}'
+        and (t.settings->'person', t.settings->'kind') = (earlier->'person', earlier->'kind')
+    loop
+      perform watch(child, wishes - '{omit,reveal}'::text[], tries);
     end loop;
     perform guard();
   end $$;
@@ -193,4 +214,5 @@ export const WATCHING = `
       execute format('grant select on all tables in schema sealane_audit to %I', grantee);
       execute format('grant execute on function take, find_chores, do_chore, settle, differences to %I', grantee);
     end if;
+    perform announce('settings', jsonb_build_object('changed', array[case when may_relay then 'relays' else 'writers' end]));
   end $$;`;

@@ -1,0 +1,240 @@
+/** Takes the content out of the events of one person, and names all that it leaves. */
+import { setTimeout as delay } from "node:timers/promises";
+import { safeText } from "@sealane/wire";
+import { type Choice, chooseKind, refusal } from "./choose.js";
+import { type Claim, claimsOn, type Facts, factsSql, HAS_CONTENT, mayClaimSql, oldColumnsOf } from "./claims.js";
+import { AuditError } from "./errors.js";
+import type { Stored } from "./event.js";
+import { strip } from "./forget.js";
+import { covers, heldError, readHolds } from "./holds.js";
+import { type Kind, type Kinds, readKinds } from "./kinds.js";
+import { type Left, Leftovers } from "./left.js";
+import type { Note, OpenLog } from "./log.js";
+import { flush } from "./relay.js";
+import { type DryRun, type TableCount, Tally } from "./removal.js";
+import { type Found, numberedIn, search } from "./stored.js";
+
+/** `erase` waits this long for the transactions that have made events before it began. */
+const OPEN_WAIT_MS = 3_000;
+const OPEN_POLL_MS = 50;
+
+export interface EraseOptions extends Note, DryRun {
+  /** What the person is, such as "customers". You need it if the same value names several. */
+  readonly kind?: string;
+  /** What to do with events that name the person, but no known kind. It is needed only if in doubt. */
+  readonly withoutKind?: "erase" | "keep";
+  /** Gets the result for each table, also if the call then throws `incomplete`. */
+  readonly onReport?: (erasure: Erasure) => void;
+}
+
+export interface Erasure {
+  /** The kind of person that was erased. It is null if no event has a kind. */
+  readonly kind: string | null;
+  readonly erased: number;
+  readonly tables: readonly TableCount[];
+  /** The events that still have this value, and those that the log cannot judge. */
+  readonly left: readonly Left[];
+  /** Whether no event is left that may be this person's. */
+  readonly isComplete: boolean;
+}
+
+type Match = Found & Facts & { readonly at: string | null; readonly claims: readonly Claim[] };
+type Verdict =
+  | { readonly why: "erase"; readonly claim: Claim }
+  | { readonly why: Left["why"]; readonly detail?: string };
+
+/** @throws {AuditError} `ambiguous`, `held`, `incomplete`. */
+export async function erase(log: OpenLog, person: string, options: EraseOptions): Promise<number> {
+  const { query } = log;
+  const isQuiet = await awaitWriters(log);
+  await flush(log, log.signal);
+  const [kinds, holds, last] = [await readKinds(query), await readHolds(query), await numberedIn(query)];
+  const { matches, unreadable } = await findMatches(log, kinds, person, last);
+  const found = matches.flatMap(({ claims }) => claims.flatMap(({ type, kind }) => (isOwning(type) && kind) || []));
+  const target = chooseKind(kinds, [...new Set(found)], options);
+  const judge = judgeFor(kinds, target, options);
+
+  const left = new Leftovers(kinds);
+  const chosen = new Map<Match, Claim>();
+  for (const match of matches) {
+    const verdicts = match.claims.flatMap((claim) => judge(claim, match) ?? []);
+    const verdict = verdicts.find(({ why }) => why === "erase") ?? verdicts.find(isSerious) ?? verdicts[0];
+    if (verdict?.why === "erase") chosen.set(match, verdict.claim);
+    else if (verdict !== undefined) left.add(verdict.why, match.tableId, verdict.detail);
+  }
+  for (const [{ tableId }, { otherValue }] of chosen) if (otherValue) left.add("other-value", tableId, otherValue);
+  const mayBeTarget = (kind: Kind | undefined) => target === undefined || kind === target || kind?.by === "guess";
+  for (const [tableId, { kind, count }] of unreadable)
+    if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
+  const linked = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
+  for (const { tableId } of await unreadableOfRows(log, kinds, linked, person, last)) left.add("unreadable", tableId);
+  if (target !== undefined) await addIndirect(log, kinds, target, left);
+  if (!isQuiet) left.add("uncommitted", null, undefined, 0);
+
+  const hold = holds.find((each) => [...chosen.keys()].some((match) => covers(kinds, each, match)));
+  if (hold !== undefined) throw heldError(hold);
+  // A row that has passed to somebody else is now that one's data.
+  const passed = new Set([...chosen].flatMap(([{ id }, { heir }]) => (heir === undefined ? [] : `${id}`)));
+  const keepsRow = ({ id, after }: Stored) => after !== null && passed.has(id ?? "");
+  if (options.dryRun !== true) {
+    const [erasable, early] = [true, false].map((is) => [...chosen.keys()].filter((each) => each.isErasable === is));
+    await strip(log, erasable ?? [], keepsRow, { what: "erase", facts: {}, note: options, holds });
+    // The proof of an event from before `person` was set allows only an expiry.
+    const newest = (early ?? []).reduce((most, { at }) => Math.max(most, Date.parse(at ?? "") || 0), 0);
+    const facts = { before: new Date(newest + 1).toISOString(), isErasure: true };
+    await strip(log, early ?? [], keepsRow, { what: "expire", facts, note: options, holds });
+    await flush(log, log.signal);
+  }
+
+  const tally = new Tally(kinds);
+  for (const { tableId } of chosen.keys()) tally.add(tableId);
+  const open = left.all.filter(({ mayBeOwn }) => mayBeOwn);
+  const kind = target === undefined ? null : kinds.nameOf(target);
+  options.onReport?.({ kind, erased: tally.sum, tables: tally.counts, left: left.all, isComplete: open.length === 0 });
+  if (open.length === 0) return tally.sum;
+  const reasons = open.map(({ table, advice }) => `${table ?? "The log"}: ${advice}`).join(". ");
+  const done = `${options.dryRun === true ? "would erase" : "has erased"} ${tally.sum} events`;
+  throw new AuditError("incomplete", `the log ${done}, but others may be this person's. ${safeText(reasons)}`);
+}
+
+/** Names the tables that still have a row of this person, or that may have one. */
+export async function tablesWith({ query, slowQuery }: OpenLog, person: string, name: string | undefined) {
+  const kinds = await readKinds(query);
+  const meant = name === undefined ? undefined : kinds.named(name);
+  const columns = kinds.columns.filter(
+    ({ role, kind }) => role === "person" && (meant === undefined || meant.includes(kind) || kind.by === "guess"),
+  );
+  const tables: string[] = [];
+  for (const label of new Set(columns.map((column) => column.label)))
+    for (const { table } of await slowQuery<{ table: string }>("select tables_with($1, $2) as table", person, label))
+      if (columns.some((column) => column.table === table)) tables.push(table);
+  return tables;
+}
+
+function isOwning(type: Claim["type"]): boolean {
+  return type === "own" || type === "disputed";
+}
+
+function isSerious({ why }: Verdict): boolean {
+  return why !== "mention" && why !== "other-kind" && why !== "kept";
+}
+
+/** @returns A function that decides one claim. It throws `ambiguous` if the caller must decide. */
+function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, withoutKind }: Choice) {
+  const knowsOthers = kinds.ofPersons.some((kind) => kind !== target);
+  return (claim: Claim, { label }: Facts): Verdict | undefined => {
+    const { type, kind } = claim;
+    const isTarget = kind !== undefined && kind === target;
+    const isSame = isTarget || (kind !== undefined && target !== undefined && kinds.sharesRoot(kind, target));
+    const isOther = kind !== undefined && kind.by !== "guess" && !isSame;
+    if (type === "mention") return isOther ? undefined : { why: "mention" };
+    if (type === "aliased") return isSame ? { why: "other-key" } : undefined;
+    if (type === "similar")
+      return isOther && (target ?? given) ? undefined : { why: "other-value", detail: claim.otherValue ?? "" };
+    if (isOther && (target !== undefined || given !== undefined)) {
+      // A foreign key to another table may name no person at all.
+      if (type === "unassigned" && !claim.isFormer) return undefined;
+      const isOpen = type === "unassigned" && target?.by === "guess";
+      return isOpen ? { why: "no-person" } : { why: "other-kind", detail: kinds.nameOf(kind) };
+    }
+    if (type === "unassigned") return { why: "no-person" };
+    if (type === "disputed") return { why: "disputed" };
+    const erased = { why: "erase", claim } as const;
+    if (isTarget && !kind.isMixed) return erased;
+    if (isSame && !isTarget) return { why: "same-key", detail: kinds.nameOf(kind) };
+    if (kind === undefined && label !== null && label === given) return erased;
+    if (withoutKind === "keep") return { why: "kept" };
+    const couldFit = isTarget || label === null || (target === undefined ? !given : kinds.wasCalled(target, label));
+    if (!couldFit) return { why: "unknown-kind", detail: kind === undefined ? label : kinds.nameOf(kind) };
+    const isOnlyKind = kind === undefined && (!knowsOthers || (target === undefined && given === undefined));
+    if (withoutKind === "erase" || isOnlyKind) return erased;
+    throw refusal("some events name this value without a known kind. Say whether to erase or keep those");
+  };
+}
+
+/** Any number of events can be unreadable, so those are only counted. */
+async function findMatches({ query }: OpenLog, kinds: Kinds, person: string, last: number) {
+  const matches: Match[] = [];
+  const unreadable = new Map<number | null, { kind: Kind | undefined; count: number; isLinked: boolean }>();
+  const sql = { columns: `${factsSql(kinds)}, iso(e.at) as at`, where: mayClaimSql(kinds) };
+  for await (const found of search<Facts & { at: string | null }>(query, last, sql, person, oldColumnsOf(kinds))) {
+    for (const event of found) {
+      const all = claimsOn(kinds, event, person);
+      const claims = all.filter(({ type }) => type !== "unreadable");
+      if (claims.length > 0) matches.push({ ...event, claims });
+      for (const { kind, isLinked = false } of all.filter(({ type }) => type === "unreadable")) {
+        const own = unreadable.get(event.tableId) ?? { kind, count: 0, isLinked };
+        unreadable.set(event.tableId, {
+          kind,
+          count: own.count + Number(!isLinked),
+          isLinked: own.isLinked || isLinked,
+        });
+      }
+    }
+  }
+  return { matches, unreadable };
+}
+
+/** Finds the events of the same rows from a time in which the table lacked the column. */
+async function unreadableOfRows(log: OpenLog, kinds: Kinds, own: readonly Facts[], person: string, last: number) {
+  const events = new Map<number, Facts>();
+  const tags = new Set(own.flatMap((event) => event.tags));
+  const where = `${HAS_CONTENT} and e.is_erasable is not true
+    and array[encode(e.from_tag, 'hex'), encode(e.to_tag, 'hex')] && array(select json_array_elements_text($3::json))`;
+  const sql = { columns: factsSql(kinds), where };
+  // A row gets another tag when its key changes.
+  for (let known = 0; known < tags.size; ) {
+    known = tags.size;
+    for await (const found of search<Facts>(log.query, last, sql, [...tags], oldColumnsOf(kinds))) {
+      for (const event of found.filter((each) => claimsOn(kinds, each, person).some(({ isLinked }) => isLinked))) {
+        events.set(event.id, event);
+        for (const tag of event.tags) if (tag !== null) tags.add(tag);
+      }
+    }
+  }
+  return events.values();
+}
+
+/** Some tables can have the person's data, although none of their columns has the value. */
+async function addIndirect({ slowQuery }: OpenLog, kinds: Kinds, target: Kind, left: Leftovers): Promise<void> {
+  const own = kinds.columns.filter(({ kind, role }) => kind === target && role === "person");
+  const homes = new Set([...own, ...kinds.rootsOf(target)].map(({ table }) => table));
+  const reasons = new Map<number, Left["why"]>();
+  for (const { id, columns, reaches, isNobodys } of kinds.tables.values()) {
+    const person = columns.find(({ role }) => role === "person");
+    if (person === undefined) {
+      const isJudged = isNobodys || columns.some(({ kind }) => kind === target);
+      if (!isJudged && reaches.some((table) => homes.has(table))) reasons.set(id, "indirect");
+    } else if (!person.isStated && person.kind !== target && !kinds.sharesRoot(person.kind, target)) {
+      // The table of the key itself has the value in its rows.
+      const isJudged = columns.some(({ kind }) => kind === target);
+      if (!isJudged && homes.has(person.root?.table ?? "")) reasons.set(id, "other-key");
+    }
+  }
+  if (reasons.size === 0) return;
+  const counts = await slowQuery<{ id: number; count: number }>(
+    `select table_id as id, count(*) from events as e
+     where table_id in (select json_array_elements_text($1::json)::int) and notice is null and ${HAS_CONTENT} group by 1`,
+    [...reasons.keys()],
+  );
+  for (const { id, count } of counts) left.add(reasons.get(id) ?? "indirect", id, undefined, count);
+}
+
+/** @returns Whether each transaction has ended that had made events before this call. */
+async function awaitWriters({ query, signal }: OpenLog): Promise<boolean> {
+  const writers = async () => {
+    const rows = await query<{ id: string }>(
+      `select virtualtransaction as id from pg_locks where relation = 'events'::regclass and mode = 'RowExclusiveLock'
+         and database = (select oid from pg_database where datname = current_database())`,
+    );
+    return rows.map(({ id }) => id);
+  };
+  const deadline = performance.now() + OPEN_WAIT_MS;
+  let open = await writers();
+  while (open.length > 0 && performance.now() < deadline) {
+    await delay(OPEN_POLL_MS, undefined, { signal });
+    const now = await writers();
+    open = open.filter((id) => now.includes(id));
+  }
+  return open.length === 0;
+}

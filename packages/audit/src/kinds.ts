@@ -1,0 +1,261 @@
+/**
+ * Decides which columns name the same persons (docs/spec/audit-log.md §5). Only the catalog and the
+ * user can say so. A column of which neither has spoken is a kind of its own, and that is a guess.
+ */
+import type { Query } from "./database.js";
+
+/** The unique column at which a chain of foreign keys ends. */
+interface Root {
+  readonly table: string;
+  /** The name of the table without its schema. */
+  readonly name: string;
+  readonly column: string;
+  readonly isPrimary: boolean;
+}
+
+/** What `naming_columns` in `sql/persons.ts` says about a column. */
+interface ColumnFacts {
+  readonly slot: number;
+  readonly name: string;
+  readonly role: "person" | "former" | "other";
+  readonly isPresent: boolean;
+  /** Whether a row in the log shows the value as a user names it, apart from padding. */
+  readonly isPlain: boolean;
+  readonly isPadded: boolean;
+  /** The `kind` in its new events, and in all that it has made. */
+  readonly label: string;
+  readonly labels: readonly string[];
+  readonly isStated: boolean;
+  readonly isMoved: boolean;
+  readonly roots: readonly (Root | null)[];
+}
+
+interface TableFacts {
+  readonly id: number;
+  readonly table: string;
+  readonly names: readonly string[];
+  /** Tables that have taken their settings from each other have the same one. */
+  readonly family: string;
+  readonly isWatched: boolean;
+  readonly isNobodys: boolean;
+  /** The slots of its primary key. */
+  readonly key: readonly number[];
+  /** The tables that its foreign keys lead to, if it has no person. */
+  readonly reaches: readonly string[];
+  readonly columns: readonly ColumnFacts[];
+}
+
+export interface Kind {
+  readonly id: string;
+  readonly by: "catalog" | "settings" | "guess";
+  /** It is a guess, and a setting can end that. This names the table to set. */
+  readonly toSet?: string;
+  /** It is a guess, and the catalog says that one value may stand for several persons. */
+  readonly isMixed?: boolean;
+}
+
+export interface Column extends ColumnFacts {
+  readonly table: string;
+  /** It is there only if the catalog proves it. */
+  readonly root: Root | undefined;
+  readonly kind: Kind;
+}
+
+export interface Table extends TableFacts {
+  readonly columns: readonly Column[];
+}
+
+export async function readKinds(query: Query): Promise<Kinds> {
+  return new Kinds(
+    await query<TableFacts>(
+      `select id, settings->>'table' as table, names, encode(sha256(convert_to(settings->>'secret', 'UTF8')), 'hex') as family,
+         ended is null as "isWatched", settings @> '{"isNobodys": true}' as "isNobodys", key_in(settings) as key,
+         array(select reached_from(relation_of(t))::regclass::text where ended is null and settings->'person' = '[]') as reaches,
+         naming_columns(t) as columns
+       from tables as t order by id`,
+    ),
+  );
+}
+
+export class Kinds {
+  readonly tables: ReadonlyMap<number, Table>;
+  readonly columns: readonly Column[];
+  readonly #facts: readonly TableFacts[];
+  readonly #roots = new Map<string, Root>();
+  /** The kinds that users have stated for the columns of each root. */
+  readonly #stated = new Map<string, Set<string>>();
+  readonly #known = new Map<string, Kind>();
+
+  constructor(given: readonly TableFacts[]) {
+    const facts = withoutIdleKeys(given);
+    this.#facts = facts;
+    const all = facts.flatMap((table) => table.columns.map((column) => ({ table, column, root: rootOf(column) })));
+    for (const { root } of all) if (root !== undefined) this.#roots.set(idOf(root), root);
+    for (const id of this.#roots.keys()) {
+      const stating = all.filter(({ column, root }) => column.isStated && root !== undefined && idOf(root) === id);
+      const own = stating.filter(({ table, column, root }) => table.table === root?.table && column.isPresent);
+      this.#stated.set(id, new Set((own.length > 0 ? own : stating).map(({ column }) => column.label)));
+    }
+    const tables = facts.map((table) => ({
+      ...table,
+      columns: table.columns.map((column) => ({
+        ...column,
+        table: table.table,
+        root: rootOf(column),
+        kind: this.#kindOf(table, column),
+      })),
+    }));
+    this.tables = new Map(tables.map((table) => [table.id, table]));
+    this.columns = tables.flatMap(({ columns }) => columns);
+  }
+
+  /** The kinds of all columns that have been the person of a table. */
+  get ofPersons(): Kind[] {
+    return kindsOf(this.columns.filter(({ role }) => role !== "other"));
+  }
+
+  /** The kinds that a user can mean by this name. A guess counts only if no other kind fits. */
+  named(name: string): Kind[] {
+    const id = this.#idOfStated(name);
+    const exact = this.columns.filter(({ kind }) => kind.id === id && kind.by !== "guess");
+    if (exact.length > 0) return kindsOf(exact);
+    const fitting = kindsOf(
+      this.columns.filter(
+        ({ kind, root, label, role, isStated }) =>
+          kind.id === name ||
+          (root !== undefined && this.#fits(name, root)) ||
+          (role !== "other" && label === name && (!isStated || kind.by === "guess")),
+      ),
+    );
+    const sure = fitting.filter(({ by }) => by !== "guess");
+    return sure.length > 0 ? sure : fitting;
+  }
+
+  /** The kind that a program has given to an event. Undefined if that name could mean another one. */
+  ofLabel(label: string): Kind | undefined {
+    const id = this.#idOfStated(label);
+    const own = this.columns.find(({ kind }) => kind.id === id && kind.by !== "guess");
+    if (own !== undefined) return own.kind;
+    const isTaken = this.columns.some((column) => this.#isCalled(column, label));
+    return isTaken ? undefined : this.#intern({ id: label, by: "settings" });
+  }
+
+  /** Whether this kind has, or once had, that name. */
+  wasCalled(kind: Kind, name: string): boolean {
+    return kind.id === name || this.columns.some((column) => column.kind === kind && this.#isCalled(column, name));
+  }
+
+  /** Whether the catalog proves that both have the same persons, although a user has two names. */
+  sharesRoot(one: Kind, other: Kind): boolean {
+    const roots = this.rootsOf(one).map(idOf);
+    return this.rootsOf(other).some((root) => roots.includes(idOf(root)));
+  }
+
+  rootsOf(kind: Kind): Root[] {
+    return this.columns.flatMap((column) => (column.kind === kind ? (column.root ?? []) : []));
+  }
+
+  /** The shortest name that means only this kind. */
+  nameOf(kind: Kind): string {
+    const label = kind.by === "guess" ? this.columns.find((column) => column.kind === kind)?.label : undefined;
+    const short = label ?? kind.id.replace(/^public\./, "");
+    const [first, ...others] = this.named(short);
+    return first === kind && others.length === 0 ? short : kind.id;
+  }
+
+  /** The kind of events whose column the log does not know. */
+  unknown(table: string, label: string | null): Kind {
+    return this.#intern({ id: `${table}:${label ?? ""}`, by: "guess" });
+  }
+
+  #kindOf(table: TableFacts, column: ColumnFacts): Kind {
+    const root = rootOf(column);
+    const guess = (isMixed: boolean): Kind => {
+      const canBeSet = table.isWatched && column.role === "person" && column.isPresent;
+      // Each guess is a kind of its own, also in two tables that have had the same name.
+      const isRepeated = this.#facts.some((later) => later.id > table.id && later.table === table.table);
+      const id = `${table.table}${isRepeated ? `#${table.id}` : ""}:${column.name}`;
+      return this.#intern({ id, by: "guess", isMixed, ...(canBeSet && { toSet: table.table }) });
+    };
+    if (column.isStated) {
+      const isClaimed = [...this.#stated.values()].some((labels) => labels.has(column.label));
+      const isAmbiguous = !isClaimed && this.#rootsCalled(column.label).length > 1;
+      return isAmbiguous ? guess(false) : this.#sure(this.#idOfStated(column.label));
+    }
+    if (root === undefined) return guess(column.isMoved || column.roots.filter(Boolean).length > 1);
+    // A key is not unique across the tables that inherit from this one, or have replaced it.
+    const hasHeir = this.#facts.some((later) => later.family === table.family && later.id > table.id);
+    if (hasHeir && column.role !== "other" && column.isPresent && root.table === table.table) return guess(false);
+    const [label, ...others] = this.#stated.get(idOf(root)) ?? [];
+    return this.#sure(label === undefined || others.length > 0 ? idOf(root) : this.#idOfStated(label));
+  }
+
+  /** A stated kind may be the name of a table whose key other columns refer to. */
+  #idOfStated(label: string): string {
+    const [root, ...others] = this.#rootsCalled(label);
+    return root === undefined || others.length > 0 ? label : idOf(root);
+  }
+
+  #rootsCalled(label: string): Root[] {
+    return [...this.#roots].flatMap(([id, root]) => {
+      const stated = [...(this.#stated.get(id) ?? [])];
+      const isRenamed = stated.length === 1 && stated[0] !== label;
+      return this.#fits(label, root) && !isRenamed ? root : [];
+    });
+  }
+
+  /** A watched table is also known by its earlier names. */
+  #fits(name: string, root: Root): boolean {
+    if (!root.isPrimary) {
+      const hasPrimary = [...this.#roots.values()].some(({ table, isPrimary }) => isPrimary && table === root.table);
+      if (name === idOf(root) || `public.${name}` === idOf(root)) return true;
+      if (hasPrimary) return false;
+    }
+    const earlier = this.#facts.flatMap(({ table, names }) => (table === root.table ? names : []));
+    return [root.name, root.table, ...earlier].some((each) => each === name || each.endsWith(`.${name}`));
+  }
+
+  #isCalled({ role, labels, root }: Column, name: string): boolean {
+    return (role !== "other" && labels.includes(name)) || (root !== undefined && this.#fits(name, root));
+  }
+
+  #sure(id: string): Kind {
+    return this.#intern({ id, by: this.#roots.has(id) ? "catalog" : "settings" });
+  }
+
+  /** Two kinds are the same if they are the same object. */
+  #intern(kind: Kind): Kind {
+    const key = `${kind.by === "guess"} ${kind.id}`;
+    const known = this.#known.get(key) ?? kind;
+    this.#known.set(key, known);
+    return known;
+  }
+}
+
+/** Most keys name no person. One counts only if a column of persons leads to it, or names it. */
+function withoutIdleKeys(tables: readonly TableFacts[]): TableFacts[] {
+  const persons = tables.flatMap(({ columns }) => columns.filter(({ role }) => role !== "other"));
+  const used = new Set(persons.flatMap(({ roots }) => roots.flatMap((root) => (root === null ? [] : idOf(root)))));
+  const stated = new Set(persons.flatMap(({ isStated, label }) => (isStated ? label : [])));
+  const isUsed = (root: Root) =>
+    used.has(idOf(root)) || stated.has(idOf(root)) || (root.isPrimary && stated.has(root.name));
+  return tables.map((table) => ({
+    ...table,
+    columns: table.columns.filter((column) => {
+      const root = rootOf(column);
+      return column.role !== "other" || (root !== undefined && isUsed(root));
+    }),
+  }));
+}
+
+function rootOf({ roots, isMoved }: ColumnFacts): Root | undefined {
+  return roots.length === 1 && !isMoved ? (roots[0] ?? undefined) : undefined;
+}
+
+function idOf({ table, column, isPrimary }: Root): string {
+  return isPrimary ? table : `${table}.${column}`;
+}
+
+function kindsOf(columns: readonly Column[]): Kind[] {
+  return [...new Set(columns.map(({ kind }) => kind))];
+}

@@ -1,0 +1,52 @@
+/** What `erase` has left, and why. */
+import type { Kinds } from "./kinds.js";
+import { type TableCount, Tally } from "./removal.js";
+
+/** For each reason: whether the events may be the person's own, and what a user should know. */
+const REASONS = {
+  "other-kind": [false, "the value names a person of another kind there"],
+  mention: [false, 'the value is only in "who" or in a foreign key, and the rows are not this person\'s'],
+  kept: [false, "their kind is not known, and you chose to keep such events"],
+  "unknown-kind": [true, "their column is no longer the person of a watched table, and nothing proves its kind"],
+  "same-key": [true, "they refer to the same key under another kind. Erase the person with that kind too"],
+  "other-key": [true, "the table names its persons by another key. Erase the person with that value too"],
+  "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],
+  "no-person": [true, 'they have the value, but no setting says whose they are. Set "person" for the table'],
+  indirect: [true, 'the table refers to rows of such persons, and has no "person". Set it, if need be to null'],
+  disputed: [true, 'an earlier and the current setting of "person" give them to different persons'],
+  unreadable: [true, "they have no person, and their rows do not show one. Only expiry removes them"],
+  uncommitted: [true, "a transaction that has made events is still open. Erase again when it has ended"],
+} as const;
+
+export interface Left extends TableCount {
+  readonly why: keyof typeof REASONS;
+  /** Whether they are, or may be, events of this person. The erasure is then not complete. */
+  readonly mayBeOwn: boolean;
+  /** The reason in words, and what to do. */
+  readonly advice: string;
+}
+
+export class Leftovers {
+  readonly #kinds: Kinds;
+  readonly #tallies = new Map<string, { why: Left["why"]; advice: string; tally: Tally }>();
+
+  constructor(kinds: Kinds) {
+    this.#kinds = kinds;
+  }
+
+  /** @param detail - The kind or the value that the reason speaks of. */
+  add(why: Left["why"], tableId: number | null, detail?: string, events = 1): void {
+    const advice = `${REASONS[why][1]}${detail === undefined ? "" : ` (${JSON.stringify(detail)})`}`;
+    const own = this.#tallies.get(advice) ?? { why, advice, tally: new Tally(this.#kinds) };
+    this.#tallies.set(advice, own);
+    own.tally.add(tableId, events);
+  }
+
+  /** Those that may be the person's own come first. */
+  get all(): Left[] {
+    const all = [...this.#tallies.values()].flatMap(({ why, advice, tally }) =>
+      tally.counts.map((count) => ({ ...count, why, mayBeOwn: REASONS[why][0], advice })),
+    );
+    return all.sort((a, b) => Number(b.mayBeOwn) - Number(a.mayBeOwn));
+  }
+}

@@ -1,0 +1,249 @@
+/**
+ * The property test of `erase`, `expire`, holds and restores. Its oracle reads the marks of
+ * `drawn-schemas.ts` in the events before and after each call. SEALANE_SEED chooses other lives.
+ */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { isProven, lives, markOf, PEOPLES, schemaOf } from "./drawn-schemas.js";
+
+/** A life waits for the ledger's clock most of the time, so several run side by side. */
+const LIVES_AT_ONCE = 4;
+
+export function testDrawnLives(server, count: number): void {
+  const seed = Number(process.env.SEALANE_SEED ?? 1);
+  const all = fc.sample(lives, { seed, numRuns: count, unbiased: true });
+  async function live(drawn) {
+    const life = new Life(server, drawn);
+    await life.begin();
+    for (const [index, step] of drawn.steps.entries()) {
+      await life[step.action](step).catch((error) => {
+        error.message += `\nseed ${seed}, last step of ${JSON.stringify({ ...drawn, steps: drawn.steps.slice(0, index + 1) })}`;
+        throw error;
+      });
+    }
+    await life.end();
+  }
+  const firsts = [...all.keys()].filter((index) => index % LIVES_AT_ONCE === 0);
+  test.for(firsts)("drawn lives from %i on lose nothing of others, and hide nothing that is left", async (first) => {
+    const ends = await Promise.allSettled(all.slice(first, first + LIVES_AT_ONCE).map(live));
+    const errors = ends.flatMap(({ reason }) => reason ?? []);
+    if (errors.length > 0) throw errors[0];
+  });
+}
+
+class Life {
+  /** For each table: its person now, the columns that have been that, and those with a kind. */
+  settings = {};
+  /** The holds that somebody has made and not released, whatever a restore has done. */
+  holds = new Map();
+  /** The keys of all events that have lost content. */
+  gone = new Map();
+
+  constructor(server, drawn) {
+    Object.assign(this, { server, drawn });
+  }
+
+  async begin() {
+    const { tables, watchesPeoples } = this.drawn;
+    this.database = await this.server.newDatabase(schemaOf(tables));
+    const peoples = PEOPLES.map((name) => [
+      name,
+      { person: "id", ...(this.hasNicknames && { kind: this.kindOf(name) }) },
+    ]);
+    // At first, a table without a person has no setting at all.
+    const others = tables.map(({ name, setting }) => [
+      name,
+      { ...this.wishes(name, setting), person: setting.person ?? undefined },
+    ]);
+    this.audit = await this.open({ tables: Object.fromEntries([...(watchesPeoples ? peoples : []), ...others]) });
+    await this.audit.baseline();
+  }
+
+  async write({ table, row, a, b, isDeleted }) {
+    const own = this.tableOf(table);
+    const mark = markOf("a", own.a.people, a) + markOf("b", own.b.people, b);
+    await this.database.app.query(`insert into ${table} values (${row}, 0, ${a}, ${b}, '${mark}')
+      on conflict (id) do update set a = ${a}, b = ${b}, mark = '${mark}'; delete from ${table} where id = ${row} and ${isDeleted}`);
+  }
+
+  record({ people, id }) {
+    return this.audit.record({
+      what: "login",
+      person: `${id}`,
+      kind: this.kindOf(people),
+      data: markOf("id", people, id),
+    });
+  }
+
+  async set({ table, setting }) {
+    await this.open({ tables: { [table]: this.wishes(table, setting) } });
+    await this.audit.flush();
+  }
+
+  async hold({ name, people, id, table }) {
+    if (this.holds.has(name)) return;
+    const scope = table === undefined ? { person: `${id}`, kind: this.kindOf(people) } : { table };
+    const error = await this.audit.hold(name, scope).catch((error) => error);
+    if (error !== undefined) return expect(error).toMatchObject({ code: "ambiguous" });
+    this.holds.set(name, { name, people, id, table, settings: structuredClone(this.settings) });
+  }
+
+  async release({ name }) {
+    if (this.holds.delete(name)) await this.audit.release(name);
+  }
+
+  async erase({ people, id, naming }) {
+    const kind = { full: this.kindOf(people), short: people.split(".")[1], none: undefined }[naming];
+    const call = async (more) => {
+      const result = {};
+      const onReport = (report) => Object.assign(result, { report });
+      await this.audit.erase(`${id}`, { ...(kind && { kind }), ...more, onReport }).then(
+        (count) => Object.assign(result, { count }),
+        (error) =>
+          Object.assign(result, { code: error.code, message: error.message.replace(/would erase|has erased/, "") }),
+      );
+      return result;
+    };
+    const trial = await this.changes(() => call({ dryRun: true }));
+    const { result, removed, after } = await this.changes(() => call({}));
+    expect([trial.result, trial.removed]).toEqual([result, []]);
+
+    if (result.code !== undefined && result.code !== "incomplete") {
+      const mayBeAmbiguous = naming !== "full" || !this.drawn.watchesPeoples || this.hasGuess;
+      expect(
+        [...(mayBeAmbiguous ? ["ambiguous"] : []), ...(this.holds.size > 0 ? ["held"] : [])],
+        result.message,
+      ).toContain(result.code);
+      return expect(removed).toEqual([]);
+    }
+    // Without the full name of a kind, the caller can mean any one people that fits.
+    const meant = PEOPLES.filter((each) => (naming === "full" ? each === people : each.endsWith(kind ?? "")));
+    const faults = meant.map((victim) => {
+      const isOwn = (event, text = event.text) => this.isOf(event, text, victim, id, this.settings);
+      const isNamed = (event) => result.report?.left.some(({ table, mayBeOwn }) => table === event.table && mayBeOwn);
+      const mustGo = (event) => this.settings[event.table]?.person !== null || event.wasRecorded;
+      return {
+        ofOthers: removed.filter((event) => !isOwn(event)),
+        rowsOfOthers: removed.filter(
+          (event) => event.row !== null && !isOwn(event, event.row) && event.rowNow === null,
+        ),
+        unnamed: after.filter((event) => isOwn(event) && mustGo(event) && !(isNamed(event) && result.code)),
+      };
+    });
+    expect(faults).toContainEqual({ ofOthers: [], rowsOfOthers: [], unnamed: [] });
+    expect(result.count ?? result.report.erased).toBe(removed.length);
+    const tables = [...new Set(removed.map(({ table }) => table))];
+    const counts = tables.map((table) => ({ table, events: removed.filter((each) => each.table === table).length }));
+    expect(new Set(result.report.tables)).toEqual(new Set(counts));
+  }
+
+  async expire() {
+    const before = new Date((await this.server.exported(this.audit)).facts.until);
+    const trial = await this.changes(() => this.audit.expire({ before, dryRun: true }));
+    const { result, removed } = await this.changes(() => this.audit.expire({ before }));
+    expect([trial.result, trial.removed, removed.length]).toEqual([result, [], result.expired]);
+  }
+
+  async dump() {
+    const path = await this.server.dumpOf(this.database.name);
+    this.dumped = { path, settings: structuredClone(this.settings), holds: new Map(this.holds) };
+  }
+
+  async restore() {
+    await this.audit.flush();
+    const { path, settings, holds } = this.dumped;
+    const names = [...new Set([...holds.keys(), ...this.holds.keys()])].filter(
+      (name) => holds.get(name) !== this.holds.get(name),
+    );
+    const tables = Object.keys(settings).filter((name) => settings[name].person !== this.settings[name].person);
+    this.settings = structuredClone(settings);
+    this.database = await this.server.restored(path);
+    this.audit = await this.open({ restored: {} });
+    for (const { key, text } of await this.events()) expect(text).toBe(this.gone.get(key) ?? text);
+    const undone = this.audit.restored.undone ?? [];
+    if (names.length + tables.length > 0) {
+      const { removed } = await this.changes(async () => {
+        for (const destroy of [
+          () => this.audit.expire({ before: new Date(Date.now() - 1) }),
+          () => this.audit.erase("1"),
+        ])
+          await expect(destroy()).rejects.toMatchObject({ code: "undone" });
+      });
+      expect(removed).toEqual([]);
+    }
+    for (const name of [...names, ...tables]) expect(JSON.stringify(undone)).toContain(name);
+    for (const name of ["case 1", "case 2"].filter((each) => JSON.stringify(undone).includes(each))) {
+      const hold = this.holds.get(name);
+      this.holds.delete(name);
+      if (hold !== undefined) await this.hold(hold);
+      if (!this.holds.has(name)) await this.audit.release(name);
+    }
+    await this.audit.acknowledge(["gap", "undone"]);
+  }
+
+  async end() {
+    expect((await this.server.checked(this.audit)).findings).toEqual([]);
+    expect((await this.server.exported(this.audit)).facts.events.missing).toBe(0);
+  }
+
+  /** Runs `work`, and returns the events that it has changed. None of them may be on hold. */
+  async changes(work) {
+    const before = await this.events();
+    const result = await work();
+    const after = await this.events();
+    const now = new Map(after.map((event) => [event.key, event]));
+    const removed = before
+      .filter(({ key, whole }) => now.get(key)?.whole !== whole)
+      .map((event) => ({ ...event, rowNow: now.get(event.key).row }));
+    for (const { key } of removed) this.gone.set(key, now.get(key).text);
+    for (const { table, people, id, settings } of this.holds.values()) {
+      const isOfPerson = (event) =>
+        [settings, this.settings].some(
+          (each) => each[event.table]?.person !== null && this.isOf(event, event.text, people, id, each),
+        );
+      expect(removed.filter((event) => (table === undefined ? isOfPerson(event) : event.table === table))).toEqual([]);
+    }
+    return { result, removed, after };
+  }
+
+  async events() {
+    const sql = `select concat(id, ' ', at) as key, table_name as table, concat(before, after, data) as text, after::text as row,
+      md5(e::text) as whole, is_erasable is true as "wasRecorded" from sealane_audit.events as e where notice is null order by id`;
+    return (await this.database.owner.query(sql)).rows;
+  }
+
+  /** A row is its `person`'s. While a table has none, it is anybody's who has once been that. */
+  isOf({ table }, text, people, id, settings) {
+    const { person = "id", ever = [] } = settings[table] ?? {};
+    return (person === null ? ever : [person]).some((column) => text.includes(markOf(column, people, id)));
+  }
+
+  wishes(table, { person, isStated }) {
+    const { ever = [], stated = [] } = this.settings[table] ?? {};
+    const own = person === null ? [] : [person];
+    this.settings[table] = { person, ever: [...ever, ...own], stated: [...stated, ...(isStated ? own : [])] };
+    return { person, ...(isStated && person !== null && { kind: this.kindOf(this.tableOf(table)[person].people) }) };
+  }
+
+  get hasGuess() {
+    return Object.entries(this.settings).some(([table, { ever, stated }]) =>
+      ever.some((column) => !stated.includes(column) && !isProven(this.tableOf(table)[column])),
+    );
+  }
+
+  get hasNicknames() {
+    return this.drawn.hasNicknames && this.drawn.watchesPeoples;
+  }
+
+  kindOf(people) {
+    return this.hasNicknames ? `${people.split(".")[0]} people` : people;
+  }
+
+  tableOf(name) {
+    return this.drawn.tables.find((table) => table.name === name);
+  }
+
+  open(options) {
+    return this.database.open(options);
+  }
+}

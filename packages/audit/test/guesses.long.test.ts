@@ -1,0 +1,194 @@
+/** No guess decides what is destroyed, and no restore ends a decision in silence. */
+import { describe, expect, test, vi } from "vitest";
+import { useServer } from "./server.js";
+
+const SHOP = `create table customers (id int primary key, name text);
+  create table orders (id int primary key, buyer int references customers, seller int references customers, name text)`;
+
+/** Returns the report, and the code of the error if there is one. */
+async function erased(audit, person: string, options = {}) {
+  const result = {};
+  await audit
+    .erase(person, { ...options, onReport: (report) => Object.assign(result, report) })
+    .catch(({ code, message }) => Object.assign(result, { code, message }));
+  return result;
+}
+
+async function contentOf({ owner }): Promise<string> {
+  return (await owner.query("select string_agg(concat(before, after), ' ') as text from sealane_audit.events")).rows[0]
+    .text;
+}
+
+describe.concurrent("without a guess", () => {
+  const { newDatabase, restored, dumpOf, exported, checked } = useServer(true);
+
+  test("foreign keys on the partitions prove a kind, but only if each partition has one", async () => {
+    const shop = await newDatabase(`create table customer (customer_id int primary key);
+      create table payment (customer_id int, month int, name text) partition by list (month);
+      create table payment_1 partition of payment (foreign key (customer_id) references customer) for values in (1);
+      insert into customer values (5), (6); insert into payment values (5, 1, 'by five'), (6, 1, 'by six')`);
+    const warnings: string[] = [];
+    const tables = { customer: { person: "customer_id" }, payment: { person: "customer_id" } };
+    const audit = await shop.open({ tables, onWarning: (text) => warnings.push(text) });
+    await audit.baseline();
+    expect([await audit.erase("5", { kind: "customer" }), warnings]).toEqual([2, []]);
+    expect(await contentOf(shop)).not.toContain("by five");
+
+    await shop.app.query("create table payment_2 partition of payment default");
+    await shop.open({ tables, onWarning: (text) => warnings.push(text) });
+    expect(warnings).toEqual([expect.stringMatching(/"customer_id" of public.payment .* Set "kind"/)]);
+    expect(await erased(audit, "6", { kind: "customer" })).toEqual({
+      code: "ambiguous",
+      message: expect.stringMatching(/public.payment names. Set "kind"/),
+    });
+    await shop.open({ tables: { payment: { kind: "customer" } } });
+    expect(await audit.erase("6", { kind: "customer" })).toBe(2);
+  });
+
+  test("tables of one name in two schemas have different persons, also after a key has moved", async () => {
+    const shop = await newDatabase(`create schema north; create schema south;
+      create table north.customers (id int primary key, name text); create table south.customers (like north.customers including all);
+      insert into north.customers values (17, 'of north'), (18, ''); insert into south.customers values (17, 'of south'), (18, '');
+      create table orders (buyer int constraint own references north.customers); insert into orders values (18)`);
+    const tables = {
+      "north.customers": { person: "id" },
+      "south.customers": { person: "id" },
+      orders: { person: "buyer" },
+    };
+    const audit = await shop.open({ tables });
+    await audit.baseline();
+    for (const options of [{}, { kind: "customers" }])
+      expect((await erased(audit, "17", options)).code).toBe("ambiguous");
+    expect(await erased(audit, "17", { kind: "north.customers" })).toMatchObject({
+      isComplete: true,
+      tables: [{ table: "north.customers", events: 1 }],
+      left: [{ table: "south.customers", events: 1, why: "other-kind", mayBeOwn: false }],
+    });
+    expect((await contentOf(shop)).match(/of \w+/g)).toEqual(["of south"]);
+
+    await shop.app.query("alter table orders drop constraint own, add foreign key (buyer) references south.customers");
+    expect((await erased(audit, "18", { kind: "south.customers" })).code).toBe("ambiguous");
+  });
+
+  test("events from before a setting are erased if that is certain, and otherwise named", async () => {
+    const shop = await newDatabase(`${SHOP}; create table notes (id int primary key, name text);
+      create table lines (of int references orders); insert into customers values (1), (2), (3)`);
+    const audit = await shop.open({ tables: { customers: { person: "id" }, orders: {}, notes: {}, lines: {} } });
+    await audit.baseline();
+    await shop.app.query(`insert into orders values (1, 1, null, 'early one'), (2, 2, null, 'early two'); insert into lines values (1);
+      insert into notes values (1, 'no column'), (2, 'no column')`);
+    const reasonsOf = ({ left }) => left.map(({ table, why, events }) => `${table} ${why} ${events}`).sort();
+    expect(reasonsOf(await erased(audit, "1", { dryRun: true }))).toEqual([
+      "public.lines indirect 1",
+      "public.orders no-person 1",
+    ]);
+
+    await shop.open({ tables: { orders: { person: "seller" } } });
+    await shop.app.query(`insert into orders values (3, 1, 3, 'set otherwise');
+      alter table notes add author int references customers; update notes set author = id`);
+    await shop.open({ tables: { orders: { person: "buyer" }, notes: { person: "author" } } });
+    const result = await erased(audit, "1");
+    expect([result.code, result.erased, reasonsOf(result)]).toEqual([
+      "incomplete",
+      3,
+      ["public.lines indirect 1", "public.notes unreadable 1", "public.orders disputed 1"],
+    ]);
+    expect((await contentOf(shop)).match(/early \w+|set otherwise/g)).toEqual(["early two", "set otherwise"]);
+    expect(await checked(audit)).toMatchObject({ erased: 1, expired: 2, problems: 0 });
+    expect((await exported(audit)).isWhole).toBe(true);
+    expect((await exported(audit, { table: "orders", at: "now" })).facts.events.missing).toBe(0);
+  });
+
+  test("erase names an open transaction, another key of the person, and a dropped table", async () => {
+    const shop =
+      await newDatabase(`${SHOP}; create table old (buyer int references customers); create table logins (id int);
+      insert into customers values (1), (2), (3), (4); insert into old values (1); insert into logins values (4)`);
+    const tables = { customers: { person: "id" }, old: { person: "buyer" }, logins: { person: "id" } };
+    const audit = await shop.open({ tables });
+    await audit.baseline();
+    await shop.app.query("drop table old, logins; update customers set id = 20 where id = 2");
+    expect(await audit.erase("1")).toBe(2);
+    const options = { kind: "customers", withoutKind: "erase" };
+    expect(await erased(audit, "4", options)).toMatchObject({
+      code: "incomplete",
+      erased: 1,
+      left: [{ why: "unknown-kind" }],
+    });
+    expect(await audit.erase("4")).toBe(1);
+    await shop.app.query("begin; delete from customers where id = 20");
+    expect(await erased(audit, "20")).toMatchObject({
+      code: "incomplete",
+      left: [{ why: "other-value" }, { why: "uncommitted" }],
+    });
+    await shop.app.query("commit");
+    await expect(audit.erase("3", { dryrun: true })).rejects.toThrow("dryRun: true");
+  });
+
+  test("erase names the table of the key itself, and another spelling of the value", async () => {
+    const shop = await newDatabase(`create table users (name text primary key, mail text unique);
+      create table posts (author text references users); insert into users values ('kim', 'k@x'), ('Kim', null);
+      insert into posts values ('kim'), ('Kim')`);
+    const audit = await shop.open({ tables: { users: {}, posts: { person: "author" } } });
+    await audit.baseline();
+    const reasons = async () => (await erased(audit, "kim", { dryRun: true })).left.map(({ why }) => why).sort();
+    expect(await reasons()).toEqual(["no-person", "other-value"]);
+    await shop.open({ tables: { users: { person: "mail" } } });
+    expect(await reasons()).toEqual(["other-key", "other-value"]);
+  });
+
+  test("after a restore nothing is destroyed until each lost hold and setting is decided again", async () => {
+    const live = await newDatabase(`${SHOP}; insert into customers values (7, 'on hold'), (8, 'erased one')`);
+    const audit = await live.open({ tables: { customers: { person: "id" }, orders: {} } });
+    await audit.baseline();
+    await live.app.query("delete from customers");
+    await audit.hold("old case", { table: "orders" });
+    const dump = await dumpOf(live.name);
+    await audit.hold("case-12", { person: "7" });
+    await audit.release("old case");
+    await live.open({ tables: { customers: { omit: ["name"] } }, writers: ["clerk"] });
+    await audit.detach(["orders"]);
+    await audit.erase("8", { withoutKind: "keep" });
+
+    const copy = await restored(dump);
+    const trial = (await copy.open({ restored: { dryRun: true } })).restored;
+    expect(await contentOf(copy)).toContain("erased one");
+    const next = await copy.open({ restored: {} });
+    expect([next.restored, trial.erasedAgain]).toEqual([trial, 2]);
+    expect(trial.undone.map(({ what }) => what)).toEqual(["release", "hold", "settings", "settings", "detach"]);
+    const expire = async () => next.expire({ before: new Date((await exported(next)).facts.until) });
+    await next.acknowledge(["gap", "undone"]);
+    expect((await next.check()).findings).toMatchObject([{ problem: "hold" }, { problem: "hold" }]);
+    await next.release("old case");
+    for (const destroy of [expire, () => next.erase("7")])
+      await expect(destroy()).rejects.toMatchObject({ code: "undone", message: expect.stringContaining("case-12") });
+    await next.hold("case-12", { person: "7" });
+    expect(await expire()).toEqual({ expired: 0, held: 2 });
+
+    // An interrupted declaration leaves the content of erased events in place.
+    await copy.owner.query("update sealane_audit.events set depth = null where depth = 3");
+    await expect(next.erase("9")).rejects.toMatchObject({
+      code: "undone",
+      message: expect.stringContaining("--restored"),
+    });
+  });
+
+  test("a hold that begins during an expiry stops it", async () => {
+    const shop = await newDatabase(`${SHOP}; insert into customers values (1, 'on hold')`);
+    const audit = await shop.open({ tables: { customers: { person: "id" } } });
+    await audit.baseline();
+    await shop.app.query("delete from customers");
+    const before = new Date((await exported(audit)).facts.until);
+    const lawyer = await shop.session("owner");
+    await lawyer.query(
+      "begin; set local search_path = sealane_audit; select hold('late', null, null, null, null, null)",
+    );
+    const expiry = audit.expire({ before }).catch((error) => error);
+    const waiting = "select from pg_locks where not granted and relation = 'sealane_audit.holds'::regclass";
+    await vi.waitUntil(async () => (await shop.owner.query(waiting)).rowCount, { timeout: 120_000 });
+    await lawyer.query("commit");
+    expect([(await expiry).code, await contentOf(shop)]).toEqual(["held", expect.stringContaining("on hold")]);
+    // A restore of this one table loses no event.
+    await lawyer.query("delete from sealane_audit.holds");
+    await expect(audit.erase("1")).rejects.toMatchObject({ code: "undone" });
+  });
+});
