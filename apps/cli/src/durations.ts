@@ -32,7 +32,7 @@ export function durationText(ms: number): string {
 }
 
 /** @returns NaN for anything else than numbers with units, the largest unit first. */
-function millisecondsOf(text: string): number {
+export function millisecondsOf(text: string): number {
   let sum = 0;
   let rest = text;
   let lastUnitMs = Infinity;

@@ -8,8 +8,9 @@ import { promisify } from "node:util";
 import { program } from "@sealane/tidy/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { POSTGRES, type Running, startPostgres } from "../../../packages/audit/test/processes.js";
+import { run } from "../src/cli.js";
 import { finished, launch, started } from "./command.js";
-import { command } from "./fake-io.js";
+import { chunksOf, command, FakeIo } from "./fake-io.js";
 import { HOST, LISTEN } from "./listen.js";
 import { newDirectory } from "./service.js";
 
@@ -122,7 +123,11 @@ describe("sealane audit", () => {
     expect(await audit(1, "hold", "case", "--person", "17", "--kind", "customer")).toContain('kind "customers"');
     await audit(0, "hold", "case", "--person", "17");
     expect(await audit(1, "erase", "17")).toContain('the hold "case"');
+    expect(await audit(0, "hold", "case", "--release", "--dry-run")).toContain("Only this hold keeps 5 events");
     await audit(0, "hold", "case", "--release");
+    expect(await audit(0, "erase", "17", "--dry-run")).toBe(
+      'would erase 5 events of the kind "customers"\n  public.customers: 2 events\n  public.invoices: 3 events',
+    );
     expect(await audit(0, "erase", "17", "--who", "dpo")).toBe("erased 5 events");
     expect(await exported(0, ["--record"], ["--level", "recorded"])).toContain("5 erased");
     expect(await readFile(at(`${files - 1}.html`), "utf8")).not.toMatch(/Zoe Lind|secret\\/);
@@ -135,9 +140,25 @@ describe("sealane audit", () => {
     await exported(1, ["--table", "invoices", "--at", "now"]);
     await audit(0, "acknowledge", "gap", "--reason", "a repair");
     await audit(0, "check");
+    expect(await audit(2, "expire", "--older-than", "6m")).toContain("Write 6mo or 6min");
+    async function atTerminal(answer: string, ...args: string[]) {
+      const io = Object.assign(new FakeIo(chunksOf(answer)), { stdinIsTerminal: true, stderrIsTerminal: true });
+      return [await run(["audit", "expire", ...flags, ...args], io), io.err.some((line) => line.includes('"yes"'))];
+    }
+    expect(
+      await Promise.all([
+        audit(0, "expire", "--older-than", "1s", "--dry-run"),
+        atTerminal("no\n", "--older-than", "1s"),
+        atTerminal("yes\n", "--older-than", "1d"),
+        atTerminal("", "--older-than", "100y"),
+      ]),
+    ).toEqual([expect.stringMatching(/would expire\n {2}public.customers/), [1, true], [0, true], [0, false]]);
     expect(await audit(0, "expire", "--older-than", "1s")).toMatch(/^[1-9]\d* events from before/);
     expect(await exported(0, ["--table", "invoices", "--at", "now"])).toContain("is complete: 1 row");
     expect(await exported(1, [])).toMatch(/a table was not watched: .* expired/);
+    await psql("-c", "insert into customers values (20); update customers set id = 21 where id = 20");
+    expect(await audit(1, "erase", "21")).toMatch(/^not complete: erased 1 event\n[\s\S]*another key.*"20"/);
+    expect(await audit(0, "detach", "--all", "--dry-run")).toBe("would detach: public.customers, public.invoices");
     expect(await audit(0, "detach", "--all")).toBe("detached: public.customers, public.invoices");
 
     const follow = ["follow", "--once", "--table", "batches", "--endpoint", "/audit/batches", ...flags];

@@ -7,8 +7,11 @@ import {
   attach,
   type EmbeddedAuditOptions,
   type Note,
+  type TableCount,
 } from "@sealane/audit";
+import { counted, visibleText } from "@sealane/verify/parts";
 import { errorCode, errorMessage } from "@sealane/wire";
+import type { Command } from "commander";
 import { AUDIT_APP, appFileOf } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import type { DatabaseFlags } from "../commands/database-options.js";
@@ -22,6 +25,7 @@ import { sentenceOf } from "../sentence.js";
 export interface AuditFlags extends ServiceOptions, DatabaseFlags {
   readonly who?: string;
   readonly reason?: string;
+  readonly dryRun?: boolean;
 }
 
 const HINTS: Partial<Record<AuditErrorCode, string>> = { ambiguous: ". See --kind and --without-kind" };
@@ -69,6 +73,21 @@ export async function withAudit<T>(
 
 export function noteOf({ who, reason }: AuditFlags): Note {
   return { ...(who !== undefined && { who }), ...(reason !== undefined && { data: { reason } }) };
+}
+
+/** One indented line for each table. */
+export function countLines(counts: readonly TableCount[]): string[] {
+  return counts.map(({ table, events }) =>
+    visibleText(`  ${table ?? "recorded by programs"}: ${counted(events, "event")}`),
+  );
+}
+
+/** A forgotten variable must not choose what is deleted for ever. */
+export function requireTyped(command: Command, ...names: readonly string[]): void {
+  const option = command.options.find(
+    (each) => names.includes(each.attributeName()) && command.getOptionValueSource(each.attributeName()) === "config",
+  );
+  if (option !== undefined) throw usageError(`${option.long} comes from a variable. Type it, or remove that variable`);
 }
 
 /** For a failure that the relay outlives. */

@@ -33,8 +33,11 @@ export async function printStatus(io: Io, flags: AuditFlags): Promise<void> {
 }
 
 export function statusLines({ log, recorded, waiting, oldest, isGuarded, tables, holds }: Status): string[] {
-  const tableLines = tables.map(({ table, state, omit, person, kind }) => {
-    const ofPerson = person === null ? [] : [`person ${nameText(person)} of the kind ${nameText(kind ?? "")}`];
+  const tableLines = tables.map(({ table, state, omit, person, kind, kindBy }) => {
+    const ofPerson =
+      person === null
+        ? []
+        : [`person ${nameText(person)} of the kind ${nameText(kind ?? "")}${kindBy === "guess" ? " (a guess)" : ""}`];
     return `  ${table}: ${[state, ...ofPerson, ...(omit.length > 0 ? [`omits ${omit.map(nameText).join(" ")}`] : [])].join(", ")}`;
   });
   return [
@@ -97,6 +100,9 @@ function findingText(finding: Finding): string {
       return `${finding.table} was not compared, because a lock or row-level security keeps the log from reading it`;
     case "unerasable":
       return `${finding.table} has lost the column of its person. Name another one in the settings, or null`;
+    case "hold":
+    case "undone":
+      return finding.advice;
     case "waiting":
       return `events have waited for a relay since ${finding.since}. Start \`sealane audit run\``;
   }

@@ -1,12 +1,12 @@
 /** `sealane audit attach`, `run` and `detach`. */
-import { type Audit, attachSql, type Status } from "@sealane/audit";
+import { type Audit, attachSql, type Restored, type Status } from "@sealane/audit";
 import { startAuditMonitor } from "@sealane/monitor";
 import { visibleText } from "@sealane/verify/parts";
 import { CliError, usageError } from "../cli-error.js";
 import { type Io, untilStopped } from "../io.js";
 import { Repeats } from "../repeats.js";
 import type { ListenAddress } from "../values.js";
-import { type AuditFlags, explained, failureText, noteOf, withAudit } from "./open.js";
+import { type AuditFlags, countLines, explained, failureText, noteOf, withAudit } from "./open.js";
 import { requireWell, statusLines } from "./read.js";
 import { readAuditSettings } from "./settings.js";
 
@@ -19,6 +19,8 @@ interface AttachFlags extends Omit<AuditFlags, "serviceCert"> {
 
 export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags): Promise<void> {
   const settings = given.settings === undefined ? undefined : await readAuditSettings(given.settings);
+  if (given.dryRun === true && (given.restored !== true || settings !== undefined))
+    throw usageError("--dry-run goes only with --restored, and without --settings. Nothing else here destroys");
   if (given.printSql === true) {
     if (settings === undefined || given.restored === true)
       throw usageError("--print-sql needs --settings, and cannot declare a restore");
@@ -33,6 +35,16 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
     throw usageError("--settings is missing. It names the tables to watch");
   const flags = { ...given, serviceCert };
   const restored = flags.restored === true ? noteOf(flags) : undefined;
+  const warnings: string[] = [];
+  const onWarning = (text: string): void => void warnings.push(text);
+  if (flags.dryRun === true) {
+    const trial = await withAudit(io, flags, async (audit) => audit.restored, {
+      restored: { dryRun: true },
+      onWarning,
+    });
+    const json = JSON.stringify({ dryRun: true, restored: trial });
+    return void (await io.printLine(flags.json === true ? json : restoreLines(trial, "would be").join("\n")));
+  }
   // Without a log, or in a restored copy, the next step says what is to say.
   const before = await withAudit(io, flags, (audit) => audit.status()).catch(() => undefined);
   async function work(audit: Audit): Promise<void> {
@@ -43,20 +55,30 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
     });
     await audit.flush();
     const [status, restore] = [await audit.status(), audit.restored];
-    const ofRestore = restore && [
-      `restore:  ${restore.lost} events are lost, and ${restore.erasedAgain} are erased or have expired again`,
-      ...(restore.erasedAgain > 0
-        ? ["          The tables may have those persons' rows again. Delete them, and erase once more."]
-        : []),
-    ];
-    const lines = [...statusLines(status), ...(ofRestore ?? [])];
+    const lines = [...statusLines(status), ...restoreLines(restore, "are")];
     await io.printLine(flags.json === true ? JSON.stringify({ ...status, restored: restore }) : lines.join("\n"));
-    for (const warning of omissionWarnings(before, status)) io.warnLine(`sealane: ${visibleText(warning)}.`);
+    // The lines above have each undone decision.
+    const others = warnings.filter((text) => !restore?.undone?.some(({ advice }) => text.endsWith(advice)));
+    for (const warning of [...others, ...omissionWarnings(before, status)])
+      io.warnLine(`sealane: ${visibleText(warning)}.`);
+    if (restore?.undone !== undefined)
+      throw new CliError("the restore has undone decisions. `erase` and `expire` refuse until you decide them again");
     requireWell(status);
     if (flags.json !== true)
       await io.printLine("Keep `sealane audit run` running, so that new events reach the ledger.");
   }
-  await withAudit(io, flags, work, { ...settings, install: true, restored });
+  await withAudit(io, flags, work, { ...settings, install: true, restored, onWarning });
+}
+
+function restoreLines(restore: Restored | undefined, are: string): string[] {
+  if (restore === undefined) return [];
+  const { lost, erasedAgain, erasedAgainIn = [], undone = [] } = restore;
+  return [
+    `restore:  ${lost} events ${are} lost, and ${erasedAgain} ${are} erased or expired again`,
+    ...countLines(erasedAgainIn),
+    ...(erasedAgain > 0 ? ["  The tables may have those persons' rows again. Delete them, and erase once more."] : []),
+    ...undone.map(({ advice }) => visibleText(`undone:   ${advice}.`)),
+  ];
 }
 
 export function omissionWarnings(before: Status | undefined, { tables }: Status): string[] {
@@ -101,8 +123,8 @@ export async function detachTables(
   flags: AuditFlags & { readonly all?: boolean },
 ): Promise<void> {
   if ((tables.length === 0) !== (flags.all === true)) throw usageError("name the tables, or give --all");
-  const detached = await withAudit(io, flags, (audit) => audit.detach(flags.all === true ? undefined : tables));
-  await io.printLine(
-    flags.json === true ? JSON.stringify({ detached }) : `detached: ${detached.join(", ") || "nothing"}`,
-  );
+  const { all, dryRun } = flags;
+  const detached = await withAudit(io, flags, (audit) => audit.detach(all === true ? undefined : tables, { dryRun }));
+  const text = `${dryRun === true ? "would detach" : "detached"}: ${detached.join(", ") || "nothing"}`;
+  await io.printLine(flags.json === true ? JSON.stringify({ dryRun, detached }) : text);
 }

@@ -1,5 +1,6 @@
 /** `sealane audit`: an audit log for PostgreSQL, without a program of your own. */
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { age } from "../audit/age.js";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import { CHECKPOINTS } from "../proof/record-options.js";
@@ -10,7 +11,7 @@ import { databaseOption } from "./database-options.js";
 import { addUserOptions } from "./service-options.js";
 
 const CENTURY_MS = 36_500 * 86_400_000;
-const PROBLEMS = ["changed", "removed", "added", "late", "gap", "differs"];
+const PROBLEMS = ["changed", "removed", "added", "late", "gap", "differs", "undone"];
 const SERVICE =
   "--database postgresql://admin@localhost/shop \\\n      --service-cert service.pem --user-api-key shop.key";
 
@@ -29,6 +30,7 @@ export function addAudit(program: Command, io: Io): void {
   const setUp = () => import("../audit/set-up.js");
   const read = () => import("../audit/read.js");
   const change = () => import("../audit/change.js");
+  const remove = () => import("../audit/remove.js");
 
   const attach = add(
     "attach",
@@ -39,7 +41,8 @@ export function addAudit(program: Command, io: Io): void {
   )
     .option("--settings <file>", "the tables, the roles and the name of the log, in YAML")
     .option("--print-sql", "only print the SQL, for a migration tool; this needs no database and no service")
-    .option("--restored", "declare that this database is a restored copy, and replaces the original");
+    .option("--restored", "declare that this database is a restored copy, and replaces the original")
+    .option("--dry-run", "with --restored: show what is lost and what would be erased again, and change nothing");
   for (const option of attach.options) option.mandatory = false; // `--print-sql` needs no service.
   withNote(attach).action(onDemand(io, async () => (await setUp()).attachLog));
 
@@ -115,7 +118,8 @@ export function addAudit(program: Command, io: Io): void {
     add(
       "erase",
       "delete the events of one person for ever",
-      "Delete the content of a person's events. All other events stay proven. First delete the person's rows, because that makes events too.",
+      "Delete the content of a person's events. All other events stay proven. First delete the person's rows, because that makes events too. " +
+        "The exit code is 1 if events are left that may be this person's.",
       "17 --kind customers ",
     ),
   )
@@ -127,19 +131,25 @@ export function addAudit(program: Command, io: Io): void {
         "keep",
       ]),
     )
-    .action(onDemand(io, async () => (await change()).erasePerson));
+    .option("--dry-run", "show what it would erase and leave in each table, and erase nothing")
+    .action(onDemand(io, async () => (await remove()).erasePerson));
 
   withNote(
     add(
       "expire",
       "delete old events for ever",
       "Delete the content of old events, unless a hold covers them. The rows that the tables had at that time stay in the log.",
-      "--older-than 365d ",
+      "--older-than 7y ",
     ),
   )
     .option("--before <time>", "events that reached the ledger before this day or time", since)
-    .option("--older-than <duration>", "events that reached the ledger longer ago than this, such as 365d", age)
-    .action(onDemand(io, async () => (await change()).expireEvents));
+    .option(
+      "--older-than <duration>",
+      "events that reached the ledger longer ago than this, such as 90d, 6mo or 7y",
+      age,
+    )
+    .option("--dry-run", "show what would expire in each table, and delete nothing")
+    .action(onDemand(io, async () => (await remove()).expireEvents));
 
   withNote(
     add(
@@ -154,6 +164,7 @@ export function addAudit(program: Command, io: Io): void {
     .option("--kind <kind>", "with --person: what the person is")
     .option("--table <name>", "only the events of this table")
     .addOption(new Option("--release", "end the hold").conflicts(["person", "kind", "table"]))
+    .option("--dry-run", "with --release: count the events that only this hold keeps, and keep the hold")
     .action(onDemand(io, async () => (await change()).holdEvents));
 
   add(
@@ -164,6 +175,7 @@ export function addAudit(program: Command, io: Io): void {
   )
     .argument("[table...]", "the tables, named as in SQL")
     .option("--all", "all tables")
+    .option("--dry-run", "name the tables, and keep watching them")
     .action(onDemand(io, async () => (await setUp()).detachTables));
 }
 
@@ -177,11 +189,11 @@ function lateOption(): Option {
   return new Option(
     "--late <duration>",
     "an event that took longer to reach the ledger is late (default: 1h)",
-  ).argParser(age);
+  ).argParser(delay);
 }
 
 /** Nobody means milliseconds here, so a number needs its unit. */
-function age(text: string): number {
+function delay(text: string): number {
   if (/^\d+$/.test(text)) throw new InvalidArgumentError("Expected a time with its unit, such as 12h or 365d.");
   return duration(1, CENTURY_MS)(text);
 }

@@ -1,0 +1,131 @@
+/** `sealane audit erase` and `expire`. */
+import type { Audit, EraseOptions, Erasure, ExpiryReport, TableCount } from "@sealane/audit";
+import { counted, visibleText } from "@sealane/verify/parts";
+import { errorCode } from "@sealane/wire";
+import type { Command } from "commander";
+import { CliError, usageError } from "../cli-error.js";
+import type { Io } from "../io.js";
+import { type Age, timeAgo } from "./age.js";
+import { type AuditFlags, countLines, noteOf, requireTyped, withAudit } from "./open.js";
+
+/** No month is shorter, so an age in months never needs a confirmation. */
+const SHORT_DAYS = 28;
+const DAY_MS = 86_400_000;
+const ANSWER_MS_MAX = 300_000;
+const ANSWER_CHARS_MAX = 100;
+
+export async function erasePerson(
+  io: Io,
+  person: string,
+  flags: AuditFlags & Pick<EraseOptions, "kind" | "withoutKind">,
+  command: Command,
+): Promise<void> {
+  requireTyped(command, "kind", "withoutKind");
+  const { kind, withoutKind, dryRun = false } = flags;
+  const options = {
+    ...noteOf(flags),
+    ...(kind !== undefined && { kind }),
+    ...(withoutKind && { withoutKind }),
+    dryRun,
+  };
+  const { erasure, stillIn } = await withAudit(io, flags, async (audit) => {
+    const reports: Erasure[] = [];
+    await audit.erase(person, { ...options, onReport: (report) => reports.push(report) }).catch((error: unknown) => {
+      if (errorCode(error) !== "incomplete") throw error;
+    });
+    const [erasure] = reports;
+    if (erasure === undefined) throw new TypeError("each erasure has a report");
+    return { erasure, stillIn: await audit.tablesWith(person, kind) };
+  });
+  const { erased, isComplete } = erasure;
+  const json = { ok: isComplete && erased > 0, ...(dryRun && { dryRun }), ...erasure, stillIn };
+  if (flags.json === true) await io.printLine(JSON.stringify(json));
+  else if (erased > 0 || erasure.left.length > 0) await io.printLine(erasureLines(erasure, dryRun).join("\n"));
+  if (stillIn.length > 0) {
+    const what = `these tables still have rows of this person: ${visibleText(stillIn.join(", "))}`;
+    const how = dryRun ? "Delete them first" : "The log no longer proves those rows. If you delete them, erase again";
+    io.warnLine(`sealane: ${what}. ${how}.`);
+  }
+  if (!isComplete)
+    throw new CliError(`the erasure ${dryRun ? "would not be" : "is not"} complete: other events may be this person's`);
+  // A mistyped person must not look like an erasure.
+  if (erased === 0)
+    throw new CliError("no event names this person, so nothing was erased. Check the value and its kind");
+}
+
+function erasureLines({ kind, erased, tables, left, isComplete }: Erasure, dryRun: boolean): string[] {
+  const ofKind = dryRun && kind !== null ? ` of the kind ${JSON.stringify(kind)}` : "";
+  const done = `${dryRun ? "would erase" : "erased"} ${counted(erased, "event")}${ofKind}`;
+  const others = left.reduce((sum, { events }) => sum + events, 0);
+  const rest =
+    others === 0 ? "" : `, and ${dryRun ? "leave" : "left"} ${counted(others, "other event")} with this value`;
+  const leftLines = left.flatMap((each) => {
+    const [what] = each.events === 0 ? ["  the log"] : countLines([each]);
+    return [`${what} ${each.mayBeOwn ? "NOT ERASED" : "left"}`, `    ${each.advice}`];
+  });
+  const headline = isComplete ? `${done}${rest}` : `not complete: ${done}`;
+  return [headline, ...(dryRun || left.length > 0 ? countLines(tables) : []), ...leftLines].map(visibleText);
+}
+
+export async function expireEvents(
+  io: Io,
+  flags: AuditFlags & { readonly before?: Date; readonly olderThan?: Age },
+  command: Command,
+): Promise<void> {
+  requireTyped(command, "before", "olderThan");
+  const { olderThan, dryRun = false } = flags;
+  const now = new Date();
+  const before = olderThan === undefined ? flags.before : timeAgo(olderThan, now);
+  if (before === undefined || (flags.before !== undefined && olderThan !== undefined))
+    throw usageError("give either --before or --older-than");
+  const isShort = now.getTime() - before.getTime() < SHORT_DAYS * DAY_MS;
+  const run = async (audit: Audit, isTrial: boolean) => {
+    let report: ExpiryReport = { tables: [], heldIn: [], rowsKeptIn: [] };
+    const onReport = (own: ExpiryReport) => {
+      report = own;
+    };
+    const { expired, held } = await audit.expire({ before, ...noteOf(flags), dryRun: isTrial, onReport });
+    const done = `${counted(expired, "event")} from before ${before.toISOString()} ${isTrial ? "would expire" : "expired"}`;
+    const lines = [`${done}${held > 0 ? `, and holds keep ${held}` : ""}`, ...expiryLines(report)];
+    return { json: { ...(isTrial && { dryRun: true }), before, expired, held, ...report }, text: lines.join("\n") };
+  };
+  if (isShort && !dryRun && io.stdinIsTerminal && io.stderrIsTerminal) {
+    // No connection and no folder stays open while a person thinks.
+    io.warnLine((await withAudit(io, flags, (audit) => run(audit, true))).text);
+    io.warnLine(`That is less than ${SHORT_DAYS} days ago, and it cannot be undone. Type "yes" to continue.`);
+    if ((await answerOf(io)) !== "yes") throw new CliError("that was not confirmed, so nothing has expired");
+  }
+  const { json, text } = await withAudit(io, flags, (audit) => run(audit, dryRun));
+  await io.printLine(flags.json === true ? JSON.stringify(json) : text);
+}
+
+function expiryLines({ tables, heldIn, rowsKeptIn }: ExpiryReport): string[] {
+  const part = (title: string, counts: readonly TableCount[]) =>
+    counts.length === 0 ? [] : [title, ...countLines(counts)];
+  return [
+    ...countLines(tables),
+    ...part("on hold:", heldIn),
+    ...part("with a row that stays, because the table had it at that time:", rowsKeptIn),
+  ];
+}
+
+/** Reads one line. Without an answer in time, it is empty. */
+async function answerOf({ stdin }: Io): Promise<string> {
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise<string>((resolve) => {
+    timer = setTimeout(() => {
+      resolve("");
+      // A terminal that is still being read would keep the process alive.
+      if ("destroy" in stdin && typeof stdin.destroy === "function") stdin.destroy();
+    }, ANSWER_MS_MAX);
+  });
+  async function read(): Promise<string> {
+    let text = "";
+    for await (const chunk of stdin) {
+      text += new TextDecoder().decode(chunk);
+      if (text.includes("\n") || text.length > ANSWER_CHARS_MAX) break;
+    }
+    return text.trim().toLowerCase();
+  }
+  return Promise.race([read(), late]).finally(() => clearTimeout(timer));
+}
