@@ -21,7 +21,7 @@ const OPEN_POLL_MS = 50;
 export interface EraseOptions extends Note, DryRun {
   /** What the person is, such as "customers". You need it if the same value names several. */
   readonly kind?: string;
-  /** What to do with events that name the person, but no known kind. It is needed only if in doubt. */
+  /** What to do with events that name the person, but no known kind. Needed only in doubt. */
   readonly withoutKind?: "erase" | "keep";
   /** Gets the result for each table, also if the call then throws `incomplete`. */
   readonly onReport?: (erasure: Erasure) => void;

@@ -131,7 +131,7 @@ export class Kinds {
     return sure.length > 0 ? sure : fitting;
   }
 
-  /** The kind that a program has given to an event. Undefined if that name could mean another one. */
+  /** The kind that a program has given to an event. Undefined if the name could mean another. */
   ofLabel(label: string): Kind | undefined {
     const id = this.#idOfStated(label);
     const own = this.columns.find(({ kind }) => kind.id === id && kind.by !== "guess");

@@ -8,7 +8,7 @@ import type { Note } from "./log.js";
 import type { DryRun } from "./removal.js";
 
 export interface Watched {
-  /** The column that says whose data a row is, for `erase`. Null says that the rows are nobody's. */
+  /** The column that says whose data a row is, for `erase`. Null says that a row is nobody's. */
   readonly person?: string | null;
   /**
    * What those persons are, such as "customer". Tables with the same kind have the same persons.
@@ -61,8 +61,8 @@ export interface CommonOptions extends AuditSettings {
   readonly install?: boolean;
   /**
    * Declares that this database is a restored copy, and replaces the original. Never leave it in a
-   * program, because any copy could then take the log over. With `dryRun`, `attach` changes nothing,
-   * and `restored` of its result says what the declaration would do.
+   * program, because any copy could then take the log over. With `dryRun`, `attach` changes
+   * nothing, and `restored` of its result says what the declaration would do.
    */
   readonly restored?: (Note & DryRun) | undefined;
   /**
@@ -71,7 +71,7 @@ export interface CommonOptions extends AuditSettings {
   readonly databaseTimeoutMs?: number;
   /** Gets each failure of the relay, which then tries again. Default: a warning of the process. */
   readonly onError?: (error: unknown) => void;
-  /** Hears of each kind that is a guess, and of each undone decision. Default: a warning of the process. */
+  /** Hears of each guessed kind and undone decision. Default: a warning of the process. */
   readonly onWarning?: (text: string) => void;
 }
 

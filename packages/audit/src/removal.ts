@@ -13,7 +13,7 @@ export interface TableCount {
   readonly events: number;
 }
 
-/** A mistake in this option would destroy what the caller only wanted to see. @throws {TypeError} */
+/** A mistake in this option would destroy what the caller wanted to see. @throws {TypeError} */
 export function isDryRun(options: DryRun): boolean {
   const { dryRun = false } = options;
   const isMisspelled = Object.keys(options).some((name) => name !== "dryRun" && /^dry[-_]?(run)?$/i.test(name));

@@ -15,7 +15,7 @@ import { POSTGRES, type Running, startPostgres } from "./processes.js";
 
 /**
  * Call it inside `describe`. The user `owner` is a superuser.
- * @param isConcurrent - The connections of tests that run side by side stay open until all have ended.
+ * @param isConcurrent - Tests run side by side, so connections stay open until all have ended.
  */
 export function useServer(isConcurrent = false) {
   const atEnd: (() => Promise<void>)[] = [];

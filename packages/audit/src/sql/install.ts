@@ -10,7 +10,7 @@ import { LOCK_BRIEFLY, SESSION } from "./session.js";
 import { REFUSE_REPLICATED, SCHEMA_VERSION, TO_VERSION_2, VERSION_1 } from "./tables.js";
 import { WATCHING } from "./watching.js";
 
-/** A function that is replaced keeps its rights. The functions of the triggers are not among these. */
+/** A replaced function keeps its rights. The functions of the triggers are not among these. */
 const FUNCTIONS = [SESSION, COLUMNS, NOTING, MENDING, PERSONS, WATCHING, NUMBERING, COMPARING, FORGETTING]
   .join("\n")
   .replace(/^ {2}create (?=function|procedure)/gm, "  create or replace ");
@@ -39,8 +39,8 @@ const REVOKE = `
   loop execute own; end loop;`;
 
 /**
- * The other functions run with the rights of their caller. If a superuser adds one, the owner of the
- * log must still be able to replace it.
+ * The other functions run with the rights of their caller. If a superuser adds one, the owner of
+ * the log must still be able to replace it.
  */
 const GRANT = `
   for own in select oid::regprocedure from pg_proc where pronamespace = 'sealane_audit'::regnamespace and not prosecdef loop

@@ -2,7 +2,7 @@
  * Asks the catalog whom a column names, and remembers each column that has been a table's `person`
  * (docs/spec/audit-log.md §5). `kinds.ts` makes kinds of the answers.
  *
- * A _root_ is the unique column at which a chain of foreign keys ends. The settings of a table have:
+ * A _root_ is the unique column at which a chain of foreign keys ends. A table's settings have:
  *
  *     isStated     whether a user has chosen its `kind`
  *     isNobodys    whether a user has said that its rows have no person

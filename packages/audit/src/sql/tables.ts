@@ -6,7 +6,7 @@ import { BATCH_EVENTS_MAX } from "../limits.js";
 
 /**
  * The version of the tables and functions. A change of them needs a new one, and a migration.
- * Version 3 has the tables of version 2, so a subscriber of a logical replication may migrate later.
+ * Version 3 has the tables of version 2, so a subscriber of a replication may migrate later.
  */
 export const SCHEMA_VERSION = 3;
 
