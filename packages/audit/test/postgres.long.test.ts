@@ -223,11 +223,12 @@ describe("with a real server", () => {
     ).toHaveLength(2_200);
 
     const live = at(`node${nodes.findIndex(({ running }) => running.child.signalCode === null)}`);
-    expect(await sealane("proof", "verify", at("audit.html"), "--with", live)).toContain("is complete");
     await sealane("backup", at("backup"), "--data-dir", live);
     for (const { running } of nodes) await running.kill("SIGTERM");
     const share = ["--encryption-key", at("node0/member0.encryption.private.pem")];
     await sealane("ledger", "recover-secrets", live, ...share, "--out", at("secrets.json"));
+    const withLedger = ["--with", live, "--secrets", at("secrets.json")];
+    expect(await sealane("proof", "verify", at("audit.html"), ...withLedger)).toContain("is complete");
     const texts = [await sealane("ledger", "show", live, "--secrets", at("secrets.json"))];
     expect(texts[0]).toContain("audit.notices");
     const dump = ["-h", String(fieldsOf(connection).host), "-U", "owner", "postgres"];
