@@ -11,6 +11,14 @@ const NO_ANSWER = /^(no-quorum|no-primary|stopping|unreachable|timeout|undecided
 const SYSTEM_CODE = /^E[A-Z]+$/;
 const NO_ROOM = /^(ENOSPC|EDQUOT)$/;
 const CAUSES_MAX = 8;
+/** A node says exactly which file is damaged. Only these parts of its advice do not fit a folder. */
+const IN_A_FOLDER: readonly (readonly [RegExp, string])[] = [
+  [/, or (let a new node join in its place|start a new node|replace this node)/, ""],
+  [/If (it was the last node|the service has no other nodes),/, "Otherwise"],
+  [/, so the node does not know for whom it has voted/, ""],
+  [/\b(of|fit) this node/g, "$1 this folder"],
+  [/\b(keys of a|no|different) node(?=s?[ ,]|s\.)/g, "$1 ledger"],
+];
 
 /** Another attempt would fail in the same way. Its cause is why `open` would fail. */
 export class Unusable extends Error {}
@@ -43,6 +51,8 @@ export function explainOpen(folder: string, error: unknown): unknown {
     error.message = `${folder} was removed or replaced, or another machine has taken it. Nothing more is written.`;
   } else if (system !== undefined && (code !== "data-dir-damaged" || NO_ROOM.test(errorCode(system) ?? ""))) {
     error.message = cannotUse(folder, system);
+  } else if (code !== "not-embedded") {
+    error.message = IN_A_FOLDER.reduce((text, [words, others]) => text.replace(words, others), error.message);
   }
   return error;
 }

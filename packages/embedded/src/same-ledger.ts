@@ -4,7 +4,7 @@
  */
 import type { Socket as Link, SocketHandlers } from "@sealane/client/platform";
 import { readFolder } from "@sealane/node/embedded";
-import { fieldsOf } from "@sealane/wire";
+import { errorCode, fieldsOf } from "@sealane/wire";
 import { parseJson } from "@sealane/wire/api";
 import { decodeNodeMessage, encodeClientMessage } from "@sealane/wire/session";
 import { FolderError } from "./errors.js";
@@ -29,7 +29,9 @@ export class SameLedger {
    * @throws {FolderError} `no-ledger`.
    */
   async requireFiles(): Promise<void> {
-    const found = await readFolder(this.folder);
+    const found = await readFolder(this.folder).catch((error: unknown) => {
+      if (errorCode(error) !== "data-dir-empty") throw error;
+    });
     if (found === undefined) throw this.#gone("was removed");
     this.#nodeId ??= found.nodeId;
     if (found.nodeId !== this.#nodeId) throw this.#gone("was replaced by another one");

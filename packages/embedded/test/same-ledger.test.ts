@@ -1,4 +1,14 @@
-import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  truncateSync,
+} from "node:fs";
 import { join } from "node:path";
 import { defineApp, everyone, read } from "@sealane/node/app";
 import { expect, test } from "vitest";
@@ -61,6 +71,21 @@ test.each([
   harm(folder);
   expect(await codeOf(ledger.put("next", 1))).toMatch(/^(undecided|storage-failed)$/);
   expect(await codeOf(ledger.put("later", 1))).toMatch(/^(storage-failed|no-ledger)$/);
+});
+
+test("`open` names a damaged file in the words of a folder", async () => {
+  const good = await newFolder();
+  await (await open(good)).close();
+  for (const name of ["node.json", "node.private.json", "state.json", "ledger/ledger_1"]) {
+    for (const [how, harm] of [remove, (path) => truncateSync(path, 20)].entries()) {
+      const folder = `${good}-${how}-${name.replace("/", "-")}`;
+      copy(good, folder);
+      harm(join(folder, name));
+      const { code, message } = await open(folder).catch((error) => error);
+      expect(code).toMatch(/^(data-dir-damaged|fault)$/);
+      expect(message.replaceAll(folder, "")).not.toMatch(/\b(nodes?|service)\b(?!\.\w)/);
+    }
+  }
 });
 
 test("a handle continues when its folder is back", async () => {
