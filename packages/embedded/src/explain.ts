@@ -38,13 +38,15 @@ export function unusable(folder: string, error: unknown): ClientError {
   const cause = explainOpen(folder, error);
   const code = errorCode(cause);
   const isOwn = code === "no-ledger" || code === "other-app" || code === "not-embedded";
-  const message = SYSTEM_CODE.test(code ?? "") ? cannotUse(folder, cause) : errorMessage(cause);
-  return new ClientError(isOwn ? code : "storage-failed", message, { retryable: false, cause });
+  return new ClientError(isOwn ? code : "storage-failed", errorMessage(cause), { retryable: false, cause });
 }
 
-/** @returns the error of `open` or `close`. It keeps its class and its code. */
+/** @returns the error of `open` or `close`. It keeps its code. */
 export function explainOpen(folder: string, error: unknown): unknown {
-  if (!(error instanceof Error) || error.name !== "NodeError") return error;
+  if (!(error instanceof Error)) return error;
+  if (SYSTEM_CODE.test(errorCode(error) ?? ""))
+    return Object.assign(new Error(cannotUse(folder, error), { cause: error }), { code: errorCode(error) });
+  if (error.name !== "NodeError") return error;
   const system = systemErrorIn(error);
   const code = errorCode(error);
   if (code === "data-dir-taken") {

@@ -69,7 +69,9 @@ async function attempt(folder, { fault, phase, seed, way, timeoutMs }, { expect,
     expect(message.replaceAll(folder, ""), story).not.toMatch(CLUSTER_WORDS);
   }
   if (fault === "another machine") expect(failed, story).toMatchObject([{ what: "open", code: "timeout" }]);
-  const early = failed.find(({ hasStruck }) => !hasStruck);
+  // `open` does not wait for room, so only a slow machine can make it late on a full disk.
+  const isPrompt = (what) => fault === "ENOSPC" && what === "open" && !plan.migrates;
+  const early = failed.find(({ what, code, hasStruck }) => !hasStruck || (isPrompt(what) && code === "timeout"));
   if (early !== undefined) {
     expect([early.code, timeoutMs < 20_000], story).toEqual([expect.stringMatching(/timeout|undecided/), true]);
     return "too early";

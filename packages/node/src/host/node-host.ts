@@ -104,9 +104,7 @@ export class NodeHost {
     });
     site.dataDir.room.watch((state, freeBytes, lacksDescriptors) => {
       observer?.({ type: "disk", state, freeBytes, ...(lacksDescriptors && { lacksDescriptors }), atMs: nowMs() });
-      // Nobody could ask an embedded ledger why it does not open.
-      if (state === "full" && site.settings.isEmbedded && !this.#isReady) site.dataDir.room.end();
-      else this.handle({ type: "disk", state });
+      this.handle({ type: "disk", state });
     });
     this.handle({ type: "clock-compared", aheadMs: undefined });
     setImmediate(() => this.#compareClocks());

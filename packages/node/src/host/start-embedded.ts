@@ -68,6 +68,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
     if (!create) throw noLedger(dataDir);
     await requireNoForeignFile(dataDir);
   }
+  dataDir.room.mayWait = false; // Nobody could ask this node why it does not start.
   await dataDir.claim();
   try {
     const before = await dataDir.readEmbedded();
@@ -97,6 +98,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
       await node.stop();
       throw cause;
     });
+    dataDir.room.mayWait = true;
     return {
       app,
       closed: node.closed,

@@ -37,6 +37,8 @@ const NO_ROOM: ReadonlySet<string> = new Set(["ENOSPC", "EDQUOT", ...NO_DESCRIPT
 export type RoomHandler = (state: DiskState, freeBytes: number, lacksDescriptors: boolean) => void;
 
 export class Room {
+  /** With false, a write without room fails at once, also while the disk is watched. */
+  mayWait = true;
   readonly #measure: () => Promise<DiskSpace | undefined>;
   #watching:
     | { readonly handler: RoomHandler; readonly timer: NodeJS.Timeout; readonly end: AbortController }
@@ -90,7 +92,7 @@ export class Room {
           return await write();
         } catch (cause) {
           const signal = this.#watching?.end.signal;
-          if (signal === undefined || !passing.has(errorCode(cause) ?? "")) throw cause;
+          if (signal === undefined || !this.mayWait || !passing.has(errorCode(cause) ?? "")) throw cause;
           if (!waits) this.#waiting++;
           waits = true;
           this.#lacksDescriptors = NO_DESCRIPTOR.has(errorCode(cause) ?? "");
