@@ -215,6 +215,9 @@ describe("with a real server", () => {
       .rows[0];
     expect(await audit.erase(PERSON)).toBe(2_200);
     await writeFile(at("audit.html"), audit.export());
+    // Only a ledger that reaches beyond the end of the file can confirm it.
+    await audit.record({ what: "export" });
+    await audit.flush();
     expect(await sealane("proof", "verify", at("audit.html"))).toMatch(
       /^The period is complete: [\d,]+ events, 2,200 erased/,
     );
