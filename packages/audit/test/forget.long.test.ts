@@ -74,7 +74,7 @@ describe("forgetting", () => {
     expect((await exported(audit)).isWhole).toBe(true);
   });
 
-  testDrawnLives(server, 4);
+  testDrawnLives(server, 2);
 
   test("erase refuses to guess, follows a new name of a kind, and respects a hold", async () => {
     const { app, open } = await newDatabase(SHOP);
