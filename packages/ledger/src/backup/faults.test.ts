@@ -126,3 +126,13 @@ test("only a step that was asked for fails a run that has copied everything", as
   const pruning = backUp(nodeWith(), locked, { ...options, snapshotsKept: 2 });
   await expect(pruning).rejects.toThrow(`${snapshots[0]} is no longer needed, but cannot be removed`);
 });
+
+test("refuses a place whose tail begins inside a chunk of the node, before it writes", async () => {
+  const { place, disk, names } = newPlace();
+  await backUp(nodeWith(), place, options);
+  for (const name of snapshots) await place.remove(`snapshots/${name}`);
+  disk.put("place/ledger/tail_3-4", new Uint8Array(8));
+  const before = names();
+  await expect(backUp(nodeWith(), place, options)).rejects.toMatchObject({ code: "other-service" });
+  expect(names()).toEqual(before);
+});

@@ -34,9 +34,11 @@ export async function checkSameHistory(
   parts: readonly FixedPart[],
 ): Promise<void> {
   const there = files.find(({ name }) => name === tail.name);
-  const own = parts.find(({ first }) => first === tail.first);
+  const own = parts.find(({ first, last }) => first <= tail.first && tail.first <= last);
   if (there === undefined || own === undefined) return;
-  if (await (own.last >= tail.last ? hasEntriesOf(own.file, there) : hasEntriesOf(there, own.file))) return;
+  // All nodes begin their chunks with the same entries.
+  const [whole, part] = own.last >= tail.last ? [own.file, there] : [there, own.file];
+  if (own.first === tail.first && (await hasEntriesOf(whole, part))) return;
   throw new LedgerError(
     "other-service",
     `${tail.name} in the backup has other entries than this node. Keep that backup, and choose a new place`,
