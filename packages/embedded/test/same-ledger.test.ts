@@ -75,7 +75,9 @@ test.each([
 
 test("`open` names a damaged file in the words of a folder", async () => {
   const good = await newFolder();
-  await (await open(good)).close();
+  const ledger = await open(good);
+  await ledger.put("a", 1);
+  await ledger.close();
   for (const name of ["node.json", "node.private.json", "state.json", "ledger/ledger_1"]) {
     for (const [how, harm] of [remove, (path) => truncateSync(path, 20)].entries()) {
       const folder = `${good}-${how}-${name.replace("/", "-")}`;
