@@ -14,7 +14,8 @@ import { CodedError } from "@sealane/wire";
  * - `no-index`: the store does not keep this index, because it was made without the map.
  * - `stale-transaction`: the store has changed since `begin`. Begin again, and repeat the whole
  *   transaction.
- * - `malformed`: a codec could not read stored bytes, or got a value that it cannot write.
+ * - `malformed`: a codec could not read stored bytes, or got a value that it cannot write. Or an
+ *   index cannot take a stored entry, so nobody can search by it.
  */
 export type KvErrorCode =
   | "bad-seqno"

@@ -6,7 +6,9 @@
  * sets and snapshots do not contain it, because each store derives it again.
  *
  * The keys of an index are tuples: what it sorts by, and the key of the entry. The values are
- * empty. One more such map has the keys of the entries that an index has failed on.
+ * empty. More such maps have the keys of the entries that an index has failed on: one for each
+ * index, and one for all indexes of a map. They depend only on the state, so a search fails on
+ * every node or on none.
  */
 import { equalBytes, type MapWrites } from "@sealane/wire";
 import { checkKey } from "./check.js";
@@ -21,6 +23,24 @@ const NOTHING = new Uint8Array(0);
 /** Gets the error of an entry that an index cannot take. If it returns, the entry is left out. */
 type Refuse = (error: unknown) => void;
 const leaveOut: Refuse = () => {};
+
+/** The key of an entry in an index, or why the index cannot take the entry. */
+type Place = Uint8Array | undefined | Misfit;
+
+class Misfit {
+  readonly error: unknown;
+
+  constructor(error: unknown) {
+    this.error = error;
+  }
+}
+
+/** The part of a reader that tells whether an index lacks entries. */
+interface State {
+  size(map: string): number;
+  get(map: string, key: Uint8Array): Uint8Array | undefined;
+  entries(map: string): Iterable<readonly [key: Uint8Array, value: Uint8Array]>;
+}
 
 /** The indexes that a store keeps. */
 export class Indexes {
@@ -44,6 +64,22 @@ export class Indexes {
     throw new KvError("no-index", `${what}: add the map to indexedMaps in defineApp, or to new Store([…])`);
   }
 
+  /**
+   * Like `nameOf`, for a search. An entry that the index could not take may belong anywhere in it,
+   * so no range of the index is known to be complete.
+   * @throws {KvError} `no-index`; `malformed` while the index lacks such an entry.
+   */
+  nameOfComplete(state: State, map: string, index: string): string {
+    const name = this.nameOf(map, index);
+    if (state.size(leftOutName(name)) === 0) return name;
+    // The size does not count what a transaction has mended, but its entries do.
+    const [[key] = []] = state.entries(leftOutName(name));
+    if (key === undefined) return name;
+    const what = `the index ${index} of map ${map} cannot take an older entry, so a search could miss it`;
+    const cause = this.#maps.get(map)?.errorOf(key, state.get(map, key), name);
+    throw new KvError("malformed", `${what}: change or remove that entry, or mend the index`, { cause });
+  }
+
   /** @throws {KvError} `no-index` when a map declares an index that the store does not keep. */
   requireAll({ name, indexes }: { readonly name: string; readonly indexes?: object | undefined }): void {
     if (indexes !== undefined) for (const index of Object.keys(indexes)) this.nameOf(name, index);
@@ -63,43 +99,46 @@ export class Indexes {
     if (indexes === undefined) return [];
     const empty = (index: string) => ({ name: index, writes: [] as Write[], removes: [] as Uint8Array[] });
     const changes = indexes.names.map(empty);
-    const failed = empty(leftOutName(name));
+    const leftOut = new Map<string, ReturnType<typeof empty>>();
+    const note = (owner: string, key: Uint8Array, hadFailed: boolean, hasFailed: boolean): void => {
+      if (hadFailed === hasFailed) return;
+      const change = leftOut.get(owner) ?? empty(leftOutName(owner));
+      leftOut.set(owner, change);
+      if (hasFailed) change.writes.push([key, NOTHING]);
+      else change.removes.push(key);
+    };
     const move = (key: Uint8Array, value: Uint8Array | undefined): void => {
-      let hadFailed = false;
-      let hasFailed = false;
-      const before = indexes.placesOf(key, valueBefore(key), () => {
-        hadFailed = true;
-      });
-      const after = indexes.placesOf(key, value, (error) => {
-        hasFailed = true;
-        refuse(error);
-      });
-      if (hasFailed && !hadFailed) failed.writes.push([key, NOTHING]);
-      if (hadFailed && !hasFailed) failed.removes.push(key);
+      const before = indexes.placesOf(key, valueBefore(key));
+      const after = indexes.placesOf(key, value);
+      const misfit = after.find(isMisfit);
+      if (misfit !== undefined) refuse(misfit.error);
+      note(name, key, before.some(isMisfit), misfit !== undefined);
       for (const [index, change] of changes.entries()) {
         const from = before[index];
         const to = after[index];
-        if (from !== undefined && to !== undefined && equalBytes(from, to)) continue;
-        if (from !== undefined) change.removes.push(from);
-        if (to !== undefined) change.writes.push([to, NOTHING]);
+        note(change.name, key, isMisfit(from), isMisfit(to));
+        if (isKey(from) && isKey(to) && equalBytes(from, to)) continue;
+        if (isKey(from)) change.removes.push(from);
+        if (isKey(to)) change.writes.push([to, NOTHING]);
       }
     };
     for (const key of removes) move(key, undefined);
     for (const [key, value] of writes) move(key, value);
-    return failed.writes.length + failed.removes.length === 0 ? changes : [...changes, failed];
+    return leftOut.size === 0 ? changes : [...changes, ...leftOut.values()];
   }
 
   /** Why an index leaves out an entry. */
   errorOf(map: string, key: Uint8Array, value: Uint8Array | undefined): unknown {
-    const errors: unknown[] = [];
-    this.#maps.get(map)?.placesOf(key, value, (error) => errors.push(error));
-    return errors[0];
+    return this.#maps.get(map)?.placesOf(key, value).find(isMisfit)?.error;
   }
 }
 
-/** The name of the map that has the keys which an index of this map has failed on. */
-export function leftOutName(map: string): string {
-  return SEPARATOR + map;
+/**
+ * The name of the map that has the keys which an index has failed on.
+ * @param owner - The name of an index, or that of a map for all of its indexes.
+ */
+export function leftOutName(owner: string): string {
+  return SEPARATOR + owner;
 }
 
 type Write = MapWrites["writes"][number];
@@ -131,20 +170,33 @@ class IndexesOfMap {
     });
   }
 
-  /** The keys of an entry in the indexes. Undefined where it has none. */
-  placesOf(id: Uint8Array, bytes: Uint8Array | undefined, refuse: Refuse): readonly (Uint8Array | undefined)[] {
+  /** The places of an entry in the indexes. Undefined where it has none. */
+  placesOf(id: Uint8Array, bytes: Uint8Array | undefined): readonly Place[] {
     if (bytes === undefined) return [];
     const { key, value } = this.#handle;
-    const entry = attempt(() => [key.decode(id), value.decode(bytes)] as const, refuse);
-    return this.#places.map((placeOf) => entry && attempt(() => placeOf(...entry), refuse));
+    const entry = attempt(() => [key.decode(id), value.decode(bytes)] as const);
+    return this.#places.map((placeOf) => (isMisfit(entry) ? entry : attempt(() => placeOf(...entry))));
+  }
+
+  /** Why the index with this name cannot take an entry. */
+  errorOf(id: Uint8Array, bytes: Uint8Array | undefined, name: string): unknown {
+    const place = this.placesOf(id, bytes)[this.names.indexOf(name)];
+    return isMisfit(place) ? place.error : undefined;
   }
 }
 
-function attempt<T>(run: () => T, refuse: Refuse): T | undefined {
+function attempt<T>(run: () => T): T | Misfit {
   try {
     return run();
   } catch (error) {
-    refuse(error);
-    return undefined;
+    return new Misfit(error);
   }
+}
+
+function isMisfit(place: unknown): place is Misfit {
+  return place instanceof Misfit;
+}
+
+function isKey(place: Place): place is Uint8Array {
+  return place !== undefined && !isMisfit(place);
 }

@@ -99,7 +99,8 @@ export class TypedReader<K, V, I = unknown> {
   /**
    * The entries of the map in the order of an index. Each comes with what the index sorts by, and
    * with its key. Both together are also the keys of the range. The loop may change the map.
-   * @throws {KvError} `no-index` when the store was made without this map.
+   * @throws {KvError} `no-index` when the store was made without this map. `malformed` while the
+   * map has an older entry that this index cannot take, because the search could miss it.
    * @example
    * const page = [...reader.map(ships).entriesBy("port", { prefix: ["Hamburg"], limit: 50 })];
    * const last = page.at(-1)?.[0]; // such as ["Hamburg", "Vega"]
@@ -110,7 +111,7 @@ export class TypedReader<K, V, I = unknown> {
     range: Range<readonly [I[Name], K]> = {},
   ): Generator<[at: readonly [I[Name], K], value: V], void, undefined> {
     const { key, name, indexes } = this.handle;
-    const map = this.#reader.indexes.nameOf(name, index);
+    const map = this.#reader.indexes.nameOfComplete(this.#reader, name, index);
     if (indexes === undefined) return;
     const places = tuple<readonly [I[Name], K]>(indexes[index].key, key);
     for (const [place] of this.#reader.entries(map, encodeRange(places, range))) {

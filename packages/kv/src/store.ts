@@ -105,8 +105,9 @@ export class Store {
   }
 
   /**
-   * Counts the committed entries of a map on which a codec or an index throws. The index lacks
-   * them. A transaction cannot write such an entry, but a snapshot or another store may bring one.
+   * Counts the committed entries of a map on which a codec or an index throws. A search by that
+   * index fails. A transaction cannot write such an entry, but a snapshot or another store may
+   * bring one.
    * @returns undefined if there are none. `error` is that of the first.
    */
   leftOut(map: string): { readonly count: number; readonly error: unknown } | undefined {

@@ -19,6 +19,8 @@ const accounts = map("accounts", {
   },
 });
 
+const malformed = expect.objectContaining({ name: "KvError", code: "malformed" });
+
 const owner = fc.constantFrom("", "a", "a\u0000", "ab", "b", "ü");
 const id = fc.constantFrom("", "\u0000", "a", "b", "hidden", ...Array.from({ length: 40 }, (_, index) => `x${index}`));
 const balance = fc.integer({ min: -2, max: 300 });
@@ -31,6 +33,7 @@ const step = fc.oneof(
   { weight: 6, arbitrary: fc.record({ type: fc.constant("apply" as const), changes: fc.array(change) }) },
   // Written by a node whose application has no such indexes.
   { weight: 1, arbitrary: fc.record({ type: fc.constant("misfit" as const), id }) },
+  { weight: 2, arbitrary: fc.record({ type: fc.constant("mend" as const), removes: fc.boolean() }) },
   { weight: 2, arbitrary: fc.record({ type: fc.constant("rollback" as const), part }) },
   { weight: 3, arbitrary: fc.record({ type: fc.constant("compact" as const), part }) },
   { weight: 1, arbitrary: fc.record({ type: fc.constant("snapshot" as const) }) },
@@ -42,7 +45,7 @@ const ownerRange = fc.record(
   { requiredKeys: [] },
 );
 
-test("after any sequence of operations, an index equals a scan of the whole map", () => {
+test("after any sequence of operations, a search by an index equals a scan of the whole map, or fails", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25, size: "max" }), ownerRange, (steps, range) => {
       let store = new Store([accounts]);
@@ -61,6 +64,15 @@ test("after any sequence of operations, an index equals a scan of the whole map"
           store.apply(tx.writeSet(), txId);
         } else if (next.type === "misfit") {
           store.apply([{ name: accounts.name, writes: [[utf8(next.id), utf8("[")]], removes: [] }], txId);
+        } else if (next.type === "mend") {
+          const tx = store.begin();
+          for (const [key, bytes] of tx.entries(accounts.name)) {
+            if (bytes.length > 1) continue;
+            if (next.removes) tx.remove(accounts.name, key);
+            else tx.map(accounts).put(accounts.key.decode(key), { owner: "a", balance: 1 });
+            expectScanned(tx, range);
+          }
+          store.apply(tx.writeSet(), txId);
         } else if (next.type === "rollback") {
           store.rollback(target);
           currentView += 1;
@@ -97,6 +109,12 @@ function expectScanned(reader: Reader, range: Range<readonly [string, string]>):
   for (const [key, bytes] of reader.entries(accounts.name)) {
     if (bytes.length > 1) all.push([accounts.key.decode(key), accounts.value.decode(bytes)]);
   }
+  expect(reader.maps()).toEqual(reader.size(accounts.name) > 0 ? [accounts.name] : []);
+  if (all.length < reader.size(accounts.name)) {
+    expect(() => [...reader.map(accounts).entriesBy("owner", range)]).toThrow(malformed);
+    expect(() => [...reader.map(accounts).entriesBy("balance")]).toThrow(malformed);
+    return;
+  }
   const byOwner = all
     .flatMap(([id, account]) => (account.owner === undefined ? [] : [{ at: [account.owner, id] as const, account }]))
     .sort((a, b) => compare(a.at, b.at));
@@ -118,7 +136,6 @@ function expectScanned(reader: Reader, range: Range<readonly [string, string]>):
     .sort(([a, { balance: more }], [b, { balance }]) => more - balance || compare([a], [b]));
   const balances = Array.from(reader.map(accounts).entriesBy("balance"), ([[, id], account]) => [id, account]);
   expect(balances).toEqual(byBalance);
-  expect(reader.maps()).toEqual(reader.size(accounts.name) > 0 ? [accounts.name] : []);
 }
 
 /**
@@ -154,6 +171,25 @@ test("a transaction refuses an entry that an index cannot take, and stays as it 
   expect(() => tx.put("accounts", utf8("x"), utf8("["))).toThrow(expect.objectContaining({ code: "malformed" }));
   expect([...tx.map(strict).entriesBy("owner")]).toEqual([[["ada", "x"], { owner: "ada" }]]);
   expect(tx.writeSet()).toHaveLength(1);
+});
+
+test("an older entry stops only the index that cannot take it, and only until it is mended", () => {
+  const store = new Store([accounts]);
+  const long = { owner: "a".repeat(KEY_BYTES_MAX), balance: 7 };
+  const older = [{ name: accounts.name, writes: [[utf8("x"), accounts.value.encode(long)] as const], removes: [] }];
+  store.apply(older, { view: view(2), seqno: seqno(1) });
+  store.compact(seqno(1));
+  for (const each of [store, restored(store)]) {
+    const tx = each.begin();
+    const byOwner = () => [...tx.map(accounts).entriesBy("owner", { prefix: ["ada"] })];
+    expect(byOwner).toThrow(expect.objectContaining({ cause: expect.objectContaining({ code: "key-too-large" }) }));
+    expect([...tx.map(accounts).entriesBy("balance")]).toEqual([[[7, "x"], long]]);
+    expect(tx.map(accounts).get("x")).toEqual(long);
+    tx.inPart(() => void tx.map(accounts).delete("x")); // undone
+    expect(byOwner).toThrow(malformed);
+    tx.map(accounts).put("x", { owner: "ada", balance: 7 });
+    expect(byOwner()).toHaveLength(1);
+  }
 });
 
 test("a store that was made without the map does not keep its indexes", () => {

@@ -102,7 +102,7 @@ describe("after migrations", () => {
     const { txId } = (await call(first.node, "PUT", "/ports/1", '"Kiel"')).body;
     await first.node.stop();
     const node = await resume(first.dir, {
-      app: appOf(today, { migrations: MIGRATIONS, indexedMaps: [today.broken] }),
+      app: appOf(today, { migrations: MIGRATIONS, indexedMaps: [today.broken], browse: everyone }),
     });
     await node.until(() => node.events.some(({ name }) => name === "rename boats"));
     await call(node.node, "PUT", "/accounts/ada", { balance: 8, currency: "USD" });
@@ -181,6 +181,13 @@ describe("after migrations", () => {
       { what: 'the indexes of the map "broken"', why: expect.stringMatching(/leave out 1 of .* not JSON/) },
       { what: "GET /broken/:id", why: expect.stringMatching(/transaction \d+\.\d+ wrote.* not JSON/) },
     ]);
+  });
+
+  it("a page in the order of an index is refused while the index lacks an entry", async () => {
+    const { get } = world();
+    const [index] = Object.keys(today.broken.indexes);
+    expect((await get(`/node/maps/broken?index=${index}`)).error?.code).toBe("conflict");
+    expect((await get("/node/maps/broken")).entries).toMatchObject([{ key: "ada" }]);
   });
 
   it("a proof names the migration, and no caller can take that name", async () => {

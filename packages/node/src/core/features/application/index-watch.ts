@@ -15,7 +15,7 @@ export function indexWatch({ config: { app }, log, execution }: NodeParts): () =
       // Entries have another form until the migrations have run, also on a node that catches up.
       if (left === undefined || fit.in(log.store.read("committed")) !== "fits") continue;
       reported.add(name);
-      const what = `they leave out ${left.count} of its entries, which a migration must change`;
+      const what = `they leave out ${left.count} of its entries, so searches by them fail until a migration changes those`;
       execution.report(`the indexes of the map "${name}"`, new Error(what, { cause: left.error }));
     }
   };

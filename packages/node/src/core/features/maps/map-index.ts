@@ -1,6 +1,6 @@
 /** Makes a page of a map's entries in the order of an index (docs/spec/node.md §5.8). */
-import { formOf, type IndexedMap, type Reader, rawBytes, tuple } from "@sealane/kv";
-import { malformed } from "../../../base/errors.js";
+import { formOf, type IndexedMap, KvError, type Reader, rawBytes, tuple } from "@sealane/kv";
+import { conflict, malformed, unlessThrown } from "../../../base/errors.js";
 import type { Answer } from "../../../base/request.js";
 import { PAGE_BYTES_MAX } from "../../past/page.js";
 import { bytesIn, type Query, rangeIn } from "../../past/parameters.js";
@@ -12,7 +12,7 @@ const PLACES = tuple(rawBytes, rawBytes);
 /** The store copies each value whole. */
 const COPIED_BYTES_MAX = 16 * 1_048_576;
 
-/** @throws RequestError `malformed`. */
+/** @throws RequestError `malformed`; `conflict` while the index lacks an entry. */
 export function indexPage(state: Reader, map: string, handle: IndexedMap | undefined, query: Query): Answer {
   const { index = "", prefix = "" } = query;
   const indexes = handle?.indexes ?? {};
@@ -27,11 +27,16 @@ export function indexPage(state: Reader, map: string, handle: IndexedMap | undef
     reverse,
     ...(after && { [reverse ? "lt" : "gt"]: after }),
   };
+  const name = unlessThrown(KvError, () => state.indexes.nameOfComplete(state, map, index));
+  if (name === undefined) {
+    const what = "This index cannot take an older entry of the map, so a page could miss it.";
+    throw conflict(`${what} List the map without "index", until a migration has changed that entry.`);
+  }
   const itemOf = presentItems(state, map);
   const items: string[] = [];
   let [bytes, copied] = [0, 0];
   let last: Uint8Array | undefined;
-  for (const [place] of state.entries(state.indexes.nameOf(map, index), range)) {
+  for (const [place] of state.entries(name, range)) {
     if (items.length >= itemsMax || bytes >= PAGE_BYTES_MAX || copied >= COPIED_BYTES_MAX)
       return keysAnswer(items, last);
     const [, key] = PLACES.decode(place);
