@@ -7,7 +7,7 @@
  */
 
 import { type MapHandle, type Reader, type Transaction, u64 } from "@sealane/kv";
-import { base64, fromBase64, type WriteSet } from "@sealane/wire";
+import { base64, equalBytes, fromBase64, hex, type WriteSet } from "@sealane/wire";
 import { z } from "zod";
 import { jsonTable, SINGLE } from "../base/tables.js";
 import { atOnce } from "./at-once.js";
@@ -46,7 +46,10 @@ export interface Migration {
 export interface EntryMigration<K, V> {
   /** The map as the data is before the migration. Its codecs also read the past before it. */
   readonly map: MapHandle<K, V>;
-  /** Changes the entry. It does not get the keys that it adds to the same map. */
+  /**
+   * Changes the entry. It does not get the keys that it adds to the same map. If it changes an old
+   * key that it has not visited yet, the migration fails wherever that would lose a value.
+   */
   readonly each: (tx: Transaction, key: K, value: V, context: MigrationContext) => void;
 }
 
@@ -95,11 +98,36 @@ function changeEntries<K, V>(
     bytes += entry[1].length;
     if (found.length === MIGRATED_ENTRIES_MAX || bytes >= MIGRATED_BYTES_MAX) break;
   }
-  for (const [id, old] of found) if (!tx.has(ADDED, id)) atOnce(each(tx, key.decode(id), value.decode(old), context));
+  const visits = found
+    .filter(([id]) => !tx.has(ADDED, id))
+    .map(([id, old]) => ({ id, old, wasStored: tx.versionOf(name, id) !== undefined }));
+  for (const { id, old, wasStored } of visits) {
+    // A key that this transaction has changed has no version.
+    const early = wasStored && tx.versionOf(name, id) === undefined ? { value: tx.get(name, id) } : undefined;
+    atOnce(each(tx, key.decode(id), value.decode(old), context));
+    if (early !== undefined && !isSame(early.value, tx.get(name, id))) throw changedEarly(name);
+  }
   const last = found.at(-1)?.[0];
   for (const id of tx.createdKeys(name)) tx.put(ADDED, id, NOTHING);
+  if (last !== undefined && hasChangedOldKeyAfter(tx, name, last)) throw changedEarly(name);
   for (const [id] of [...tx.entries(ADDED, last === undefined ? {} : { lte: last })]) tx.remove(ADDED, id);
   return last;
+}
+
+/** A later transaction would not find the old value of such a key. */
+function hasChangedOldKeyAfter(tx: Transaction, map: string, last: Uint8Array): boolean {
+  const { writes = [], removes = [] } = tx.writeSet().find(({ name }) => name === map) ?? {};
+  const end = hex(last); // hex sorts as the bytes do
+  return [...writes.map(([id]) => id), ...removes].some((id) => hex(id) > end && !tx.has(ADDED, id));
+}
+
+function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
+  return a === undefined || b === undefined ? a === b : equalBytes(a, b);
+}
+
+function changedEarly(map: string): TypeError {
+  const what = `in the map "${map}", each has changed an old key that it had not visited yet, so a value would be lost`;
+  return new TypeError(`${what}: write the entries to a new map instead`);
 }
 
 /** @throws {TypeError} for a list that the ledger could not record. */
