@@ -5,7 +5,7 @@
  * must not count after it has expired, after its signer has withdrawn it, or in a second round of
  * the same action. So each ballot carries the time at which it was signed, and only the latest
  * ballot of each member counts. When a ballot is deleted to make room, no earlier one of that
- * member can come.
+ * member can come. An open ballot is never deleted to make room.
  *
  * Clocks can be wrong. If a member's clock and the primary's are both a year ahead, the primary
  * accepts a ballot from the future. This ballot would become valid again in a year. `EarlyBallots`
@@ -69,7 +69,7 @@ export function withBallot(
   if (before.ballots.some(isSame)) return before;
   if (signedAtMs <= forgottenMs) {
     throw conflict(
-      `This member has signed ${BALLOTS_OF_MEMBER_MAX} later ballots, and earlier ones no longer count. Sign a new one.`,
+      `The ledger keeps ${BALLOTS_OF_MEMBER_MAX} ballots of a member, and this one is too old to be added. Sign a new one.`,
     );
   }
   const isNewRound = before.accepted && !isDone;
@@ -88,16 +88,29 @@ export function withBallot(
   };
 }
 
+/** @throws RequestError `conflict` if only deleting an open ballot would make room for this one. */
+export function requireRoomFor(reader: Reader, member: string, action: string, timeOfDay: number): void {
+  const known = reader.map(ballotsOfMembers).get(member) ?? [];
+  if (known.length < BALLOTS_OF_MEMBER_MAX || known.includes(action)) return;
+  const open = takingRoom(reader, member, known, timeOfDay).filter(({ isOpen }) => isOpen).length;
+  if (open < BALLOTS_OF_MEMBER_MAX) return;
+  const what = `This member has ${open} open ballots, and there is no room for another.`;
+  throw conflict(`${what} Withdraw one, or wait until one is decided or has expired. Then sign again.`);
+}
+
 /**
  * Keeps the number of a member's ballots bounded. Call it after a ballot on `action` was recorded.
- * If the member has too many, those signed first are deleted. Other members' ballots stay.
+ * If the member has too many, those signed first are deleted, unless they are open. Other members'
+ * ballots stay.
  */
 export function makeRoomFor(tx: Transaction, member: string, action: string, timeOfDay: number): void {
   const lists = tx.map(ballotsOfMembers);
   const known = lists.get(member) ?? [];
   if (known.includes(action)) return;
   const actions = [...known, action];
-  for (const { name, signedAtMs } of takingRoom(tx, member, actions, timeOfDay).slice(0, -BALLOTS_OF_MEMBER_MAX)) {
+  const earlier = takingRoom(tx, member, known, timeOfDay);
+  const excess = Math.max(0, earlier.length + 1 - BALLOTS_OF_MEMBER_MAX);
+  for (const { name, signedAtMs } of earlier.filter(({ isOpen }) => !isOpen).slice(0, excess)) {
     const forgotten = tx.map(forgottenBallots);
     forgotten.put(member, Math.max(signedAtMs, forgotten.get(member) ?? signedAtMs));
     forgetBallot(tx, member, name);
@@ -128,12 +141,15 @@ function takingRoom(
   member: string,
   actions: readonly string[],
   timeOfDay: number,
-): readonly { readonly name: string; readonly signedAtMs: number }[] {
+): readonly { readonly name: string; readonly signedAtMs: number; readonly isOpen: boolean }[] {
   const records = reader.map(ballots);
-  const signedAt = (name: string): number =>
-    records.get(name)?.ballots.find((ballot) => ballot.member === member)?.signed_at ?? 0;
+  const voter = new Set([member]);
   return actions
-    .map((name) => ({ name, signedAtMs: signedAt(name) }))
+    .map((name) => {
+      const record = records.get(name);
+      const signedAtMs = record?.ballots.find((ballot) => ballot.member === member)?.signed_at ?? 0;
+      return { name, signedAtMs, isOpen: record?.accepted === false && countVotes(record, voter, timeOfDay) > 0 };
+    })
     .filter(({ signedAtMs }) => !isEarly(signedAtMs, timeOfDay))
     .sort((a, b) => a.signedAtMs - b.signedAtMs);
 }

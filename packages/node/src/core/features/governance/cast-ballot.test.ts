@@ -191,6 +191,36 @@ describe("ballots", () => {
     expect([0, 1, 2, 3].map(voters)).toEqual([[second], [second], undefined, [first]]);
   });
 
+  it("that are open stay, however many of the member's later ones are decided", () => {
+    const world = new World();
+    const add = { type: "set-user", userId: "eve", user: { roles: ["admin"], credentials: [] } } as const;
+    expect(world.cast(add, 0)).toBe("open");
+    castMany(world, 1, 0, BALLOTS_OF_MEMBER_MAX + 5);
+    expect(world.store.read("latest").map(ballots).size).toBe(BALLOTS_OF_MEMBER_MAX);
+    expect(world.cast(add, 0, { signedAtMs: 0 })).toBe("open"); // the same ballot again
+    expect(world.cast(add, 1)).toBe("accepted");
+  });
+
+  it("are refused while the member has too many open ones, until one is withdrawn, decided or over", () => {
+    const world = new World();
+    const add = (at: number) => ({ type: "set-user", userId: `u${at}`, user: { roles: [], credentials: [] } }) as const;
+    for (world.nowMs = 0; world.nowMs < BALLOTS_OF_MEMBER_MAX; world.nowMs++) world.cast(add(world.nowMs), 0);
+    const endings = [
+      () => expect(world.cast(add(50), 0, { withdrawn: true })).toBe("withdrawn"),
+      () => expect(world.cast(add(0), 1)).toBe("accepted"),
+      () => Object.assign(world, { nowMs: BALLOT_MS + 1 }),
+    ];
+    for (const [index, end] of endings.entries()) {
+      expect(() => world.cast(add(1_000 + index), 0)).toThrow(conflict);
+      end();
+      world.nowMs += index < 2 ? 1 : 0;
+      expect(world.cast(add(1_000 + index), 0)).toBe("open");
+    }
+    // Anybody can read the withdrawn ballot in the ledger.
+    expect(() => world.cast(add(50), 0, { signedAtMs: 50 })).toThrow(conflict);
+    expect(world.cast(add(2), 1)).toBe("accepted");
+  });
+
   it("do not come back when the member has signed so many others that they are no longer on record", () => {
     const world = new World();
     const user = { roles: ["admin"], credentials: [] };
@@ -251,7 +281,7 @@ describe("ballots", () => {
     const ids = Array.from({ length: PENDING_NODES_MAX + 1 }, (_, index) => {
       const id = world.join(`n${index}`);
       expect(world.nodes().some((node) => node.id === id)).toBe(false);
-      world.vote("trust-node", id, 0);
+      world.vote("trust-node", id, index % 2); // one member cannot have so many open ballots
       return id;
     });
     const pending = world.nodes().filter(({ status }) => status === "pending");

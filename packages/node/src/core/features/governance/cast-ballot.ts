@@ -11,7 +11,7 @@ import { conflict, RequestError } from "../../../base/errors.js";
 import type { Action, Actions } from "../../feature.js";
 import { readMember } from "../../state/identity.js";
 import { memberCertificates } from "../../state/tables.js";
-import { assertIsTimely, countVotes, forgottenUntil, makeRoomFor, withBallot } from "./ballots.js";
+import { assertIsTimely, countVotes, forgottenUntil, makeRoomFor, requireRoomFor, withBallot } from "./ballots.js";
 import { consortiumIn, memberIdOf } from "./members.js";
 import { ballots } from "./tables.js";
 
@@ -32,8 +32,9 @@ export interface BallotContext {
  * who have decided can always decide again, and a mistake in a new member's key locks nobody out.
  * @returns `accepted` when the action is carried out, now or earlier.
  * @throws RequestError `forbidden` when no member has signed the ballot; `not-found` when the node
- * is unknown; `conflict` when the ballot has expired, the action is impossible, or it is too late
- * to withdraw; `overloaded` when the action will be possible again soon.
+ * is unknown; `conflict` when the ballot has expired, the action is impossible, it is too late to
+ * withdraw, or the member has too many open ballots; `overloaded` when the action will be possible
+ * again soon.
  */
 export function castBallot(tx: Transaction, ballot: Ballot, context: BallotContext): BallotAnswer["status"] {
   const { service, suite, timeOfDay } = context;
@@ -63,6 +64,7 @@ export function castBallot(tx: Transaction, ballot: Ballot, context: BallotConte
   const isWanted = [now, after].every(({ members }) => countVotes(record, members, timeOfDay) > members.size / 2);
   const isAccepted = isDone || (record === before ? record.accepted : isWanted);
   if (record !== before) {
+    requireRoomFor(tx, ballot.memberId, name, timeOfDay);
     tx.map(ballots).put(name, { ...record, accepted: isAccepted });
     if (isAccepted) carryOut?.();
     if (tx.map(memberCertificates).has(ballot.memberId)) makeRoomFor(tx, ballot.memberId, name, timeOfDay);

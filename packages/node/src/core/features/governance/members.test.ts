@@ -1,6 +1,6 @@
 import { pemDecode } from "@sealane/crypto";
 import { base64, view } from "@sealane/wire";
-import type { GovernanceAction } from "@sealane/wire/api";
+import { BALLOT_MS, type GovernanceAction } from "@sealane/wire/api";
 import { expect, it } from "vitest";
 import { newMember, type TestMember, World } from "../../../../test/core/governance-world.js";
 import { BALLOTS_OF_MEMBER_MAX } from "./ballots.js";
@@ -140,7 +140,7 @@ it("keys that were only offered a place leave nothing behind", () => {
   const voter = at(founders, 0);
   for (let index = 0; index < BALLOTS_OF_MEMBER_MAX + 5; index++) {
     const guest = newMember();
-    world.nowMs = index;
+    world.nowMs = (index * BALLOT_MS) / BALLOTS_OF_MEMBER_MAX; // the oldest offer ends
     world.cast(add(guest), voter);
     world.cast(add(guest), guest);
   }
