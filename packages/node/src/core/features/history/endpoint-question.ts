@@ -6,6 +6,7 @@
 
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { malformed, RequestError } from "../../../base/errors.js";
+import { requireTrueOrder } from "../../past/late-stamps.js";
 import { isTrue, momentIn, type Query } from "../../past/parameters.js";
 import type { Asking } from "../../past/past.js";
 import { requirePassed } from "../../past/past.js";
@@ -54,7 +55,7 @@ export function endpointQuestion(
   if (isMap || moment === undefined) return changesQuery(asking.past, history, own, forms);
   requirePassed(asking, moment);
   refuse(PAGE, 'does not go with "at"');
-  return momentQuery(asking.past, history, moment, forms);
+  return momentQuery(asking.past, history, moment, forms, () => requireTrueOrder(asking, moment));
 }
 
 /** An application may have used `record` and `at` before the node did. They stay its own. */

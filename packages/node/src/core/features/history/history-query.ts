@@ -64,10 +64,20 @@ export function changesQuery(
   return pageQuery(past, query, "changes", (entry) => changeText(entry, history, withTime, forms), fill);
 }
 
-/** Asks for the last change of a key at or before a moment that is committed. */
-export function momentQuery(past: Past, history: KeyHistory, moment: Moment, forms = new PastForms(history)): Question {
+/**
+ * Asks for the last change of a key at or before a moment that is committed.
+ * @param requireOrder - Runs if the key has a change after the moment.
+ */
+export function momentQuery(
+  past: Past,
+  history: KeyHistory,
+  moment: Moment,
+  forms = new PastForms(history),
+  requireOrder?: () => Search<void>,
+): Question {
   function* search(trail: Trail): Search {
-    const { change } = yield* around(trail, moment, false);
+    const { change, next } = yield* around(trail, moment, "time" in moment);
+    if (next !== undefined && requireOrder !== undefined) yield* requireOrder();
     const text = change && changeText(change, history, true, forms);
     return textAnswer(text ? `{"change":${text}}` : answerText({ change: null, before: forms.migrationAfter(moment) }));
   }

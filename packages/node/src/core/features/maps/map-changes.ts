@@ -4,14 +4,16 @@ import { firstStamp, lastChangeOf, lastTime } from "@sealane/ledger/append";
 import type { MapHistory } from "../../../app/endpoint.js";
 import { malformed } from "../../../base/errors.js";
 import { firstAfter } from "../../past/key-history.js";
+import { requireTrueOrder } from "../../past/late-stamps.js";
 import { type Page, scan } from "../../past/page.js";
 import { isTrue, openPeriodIn, type Query } from "../../past/parameters.js";
-import { type Past, requireStamped } from "../../past/past.js";
+import { type Asking, type Past, requireStamped } from "../../past/past.js";
 import { needed, type Question, type Search } from "../../past/searches.js";
 import { callerIn, changesText, pageQuery } from "../history/history-query.js";
 
 /** @throws RequestError `malformed`. */
-export function filteredChanges(past: Past, history: MapHistory, query: Query): Question {
+export function filteredChanges(asking: Asking, history: MapHistory, query: Query): Question {
+  const { past } = asking;
   if (query.cursor !== undefined)
     throw malformed('The parameter "cursor" belongs to an export, which needs "proof=true".');
   const ofProofs = ["proofVersion", "record", "at"].find((name) => query[name] !== undefined);
@@ -26,6 +28,8 @@ export function filteredChanges(past: Past, history: MapHistory, query: Query): 
     const { newestFirst } = page.order;
     const first = since === undefined ? 1 : yield* firstLaterThan(past, since - 1);
     const end = until === undefined ? Number.POSITIVE_INFINITY : yield* firstLaterThan(past, until - 1);
+    if (until !== undefined && end <= lastEntryOf(past, history.map))
+      yield* requireTrueOrder(asking, { time: until - 1 });
     const last = Math.min(end - 1, lastEntryOf(past, history.map));
     page.skipTo(newestFirst ? last : first);
     yield* scan(page, newestFirst ? Math.max(first, page.order.from) : Math.min(last, page.last));

@@ -12,6 +12,7 @@ import { HISTORY_PAGE_ITEMS_MAX } from "@sealane/wire/api";
 import { presentCodecs } from "../../../app/codec-records.js";
 import type { Answer } from "../../../base/request.js";
 import { around, type Moment } from "../../past/key-history.js";
+import { requireTrueOrder } from "../../past/late-stamps.js";
 import { PAGE_BYTES_MAX } from "../../past/page.js";
 import { bytesIn, momentIn, type Query, rangeIn } from "../../past/parameters.js";
 import { type Asking, type Past, requirePassed, textAnswer, trailIn } from "../../past/past.js";
@@ -32,7 +33,7 @@ interface Candidate {
   readonly item?: string;
 }
 
-/** @throws RequestError `malformed`, `not-found`. */
+/** @throws RequestError `malformed`, `not-found`, `conflict`. */
 export function keysQuestion(asking: Asking, map: string, query: Query): Question {
   const { past, parts } = asking;
   const { itemsMax, newestFirst: reverse } = rangeIn(query);
@@ -47,6 +48,7 @@ export function keysQuestion(asking: Asking, map: string, query: Query): Questio
 
   function* search(): Search {
     const since = yield* firstSince(past, moment);
+    if (since <= lastEntryOf(past, map)) yield* requireTrueOrder(asking, moment);
     const candidates = candidatesIn(range, after);
     // The scan ends at the commit whose keys this takes. So no removal falls between the two.
     candidates.addPresent(parts.log.store.read("committed"), map, since, itemsMax);

@@ -109,7 +109,7 @@ export function maps(parts: NodeParts, questions: Questions): Feature {
       ["prefix", "prefix64", ...HISTORY, "since", "until", "at", "cursor", "caller"],
       (asking, shown, query) => {
         const history = { ...shown, prefix: bytesIn(query, "prefix") ?? new Uint8Array(0), showKey: contentOf };
-        if (!isTrue(query, "proof")) return filteredChanges(asking.past, history, query);
+        if (!isTrue(query, "proof")) return filteredChanges(asking, history, query);
         if (query.caller !== undefined)
           throw malformed('The parameter "caller" does not go with "proof". Leave it out.');
         return endpointQuestion(asking, history, query);
