@@ -165,6 +165,22 @@ test("a message that fails comes again with its id, before any later one, after 
   await expect(follow({ retryForMs: 1_000, clock, onRetry })).rejects.toMatchObject({ code: "refused" });
 });
 
+test("a follower does not skip what another one with its cursor file has sent elsewhere", async () => {
+  const other = await receiver();
+  let otherRun: Promise<void> | undefined;
+  // This webhook fails once, and the other follower runs meanwhile.
+  const own = await receiver(async (response) => {
+    if (otherRun !== undefined) return response.end();
+    otherRun = follow({ url: other.url });
+    await otherRun;
+    return response.writeHead(503).end();
+  });
+  const { client, follow } = await following("shared/", own.url);
+  for (const value of [1, 2]) await client.put("shared/", value);
+  await expect(follow({ retryForMs: 60_000, onRetry() {} })).rejects.toMatchObject({ code: "bad-cursor" });
+  expect(other.messages).toHaveLength(2);
+});
+
 test("a message comes again if the follower dies before its cursor is saved", async () => {
   const { url, messages } = await receiver();
   const { client, follow } = await following("d/", url);

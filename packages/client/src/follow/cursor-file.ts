@@ -2,6 +2,7 @@
 import { access, constants, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { DeliveryError } from "./target.js";
 
 /** Keeps one text of a few kilobytes. An error of these methods ends the follower. */
 export interface CursorStore {
@@ -16,14 +17,30 @@ export interface StoppableStore extends Pick<CursorStore, "load"> {
   save(cursor: string, signal: AbortSignal): Promise<unknown>;
 }
 
+/** Its methods throw `DeliveryError` `bad-cursor` once another follower has saved to the file. */
 export function cursorFile(path: string): StoppableStore {
+  /** The text that this follower has last found, and the one that it has tried to save since. */
+  let own: readonly (string | undefined)[] | undefined;
+
+  // The other follower may post to another webhook. With its cursor, this one would skip messages.
+  async function readOwn(): Promise<string | undefined> {
+    const text = await readFile(path, "utf8").catch(unlessMissing);
+    if (text === undefined || own === undefined || own.includes(text)) return text;
+    const what = "another follower has changed the cursor file, so it no longer says what this webhook has got";
+    const advice = 'Give each follower its own file, and "after" the last transaction that its webhook has';
+    throw new DeliveryError("bad-cursor", `${what}. ${advice}`, { retryable: false });
+  }
+
   return {
     async load() {
       // A file that cannot be written must fail before the first delivery, and not after it.
       await access(dirname(path), constants.W_OK);
-      return readFile(path, "utf8").catch(unlessMissing);
+      const text = await readOwn();
+      own ??= [text];
+      return text;
     },
-    save(cursor, signal) {
+    async save(cursor, signal) {
+      own = [await readOwn(), cursor];
       // After the signal, the file and its draft may belong to the next follower.
       async function rename(draft: string): Promise<void> {
         signal.throwIfAborted();

@@ -17,7 +17,7 @@ export interface Target {
 /**
  * - `unreachable`: there is no connection. `timeout`: no answer came in time.
  * - `refused`: the database or the webhook has answered with an error.
- * - `bad-cursor`: the saved cursor is damaged, or belongs to other changes.
+ * - `bad-cursor`: the saved cursor is damaged, or belongs to other changes or another follower.
  */
 export type DeliveryErrorCode = "unreachable" | "timeout" | "refused" | "bad-cursor";
 

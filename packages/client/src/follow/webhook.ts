@@ -24,7 +24,7 @@ export interface WebhookOptions extends FollowOptions {
    * the new one. Each message then has both signatures.
    */
   readonly secret: string | readonly string[];
-  /** The path of a file, or a store of yours. Only one follower may use it at a time. */
+  /** The path of a file, or a store of yours. Each follower needs its own. */
   readonly cursor: string | CursorStore;
 }
 
