@@ -195,3 +195,19 @@ describe("pages", () => {
     expect(service.get(path).text).toContain(why);
   });
 });
+
+it("pages have each key once that exists during the whole listing, whatever is written between them", () => {
+  const service = new Service(appWith({ browse: everyone }));
+  const lasting = ["b", "d", "f", "h"];
+  service.write("notes", Object.fromEntries([..."abcdefgh"].map((key) => [key, "0"])));
+  const listed: string[] = [];
+  for (let after = ""; after !== null; ) {
+    const { entries, next } = service.get(`/notes?limit=1&after=${after}`).body;
+    const [{ key }] = entries;
+    listed.push(key);
+    const rewritten = Object.fromEntries(lasting.map((each) => [each, key]));
+    service.write("notes", { [key]: null, [`A${key}`]: "before the page", e: null, ...rewritten });
+    after = next;
+  }
+  expect(listed).toEqual([..."abcdfgh"]);
+});

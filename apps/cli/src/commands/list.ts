@@ -16,8 +16,8 @@ export function addList(program: Command, io: Io): void {
   const command = addCommand(program, "list", {
     summary: "print records as a table, JSON or CSV",
     description:
-      "Print the records, or a map of your application, in the order of the keys. The command reads page by page, so it sees what is written " +
-      "meanwhile. In CSV, a ' is put before text that a spreadsheet would run as a formula.",
+      "Print the records, or a map of your application, in the order of the keys. The command reads page by page, so it can see what is written " +
+      "meanwhile. A key that exists all the time appears exactly once. In CSV, a ' is put before text that a spreadsheet would run as a formula.",
     example: "list --prefix ship- --format csv --service-cert service.pem",
   })
     .option("--prefix <text>", "only keys that begin with this text")
