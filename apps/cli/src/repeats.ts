@@ -14,17 +14,28 @@ export function everyOption(): Option {
   return new Option("--every <duration>", help).argParser(duration(1, EVERY_S_MAX, "s"));
 }
 
-/** Pauses before each run, until a signal comes. Only reports failures, because they may pass. */
-export function repeatEvery(io: Io, seconds: number, work: () => Promise<unknown>): Promise<void> {
+/**
+ * Pauses before each run, until a signal comes. It continues after a failure, which may pass.
+ * @throws the error of the last run, if that one has failed.
+ */
+export async function repeatEvery(io: Io, seconds: number, work: () => Promise<unknown>): Promise<void> {
   const repeats = new Repeats(io);
-  return untilStopped(io, async (_, signal) => {
+  let failure: { readonly error: unknown } | undefined;
+  await untilStopped(io, async (_, signal) => {
     while (await delay(seconds * 1_000, true, { signal }).catch(() => false)) {
       await work().then(
-        () => repeats.handleSuccess(),
-        (error: unknown) => repeats.warn(sentenceOf(error)),
+        () => {
+          failure = undefined;
+          repeats.handleSuccess();
+        },
+        (error: unknown) => {
+          failure = { error };
+          repeats.warn(sentenceOf(error));
+        },
       );
     }
   });
+  if (failure !== undefined) throw failure.error;
 }
 
 export class Repeats {

@@ -59,7 +59,18 @@ test("archived entries are checked, backed up and restored, and those that are g
     err: expect.stringContaining(`entries ${first} to ${last}`),
   });
 
-  // The archive may be on a disk that is kept elsewhere.
   await rm(folder, { recursive: true });
-  expect(await verified()).toMatchObject({ code: 0, err: expect.stringContaining("nothing before entry") });
+  expect(await verified()).toMatchObject({ code: 1, err: expect.stringContaining("nothing before entry") });
+  // An archive that is kept elsewhere is taken out of the note.
+  await rm(join(dataDir, "archives.json"));
+  expect(await verified()).toMatchObject({ code: 0 });
+
+  // What is left of a ledger that has lost its end is valid in itself.
+  const names = (await readdir(join(dataDir, "ledger"))).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  await rm(join(dataDir, "ledger", names.at(-1)));
+  expect(await verified()).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('"ok":false'),
+    err: expect.stringContaining("has noted the commit of entry"),
+  });
 });

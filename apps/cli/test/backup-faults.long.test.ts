@@ -123,8 +123,8 @@ test("a backup fails if confirmed writes may be missing, and still copies what i
   const ended = run(["backup", at("part"), "--data-dir", data, "--every", "1"], io);
   await expect.poll(() => io.out.length).toBeGreaterThan(1);
   io.signal("SIGTERM");
-  await ended;
   expect(io.err).toEqual([expect.stringContaining(leftOut)]);
+  expect(await ended).toBe(1);
 
   // The node has noted more than its files have.
   const chunk = join(data, "ledger", "ledger_1");

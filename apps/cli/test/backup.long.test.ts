@@ -80,7 +80,13 @@ test("backs up again and again until it is stopped, and only reports what fails 
   await expect.poll(() => io.err.length).toBeGreaterThan(0);
   expect(`${io.err[0]}\n`).toMatch(ONE_LINE);
   io.signal("SIGTERM");
-  expect(await ended).toBe(0);
+  expect(await ended).toBe(1); // Its last run has failed.
+
+  const again = new FakeIo();
+  const good = run(["backup", `${place}-new`, "--data-dir", data, "--every", "1"], again);
+  await expect.poll(() => again.out.length).toBeGreaterThan(1);
+  again.signal("SIGTERM");
+  expect(await good).toBe(0);
 });
 
 test("restores a service up to a transaction, and says before what is lost", async () => {

@@ -58,20 +58,21 @@ export function addBackup(program: Command, io: Io): void {
         said = new Map(sentences.map((sentence) => [sentence, said.get(sentence) ?? new Repeats(io)]));
         for (const [sentence, repeats] of said) repeats.warn(sentenceOf(new CliError(sentence)));
       };
-      const runOnce = async (): Promise<readonly string[]> => {
+      let problem: string | undefined;
+      const runOnce = async (): Promise<void> => {
         const done = await backUpNode(options);
         await report(io, done, flags);
         const { startsAt, warnings = [], problems } = done;
         const lack = startsAt === undefined ? [] : [lackOf(startsAt)];
         // A single run ends with its last problem.
         warn([...lack, ...warnings, ...(every === undefined ? problems.slice(0, -1) : problems)]);
-        return problems;
+        problem = problems.at(-1);
       };
-      // Only the first run ends the command if it fails.
-      const problem = (await runOnce()).at(-1);
+      // Only the first run ends the command if it fails. The last one decides its exit code.
+      await runOnce();
       if (isEmbedded) io.warnLine(`sealane: ${keyAdvice(dataDir)}`);
       if (every !== undefined) await repeatEvery(io, every, runOnce);
-      else if (problem !== undefined) throw new CliError(problem);
+      if (problem !== undefined) throw new CliError(problem);
     });
 }
 

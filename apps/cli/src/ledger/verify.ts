@@ -33,7 +33,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
     if (json === true) await io.printLine(JSON.stringify(checked));
     throw new CliError(refusal(checked));
   }
-  const { findings: found, quotes, statements, missing, ...valid } = checked;
+  const { findings: found, quotes, statements, missing, lostEnd, ...valid } = checked;
   const result = { ...valid, ok: true } as const; // The findings follow, and can still change `ok`.
   warnOfLedgerTime(io, checked.timeAheadMs);
   const findings = found.map((finding, index) => {
@@ -44,12 +44,17 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   const failures = findings.filter((finding) => finding.result !== "contained").map(({ message }) => message);
   if (missing !== undefined) {
     const what = `the entries ${missing.from} to ${result.firstSeqno - 1} are in none of the node's archives (${missing.folders.join(", ")})`;
-    const text = `${what}, so nothing before entry ${result.firstSeqno} was checked. Put their files back, or mend the paths in archives.json`;
-    if (missing.isGap) failures.push(text);
-    else io.warnLine(`sealane: ${text}.`);
+    const advice = "Put their files back, or mend the paths in archives.json";
+    failures.push(`${what}, so nothing before entry ${result.firstSeqno} was checked. ${advice}`);
+  }
+  if (lostEnd !== undefined) {
+    const signed =
+      result.lastSigned === undefined ? "" : ` The rest is valid, and signed up to ${formatTxId(result.lastSigned)}.`;
+    const what = `the node has noted the commit of entry ${lostEnd.last}, but its ledger ends with entry ${lostEnd.first - 1}`;
+    failures.push(`${what}.${signed} Put the newer files back, or replace the node`);
   }
   if (json === true) {
-    const about = { ok: failures.length === 0, ...(findings.length > 0 && { contains: findings }), missing };
+    const about = { ok: failures.length === 0, ...(findings.length > 0 && { contains: findings }), missing, lostEnd };
     const more = { ...(quotes && { quotes }), ...(hasAny(statements) && { statements }) };
     await io.printLine(JSON.stringify({ ...resultJson(result), ...more, ...about }));
   }

@@ -31,8 +31,8 @@ export interface PublishFlags {
 }
 
 /**
- * @throws {CliError} when the first run fails. Without `--every`, also when a witness refuses or
- * the quorum is missed.
+ * @throws {CliError} when the first or the last run fails. Also when a witness refuses in the last
+ * run, or its quorum is missed.
  */
 export async function publish(io: Io, target: string, flags: PublishFlags): Promise<void> {
   if (flags.monitor !== undefined && flags.every === undefined) throw usageError("--monitor needs --every");
@@ -46,22 +46,22 @@ export async function publish(io: Io, target: string, flags: PublishFlags): Prom
   try {
     monitor = await openMonitor(io, flags, policy);
     const report = reporter(io, publisher.key, flags, monitor);
-    const runOnce = async (): Promise<Round | undefined> => {
-      const round = await publisher.publish({ policy, timestamp: flags.timestamp ?? [] }).catch((cause: unknown) => {
+    let round: Round | undefined;
+    const runOnce = async (): Promise<void> => {
+      round = await publisher.publish({ policy, timestamp: flags.timestamp ?? [] }).catch((cause: unknown) => {
         const code = errorCode(cause) ?? "";
         monitor?.handleRun(code === "fork" || code === "cut-off" ? "contradicted" : "failed");
         throw ADVICE[code] === undefined ? cause : new CliError(`${sentenceOf(cause)} ${ADVICE[code]}`, { cause });
       });
       monitor?.handleRun(lacksTimestamp(round) ? "failed" : "done");
       await report(round);
-      return round;
     };
-    const round = await runOnce();
+    await runOnce();
     if (flags.every !== undefined) await repeatEvery(io, flags.every, runOnce);
-    else if ([...(round?.answers.values() ?? [])].some(({ type }) => type === "refused"))
+    if ([...(round?.answers.values() ?? [])].some(({ type }) => type === "refused"))
       throw new CliError("a witness has refused the checkpoint");
-    else if (round?.hasQuorum === false) throw new CliError("too few witnesses have cosigned the checkpoint");
-    else if (lacksTimestamp(round)) throw new CliError("the checkpoint is published, but it lacks a time stamp");
+    if (round?.hasQuorum === false) throw new CliError("too few witnesses have cosigned the checkpoint");
+    if (lacksTimestamp(round)) throw new CliError("the checkpoint is published, but it lacks a time stamp");
   } finally {
     monitor?.stop();
     await publisher.close();

@@ -1,4 +1,6 @@
 /** Checks a whole ledger where it lies, with the quotes of its nodes. */
+import { readFile } from "node:fs/promises";
+import { basename, join, resolve } from "node:path";
 import type { QuoteVerifier } from "@sealane/attestation/policy";
 import { nativeSuite } from "@sealane/crypto/native";
 import {
@@ -13,6 +15,7 @@ import {
   verifyStatements,
 } from "@sealane/ledger";
 import { missingFromArchives } from "@sealane/ledger/files";
+import { fieldsOf } from "@sealane/wire";
 import { requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { openLedgerFiles } from "../store/ledger-files.js";
@@ -43,8 +46,8 @@ export type CheckedLedger =
   | LedgerRefused
   | (Omit<LedgerVerified, "ok"> & {
       /**
-       * False if the ledger lacks the history of a receipt, as a forked or cut-off one does, or if
-       * its archives have a gap.
+       * False if the ledger lacks the history of a receipt, as a forked or cut-off one does. Also
+       * false with `missing` or `lostEnd`.
        */
       readonly ok: boolean;
       readonly findings: readonly ReceiptFinding[];
@@ -58,6 +61,8 @@ export type CheckedLedger =
       readonly timeAheadMs?: number;
       /** The entries from `from` to before `firstSeqno` are in none of the node's archives. */
       readonly missing?: { readonly from: number; readonly isGap: boolean; readonly folders: readonly string[] };
+      /** The node has noted the commit of these entries, and its ledger ends before them. */
+      readonly lostEnd?: { readonly first: number; readonly last: number };
     });
 
 /**
@@ -71,6 +76,8 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   requireOptions(options, ["ledger"], ["serviceCertificate", "secrets", "receipts", "verifyQuote", "signal"]);
   const { serviceCertificate, secrets, receipts = [], signal } = options;
   const { ledger, snapshots, directories } = await openLedgerFiles(options.ledger);
+  // A node that runs notes a commit after it has written the entries. So this comes first.
+  const noted = await notedCommit(directories.ledger);
   const source = stoppable(ledger, signal);
   const checks = {
     suite: nativeSuite,
@@ -95,7 +102,9 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   const { findings = [] } = result;
   const { ledger: directory } = directories;
   const missing = directory === undefined ? undefined : await missingFromArchives(directory, result.firstSeqno);
-  const ok = missing?.isGap !== true && findings.every(({ type }) => type === "contained");
+  const first = (result.lastSigned?.seqno ?? result.firstSeqno - 1) + result.unsigned + 1;
+  const lostEnd = noted >= first ? { first, last: noted } : undefined;
+  const ok = missing === undefined && lostEnd === undefined && findings.every(({ type }) => type === "contained");
   return {
     ...result,
     ok,
@@ -103,6 +112,17 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
     ...(quotes && { quotes }),
     ...(statements && { statements }),
     ...(missing && { missing }),
+    ...(lostEnd && { lostEnd }),
     ...(timeAheadMs > CLOCK_BEHIND_MS_MAX && { timeAheadMs }),
   };
+}
+
+/** @returns 0 unless the ledger is that of a node, and its `state.json` names a commit. */
+async function notedCommit(ledger: string | undefined): Promise<number> {
+  if (ledger === undefined || basename(resolve(ledger)) !== "ledger") return 0;
+  const state: unknown = await readFile(join(ledger, "..", "state.json"), "utf8")
+    .then(JSON.parse)
+    .catch(() => undefined); // A ledger is valid without that file.
+  const { commitSeqno } = fieldsOf(state);
+  return typeof commitSeqno === "number" ? commitSeqno : 0;
 }
