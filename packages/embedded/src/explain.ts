@@ -11,7 +11,9 @@ const NO_ANSWER = /^(no-quorum|no-primary|stopping|unreachable|timeout|undecided
 const SYSTEM_CODE = /^E[A-Z]+$/;
 const NO_ROOM = /^(ENOSPC|EDQUOT)$/;
 const CAUSES_MAX = 8;
-/** A node says exactly which file is damaged. Only these parts of its advice do not fit a folder. */
+/**
+ * A node says exactly which file is damaged. Only these parts of its advice do not fit a folder.
+ */
 const IN_A_FOLDER: readonly (readonly [RegExp, string])[] = [
   [/, or (let a new node join in its place|start a new node|replace this node)/, ""],
   [/If (it was the last node|the service has no other nodes),/, "Otherwise"],
