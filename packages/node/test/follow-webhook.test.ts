@@ -104,13 +104,14 @@ test("a save that outlasts its time limit is neither overtaken nor left behind",
       events.push("saved");
     }
     const load = async () => void (events.length > 0 && events.push("load"));
-    async function onRetry() {
+    async function finishLater() {
       await new Promise(setImmediate);
       if (isStopped) stop.abort();
       else expireAll();
       await new Promise(setImmediate);
       finish();
     }
+    const onRetry = () => void finishLater();
     await follow({ clock, cursor: { load, save }, signal: stop.signal, retryForMs: Infinity, onRetry });
     expect.soft(events.slice(0, 3)).toEqual(isStopped ? ["save", "saved"] : ["save", "saved", "load"]);
   }

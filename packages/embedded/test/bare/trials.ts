@@ -95,7 +95,8 @@ async function attempt(folder, { fault, phase, seed, way, timeoutMs }, { expect,
       if (phase !== "open" || !/removed|replaced/.test(fault)) expect(path, error.stack).not.toBe(folder);
     });
     if (ledger === undefined) continue;
-    for (const { value } of await all(ledger.list()).finally(() => ledger.close())) stored.push(`put ${value}`);
+    for (const { value } of await all(ledger.list())) stored.push(`put ${value}`);
+    await ledger.close();
   }
   for (const { what } of owed) expect(stored, story).toContain(what);
 }

@@ -26,8 +26,13 @@ export function liveSnapshots(disk: Disk, directory: string): LedgerSource {
           throw error;
       });
       if (opened === undefined) return undefined;
-      if (held.length >= heldMax || !isCommitted(name))
-        return fileAt(disk, path, name, await opened.size().finally(() => opened.close()));
+      if (held.length >= heldMax || !isCommitted(name)) {
+        try {
+          return fileAt(disk, path, name, await opened.size());
+        } finally {
+          await opened.close();
+        }
+      }
       held.push(opened);
       const file = fileAt(disk, path, name, await opened.size());
       // After `use`, the file is read by its name, as any listed file is.
