@@ -4,6 +4,7 @@ import {
   existsSync,
   mkdirSync,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
   statSync,
@@ -11,6 +12,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { defineApp, everyone, read } from "@sealane/node/app";
+import { parseTxId } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { open } from "../src/index.js";
 import { newFolder, opened } from "./support.js";
@@ -88,6 +90,18 @@ test("`open` names a damaged file in the words of a folder", async () => {
       expect(message.replaceAll(folder, "")).not.toMatch(/\b(nodes?|service)\b(?!\.\w)/);
     }
   }
+});
+
+test("a handle that writes nothing notices an older copy too", async () => {
+  const folder = await newFolder();
+  const ledger = await opened(folder);
+  copy(folder, `${folder}-older`);
+  await ledger.put("first", 1);
+  const { seqno } = parseTxId((await ledger.state()).committed);
+  // Noting a commit is a write, which would find the copy by itself.
+  await expect.poll(() => JSON.parse(readFileSync(join(folder, "state.json"), "utf8")).commitSeqno).toBe(seqno);
+  HARMS["is replaced by an older copy"](folder, `${folder}-older`);
+  await expect.poll(() => codeOf(ledger.put("first", 1))).toMatch(/^no-ledger$/);
 });
 
 test("a handle continues when its folder is back", async () => {

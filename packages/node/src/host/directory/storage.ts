@@ -31,6 +31,9 @@ export interface StorageHandlers {
  */
 const COMMIT_HINT_MS = 1_000;
 
+/** An idle node looks at its files this often, in ms. It answers reads from its memory. */
+const LOOK_MS = 1_000;
+
 export type Storage = ReturnType<typeof storageOf>;
 
 export function storageOf(
@@ -51,6 +54,11 @@ export function storageOf(
   let hintedSeqno = stored.commitSeqno;
   let hintTimer: NodeJS.Timeout | undefined;
   let working: Promise<void> | undefined;
+  let isLookDue = false;
+  const lookTimer = setInterval(() => {
+    isLookDue = true;
+    begin();
+  }, LOOK_MS).unref();
 
   function handle(output: StorageOutput): void {
     queue.push(output);
@@ -59,6 +67,7 @@ export function storageOf(
 
   /** Finishes the queue, writes the commit seqno, and closes the files. */
   async function close(): Promise<void> {
+    clearInterval(lookTimer);
     await working;
     clearTimeout(hintTimer);
     try {
@@ -80,6 +89,7 @@ export function storageOf(
 
   async function work(): Promise<void> {
     try {
+      if (isLookDue) await look();
       while (queue.length > 0 || hintIsDue()) {
         const group = queue;
         queue = [];
@@ -94,6 +104,14 @@ export function storageOf(
     } finally {
       working = undefined;
     }
+  }
+
+  /** A file that cannot be looked at just now stops only a node that has to write. */
+  async function look(): Promise<void> {
+    isLookDue = false;
+    await own.check().catch((error: unknown) => {
+      if (own.areLost) throw error;
+    });
   }
 
   function handleHintTimer(): void {
