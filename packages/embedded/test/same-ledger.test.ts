@@ -92,6 +92,28 @@ test("`open` names a damaged file in the words of a folder", async () => {
   }
 });
 
+test.each([
+  ["the folder", (folder) => folder],
+  ["its open chunk", (folder) => chunks(folder)[0]],
+])("no confirmed write is lost when an exact copy replaces %s", async (_, pathIn) => {
+  const folder = await newFolder();
+  for (const hasWritten of [true, false]) {
+    const ledger = await opened(folder);
+    if (hasWritten) await ledger.put("first", 1);
+    const path = pathIn(folder);
+    copy(path, `${folder}-copy`);
+    remove(path);
+    renameSync(`${folder}-copy`, path);
+    const keys = Array.from({ length: 50 }, (_, index) => `${hasWritten}${index}`);
+    // The copy is the same ledger, so the handle goes on with it.
+    await Promise.all(keys.map((key) => ledger.put(key, 1)));
+    await ledger.close();
+    const again = await opened(folder);
+    await Promise.all(keys.map((key) => again.get(key)));
+    await again.close();
+  }
+});
+
 test("a handle that writes nothing notices an older copy too", async () => {
   const folder = await newFolder();
   const ledger = await opened(folder);

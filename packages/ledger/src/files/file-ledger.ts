@@ -134,9 +134,9 @@ export class FileLedger implements LedgerStorage {
    * The files that have entries after this seqno. The last file is always among them.
    * The sizes are true only between a `flush` and the next change.
    */
-  filesAfter(at: number): { readonly path: string; readonly bytes: number }[] {
+  filesAfter(at: number): { readonly path: string; readonly bytes: number; readonly finished: boolean }[] {
     const first = Math.min(this.#chunks.findLastIndex(({ last }) => last <= at) + 1, this.#chunks.length - 1);
-    return this.#chunks.slice(first).map(({ path, bytes }) => ({ path, bytes }));
+    return this.#chunks.slice(first).map(({ path, bytes, finished }) => ({ path, bytes, finished }));
   }
 
   /** Notices the chunks that `archiveBelow` has moved, so that `firstSeqno` is true again. */

@@ -1,10 +1,10 @@
 /**
  * Notices that somebody has removed or replaced the files of a running node. The system lets a
- * process write to a removed file, and reports success. So the node looks before each write, and a
- * write that begins after such a change is never confirmed (docs/spec/node.md §4.2).
+ * process write to a removed file, and reports success. So the node looks before each write, and
+ * again before it confirms that write (docs/spec/node.md §4.2).
  *
- * It compares sizes and not inodes, because a copy that is put back may keep the inode of its
- * target.
+ * A copy that overwrites a file keeps its inode, and a copy of the present file has its size. So
+ * both count.
  */
 import { type Stats, statSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -22,6 +22,8 @@ export class OwnFiles {
   #chunksMark: string | undefined;
   #keysMark: string | undefined;
   #keys: string | undefined;
+  /** The chunk that this process has open. Some file systems keep only the inodes of open files. */
+  #open: { readonly path: string; readonly ino: number } | undefined;
   #error: NodeError | undefined;
 
   constructor(dataDir: DataDir, ledger: Pick<FileLedger, "filesAfter">) {
@@ -42,8 +44,8 @@ export class OwnFiles {
     const { path, ledgerPath, keyFiles, disk } = this.#dataDir;
     const chunksMark = markOf((await this.#status(ledgerPath)) ?? this.#fail(ledgerPath, "removed"));
     for (const last of this.#ledger.filesAfter(Number.POSITIVE_INFINITY)) {
-      const { size } = (await this.#status(last.path)) ?? this.#fail(last.path, "removed");
-      if (size !== last.bytes) this.#fail(last.path, "replaced or changed");
+      const { ino } = await this.#require(last);
+      if (last.path === this.#open?.path && ino !== this.#open.ino) this.#fail(last.path, "replaced");
     }
     if (chunksMark !== this.#chunksMark) await this.#requireChunks();
     this.#chunksMark = chunksMark;
@@ -58,9 +60,26 @@ export class OwnFiles {
     [this.#keysMark, this.#keys] = [keysMark, keys];
   }
 
+  /**
+   * Makes sure that the last writes have reached the files that have these names now.
+   * @param before - The last entry that those writes have left as it was.
+   * @throws NodeError `data-dir-damaged`. Then confirm nothing.
+   */
+  async checkWritten(before: number): Promise<void> {
+    for (const file of this.#ledger.filesAfter(before)) {
+      const { ino } = await this.#require(file);
+      this.#open = file.finished ? undefined : { path: file.path, ino };
+    }
+  }
+
   /** The node itself has written its keys anew. */
   handleNewKeys(): void {
     this.#keysMark = undefined;
+  }
+
+  async #require({ path, bytes }: { readonly path: string; readonly bytes: number }): Promise<Stats> {
+    const found = (await this.#status(path)) ?? this.#fail(path, "removed");
+    return found.size === bytes ? found : this.#fail(path, "replaced or changed");
   }
 
   /** A restart needs the chunks after the newest snapshot. Earlier ones may move to an archive. */

@@ -136,9 +136,11 @@ export function storageOf(
     let isUrgent = false;
     let boundTo: number | undefined;
     let committed = commitSeqno;
+    let unchanged: number | undefined;
     for (const output of group) {
       switch (output.type) {
         case "append":
+          unchanged = Math.min(unchanged ?? ledger.lastSeqno, ledger.lastSeqno);
           // There is no `await` here if there is room, so the files get entries and `flush`
           // together.
           if (append(output.entries)) break;
@@ -148,12 +150,14 @@ export function storageOf(
           break;
         case "truncate":
           ledger.truncate(output.to);
+          unchanged = Math.min(unchanged ?? ledger.lastSeqno, ledger.lastSeqno);
           break;
         case "secrets":
           // Entries that were rolled back must leave the disk before their secret does.
           await ledger.flush();
           await dataDir.keyFiles?.writeLedgerSecrets(output.secrets);
           own.handleNewKeys();
+          await own.checkWritten(ledger.lastSeqno);
           await dataDir.room.use(() => own.check());
           break;
         case "commit":
@@ -178,6 +182,7 @@ export function storageOf(
     }
     const startMs = performance.now();
     await ledger.flush();
+    if (unchanged !== undefined) await own.checkWritten(unchanged);
     commitSeqno = committed;
     if (isUrgent) await writeState();
     if (isUrgent || group.some(({ type }) => type === "append")) handlers.onSynced(performance.now() - startMs);
