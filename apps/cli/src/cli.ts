@@ -128,7 +128,7 @@ export function createProgram(argv: readonly string[], io: Io): Command {
     group.hook("preSubcommand", (_group, command) => applySettings(command, argv, io.env));
   }
   program.hook("preAction", (_program, command) => checkPaths(command));
-  program.hook("preAction", (_program, command) => resolveFolder(command));
+  program.hook("preAction", (_program, command) => resolveFolder(command, io));
   program.hook("preAction", (_program, command) => loadDemand(command, io));
   addDeprecated(program, argv, io);
   // Otherwise the program would take each word that begins with `-V`, wherever it stands.

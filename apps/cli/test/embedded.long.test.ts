@@ -26,7 +26,8 @@ test("commands use a folder with and without its program, and after a restore", 
   const at = await newDirectory();
   const folder = ["--data-dir", at("ledger")];
   expect(await run(1, "get", "a", ...folder)).toContain("there is no ledger");
-  await run(0, "put", "a", "1", "--as", "ada", ...folder);
+  expect(await run(0, "put", "a", "1", "--as", "ada", ...folder)).toContain("this command begins one");
+  expect(await run(0, "put", "a", "1", ...folder)).toMatch(/^\S+ a\nsealane: nothing was written/);
   expect(await run(2, "get", "a", "--url", "https://127.0.0.1:1", ...folder)).toContain("does not go with");
   const program = await open(at("ledger"));
   await program.put("a", 2);
@@ -58,7 +59,11 @@ test("commands use a folder with and without its program, and after a restore", 
   await restored.close();
 
   // Without ports, the folder stays its owner's alone.
-  await run(0, "restore", at("backup"), "--embedded", "--secrets", at("secrets"), ...trust, "--data-dir", at("quiet"));
+  const restore = ["restore", at("backup"), "--embedded", "--secrets", at("secrets"), ...trust, "--data-dir"];
+  await run(0, ...restore, at("quiet"), "--dry-run");
+  await run(0, ...restore, at("quiet"));
+  for (const used of ["quiet", "backup"])
+    expect(await run(1, ...restore, at(used), "--dry-run")).toContain("already has");
   expect(await run(0, "get", "b", "--data-dir", at("quiet"))).toBe("3");
   await run(0, "put", "c", "4", "--data-dir", at("quiet"));
   expect(await run(1, "start", "--data-dir", at("quiet"), ...LISTEN)).toContain("--public");

@@ -17,7 +17,7 @@ export function addAppend(program: Command, io: Io): void {
     summary: "write records from a file",
     description:
       "Write the records of a file: JSON lines, indented JSON, a JSON array, CSV or TSV, also in gzip. Prints the transaction id and the key of each committed record, in the order of " +
-      "the lines. The key is PREFIX-N, where N is the line, or the place in an array or a table. You can run the command again with the same prefix: it writes nothing twice, and never replaces other data.",
+      "the lines. The key is PREFIX-N, where N is the line, or the place in an array or a table. You can run the command again with the same prefix: it writes only the keys that are missing, and never replaces other data.",
     example: "append records.ndjson --service-cert service.pem > transactions.txt",
   })
     .argument("[file]", "the file, or - for stdin", "-")

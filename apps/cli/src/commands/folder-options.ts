@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
+import type { Io } from "../io.js";
 import { collect } from "../values.js";
 
 export interface FolderFlags {
@@ -32,7 +33,7 @@ export function addFolderOptions(command: Command): Command {
  * Runs before each command. Only a typed `--data-dir` counts, because the environment may name the
  * directory of a node for other commands.
  */
-export async function resolveFolder(command: Command): Promise<void> {
+export async function resolveFolder(command: Command, io: Pick<Io, "warnLine">): Promise<void> {
   if (!command.options.some(({ long }) => long === "--as-role")) return;
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
   const typed = (names: readonly string[]) =>
@@ -47,6 +48,8 @@ export async function resolveFolder(command: Command): Promise<void> {
     const misfit = typed(isEmbedded ? FOR_A_SERVICE : ["url", "ledger"]);
     if (misfit !== undefined) throw usageError(`${misfit} does not go with --data-dir`);
     if (asRole !== undefined && as === undefined) throw usageError("--as-role needs --as");
+    if (found === undefined && command.getOptionValue("dryRun") !== true)
+      io.warnLine(`sealane: there is no ledger in "${dataDir}" yet, so this command begins one.`);
     if (isEmbedded) return;
     command.setOptionValue("url", [`https://${found.apiAddress}`]);
   }

@@ -1,16 +1,20 @@
 /** `sealane restore`: recovers a service from a backup. */
 
+import { readdir } from "node:fs/promises";
 import type { RestorePlan } from "@sealane/ledger/backup";
-import { formatTxId, type TxId } from "@sealane/wire";
+import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
-import { usageError } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
 import { txId } from "../values.js";
 import { inputOf } from "./node-checks.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 import { serviceCertOption } from "./service-options.js";
+
+const OF_A_LEDGER = /^(node\.(private\.)?json|ledger|snapshots|(checkpoint|ledger)_\d.*)$/;
+const HARMLESS = /^(\.DS_Store|\.gitkeep|lost\+found)$/;
 
 interface RestoreFlags extends NodeFlags {
   readonly serviceCert: Input;
@@ -74,11 +78,24 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
     if (json === true) io.warnLine(`sealane: ${line}`);
     else await io.printLine(line);
   }
+  if (dryRun === true) await requireUnused(flags);
   if (dryRun === true || preview === true) return;
   if (flags.embedded !== true) return runNode(io, flags, async () => service);
   await (await import("../folder.js")).restoreFolder(flags.dataDir, service);
   const done = `${flags.dataDir} is ready for \`open\`. Auditors need its new service.pem. Put the keys member0.* back into it`;
   await io.printLine(json === true ? JSON.stringify({ dataDir: flags.dataDir }) : done);
+}
+
+/** Only a restore itself can tell whether files in its target are those of an interrupted one. */
+async function requireUnused({ dataDir, embedded }: RestoreFlags): Promise<void> {
+  const names = await readdir(dataDir).catch((error: unknown) => {
+    if (errorCode(error) !== "ENOENT") throw error;
+    return [];
+  });
+  const used = names.find((name) => (embedded === true ? !HARMLESS.test(name) : OF_A_LEDGER.test(name)));
+  if (used === undefined) return;
+  const what = `${dataDir} already has ${safeText(used)}, so the restore may refuse it`;
+  throw new CliError(`${what}. Choose a new --data-dir, unless you repeat an interrupted restore`);
 }
 
 function lines({ last, backedUp, keeps, startsAt, damage }: RestorePlan, to: TxId | undefined): string[] {
