@@ -138,7 +138,8 @@ describe("the entries that a question reads", () => {
 it("an upgraded ledger refuses a time before its first stamp, and finds an older change after it", () => {
   const node = sparse(150).node();
   const at = (ms: number) => (past: Past) => {
-    const asking = { past, now: timeAt(1_000) } as Asking; // only proofs need the rest
+    const parts = { machine: { ledgerAheadMs: () => 0 } };
+    const asking = { past, parts, now: timeAt(1_000) } as Asking; // only proofs need the rest
     return endpointQuestion(asking, keyOf("k1"), { at: new Date(ms).toISOString() }, new Set());
   };
   expect(node.page(at(timeAt(150)))).toEqual({ change: { txId: "2.100", value: 100 } });
