@@ -1,3 +1,3 @@
 import { testBareProcesses } from "./trials.js";
 
-testBareProcesses(1);
+testBareProcesses(1, true);

@@ -28,8 +28,11 @@ const WAYS = [
 ];
 const CLUSTER_WORDS = /primary|quorum|cluster|service\b(?!\.pem)|\bnodes?\b(?!\.\w)/i;
 
-export function testBareProcesses(rounds: number): void {
-  const trials = seeds(rounds).flatMap((seed) => WAYS.map(([fault, phase], way) => ({ fault, phase, seed, way })));
+/** @param isSample - Tries each fault in only one of the three phases. */
+export function testBareProcesses(rounds: number, isSample = false): void {
+  const trials = seeds(rounds)
+    .flatMap((seed) => WAYS.map(([fault, phase], way) => ({ fault, phase, seed, way })))
+    .filter(({ seed, way }) => !isSample || (Math.floor(way / 3) + seed - 1) % 3 === way % 3);
   test.concurrent.for(trials)("a bare process outlives $fault in $phase: seed $seed", async (trial, context) => {
     const dir = await mkdtemp(join(tmpdir(), "sealane-bare-"));
     context.onTestFinished(() => rm(dir, { recursive: true, force: true, maxRetries: 5 }));
