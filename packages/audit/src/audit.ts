@@ -161,8 +161,9 @@ export class Audit {
    */
   async erase(person: string, options: EraseOptions = {}): Promise<number> {
     if (typeof person !== "string") throw misuse(new TypeError("name the person as text, as the column shows it"));
-    if (![undefined, "erase", "keep"].includes(options.withoutKind))
-      throw misuse(new TypeError('"withoutKind" must be "erase" or "keep"'));
+    for (const name of ["withoutKind", "withoutPerson"] as const)
+      if (![undefined, "erase", "keep"].includes(options[name]))
+        throw misuse(new TypeError(`"${name}" must be "erase" or "keep"`));
     isDryRun(options);
     return this.#deciding(async () => {
       await requireDecided(this.#log);

@@ -11,10 +11,16 @@ export const HAS_CONTENT = `case when e.digest is null then coalesce(e.depth, ${
 const IS_OLD = "(e.table_id is null and (e.digest is not null or e.kind is null))";
 export const TABLE_ID = `coalesce(e.table_id, case when ${IS_OLD} then table_of(e) end)`;
 
+const IS_CHANGE = `case when ${IS_OLD}
+  then (json_typeof(old_rows(e)->'before') = 'object' and json_typeof(old_rows(e)->'after') = 'object') is true
+  else e.before is not null and e.after is not null end`;
+
 /** What `factsSql` reads. */
 export interface Facts {
   readonly tableId: number | null;
   readonly what: string | null;
+  /** Whether it has a row from before the change, and one from after it. */
+  readonly isChange: boolean;
   readonly who: string | null;
   readonly label: string | null;
   readonly persons: readonly (string | null)[] | null;
@@ -62,7 +68,7 @@ export function factsSql(kinds: Kinds): string {
   const oldNames = `array(select json_object_keys(own) from unnest(array[old_rows(e)->'after', old_rows(e)->'before']) as own
     where json_typeof(own) = 'object')`;
   const listIn = (pattern: string) => `string_to_array(substring(e.layout from '${pattern}'), ',')::int[]`;
-  return `${TABLE_ID} as "tableId", e.what, e.who, e.kind as label, e.persons,
+  return `${TABLE_ID} as "tableId", e.what, ${IS_CHANGE} as "isChange", e.who, e.kind as label, e.persons,
     e.is_erasable is true or e.digest is not null as "isErasable",
     ${listIn("^..([0-9,]*)")} as slots, ${listIn("([0-9,]*)..$")} as key,
     cardinality(coalesce(e.after, e.before)) as width, array[encode(e.from_tag, 'hex'), encode(e.to_tag, 'hex')] as tags,
@@ -87,6 +93,36 @@ export function mayClaimSql(kinds: Kinds): string {
   return `e.notice is null and ${HAS_CONTENT} and (${folded("$3")} in (${folded("e.persons[1]")}, ${folded("e.persons[2]")}) or e.who = $3 or ${cellsSql(kinds)} && ${spellings}
     or (e.is_erasable is not true and case e.table_id when 0 then false ${lacking.join(" ")} end)
     or (${IS_OLD} and strpos(coalesce(e.event, e.data), btrim(to_json($3::text)::text, '"')) > 0))`;
+}
+
+/** A condition that each change of a row meets that has a value of the JSON array `$3`. */
+export function mayChangeSql(kinds: Kinds): string {
+  const values = "array(select json_array_elements_text($3::json))";
+  const texts = "array(select to_json(own)::text from json_array_elements_text($3::json) as own)";
+  return `e.notice is null and ${HAS_CONTENT} and ${IS_CHANGE}
+    and (e.persons && ${values} or ${cellsSql(kinds)} && (${values} || ${texts}) or ${IS_OLD})`;
+}
+
+/** The persons of a row after and before an event. Undefined if the event does not show them. */
+export function ownersIn(kinds: Kinds, event: Facts): readonly (string | null)[] | undefined {
+  const table = kinds.tables.get(event.tableId ?? 0);
+  if (table === undefined || (event.slots ?? event.oldNames) === null) return undefined;
+  const cells = table.columns.map((column, index) => cellOf(event, column, index));
+  const current = cells.find(({ column }) => column.role === "person");
+  const owners = [current?.values, recordIn(event, cells).recorded].find((own) => own?.some((each) => each !== null));
+  return owners ?? (unreadable(table, event, cells).length === 0 ? [] : undefined);
+}
+
+/** The columns in which an event has replaced one value by another, each with both values. */
+export function replacedIn(kinds: Kinds, event: Facts): { column: Column; values: string[] }[] {
+  const cells =
+    kinds.tables.get(event.tableId ?? 0)?.columns.map((column, index) => cellOf(event, column, index)) ?? [];
+  const { recorded, sources } = recordIn(event, cells);
+  return cells.flatMap((cell) => {
+    const both = !cell.isReadable && sources.includes(cell) ? recorded : cell.values;
+    const values = [...new Set(both)].filter((value) => value !== null);
+    return values.length === 2 ? { column: cell.column, values } : [];
+  });
 }
 
 export function claimsOn(kinds: Kinds, event: Facts, value: string): Claim[] {
@@ -153,7 +189,7 @@ function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Cla
   return claims;
 }
 
-function isOwnKey({ root, table, name }: Column): boolean {
+export function isOwnKey({ root, table, name }: Column): boolean {
   return root?.table === table && root.column === name;
 }
 

@@ -2,14 +2,24 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { safeText } from "@sealane/wire";
 import { type Choice, chooseKind, refusal } from "./choose.js";
-import { type Claim, claimsOn, type Facts, factsSql, HAS_CONTENT, mayClaimSql, oldColumnsOf } from "./claims.js";
+import {
+  type Claim,
+  claimsOn,
+  type Facts,
+  factsSql,
+  HAS_CONTENT,
+  mayClaimSql,
+  oldColumnsOf,
+  ownersIn,
+} from "./claims.js";
 import { AuditError } from "./errors.js";
 import type { Stored } from "./event.js";
 import { strip } from "./forget.js";
-import { covers, heldError, readHolds } from "./holds.js";
+import { heldError, readCover, readHolds } from "./holds.js";
 import { type Kind, type Kinds, readKinds } from "./kinds.js";
 import { type Left, Leftovers } from "./left.js";
 import type { Note, OpenLog } from "./log.js";
+import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
 import { type Found, numberedIn, search } from "./stored.js";
@@ -23,6 +33,8 @@ export interface EraseOptions extends Note, DryRun {
   readonly kind?: string;
   /** What to do with events that name the person, but no known kind. Needed only in doubt. */
   readonly withoutKind?: "erase" | "keep";
+  /** What to do with the events of this person's rows from a time in which those had no person. */
+  readonly withoutPerson?: "erase" | "keep";
   /** Gets the result for each table, also if the call then throws `incomplete`. */
   readonly onReport?: (erasure: Erasure) => void;
 }
@@ -68,10 +80,12 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
     if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
   const linked = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
   for (const { tableId } of await unreadableOfRows(log, kinds, linked, person, last)) left.add("unreadable", tableId);
+  await decideOwnerless(log, kinds, last, chosen, left, options);
   if (target !== undefined) await addIndirect(log, kinds, target, left);
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 
-  const hold = holds.find((each) => [...chosen.keys()].some((match) => covers(kinds, each, match)));
+  const covers = await readCover(query, kinds, chosen.size > 0 ? holds : []);
+  const hold = holds.find((each) => [...chosen.keys()].some((match) => covers(each, match)));
   if (hold !== undefined) throw heldError(hold);
   // A row that has passed to somebody else is now that one's data.
   const passed = new Set([...chosen].flatMap(([{ id }, { heir }]) => (heir === undefined ? [] : `${id}`)));
@@ -150,6 +164,35 @@ function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, without
     if (withoutKind === "erase" || isOnlyKind) return erased;
     throw refusal("some events name this value without a known kind. Say whether to erase or keep those");
   };
+}
+
+/** Nothing proves whose a row was while its person was null, so only the caller can decide. */
+async function decideOwnerless(
+  { query }: OpenLog,
+  kinds: Kinds,
+  last: number,
+  chosen: Map<Match, Claim>,
+  left: Leftovers,
+  { withoutPerson }: EraseOptions,
+): Promise<void> {
+  const seen = new Set([...chosen.keys()].map(({ id }) => id));
+  for (const [border, events] of await ownerlessBeside(query, kinds, last, [...chosen.keys()])) {
+    const hasRowLeft = ownerlessSide(kinds, border) === "later";
+    const own = { type: "own", kind: chosen.get(border)?.kind } as const;
+    if (withoutPerson === "erase") chosen.set(border, own);
+    else if (withoutPerson === "keep" && hasRowLeft) left.add("kept", border.tableId);
+    else if (withoutPerson === undefined && (hasRowLeft || events.length > 0)) {
+      // Only this event leads from the person to the others, so the next call needs it.
+      chosen.delete(border);
+      left.add("ownerless", border.tableId);
+    }
+    for (const event of events.filter(({ id }) => !seen.has(id))) {
+      seen.add(event.id);
+      const [heir] = ownersIn(kinds, event) ?? [];
+      if (withoutPerson === "erase") chosen.set({ ...event, claims: [] }, { ...own, ...(heir != null && { heir }) });
+      else left.add(withoutPerson === "keep" ? "kept" : "ownerless", event.tableId);
+    }
+  }
 }
 
 /** Any number of events can be unreadable, so those are only counted. */

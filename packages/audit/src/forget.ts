@@ -5,7 +5,7 @@ import { type Facts, factsSql, HAS_CONTENT, oldColumnsOf, TABLE_ID } from "./cla
 import { lastBefore } from "./compare.js";
 import { AuditError, misuse } from "./errors.js";
 import { type Stored, seal } from "./event.js";
-import { covers, readHolds, type StoredHold } from "./holds.js";
+import { readCover, readHolds, type StoredHold } from "./holds.js";
 import { readKinds } from "./kinds.js";
 import { type Note, type OpenLog, signed, spansOf } from "./log.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
@@ -54,6 +54,7 @@ export async function expire(log: OpenLog, now: Date, options: ExpireOptions): P
     for (const number of row?.numbers ?? []) kept.add(number);
   }
   const [kinds, holds] = [await readKinds(query), await readHolds(query)];
+  const covers = await readCover(query, kinds, holds);
   const [expired, held, rows] = [new Tally(kinds), new Tally(kinds), new Tally(kinds)];
   const sql = {
     // Only a hold of a person reads more than the table.
@@ -66,7 +67,7 @@ export async function expire(log: OpenLog, now: Date, options: ExpireOptions): P
     const free: Found[] = [];
     for (const event of found) {
       const isDue = event.depth === null || !kept.has(event.number);
-      if (isDue && holds.some((hold) => covers(kinds, hold, event))) {
+      if (isDue && holds.some((hold) => covers(hold, event))) {
         held.add(event.tableId);
         continue;
       }

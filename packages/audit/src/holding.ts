@@ -2,7 +2,7 @@
 import { claimsOn, type Facts, factsSql, HAS_CONTENT, mayClaimSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
-import { covers, readHolds } from "./holds.js";
+import { readCover, readHolds } from "./holds.js";
 import { type Kinds, readKinds } from "./kinds.js";
 import { listed, type Note, type OpenLog, signed } from "./log.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
@@ -82,10 +82,11 @@ async function requirePerson(query: Query, kinds: Kinds, person: string, given: 
 async function keptOnlyBy(query: Query, kinds: Kinds, name: string): Promise<TableCount[]> {
   const holds = await readHolds(query);
   const own = holds.find((hold) => hold.name === name);
+  const covers = await readCover(query, kinds, holds);
   const tally = new Tally(kinds);
   const sql = { columns: factsSql(kinds), where: `e.notice is null and ${HAS_CONTENT}` };
   for await (const found of search<Facts>(query, await numberedIn(query), sql, null, oldColumnsOf(kinds)))
     for (const event of found)
-      if (holds.every((hold) => covers(kinds, hold, event) === (hold === own))) tally.add(event.tableId);
+      if (holds.every((hold) => covers(hold, event) === (hold === own))) tally.add(event.tableId);
   return tally.counts;
 }

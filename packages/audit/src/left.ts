@@ -6,7 +6,11 @@ import { type TableCount, Tally } from "./removal.js";
 const REASONS = {
   "other-kind": [false, "the value names a person of another kind there"],
   mention: [false, 'the value is only in "who" or in a foreign key, and the rows are not this person\'s'],
-  kept: [false, "their kind is not known, and you chose to keep such events"],
+  kept: [false, "their kind or their person is not known, and you chose to keep such events"],
+  ownerless: [
+    true,
+    "their rows had no person directly before or after they were this person's. Say whether to erase or keep events without a person",
+  ],
   "unknown-kind": [true, "their column is no longer the person of a watched table, and nothing proves its kind"],
   "same-key": [true, "they refer to the same key under another kind. Erase the person with that kind too"],
   "other-key": [true, "the table names its persons by another key. Erase the person with that value too"],

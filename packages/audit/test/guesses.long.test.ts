@@ -136,6 +136,69 @@ describe.concurrent("without a guess", () => {
     expect(await reasons()).toEqual(["other-key", "other-value"]);
   });
 
+  test("a hold follows changed keys and rows without a person, but no row that changes hands", async () => {
+    const shop =
+      await newDatabase(`create table customers (id int primary key); create table staff (id int primary key);
+      create table orders (id int primary key, buyer int references customers on update cascade, name text);
+      create table shifts (worker int references staff on update cascade, name text);
+      insert into customers values (1), (18); insert into staff values (5), (6)`);
+    const tables = { customers: { person: "id" }, orders: { person: "buyer" }, shifts: { person: "worker" } };
+    const audit = await shop.open({ tables });
+    await audit.baseline();
+    await shop.app.query(`insert into orders values (1, 1, 'held first'); delete from orders;
+      update customers set id = 2 where id = 1; update customers set id = 17 where id = 2;
+      insert into orders values (2, null, 'held guest'); update orders set buyer = 17, name = '';
+      update orders set buyer = 18; insert into orders values (3, 18, 'free buyer'); delete from orders;
+      insert into shifts values (5, ''), (6, 'free worker')`);
+    await audit.flush();
+    await audit.hold("buyer", { person: "17", kind: "customers" });
+    await audit.hold("worker", { person: "5", kind: "staff" });
+    await shop.app.query(`update customers set id = 1017 where id = 17; update staff set id = 50 where id = 5;
+      insert into orders values (4, 1017, 'held last'); insert into shifts values (50, 'held shift');
+      delete from orders; delete from shifts`);
+    expect((await erased(audit, "1017")).code).toBe("held");
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    expect((await contentOf(shop)).match(/(held|free) \w+/g).sort()).toEqual(
+      ["held first", "held guest", "held last", "held shift"].flatMap((name) => [name, name]),
+    );
+  });
+
+  test("erase names the events of the person's rows while those had no person", async () => {
+    const shop =
+      await newDatabase(`create table customers (id int primary key); insert into customers values (17), (18), (19);
+      create table orders (id int primary key, buyer int references customers on delete set null, name text);
+      create table notes (buyer int references customers on delete set null, name text)`);
+    const tables = { customers: { person: "id" }, orders: { person: "buyer" }, notes: { person: "buyer" } };
+    const audit = await shop.open({ tables });
+    await audit.baseline();
+    await shop.app.query(`insert into orders values (2, null, 'other before'); delete from orders;
+      insert into orders values (1, 17, 'own street'), (2, null, 'own guest'), (3, 17, 'own passed'), (4, 19, 'other kept');
+      insert into notes values (17, 'own note'), (null, 'other note'); update orders set buyer = 17 where id = 2;
+      delete from customers where id <> 18; update orders set id = 10 where id = 1;
+      update orders set buyer = 18, name = 'other heir' where id = 3; delete from orders where id in (2, 10);
+      delete from notes; insert into orders values (10, null, 'other after')`);
+    const left = [
+      { table: "public.notes", why: "ownerless", events: 2 },
+      { table: "public.orders", why: "ownerless", events: 9 },
+    ];
+    for (const count of [5, 0]) {
+      const result = await erased(audit, "17");
+      result.left.sort((a, b) => a.events - b.events);
+      expect(result).toMatchObject({ code: "incomplete", erased: count, left });
+    }
+    await expect(audit.erase("17", { withoutPerson: "yes" })).rejects.toThrow('"withoutPerson" must be');
+    expect(await erased(audit, "17", { withoutPerson: "erase" })).toMatchObject({ isComplete: true, erased: 11 });
+    expect(await erased(audit, "19", { withoutPerson: "keep" })).toMatchObject({
+      isComplete: true,
+      left: [{ why: "kept", events: 1 }],
+    });
+    expect(new Set((await contentOf(shop)).match(/(own|other) \w+/g))).toEqual(
+      new Set(["other before", "other kept", "other note", "other heir", "other after"]),
+    );
+    expect((await checked(audit)).problems).toBe(0);
+    expect((await exported(audit)).isWhole).toBe(true);
+  });
+
   test("after a restore nothing is destroyed until each lost hold and setting is decided again", async () => {
     const live = await newDatabase(`${SHOP}; insert into customers values (7, 'on hold'), (8, 'erased one')`);
     const audit = await live.open({ tables: { customers: { person: "id" }, orders: {} } });

@@ -17,15 +17,16 @@ const ANSWER_CHARS_MAX = 100;
 export async function erasePerson(
   io: Io,
   person: string,
-  flags: AuditFlags & Pick<EraseOptions, "kind" | "withoutKind">,
+  flags: AuditFlags & Pick<EraseOptions, "kind" | "withoutKind" | "withoutPerson">,
   command: Command,
 ): Promise<void> {
-  requireTyped(command, "kind", "withoutKind");
-  const { kind, withoutKind, dryRun = false } = flags;
+  requireTyped(command, "kind", "withoutKind", "withoutPerson");
+  const { kind, withoutKind, withoutPerson, dryRun = false } = flags;
   const options = {
     ...noteOf(flags),
     ...(kind !== undefined && { kind }),
     ...(withoutKind && { withoutKind }),
+    ...(withoutPerson && { withoutPerson }),
     dryRun,
   };
   const { erasure, stillIn } = await withAudit(io, flags, async (audit) => {
@@ -61,7 +62,8 @@ function erasureLines({ kind, erased, tables, left, isComplete }: Erasure, dryRu
     others === 0 ? "" : `, and ${dryRun ? "leave" : "left"} ${counted(others, "other event")} with this value`;
   const leftLines = left.flatMap((each) => {
     const [what] = each.events === 0 ? ["  the log"] : countLines([each]);
-    return [`${what} ${each.mayBeOwn ? "NOT ERASED" : "left"}`, `    ${each.advice}`];
+    const hint = each.why === "ownerless" ? ". See --without-person" : "";
+    return [`${what} ${each.mayBeOwn ? "NOT ERASED" : "left"}`, `    ${each.advice}${hint}`];
   });
   const headline = isComplete ? `${done}${rest}` : `not complete: ${done}`;
   return [headline, ...(dryRun || left.length > 0 ? countLines(tables) : []), ...leftLines].map(visibleText);

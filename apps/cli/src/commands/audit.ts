@@ -131,6 +131,12 @@ export function addAudit(program: Command, io: Io): void {
         "keep",
       ]),
     )
+    .addOption(
+      new Option(
+        "--without-person <what>",
+        "what to do with events of the person's rows while those had no person",
+      ).choices(["erase", "keep"]),
+    )
     .option("--dry-run", "show what it would erase and leave in each table, and erase nothing")
     .action(onDemand(io, async () => (await remove()).erasePerson));
 
