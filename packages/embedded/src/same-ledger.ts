@@ -40,7 +40,7 @@ export class SameLedger {
   /**
    * A copy has the same keys, so only its entries show that it is older.
    * @param connect - Opens a session of its own for the question.
-   * @returns false if the session has ended without an answer.
+   * @returns false if the session has ended, or the node has no final answer yet.
    * @throws {FolderError} `no-ledger`.
    */
   async requireTransaction(
@@ -63,7 +63,8 @@ export class SameLedger {
     link.close();
     const [reply] = message === undefined ? [] : decodeNodeMessage(message);
     if (reply?.status !== 200) return false;
-    if (fieldsOf(parseJson(reply.body)).status === "committed") return true;
+    const { status } = fieldsOf(parseJson(reply.body));
+    if (status === "committed" || status === "pending") return status === "committed";
     throw this.#gone(`was replaced by an older copy, which lacks the confirmed transaction ${txId}`);
   }
 
