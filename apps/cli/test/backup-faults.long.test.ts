@@ -87,7 +87,7 @@ test("the backup of a killed embedded ledger has its last confirmed write", asyn
   expect(done).toMatchObject({ code: 0, ok: true, problems: [] });
   expect(parseTxId(done.last).seqno).toBeGreaterThan(parseTxId(txId).seqno);
 
-  // The ledger goes on from the very entries that the backup has.
+  // The ledger continues from the same entries that the backup has.
   const again = await open(at("ledger"));
   await again.put("next", 3);
   await again.close();

@@ -105,7 +105,7 @@ test.each([
     remove(path);
     renameSync(`${folder}-copy`, path);
     const keys = Array.from({ length: 50 }, (_, index) => `${hasWritten}${index}`);
-    // The copy is the same ledger, so the handle goes on with it.
+    // The copy is the same ledger, so the handle continues with it.
     await Promise.all(keys.map((key) => ledger.put(key, 1)));
     await ledger.close();
     const again = await opened(folder);

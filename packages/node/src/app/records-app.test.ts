@@ -52,7 +52,7 @@ describe("a record's value", () => {
   });
 });
 
-it("a write with ?if=absent only creates, whoever else writes at the same moment", () => {
+it("a write with ?if=absent only creates, also if others write at the same moment", () => {
   const put = (id: number, value: number, query = "?if=absent"): void => {
     const request = { id, method: "PUT", path: `/records/ship-1${query}`, body: utf8(`{"value":${value}}`) };
     lone.core.handle({ type: "request", request }, 0);

@@ -24,7 +24,7 @@ const SNAPSHOT_NAME = /^snapshot_(\d+)_\d+\.committed$/;
 /**
  * Only an entry that a signature follows can be committed.
  * @returns the last entry from `first` to `last` that is a signature, or that may hide one because
- * it cannot be read. Undefined if there is none.
+ * it cannot be read. It returns undefined if no entry is like that.
  */
 export async function lastSignature(ledger: LedgerSource, first: number, last: number): Promise<number | undefined> {
   const files = await ledger.files();
