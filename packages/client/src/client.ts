@@ -89,7 +89,7 @@ export const URLS_MAX = 64;
 
 const NO_NAMES = "only an embedded ledger takes `as`. A service needs the credentials of a user";
 
-interface Way extends Pick<OrderedWrite<unknown>, "records" | "canFence"> {
+interface Way extends Pick<OrderedWrite<unknown>, "records"> {
   readonly mayGather: boolean;
 }
 
@@ -147,7 +147,7 @@ export class ServiceClient implements ProvingClient {
     const question = { read: (reply: Reply) => (hasBody(reply) ? readAny(reply) : fromHead(asked, reply)), ...asked };
     const deadline = this.#deadline(request);
     if (asked.method === "GET") return this.#exchange.ask(question, deadline);
-    return this.#write(question, deadline, { mayGather: mayGather(request), ...recordsOf(asked, request.body) });
+    return this.#write(question, deadline, { records: recordsOf(asked, request.body), mayGather: mayGather(request) });
   }
 
   close(): void {
@@ -170,7 +170,7 @@ export class ServiceClient implements ProvingClient {
     const path = recordPath(recordKey(key)) + (query === "" ? "" : `?${query}`);
     const text = jsonText(value);
     const question = write("PUT", path, `{"value":${text}}`, json(parsePutAnswer));
-    const way = { records: [key], canFence: true, mayGather: mayGather(options) };
+    const way = { records: [key], mayGather: mayGather(options) };
     return this.#write(question, deadline, way, async (txId, status, wasRepeated) => {
       const written = { txId, status, created: options.if === "absent" };
       if (!wasRepeated) return written;
@@ -198,7 +198,7 @@ export class ServiceClient implements ProvingClient {
     const body = `{"records":[${pairs.join()}]}`;
     const path = options.if === "absent" ? "/records?if=absent" : "/records";
     const question = write("POST", path, body, (reply) => readBatch(records.length, reply));
-    const way = { records: records.map(([key]) => key), canFence: true, mayGather: false };
+    const way = { records: records.map(([key]) => key), mayGather: false };
     const { txId, results } = await this.#write(question, deadline, way, (txId) => {
       const sent = parseJsonNumbers(body, this.#readNumber) as { records: [string, unknown][] }; // it is our own text
       return batchAnswerOf(this, txId, sent.records, this.#restOf(deadline));
@@ -221,7 +221,7 @@ export class ServiceClient implements ProvingClient {
       return { txId, status, removed: !done };
     };
     const read = json((value) => parseRemoveAnswer(withCommitStatus(value)));
-    const way = { records: [key], canFence: true, mayGather: mayGather(options) };
+    const way = { records: [key], mayGather: mayGather(options) };
     return (await this.#write(write("DELETE", path, "", read), deadline, way, lost)).removed;
   }
 
@@ -298,7 +298,7 @@ export class ServiceClient implements ProvingClient {
 
   async ballot(ballot: Ballot, options: CallOptions = {}): Promise<BallotAnswer> {
     const question = write("POST", "/governance/ballots", jsonText(ballot), json(parseBallotAnswer));
-    return this.#write(question, this.#deadline(options), { records: [], canFence: false, mayGather: false });
+    return this.#write(question, this.#deadline(options), { records: [], mayGather: false });
   }
 
   /** A write waits for its turn, and then leaves with others or alone. */
@@ -309,7 +309,7 @@ export class ServiceClient implements ProvingClient {
       if (gatherer === undefined) this.#gatherer?.flush();
       return (gatherer ?? this.#writer).write(question, deadline, rebuild);
     };
-    const ordered = { records: way.records, canFence: way.canFence, bodyBytes: question.body.length, deadline, send };
+    const ordered = { records: way.records, request: question, deadline, send };
     if (this.#open === undefined) return this.#order.run(ordered);
     return this.#open.add(() => this.#order.run(ordered), isAsynchronous(question.path), given.signal);
   }

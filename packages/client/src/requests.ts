@@ -90,19 +90,19 @@ export function conditionOf(condition: string | undefined): readonly string[] {
  * What a `call` changes, as far as the client can tell. A path names what `PUT`, `PATCH` and
  * `DELETE` change (RFC 9110 §9.3), but `POST` may do anything.
  */
-export function recordsOf({ method, path }: Request, body: unknown): { records: string[]; canFence: boolean } {
+export function recordsOf({ method, path }: Request, body: unknown): string[] {
   const [target = ""] = path.split("?");
   if (method === "POST") {
     const { records } = fieldsOf(target === "/records" ? body : undefined);
-    return { records: Array.isArray(records) ? records.map((pair) => `${fieldsOf(pair)[0]}`) : [], canFence: true };
+    return Array.isArray(records) ? records.map((pair) => `${fieldsOf(pair)[0]}`) : [];
   }
   const [, key] = /^\/records\/([^/]+)$/.exec(target) ?? [];
   try {
-    if (key !== undefined) return { records: [decodeURIComponent(key)], canFence: true };
+    if (key !== undefined) return [decodeURIComponent(key)];
   } catch {
     // The node refuses this path.
   }
-  return { records: [target], canFence: false };
+  return [target];
 }
 
 export function recordPath(key: string): string {

@@ -4,6 +4,7 @@
  * a write is sent only when the earlier ones of its records can no longer take effect after it.
  */
 import { fieldsOf } from "@sealane/wire";
+import type { Request } from "./carriers/carrier.js";
 import type { Clock } from "./clock.js";
 import { ClientError } from "./errors.js";
 import { type Exchange, lastSendOf } from "./exchange.js";
@@ -17,11 +18,15 @@ const DOUBTS_MAX = 65_536;
 export interface OrderedWrite<T> {
   /** What it changes: keys of records, or else the path of an endpoint. It may be empty. */
   readonly records: readonly string[];
-  /** Only the routes of records have a write that changes nothing, which a fence needs. */
-  readonly canFence: boolean;
-  readonly bodyBytes: number;
+  readonly request: Request;
   readonly deadline: Deadline;
   send(): Promise<T>;
+}
+
+/** It keeps no body, because it may be kept for ever. */
+interface WriteInDoubt {
+  readonly doubt: Doubt;
+  readonly head: Omit<Request, "body">;
 }
 
 export class WriteOrder {
@@ -30,7 +35,7 @@ export class WriteOrder {
   readonly #clock: Clock;
   readonly #turns = new Turns();
   /** For each record, its last write if an attempt of that may still arrive. */
-  readonly #doubts = new Map<string, Doubt>();
+  readonly #doubts = new Map<string, WriteInDoubt>();
 
   constructor(writer: Writer, exchange: Exchange, clock: Clock) {
     this.#writer = writer;
@@ -46,14 +51,14 @@ export class WriteOrder {
   /** Sends the write before it returns, unless it has to wait. */
   async run<T>(write: OrderedWrite<T>): Promise<T> {
     const isBehind = write.records.some((record) => this.#turns.has(record));
-    if (isBehind) this.#exchange.calls.enter(write.bodyBytes);
+    if (isBehind) this.#exchange.calls.enter(write.request.body.length);
     const turn = this.#turns.join(write.records);
     try {
       if (isBehind) await this.#hold(turn, write);
       if (this.#doubts.size > 0 && write.records.some((record) => this.#doubts.has(record))) await this.#fence(write);
       return await write.send();
     } catch (error) {
-      if (write.canFence) this.#noteDoubt(write.records, error);
+      this.#noteDoubt(write, error);
       throw error;
     } finally {
       this.#turns.end(turn);
@@ -61,10 +66,10 @@ export class WriteOrder {
   }
 
   /** @throws {ClientError} `overloaded`, `aborted`. */
-  async #hold(turn: Turn, { bodyBytes, deadline }: OrderedWrite<unknown>): Promise<void> {
+  async #hold(turn: Turn, { request, deadline }: OrderedWrite<unknown>): Promise<void> {
     const due = new Chance<true>(coarse({ ...deadline, atMs: lastSendOf(deadline, this.#clock.nowMs()) }));
     turn.onDue = () => {
-      this.#exchange.calls.leave(bodyBytes);
+      this.#exchange.calls.leave(request.body.length);
       due.resolve(true);
     };
     if (await this.#exchange.waits.add(due)) return;
@@ -75,7 +80,7 @@ export class WriteOrder {
   async #fence({ records, deadline }: OrderedWrite<unknown>): Promise<void> {
     const doubts = new Set(records.flatMap((record) => this.#doubts.get(record) ?? []));
     try {
-      for (const doubt of doubts) await this.#writer.fence(doubt, deadline);
+      for (const { doubt, head } of doubts) await this.#writer.fence(doubt, head, deadline);
     } catch (cause) {
       if (!(cause instanceof ClientError) || cause.code === "aborted") throw cause;
       // A transaction that the error names is not one of this write.
@@ -85,11 +90,12 @@ export class WriteOrder {
     for (const record of records) this.#doubts.delete(record);
   }
 
-  #noteDoubt(records: readonly string[], error: unknown): void {
+  #noteDoubt({ records, request: { method, path, headers } }: OrderedWrite<unknown>, error: unknown): void {
     // The error of a gathered call has that of its group as the cause.
     const doubt = this.#writer.doubtOf(error) ?? this.#writer.doubtOf(fieldsOf(error).cause);
     if (doubt === undefined) return;
-    for (const record of records) this.#doubts.set(record, doubt);
+    const inDoubt = { doubt, head: { method, path, headers } };
+    for (const record of records) this.#doubts.set(record, inDoubt);
     for (const oldest of this.#doubts.keys()) {
       if (this.#doubts.size <= DOUBTS_MAX) return;
       this.#doubts.delete(oldest);

@@ -1,6 +1,7 @@
 /** Sends writes, and finds out what became of them. */
 import { backoffMs, fieldsOf } from "@sealane/wire";
-import { parseJson, parseTxStatusResponse, type TxStatus } from "@sealane/wire/api";
+import { GATHERED_PATH, parseJson, parseTxStatusResponse, type TxStatus } from "@sealane/wire/api";
+import type { Request } from "./carriers/carrier.js";
 import type { Clock } from "./clock.js";
 import { ClientError, namesTransaction } from "./errors.js";
 import { type Exchange, PAUSES, type Question } from "./exchange.js";
@@ -18,8 +19,8 @@ export interface Doubt extends Pick<Deadline, "headers" | "hasAllHeaders"> {
   readonly writeId: WriteId;
 }
 
-/** A write that changes nothing. As a repeated attempt, it still leaves its id in an entry. */
-const EMPTY_BATCH = write("POST", "/records", '{"records":[]}', () => {});
+/** These headers belong to one request. A fence keeps the others, which may prove its caller. */
+const OWN_HEADER = /^(if-|idempotency-key$)/;
 /** A node that cannot tell so many times what became of an id would not run its write either. */
 const CANNOT_TELL_MAX = 3;
 
@@ -93,10 +94,16 @@ export class Writer {
   /**
    * Returns when a write has either taken effect, or never will. The first entry with an id decides
    * for all its attempts, so an empty write with that id shuts out those that are still under way.
+   * @param head - The request of the write in doubt. Its caller must pass that endpoint's rule.
    */
-  async fence({ writeId, headers, hasAllHeaders = false }: Doubt, { atMs, signal }: Deadline): Promise<void> {
+  async fence(doubt: Doubt, head: Omit<Request, "body">, { atMs, signal }: Deadline): Promise<void> {
+    const { writeId, headers, hasAllHeaders = false } = doubt;
     const deadline = { atMs, signal, headers, hasAllHeaders }; // Each caller has ids of their own.
-    const question = { writeId: writeId.forFence(), ...EMPTY_BATCH };
+    const question = {
+      ...write("POST", GATHERED_PATH, `${head.method} ${head.path.split("?")[0]} fence\n`, () => {}),
+      headers: Object.fromEntries(Object.entries(head.headers).filter(([name]) => !OWN_HEADER.test(name))),
+      writeId: writeId.forFence(),
+    };
     for (let unknown = 0; unknown < CANNOT_TELL_MAX; ) {
       try {
         return await this.#exchange.ask(question, deadline);

@@ -192,6 +192,40 @@ describe("a write whose answer is lost", () => {
   });
 });
 
+describe("a fence", () => {
+  test.each([
+    [recordsApp, "PUT /records/a", (value) => ({ body: { value }, headers: { "if-none-match": "*" } })],
+    [bank, "PUT /owners/ship/bob", () => ({})],
+  ])("shuts out the late attempt of a call that had its own credentials: %#", async (app, endpoint, requestOf) => {
+    const { client } = service(app);
+    const ending = new AbortController();
+    let late: Parameters<Fate>[0];
+    const api = client((send) => {
+      late = send;
+      ending.abort();
+    });
+    const [first, second] = [1, 2].map(requestOf).map((own) => ({ ...own, headers: { ...own.headers, user: "bob" } }));
+    await expect(api.call(endpoint, { ...first, signal: ending.signal })).rejects.toMatchObject({ code: "aborted" });
+    await api.call(endpoint, second);
+    // With 412 or 200, its handler would have run.
+    expect(late().status).toBe(422);
+  });
+
+  test("runs no handler, and leaves an entry only for a caller with the right", () => {
+    const { lone, ask } = service(bank);
+    ask("PUT", "/owners/ship/ada", { user: "ada" });
+    const fence = (user, line) => {
+      const { lastSeqno } = lone.core.state(0);
+      const { status } = ask("POST", "/tx", { user, "write-id": line.length.toString(), "write-after": "0" }, line);
+      return [status, lone.core.state(0).lastSeqno > lastSeqno];
+    };
+    expect(fence("bob", "PUT /owners/ship/bob fence\n")).toEqual([400, false]);
+    expect(fence("bob", "POST /add/5 fence\n")).toEqual([200, true]);
+    expect(ask("POST", "/add/5", { user: "bob" }, "fence").status).toBe(400);
+    expect(ask("GET", "/balance").text).toBe("0");
+  });
+});
+
 test.each([
   ["conflict", recordsApp, "/records/lock?if=absent", ['{"value":"ada"}', '{"value":"bob"}'], 409],
   ["forbidden", bank, "/owners/ship/ada", ["", ""], 403],

@@ -1,7 +1,7 @@
 /** Checks a request for an endpoint, and makes of it what the handler gets. */
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
-import type { NodeId } from "@sealane/wire";
+import { type NodeId, utf8 } from "@sealane/wire";
 import {
   applySchema,
   exactNumber,
@@ -10,7 +10,7 @@ import {
   plainNumber,
   type Schema,
 } from "@sealane/wire/api";
-import { malformed } from "../base/errors.js";
+import { conflict, malformed } from "../base/errors.js";
 import { checkedQuery, type Lists } from "../base/query.js";
 import { assertTakesAnyData, takesAnyData } from "../base/tables.js";
 import { type Caller, type Credentials, type Rule, requireAllowed } from "./callers.js";
@@ -59,6 +59,13 @@ export interface Circumstances extends Pick<EndpointRequest, "caller" | "now" | 
   readonly suite: Pick<CryptoSuite, "sha256">;
 }
 
+/**
+ * A request with this very object as its body is a fence (docs/spec/node.md §5.11). No handler runs
+ * for it. It ends with `FENCE_IS_ALLOWED` once its caller has passed the endpoint's rule.
+ */
+export const FENCE_BODY: Uint8Array = utf8("fence");
+export const FENCE_IS_ALLOWED: Error = conflict("A fence changes nothing.");
+
 type Accept = (state: Reader, request: RoutedRequest, circumstances: Circumstances) => EndpointRequest;
 
 /**
@@ -80,6 +87,7 @@ export function acceptWith(
   return (state, raw, { caller, now, random }) => {
     const params = paramsSchema === undefined ? raw.params : applySchema(paramsSchema, raw.params, "path");
     if (rule !== undefined) requireAllowed(rule, state, caller, params);
+    if (raw.body === FENCE_BODY) throw FENCE_IS_ALLOWED;
     const query = querySchema === undefined ? raw.query : checkedQuery(querySchema, ownQuery(raw.query), raw.lists);
     const body = readBody(bodySchema, raw.body, definition.numbers && storableNumbers(state));
     if (definition.conditional !== true) return { caller, params, query, body, now, random };

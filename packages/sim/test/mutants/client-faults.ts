@@ -48,7 +48,7 @@ export const CLIENT_FAULTS: readonly Fault[] = [
   ]),
   fault("no fence", "a write that has ended in doubt can overtake the next one", [
     "client/src/write-order.ts",
-    "if (write.canFence) this.#noteDoubt(write.records, error);",
+    "this.#noteDoubt(write, error);",
     "",
   ]),
   fault("call without id", "call sends only an idempotency key", [

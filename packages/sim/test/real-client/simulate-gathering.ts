@@ -1,14 +1,11 @@
 /** Clients that gather their calls, under faults of the nodes and of the network. */
-import { ClientError, connect } from "@sealane/client";
+import { ClientError } from "@sealane/client";
 import { integer, map, u64, utf8Text } from "@sealane/kv";
 import { apiKey, defineApp, detailed, RequestError, role, write } from "@sealane/node/app";
 import { expect } from "vitest";
 import { SeededRandom } from "../../src/random.js";
-import { Simulation } from "../../src/simulation/simulate.js";
-import { ClientNetwork, URLS } from "./client-network.js";
-import { VirtualTime } from "./virtual-time.js";
+import { simulateBursts } from "./simulate-bursts.js";
 
-const DURATION_MS = 6_000;
 const USERS = { ada: { apiKey: "a", roles: ["clerk"] }, eve: { apiKey: "e", roles: [] } };
 const KINDS = ["own", "own", "own", "own", "hot", "refused", "failing", "claimed"];
 
@@ -59,47 +56,26 @@ function judge(committed, calls) {
 export async function simulateGathering(seed) {
   const random = new SeededRandom(seed ^ 0x67617468);
   const calls = [];
-  const simulation = new Simulation({
-    seed,
-    durationMs: DURATION_MS,
-    nodes: 3,
-    kinds: ["partition", "kill", "pause", "restart", "power-cut", "loss"],
-    intensity: 10,
+  // One client serves both users, as a web server would.
+  let current = "ada";
+  const callsWith = (client) => async () => {
+    const call = { name: random.chance(0.9) ? "ada" : "eve", kind: random.pick(KINDS) };
+    current = call.name;
+    const asked = client.call("POST /:kind/:id", { params: { kind: call.kind, id: calls.push(call) - 1 } });
+    current = "eve";
+    await asked.then(
+      (answer) => Object.assign(call, { answer }),
+      (error) => Object.assign(call, { error: error instanceof ClientError ? error : expect.fail(error.stack) }),
+    );
+  };
+  const report = await simulateBursts({
+    ...{ seed, random, intensity: 10, users: 3, callsMax: 12, pauseMsMax: 200, callsWith },
     subject: { app, users: USERS, judge: (committed) => judge(committed, calls) },
-  });
-  const { cluster } = simulation;
-  const time = new VirtualTime(cluster);
-  const startUsers = (stage) => {
-    const faults = { probability: 0.15, fromMs: cluster.nowMs, untilMs: cluster.nowMs + DURATION_MS };
-    const network = new ClientNetwork({ ...stage, ...faults, cluster, time, random: new SeededRandom(random.u32()) });
-    // One client serves both users, as a web server would.
-    let current = "ada";
-    const client = connect({
-      ...{ urls: URLS.slice(0, 3), follow: false, fetch: network.fetch, clock: time, random: () => random.float() },
+    client: {
       // With little time, whole groups end in doubt.
       ...{ gather: true, timeoutMs: seed % 2 === 0 ? 1_000 : 8_000, attemptTimeoutMs: 700 },
       headers: () => ({ "x-api-key": USERS[current].apiKey }),
-    });
-    async function makeCall() {
-      const call = { name: random.chance(0.9) ? "ada" : "eve", kind: random.pick(KINDS) };
-      current = call.name;
-      const asked = client.call("POST /:kind/:id", { params: { kind: call.kind, id: calls.push(call) - 1 } });
-      current = "eve";
-      await asked.then(
-        (answer) => Object.assign(call, { answer }),
-        (error) => Object.assign(call, { error: error instanceof ClientError ? error : expect.fail(error.stack) }),
-      );
-    }
-    return [0, 1, 2].map(() => {
-      const user = { isIdle: false, isStopping: false, stop: () => Object.assign(user, { isStopping: true }) };
-      void (async () => {
-        for (await time.sleep(0); !user.isStopping; await time.sleep(random.upTo(200)))
-          await Promise.all(Array.from({ length: 1 + random.upTo(12) }, makeCall));
-        user.isIdle = true;
-      })();
-      return user;
-    });
-  };
-  for (const ms of simulation.phases(startUsers)) await time.run(ms);
-  return { report: simulation.report(undefined), answers: calls.flatMap(({ answer }) => answer ?? []) };
+    },
+  });
+  return { report, answers: calls.flatMap(({ answer }) => answer ?? []) };
 }

@@ -1,34 +1,45 @@
 /** A client that awaits none of its writes, under faults of the nodes and of the network. */
-import { ClientError, connect } from "@sealane/client";
+import { ClientError } from "@sealane/client";
 import { json, map, utf8Text } from "@sealane/kv";
+import { apiKey, defineApp, role, write } from "@sealane/node/app";
 import { recordsApp } from "@sealane/node/core";
 import { fromUtf8, utf8 } from "@sealane/wire";
 import { expect } from "vitest";
 import { SeededRandom } from "../../src/random.js";
-import { Simulation } from "../../src/simulation/simulate.js";
-import { ClientNetwork, URLS } from "./client-network.js";
-import { VirtualTime } from "./virtual-time.js";
+import { simulateBursts } from "./simulate-bursts.js";
 
-const DURATION_MS = 6_000;
-const KEYS = ["a", "b", "c"];
+const RECORDS = ["a", "b"];
+/** An endpoint of the application writes it, for a user whom each call proves by itself. */
+const NOTE = "note";
+const KEYS = [...RECORDS, NOTE];
+const USERS = { ada: { apiKey: "a", roles: ["clerk"] } };
 
 /** For each record, all values that it has had. A value is the number of its call. */
 const pasts = map("pasts", { key: utf8Text, value: json((value) => value) });
-const app = {
-  ...recordsApp,
-  routes: recordsApp.routes.map((route) => (route.type === "write" ? { ...route, run: withPasts(route) } : route)),
-};
+const notes = defineApp({
+  name: "notes",
+  authenticate: [apiKey()],
+  endpoints: {
+    "PUT /note": write({ allow: role("clerk"), handler: (tx, { query }) => addPast(tx, NOTE, Number(query.value)) }),
+  },
+});
+const records = recordsApp.routes.map((route) =>
+  route.type === "write" ? { ...route, run: withPasts(route) } : route,
+);
+const app = { ...notes, routes: [...notes.routes, ...records] };
 
 function withPasts({ run }) {
   return (tx, request, circumstances) => {
     const returned = run(tx, request, circumstances);
     const { key } = request.params;
-    for (const each of key === undefined ? JSON.parse(fromUtf8(request.body)).records.map(([key]) => key) : [key]) {
-      const value = JSON.parse(fromUtf8(tx.get("records", utf8(each))));
-      tx.map(pasts).put(each, [...(tx.map(pasts).get(each) ?? []), value]);
-    }
+    for (const each of key === undefined ? JSON.parse(fromUtf8(request.body)).records.map(([key]) => key) : [key])
+      addPast(tx, each, JSON.parse(fromUtf8(tx.get("records", utf8(each)))));
     return returned;
   };
+}
+
+function addPast(tx, key, value) {
+  tx.map(pasts).put(key, [...(tx.map(pasts).get(key) ?? []), value]);
 }
 
 function judge(committed, calls) {
@@ -45,50 +56,36 @@ function judge(committed, calls) {
 export async function simulateOrder(seed) {
   const random = new SeededRandom(seed ^ 0x6f726472);
   const calls = [];
-  const simulation = new Simulation({
-    seed,
-    durationMs: DURATION_MS,
-    nodes: 3,
-    kinds: ["partition", "kill", "pause", "restart", "power-cut", "loss"],
-    intensity: 6,
-    subject: { app, judge: (committed) => judge(committed, calls) },
-  });
-  const { cluster } = simulation;
-  const time = new VirtualTime(cluster);
-  const startUsers = (stage) => {
-    const faults = { probability: 0.15, fromMs: cluster.nowMs, untilMs: cluster.nowMs + DURATION_MS };
-    const network = new ClientNetwork({ ...stage, ...faults, cluster, time, random: new SeededRandom(random.u32()) });
-    const client = connect({
-      ...{ urls: URLS.slice(0, 3), follow: false, fetch: network.fetch, clock: time, random: () => random.float() },
-      ...{ gather: seed % 2 === 0, timeoutMs: random.pick([600, 4_000]), attemptTimeoutMs: 300 },
-    });
-    function write(key, number, call) {
-      const way = random.pick(["put", "put", "put", "short", "ended", "batch", "call"]);
-      if (way === "short") return client.put(key, number, { timeoutMs: 100 });
-      if (way === "call") return client.call("PUT /records/:key", { params: { key }, body: { value: number } });
-      if (way === "batch") return client.putMany(Object.assign(call, { keys: KEYS }).keys.map((key) => [key, number]));
-      if (way === "put") return client.put(key, number);
-      const ending = new AbortController();
-      time.after(random.upTo(30), () => ending.abort());
-      return client.put(key, number, { signal: ending.signal });
-    }
-    async function makeCall() {
-      const call = { keys: [random.pick(KEYS)] };
-      call.end = await write(call.keys[0], calls.push(call) - 1, call).then(
-        () => "ok",
-        (error) => (error instanceof ClientError ? error.code : expect.fail(error.stack)),
-      );
-    }
-    return [0, 1].map(() => {
-      const user = { isIdle: false, isStopping: false, stop: () => Object.assign(user, { isStopping: true }) };
-      void (async () => {
-        for (await time.sleep(0); !user.isStopping; await time.sleep(random.upTo(100)))
-          await Promise.all(Array.from({ length: 1 + random.upTo(5) }, makeCall));
-        user.isIdle = true;
-      })();
-      return user;
-    });
+
+  /** A call may end early, by its time limit or by its signal. */
+  function drawEnd(time) {
+    const way = random.pick(["plain", "plain", "plain", "short", "ended"]);
+    if (way !== "ended") return way === "short" ? { timeoutMs: 100 } : {};
+    const ending = new AbortController();
+    time.after(random.upTo(30), () => ending.abort());
+    return { signal: ending.signal };
+  }
+
+  function send(client, keys, value, end) {
+    const [key] = keys;
+    if (key === NOTE) return client.call("PUT /note", { query: { value }, headers: { "x-api-key": "a" }, ...end });
+    const pairs = keys.map((each) => [each, value]);
+    if (keys.length > 1) return client.putMany(pairs, end);
+    if (random.chance(0.8)) return client.put(key, value, end);
+    return client.call("PUT /records/:key", { params: { key }, body: { value }, ...end });
+  }
+
+  const callsWith = (client, time) => async () => {
+    const call = { keys: random.chance(0.1) ? RECORDS : [random.pick(KEYS)] };
+    call.end = await send(client, call.keys, calls.push(call) - 1, drawEnd(time)).then(
+      () => "ok",
+      (error) => (error instanceof ClientError ? error.code : expect.fail(error.stack)),
+    );
   };
-  for (const ms of simulation.phases(startUsers)) await time.run(ms);
-  return { report: simulation.report(undefined), ends: calls.map(({ end }) => end) };
+  const report = await simulateBursts({
+    ...{ seed, random, intensity: 6, users: 2, callsMax: 5, pauseMsMax: 100, callsWith },
+    subject: { app, users: USERS, judge: (committed) => judge(committed, calls) },
+    client: { gather: seed % 2 === 0, timeoutMs: random.pick([600, 4_000]), attemptTimeoutMs: 300 },
+  });
+  return { report, ends: calls.map(({ end }) => end) };
 }

@@ -3,9 +3,9 @@
  * the node this is one write, so it runs once, and its remembered answer has those of all calls.
  */
 import type { Transaction } from "@sealane/kv";
-import { errorCode, formatTxId, fromUtf8 } from "@sealane/wire";
+import { equalBytes, errorCode, formatTxId, fromUtf8 } from "@sealane/wire";
 import { decodeGathered, type GatheredAnswer, type GatheredCall, type GatheredOutcome } from "@sealane/wire/api";
-import type { Circumstances, RoutedRequest } from "../../../app/accept.js";
+import { type Circumstances, FENCE_BODY, FENCE_IS_ALLOWED, type RoutedRequest } from "../../../app/accept.js";
 import { withDetails, writeAnswer } from "../../../app/reply.js";
 import { conflict, malformed, RequestError, toRequestError } from "../../../base/errors.js";
 import { answerText, refusal } from "../../../base/request.js";
@@ -51,7 +51,7 @@ export function gatheredWrites({ config, execution, router }: NodeParts) {
       query,
       lists,
       headers,
-      body: call.body,
+      body: equalBytes(call.body, FENCE_BODY) ? FENCE_BODY : call.body,
       callerCertificate,
     };
     return execution.orExplain(route, () =>
@@ -61,7 +61,7 @@ export function gatheredWrites({ config, execution, router }: NodeParts) {
           returned = route.run(tx, request, circumstances);
         } catch (error) {
           if (errorCode(error) === "transaction-too-large") return undefined;
-          throw error;
+          if (error !== FENCE_IS_ALLOWED) throw error;
         }
         const { body, details } = withDetails(returned);
         // An entry has one digest of claims.
