@@ -59,6 +59,21 @@ test.each(Object.keys(HARMS).flatMap((harm) => ["holder", "guest"].map((who) => 
   },
 );
 
+test.each(["is removed", "is replaced by an older copy", "is overwritten with an older copy"])(
+  "when the folder %s, a write of the same value is not confirmed either",
+  async (harm) => {
+    const folder = await newFolder();
+    const ledger = await opened(folder);
+    await ledger.put("first", 1);
+    copy(folder, `${folder}-older`);
+    await ledger.put("second", 2);
+    await ledger.get("second");
+    HARMS[harm](folder, `${folder}-older`);
+    expect(await codeOf(ledger.put("second", 2))).toMatch(/^(undecided|no-ledger)$/);
+    await ledger.close().catch(() => {});
+  },
+);
+
 test.each([
   ["the folder of chunks is removed", (folder) => remove(folder, "ledger")],
   ["the chunks are removed", (folder) => chunks(folder).map((path) => remove(path))],

@@ -330,9 +330,13 @@ export class NodeHost {
 
   /** @returns the time at which the core wants the next input, if nothing happens before. */
   #carryOutAll(): number {
-    for (;;) {
+    for (let hasAnswered = false; ; ) {
       const output = this.core.pollOutput();
       if (output.type === "wait") return output.untilMs;
+      if (!hasAnswered && (output.type === "respond" || output.type === "session-message")) {
+        hasAnswered = true;
+        this.#storage.requireFiles();
+      }
       this.#carryOut(output);
     }
   }

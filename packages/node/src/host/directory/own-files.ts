@@ -43,10 +43,8 @@ export class OwnFiles {
     if (this.#error !== undefined) throw this.#error;
     const { path, ledgerPath, keyFiles, disk } = this.#dataDir;
     const chunksMark = markOf((await this.#status(ledgerPath)) ?? this.#fail(ledgerPath, "removed"));
-    for (const last of this.#ledger.filesAfter(Number.POSITIVE_INFINITY)) {
-      const { ino } = await this.#require(last);
-      if (last.path === this.#open?.path && ino !== this.#open.ino) this.#fail(last.path, "replaced");
-    }
+    for (const last of this.#ledger.filesAfter(Number.POSITIVE_INFINITY))
+      this.#require(last, await this.#status(last.path));
     if (chunksMark !== this.#chunksMark) await this.#requireChunks();
     this.#chunksMark = chunksMark;
 
@@ -61,13 +59,25 @@ export class OwnFiles {
   }
 
   /**
+   * Looks only at the last chunk, and does not wait. An attested node cannot look in this way. Call
+   * it only while the ledger has nothing to write.
+   * @throws NodeError `data-dir-damaged`, and the errors of the system.
+   */
+  glance(): void {
+    if (this.#dataDir.attestation) return;
+    for (const last of this.#ledger.filesAfter(Number.POSITIVE_INFINITY))
+      this.#require(last, statSync(last.path, { throwIfNoEntry: false }));
+  }
+
+  /**
    * Makes sure that the last writes have reached the files that have these names now.
    * @param before - The last entry that those writes have left as it was.
    * @throws NodeError `data-dir-damaged`. Then confirm nothing.
    */
   async checkWritten(before: number): Promise<void> {
+    this.#open = undefined;
     for (const file of this.#ledger.filesAfter(before)) {
-      const { ino } = await this.#require(file);
+      const { ino } = this.#require(file, await this.#status(file.path));
       this.#open = file.finished ? undefined : { path: file.path, ino };
     }
   }
@@ -77,8 +87,9 @@ export class OwnFiles {
     this.#keysMark = undefined;
   }
 
-  async #require({ path, bytes }: { readonly path: string; readonly bytes: number }): Promise<Stats> {
-    const found = (await this.#status(path)) ?? this.#fail(path, "removed");
+  #require({ path, bytes }: { readonly path: string; readonly bytes: number }, found: Stats | undefined): Stats {
+    if (found === undefined) this.#fail(path, "removed");
+    if (path === this.#open?.path && found.ino !== this.#open.ino) this.#fail(path, "replaced");
     return found.size === bytes ? found : this.#fail(path, "replaced or changed");
   }
 

@@ -65,6 +65,19 @@ export function storageOf(
     begin();
   }
 
+  /**
+   * An answer that wrote nothing still says that a value is stored. While the queue is at work, it
+   * has checked the files itself.
+   * @throws NodeError `data-dir-damaged`. Then answer nothing.
+   */
+  function requireFiles(): void {
+    try {
+      if (working === undefined && !hasFailed) own.glance();
+    } catch (error) {
+      if (own.areLost) throw error;
+    }
+  }
+
   /** Finishes the queue, writes the commit seqno, and closes the files. */
   async function close(): Promise<void> {
     clearInterval(lookTimer);
@@ -212,7 +225,7 @@ export function storageOf(
     hintedSeqno = hardState.commitSeqno;
   }
 
-  return { handle, close };
+  return { handle, requireFiles, close };
 }
 
 function asStorageError(cause: unknown): NodeError {
