@@ -4,7 +4,7 @@
  */
 import type { App } from "@sealane/node";
 import type { Library } from "@sealane/release-data/programs";
-import { fieldsOf } from "@sealane/wire";
+import { fieldsOf, formatTxId } from "@sealane/wire";
 
 export const MAP = "accounts";
 export const ROLE = "clerk";
@@ -41,6 +41,16 @@ export function accountsApp({ kv, node }: Pick<Library, "kv" | "node">, version:
         allow,
         handler(tx, { params, now }) {
           tx.map(accounts).put(params.id, { amount: Number(params.amount), form: version });
+          return { now };
+        },
+      }),
+      // Calls with one path keep their order.
+      "PUT /accounts/:id": node.write({
+        allow,
+        handler(tx, { params, query, now }) {
+          const written = query.if === undefined ? undefined : tx.map(accounts).versionOf(params.id);
+          if (query.if !== (written && formatTxId(written))) throw new node.RequestError("conflict", "It has changed.");
+          tx.map(accounts).put(params.id, { amount: Number(query.amount), form: version });
           return { now };
         },
       }),

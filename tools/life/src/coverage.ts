@@ -20,7 +20,7 @@ const OTHER_TASKS: Readonly<Record<string, string>> = {
   "When a command refuses a directory": "Such a command changes no file.",
 };
 
-/** The columns that check each promise in docs/guarantees.md, or why none does. */
+/** The columns that check each promise in docs/guarantees.md, or why no column does. */
 const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "Committed writes stay": ["reads", "history"],
   "Reads are up to date": ["reads", "history"],
@@ -32,8 +32,8 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "Members can open the ledger": ["backup"],
   "The client reports every doubt": "It is about faults during one call. The simulations of the client cause those.",
   "The client's retries execute a write once": "It is about faults during one call, too.",
-  "A condition is compare-and-set": "It is about calls that meet. The simulations of the client cause that.",
-  "Writes keep their order": "It is about faults between calls that are under way together, too.",
+  "A condition is compare-and-set": "The gathered writes between the operations fail unless each version has lasted.",
+  "Writes keep their order": "The gathered writes between the operations check it.",
   "A node without its files confirms nothing": "No operation does that. The tests of an embedded ledger do.",
   "Untrusted nodes get no secrets": "It needs an attacker. The threat model names its tests.",
   "Nodes come back by themselves": "The operations wait for it, so they fail without it.",

@@ -68,16 +68,27 @@ export class Service {
     this.model.add({ txId: String(txId), time, answeredMs, caller: user.id, values: new Map([[key, value]]) });
   }
 
-  /** Some user writes several accounts at once, one of them twice. The client gathers the calls. */
+  /**
+   * Some user writes several accounts at once, one of them twice. The client gathers the calls. The
+   * first write of each account names the transaction that it replaces.
+   */
   async writeGathered(): Promise<void> {
     const user = this.random.pick(this.users);
-    const calls = [...KEYS.slice(0, 3), ...KEYS.slice(0, 1)].map((key) => ({
+    const { accounts } = this.model;
+    const calls = [...KEYS.slice(0, 3), ...KEYS.slice(0, 1)].map((key, index) => ({
       key,
       value: { amount: this.newAmount(), form: this.version },
+      replaces: index < 3 && accounts.has(key) ? this.model.changesOf("reads", key).at(-1)?.txId : undefined,
     }));
     const send = (client: ProvingClient) =>
-      Promise.all(calls.map(({ key, value }) => client.call(`PUT /accounts/${key}/${value.amount}`).then(fieldsOf)));
+      Promise.all(
+        calls.map(({ key, value: { amount }, replaces }) =>
+          client.call(`PUT /accounts/${key}`, { query: { amount: `${amount}`, if: replaces } }).then(fieldsOf),
+        ),
+      );
     const answers = await this.ask(this.anyNode(), send, user);
+    const seqnos = answers.map(({ txId }) => parseTxId(String(txId)).seqno);
+    if ((seqnos.at(-1) ?? 0) <= (seqnos[0] ?? 0)) throw new Error("two writes of one account have changed places");
     const txIds = [...new Set(answers.map(({ txId }) => String(txId)))];
     for (const txId of txIds.sort((a, b) => parseTxId(a).seqno - parseTxId(b).seqno)) {
       const own = calls.filter((_, index) => answers[index]?.txId === txId);
