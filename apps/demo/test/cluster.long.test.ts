@@ -6,7 +6,6 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
-import { parseTxId } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { Cluster } from "../src/cluster/cluster.js";
 import { isAlive } from "./built.js";
@@ -45,10 +44,6 @@ test("no write is lost or done twice when the primary is killed in the middle of
   const cluster = await Cluster.open({ nodes: 3, dataDir, temporary: true, ...TIMES });
   onTestFinished(() => cluster.close());
   await cluster.bringUp();
-  // Until the others know that the third node's entry is committed, they cannot do without node 0.
-  const ends = () =>
-    cluster.view().nodes.flatMap(({ lastSeqno, committed }) => [lastSeqno, parseTxId(committed).seqno]);
-  await expect.poll(() => new Set(ends()).size).toBe(1);
   const urls = [0, 1, 2].map((node) => cluster.node(node).apiUrl);
   const client = connect({ urls, serviceCertificate: cluster.serviceCertificate, timeoutMs: 300_000 });
   onTestFinished(() => client.close());

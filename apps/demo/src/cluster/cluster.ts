@@ -145,6 +145,12 @@ export class Cluster {
       else if (index !== (first ?? 0)) await this.join(index);
     }
     await this.channelsEstablished();
+    // Until the others know that the last join is committed, they cannot do without the primary.
+    const states = () => this.indices.flatMap((index) => this.node(index).state ?? []);
+    const last = (): number => Math.max(...states().map(({ lastSeqno }) => lastSeqno));
+    const due = last(); // A rollback can lower it.
+    const knows = ({ committed }: { committed: string }) => parseTxId(committed).seqno >= Math.min(due, last());
+    await this.#until("all nodes know of the last commit", () => states().every(knows));
   }
 
   /** Starts node 0 as the first node of a new service. */
