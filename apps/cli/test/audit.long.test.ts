@@ -158,6 +158,10 @@ describe("sealane audit", () => {
     expect(await exported(1, [])).toMatch(/a table was not watched: .* expired/);
     await psql("-c", "insert into customers values (20); update customers set id = 21 where id = 20");
     expect(await audit(1, "erase", "21")).toMatch(/^not complete: erased 1 event\n[\s\S]*another key.*"20"/);
+    await psql("-c", "insert into customers values (30); insert into invoices values (3, null, 1)");
+    await psql("-c", "update invoices set customer = 30 where id = 3; delete from invoices where id = 3");
+    expect(await audit(1, "erase", "30")).toMatch(/^not complete: [\s\S]*See --without-person/);
+    expect(await audit(0, "erase", "30", "--without-person", "erase")).toMatch(/^erased 2 events/);
     expect(await audit(0, "detach", "--all", "--dry-run")).toBe("would detach: public.customers, public.invoices");
     expect(await audit(0, "detach", "--all")).toBe("detached: public.customers, public.invoices");
 

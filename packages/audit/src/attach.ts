@@ -73,7 +73,9 @@ export async function attach(wanted: AuditOptions | EmbeddedAuditOptions): Promi
 
 function guessWarning(table: string, person: string): string {
   const what = `the catalog does not prove which persons the column ${JSON.stringify(person)} of ${table} names`;
-  return safeText(`${what}. Set "kind" for that table, or \`erase\` refuses a value that other tables have too`);
+  return safeText(
+    `${what}. Set "kind" for that table if one value always means one person. Otherwise \`erase\` refuses a value that other tables have too`,
+  );
 }
 
 function connectTo({ apiKey, headers, ...options }: AuditOptions): Client {

@@ -54,7 +54,8 @@ function namedKind(kinds: Kinds, found: readonly Kind[], name: string, { without
 
 function guessError(guesses: readonly Kind[]): AuditError {
   const tables = safeText(guesses.map(({ toSet }) => toSet).join(", "));
-  const how = "Give tables with the same persons the same kind, and attach again";
+  const how =
+    "Do so only if one value always means one person. Give tables with the same persons the same kind, and attach again";
   return refusal(`the catalog does not prove which persons ${tables} names. Set "kind" there. ${how}`);
 }
 

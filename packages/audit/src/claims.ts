@@ -4,6 +4,7 @@
  */
 import { DEPTH } from "@sealane/receipt/audit";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
+import { fold, foldSql } from "./spellings.js";
 
 export const HAS_CONTENT = `case when e.digest is null then coalesce(e.depth, ${DEPTH.whole}) > ${DEPTH.head} else e.event is not null end`;
 
@@ -44,7 +45,7 @@ export interface Claim {
    * - `disputed`: an earlier setting and the current one give it to different persons.
    * - `unassigned`: a column has the value, and no setting gives the event to anybody.
    * - `aliased`: the value is the key of the row, but another column is its person.
-   * - `similar`: the event is `otherValue`'s, which differs only in case or in spaces around it.
+   * - `similar`: the event is `otherValue`'s, which is another spelling of the value.
    * - `mention`: the event is not this person's, and has the value in a foreign key or in `who`.
    * - `unreadable`: the event has no person, and lacks the column that would show it.
    */
@@ -83,24 +84,24 @@ export function oldColumnsOf(kinds: Kinds): Record<number, string[]> {
 /** A condition that each event meets that has a claim on the value `$3`. */
 export function mayClaimSql(kinds: Kinds): string {
   const spellings = "array[$3, to_json($3::text)::text]";
-  const folded = (sql: string) => `lower(btrim(${sql}))`;
   const lacking = [...kinds.tables.values()].flatMap((table) => {
     const column = referenceOf(table);
     if (column === undefined) return [];
     const lacks = column.isPlain ? `split_part(e.layout, ']', 1) !~ '[[,]${column.slot}(,|$)'` : "e.layout is not null";
     return `when ${table.id} then ${lacks}`;
   });
-  return `e.notice is null and ${HAS_CONTENT} and (${folded("$3")} in (${folded("e.persons[1]")}, ${folded("e.persons[2]")}) or e.who = $3 or ${cellsSql(kinds)} && ${spellings}
+  return `e.notice is null and ${HAS_CONTENT} and (${foldSql("$3")} in (${foldSql("e.persons[1]")}, ${foldSql("e.persons[2]")}) or e.who = $3 or ${cellsSql(kinds)} && ${spellings}
+    or (e.is_erasable is not true and ${foldSql("$3")} in (select ${foldSql(`btrim(cell, '"')`)} from unnest(${cellsSql(kinds)}) as cell))
     or (e.is_erasable is not true and case e.table_id when 0 then false ${lacking.join(" ")} end)
     or (${IS_OLD} and strpos(coalesce(e.event, e.data), btrim(to_json($3::text)::text, '"')) > 0))`;
 }
 
-/** A condition that each change of a row meets that has a value of the JSON array `$3`. */
-export function mayChangeSql(kinds: Kinds): string {
+/** A condition that each event of a row meets that can link a value of the JSON array `$3`. */
+export function mayLinkSql(kinds: Kinds): string {
   const values = "array(select json_array_elements_text($3::json))";
   const texts = "array(select to_json(own)::text from json_array_elements_text($3::json) as own)";
-  return `e.notice is null and ${HAS_CONTENT} and ${IS_CHANGE}
-    and (e.persons && ${values} or ${cellsSql(kinds)} && (${values} || ${texts}) or ${IS_OLD})`;
+  return `e.notice is null and ${HAS_CONTENT}
+    and (e.persons && ${values} or ${cellsSql(kinds)} && (${values} || ${texts}) or (${IS_OLD} and ${IS_CHANGE}))`;
 }
 
 /** The persons of a row after and before an event. Undefined if the event does not show them. */
@@ -115,8 +116,7 @@ export function ownersIn(kinds: Kinds, event: Facts): readonly (string | null)[]
 
 /** The columns in which an event has replaced one value by another, each with both values. */
 export function replacedIn(kinds: Kinds, event: Facts): { column: Column; values: string[] }[] {
-  const cells =
-    kinds.tables.get(event.tableId ?? 0)?.columns.map((column, index) => cellOf(event, column, index)) ?? [];
+  const cells = cellsIn(kinds, event);
   const { recorded, sources } = recordIn(event, cells);
   return cells.flatMap((cell) => {
     const both = !cell.isReadable && sources.includes(cell) ? recorded : cell.values;
@@ -125,13 +125,16 @@ export function replacedIn(kinds: Kinds, event: Facts): { column: Column; values
   });
 }
 
+export function cellsIn(kinds: Kinds, event: Facts): Cell[] {
+  return kinds.tables.get(event.tableId ?? 0)?.columns.map((column, index) => cellOf(event, column, index)) ?? [];
+}
+
 export function claimsOn(kinds: Kinds, event: Facts, value: string): Claim[] {
   const table = kinds.tables.get(event.tableId ?? 0);
   const on = (text: string) =>
     table === undefined ? programClaims(kinds, event, text) : rowClaims(kinds, table, event, text);
   const claims = on(value);
-  const fold = (text: string) => text.trim().toLowerCase();
-  for (const otherValue of new Set(event.persons)) {
+  for (const otherValue of new Set([...(event.persons ?? []), ...(ownersIn(kinds, event) ?? [])])) {
     if (otherValue === null || otherValue === value || fold(otherValue) !== fold(value)) continue;
     for (const { type, kind } of on(otherValue)) if (type === "own") claims.push({ type: "similar", kind, otherValue });
   }
@@ -144,7 +147,7 @@ function programClaims(kinds: Kinds, { persons, isErasable, label }: Facts, valu
 }
 
 /** A column in one event. Its values are those after and before the change. */
-interface Cell {
+export interface Cell {
   readonly column: Column;
   readonly isReadable: boolean;
   readonly values: readonly (string | null)[];
@@ -181,6 +184,9 @@ function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Cla
 
   for (const { column, values } of cells) {
     if (column.role === "person" || !values.includes(value)) continue;
+    // The end of a setting does not say which of the earlier ones was right.
+    const isRival = column.role === "former" && hasRecord && !sources.some((each) => each.column === column);
+    if (isRival && current === undefined) claims.push(...disputed(column.kind, values));
     const isDecided = column.role === "other" && (current !== undefined || table.isNobodys);
     const plain = hasRecord || hasOwner || isDecided ? "mention" : "unassigned";
     const type = plain === "mention" && isOwnKey(column) ? "aliased" : plain;

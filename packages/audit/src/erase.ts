@@ -19,6 +19,7 @@ import { heldError, readCover, readHolds } from "./holds.js";
 import { type Kind, type Kinds, readKinds } from "./kinds.js";
 import { type Left, Leftovers } from "./left.js";
 import type { Note, OpenLog } from "./log.js";
+import { indirectTables, readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
@@ -74,7 +75,7 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
     if (verdict?.why === "erase") chosen.set(match, verdict.claim);
     else if (verdict !== undefined) left.add(verdict.why, match.tableId, verdict.detail);
   }
-  for (const [{ tableId }, { otherValue }] of chosen) if (otherValue) left.add("other-value", tableId, otherValue);
+  await addOtherKeys(log, kinds, person, chosen, left);
   const mayBeTarget = (kind: Kind | undefined) => target === undefined || kind === target || kind?.by === "guess";
   for (const [tableId, { kind, count }] of unreadable)
     if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
@@ -166,6 +167,21 @@ function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, without
   };
 }
 
+/** Names each value from which or to which the key of the person has, or may have, changed. */
+async function addOtherKeys(log: OpenLog, kinds: Kinds, person: string, chosen: Map<Match, Claim>, left: Leftovers) {
+  const linksOf = await readLinks(log.query, kinds);
+  for (const [event, { otherValue, kind }] of chosen) {
+    if (otherValue) left.add("other-value", event.tableId, otherValue);
+    for (const { keys, by, isOpen } of await linksOf(event)) {
+      const others = keys.filter(({ value }) => value !== person);
+      const isOwn = by === "rewrite" || keys.some((key) => key.kind === kind && key.value === person);
+      // One of several values would only tempt the user to erase another person.
+      if (by !== "root" && isOwn && (isOpen || others.length > 0))
+        left.add("new-key", event.tableId, others.length === 1 ? others[0]?.value : undefined);
+    }
+  }
+}
+
 /** Nothing proves whose a row was while its person was null, so only the caller can decide. */
 async function decideOwnerless(
   { query }: OpenLog,
@@ -238,22 +254,8 @@ async function unreadableOfRows(log: OpenLog, kinds: Kinds, own: readonly Facts[
   return events.values();
 }
 
-/** Some tables can have the person's data, although none of their columns has the value. */
 async function addIndirect({ slowQuery }: OpenLog, kinds: Kinds, target: Kind, left: Leftovers): Promise<void> {
-  const own = kinds.columns.filter(({ kind, role }) => kind === target && role === "person");
-  const homes = new Set([...own, ...kinds.rootsOf(target)].map(({ table }) => table));
-  const reasons = new Map<number, Left["why"]>();
-  for (const { id, columns, reaches, isNobodys } of kinds.tables.values()) {
-    const person = columns.find(({ role }) => role === "person");
-    if (person === undefined) {
-      const isJudged = isNobodys || columns.some(({ kind }) => kind === target);
-      if (!isJudged && reaches.some((table) => homes.has(table))) reasons.set(id, "indirect");
-    } else if (!person.isStated && person.kind !== target && !kinds.sharesRoot(person.kind, target)) {
-      // The table of the key itself has the value in its rows.
-      const isJudged = columns.some(({ kind }) => kind === target);
-      if (!isJudged && homes.has(person.root?.table ?? "")) reasons.set(id, "other-key");
-    }
-  }
+  const reasons = indirectTables(kinds, target);
   if (reasons.size === 0) return;
   const counts = await slowQuery<{ id: number; count: number }>(
     `select table_id as id, count(*) from events as e

@@ -1,9 +1,10 @@
 /** Says which events a hold covers. In doubt it covers an event, because that destroys nothing. */
 import { safeText } from "@sealane/wire";
-import { claimsOn, type Facts, factsSql, isOwnKey, mayChangeSql, oldColumnsOf, replacedIn } from "./claims.js";
+import { claimsOn, type Facts, factsSql, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
-import type { Column, Kind, Kinds } from "./kinds.js";
+import type { Kind, Kinds } from "./kinds.js";
+import { indirectTables, type Key, type Link, readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
 import { type Found, numberedIn, search } from "./stored.js";
 
@@ -21,67 +22,85 @@ export function readHolds(query: Query): Promise<readonly StoredHold[]> {
 
 export type Covers = (hold: StoredHold, event: Found & Facts) => boolean;
 
-/** Reads what the holds of persons reach: each key that the person has had, and their rows. */
+/** What the hold of a person reaches. */
+interface Reach {
+  /** Each key that the person may have had, with the name of its kind. */
+  readonly keys: { readonly value: string; readonly kind: string | null }[];
+  /** The tables in which the log cannot tell this person's events from others. */
+  readonly tables: Set<number | null>;
+  /** The events of the person's rows from a time in which those had no person. */
+  readonly ownerless: Set<number>;
+}
+
 export async function readCover(query: Query, kinds: Kinds, holds: readonly StoredHold[]): Promise<Covers> {
-  const keys = new Map(holds.flatMap((hold) => (hold.person === null ? [] : [[hold, new Set([hold.person])]])));
-  const claims = (hold: StoredHold, event: Facts) =>
-    [...(keys.get(hold) ?? [])].some((key) =>
-      claimsOn(kinds, event, key).some(
-        (claim) => (claim.type !== "mention" || claim.isFormer) && mayBe(kinds, claim.kind, hold.kind),
+  const reaches = new Map<StoredHold, Reach>();
+  for (const hold of holds) {
+    if (hold.person === null) continue;
+    const keys = [{ value: hold.person, kind: hold.kind }];
+    reaches.set(hold, { keys, tables: new Set(unjudgedTables(kinds, hold.kind)), ownerless: new Set() });
+  }
+  const claims = ({ keys }: Reach, event: Facts): boolean =>
+    keys.some(({ value, kind }) =>
+      claimsOn(kinds, event, value).some(
+        (claim) => (claim.type !== "mention" || claim.isFormer) && mayBe(kinds, claim.kind, kind),
       ),
     );
-  const ownerless = new Map([...keys.keys()].map((hold) => [hold, new Set<number>()]));
-  if (keys.size > 0) {
+  if (reaches.size > 0) {
     const last = await numberedIn(query);
-    const borders = await followKeys(query, kinds, last, keys);
+    const borders = await followKeys(query, kinds, last, [...reaches.values()]);
     for (const [border, events] of await ownerlessBeside(query, kinds, last, borders))
-      for (const [hold, ids] of ownerless) if (claims(hold, border)) for (const { id } of events) ids.add(id);
+      for (const reach of reaches.values())
+        if (claims(reach, border)) for (const { id } of events) reach.ownerless.add(id);
   }
-  return (hold, event) =>
-    hold.person === null
-      ? coversTable(kinds, hold.table_name, event)
-      : ownerless.get(hold)?.has(event.id) === true || claims(hold, event);
+  return (hold, event) => {
+    const reach = reaches.get(hold);
+    if (reach === undefined) return coversTable(kinds, hold.table_name, event);
+    return reach.tables.has(event.tableId) || reach.ownerless.has(event.id) || claims(reach, event);
+  };
+}
+
+/** Another key of a person leads to the person only if the log watches the table with both. */
+function unjudgedTables(kinds: Kinds, name: string | null): number[] {
+  const watched = new Set([...kinds.tables.values()].flatMap(({ isWatched, table }) => (isWatched ? table : [])));
+  const hasWatchedRoot = (id: number): boolean =>
+    kinds.tables.get(id)?.columns.some(({ role, root }) => role === "person" && watched.has(root?.table ?? "")) ===
+    true;
+  return kinds.ofPersons
+    .filter((kind) => mayBe(kinds, kind, name))
+    .flatMap((kind) => [...indirectTables(kinds, kind)])
+    .flatMap(([id, why]) => (why === "indirect" || !hasWatchedRoot(id) ? id : []));
 }
 
 /**
- * Adds to each set the keys from which or to which one of its keys has changed.
+ * Adds to each reach the keys that may name the same person as one of its own.
  * @returns The changes between a row with one of those values and a row without a person.
  */
-async function followKeys(query: Query, kinds: Kinds, last: number, keys: ReadonlyMap<StoredHold, Set<string>>) {
-  const showsKey = await readKeyColumns(query, kinds);
-  const sql = { columns: factsSql(kinds), where: mayChangeSql(kinds) };
-  const count = () => [...keys.values()].reduce((sum, { size }) => sum + size, 0);
+async function followKeys(query: Query, kinds: Kinds, last: number, reaches: readonly Reach[]) {
+  const linksOf = await readLinks(query, kinds);
+  const sql = { columns: factsSql(kinds), where: mayLinkSql(kinds) };
   const borders = new Map<number, Found & Facts>();
-  for (let known = 0; known < count(); ) {
-    known = count();
-    const all = [...keys.values()].flatMap((own) => [...own]);
+  for (let known = 0; known < reaches.flatMap(({ keys }) => keys).length; ) {
+    const all = reaches.flatMap(({ keys }) => keys.map(({ value }) => value));
+    known = all.length;
     for await (const found of search<Facts>(query, last, sql, all, oldColumnsOf(kinds))) {
       for (const event of found) {
         if (ownerlessSide(kinds, event) !== undefined) borders.set(event.id, event);
-        for (const { column, values } of replacedIn(kinds, event).filter(({ column }) => showsKey.has(column)))
-          for (const [{ kind }, own] of keys)
-            if (values.some((value) => own.has(value)) && mayBe(kinds, column.kind, kind))
-              for (const value of values) own.add(value);
+        for (const link of await linksOf(event)) for (const reach of reaches) follow(kinds, reach, link);
       }
     }
   }
   return [...borders.values()];
 }
 
-/**
- * The columns in which a new value may be a new key of the same person. In a foreign key it means
- * another person, unless the key cascades from a table whose own changes the log does not see.
- */
-async function readKeyColumns(query: Query, kinds: Kinds): Promise<Set<Column>> {
-  const cascading = await query<{ table: string; name: string }>(
-    `select coalesce(pg_partition_root(conrelid), conrelid::regclass)::text as table, attname::text as name
-     from pg_constraint join pg_attribute on attrelid = conrelid and attnum = any(conkey) where confupdtype = 'c'`,
-  );
-  const watched = [...kinds.tables.values()].flatMap(({ isWatched, columns }) => (isWatched ? columns : []));
-  const isBlind = ({ table, name, root }: Column) =>
-    cascading.some((each) => each.table === table && each.name === name) &&
-    !watched.some((each) => each.table === root?.table && each.name === root.column);
-  return new Set(kinds.columns.filter((column) => isOwnKey(column) || (column.role !== "other" && isBlind(column))));
+function follow(kinds: Kinds, reach: Reach, { keys, isOpen }: Link): void {
+  const has = ({ value, kind }: Key) => reach.keys.some((own) => own.value === value && mayBe(kinds, kind, own.kind));
+  const [first] = keys;
+  if (first === undefined || !keys.some(has)) return;
+  for (const key of keys) if (!has(key)) reach.keys.push({ value: key.value, kind: key.kind.id });
+  if (isOpen !== true) return;
+  reach.tables.add(null); // Programs record their events without a table.
+  for (const { id, columns } of kinds.tables.values())
+    if (columns.some(({ role, kind }) => role !== "other" && mayBe(kinds, kind, first.kind.id))) reach.tables.add(id);
 }
 
 function coversTable(kinds: Kinds, name: string | null, event: Facts): boolean {

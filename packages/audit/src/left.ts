@@ -15,6 +15,10 @@ const REASONS = {
   "same-key": [true, "they refer to the same key under another kind. Erase the person with that kind too"],
   "other-key": [true, "the table names its persons by another key. Erase the person with that value too"],
   "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],
+  "new-key": [
+    true,
+    "a migration or a cascade may have changed the key of the person, but the log cannot prove it. Only if the other value is the same person, erase it too",
+  ],
   "no-person": [true, 'they have the value, but no setting says whose they are. Set "person" for the table'],
   indirect: [true, 'the table refers to rows of such persons, and has no "person". Set it, if need be to null'],
   disputed: [true, 'an earlier and the current setting of "person" give them to different persons'],

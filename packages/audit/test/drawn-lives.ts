@@ -38,6 +38,9 @@ class Life {
   holds = new Map();
   /** The keys of all events that have lost content. */
   gone = new Map();
+  /** The persons whose other key an erasure has named. It does so once. */
+  told = new Set();
+  moveBy = 2;
 
   constructor(server, drawn) {
     Object.assign(this, { server, drawn });
@@ -62,14 +65,41 @@ class Life {
   async write({ table, row, a, b, isDeleted }) {
     const own = this.tableOf(table);
     const mark = markOf("a", own.a.people, a) + markOf("b", own.b.people, b);
-    await this.database.app.query(`insert into ${table} values (${row}, 0, ${a}, ${b}, '${mark}')
-      on conflict (id) do update set a = ${a}, b = ${b}, mark = '${mark}'; delete from ${table} where id = ${row} and ${isDeleted}`);
+    const [keyA, keyB] = [await this.keyOf(own.a.people, a), await this.keyOf(own.b.people, b)];
+    await this.database.app.query(`insert into ${table} values (${row}, 0, ${keyA}, ${keyB}, '${mark}')
+      on conflict (id) do update set a = ${keyA}, b = ${keyB}, mark = '${mark}'; delete from ${table} where id = ${row} and ${isDeleted}`);
   }
 
-  record({ people, id }) {
+  /** The rows lose a person, and keep the data of that person. Then they change once more. */
+  async orphan({ table, column, id }) {
+    const { people } = this.tableOf(table)[column];
+    const [mark, was] = [markOf(column, people, id), markOf(`${column} was`, people, id)];
+    await this.database.app.query(`update ${table} set ${column} = null, mark = replace(mark, '${mark}', '${was}')
+      where strpos(mark, '${mark}') > 0; update ${table} set mark = mark || '.' where strpos(mark, '${was}') > 0`);
+  }
+
+  /** The rows get other keys, which no later write uses. */
+  async move({ table }) {
+    this.moveBy *= 2;
+    await this.database.app.query(`update ${table} set id = id + ${this.moveBy} where id >= 2`);
+  }
+
+  /** Only the events of a people's own table prove that a person has a new key. */
+  async rekey({ people, id }) {
+    if (!this.drawn.watchesPeoples) return;
+    const columns = this.drawn.tables.flatMap(({ name, a, b }) =>
+      Object.entries({ a, b }).flatMap(([column, own]) => (own.people === people ? { name, column } : [])),
+    );
+    const updates = [{ name: people, column: "id" }, ...columns].map(
+      ({ name, column }) => `update ${name} set ${column} = ${id + 10} where ${column} = ${id}`,
+    );
+    await this.database.app.query(updates.join(";"));
+  }
+
+  async record({ people, id }) {
     return this.audit.record({
       what: "login",
-      person: `${id}`,
+      person: await this.keyOf(people, id),
       kind: this.kindOf(people),
       data: markOf("id", people, id),
     });
@@ -82,7 +112,7 @@ class Life {
 
   async hold({ name, people, id, table }) {
     if (this.holds.has(name)) return;
-    const scope = table === undefined ? { person: `${id}`, kind: this.kindOf(people) } : { table };
+    const scope = table === undefined ? { person: await this.keyOf(people, id), kind: this.kindOf(people) } : { table };
     const error = await this.audit.hold(name, scope).catch((error) => error);
     if (error !== undefined) return expect(error).toMatchObject({ code: "ambiguous" });
     this.holds.set(name, { name, people, id, table, settings: structuredClone(this.settings) });
@@ -92,20 +122,23 @@ class Life {
     if (this.holds.delete(name)) await this.audit.release(name);
   }
 
-  async erase({ people, id, naming }) {
+  async erase({ people, id, naming, withoutPerson, key }) {
+    key ??= await this.keyOf(people, id);
     const kind = { full: this.kindOf(people), short: people.split(".")[1], none: undefined }[naming];
     const call = async (more) => {
       const result = {};
       const onReport = (report) => Object.assign(result, { report });
-      await this.audit.erase(`${id}`, { ...(kind && { kind }), ...more, onReport }).then(
-        (count) => Object.assign(result, { count }),
-        (error) =>
-          Object.assign(result, { code: error.code, message: error.message.replace(/would erase|has erased/, "") }),
-      );
+      await this.audit
+        .erase(key, { ...(kind && { kind }), ...(withoutPerson && { withoutPerson }), ...more, onReport })
+        .then(
+          (count) => Object.assign(result, { count }),
+          (error) =>
+            Object.assign(result, { code: error.code, message: error.message.replace(/would erase|has erased/, "") }),
+        );
       return result;
     };
     const trial = await this.changes(() => call({ dryRun: true }));
-    const { result, removed, after } = await this.changes(() => call({}));
+    const { result, removed, before, after } = await this.changes(() => call({}));
     expect([trial.result, trial.removed]).toEqual([result, []]);
 
     if (result.code !== undefined && result.code !== "incomplete") {
@@ -118,23 +151,36 @@ class Life {
     }
     // Without the full name of a kind, the caller can mean any one people that fits.
     const meant = PEOPLES.filter((each) => (naming === "full" ? each === people : each.endsWith(kind ?? "")));
+    const { left } = result.report;
+    const hasOtherKey = left.some(({ why }) => why === "other-value");
     const faults = meant.map((victim) => {
       const isOwn = (event, text = event.text) => this.isOf(event, text, victim, id, this.settings);
-      const isNamed = (event) => result.report?.left.some(({ table, mayBeOwn }) => table === event.table && mayBeOwn);
+      const mayGo = (event, text = event.text) =>
+        isOwn(event, text) || this.mayGoOwnerless(event, text, victim, id, withoutPerson);
       const mustGo = (event) => this.settings[event.table]?.person !== null || event.wasRecorded;
+      const isNamed = (event) => left.some(({ table, mayBeOwn }) => table === event.table && mayBeOwn) && result.code;
+      const isKept = (event) => left.some(({ table, why }) => table === event.table && why === "kept");
+      const isTold = this.told.has(`${victim} ${id}`) || (hasOtherKey && result.code !== undefined);
+      const orphans = this.orphansIn(before, victim, id, key);
       return {
-        ofOthers: removed.filter((event) => !isOwn(event)),
+        ofOthers: removed.filter((event) => !mayGo(event)),
         rowsOfOthers: removed.filter(
-          (event) => event.row !== null && !isOwn(event, event.row) && event.rowNow === null,
+          (event) => event.row !== null && !mayGo(event, event.row) && event.rowNow === null,
         ),
-        unnamed: after.filter((event) => isOwn(event) && mustGo(event) && !(isNamed(event) && result.code)),
+        unnamed: after.filter((event) => isOwn(event) && mustGo(event) && !isNamed(event) && !isTold),
+        unnamedOrphans: after.filter((event) => orphans(event) && !isNamed(event) && !isKept(event)),
       };
     });
-    expect(faults).toContainEqual({ ofOthers: [], rowsOfOthers: [], unnamed: [] });
+    expect(faults).toContainEqual({ ofOthers: [], rowsOfOthers: [], unnamed: [], unnamedOrphans: [] });
     expect(result.count ?? result.report.erased).toBe(removed.length);
     const tables = [...new Set(removed.map(({ table }) => table))];
     const counts = tables.map((table) => ({ table, events: removed.filter((each) => each.table === table).length }));
     expect(new Set(result.report.tables)).toEqual(new Set(counts));
+    if (!hasOtherKey) return;
+    // The user follows the advice, and then nothing of this person may be left unnamed.
+    const other = `${key === `${id}` ? id + 10 : id}`;
+    if (naming === "full") await this.erase({ people, id, naming, withoutPerson, key: other });
+    for (const victim of meant) this.told.add(`${victim} ${id}`);
   }
 
   async expire() {
@@ -203,7 +249,7 @@ class Life {
         );
       expect(removed.filter((event) => (table === undefined ? isOfPerson(event) : event.table === table))).toEqual([]);
     }
-    return { result, removed, after };
+    return { result, removed, before, after };
   }
 
   async events() {
@@ -216,6 +262,29 @@ class Life {
   isOf({ table }, text, people, id, settings) {
     const { person = "id", ever = [] } = settings[table] ?? {};
     return (person === null ? ever : [person]).some((column) => text.includes(markOf(column, people, id)));
+  }
+
+  /**
+   * An event of a row without a person goes if the user says so. It also goes as the event of
+   * somebody whom an earlier setting has recorded.
+   */
+  mayGoOwnerless({ table }, text, people, id, withoutPerson) {
+    const { person = "id", ever = [] } = this.settings[table] ?? {};
+    if (!(person === null ? ever : [person]).some((column) => text.includes(`<${column} was `))) return false;
+    return withoutPerson === "erase" || ever.some((column) => text.includes(markOf(column, people, id)));
+  }
+
+  /** Finds the events with a person's data and without the person, to which the log has a link. */
+  orphansIn(events, people, id, key) {
+    const wasIn = ({ table }) => markOf(`${this.settings[table]?.person} was`, people, id);
+    const isLink = (event) =>
+      event.text.includes(wasIn(event)) && this.isOf(event, event.text, people, id, this.settings);
+    const links = events.filter((event) => isLink(event) && new RegExp(`,${key},`).test(event.text));
+    return (event) => event.text.includes(wasIn(event)) && links.some(({ table }) => table === event.table);
+  }
+
+  async keyOf(people, id) {
+    return `${(await this.database.app.query(`select id from ${people} where id % 10 = ${id}`)).rows[0].id}`;
   }
 
   wishes(table, { person, isStated }) {

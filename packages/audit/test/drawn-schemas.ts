@@ -1,7 +1,9 @@
 /**
  * Draws schemas, and what happens to them. There are three peoples with the same ids. Each row of a
  * drawn table names two persons, in the columns `a` and `b`. A text beside each says who that
- * really is, such as `<a north.customers 2>`, so a test needs neither the catalog nor the log.
+ * really is, such as `<a north.customers 2>`, so a test needs neither the catalog nor the log. The
+ * text stays when that person gets another key. It is `<a was north.customers 2>` while the column
+ * is null.
  */
 import fc from "fast-check";
 
@@ -19,7 +21,18 @@ const setting = fc.record({ person: fc.constantFrom("a", "a", "b", null), isStat
 const step = (action: string, fields = {}) => fc.record({ action: fc.constant(action), ...fields });
 
 const write = step("write", { table, row: fc.nat(3), a: id, b: id, isDeleted: fc.boolean() });
-const erase = step("erase", { people, id, naming: fc.constantFrom("full", "full", "full", "short", "none") });
+/** Each of these happens to all rows of a table, so that it seldom happens to none. */
+const change = fc.oneof(
+  { weight: 3, arbitrary: step("orphan", { table, column: fc.constantFrom("a", "a", "b"), id }) },
+  { weight: 2, arbitrary: step("move", { table }) },
+  { weight: 2, arbitrary: step("rekey", { people, id }) },
+);
+const erase = step("erase", {
+  people,
+  id,
+  naming: fc.constantFrom("full", "full", "full", "short", "none"),
+  withoutPerson: fc.constantFrom(undefined, undefined, "erase", "keep"),
+});
 const name = fc.constantFrom("case 1", "case 2");
 const decision = fc.oneof(
   { weight: 3, arbitrary: step("set", { table, setting }) },
@@ -43,7 +56,9 @@ export const lives = fc.record({
   steps: fc
     .tuple(
       some(write, 4, 8),
+      some(change, 0, 3),
       some(any, 2, 6),
+      some(change, 0, 2),
       fc.constant({ action: "dump" }),
       some(fc.oneof(decision, any), 1, 4),
       rarely("expire"),
@@ -65,10 +80,11 @@ export function markOf(column: string, people: string, id: number): string {
 }
 
 export function schemaOf(tables): string {
+  const cascade = "on update cascade";
   const peoples = PEOPLES.map(
     (name) => `create table ${name} (id int primary key, mark text);
-      create table ${name}_profiles (owner int primary key references ${name});
-      create table ${name}_cards (shop int, holder int references ${name}_profiles, primary key (shop, holder));
+      create table ${name}_profiles (owner int primary key references ${name} ${cascade});
+      create table ${name}_cards (shop int, holder int references ${name}_profiles ${cascade}, primary key (shop, holder));
       insert into ${name} values ${IDS.map((id) => `(${id}, '${markOf("id", name, id)}')`)};
       insert into ${name}_profiles select id from ${name}; insert into ${name}_cards select 0, id from ${name}`,
   );
@@ -76,7 +92,7 @@ export function schemaOf(tables): string {
     const isParted = [a, b].some(({ link }) => link.includes("partition"));
     const keys = Object.entries({ a, b }).flatMap(([own, { link, people }]) => {
       const key = (on: string, columns: string, to: string) =>
-        `alter table ${on} add foreign key (${columns}) references ${to}`;
+        `alter table ${on} add foreign key (${columns}) references ${to} ${cascade}`;
       return {
         direct: [key(name, own, people)],
         partitions: [key(`${name}_low`, own, people), key(`${name}_high`, own, `${people}_profiles`)],

@@ -163,6 +163,110 @@ describe.concurrent("without a guess", () => {
     );
   });
 
+  test("erase names a value to which a key may have changed in a table that is not watched", async () => {
+    const shop = await newDatabase(`create table users (mail text primary key); create table staff (id int primary key);
+      create table notes (id int primary key, author text references users on update cascade, name text);
+      create table shifts (id int primary key, worker int references staff);
+      insert into users values ('old@example.org'); insert into staff values (1), (2)`);
+    const audit = await shop.open({ tables: { notes: { person: "author" }, shifts: { person: "worker" } } });
+    await shop.app.query(`insert into notes values (1, 'old@example.org', 'own note');
+      update users set mail = 'new@example.org'; delete from notes;
+      insert into shifts values (1, 1); update shifts set worker = 2`);
+    expect(await erased(audit, "new@example.org")).toMatchObject({
+      code: "incomplete",
+      left: [{ why: "new-key", advice: expect.stringContaining('("old@example.org")') }],
+    });
+    expect(await erased(audit, "old@example.org")).toMatchObject({ isComplete: true, erased: 1 });
+    expect(await contentOf(shop)).not.toContain("own note");
+    // Without a cascade, a row has only changed hands.
+    expect(await erased(audit, "1")).toMatchObject({ isComplete: true, erased: 2 });
+  });
+
+  const RETYPED = `alter table orders drop constraint orders_buyer_fkey, drop constraint orders_seller_fkey;
+    alter table customers alter id type text using 'C-' || id; alter table orders alter buyer type text using 'C-' || buyer;
+    alter table orders add foreign key (buyer) references customers`;
+  const MOVED = `alter table customers add code text; update customers set code = 'C-' || id;
+    alter table orders add code text; update orders set code = 'C-' || buyer; alter table orders drop buyer, drop seller;
+    alter table customers drop id; alter table customers rename code to id; alter table orders rename code to buyer;
+    alter table customers add primary key (id); alter table orders add foreign key (buyer) references customers`;
+
+  test.for([
+    ["changes the type of the key", RETYPED, "owner"],
+    ["changes other columns too", `${RETYPED}; alter table customers alter name type text using name || '!'`, "app"],
+    ["moves the key to a new column", MOVED, "owner"],
+    ["moves the key before the log has seen the new column", MOVED, "app"],
+  ])("a hold and erase follow a person through a migration that %s", async ([what, migration, installer]) => {
+    // Customer 2 has no order, so only the table of the customers leads to the new key.
+    const shop = await newDatabase(`${SHOP}; insert into orders values (1, null, null, '');
+      insert into customers values (1, 'gone one'), (2, 'held one'), (3, 'free one'); update orders set buyer = 3`);
+    const tables = { customers: { person: "id" }, orders: { person: "buyer" } };
+    const audit = await shop.open({ tables }, installer);
+    await audit.baseline();
+    await audit.hold("case", { person: "2", kind: "customers" });
+    await shop.app.query(migration);
+    await shop.open({ tables }, installer);
+    await audit.baseline();
+    await shop.app.query("insert into orders (id, buyer, name) values (2, 'C-2', 'held order'); delete from orders");
+    await shop.app.query("delete from customers");
+    expect((await erased(audit, "C-2")).code).toBe("held");
+    const isOpen = what.includes("other columns");
+    expect((await erased(audit, "C-1")).code).toBe(isOpen ? "held" : "incomplete");
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    const kept = new Set((await contentOf(shop)).match(/(gone|held|free) \w+/g));
+    expect(kept).toEqual(new Set(["held one", "held order", ...(isOpen ? ["gone one", "free one"] : [])]));
+  });
+
+  test("erase names the old key after a migration, and a hold covers each key if it cannot tell", async () => {
+    const shop = await newDatabase(`${SHOP}; insert into customers values (1, 'own');
+      insert into customers select id, 'alike' from generate_series(2, 200) as id`);
+    const audit = await shop.open({ tables: { customers: { person: "id" }, orders: { person: "buyer" } } });
+    await audit.baseline();
+    await shop.app.query(RETYPED);
+    await audit.baseline();
+    await shop.app.query("delete from customers");
+    const named = (ending) => ({
+      code: "incomplete",
+      left: [{ why: "new-key", advice: expect.stringMatching(ending) }],
+    });
+    expect(await erased(audit, "C-1")).toMatchObject(named(/ \("1"\)$/));
+    expect(await erased(audit, "1")).toMatchObject({ isComplete: true, erased: 2 });
+    expect(await erased(audit, "C-2", { dryRun: true })).toMatchObject(named(/too$/));
+    await audit.hold("case", { person: "3" });
+    expect((await erased(audit, "C-200")).code).toBe("held");
+  });
+
+  test("a hold and erase know other spellings, and a hold keeps what refers to its person", async () => {
+    const id = "a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11";
+    const shop = await newDatabase(`create table customers (id numeric primary key, mail text unique, name text);
+      create table orders (id int primary key, buyer numeric(10, 2) references customers, name text);
+      create table items (id int primary key, part_of int references orders, name text);
+      create table letters (mail text references customers (mail), name text);
+      create table visits (visitor text, name text)`);
+    const tables = { customers: { person: "id" }, orders: {}, items: {}, letters: { person: "mail" } };
+    const audit = await shop.open({ tables: { ...tables, visits: { person: "visitor", kind: "visitors" } } });
+    await shop.app.query(`insert into customers values (10, 'a@x', ''), (100, 'b@x', 'free one');
+      insert into orders values (1, 10, 'held early'), (2, 100, 'free early')`);
+    await shop.open({ tables: { orders: { person: "buyer" } } });
+    await shop.app.query(`insert into orders values (3, 10, 'held late'); insert into items values (1, 3, 'held item');
+      insert into letters values ('a@x', 'held letter'), ('b@x', 'free letter');
+      insert into visits values ('${id}', ''), ('${id.replaceAll("-", "")}', '')`);
+    for (const [person, other] of [
+      ["10", "10.00"],
+      [id, id.replaceAll("-", "")],
+    ]) {
+      const { code, left } = await erased(audit, person, { dryRun: true });
+      const others = left.filter(({ why }) => why === "other-value");
+      expect([code, others]).toMatchObject(["incomplete", [{ advice: expect.stringContaining(other) }]]);
+      expect(others[0].events).toBe(person === "10" ? 2 : 1);
+    }
+    await audit.hold("case", { person: "10", kind: "customers" });
+    await shop.app.query("delete from items; delete from orders; delete from letters; delete from customers");
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    expect(new Set((await contentOf(shop)).match(/(held|free) \w+/g))).toEqual(
+      new Set(["held early", "held late", "held item", "held letter"]),
+    );
+  });
+
   test("erase names the events of the person's rows while those had no person", async () => {
     const shop =
       await newDatabase(`create table customers (id int primary key); insert into customers values (17), (18), (19);

@@ -1,0 +1,138 @@
+/**
+ * Finds the other keys that a person has, or may have (docs/spec/audit-log.md §5). Nothing is
+ * destroyed because of what this finds: a hold covers those keys, and `erase` names them.
+ */
+import { cellsIn, type Facts, factsSql, HAS_CONTENT, isOwnKey, oldColumnsOf, ownersIn, replacedIn } from "./claims.js";
+import type { Query } from "./database.js";
+import type { Column, Kind, Kinds } from "./kinds.js";
+import type { Found } from "./stored.js";
+
+/** If a key may have become one of more keys than this, it may have become any. */
+const CANDIDATES_MAX = 100;
+
+export interface Key {
+  readonly kind: Kind;
+  readonly value: string;
+}
+
+/** One of these keys may name the same person as each of the others. */
+export interface Link {
+  readonly keys: readonly Key[];
+  /**
+   * - `root`: the table of the persons shows it.
+   * - `change`: the row may instead have passed to another person.
+   * - `rewrite`: a migration has replaced the row that has the first key.
+   */
+  readonly by: "root" | "change" | "rewrite";
+  /** The first key may have become any key of its kind. */
+  readonly isOpen?: boolean;
+}
+
+export type LinksOf = (event: Found & Facts) => Promise<Link[]>;
+
+export async function readLinks(query: Query, kinds: Kinds): Promise<LinksOf> {
+  const blind = await readBlindCascades(query, kinds);
+  return async (event) => {
+    const links = replacedIn(kinds, event).flatMap(({ column, values }): Link[] => {
+      const keys = values.map((value) => ({ kind: column.kind, value }));
+      if (isOwnKey(column)) return [{ keys, by: "root" }];
+      // Only a migration or a gap changes a row without its trigger.
+      const isUnseen = blind.includes(column) || (event.what === "found" && column.role !== "other");
+      return isUnseen ? [{ keys, by: "change" }] : [];
+    });
+    return [...links, keysOfRow(kinds, event), ...(await rewrites(query, kinds, event))];
+  };
+}
+
+/** Finds the columns of persons that cascade from a table which the log does not watch. */
+async function readBlindCascades(query: Query, kinds: Kinds): Promise<Column[]> {
+  const cascading = await query<{ table: string; name: string }>(
+    `select coalesce(pg_partition_root(conrelid), conrelid::regclass)::text as table, attname::text as name
+     from pg_constraint join pg_attribute on attrelid = conrelid and attnum = any(conkey) where confupdtype = 'c'`,
+  );
+  const watched = [...kinds.tables.values()].flatMap(({ isWatched, columns }) => (isWatched ? columns : []));
+  const isBlind = ({ table, name, root }: Column): boolean =>
+    cascading.some((each) => each.table === table && each.name === name) &&
+    !watched.some((each) => each.table === root?.table && each.name === root.column);
+  return kinds.columns.filter((column) => column.role !== "other" && isBlind(column));
+}
+
+/** A row can have several unique keys. A migration can also move the person to a new column. */
+function keysOfRow(kinds: Kinds, event: Facts): Link {
+  const cells = cellsIn(kinds, event);
+  const isDropped = ({ role, isPresent }: Column): boolean => role === "former" && !isPresent;
+  const hasMoved = cells.some(({ column }) => isDropped(column));
+  const keys = cells
+    .filter(({ column }) => isOwnKey(column) || isDropped(column) || (hasMoved && column.role === "person"))
+    .flatMap(({ column: { kind }, values: [after = null, before = null] }) => {
+      const value = after ?? before;
+      return value === null ? [] : { kind, value };
+    });
+  return { keys, by: "root" };
+}
+
+/**
+ * If a migration rewrites the keys of a table, a comparison finds each row removed, and another one
+ * added. The new row is one with the same other columns. If there is none, and as many rows have
+ * come as have gone, it is one of those that fit no old row.
+ */
+async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promise<Link[]> {
+  const columns = kinds.tables.get(event.tableId ?? 0)?.columns.filter(({ role }) => role !== "other") ?? [];
+  const root = columns.findLast((column) => column.root?.table === column.table);
+  if (event.what !== "found" || event.isChange || root === undefined) return [];
+  const settled = "from events where table_id = $2::int and what = 'settled' and notice is not null";
+  const others = await query<Facts>(
+    `with compared as (
+       select id, sign(copies) as side, case when ${HAS_CONTENT} then array(
+         select one from unnest(coalesce(after, before)) with ordinality as own (one, n) where not $3::jsonb @> to_jsonb(n)) end as rest
+       from events as e where table_id = $2::int and what = 'found' and copies <> 0
+         and id between coalesce((select max(id) ${settled} and id < $1::bigint), 0)
+           and coalesce((select min(id) ${settled} and id > $1::bigint), (select max(id) from events))
+     ), opposite as (
+       select id, other.rest, other.rest = own.rest as is_same from compared as other, (select side, rest from compared where id = $1::bigint) as own
+       where other.side <> own.side and other.rest is not null
+     )
+     select ${factsSql(kinds)} from (
+       select id from opposite where is_same union all
+       select id from opposite where not exists (select from opposite where is_same) and (select sum(side) from compared) = 0
+         and not exists (select from compared where rest = opposite.rest and side = (select side from compared where id = $1::bigint))
+       limit ${CANDIDATES_MAX + 1}
+     ) as chosen join events as e using (id)`,
+    event.id,
+    event.tableId,
+    columns.map(({ slot }) => slot),
+    oldColumnsOf(kinds),
+  );
+  const keysOf = (each: Facts): Key[] =>
+    [...new Set([...(ownersIn(kinds, each) ?? []), ...(each.persons ?? [])])].flatMap((value) =>
+      value === null ? [] : { kind: root.kind, value },
+    );
+  const isOpen = others.length > CANDIDATES_MAX;
+  if (others.length === 0) return [];
+  return keysOf(event).map((own) => ({
+    keys: [own, ...(isOpen ? [] : others.flatMap(keysOf))],
+    by: "rewrite",
+    isOpen,
+  }));
+}
+
+/**
+ * Some tables can have the data of persons of this kind, although no column has their value.
+ * @returns The reason for each such table, by its id.
+ */
+export function indirectTables(kinds: Kinds, target: Kind): Map<number, "indirect" | "other-key"> {
+  const own = kinds.columns.filter(({ kind, role }) => kind === target && role === "person");
+  const homes = new Set([...own, ...kinds.rootsOf(target)].map(({ table }) => table));
+  const reasons = new Map<number, "indirect" | "other-key">();
+  for (const { id, columns, reaches, isNobodys } of kinds.tables.values()) {
+    const person = columns.find(({ role }) => role === "person");
+    // The table of the key itself has the value in its rows.
+    if (columns.some(({ kind }) => kind === target)) continue;
+    if (person === undefined) {
+      if (!isNobodys && reaches.some((table) => homes.has(table))) reasons.set(id, "indirect");
+    } else if (!person.isStated && !kinds.sharesRoot(person.kind, target) && homes.has(person.root?.table ?? "")) {
+      reasons.set(id, "other-key");
+    }
+  }
+  return reasons;
+}
