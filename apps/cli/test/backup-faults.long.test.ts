@@ -66,10 +66,12 @@ test("every reader of a ledger succeeds beside a busy node with small chunks", a
       ok("proof", "get", "first", ...reading),
       ok("checkpoint", "publish", at("log"), "--ledger", at("node"), "--state-dir", at("p"), "--origin", "a.example"),
       ok("ledger", "archive", at("node"), at("archive")),
+      ok("restore", at("node"), "--data-dir", at("restored"), "--embedded", ...secrets, ...trust),
     ]);
     expect(done).toMatchObject({ code: 0, err: "", ok: true });
     expect(done.written).toContainEqual(expect.stringMatching(/^snapshots/));
     expect(parseTxId(done.last).seqno).toBeGreaterThan(due);
+    expect(parseTxId((await json("get", "key", "--data-dir", at("restored"))).txId).seqno).toBeGreaterThanOrEqual(due);
   } finally {
     isBusy = false;
     await writing;
@@ -177,7 +179,7 @@ test("a backup succeeds if the node's disk has no room for its note, and dry run
     return out;
   };
   const [kept] = await dryRun("restore", at("backup"), "--data-dir", at("restored"), ...keys);
-  expect((await dryRun("recover", "--data-dir", data, "--majority-is-lost"))[0]).toBe(kept);
+  expect((await dryRun("recover", "--data-dir", data))[0]).toBe(kept);
   for (const args of [
     [...backUp, "--keep-snapshots", "1"],
     ["ledger", "archive", data, at("archive")],
@@ -199,4 +201,56 @@ test("a backup succeeds if the node's disk has no room for its note, and dry run
   await forgetCommits(data, 2);
   const lines = await dryRun("recover", "--data-dir", data, "--majority-is-lost");
   expect(lines).toContainEqual(expect.stringMatching(`^lost: .*${seqno - 1}, which no signature covers`));
+});
+
+test("no command takes a backup for good that has been damaged since", async () => {
+  const at = await newDirectory();
+  const data = at("node");
+  const node = await startNode({ dataDir: data, service: { type: "new", curve: "P-256" }, snapshotEvery: 4 });
+  const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
+  for (let count = 0; node.state().snapshots.last < 20; count++) await client.put("key", count);
+  await client.put("last", 1);
+  client.close();
+  await node.stop();
+  await command(["backup", at("good"), "--data-dir", data]);
+  const share = ["--encryption-key", join(data, MEMBER_KEY)];
+  await command(["ledger", "recover-secrets", data, ...share, "--out", at("secrets")]);
+  const inOrder = async (folder: string) =>
+    (await readdir(at(`good/${folder}`))).sort((a, b) => Number(/\d+/.exec(a)) - Number(/\d+/.exec(b)));
+  const [chunks, snapshots] = [await inOrder("ledger"), await inOrder("snapshots")];
+  async function damaged(change: () => Promise<unknown>) {
+    await rm(at("bad"), { recursive: true, force: true });
+    await cp(at("good"), at("bad"), { recursive: true });
+    await change();
+  }
+  async function fails(text: string, ...args: string[]) {
+    expect(await command(args)).toMatchObject({ code: 1, out: [], err: expect.stringContaining(text) });
+  }
+  const backUp = ["backup", at("bad"), "--data-dir", data];
+  const trust = ["--service-cert", join(data, "service.pem")];
+  const tryRestore = ["restore", at("bad"), "--data-dir", at("restored"), "--dry-run", ...trust, "--secrets"];
+
+  await damaged(() => writeFile(at(`bad/ledger/${chunks[1]}`), ""));
+  await fails(`${chunks[1]} has another size`, ...backUp);
+  await fails(chunks[1], ...tryRestore, at("secrets"));
+
+  const newest = at(`bad/snapshots/${snapshots.at(-1)}`);
+  await damaged(async () => writeFile(newest, (await readFile(newest)).fill(7, 300, 304)));
+  await fails(`no snapshot was removed, because ${snapshots.at(-1)}`, ...backUp, "--keep-snapshots", "1");
+  expect(await readdir(at("bad/snapshots"))).toHaveLength(snapshots.length);
+  await fails("Move that snapshot away", ...tryRestore, at("secrets"));
+
+  const lastChunk = chunks.findLastIndex((name) => name.endsWith(".committed"));
+  await damaged(() => Promise.all(chunks.slice(lastChunk).map((name) => rm(at(`bad/ledger/${name}`)))));
+  await fails("has noted the commit of entry", "ledger", "verify", at("bad"));
+  await fails("a checkpoint shows that it has had entry", ...tryRestore, at("secrets"));
+  expect((await command(backUp)).code).toBe(0);
+  expect((await command([...tryRestore, at("secrets")])).code).toBe(0);
+
+  await writeFile(at("wrong"), JSON.stringify([{ from_seqno: 1, key: "07".repeat(32) }]));
+  await fails("the backup cannot be used", ...tryRestore, at("wrong"));
+
+  await command(["ledger", "archive", data, at("archive")]);
+  await rm(at("archive"), { recursive: true });
+  expect((await command(["ledger", "archive", data, at("archive")])).err).toContain("lack the entries 1 to");
 });

@@ -1,5 +1,5 @@
 /** `sealane recover`: continues with one node after a majority is lost for good. */
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { Io } from "../io.js";
 import { addCommand } from "./command.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
@@ -17,12 +17,14 @@ export function addRecover(program: Command, io: Io): void {
       "service.pem, which clients, members and new nodes need. An attested node first waits for the shares of the members. The command runs until you stop it.",
     example: "recover --data-dir ./node2 --majority-is-lost",
   });
+  const confirmation = new Option(
+    "--majority-is-lost",
+    "confirm that the majority will never come back; if nodes are only down, start them with `sealane start`",
+  );
   addNodeOptions(command)
-    .requiredOption(
-      "--majority-is-lost",
-      "confirm that the majority will never come back; if nodes are only down, start them with `sealane start`",
-    )
+    .addOption(confirmation.makeOptionMandatory())
     .option("--dry-run", "only say what will be lost")
+    .on("option:dry-run", () => confirmation.makeOptionMandatory(false))
     .action((flags: RecoverFlags) => recoverNode(io, flags));
 }
 

@@ -2,6 +2,7 @@
 
 import { readdir } from "node:fs/promises";
 import type { RestorePlan } from "@sealane/ledger/backup";
+import type { RestoreService } from "@sealane/node";
 import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
@@ -51,7 +52,7 @@ export function addRestore(program: Command, io: Io): void {
     )
     .option("--to <tx>", "keep nothing that is later than this transaction (default: keep everything)", txId)
     .option("--embedded", "make a folder for `open`: the command opens no port, and ends when it is done")
-    .option("--dry-run", "only say what will be lost")
+    .option("--dry-run", "only check the backup, and say what will be lost")
     .addOption(new Option("--preview", "the older name of --dry-run").hideHelp())
     .addHelpText(
       "after",
@@ -73,6 +74,7 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const serviceCertificate = await readServicePem(inputOf(flags, serviceCert));
   const ledgerSecrets = (await readLedgerSecrets(secrets))?.list() ?? [];
   const service = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
+  if (dryRun === true || preview === true) await verifyBackup(service, flags.dataDir);
   for (const line of lines(service.plan, to)) {
     // With --json, stdout has only the line that describes the node.
     if (json === true) io.warnLine(`sealane: ${line}`);
@@ -84,6 +86,16 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   await (await import("../folder.js")).restoreFolder(flags.dataDir, service);
   const done = `${flags.dataDir} is ready for \`open\`. Auditors need its new service.pem. Put the keys member0.* back into it`;
   await io.printLine(json === true ? JSON.stringify({ dataDir: flags.dataDir }) : done);
+}
+
+/** @throws {LedgerError} what the restore itself would find wrong with the backup. */
+async function verifyBackup({ backup, plan, serviceCertificate, ledgerSecrets }: RestoreService, dataDir: string) {
+  const { LedgerSecrets } = await import("@sealane/ledger");
+  const { restoreLedger } = await import("@sealane/ledger/backup");
+  const { backupDirectory } = await import("@sealane/ledger/files");
+  const { nativeSuite: suite } = await import("../inputs.js");
+  const secrets = new LedgerSecrets(ledgerSecrets);
+  await restoreLedger(backup, backupDirectory(dataDir), plan, { suite, serviceCertificate, secrets, dryRun: true });
 }
 
 /** Only a restore itself can tell whether files in its target are those of an interrupted one. */

@@ -1,8 +1,8 @@
 /** Moves old chunks to another directory. */
 import { LedgerError } from "@sealane/ledger";
-import { type Archived, archiveBelow } from "@sealane/ledger/files";
+import { type Archived, archiveBelow, missingFromArchives } from "@sealane/ledger/files";
 import { openLedgerFiles } from "@sealane/operate/store";
-import { seqno } from "@sealane/wire";
+import { safeText, seqno } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { nativeSuite, readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
@@ -22,9 +22,17 @@ export async function archive(
   target: string,
   { below, dryRun = false, secrets, serviceCert }: ArchiveFlags,
 ): Promise<void> {
-  const { ledger: chunks, snapshots } = (await openLedgerFiles(directory)).directories;
+  const { ledger, directories } = await openLedgerFiles(directory);
+  const { ledger: chunks, snapshots } = directories;
   if (chunks === undefined || snapshots === undefined)
     throw new CliError(`"${directory}" has no snapshots, so the node still needs all of its ledger files`);
+  const firsts = (await ledger.files()).flatMap(({ name }) => /^ledger_(\d+)/.exec(name)?.[1] ?? []).map(Number);
+  const first = firsts.reduce((a, b) => Math.min(a, b));
+  const missing = await missingFromArchives(chunks, first);
+  if (missing !== undefined) {
+    const what = `the node's archives (${missing.folders.join(", ")}) lack the entries ${missing.from} to ${first - 1}`;
+    io.warnLine(`sealane: ${safeText(what)}. Check that their disk is mounted.`);
+  }
   const keys = await readLedgerSecrets(secrets);
   const done = await archiveBelow(chunks, target, {
     suite: nativeSuite,

@@ -134,7 +134,10 @@ test("refuses a node of another service, also while the backup has no whole chun
     const before = (await place.files()).map(({ name }) => name);
     await other.write(2 * count);
     await expect(backUp(other, place, { suite, serviceCertificate: servicePem })).rejects.toThrow(
-      expect.objectContaining({ name: "LedgerError" }),
+      expect.objectContaining({
+        name: "LedgerError",
+        message: expect.stringMatching(/another (service|ledger)|never had/),
+      }),
     );
     await expect(backUp(other, place, options)).rejects.toThrow(expect.objectContaining({ code: "other-service" }));
     expect((await place.files()).map(({ name }) => name)).toEqual(before);

@@ -4,6 +4,7 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { errorCode, errorMessage, formatTxId, type Seqno, type TxId } from "@sealane/wire";
+import { openChunkName } from "../chunks/chunk-name.js";
 import { orderChunks } from "../chunks/chunk-walk.js";
 import { holding, type LedgerFile, type LedgerSource } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
@@ -25,10 +26,11 @@ import {
   tailName,
 } from "./place.js";
 import { holesIn, planBackup, planEarlier, planRemoval } from "./plan.js";
-import { checkIsBackup, checkReaches, checkSameHistory, checkSharesNothing } from "./refusals.js";
+import { checkIsBackup, checkReaches, checkSameHistory, checkSharesNothing, differingChunks } from "./refusals.js";
 
 /** A run begins again if another run to the same place has removed a file that it was using. */
 const ATTEMPTS = 5;
+const NODE_IS_BAD = "the ledger of this node is not valid";
 
 /** The files of a node that a backup reads. It needs none of the node's keys. */
 export interface BackupSource {
@@ -106,6 +108,10 @@ async function runOnce(
     failures.push(new LedgerError("gap", `${what}. Back up a node that has them, to the same place`));
   }
 
+  // The last good snapshot must not give way to one that has been damaged since it was copied.
+  const doomed = new Set(planRemoval(now, options.snapshotsKept).filter((name) => name.startsWith(SNAPSHOTS_FOLDER)));
+  if (doomed.size > 0 && failures.length === 0) failures.push(...(await checkStaying(place, doomed, run, options)));
+
   // While entries are missing, an old snapshot may be the only way to a restore.
   const snapshotsKept = failures.length === 0 ? options.snapshotsKept : undefined;
   const removed: string[] = [];
@@ -139,6 +145,26 @@ async function runOnce(
     ...(spared && { spared: `${SNAPSHOTS_FOLDER}${spared.name}` }),
     ...(warnings.length > 0 && { warnings }),
   };
+}
+
+async function checkStaying(
+  place: BackupPlace,
+  doomed: ReadonlySet<string>,
+  { after, newFiles }: Run,
+  options: BackupOptions,
+): Promise<LedgerError[]> {
+  const { ledger, snapshots } = backupContents(place);
+  const others = new Set([...doomed, ...newFiles.map(({ name }) => name)]);
+  const files = (await snapshots.files()).filter(({ name }) => !others.has(`${SNAPSHOTS_FOLDER}${name}`));
+  if (files.length === 0) return [];
+  const result = await verify(ledger, { files: async () => files }, after, options);
+  if (result.ok) return [];
+  return [
+    new LedgerError(
+      result.code,
+      `no snapshot was removed, because ${result.at.file} there is damaged. Remove it, and run the backup again`,
+    ),
+  ];
 }
 
 type Run = NonNullable<Awaited<ReturnType<typeof prepare>>>;
@@ -175,7 +201,7 @@ async function prepare(source: BackupSource, held: LedgerSource, place: BackupPl
   const names = readNames(files.map(({ name }) => name));
   const after = before === undefined || before.seqno === 0 ? undefined : before;
 
-  const failures: LedgerError[] = [];
+  const failures = differingChunks(files, chunks);
   let result: VerifyResult;
   for (;;) {
     const fresh = planBackup({ chunks, tail, snapshots }, names).snapshots;
@@ -189,8 +215,12 @@ async function prepare(source: BackupSource, held: LedgerSource, place: BackupPl
     failures.push(new LedgerError(code, `the node's ${at.file} is bad, and was not copied: ${message}`));
     snapshots = others;
   }
-  const bad = after === undefined ? "is not valid" : "is damaged, or does not fit the backup";
-  const found = accepted(result, `the ledger of this node ${bad}`);
+  if (!result.ok && after !== undefined) {
+    // Without the backup's checkpoint, only damage can fail the check.
+    accepted(await verify(filesOf(parts), filesOf(snapshots), undefined, options), NODE_IS_BAD);
+    accepted(result, "this place has the backup of another ledger, or of another history. Choose a new place");
+  }
+  const found = accepted(result, NODE_IS_BAD);
   if (before !== undefined) checkOwner(before, found.serviceCertificates, options.suite);
   for (const there of names.tails) await checkSameHistory(there, files, parts);
   // A run on another node may have copied what this node has lost.
@@ -226,8 +256,13 @@ async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnin
   const isNew = new Set(newFiles.map(({ name }) => name));
   const isChecked = ({ name }: LedgerFile): boolean => after === undefined || isNew.has(`${SNAPSHOTS_FOLDER}${name}`);
   const snapshots = { files: async () => (await contents.snapshots.files()).filter(isChecked) };
+  const result = await verify(contents.ledger, snapshots, after, options);
+  // The verifier knows a tail by the name of an open chunk.
+  const tail = result.ok ? undefined : currentTail(readNames((await place.files()).map(({ name }) => name)));
   const { lastSigned, checkpoint } = accepted(
-    await verify(contents.ledger, snapshots, after, options),
+    !result.ok && tail && result.at.file === openChunkName(tail.first)
+      ? { ...result, at: { ...result.at, file: tail.name } }
+      : result,
     "the backup is damaged. Remove the file that this names, and run the backup again",
   );
   if (checkpoint !== undefined)

@@ -110,6 +110,6 @@ function checkFollows({ name, first }: Stretch, next: number | undefined, ownSta
 function lost({ last }: Stretch): LedgerError {
   return new LedgerError(
     "other-service",
-    `the backup has entries after ${last} that this service lost when it was recovered. Keep that backup, and choose a new place`,
+    `the backup has entries after ${last} that this service never had, or lost when it was recovered. Keep that backup, and choose a new place`,
   );
 }

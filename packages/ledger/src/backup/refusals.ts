@@ -2,7 +2,7 @@
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
 import type { FixedPart } from "./committed-part.js";
-import { SNAPSHOTS_FOLDER, type Stretch } from "./place.js";
+import { LEDGER_FOLDER, SNAPSHOTS_FOLDER, type Stretch } from "./place.js";
 import { hasEntriesOf, sharedFile } from "./same-entries.js";
 
 /** A ledger that has lost its end looks whole. Only the commit that its node has noted shows it. */
@@ -43,6 +43,17 @@ export async function checkSameHistory(
     "other-service",
     `${tail.name} in the backup has other entries than this node. Keep that backup, and choose a new place`,
   );
+}
+
+/** A run does not read the chunks that it has copied before. But their sizes cost nothing. */
+export function differingChunks(files: readonly LedgerFile[], chunks: readonly FixedPart[]): LedgerError[] {
+  const sizes = new Map(files.map(({ name, size }) => [name, size]));
+  const other = chunks.find(({ file }) => (sizes.get(`${LEDGER_FOLDER}${file.name}`) ?? file.size) !== file.size);
+  if (other === undefined) return [];
+  const what = `${LEDGER_FOLDER}${other.file.name} has another size there than on the node`;
+  const advice =
+    "`sealane ledger verify` says which one is damaged. Remove it from the backup, or back up another node";
+  return [new LedgerError("corrupt", `${what}. ${advice}`)];
 }
 
 /** A run may remove snapshots from the place, so none of them may be the node's own. */

@@ -37,11 +37,16 @@ export interface ReadablePart {
 
 /** Like `restoreSource`, but damage at the end is a result. */
 export async function readablePart(place: Pick<BackupPlace, "files">): Promise<ReadablePart> {
-  const contents = backupContents(place);
-  const { checkpoints, tails } = readNames((await place.files()).map(({ name }) => name));
-  if (checkpoints.length + tails.length > 0) return { contents };
-  const withFiles = (files: readonly LedgerFile[]) => ({ ...contents, ledger: { files: async () => files } });
-  const chunks = orderChunks(await filesIn(place, LEDGER_FOLDER).files());
+  const listed = await place.files();
+  const { checkpoints, tails } = readNames(listed.map(({ name }) => name));
+  if (checkpoints.length + tails.length > 0) return { contents: backupContents(place) };
+  // A node that runs makes snapshots which these chunks do not prove. So one listing serves both.
+  const fixed = { files: async () => listed };
+  const withFiles = (files: readonly LedgerFile[]) => ({
+    ...backupContents(fixed),
+    ledger: { files: async () => files },
+  });
+  const chunks = orderChunks(await filesIn(fixed, LEDGER_FOLDER).files());
   const final = chunks.at(-1);
   const file = final !== undefined && (await isOpen(final)) ? await beforeLostSector(final) : undefined;
   const whole = final === undefined || file === undefined ? chunks : chunks.with(-1, { ...final, file });

@@ -3,6 +3,7 @@
  * service from it (docs/spec/ledger.md §11.3).
  */
 import type { CryptoSuite } from "@sealane/crypto";
+import { errorCode } from "@sealane/wire";
 import { openChunkName, parseChunkName } from "../chunks/chunk-name.js";
 import { asOpenChunk, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
@@ -33,6 +34,8 @@ export interface RestoreOptions {
    * leaves such files. Default false.
    */
   readonly replacesCopies?: boolean;
+  /** Only verifies what it would copy. Without any secret, it checks all but the encryption. */
+  readonly dryRun?: boolean;
 }
 
 /**
@@ -96,6 +99,7 @@ async function copyVerified(
   last: number,
   options: RestoreOptions,
 ): Promise<readonly string[]> {
+  if (options.dryRun === true) return verifyAll(source, options);
   const found = await target.files();
   if (found.length > 0) {
     if (options.replacesCopies !== true) throw occupied("the directory already has a ledger");
@@ -146,19 +150,24 @@ async function copyAll(
   for (const [folder, source] of [[SNAPSHOTS_FOLDER, snapshots] as const, [LEDGER_FOLDER, ledger] as const]) {
     for (const file of await source.files()) {
       signal?.throwIfAborted();
-      await target.write(renamed(file, `${folder}${file.name}`));
+      await target.write(renamed(file, `${folder}${file.name}`)).catch((error: unknown) => {
+        // A node or a backup has removed an old snapshot. The verifier says if it was needed.
+        if (source !== snapshots || errorCode(error) !== "ENOENT") throw error;
+      });
     }
   }
 }
 
 async function verifyAll(
   { ledger, snapshots }: BackupContents,
-  { suite, secrets, serviceCertificate }: RestoreOptions,
+  { suite, secrets, serviceCertificate, dryRun }: RestoreOptions,
 ): Promise<readonly string[]> {
-  const result = await verifyLedger(ledger, { suite, secrets, serviceCertificate, snapshots });
+  const hasSecrets = dryRun !== true || secrets.list().length > 0;
+  const result = await verifyLedger(ledger, { suite, serviceCertificate, snapshots, ...(hasSecrets && { secrets }) });
   if (result.ok) return result.serviceCertificates;
   const { at, code, message } = result;
-  throw new LedgerError(code, `the backup cannot be used: ${at.file}, entry ${at.seqno}: ${message}`);
+  const advice = parseSnapshotName(at.file) === undefined ? "" : ". Move that snapshot away, and try again";
+  throw new LedgerError(code, `the backup cannot be used: ${at.file}, entry ${at.seqno}: ${message}${advice}`);
 }
 
 /** Removes everything after the entry `last`. */

@@ -1,13 +1,20 @@
 /** Finds out what a restore will keep, before a node starts from the backup. */
 
 import { join } from "node:path";
-import { LedgerError, parseLedgerSecrets } from "@sealane/ledger";
-import { type BackupPlace, backupPlace, planRestore } from "@sealane/ledger/backup";
-import { backupDirectory, confinedDisk, ledgerWithArchives, readArchiveNote } from "@sealane/ledger/files";
+import { LedgerError, type LedgerSource, parseLedgerSecrets } from "@sealane/ledger";
+import { type BackupPlace, backupPlace, type FileStore, planRestore } from "@sealane/ledger/backup";
+import {
+  backupDirectory,
+  confinedDisk,
+  ledgerWithArchives,
+  snapshotDirectory,
+  unlessMissing,
+} from "@sealane/ledger/files";
 import type { RestoreService } from "@sealane/node";
 import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
 import { OperateError, requireOptions } from "../errors.js";
 import { notedByNode } from "../ledger/committed-ledger.js";
+import { lastCheckpoint } from "../store/ledger-files.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
 
 export interface RestoreRequest extends Pick<RestoreService, "serviceCertificate"> {
@@ -23,7 +30,7 @@ export interface RestoreRequest extends Pick<RestoreService, "serviceCertificate
  * Returns the option `service` for `startNode`. Its `plan` says what will be lost. Nothing is
  * written until the node starts.
  * @throws {OperateError}, or the `LedgerError` of `planRestore`. Without `upTo`, also `gap` if the
- * directory of a node has lost committed entries.
+ * backup or the directory of a node has lost committed entries.
  * @example
  * const service = await prepareRestore({ from: "/mnt/backup", serviceCertificate, ledgerSecrets });
  * const node = await startNode({ dataDir: "restored", service });
@@ -34,22 +41,27 @@ export async function prepareRestore(request: RestoreRequest): Promise<RestoreSe
   const ledgerSecrets = typeof given === "string" ? parseLedgerSecrets(given) : given;
   if (!ledgerSecrets?.every(({ key }) => ArrayBuffer.isView(key)))
     throw new OperateError("bad-option", "expected the text of a file of ledger secrets", { option: "ledgerSecrets" });
-  const place = backupPlace(await openOwnStore(from));
+  const store = await openOwnStore(from);
   const isFolder = typeof from === "string" && !from.startsWith("s3:");
   const hasSecrets = ledgerSecrets.length > 0;
-  const backup = isFolder ? inFolder(place, from, hasSecrets) : place;
+  // A node that runs notes a commit after it has written the entries, so this comes before the
+  // plan. A restore is also the way out if that note is damaged.
+  const noted = isFolder && hasSecrets ? await notedByNode(from).catch(() => 0) : 0;
+  const backup = isFolder ? await inFolder(store, from, hasSecrets) : backupPlace(store);
+  const checkpointed = lastCheckpoint(await backup.files());
   const plan = await planRestore(backup, typeof upTo === "string" ? parseTxId(upTo) : upTo);
-  if (isFolder && hasSecrets && upTo === undefined) await checkReachesCommit(from, plan.last);
+  if (upTo === undefined) {
+    checkReaches(store, plan.last, noted, "its node has noted the commit of");
+    checkReaches(store, plan.last, checkpointed, "a checkpoint shows that it has had");
+  }
   return { type: "restore", serviceCertificate, ledgerSecrets, backup, plan };
 }
 
-/** A ledger that has lost its end looks whole. Only the commit that its node has noted shows it. */
-async function checkReachesCommit(directory: string, last: TxId): Promise<void> {
-  // A restore is also the way out if this file is damaged.
-  const noted = await notedByNode(directory).catch(() => 0);
+/** A ledger that has lost its end looks whole. Only a note beside it shows that. */
+function checkReaches({ location }: FileStore, last: TxId, noted: number, evidence: string): void {
   if (noted <= last.seqno) return;
   const end = formatTxId(last);
-  const what = `the ledger in "${directory}" ends with ${end}, but its node has noted the commit of entry ${noted}`;
+  const what = `the ledger in "${location}" ends with ${end}, but ${evidence} entry ${noted}`;
   throw new LedgerError("gap", `${what}. Use another node or a backup, or accept the loss and restore up to ${end}`);
 }
 
@@ -57,22 +69,23 @@ async function checkReachesCommit(directory: string, last: TxId): Promise<void> 
  * Only an attested node restores without secrets. Its host writes the folder, so neither a link nor
  * a note of archives may lead out of it.
  */
-function inFolder(place: BackupPlace, directory: string, hasSecrets: boolean): Pick<BackupPlace, "files"> {
-  return hasSecrets ? withArchives(place, directory) : backupDirectory(directory, confinedDisk(directory));
+async function inFolder(store: FileStore, directory: string, hasSecrets: boolean): Promise<Pick<BackupPlace, "files">> {
+  if (!hasSecrets) return backupDirectory(directory, confinedDisk(directory));
+  const isBackup = (await store.list(["checkpoint_", "ledger/tail_"])).length > 0;
+  return isBackup ? backupPlace(store) : ofNode(directory);
 }
 
-/** The directory of a node includes the chunks that were archived from it. */
-function withArchives(place: BackupPlace, directory: string): Pick<BackupPlace, "files"> {
-  const ledger = join(directory, "ledger");
+/** The node may run meanwhile. Its ledger includes the chunks that were archived from it. */
+function ofNode(directory: string): Pick<BackupPlace, "files"> {
+  const filesOf = async (folder: string, open: (path: string) => LedgerSource) => {
+    const files = await open(join(directory, folder)).files().catch(unlessMissing);
+    return (files ?? []).map((file) => ({ ...file, name: `${folder}/${file.name}` }));
+  };
+  // In this order, the chunks have the entry that proves each snapshot.
   return {
-    async files() {
-      const files = await place.files();
-      if ((await readArchiveNote(ledger)).folders.length === 0) return files;
-      const whole = (await ledgerWithArchives(ledger).files()).map((file) => ({
-        ...file,
-        name: `ledger/${file.name}`,
-      }));
-      return [...whole, ...files.filter(({ name }) => !name.startsWith("ledger/ledger_"))];
-    },
+    files: async () => [
+      ...(await filesOf("snapshots", snapshotDirectory)),
+      ...(await filesOf("ledger", ledgerWithArchives)),
+    ],
   };
 }

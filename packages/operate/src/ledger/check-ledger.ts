@@ -1,4 +1,5 @@
 /** Checks a whole ledger where it lies, with the quotes of its nodes. */
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import type { QuoteVerifier } from "@sealane/attestation/policy";
@@ -15,14 +16,17 @@ import {
   verifyStatements,
 } from "@sealane/ledger";
 import { missingFromArchives } from "@sealane/ledger/files";
-import { fieldsOf } from "@sealane/wire";
+import { errorCode, fieldsOf } from "@sealane/wire";
 import { requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
-import { openLedgerFiles } from "../store/ledger-files.js";
+import { type LedgerFiles, lastCheckpoint, openLedgerFiles } from "../store/ledger-files.js";
+import { openOwnStore } from "../store/open-store.js";
 import { QuoteAudit, type QuoteFindings } from "./quotes.js";
 
 /** The clock of this machine may be this far behind those of the nodes. */
 const CLOCK_BEHIND_MS_MAX = 300_000;
+/** A check begins again if its node may have rolled back the entries that it was reading. */
+const ATTEMPTS_MAX = 3;
 
 export interface CheckLedgerOptions {
   /** A backup, the directory of a node, or a directory of chunks. */
@@ -61,7 +65,7 @@ export type CheckedLedger =
       readonly timeAheadMs?: number;
       /** The entries from `from` to before `firstSeqno` are in none of the node's archives. */
       readonly missing?: { readonly from: number; readonly isGap: boolean; readonly folders: readonly string[] };
-      /** The node has noted the commit of these entries, and its ledger ends before them. */
+      /** The node or backup has noted the commit of these entries, but its ledger lacks them. */
       readonly lostEnd?: { readonly first: number; readonly last: number };
     });
 
@@ -74,10 +78,25 @@ export type CheckedLedger =
  */
 export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedLedger> {
   requireOptions(options, ["ledger"], ["serviceCertificate", "secrets", "receipts", "verifyQuote", "signal"]);
+  const files = await openLedgerFiles(options.ledger);
+  const { ledger: directory } = files.directories;
+  const checkpointed = lastCheckpoint(await (await openOwnStore(options.ledger)).list(["checkpoint_"]));
+  for (let attempt = 1; ; attempt++) {
+    // A node that runs notes a commit after it has written the entries. So this comes first.
+    const noted = Math.max(await notedCommit(directory), checkpointed);
+    const mayRepeat = attempt < ATTEMPTS_MAX && noted > 0 && existsSync(join(directory ?? "", "..", "occupant"));
+    try {
+      const result = await checkOnce(files, noted, options);
+      if (!mayRepeat || !("at" in result) || result.at.seqno <= noted) return result;
+    } catch (error) {
+      if (!mayRepeat || errorCode(error) !== "ENOENT") throw error;
+    }
+  }
+}
+
+async function checkOnce(files: LedgerFiles, noted: number, options: CheckLedgerOptions): Promise<CheckedLedger> {
   const { serviceCertificate, secrets, receipts = [], signal } = options;
-  const { ledger, snapshots, directories } = await openLedgerFiles(options.ledger);
-  // A node that runs notes a commit after it has written the entries. So this comes first.
-  const noted = await notedCommit(directories.ledger);
+  const { ledger, snapshots, directories } = files;
   const source = stoppable(ledger, signal);
   const checks = {
     suite: nativeSuite,

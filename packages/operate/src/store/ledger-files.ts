@@ -1,6 +1,6 @@
 /** Finds the ledger and the snapshots in a location (docs/spec/ledger.md §1). */
 import { basename, join, resolve } from "node:path";
-import type { LedgerSource } from "@sealane/ledger";
+import type { LedgerFile, LedgerSource } from "@sealane/ledger";
 import { type BackupContents, backupContents, backupPlace, type FileStore } from "@sealane/ledger/backup";
 import { isDirectory, ledgerDirectory, ledgerWithArchives, snapshotDirectory } from "@sealane/ledger/files";
 import { OperateError } from "../errors.js";
@@ -42,6 +42,12 @@ export async function openLedgerFiles(location: string): Promise<LedgerFiles> {
 /** @returns undefined if the store holds no backup. */
 export async function backupIn(store: FileStore): Promise<BackupContents | undefined> {
   return (await store.list(["checkpoint_"])).length > 0 ? backupContents(backupPlace(store)) : undefined;
+}
+
+/** A run writes a checkpoint after its chunks. So the backup has once had the entries up to it. */
+export function lastCheckpoint(files: readonly LedgerFile[]): number {
+  const seqnos = files.map(({ name }) => /^checkpoint_(\d+)\.json$/.exec(name)?.[1] ?? 0);
+  return Math.max(0, ...seqnos.map(Number));
 }
 
 async function hasChunks(path: string): Promise<boolean> {
