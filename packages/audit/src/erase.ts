@@ -85,7 +85,7 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   if (target !== undefined) await addIndirect(log, kinds, target, left);
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 
-  const covers = await readCover(query, kinds, chosen.size > 0 ? holds : []);
+  const covers = await readCover(log, kinds, chosen.size > 0 ? holds : []);
   const hold = holds.find((each) => [...chosen.keys()].some((match) => covers(each, match)));
   if (hold !== undefined) throw heldError(hold);
   // A row that has passed to somebody else is now that one's data.
@@ -169,7 +169,7 @@ function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, without
 
 /** Names each value from which or to which the key of the person has, or may have, changed. */
 async function addOtherKeys(log: OpenLog, kinds: Kinds, person: string, chosen: Map<Match, Claim>, left: Leftovers) {
-  const linksOf = await readLinks(log.query, kinds);
+  const linksOf = await readLinks(log.slowQuery, kinds);
   for (const [event, { otherValue, kind }] of chosen) {
     if (otherValue) left.add("other-value", event.tableId, otherValue);
     for (const { keys, by, isOpen } of await linksOf(event)) {

@@ -54,7 +54,7 @@ export async function expire(log: OpenLog, now: Date, options: ExpireOptions): P
     for (const number of row?.numbers ?? []) kept.add(number);
   }
   const [kinds, holds] = [await readKinds(query), await readHolds(query)];
-  const covers = await readCover(query, kinds, holds);
+  const covers = await readCover(log, kinds, holds);
   const [expired, held, rows] = [new Tally(kinds), new Tally(kinds), new Tally(kinds)];
   const sql = {
     // Only a hold of a person reads more than the table.

@@ -41,7 +41,7 @@ export async function release(log: OpenLog, name: string, options: ReleaseOption
   const { dryRun, onReport } = options;
   const exists = (await readHolds(query)).some((each) => each.name === name);
   const isLost = !exists && (await isUndone(log, name));
-  const tables = onReport !== undefined && exists ? await keptOnlyBy(query, await readKinds(query), name) : [];
+  const tables = onReport !== undefined && exists ? await keptOnlyBy(log, await readKinds(query), name) : [];
   if (!exists && !isLost) throw new AuditError("no-hold", `there is no hold ${listed([name])}`);
   if (dryRun !== true) {
     const lost = "select announce('release', jsonb_build_object('hold', $1::text), actor => $2, more => $3)";
@@ -79,10 +79,11 @@ async function requirePerson(query: Query, kinds: Kinds, person: string, given: 
 }
 
 /** Counts the events that only this hold keeps. */
-async function keptOnlyBy(query: Query, kinds: Kinds, name: string): Promise<TableCount[]> {
+async function keptOnlyBy(log: OpenLog, kinds: Kinds, name: string): Promise<TableCount[]> {
+  const { query } = log;
   const holds = await readHolds(query);
   const own = holds.find((hold) => hold.name === name);
-  const covers = await readCover(query, kinds, holds);
+  const covers = await readCover(log, kinds, holds);
   const tally = new Tally(kinds);
   const sql = { columns: factsSql(kinds), where: `e.notice is null and ${HAS_CONTENT}` };
   for await (const found of search<Facts>(query, await numberedIn(query), sql, null, oldColumnsOf(kinds)))

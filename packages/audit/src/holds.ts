@@ -3,8 +3,9 @@ import { safeText } from "@sealane/wire";
 import { claimsOn, type Facts, factsSql, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
-import type { Kind, Kinds } from "./kinds.js";
-import { indirectTables, type Key, type Link, readLinks } from "./other-keys.js";
+import type { Column, Kind, Kinds } from "./kinds.js";
+import type { OpenLog } from "./log.js";
+import { indirectTables, KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
 import { type Found, numberedIn, search } from "./stored.js";
 
@@ -32,7 +33,8 @@ interface Reach {
   readonly ownerless: Set<number>;
 }
 
-export async function readCover(query: Query, kinds: Kinds, holds: readonly StoredHold[]): Promise<Covers> {
+export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly StoredHold[]): Promise<Covers> {
+  const { query } = log;
   const reaches = new Map<StoredHold, Reach>();
   for (const hold of holds) {
     if (hold.person === null) continue;
@@ -47,7 +49,7 @@ export async function readCover(query: Query, kinds: Kinds, holds: readonly Stor
     );
   if (reaches.size > 0) {
     const last = await numberedIn(query);
-    const borders = await followKeys(query, kinds, last, [...reaches.values()]);
+    const borders = await followKeys(log, kinds, last, [...reaches.values()]);
     for (const [border, events] of await ownerlessBeside(query, kinds, last, borders))
       for (const reach of reaches.values())
         if (claims(reach, border)) for (const { id } of events) reach.ownerless.add(id);
@@ -75,8 +77,8 @@ function unjudgedTables(kinds: Kinds, name: string | null): number[] {
  * Adds to each reach the keys that may name the same person as one of its own.
  * @returns The changes between a row with one of those values and a row without a person.
  */
-async function followKeys(query: Query, kinds: Kinds, last: number, reaches: readonly Reach[]) {
-  const linksOf = await readLinks(query, kinds);
+async function followKeys({ query, slowQuery }: OpenLog, kinds: Kinds, last: number, reaches: readonly Reach[]) {
+  const linksOf = await readLinks(slowQuery, kinds);
   const sql = { columns: factsSql(kinds), where: mayLinkSql(kinds) };
   const borders = new Map<number, Found & Facts>();
   for (let known = 0; known < reaches.flatMap(({ keys }) => keys).length; ) {
@@ -94,13 +96,15 @@ async function followKeys(query: Query, kinds: Kinds, last: number, reaches: rea
 
 function follow(kinds: Kinds, reach: Reach, { keys, isOpen }: Link): void {
   const has = ({ value, kind }: Key) => reach.keys.some((own) => own.value === value && mayBe(kinds, kind, own.kind));
-  const [first] = keys;
-  if (first === undefined || !keys.some(has)) return;
-  for (const key of keys) if (!has(key)) reach.keys.push({ value: key.value, kind: key.kind.id });
-  if (isOpen !== true) return;
+  if (!keys.some(has)) return;
+  const others = keys.filter((key) => !has(key)).map(({ value, kind }) => ({ value, kind: kind.id }));
+  if (isOpen !== true && reach.keys.length + others.length <= KEYS_MAX) {
+    reach.keys.push(...others);
+    return;
+  }
   reach.tables.add(null); // Programs record their events without a table.
-  for (const { id, columns } of kinds.tables.values())
-    if (columns.some(({ role, kind }) => role !== "other" && mayBe(kinds, kind, first.kind.id))) reach.tables.add(id);
+  const isOfKind = ({ role, kind }: Column) => role !== "other" && keys.some((key) => mayBe(kinds, kind, key.kind.id));
+  for (const { id, columns } of kinds.tables.values()) if (columns.some(isOfKind)) reach.tables.add(id);
 }
 
 function coversTable(kinds: Kinds, name: string | null, event: Facts): boolean {

@@ -7,8 +7,8 @@ import type { Query } from "./database.js";
 import type { Column, Kind, Kinds } from "./kinds.js";
 import type { Found } from "./stored.js";
 
-/** If a key may have become one of more keys than this, it may have become any. */
-const CANDIDATES_MAX = 100;
+/** A person who may have more keys than this may have any. */
+export const KEYS_MAX = 100;
 
 export interface Key {
   readonly kind: Kind;
@@ -30,8 +30,10 @@ export interface Link {
 
 export type LinksOf = (event: Found & Facts) => Promise<Link[]>;
 
-export async function readLinks(query: Query, kinds: Kinds): Promise<LinksOf> {
-  const blind = await readBlindCascades(query, kinds);
+/** @param slowQuery - An event of a comparison makes it read all others of that comparison. */
+export async function readLinks(slowQuery: Query, kinds: Kinds): Promise<LinksOf> {
+  const blind = await readBlindCascades(slowQuery, kinds);
+  const rewritten = new Map<number, Link[]>();
   return async (event) => {
     const links = replacedIn(kinds, event).flatMap(({ column, values }): Link[] => {
       const keys = values.map((value) => ({ kind: column.kind, value }));
@@ -40,7 +42,9 @@ export async function readLinks(query: Query, kinds: Kinds): Promise<LinksOf> {
       const isUnseen = blind.includes(column) || (event.what === "found" && column.role !== "other");
       return isUnseen ? [{ keys, by: "change" }] : [];
     });
-    return [...links, keysOfRow(kinds, event), ...(await rewrites(query, kinds, event))];
+    const replaced = rewritten.get(event.id) ?? (await rewrites(slowQuery, kinds, event));
+    if (replaced.length > 0) rewritten.set(event.id, replaced);
+    return [...links, keysOfRow(kinds, event), ...replaced];
   };
 }
 
@@ -96,7 +100,7 @@ async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promi
        select id from opposite where is_same union all
        select id from opposite where not exists (select from opposite where is_same) and (select sum(side) from compared) = 0
          and not exists (select from compared where rest = opposite.rest and side = (select side from compared where id = $1::bigint))
-       limit ${CANDIDATES_MAX + 1}
+       limit ${KEYS_MAX + 1}
      ) as chosen join events as e using (id)`,
     event.id,
     event.tableId,
@@ -107,7 +111,7 @@ async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promi
     [...new Set([...(ownersIn(kinds, each) ?? []), ...(each.persons ?? [])])].flatMap((value) =>
       value === null ? [] : { kind: root.kind, value },
     );
-  const isOpen = others.length > CANDIDATES_MAX;
+  const isOpen = others.length > KEYS_MAX;
   if (others.length === 0) return [];
   return keysOf(event).map((own) => ({
     keys: [own, ...(isOpen ? [] : others.flatMap(keysOf))],
