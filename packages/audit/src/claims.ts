@@ -44,7 +44,7 @@ export interface Claim {
    * - `own`: the event is this person's.
    * - `disputed`: an earlier setting and the current one give it to different persons.
    * - `unassigned`: a column has the value, and no setting gives the event to anybody.
-   * - `aliased`: the value is the key of the row, but another column is its person.
+   * - `aliased`: the value is unique to the row, but another column is its person.
    * - `similar`: the event is `otherValue`'s, which is another spelling of the value.
    * - `mention`: the event is not this person's, and has the value in a foreign key or in `who`.
    * - `unreadable`: the event has no person, and lacks the column that would show it.
@@ -189,7 +189,8 @@ function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Cla
     if (isRival && current === undefined) claims.push(...disputed(column.kind, values));
     const isDecided = column.role === "other" && (current !== undefined || table.isNobodys);
     const plain = hasRecord || hasOwner || isDecided ? "mention" : "unassigned";
-    const type = plain === "mention" && isOwnKey(column) ? "aliased" : plain;
+    const type =
+      plain === "mention" && (isOwnKey(column) || (column.isUnique && current !== undefined)) ? "aliased" : plain;
     claims.push({ type, kind: column.kind, isFormer: column.role === "former" });
   }
   return claims;

@@ -16,10 +16,11 @@ import { AuditError } from "./errors.js";
 import type { Stored } from "./event.js";
 import { strip } from "./forget.js";
 import { heldError, readCover, readHolds } from "./holds.js";
+import { nameIndirect } from "./indirect.js";
 import { type Kind, type Kinds, readKinds } from "./kinds.js";
 import { type Left, Leftovers } from "./left.js";
 import type { Note, OpenLog } from "./log.js";
-import { indirectTables, readLinks } from "./other-keys.js";
+import { readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
@@ -82,7 +83,8 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   const linked = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
   for (const { tableId } of await unreadableOfRows(log, kinds, linked, person, last)) left.add("unreadable", tableId);
   await decideOwnerless(log, kinds, last, chosen, left, options);
-  if (target !== undefined) await addIndirect(log, kinds, target, left);
+  const widened = [...unreadable].flatMap(([id, { isLinked }]) => (isLinked && id !== null ? id : []));
+  if (target !== undefined) await nameIndirect(log, kinds, { target, chosen: [...chosen.keys()], widened, last }, left);
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 
   const covers = await readCover(log, kinds, chosen.size > 0 ? holds : []);
@@ -252,17 +254,6 @@ async function unreadableOfRows(log: OpenLog, kinds: Kinds, own: readonly Facts[
     }
   }
   return events.values();
-}
-
-async function addIndirect({ slowQuery }: OpenLog, kinds: Kinds, target: Kind, left: Leftovers): Promise<void> {
-  const reasons = indirectTables(kinds, target);
-  if (reasons.size === 0) return;
-  const counts = await slowQuery<{ id: number; count: number }>(
-    `select table_id as id, count(*) from events as e
-     where table_id in (select json_array_elements_text($1::json)::int) and notice is null and ${HAS_CONTENT} group by 1`,
-    [...reasons.keys()],
-  );
-  for (const { id, count } of counts) left.add(reasons.get(id) ?? "indirect", id, undefined, count);
 }
 
 /** @returns Whether each transaction has ended that had made events before this call. */

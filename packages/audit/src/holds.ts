@@ -3,9 +3,10 @@ import { safeText } from "@sealane/wire";
 import { claimsOn, type Facts, factsSql, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
+import { unjudgedTables } from "./indirect.js";
 import type { Column, Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
-import { indirectTables, KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
+import { KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
 import { type Found, numberedIn, search } from "./stored.js";
 
@@ -27,8 +28,8 @@ export type Covers = (hold: StoredHold, event: Found & Facts) => boolean;
 interface Reach {
   /** Each key that the person may have had, with the name of its kind. */
   readonly keys: { readonly value: string; readonly kind: string | null }[];
-  /** The tables in which the log cannot tell this person's events from others. */
-  readonly tables: Set<number | null>;
+  /** For each table, the id below which the log cannot tell this person's events from others. */
+  readonly tables: Map<number | null, number>;
   /** The events of the person's rows from a time in which those had no person. */
   readonly ownerless: Set<number>;
 }
@@ -39,7 +40,9 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   for (const hold of holds) {
     if (hold.person === null) continue;
     const keys = [{ value: hold.person, kind: hold.kind }];
-    reaches.set(hold, { keys, tables: new Set(unjudgedTables(kinds, hold.kind)), ownerless: new Set() });
+    const meant = kinds.ofPersons.filter((kind) => mayBe(kinds, kind, hold.kind));
+    const tables = new Map(meant.flatMap((kind) => unjudgedTables(kinds, kind)).map(({ id, end }) => [id, end]));
+    reaches.set(hold, { keys, tables, ownerless: new Set() });
   }
   const claims = ({ keys }: Reach, event: Facts): boolean =>
     keys.some(({ value, kind }) =>
@@ -57,20 +60,8 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   return (hold, event) => {
     const reach = reaches.get(hold);
     if (reach === undefined) return coversTable(kinds, hold.table_name, event);
-    return reach.tables.has(event.tableId) || reach.ownerless.has(event.id) || claims(reach, event);
+    return event.id < (reach.tables.get(event.tableId) ?? 0) || reach.ownerless.has(event.id) || claims(reach, event);
   };
-}
-
-/** Another key of a person leads to the person only if the log watches the table with both. */
-function unjudgedTables(kinds: Kinds, name: string | null): number[] {
-  const watched = new Set([...kinds.tables.values()].flatMap(({ isWatched, table }) => (isWatched ? table : [])));
-  const hasWatchedRoot = (id: number): boolean =>
-    kinds.tables.get(id)?.columns.some(({ role, root }) => role === "person" && watched.has(root?.table ?? "")) ===
-    true;
-  return kinds.ofPersons
-    .filter((kind) => mayBe(kinds, kind, name))
-    .flatMap((kind) => [...indirectTables(kinds, kind)])
-    .flatMap(([id, why]) => (why === "indirect" || !hasWatchedRoot(id) ? id : []));
 }
 
 /**
@@ -102,9 +93,10 @@ function follow(kinds: Kinds, reach: Reach, { keys, isOpen }: Link): void {
     reach.keys.push(...others);
     return;
   }
-  reach.tables.add(null); // Programs record their events without a table.
+  reach.tables.set(null, Number.POSITIVE_INFINITY); // Programs record their events without a table.
   const isOfKind = ({ role, kind }: Column) => role !== "other" && keys.some((key) => mayBe(kinds, kind, key.kind.id));
-  for (const { id, columns } of kinds.tables.values()) if (columns.some(isOfKind)) reach.tables.add(id);
+  for (const { id, columns } of kinds.tables.values())
+    if (columns.some(isOfKind)) reach.tables.set(id, Number.POSITIVE_INFINITY);
 }
 
 function coversTable(kinds: Kinds, name: string | null, event: Facts): boolean {

@@ -22,6 +22,8 @@ interface ColumnFacts {
   /** Whether a row in the log shows the value as a user names it, apart from padding. */
   readonly isPlain: boolean;
   readonly isPadded: boolean;
+  /** With a foreign key, it gives each person at most one row. */
+  readonly isUnique: boolean;
   /** The `kind` in its new events, and in all that it has made. */
   readonly label: string;
   readonly labels: readonly string[];
@@ -40,7 +42,9 @@ interface TableFacts {
   readonly isNobodys: boolean;
   /** The slots of its primary key. */
   readonly key: readonly number[];
-  /** The tables that its foreign keys lead to, if it has no person. */
+  /** The id of its first event. */
+  readonly floor: number;
+  /** The tables to which its foreign keys have led while it had no person. */
   readonly reaches: readonly string[];
   readonly columns: readonly ColumnFacts[];
 }
@@ -69,8 +73,9 @@ export async function readKinds(query: Query): Promise<Kinds> {
   return new Kinds(
     await query<TableFacts>(
       `select id, settings->>'table' as table, names, encode(sha256(convert_to(settings->>'secret', 'UTF8')), 'hex') as family,
-         ended is null as "isWatched", settings @> '{"isNobodys": true}' as "isNobodys", key_in(settings) as key,
-         array(select reached_from(relation_of(t))::regclass::text where ended is null and settings->'person' = '[]') as reaches,
+         ended is null as "isWatched", settings @> '{"isNobodys": true}' as "isNobodys", key_in(settings) as key, floor,
+         array(select jsonb_array_elements_text(settings->'reached') union
+           select reached_from(relation_of(t))::regclass::text where ended is null and settings->'person' = '[]') as reaches,
          naming_columns(t) as columns
        from tables as t order by id`,
     ),

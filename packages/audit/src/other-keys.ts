@@ -61,13 +61,12 @@ async function readBlindCascades(query: Query, kinds: Kinds): Promise<Column[]> 
   return kinds.columns.filter((column) => column.role !== "other" && isBlind(column));
 }
 
-/** A row can have several unique keys. A migration can also move the person to a new column. */
-function keysOfRow(kinds: Kinds, event: Facts): Link {
-  const cells = cellsIn(kinds, event);
-  const isDropped = ({ role, isPresent }: Column): boolean => role === "former" && !isPresent;
-  const hasMoved = cells.some(({ column }) => isDropped(column));
-  const keys = cells
-    .filter(({ column }) => isOwnKey(column) || isDropped(column) || (hasMoved && column.role === "person"))
+/** Other tables may name a person by the key of this row, or by a column that has been dropped. */
+export function keysOfRow(kinds: Kinds, event: Facts): Link {
+  const isKey = (column: Column): boolean =>
+    isOwnKey(column) || column.isUnique || column.role === "person" || (column.role === "former" && !column.isPresent);
+  const keys = cellsIn(kinds, event)
+    .filter(({ column }) => isKey(column))
     .flatMap(({ column: { kind }, values: [after = null, before = null] }) => {
       const value = after ?? before;
       return value === null ? [] : { kind, value };
@@ -118,25 +117,4 @@ async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promi
     by: "rewrite",
     isOpen,
   }));
-}
-
-/**
- * Some tables can have the data of persons of this kind, although no column has their value.
- * @returns The reason for each such table, by its id.
- */
-export function indirectTables(kinds: Kinds, target: Kind): Map<number, "indirect" | "other-key"> {
-  const own = kinds.columns.filter(({ kind, role }) => kind === target && role === "person");
-  const homes = new Set([...own, ...kinds.rootsOf(target)].map(({ table }) => table));
-  const reasons = new Map<number, "indirect" | "other-key">();
-  for (const { id, columns, reaches, isNobodys } of kinds.tables.values()) {
-    const person = columns.find(({ role }) => role === "person");
-    // The table of the key itself has the value in its rows.
-    if (columns.some(({ kind }) => kind === target)) continue;
-    if (person === undefined) {
-      if (!isNobodys && reaches.some((table) => homes.has(table))) reasons.set(id, "indirect");
-    } else if (!person.isStated && !kinds.sharesRoot(person.kind, target) && homes.has(person.root?.table ?? "")) {
-      reasons.set(id, "other-key");
-    }
-  }
-  return reasons;
 }

@@ -267,6 +267,51 @@ describe.concurrent("without a guess", () => {
     );
   });
 
+  test.for(["user_id", "id"])("a user's orders are those of the customer whose person is %s", async (person) => {
+    const shop = await newDatabase(`create table users (id int primary key);
+      create table customers (id int primary key, user_id int unique references users);
+      create table orders (id int primary key, buyer int references customers, name text);
+      insert into users values (1), (2), (3); insert into customers select id + 10, id from users;
+      insert into orders values (1, 11, 'gone order'), (2, 12, 'held order'), (3, 13, 'free order')`);
+    const audit = await shop.open({
+      tables: { orders: { person: "buyer" }, users: { person: "id" }, customers: { person } },
+    });
+    await audit.baseline();
+    await audit.hold("case", { person: "2", kind: "users" });
+    await shop.app.query("delete from orders; delete from customers; delete from users");
+    expect((await erased(audit, "12")).code).toBe("held");
+    const advice = expect.stringContaining(person === "id" ? "another key" : '("11 of customers")');
+    expect(await erased(audit, "1", { dryRun: true })).toMatchObject({
+      code: "incomplete",
+      left: [{ why: "other-key", events: 2, advice }],
+    });
+    await erased(audit, "11");
+    expect(await erased(audit, "1")).toMatchObject({ isComplete: true });
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    expect(new Set((await contentOf(shop)).match(/\w+ order/g))).toEqual(new Set(["held order"]));
+  });
+
+  test.for([
+    ["drop table items", {}],
+    ["alter table items drop constraint items_part_of_fkey", {}],
+    ["alter table items add buyer int references customers", { items: { person: "buyer" } }],
+  ])("the events of a table that has referred to a person stay in doubt after: %s", async ([migration, tables]) => {
+    const shop =
+      await newDatabase(`${SHOP}; create table items (id int primary key, part_of int references orders, name text);
+      insert into customers values (1), (2); insert into orders values (1, 1), (2, 2)`);
+    const audit = await shop.open({ tables: { customers: { person: "id" }, orders: { person: "buyer" }, items: {} } });
+    await audit.baseline();
+    await shop.app.query(`insert into items values (1, 1, 'some item'); delete from items; ${migration}`);
+    await shop.open({ tables });
+    expect(await erased(audit, "1")).toMatchObject({
+      code: "incomplete",
+      left: [{ table: "public.items", events: 2 }],
+    });
+    await audit.hold("case", { person: "2" });
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    expect(await contentOf(shop)).toContain("some item");
+  });
+
   test("erase names the events of the person's rows while those had no person", async () => {
     const shop =
       await newDatabase(`create table customers (id int primary key); insert into customers values (17), (18), (19);

@@ -6,6 +6,7 @@
  *
  *     isStated     whether a user has chosen its `kind`
  *     isNobodys    whether a user has said that its rows have no person
+ *     reached      the tables to which its foreign keys have led while it had no person
  *     persons      for each slot that has been the person:
  *                  { name, type, kind, isStated, labels, root, isProven, isMoved }
  *
@@ -96,7 +97,8 @@ export const PERSONS = `
       end if;
       s := jsonb_set(s, array['persons', one.key], own);
     end loop;
-    return s;
+    return s || jsonb_build_object('reached', array(select jsonb_array_elements_text(s->'reached') union
+      select reached_from(rel)::regclass::text where not exists (select from columns_in(s) where person) order by 1));
   end $$;
 
   -- Each column that has been the person of a table, and each other one that is a key or has one.
@@ -108,7 +110,7 @@ export const PERSONS = `
         'isPlain', coalesce(builtin(coalesce(p.type, (own->>'type')::oid)), 'text'::regtype)
           = any('{bool,int2,int4,int8,numeric,text,varchar,bpchar,name,uuid,date}'::regtype[]),
         'isPadded', builtin(coalesce(p.type, (own->>'type')::oid)) is not distinct from 'bpchar'::regtype,
-        'label', label, 'labels', coalesce(own->'labels', jsonb_build_array(label)),
+        'isUnique', own_root(rel, p.name) is not null, 'label', label, 'labels', coalesce(own->'labels', jsonb_build_array(label)),
         'isStated', own @> '{"isStated": true}' is true, 'isMoved', own @> '{"isMoved": true}' is true,
         'roots', case when p.name is not null then roots_of(rel, p.name)
           when own @> '{"isProven": true}' then roots_now(own->'root') else '{"null"}' end)
