@@ -209,7 +209,9 @@ test("no command takes a backup for good that has been damaged since", async () 
   const node = await startNode({ dataDir: data, service: { type: "new", curve: "P-256" }, snapshotEvery: 4 });
   const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
   for (let count = 0; node.state().snapshots.last < 20; count++) await client.put("key", count);
-  await client.put("last", 1);
+  // The backup must end with a tail, and not with a whole chunk.
+  do await client.put("last", Math.random());
+  while (!/_\d+$/.test((await readdir(join(data, "ledger"))).sort((a, b) => /\d+/.exec(a) - /\d+/.exec(b)).at(-1)));
   client.close();
   await node.stop();
   await command(["backup", at("good"), "--data-dir", data]);
@@ -238,7 +240,7 @@ test("no command takes a backup for good that has been damaged since", async () 
   await damaged(async () => writeFile(newest, (await readFile(newest)).fill(7, 300, 304)));
   await fails(`no snapshot was removed, because ${snapshots.at(-1)}`, ...backUp, "--keep-snapshots", "1");
   expect(await readdir(at("bad/snapshots"))).toHaveLength(snapshots.length);
-  await fails("Move that snapshot away", ...tryRestore, at("secrets"));
+  await fails("If that snapshot is damaged, move it away", ...tryRestore, at("secrets"));
 
   const lastChunk = chunks.findLastIndex((name) => name.endsWith(".committed"));
   await damaged(() => Promise.all(chunks.slice(lastChunk).map((name) => rm(at(`bad/ledger/${name}`)))));
@@ -247,8 +249,24 @@ test("no command takes a backup for good that has been damaged since", async () 
   expect((await command(backUp)).code).toBe(0);
   expect((await command([...tryRestore, at("secrets")])).code).toBe(0);
 
+  const tail = at(`bad/ledger/${chunks.at(-1)}`);
+  expect(tail).toContain("tail_");
+  await damaged(() => rm(tail));
+  await fails("has noted the commit of entry", "ledger", "verify", at("bad"));
+  await fails("a checkpoint shows that it has had entry", ...tryRestore, at("secrets"));
+  await damaged(async () => writeFile(tail, (await readFile(tail)).fill(7, 100, 104)));
+  await fails("", "ledger", "verify", at("bad/ledger"));
+
+  await cp(data, at("copy"), { recursive: true });
+  const end = at(`copy/ledger/ledger_${/\d+/.exec(chunks.at(-1))}`);
+  await writeFile(end, (await readFile(end)).fill(7, 100, 104));
+  await fails("the ledger is damaged", "recover", "--dry-run", "--data-dir", at("copy"));
+  await rm(end);
+  await fails("has noted the commit of entry", "recover", "--dry-run", "--data-dir", at("copy"));
+
+  await damaged(async () => {});
   await writeFile(at("wrong"), JSON.stringify([{ from_seqno: 1, key: "07".repeat(32) }]));
-  await fails("the backup cannot be used", ...tryRestore, at("wrong"));
+  await fails("Check that the secrets", ...tryRestore, at("wrong"));
 
   await command(["ledger", "archive", data, at("archive")]);
   await rm(at("archive"), { recursive: true });

@@ -51,7 +51,7 @@ test("backs up a running node, and the other commands read the backup", async ()
   const copy = await command(["ledger", "verify", place, ...service]);
   expect(copy).toEqual(own);
   expect((await command(["ledger", "show", place, "--from", "1", "--to", "1"])).out[0]).toMatch(/ of ledger_1$/);
-  expect((await readdir(place)).sort()).toEqual(["checkpoint_0.json", "ledger"]);
+  expect((await readdir(place)).sort()).toEqual(["checkpoint_0.json", expect.stringMatching(/\.end$/), "ledger"]);
 });
 
 test("a backup has the write that was committed just before it", async () => {

@@ -23,7 +23,7 @@ export function addRecover(program: Command, io: Io): void {
   );
   addNodeOptions(command)
     .addOption(confirmation.makeOptionMandatory())
-    .option("--dry-run", "only say what will be lost")
+    .option("--dry-run", "only check the ledger, and say what will be lost")
     .on("option:dry-run", () => confirmation.makeOptionMandatory(false))
     .action((flags: RecoverFlags) => recoverNode(io, flags));
 }
@@ -42,6 +42,7 @@ async function recoverNode(io: Io, flags: RecoverFlags): Promise<void> {
     });
   }
   const { kept, dropped } = await plan();
+  await (await import("../ledger/recovery-plan.js")).checkRecoverable(dataDir, attestation !== undefined);
   const lines = [
     kept,
     ...dropped,

@@ -1,10 +1,12 @@
 /** Says what `sealane recover` keeps and drops. It only reads the directory. */
 
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { LedgerError } from "@sealane/ledger";
-import { lastWritten, planRestore } from "@sealane/ledger/backup";
+import { nativeSuite } from "@sealane/crypto/native";
+import { LedgerError, verifyLedger } from "@sealane/ledger";
+import { lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
-import { formatTxId } from "@sealane/wire";
+import { fieldsOf, formatTxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 
 export interface RecoveryPlan {
@@ -32,4 +34,26 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
     const why = cause.code === "not-found" ? "it has no signed entries" : cause.message;
     throw new CliError(`the ledger in "${dataDir}" does not show what a recovery would keep: ${why}`, { cause });
   }
+}
+
+/**
+ * Checks what the node would check before it recovers, as far as that needs no secret.
+ * @throws {CliError} if the ledger is damaged, or has lost committed entries.
+ */
+export async function checkRecoverable(dataDir: string, isAttested: boolean): Promise<void> {
+  // The host of an attested node could put anything in the place of this file.
+  const state = isAttested ? "{}" : await readFile(join(dataDir, "state.json"), "utf8").catch(() => "{}");
+  const { commitSeqno } = fieldsOf(
+    await Promise.resolve(state)
+      .then(JSON.parse)
+      .catch(() => undefined),
+  );
+  const { ledger, snapshots } = await restoreSource(
+    backupDirectory(dataDir, isAttested ? confinedDisk(dataDir) : nodeDisk),
+  );
+  const result = await verifyLedger(ledger, { suite: nativeSuite, snapshots });
+  const advice = "The recovery may refuse it. Use another node, or restore a backup";
+  if (!result.ok) throw new CliError(`the ledger is damaged: ${result.at.file}: ${result.message}. ${advice}`);
+  if (typeof commitSeqno === "number" && commitSeqno > (result.lastSigned?.seqno ?? 0))
+    throw new CliError(`the node has noted the commit of entry ${commitSeqno}, but its ledger ends before. ${advice}`);
 }

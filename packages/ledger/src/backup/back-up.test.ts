@@ -87,7 +87,7 @@ test("copies only what is new, and replaces a tail by its chunk", async () => {
   const { written } = await backUp(source, place, options);
   expect(written).toEqual(["ledger/ledger_1-27.committed", "ledger/tail_28-29"]);
   const names = (await place.files()).map(({ name }) => name);
-  expect(names.sort()).toEqual(["checkpoint_0.json", "checkpoint_27.json", ...written]);
+  expect(names.sort()).toEqual(["checkpoint_0.json", "checkpoint_27.json", "checkpoint_29.end", ...written]);
 });
 
 test("writes nothing for a node that has lost its end, unless the place has that end", async () => {

@@ -18,6 +18,7 @@ import {
   type BackupPlace,
   backupContents,
   currentTail,
+  endName,
   LEDGER_FOLDER,
   type PlaceNames,
   readNames,
@@ -271,6 +272,12 @@ async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnin
       if (errorCode(error) === "ENOENT") return;
       warnings.push(`the next run verifies these entries again, because a checkpoint failed: ${errorMessage(error)}`);
     });
+  if (lastSigned !== undefined && lastSigned.seqno > Math.max(checkpoint?.seqno ?? 0, ...names.ends)) {
+    const end = { name: endName(lastSigned.seqno), size: 0, read: async () => new Uint8Array() };
+    await place.write(end).catch((error: unknown) => {
+      if (errorCode(error) !== "ENOENT") warnings.push(`the backup has no note of its end: ${errorMessage(error)}`);
+    });
+  }
   await copyEarlier(earlier.at(-1));
   return { written, last: lastSigned, now: readNames((await place.files()).map(({ name }) => name)) };
 }

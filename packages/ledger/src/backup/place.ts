@@ -44,12 +44,15 @@ export interface PlaceNames {
   readonly snapshots: readonly SnapshotName[];
   /** The seqnos of the checkpoints, oldest first. */
   readonly checkpoints: readonly number[];
+  /** The last entries of the tails that were verified, oldest first. */
+  readonly ends: readonly number[];
 }
 
 export const LEDGER_FOLDER = "ledger/";
 export const SNAPSHOTS_FOLDER = "snapshots/";
 const TAIL_NAME = /^tail_([1-9][0-9]{0,15})-([1-9][0-9]{0,15})$/;
 const CHECKPOINT_NAME = /^checkpoint_([0-9]{1,16})\.json$/;
+const END_NAME = /^checkpoint_([0-9]{1,16})\.end$/;
 
 export function tailName({ first, last }: Pick<Stretch, "first" | "last">): string {
   return `${LEDGER_FOLDER}tail_${first}-${last}`;
@@ -59,15 +62,23 @@ export function checkpointName(seqno: number): string {
   return `checkpoint_${seqno}.json`;
 }
 
+/** An empty file. Without it, a backup that has lost its tail would look whole. */
+export function endName(seqno: number): string {
+  return `checkpoint_${seqno}.end`;
+}
+
 /** Sorts the names of files in a place. Names that are not part of a backup are skipped. */
 export function readNames(names: readonly string[]): PlaceNames {
   const chunks: Stretch[] = [];
   const tails: Stretch[] = [];
   const snapshots: SnapshotName[] = [];
   const checkpoints: number[] = [];
+  const ends: number[] = [];
   for (const name of names) {
     const [, checkpoint] = CHECKPOINT_NAME.exec(name) ?? [];
     if (checkpoint !== undefined) checkpoints.push(Number(checkpoint));
+    const [, end] = END_NAME.exec(name) ?? [];
+    if (end !== undefined) ends.push(Number(end));
     if (name.startsWith(SNAPSHOTS_FOLDER)) {
       const snapshot = parseSnapshotName(name.slice(SNAPSHOTS_FOLDER.length));
       if (snapshot?.committed === true) snapshots.push(snapshot);
@@ -85,6 +96,7 @@ export function readNames(names: readonly string[]): PlaceNames {
     tails: tails.sort((a, b) => a.first - b.first || a.last - b.last),
     snapshots: snapshots.sort((a, b) => a.seqno - b.seqno),
     checkpoints: checkpoints.sort((a, b) => a - b),
+    ends: ends.sort((a, b) => a - b),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Decides what a backup still needs from a node, by the names of files alone. */
 import { LedgerError } from "../errors.js";
 import type { SnapshotName } from "../snapshot/snapshot-name.js";
-import { checkpointName, currentTail, type PlaceNames, SNAPSHOTS_FOLDER, type Stretch } from "./place.js";
+import { checkpointName, currentTail, endName, type PlaceNames, SNAPSHOTS_FOLDER, type Stretch } from "./place.js";
 
 /** What a node has. */
 export interface NodeNames<Chunk extends Stretch, Snapshot extends SnapshotName> {
@@ -35,6 +35,10 @@ export function planBackup<Chunk extends Stretch, Snapshot extends SnapshotName>
     if (chunk.last < start || known.has(`${chunk.first}-${chunk.last}`)) continue;
     if (holes.some(({ first, last }) => first <= chunk.first && chunk.last <= last)) continue;
     checkFollows(chunk, next, ownStart);
+    if (chunk.first <= (chunks.at(-1)?.last ?? 0)) {
+      const what = `the ledger of this node has entry ${chunk.first} twice, as if an older copy was put over it`;
+      throw new LedgerError("corrupt", `${what}. Back up another node`);
+    }
     if (chunk.first < (next ?? 0) || (there?.first === chunk.first && there.last > chunk.last)) throw lost(chunk);
     chunks.push(chunk);
     next = chunk.last + 1;
@@ -90,6 +94,7 @@ export function planRemoval(place: PlaceNames, snapshotsKept = Number.POSITIVE_I
   return [
     ...place.tails.filter(({ name }) => name !== tail?.name).map(({ name }) => name),
     ...place.checkpoints.slice(1, -1).map(checkpointName), // the first one says whose backup it is
+    ...place.ends.slice(0, -1).map(endName),
     ...(Number.isFinite(snapshotsKept) ? old.map(({ name }) => `${SNAPSHOTS_FOLDER}${name}`) : []),
   ];
 }

@@ -20,6 +20,12 @@ import { hasEntriesOf, isCopy, sharedFile } from "./same-entries.js";
 
 /** A service has far fewer elections in its life. A larger step comes from a damaged entry. */
 const VIEWS_AHEAD_MAX = 1_000_000;
+/** These codes often mean that the backup is good, and that the user has given an old file. */
+const ADVICE: Readonly<Record<string, string>> = {
+  "other-service": "Check that the service certificate is the newest one",
+  "bad-tag": "Check that the secrets are from this backup, and as new as it is",
+};
+const BAD_SNAPSHOT = "If that snapshot is damaged, move it away, and try again";
 
 export interface RestoreOptions {
   readonly suite: CryptoSuite;
@@ -166,8 +172,12 @@ async function verifyAll(
   const result = await verifyLedger(ledger, { suite, serviceCertificate, snapshots, ...(hasSecrets && { secrets }) });
   if (result.ok) return result.serviceCertificates;
   const { at, code, message } = result;
-  const advice = parseSnapshotName(at.file) === undefined ? "" : ". Move that snapshot away, and try again";
-  throw new LedgerError(code, `the backup cannot be used: ${at.file}, entry ${at.seqno}: ${message}${advice}`);
+  const advice = [
+    ADVICE[code] ?? [],
+    code !== "other-service" && parseSnapshotName(at.file) ? BAD_SNAPSHOT : [],
+  ].flat();
+  const what = `the backup cannot be used: ${at.file}, entry ${at.seqno}: ${message}`;
+  throw new LedgerError(code, [what, ...advice].join(". "));
 }
 
 /** Removes everything after the entry `last`. */

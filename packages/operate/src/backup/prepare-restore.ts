@@ -14,7 +14,7 @@ import type { RestoreService } from "@sealane/node";
 import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
 import { OperateError, requireOptions } from "../errors.js";
 import { notedByNode } from "../ledger/committed-ledger.js";
-import { lastCheckpoint } from "../store/ledger-files.js";
+import { backupIn, lastCheckpoint } from "../store/ledger-files.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
 
 export interface RestoreRequest extends Pick<RestoreService, "serviceCertificate"> {
@@ -71,8 +71,7 @@ function checkReaches({ location }: FileStore, last: TxId, noted: number, eviden
  */
 async function inFolder(store: FileStore, directory: string, hasSecrets: boolean): Promise<Pick<BackupPlace, "files">> {
   if (!hasSecrets) return backupDirectory(directory, confinedDisk(directory));
-  const isBackup = (await store.list(["checkpoint_", "ledger/tail_"])).length > 0;
-  return isBackup ? backupPlace(store) : ofNode(directory);
+  return (await backupIn(store)) === undefined ? ofNode(directory) : backupPlace(store);
 }
 
 /** The node may run meanwhile. Its ledger includes the chunks that were archived from it. */

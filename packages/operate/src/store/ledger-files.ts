@@ -1,4 +1,5 @@
 /** Finds the ledger and the snapshots in a location (docs/spec/ledger.md §1). */
+import { readdir } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import type { LedgerFile, LedgerSource } from "@sealane/ledger";
 import { type BackupContents, backupContents, backupPlace, type FileStore } from "@sealane/ledger/backup";
@@ -23,6 +24,14 @@ export interface LedgerFiles {
  */
 export async function openLedgerFiles(location: string): Promise<LedgerFiles> {
   const isBucket = location.startsWith("s3:");
+  // As a mere directory of chunks, the ledger of a backup would lack its tail.
+  if (
+    !isBucket &&
+    basename(resolve(location)) === "ledger" &&
+    (await isDirectory(location)) &&
+    (await hasTail(location))
+  )
+    return openLedgerFiles(join(location, ".."));
   const backup = isBucket || (await isDirectory(location)) ? await backupIn(await openOwnStore(location)) : undefined;
   if (isBucket && backup !== undefined) return { ...backup, directories: {} };
   if (!(await isDirectory(location))) throw new OperateError("no-ledger", `"${location}" is not a directory`);
@@ -41,13 +50,19 @@ export async function openLedgerFiles(location: string): Promise<LedgerFiles> {
 
 /** @returns undefined if the store holds no backup. */
 export async function backupIn(store: FileStore): Promise<BackupContents | undefined> {
-  return (await store.list(["checkpoint_"])).length > 0 ? backupContents(backupPlace(store)) : undefined;
+  return (await store.list(["checkpoint_", "ledger/tail_"])).length > 0
+    ? backupContents(backupPlace(store))
+    : undefined;
 }
 
-/** A run writes a checkpoint after its chunks. So the backup has once had the entries up to it. */
+/** A run writes these files after the entries. So the backup has once reached that far. */
 export function lastCheckpoint(files: readonly LedgerFile[]): number {
-  const seqnos = files.map(({ name }) => /^checkpoint_(\d+)\.json$/.exec(name)?.[1] ?? 0);
+  const seqnos = files.map(({ name }) => /^checkpoint_(\d+)\.(?:json|end)$/.exec(name)?.[1] ?? 0);
   return Math.max(0, ...seqnos.map(Number));
+}
+
+async function hasTail(path: string): Promise<boolean> {
+  return (await readdir(path)).some((name) => name.startsWith("tail_"));
 }
 
 async function hasChunks(path: string): Promise<boolean> {
