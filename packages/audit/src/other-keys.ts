@@ -76,8 +76,8 @@ export function keysOfRow(kinds: Kinds, event: Facts): Link {
 
 /**
  * If a migration rewrites the keys of a table, a comparison finds each row removed, and another one
- * added. The new row is one with the same other columns. If there is none, and as many rows have
- * come as have gone, it is one of those that fit no old row.
+ * added. This function looks for a new row whose other columns are the same. Without such a row,
+ * it takes each new row that fits no old one. It does so only if the number of rows is unchanged.
  */
 async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promise<Link[]> {
   const columns = kinds.tables.get(event.tableId ?? 0)?.columns.filter(({ role }) => role !== "other") ?? [];
