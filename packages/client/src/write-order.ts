@@ -55,8 +55,8 @@ export class WriteOrder {
     const turn = this.#turns.join(write.records);
     try {
       if (isBehind) await this.#hold(turn, write);
-      if (this.#doubts.size > 0 && write.records.some((record) => this.#doubts.has(record))) await this.#fence(write);
-      return await write.send();
+      const isInDoubt = this.#doubts.size > 0 && write.records.some((record) => this.#doubts.has(record));
+      return await (isInDoubt ? this.#sendFenced(write) : write.send());
     } catch (error) {
       this.#noteDoubt(write, error);
       throw error;
@@ -77,17 +77,31 @@ export class WriteOrder {
     throw new ClientError("overloaded", message, { retryable: true });
   }
 
-  async #fence({ records, deadline }: OrderedWrite<unknown>): Promise<void> {
+  async #sendFenced<T>(write: OrderedWrite<T>): Promise<T> {
+    const forget = (): void => {
+      for (const record of write.records) this.#doubts.delete(record);
+    };
+    if (await this.#fence(write)) forget();
+    // A caller whose fence was refused may get its right back. So the next write tries again,
+    // unless this one succeeds, as it does with a primary that is too old to know fences.
+    const answer = await write.send();
+    forget();
+    return answer;
+  }
+
+  /** @returns false if a fence was refused. */
+  async #fence({ records, deadline }: OrderedWrite<unknown>): Promise<boolean> {
     const doubts = new Set(records.flatMap((record) => this.#doubts.get(record) ?? []));
     try {
-      for (const { doubt, head } of doubts) await this.#writer.fence(doubt, head, deadline);
+      const results: boolean[] = [];
+      for (const { doubt, head } of doubts) results.push(await this.#writer.fence(doubt, head, deadline));
+      return results.every(Boolean);
     } catch (cause) {
       if (!(cause instanceof ClientError) || cause.code === "aborted") throw cause;
       // A transaction that the error names is not one of this write.
       const message = `this write was not sent, because an earlier one of its record is in doubt: ${cause.message}`;
       throw new ClientError(cause.code, message, { retryable: cause.retryable, status: cause.status, cause });
     }
-    for (const record of records) this.#doubts.delete(record);
   }
 
   #noteDoubt({ records, request: { method, path, headers } }: OrderedWrite<unknown>, error: unknown): void {

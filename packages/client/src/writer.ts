@@ -23,6 +23,8 @@ export interface Doubt extends Pick<Deadline, "headers" | "hasAllHeaders"> {
 const OWN_HEADER = /^(if-|idempotency-key$)/;
 /** A node that cannot tell so many times what became of an id would not run its write either. */
 const CANNOT_TELL_MAX = 3;
+/** The status for a request whose id another request has used. */
+const ID_IS_USED = 422;
 
 export class Writer {
   readonly #exchange: Exchange;
@@ -92,11 +94,12 @@ export class Writer {
   }
 
   /**
-   * Returns when a write has either taken effect, or never will. The first entry with an id decides
-   * for all its attempts, so an empty write with that id shuts out those that are still under way.
+   * Makes sure that a write has either taken effect, or never will. The first entry with an id
+   * decides for all its attempts, so an empty write with that id shuts out those still under way.
    * @param head - The request of the write in doubt. Its caller must pass that endpoint's rule.
+   * @returns false if the fence was refused. The attempts then fail only while that reason lasts.
    */
-  async fence(doubt: Doubt, head: Omit<Request, "body">, { atMs, signal }: Deadline): Promise<void> {
+  async fence(doubt: Doubt, head: Omit<Request, "body">, { atMs, signal }: Deadline): Promise<boolean> {
     const { writeId, headers, hasAllHeaders = false } = doubt;
     const deadline = { atMs, signal, headers, hasAllHeaders }; // Each caller has ids of their own.
     const question = {
@@ -106,17 +109,18 @@ export class Writer {
     };
     for (let unknown = 0; unknown < CANNOT_TELL_MAX; ) {
       try {
-        return await this.#exchange.ask(question, deadline);
+        await this.#exchange.ask(question, deadline);
+        return true;
       } catch (error) {
         if (!(error instanceof ClientError)) throw error;
-        // A refusal means that the id is used up, or that this caller can write nothing.
-        if (error.status !== undefined && !error.retryable) return;
+        if (error.status !== undefined && !error.retryable) return error.status === ID_IS_USED;
         if (error.code !== "undecided") throw error;
         if (error.txId === undefined) unknown += 1;
-        else if (await this.#isCommitted(error.txId, deadline)) return;
+        else if (await this.#isCommitted(error.txId, deadline)) return true;
       }
       await this.#exchange.pause(backoffMs(unknown, PAUSES, this.#random()), deadline);
     }
+    return true;
   }
 
   async status(txId: string, deadline: Deadline): Promise<TxStatus> {

@@ -211,6 +211,24 @@ describe("a fence", () => {
     expect(late().status).toBe(422);
   });
 
+  test("is sent again if its caller had lost the right for a while", async () => {
+    const { client, ask } = service(bank);
+    const ending = new AbortController();
+    let late: Parameters<Fate>[0];
+    const api = client((send) => {
+      late = send;
+      ending.abort();
+    });
+    const giveAway = api.call("PUT /owners/ship/eve", { signal: ending.signal });
+    await expect(giveAway).rejects.toMatchObject({ code: "aborted" });
+    ask("PUT", "/owners/ship/bob", { user: "bob" });
+    await expect(api.call("PUT /owners/ship/eve")).rejects.toMatchObject({ code: "forbidden" });
+    ask("PUT", "/owners/ship/ada", { user: "bob" });
+    await api.call("PUT /owners/ship/eve");
+    ask("PUT", "/owners/ship/ada", { user: "eve" });
+    expect(late().status).toBe(422);
+  });
+
   test("runs no handler, and leaves an entry only for a caller with the right", () => {
     const { lone, ask } = service(bank);
     ask("PUT", "/owners/ship/ada", { user: "ada" });
