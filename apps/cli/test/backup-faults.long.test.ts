@@ -152,14 +152,25 @@ test("a backup fails if confirmed writes may be missing, and still copies what i
   });
 });
 
-test("a backup succeeds if the node's disk has no room for its note, and dry runs change nothing", async () => {
+/** It has several snapshots, and its secrets are in the file `secrets`. */
+async function stoppedNode() {
   const at = await newDirectory();
   const data = at("node");
   const node = await startNode({ dataDir: data, service: { type: "new", curve: "P-256" }, snapshotEvery: 4 });
   const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
   for (let count = 0; node.state().snapshots.last < 20; count++) await client.put("key", count);
+  // The backup must end with a tail, and not with a whole chunk.
+  do await client.put("last", Math.random());
+  while (!/_\d+$/.test((await readdir(join(data, "ledger"))).sort((a, b) => /\d+/.exec(a) - /\d+/.exec(b)).at(-1)));
   client.close();
   await node.stop();
+  const share = ["--encryption-key", join(data, MEMBER_KEY)];
+  await command(["ledger", "recover-secrets", data, ...share, "--out", at("secrets")]);
+  return { at, data };
+}
+
+test("a backup succeeds if the node's disk has no room for its note, and dry runs change nothing", async () => {
+  const { at, data } = await stoppedNode();
   await (process.platform === "linux" ? symlink("/dev/full", at("node/backed-up")) : mkdir(at("node/backed-up")));
   const backUp = ["backup", at("backup"), "--data-dir", data];
   expect(await command(backUp)).toEqual({
@@ -169,8 +180,6 @@ test("a backup succeeds if the node's disk has no room for its note, and dry run
   });
   await rm(at("node/backed-up"), { recursive: true });
 
-  const share = ["--encryption-key", join(data, MEMBER_KEY)];
-  await command(["ledger", "recover-secrets", data, ...share, "--out", at("secrets")]);
   const keys = ["--secrets", at("secrets"), "--service-cert", join(data, "service.pem")];
   const dryRun = async (...args: string[]) => {
     const before = digestsOf(await contentsOf(at("")));
@@ -205,19 +214,8 @@ test("a backup succeeds if the node's disk has no room for its note, and dry run
 });
 
 test("no command takes a backup for good that has been damaged since", async () => {
-  const at = await newDirectory();
-  const data = at("node");
-  const node = await startNode({ dataDir: data, service: { type: "new", curve: "P-256" }, snapshotEvery: 4 });
-  const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
-  for (let count = 0; node.state().snapshots.last < 20; count++) await client.put("key", count);
-  // The backup must end with a tail, and not with a whole chunk.
-  do await client.put("last", Math.random());
-  while (!/_\d+$/.test((await readdir(join(data, "ledger"))).sort((a, b) => /\d+/.exec(a) - /\d+/.exec(b)).at(-1)));
-  client.close();
-  await node.stop();
+  const { at, data } = await stoppedNode();
   await command(["backup", at("good"), "--data-dir", data]);
-  const share = ["--encryption-key", join(data, MEMBER_KEY)];
-  await command(["ledger", "recover-secrets", data, ...share, "--out", at("secrets")]);
   const inOrder = async (folder: string) =>
     (await readdir(at(`good/${folder}`))).sort((a, b) => Number(/\d+/.exec(a)) - Number(/\d+/.exec(b)));
   const [chunks, snapshots] = [await inOrder("ledger"), await inOrder("snapshots")];
@@ -253,10 +251,16 @@ test("no command takes a backup for good that has been damaged since", async () 
   const tail = at(`bad/ledger/${chunks.at(-1)}`);
   expect(tail).toContain("tail_");
   await damaged(() => rm(tail));
-  await fails("has noted the commit of entry", "ledger", "verify", at("bad"));
+  for (const path of ["bad", "bad/ledger"]) await fails("has noted the commit of entry", "ledger", "verify", at(path));
   await fails("a checkpoint shows that it has had entry", ...tryRestore, at("secrets"));
   await damaged(async () => writeFile(tail, (await readFile(tail)).fill(7, 100, 104)));
   await fails("", "ledger", "verify", at("bad/ledger"));
+  await fails(chunks.at(-1), ...backUp);
+
+  await cp(data, at("twice"), { recursive: true });
+  const [, first, last] = /(\d+)-(\d+)/.exec(chunks[1]);
+  await cp(at(`twice/ledger/${chunks[1]}`), at(`twice/ledger/ledger_${first}-${Number(last) + 1}.committed`));
+  await fails(`entry ${first}`, "backup", at("new"), "--data-dir", at("twice"));
 
   await cp(data, at("copy"), { recursive: true });
   const end = at(`copy/ledger/ledger_${/\d+/.exec(chunks.at(-1))}`);

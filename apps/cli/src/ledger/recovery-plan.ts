@@ -1,19 +1,12 @@
 /** Says what `sealane recover` keeps and drops. It only reads the directory. */
 
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError, verifyLedger } from "@sealane/ledger";
 import { type BackupPlace, lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
-import {
-  backupDirectory,
-  confinedDisk,
-  ledgerDirectory,
-  nodeDisk,
-  snapshotDirectory,
-  unlessMissing,
-} from "@sealane/ledger/files";
-import { fieldsOf, formatTxId } from "@sealane/wire";
+import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
+import { nodeFiles, notedByNode } from "@sealane/operate/internal";
+import { formatTxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 
 export interface RecoveryPlan {
@@ -48,25 +41,17 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
  * @throws {CliError} if the ledger is damaged, or has lost committed entries.
  */
 export async function checkRecoverable(dataDir: string, isAttested: boolean): Promise<void> {
-  // The host of an attested node could put anything in the place of this file.
-  const reading = isAttested ? undefined : readFile(join(dataDir, "state.json"), "utf8");
-  const { commitSeqno } = fieldsOf(await reading?.then(JSON.parse).catch(() => undefined));
+  // The host of an attested node could put anything in the place of `state.json`.
+  const commitSeqno = isAttested ? 0 : await notedByNode(dataDir).catch(() => 0);
   const { ledger, snapshots } = await restoreSource(filesOf(dataDir, isAttested));
   const result = await verifyLedger(ledger, { suite: nativeSuite, snapshots });
   const advice = "The recovery may refuse it. Use another node, or restore a backup";
   if (!result.ok) throw new CliError(`the ledger is damaged: ${result.at.file}: ${result.message}. ${advice}`);
-  if (typeof commitSeqno === "number" && commitSeqno > (result.lastSigned?.seqno ?? 0))
+  if (commitSeqno > (result.lastSigned?.seqno ?? 0))
     throw new CliError(`the node has noted the commit of entry ${commitSeqno}, but its ledger ends before. ${advice}`);
 }
 
-/** The node may still run, and rename its files. A recovery reads no archive. */
+/** A recovery reads no archive. */
 function filesOf(dataDir: string, isAttested: boolean): Pick<BackupPlace, "files"> {
-  if (isAttested) return backupDirectory(dataDir, confinedDisk(dataDir));
-  const list = async (folder: string, open: typeof ledgerDirectory) => {
-    const files = await open(join(dataDir, folder)).files().catch(unlessMissing);
-    return (files ?? []).map((file) => ({ ...file, name: `${folder}/${file.name}` }));
-  };
-  return {
-    files: async () => [...(await list("snapshots", snapshotDirectory)), ...(await list("ledger", ledgerDirectory))],
-  };
+  return isAttested ? backupDirectory(dataDir, confinedDisk(dataDir)) : nodeFiles(dataDir, ledgerDirectory);
 }

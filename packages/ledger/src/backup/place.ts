@@ -100,6 +100,12 @@ export function readNames(names: readonly string[]): PlaceNames {
   };
 }
 
+/** A run writes a checkpoint after its entries. So the backup has once reached that far. */
+export function lastCheckpoint(files: readonly LedgerFile[]): number {
+  const { checkpoints, ends } = readNames(files.map(({ name }) => name));
+  return Math.max(checkpoints.at(-1) ?? 0, ends.at(-1) ?? 0);
+}
+
 /** The tail that continues the chunks. */
 export function currentTail({ chunks, tails }: PlaceNames): Stretch | undefined {
   const next = (chunks.at(-1)?.last ?? 0) + 1;

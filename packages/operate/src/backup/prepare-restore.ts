@@ -1,20 +1,15 @@
 /** Finds out what a restore will keep, before a node starts from the backup. */
 
-import { join } from "node:path";
-import { LedgerError, type LedgerSource, parseLedgerSecrets } from "@sealane/ledger";
+import { LedgerError, parseLedgerSecrets } from "@sealane/ledger";
 import { type BackupPlace, backupPlace, type FileStore, planRestore } from "@sealane/ledger/backup";
-import {
-  backupDirectory,
-  confinedDisk,
-  ledgerWithArchives,
-  snapshotDirectory,
-  unlessMissing,
-} from "@sealane/ledger/files";
+import { backupDirectory, confinedDisk, ledgerWithArchives } from "@sealane/ledger/files";
+import { lastCheckpoint } from "@sealane/ledger/internal";
 import type { RestoreService } from "@sealane/node";
 import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
 import { OperateError, requireOptions } from "../errors.js";
 import { notedByNode } from "../ledger/committed-ledger.js";
-import { backupIn, lastCheckpoint } from "../store/ledger-files.js";
+import { backupIn } from "../store/ledger-files.js";
+import { nodeFiles } from "../store/node-files.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
 
 export interface RestoreRequest extends Pick<RestoreService, "serviceCertificate"> {
@@ -71,20 +66,5 @@ function checkReaches({ location }: FileStore, last: TxId, noted: number, eviden
  */
 async function inFolder(store: FileStore, directory: string, hasSecrets: boolean): Promise<Pick<BackupPlace, "files">> {
   if (!hasSecrets) return backupDirectory(directory, confinedDisk(directory));
-  return (await backupIn(store)) === undefined ? ofNode(directory) : backupPlace(store);
-}
-
-/** The node may run meanwhile. Its ledger includes the chunks that were archived from it. */
-function ofNode(directory: string): Pick<BackupPlace, "files"> {
-  const filesOf = async (folder: string, open: (path: string) => LedgerSource) => {
-    const files = await open(join(directory, folder)).files().catch(unlessMissing);
-    return (files ?? []).map((file) => ({ ...file, name: `${folder}/${file.name}` }));
-  };
-  // In this order, the chunks have the entry that proves each snapshot.
-  return {
-    files: async () => [
-      ...(await filesOf("snapshots", snapshotDirectory)),
-      ...(await filesOf("ledger", ledgerWithArchives)),
-    ],
-  };
+  return (await backupIn(store)) === undefined ? nodeFiles(directory, ledgerWithArchives) : backupPlace(store);
 }

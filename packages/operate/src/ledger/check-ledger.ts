@@ -1,6 +1,5 @@
 /** Checks a whole ledger where it lies, with the quotes of its nodes. */
 import { existsSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import type { QuoteVerifier } from "@sealane/attestation/policy";
 import { nativeSuite } from "@sealane/crypto/native";
@@ -16,11 +15,13 @@ import {
   verifyStatements,
 } from "@sealane/ledger";
 import { missingFromArchives } from "@sealane/ledger/files";
-import { errorCode, fieldsOf } from "@sealane/wire";
+import { lastCheckpoint } from "@sealane/ledger/internal";
+import { errorCode } from "@sealane/wire";
 import { requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
-import { type LedgerFiles, lastCheckpoint, openLedgerFiles } from "../store/ledger-files.js";
+import { type LedgerFiles, openLedgerFiles, wholeOf } from "../store/ledger-files.js";
 import { openOwnStore } from "../store/open-store.js";
+import { notedByNode } from "./committed-ledger.js";
 import { QuoteAudit, type QuoteFindings } from "./quotes.js";
 
 /** The clock of this machine may be this far behind those of the nodes. */
@@ -80,7 +81,7 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   requireOptions(options, ["ledger"], ["serviceCertificate", "secrets", "receipts", "verifyQuote", "signal"]);
   const files = await openLedgerFiles(options.ledger);
   const { ledger: directory } = files.directories;
-  const checkpointed = lastCheckpoint(await (await openOwnStore(options.ledger)).list(["checkpoint_"]));
+  const checkpointed = lastCheckpoint(await (await openOwnStore(await wholeOf(options.ledger))).list(["checkpoint_"]));
   for (let attempt = 1; ; attempt++) {
     // A node that runs notes a commit after it has written the entries. So this comes first.
     const noted = Math.max(await notedCommit(directory), checkpointed);
@@ -139,9 +140,5 @@ async function checkOnce(files: LedgerFiles, noted: number, options: CheckLedger
 /** @returns 0 unless the ledger is that of a node, and its `state.json` names a commit. */
 async function notedCommit(ledger: string | undefined): Promise<number> {
   if (ledger === undefined || basename(resolve(ledger)) !== "ledger") return 0;
-  const state: unknown = await readFile(join(ledger, "..", "state.json"), "utf8")
-    .then(JSON.parse)
-    .catch(() => undefined); // A ledger is valid without that file.
-  const { commitSeqno } = fieldsOf(state);
-  return typeof commitSeqno === "number" ? commitSeqno : 0;
+  return notedByNode(join(ledger, "..")).catch(() => 0); // A ledger is valid without that file.
 }

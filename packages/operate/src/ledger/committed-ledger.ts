@@ -5,7 +5,7 @@ import type { LedgerSource } from "@sealane/ledger";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import { OperateError } from "../errors.js";
 import { stoppable } from "../stoppable.js";
-import { backupIn, openLedgerFiles } from "../store/ledger-files.js";
+import { backupIn, openLedgerFiles, wholeOf } from "../store/ledger-files.js";
 import { openOwnStore } from "../store/open-store.js";
 
 /** @returns `committed` is a seqno. Committed chunks count too, even if they end later. */
@@ -14,7 +14,7 @@ export async function openCommitted(
   signal: AbortSignal | undefined,
 ): Promise<{ readonly source: LedgerSource; readonly committed: number }> {
   const source = stoppable((await openLedgerFiles(location)).ledger, signal);
-  const isBackup = (await backupIn(await openOwnStore(location))) !== undefined;
+  const isBackup = (await backupIn(await openOwnStore(await wholeOf(location)))) !== undefined;
   return { source, committed: isBackup ? Number.MAX_SAFE_INTEGER : await notedByNode(location) };
 }
 

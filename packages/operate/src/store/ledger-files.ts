@@ -1,7 +1,7 @@
 /** Finds the ledger and the snapshots in a location (docs/spec/ledger.md §1). */
 import { readdir } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
-import type { LedgerFile, LedgerSource } from "@sealane/ledger";
+import type { LedgerSource } from "@sealane/ledger";
 import { type BackupContents, backupContents, backupPlace, type FileStore } from "@sealane/ledger/backup";
 import { isDirectory, ledgerDirectory, ledgerWithArchives, snapshotDirectory } from "@sealane/ledger/files";
 import { OperateError } from "../errors.js";
@@ -22,16 +22,9 @@ export interface LedgerFiles {
  * node includes the chunks that were archived from it.
  * @throws {OperateError} `no-ledger`, and the errors of `openStore`.
  */
-export async function openLedgerFiles(location: string): Promise<LedgerFiles> {
+export async function openLedgerFiles(given: string): Promise<LedgerFiles> {
+  const location = await wholeOf(given);
   const isBucket = location.startsWith("s3:");
-  // As a mere directory of chunks, the ledger of a backup would lack its tail.
-  if (
-    !isBucket &&
-    basename(resolve(location)) === "ledger" &&
-    (await isDirectory(location)) &&
-    (await hasTail(location))
-  )
-    return openLedgerFiles(join(location, ".."));
   const backup = isBucket || (await isDirectory(location)) ? await backupIn(await openOwnStore(location)) : undefined;
   if (isBucket && backup !== undefined) return { ...backup, directories: {} };
   if (!(await isDirectory(location))) throw new OperateError("no-ledger", `"${location}" is not a directory`);
@@ -55,14 +48,14 @@ export async function backupIn(store: FileStore): Promise<BackupContents | undef
     : undefined;
 }
 
-/** A run writes these files after the entries. So the backup has once reached that far. */
-export function lastCheckpoint(files: readonly LedgerFile[]): number {
-  const seqnos = files.map(({ name }) => /^checkpoint_(\d+)\.(?:json|end)$/.exec(name)?.[1] ?? 0);
-  return Math.max(0, ...seqnos.map(Number));
-}
-
-async function hasTail(path: string): Promise<boolean> {
-  return (await readdir(path)).some((name) => name.startsWith("tail_"));
+/** As a mere directory of chunks, the folder `ledger` of a backup would lack its tail. */
+export async function wholeOf(location: string): Promise<string> {
+  if (location.startsWith("s3:") || basename(resolve(location)) !== "ledger" || !(await isDirectory(location)))
+    return location;
+  const above = join(location, "..");
+  const has = async (path: string, start: string): Promise<boolean> =>
+    (await readdir(path).catch(() => [])).some((name) => name.startsWith(start));
+  return (await has(location, "tail_")) || (await has(above, "checkpoint_0.json")) ? above : location;
 }
 
 async function hasChunks(path: string): Promise<boolean> {

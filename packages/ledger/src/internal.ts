@@ -1,0 +1,2 @@
+/** Entry point `@sealane/ledger/internal`: what only sibling packages need. It may change. */
+export { lastCheckpoint } from "./backup/place.js";
