@@ -157,7 +157,8 @@ describe("sealane audit", () => {
     expect(await exported(0, ["--table", "invoices", "--at", "now"])).toContain("is complete: 1 row");
     expect(await exported(1, [])).toMatch(/a table was not watched: .* expired/);
     await psql("-c", "insert into customers values (20); update customers set id = 21 where id = 20");
-    expect(await audit(1, "erase", "21")).toMatch(/^not complete: erased 1 event\n[\s\S]*another key.*"20"/);
+    expect(await audit(1, "erase", "21")).toMatch(/^not complete: erased 0 events\n[\s\S]*another key.*"20"/);
+    expect(await audit(0, "erase", "20")).toMatch(/^erased 2 events/);
     await psql("-c", "insert into customers values (30); insert into invoices values (3, null, 1)");
     await psql("-c", "update invoices set customer = 30 where id = 3; delete from invoices where id = 3");
     expect(await audit(1, "erase", "30")).toMatch(/^not complete: [\s\S]*See --without-person/);

@@ -1,6 +1,7 @@
 /** Takes the content out of the events of one person, and names all that it leaves. */
 import { setTimeout as delay } from "node:timers/promises";
 import { safeText } from "@sealane/wire";
+import { type EventsUnder, nameChangedKeys } from "./changed-keys.js";
 import { type Choice, chooseKind, refusal } from "./choose.js";
 import {
   type Claim,
@@ -16,7 +17,7 @@ import { AuditError } from "./errors.js";
 import type { Stored } from "./event.js";
 import { strip } from "./forget.js";
 import { heldError, readCover, readHolds } from "./holds.js";
-import { nameIndirect } from "./indirect.js";
+import { nameIndirect, nameOtherKinds } from "./indirect.js";
 import { type Kind, type Kinds, readKinds } from "./kinds.js";
 import { type Left, Leftovers } from "./left.js";
 import type { Note, OpenLog } from "./log.js";
@@ -56,6 +57,7 @@ type Match = Found & Facts & { readonly at: string | null; readonly claims: read
 type Verdict =
   | { readonly why: "erase"; readonly claim: Claim }
   | { readonly why: Left["why"]; readonly detail?: string };
+type Judge = (claim: Claim, event: Facts) => Verdict | undefined;
 
 /** @throws {AuditError} `ambiguous`, `held`, `incomplete`. */
 export async function erase(log: OpenLog, person: string, options: EraseOptions): Promise<number> {
@@ -71,12 +73,20 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   const left = new Leftovers(kinds);
   const chosen = new Map<Match, Claim>();
   for (const match of matches) {
-    const verdicts = match.claims.flatMap((claim) => judge(claim, match) ?? []);
-    const verdict = verdicts.find(({ why }) => why === "erase") ?? verdicts.find(isSerious) ?? verdicts[0];
+    const verdict = verdictOn(match, judge);
     if (verdict?.why === "erase") chosen.set(match, verdict.claim);
     else if (verdict !== undefined) left.add(verdict.why, match.tableId, verdict.detail);
   }
-  await addOtherKeys(log, kinds, person, chosen, left);
+  // Only the erasure of that other key has to decide about its events without a kind.
+  const judgeOther = judgeFor(kinds, target, { kind: options.kind, withoutKind: options.withoutKind ?? "erase" });
+  const eventsUnder: EventsUnder = async (value) =>
+    (await findMatches(log, kinds, value, last)).matches.flatMap((match) => {
+      const verdict = verdictOn(match, judgeOther);
+      if (verdict === undefined || !isSerious(verdict)) return [];
+      return [[match, verdict.why === "erase" ? verdict.claim.otherValue : undefined]];
+    });
+  const links = await nameChangedKeys(person, chosen, eventsUnder, left);
+  await nameNewKeys(log, kinds, person, chosen, left);
   const mayBeTarget = (kind: Kind | undefined) => target === undefined || kind === target || kind?.by === "guess";
   for (const [tableId, { kind, count }] of unreadable)
     if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
@@ -84,14 +94,19 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   for (const { tableId } of await unreadableOfRows(log, kinds, linked, person, last)) left.add("unreadable", tableId);
   await decideOwnerless(log, kinds, last, chosen, left, options);
   const widened = [...unreadable].flatMap(([id, { isLinked }]) => (isLinked && id !== null ? id : []));
-  if (target !== undefined) await nameIndirect(log, kinds, { target, chosen: [...chosen.keys()], widened, last }, left);
+  // Once the person's own events are gone, nothing shows the kind that a repeated call means.
+  const meant = target ? [target] : options.kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
+  await nameIndirect(log, kinds, meant, widened, left);
+  if (target !== undefined) links.push(...(await nameOtherKinds(log, kinds, target, [...chosen.keys()], last, left)));
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 
   const covers = await readCover(log, kinds, chosen.size > 0 ? holds : []);
   const hold = holds.find((each) => [...chosen.keys()].some((match) => covers(each, match)));
   if (hold !== undefined) throw heldError(hold);
-  // A row that has passed to somebody else is now that one's data.
-  const passed = new Set([...chosen].flatMap(([{ id }, { heir }]) => (heir === undefined ? [] : `${id}`)));
+  for (const link of links) chosen.delete(link);
+  // A row that has passed to somebody else is now that one's data. A new key is nobody else.
+  const hasPassed = ({ heir, otherValue }: Claim): boolean => heir !== undefined && otherValue === undefined;
+  const passed = new Set([...chosen].flatMap(([{ id }, claim]) => (hasPassed(claim) ? `${id}` : [])));
   const keepsRow = ({ id, after }: Stored) => after !== null && passed.has(id ?? "");
   if (options.dryRun !== true) {
     const [erasable, early] = [true, false].map((is) => [...chosen.keys()].filter((each) => each.isErasable === is));
@@ -132,20 +147,26 @@ function isOwning(type: Claim["type"]): boolean {
   return type === "own" || type === "disputed";
 }
 
+function verdictOn(match: Match, judge: Judge): Verdict | undefined {
+  const verdicts = match.claims.flatMap((claim) => judge(claim, match) ?? []);
+  return verdicts.find(({ why }) => why === "erase") ?? verdicts.find(isSerious) ?? verdicts[0];
+}
+
 function isSerious({ why }: Verdict): boolean {
   return why !== "mention" && why !== "other-kind" && why !== "kept";
 }
 
 /** @returns A function that decides one claim. It throws `ambiguous` if the caller must decide. */
-function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, withoutKind }: Choice) {
+function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, withoutKind }: Choice): Judge {
   const knowsOthers = kinds.ofPersons.some((kind) => kind !== target);
-  return (claim: Claim, { label }: Facts): Verdict | undefined => {
+  return (claim, { label }) => {
     const { type, kind } = claim;
     const isTarget = kind !== undefined && kind === target;
     const isSame = isTarget || (kind !== undefined && target !== undefined && kinds.sharesRoot(kind, target));
     const isOther = kind !== undefined && kind.by !== "guess" && !isSame;
     if (type === "mention") return isOther ? undefined : { why: "mention" };
-    if (type === "aliased") return isSame ? { why: "other-key" } : undefined;
+    const mayBeMeant = (target ?? given) === undefined && kind !== undefined && kinds.ofPersons.includes(kind);
+    if (type === "aliased") return isSame || mayBeMeant ? { why: "other-key" } : undefined;
     if (type === "similar")
       return isOther && (target ?? given) ? undefined : { why: "other-value", detail: claim.otherValue ?? "" };
     if (isOther && (target !== undefined || given !== undefined)) {
@@ -169,11 +190,10 @@ function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, without
   };
 }
 
-/** Names each value from which or to which the key of the person has, or may have, changed. */
-async function addOtherKeys(log: OpenLog, kinds: Kinds, person: string, chosen: Map<Match, Claim>, left: Leftovers) {
+/** Names each value from which or to which the key of the person may have changed. */
+async function nameNewKeys(log: OpenLog, kinds: Kinds, person: string, chosen: Map<Match, Claim>, left: Leftovers) {
   const linksOf = await readLinks(log.slowQuery, kinds);
-  for (const [event, { otherValue, kind }] of chosen) {
-    if (otherValue) left.add("other-value", event.tableId, otherValue);
+  for (const [event, { kind }] of chosen) {
     for (const { keys, by, isOpen } of await linksOf(event)) {
       const others = keys.filter(({ value }) => value !== person);
       const isOwn = by === "rewrite" || keys.some((key) => key.kind === kind && key.value === person);

@@ -4,7 +4,7 @@ import type { Kind, Kinds, Table } from "./kinds.js";
 import type { Left, Leftovers } from "./left.js";
 import type { OpenLog } from "./log.js";
 import { keysOfRow } from "./other-keys.js";
-import { type Found, search } from "./stored.js";
+import { search } from "./stored.js";
 
 /** Nothing says whose the events of this table are, as far as their ids are below `end`. */
 export interface Unjudged {
@@ -32,52 +32,68 @@ export function unjudgedTables(kinds: Kinds, target: Kind): Unjudged[] {
   });
 }
 
-export interface Erased {
-  readonly target: Kind;
-  /** The events that go. */
-  readonly chosen: readonly (Found & Facts)[];
-  /** The tables that have events from before their `person` column existed. */
-  readonly widened: readonly number[];
-  readonly last: number;
-}
-
-export async function nameIndirect(log: OpenLog, kinds: Kinds, erased: Erased, left: Leftovers): Promise<void> {
-  const count = async (id: number, where: string): Promise<number> => {
+/**
+ * Names the tables whose events the log cannot judge for persons of these kinds.
+ * @param widened - The tables that have events from before their `person` column existed.
+ */
+export async function nameIndirect(
+  { slowQuery }: OpenLog,
+  kinds: Kinds,
+  meant: readonly Kind[],
+  widened: readonly number[],
+  left: Leftovers,
+): Promise<void> {
+  const add = async (why: Left["why"], id: number, where: string): Promise<void> => {
     const sql = `select count(*) from events as e where table_id = $1::int and notice is null and ${HAS_CONTENT} and ${where}`;
-    return (await log.slowQuery<{ count: number }>(sql, id))[0]?.count ?? 0;
-  };
-  const add = (why: Left["why"], id: number, events: number): void => {
+    const events = (await slowQuery<{ count: number }>(sql, id))[0]?.count ?? 0;
     if (events > 0) left.add(why, id, undefined, events);
   };
-  for (const { id, why, end } of unjudgedTables(kinds, erased.target)) add(why, id, await count(id, `id < ${end}`));
-  for (const table of erased.widened.flatMap((id) => kinds.tables.get(id) ?? [])) {
-    const slot = table.columns.find(({ role, kind }) => role === "person" && kind === erased.target)?.slot;
-    if (slot === undefined || !refersTo(kinds, table, erased.target)) continue;
+  const unjudged = new Map(meant.flatMap((kind) => unjudgedTables(kinds, kind)).map((each) => [each.id, each]));
+  for (const { id, why, end } of unjudged.values()) await add(why, id, `id < ${end}`);
+  for (const table of widened.flatMap((id) => kinds.tables.get(id) ?? [])) {
+    const person = table.columns.find(({ role, kind }) => role === "person" && meant.includes(kind));
+    if (person === undefined || !refersTo(kinds, table, person.kind)) continue;
     // A row that was deleted before it got that column has never shown its person.
     const width = (event: string): string => `cardinality(coalesce(${event}.after, ${event}.before))`;
-    const isShown = `exists (select from events as later where later.table_id = e.table_id and ${width("later")} >= ${slot}
+    const isShown = `exists (select from events as later where later.table_id = e.table_id and ${width("later")} >= ${person.slot}
       and later.to_tag = coalesce(e.to_tag, e.from_tag))`;
-    add("unreadable", table.id, await count(table.id, `${width("e")} < ${slot} and not ${isShown}`));
+    await add("unreadable", table.id, `${width("e")} < ${person.slot} and not ${isShown}`);
   }
-  await nameOtherKinds(log, kinds, erased, left);
 }
 
-/** Names the events that other tables have under the key of one of this person's rows. */
-async function nameOtherKinds({ query }: OpenLog, kinds: Kinds, { target, chosen, last }: Erased, left: Leftovers) {
+/**
+ * Names the events that other tables have under the key of one of this person's rows.
+ * @returns The chosen events that must stay, because only they lead the next call to those.
+ */
+export async function nameOtherKinds<Own extends Facts>(
+  { query }: OpenLog,
+  kinds: Kinds,
+  target: Kind,
+  chosen: readonly Own[],
+  last: number,
+  left: Leftovers,
+): Promise<Own[]> {
   const tables = new Set(unjudgedTables(kinds, target).flatMap(({ id, why }) => (why === "other-key" ? id : [])));
-  const all = chosen.flatMap((event) => keysOfRow(kinds, event).keys).filter(({ kind }) => kind !== target);
+  const all = chosen.flatMap((link) =>
+    keysOfRow(kinds, link).keys.flatMap((key) => (key.kind === target ? [] : { ...key, link })),
+  );
   const keys = [...new Map(all.map((key) => [`${key.kind.id} ${key.value}`, key])).values()];
-  if (tables.size === 0 || keys.length === 0) return;
+  if (tables.size === 0 || keys.length === 0) return [];
   const sql = { columns: factsSql(kinds), where: `e.table_id in (${[...tables]}) and ${mayLinkSql(kinds)}` };
   const values = keys.map(({ value }) => value);
+  const links = new Set<Own>();
   for await (const found of search<Facts>(query, last, sql, values, oldColumnsOf(kinds))) {
     for (const event of found) {
       const key = keys.find(({ value, kind }) =>
         claimsOn(kinds, event, value).some((claim) => claim.type === "own" && claim.kind === kind),
       );
-      if (key !== undefined) left.add("other-key", event.tableId, `${key.value} of ${kinds.nameOf(key.kind)}`);
+      if (key === undefined) continue;
+      left.add("other-key", event.tableId, `${key.value} of ${kinds.nameOf(key.kind)}`);
+      links.add(key.link);
     }
   }
+  for (const { tableId } of links) left.add("link", tableId);
+  return [...links];
 }
 
 function refersTo(kinds: Kinds, { reaches }: Table, target: Kind): boolean {

@@ -14,6 +14,7 @@ const REASONS = {
   "unknown-kind": [true, "their column is no longer the person of a watched table, and nothing proves its kind"],
   "same-key": [true, "they refer to the same key under another kind. Erase the person with that kind too"],
   "other-key": [true, "the table names its persons by another key. Erase the person with that value too"],
+  link: [true, "they lead to the events under the other key. When those are erased, erase this value again"],
   "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],
   "new-key": [
     true,

@@ -38,8 +38,8 @@ class Life {
   holds = new Map();
   /** The keys of all events that have lost content. */
   gone = new Map();
-  /** The persons whose other key an erasure has named. It does so once. */
-  told = new Set();
+  /** The events that were not yet a person's when the change of that person's key was erased. */
+  unlinked = new Set();
   moveBy = 2;
 
   constructor(server, drawn) {
@@ -122,7 +122,7 @@ class Life {
     if (this.holds.delete(name)) await this.audit.release(name);
   }
 
-  async erase({ people, id, naming, withoutPerson, key }) {
+  async erase({ people, id, naming, withoutPerson, key, isRepeated }) {
     key ??= await this.keyOf(people, id);
     const kind = { full: this.kindOf(people), short: people.split(".")[1], none: undefined }[naming];
     const call = async (more) => {
@@ -160,14 +160,19 @@ class Life {
       const mustGo = (event) => this.settings[event.table]?.person !== null || event.wasRecorded;
       const isNamed = (event) => left.some(({ table, mayBeOwn }) => table === event.table && mayBeOwn) && result.code;
       const isKept = (event) => left.some(({ table, why }) => table === event.table && why === "kept");
-      const isTold = this.told.has(`${victim} ${id}`) || (hasOtherKey && result.code !== undefined);
+      const nameOf = (event) => `${victim} ${id} ${event.key}`;
+      if (
+        removed.some(({ table, text }) => table === victim && text.includes(`{${id},`) && text.includes(`{${id + 10},`))
+      )
+        for (const event of after) if (!isOwn(event) || !mustGo(event)) this.unlinked.add(nameOf(event));
+      const isTold = (event) => this.unlinked.has(nameOf(event)) || (hasOtherKey && result.code !== undefined);
       const orphans = this.orphansIn(before, victim, id, key);
       return {
         ofOthers: removed.filter((event) => !mayGo(event)),
         rowsOfOthers: removed.filter(
           (event) => event.row !== null && !mayGo(event, event.row) && event.rowNow === null,
         ),
-        unnamed: after.filter((event) => isOwn(event) && mustGo(event) && !isNamed(event) && !isTold),
+        unnamed: after.filter((event) => isOwn(event) && mustGo(event) && !isNamed(event) && !isTold(event)),
         unnamedOrphans: after.filter((event) => orphans(event) && !isNamed(event) && !isKept(event)),
       };
     });
@@ -176,11 +181,10 @@ class Life {
     const tables = [...new Set(removed.map(({ table }) => table))];
     const counts = tables.map((table) => ({ table, events: removed.filter((each) => each.table === table).length }));
     expect(new Set(result.report.tables)).toEqual(new Set(counts));
-    if (!hasOtherKey) return;
-    // The user follows the advice, and then nothing of this person may be left unnamed.
-    const other = `${key === `${id}` ? id + 10 : id}`;
-    if (naming === "full") await this.erase({ people, id, naming, withoutPerson, key: other });
-    for (const victim of meant) this.told.add(`${victim} ${id}`);
+    if (result.code === undefined || isRepeated) return;
+    // A program tries again, and then its user follows the advice.
+    for (const next of [key, ...(hasOtherKey && naming === "full" ? [`${key === `${id}` ? id + 10 : id}`] : [])])
+      await this.erase({ people, id, naming, withoutPerson, key: next, isRepeated: true });
   }
 
   async expire() {

@@ -124,6 +124,27 @@ describe.concurrent("without a guess", () => {
     await expect(audit.erase("3", { dryrun: true })).rejects.toThrow("dryRun: true");
   });
 
+  test("erase names another key of the person until its events are gone, also in a circle of keys", async () => {
+    const shop = await newDatabase(`${SHOP}; insert into customers values (1), (2), (3)`);
+    const audit = await shop.open({ tables: { customers: { person: "id" } } });
+    await audit.baseline();
+    const change = (...ids) => ids.slice(1).map((id, at) => `update customers set id = ${id} where id = ${ids[at]}`);
+    await shop.app.query(
+      [...change(1, 10), ...change(2, 20, 200, 2), ...change(3, 30), "delete from customers where id <> 30"].join(";"),
+    );
+    const named = async (person) => (await erased(audit, person)).left.map(({ advice }) => /"(\d+)"/.exec(advice)[1]);
+    expect([await named("1"), await named("1"), await named("10"), await named("1")]).toEqual([["10"], ["10"], [], []]);
+    // Under the key 30, the log has nothing but the change.
+    expect(await named("3")).toEqual([]);
+    expect([await named("20"), await named("20")]).toEqual([
+      ["2", "200"],
+      ["2", "200"],
+    ]);
+    expect([await named("2"), await named("200")]).toEqual([["20", "200"], []]);
+    const whole = "select from sealane_audit.events where before is not null or after is not null";
+    expect((await shop.owner.query(whole)).rowCount).toBe(0);
+  });
+
   test("erase names the table of the key itself, and another spelling of the value", async () => {
     const shop = await newDatabase(`create table users (name text primary key, mail text unique);
       create table posts (author text references users); insert into users values ('kim', 'k@x'), ('Kim', null);
@@ -281,10 +302,10 @@ describe.concurrent("without a guess", () => {
     await shop.app.query("delete from orders; delete from customers; delete from users");
     expect((await erased(audit, "12")).code).toBe("held");
     const advice = expect.stringContaining(person === "id" ? "another key" : '("11 of customers")');
-    expect(await erased(audit, "1", { dryRun: true })).toMatchObject({
-      code: "incomplete",
-      left: [{ why: "other-key", events: 2, advice }],
-    });
+    const left = [{ why: "other-key", events: 2, advice }, ...(person === "id" ? [] : [{ why: "link", events: 1 }])];
+    // A program that tries again must not get a success.
+    for (const options of [{ dryRun: true }, {}, {}])
+      expect(await erased(audit, "1", options)).toMatchObject({ code: "incomplete", left });
     await erased(audit, "11");
     expect(await erased(audit, "1")).toMatchObject({ isComplete: true });
     await audit.expire({ before: new Date((await exported(audit)).facts.until) });
@@ -303,10 +324,11 @@ describe.concurrent("without a guess", () => {
     await audit.baseline();
     await shop.app.query(`insert into items values (1, 1, 'some item'); delete from items; ${migration}`);
     await shop.open({ tables });
-    expect(await erased(audit, "1")).toMatchObject({
-      code: "incomplete",
-      left: [{ table: "public.items", events: 2 }],
-    });
+    const incomplete = { code: "incomplete", left: [{ table: "public.items", events: 2 }] };
+    expect([await erased(audit, "1"), await erased(audit, "1")]).toMatchObject([
+      incomplete,
+      { ...incomplete, erased: 0 },
+    ]);
     await audit.hold("case", { person: "2" });
     await audit.expire({ before: new Date((await exported(audit)).facts.until) });
     expect(await contentOf(shop)).toContain("some item");
