@@ -1,10 +1,16 @@
 /** A backup is there when it is needed, and its exit code says whether it has everything. */
+import { rmSync } from "node:fs";
 import { cp, mkdir, readdir, readFile, rm, symlink, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
+import { nativeSuite } from "@sealane/crypto/native";
 import { open } from "@sealane/embedded";
+import { LedgerSecrets } from "@sealane/ledger";
+import { restoreLedger } from "@sealane/ledger/backup";
+import { backupDirectory } from "@sealane/ledger/files";
 import { lastBackup, startNode } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
+import { prepareRestore } from "@sealane/operate";
 import { parseTxId } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { run } from "../src/cli.js";
@@ -211,6 +217,26 @@ test("a backup succeeds if the node's disk has no room for its note, and dry run
   await forgetCommits(data, 2);
   const lines = await dryRun("recover", "--data-dir", data, "--majority-is-lost");
   expect(lines).toContainEqual(expect.stringMatching(`^lost: .*${seqno - 1}, which no signature covers`));
+});
+
+test("a restore outlasts the removal of the snapshot on which the ledger of a node rests", async () => {
+  const { at, data } = await stoppedNode();
+  await command(["ledger", "archive", data, at("archive")]);
+  await rm(join(data, "archives.json"));
+  const [serviceCertificate, text] = await Promise.all(
+    ["node/service.pem", "secrets"].map((name) => readFile(at(name), "utf8")),
+  );
+  const { backup, plan, ledgerSecrets } = await prepareRestore({ from: data, serviceCertificate, ledgerSecrets: text });
+  expect(plan.startsAt).toBeGreaterThan(1);
+  const options = {
+    ...{ suite: nativeSuite, serviceCertificate, secrets: new LedgerSecrets(ledgerSecrets) },
+    // The restore asks for this when it has listed the files.
+    get dryRun() {
+      rmSync(join(data, "snapshots"), { recursive: true, force: true });
+      return true;
+    },
+  };
+  expect(await restoreLedger(backup, backupDirectory(at("restored")), plan, options)).toHaveLength(1);
 });
 
 test("no command takes a backup for good that has been damaged since", async () => {

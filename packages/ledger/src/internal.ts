@@ -1,2 +1,3 @@
 /** Entry point `@sealane/ledger/internal`: what only sibling packages need. It may change. */
 export { lastCheckpoint } from "./backup/place.js";
+export { holding } from "./chunks/ledger-source.js";

@@ -2,9 +2,10 @@
 
 import { join } from "node:path";
 import { nativeSuite } from "@sealane/crypto/native";
-import { LedgerError, verifyLedger } from "@sealane/ledger";
-import { type BackupPlace, lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
+import { LedgerError, type LedgerSource, verifyLedger } from "@sealane/ledger";
+import { lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
+import { holding } from "@sealane/ledger/internal";
 import { nodeFiles, notedByNode } from "@sealane/operate/internal";
 import { formatTxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
@@ -43,8 +44,10 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
 export async function checkRecoverable(dataDir: string, isAttested: boolean): Promise<void> {
   // The host of an attested node could put anything in the place of `state.json`.
   const commitSeqno = isAttested ? 0 : await notedByNode(dataDir).catch(() => 0);
-  const { ledger, snapshots } = await restoreSource(filesOf(dataDir, isAttested));
-  const result = await verifyLedger(ledger, { suite: nativeSuite, snapshots });
+  const result = await holding(filesOf(dataDir, isAttested), async (held) => {
+    const { ledger, snapshots } = await restoreSource(held);
+    return verifyLedger(ledger, { suite: nativeSuite, snapshots });
+  });
   const advice = "The recovery may refuse it. Use another node, or restore a backup";
   if (!result.ok) throw new CliError(`the ledger is damaged: ${result.at.file}: ${result.message}. ${advice}`);
   if (commitSeqno > (result.lastSigned?.seqno ?? 0))
@@ -52,6 +55,6 @@ export async function checkRecoverable(dataDir: string, isAttested: boolean): Pr
 }
 
 /** A recovery reads no archive. */
-function filesOf(dataDir: string, isAttested: boolean): Pick<BackupPlace, "files"> {
+function filesOf(dataDir: string, isAttested: boolean): LedgerSource {
   return isAttested ? backupDirectory(dataDir, confinedDisk(dataDir)) : nodeFiles(dataDir, ledgerDirectory);
 }

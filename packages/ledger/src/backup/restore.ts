@@ -6,7 +6,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { errorCode } from "@sealane/wire";
 import { openChunkName, parseChunkName } from "../chunks/chunk-name.js";
 import { asOpenChunk, orderChunks } from "../chunks/chunk-walk.js";
-import type { LedgerFile } from "../chunks/ledger-source.js";
+import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES } from "../limits.js";
@@ -58,6 +58,9 @@ export async function restoreLedger(
   plan: RestorePlan,
   options: RestoreOptions,
 ): Promise<readonly string[]> {
+  // A node that runs may remove the snapshot on which its ledger rests.
+  const live: LedgerSource = place;
+  if (live.hold) return live.hold((files) => restoreLedger({ files: async () => files }, target, plan, options));
   const { contents, refusal } = await readablePart(place);
   const { last, backedUp, damage } = plan;
   const copy = (source: BackupContents) => copyVerified({ place, contents, source }, target, last.seqno, options);
@@ -157,7 +160,7 @@ async function copyAll(
     for (const file of await source.files()) {
       signal?.throwIfAborted();
       await target.write(renamed(file, `${folder}${file.name}`)).catch((error: unknown) => {
-        // A node or a backup has removed an old snapshot. The verifier says if it was needed.
+        // A backup has removed an old snapshot. The verifier says if it was needed.
         if (source !== snapshots || errorCode(error) !== "ENOENT") throw error;
       });
     }

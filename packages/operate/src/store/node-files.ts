@@ -1,22 +1,25 @@
 /** Shows the directory of a node as a backup, for a restore or a recovery. */
 import { join } from "node:path";
-import type { LedgerSource } from "@sealane/ledger";
-import type { BackupPlace } from "@sealane/ledger/backup";
-import { snapshotDirectory, unlessMissing } from "@sealane/ledger/files";
-
-type Open = (directory: string) => LedgerSource;
+import type { LedgerFile, LedgerSource } from "@sealane/ledger";
+import { isDirectory, snapshotDirectory, unlessMissing } from "@sealane/ledger/files";
+import { holding } from "@sealane/ledger/internal";
 
 /**
- * The node may run meanwhile, and rename its files.
+ * The node may run meanwhile. It renames chunks and removes snapshots, so this offers `hold`.
  * @param openChunks - `ledgerDirectory` or `ledgerWithArchives`.
  */
-export function nodeFiles(dataDir: string, openChunks: Open): Pick<BackupPlace, "files"> {
-  const list = async (folder: string, open: Open) => {
-    const files = await open(join(dataDir, folder)).files().catch(unlessMissing);
-    return (files ?? []).map((file) => ({ ...file, name: `${folder}/${file.name}` }));
-  };
-  // In this order, the chunks have the entry that proves each snapshot.
-  return {
-    files: async () => [...(await list("snapshots", snapshotDirectory)), ...(await list("ledger", openChunks))],
-  };
+export function nodeFiles(dataDir: string, openChunks: (directory: string) => LedgerSource): LedgerSource {
+  const [ledger, snapshots] = [join(dataDir, "ledger"), join(dataDir, "snapshots")];
+  async function hold<T>(use: (files: readonly LedgerFile[]) => Promise<T>): Promise<T> {
+    // In this order, the chunks have the entry that proves each snapshot.
+    return holding((await isDirectory(snapshots)) ? snapshotDirectory(snapshots) : undefined, async (held) => {
+      const chunks = (await openChunks(ledger).files().catch(unlessMissing)) ?? [];
+      return use([...inFolder("snapshots", await held.files()), ...inFolder("ledger", chunks)]);
+    });
+  }
+  return { files: () => hold(async (files) => files), hold };
+}
+
+function inFolder(folder: string, files: readonly LedgerFile[]): LedgerFile[] {
+  return files.map((file) => ({ ...file, name: `${folder}/${file.name}` }));
 }
