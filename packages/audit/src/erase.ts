@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { safeText } from "@sealane/wire";
 import { type EventsUnder, nameChangedKeys } from "./changed-keys.js";
-import { type Choice, chooseKind, refusal } from "./choose.js";
+import { chooseKind } from "./choose.js";
 import {
   type Claim,
   claimsOn,
@@ -17,15 +17,17 @@ import { AuditError } from "./errors.js";
 import type { Stored } from "./event.js";
 import { strip } from "./forget.js";
 import { heldError, readCover, readHolds } from "./holds.js";
-import { nameIndirect, nameOtherKinds } from "./indirect.js";
+import { nameIndirect } from "./indirect.js";
 import { type Kind, type Kinds, readKinds } from "./kinds.js";
 import { type Left, Leftovers } from "./left.js";
 import type { Note, OpenLog } from "./log.js";
 import { readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
+import { nameReferring } from "./referring.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
 import { type Found, numberedIn, search } from "./stored.js";
+import { isSerious, judgeFor, verdictOn } from "./verdicts.js";
 
 /** `erase` waits this long for the transactions that have made events before it began. */
 const OPEN_WAIT_MS = 3_000;
@@ -54,10 +56,6 @@ export interface Erasure {
 }
 
 type Match = Found & Facts & { readonly at: string | null; readonly claims: readonly Claim[] };
-type Verdict =
-  | { readonly why: "erase"; readonly claim: Claim }
-  | { readonly why: Left["why"]; readonly detail?: string };
-type Judge = (claim: Claim, event: Facts) => Verdict | undefined;
 
 /** @throws {AuditError} `ambiguous`, `held`, `incomplete`. */
 export async function erase(log: OpenLog, person: string, options: EraseOptions): Promise<number> {
@@ -85,25 +83,27 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
       if (verdict === undefined || !isSerious(verdict)) return [];
       return [[match, verdict.why === "erase" ? verdict.claim.otherValue : undefined]];
     });
-  const links = await nameChangedKeys(person, chosen, eventsUnder, left);
+  const changes = await nameChangedKeys(person, chosen, eventsUnder, left);
   await nameNewKeys(log, kinds, person, chosen, left);
   const mayBeTarget = (kind: Kind | undefined) => target === undefined || kind === target || kind?.by === "guess";
   for (const [tableId, { kind, count }] of unreadable)
     if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
   const linked = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
   for (const { tableId } of await unreadableOfRows(log, kinds, linked, person, last)) left.add("unreadable", tableId);
-  await decideOwnerless(log, kinds, last, chosen, left, options);
+  const ownerless = await decideOwnerless(log, kinds, last, chosen, left, options);
   const widened = [...unreadable].flatMap(([id, { isLinked }]) => (isLinked && id !== null ? id : []));
   // Once the person's own events are gone, nothing shows the kind that a repeated call means.
   const meant = target ? [target] : options.kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
-  await nameIndirect(log, kinds, meant, widened, left);
-  if (target !== undefined) links.push(...(await nameOtherKinds(log, kinds, target, [...chosen.keys()], last, left)));
+  const unset = await nameIndirect(log, kinds, meant, widened, left);
+  const links = target
+    ? await nameReferring(query, kinds, { person, target, chosen, ownerless, unset, last }, left)
+    : [];
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 
   const covers = await readCover(log, kinds, chosen.size > 0 ? holds : []);
   const hold = holds.find((each) => [...chosen.keys()].some((match) => covers(each, match)));
   if (hold !== undefined) throw heldError(hold);
-  for (const link of links) chosen.delete(link);
+  for (const kept of [...changes, ...links]) chosen.delete(kept);
   // A row that has passed to somebody else is now that one's data. A new key is nobody else.
   const hasPassed = ({ heir, otherValue }: Claim): boolean => heir !== undefined && otherValue === undefined;
   const passed = new Set([...chosen].flatMap(([{ id }, claim]) => (hasPassed(claim) ? `${id}` : [])));
@@ -147,49 +147,6 @@ function isOwning(type: Claim["type"]): boolean {
   return type === "own" || type === "disputed";
 }
 
-function verdictOn(match: Match, judge: Judge): Verdict | undefined {
-  const verdicts = match.claims.flatMap((claim) => judge(claim, match) ?? []);
-  return verdicts.find(({ why }) => why === "erase") ?? verdicts.find(isSerious) ?? verdicts[0];
-}
-
-function isSerious({ why }: Verdict): boolean {
-  return why !== "mention" && why !== "other-kind" && why !== "kept";
-}
-
-/** @returns A function that decides one claim. It throws `ambiguous` if the caller must decide. */
-function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, withoutKind }: Choice): Judge {
-  const knowsOthers = kinds.ofPersons.some((kind) => kind !== target);
-  return (claim, { label }) => {
-    const { type, kind } = claim;
-    const isTarget = kind !== undefined && kind === target;
-    const isSame = isTarget || (kind !== undefined && target !== undefined && kinds.sharesRoot(kind, target));
-    const isOther = kind !== undefined && kind.by !== "guess" && !isSame;
-    if (type === "mention") return isOther ? undefined : { why: "mention" };
-    const mayBeMeant = (target ?? given) === undefined && kind !== undefined && kinds.ofPersons.includes(kind);
-    if (type === "aliased") return isSame || mayBeMeant ? { why: "other-key" } : undefined;
-    if (type === "similar")
-      return isOther && (target ?? given) ? undefined : { why: "other-value", detail: claim.otherValue ?? "" };
-    if (isOther && (target !== undefined || given !== undefined)) {
-      // A foreign key to another table may name no person at all.
-      if (type === "unassigned" && !claim.isFormer) return undefined;
-      const isOpen = type === "unassigned" && target?.by === "guess";
-      return isOpen ? { why: "no-person" } : { why: "other-kind", detail: kinds.nameOf(kind) };
-    }
-    if (type === "unassigned") return { why: "no-person" };
-    if (type === "disputed") return { why: "disputed" };
-    const erased = { why: "erase", claim } as const;
-    if (isTarget && !kind.isMixed) return erased;
-    if (isSame && !isTarget) return { why: "same-key", detail: kinds.nameOf(kind) };
-    if (kind === undefined && label !== null && label === given) return erased;
-    if (withoutKind === "keep") return { why: "kept" };
-    const couldFit = isTarget || label === null || (target === undefined ? !given : kinds.wasCalled(target, label));
-    if (!couldFit) return { why: "unknown-kind", detail: kind === undefined ? label : kinds.nameOf(kind) };
-    const isOnlyKind = kind === undefined && (!knowsOthers || (target === undefined && given === undefined));
-    if (withoutKind === "erase" || isOnlyKind) return erased;
-    throw refusal("some events name this value without a known kind. Say whether to erase or keep those");
-  };
-}
-
 /** Names each value from which or to which the key of the person may have changed. */
 async function nameNewKeys(log: OpenLog, kinds: Kinds, person: string, chosen: Map<Match, Claim>, left: Leftovers) {
   const linksOf = await readLinks(log.slowQuery, kinds);
@@ -204,7 +161,10 @@ async function nameNewKeys(log: OpenLog, kinds: Kinds, person: string, chosen: M
   }
 }
 
-/** Nothing proves whose a row was while its person was null, so only the caller can decide. */
+/**
+ * Nothing proves whose a row was while its person was null, so only the caller can decide.
+ * @returns The events that go because of that decision, with the changes that lead to them.
+ */
 async function decideOwnerless(
   { query }: OpenLog,
   kinds: Kinds,
@@ -212,9 +172,10 @@ async function decideOwnerless(
   chosen: Map<Match, Claim>,
   left: Leftovers,
   { withoutPerson }: EraseOptions,
-): Promise<void> {
+): Promise<Match[]> {
   const seen = new Set([...chosen.keys()].map(({ id }) => id));
-  for (const [border, events] of await ownerlessBeside(query, kinds, last, [...chosen.keys()])) {
+  const beside = await ownerlessBeside(query, kinds, last, [...chosen.keys()]);
+  for (const [border, events] of beside) {
     const hasRowLeft = ownerlessSide(kinds, border) === "later";
     const own = { type: "own", kind: chosen.get(border)?.kind } as const;
     if (withoutPerson === "erase") chosen.set(border, own);
@@ -231,6 +192,7 @@ async function decideOwnerless(
       else left.add(withoutPerson === "keep" ? "kept" : "ownerless", event.tableId);
     }
   }
+  return [...chosen.keys()].filter((event) => beside.has(event) || event.claims.length === 0);
 }
 
 /** Any number of events can be unreadable, so those are only counted. */

@@ -1,10 +1,8 @@
 /** Finds the events that can have a person's data, although none of their columns has the value. */
-import { claimsOn, type Facts, factsSql, HAS_CONTENT, mayLinkSql, oldColumnsOf } from "./claims.js";
+import { HAS_CONTENT } from "./claims.js";
 import type { Kind, Kinds, Table } from "./kinds.js";
 import type { Left, Leftovers } from "./left.js";
 import type { OpenLog } from "./log.js";
-import { keysOfRow } from "./other-keys.js";
-import { search } from "./stored.js";
 
 /** Nothing says whose the events of this table are, as far as their ids are below `end`. */
 export interface Unjudged {
@@ -24,17 +22,22 @@ export function unjudgedTables(kinds: Kinds, target: Kind): Unjudged[] {
       const why = isWatched ? "indirect" : "unreadable";
       return !isNobodys && refersTo(kinds, table, target) ? [{ id, why, end: Number.MAX_SAFE_INTEGER }] : [];
     }
-    const root = person.root?.table ?? "";
-    if (person.isStated || kinds.sharesRoot(person.kind, target) || !homesOf(kinds, target).has(root)) return [];
-    // From its first event on, the table of that key says whose each value is.
-    const end = tables.find((each) => each.isWatched && each.table === root)?.floor ?? Number.MAX_SAFE_INTEGER;
-    return [{ id, why: "other-key", end }];
+    const { root } = person;
+    if (root === undefined || person.isStated || kinds.sharesRoot(person.kind, target)) return [];
+    const [homes, home] = [homesOf(kinds, target), tables.find((each) => each.isWatched && each.table === root.table)];
+    if (![root.table, ...(home === undefined ? table.rootReaches : [])].some((each) => homes.has(each))) return [];
+    // From its first event on, the table of that key says whose each value is, if it shows the key.
+    const isShown = home?.columns.some(
+      ({ name, isPlain, slot }) => name === root.column && isPlain && !home.omitted.includes(slot),
+    );
+    return [{ id, why: "other-key", end: home !== undefined && isShown ? home.floor : Number.MAX_SAFE_INTEGER }];
   });
 }
 
 /**
  * Names the tables whose events the log cannot judge for persons of these kinds.
  * @param widened - The tables that have events from before their `person` column existed.
+ * @returns Those of the named tables that a setting can still give a person.
  */
 export async function nameIndirect(
   { slowQuery }: OpenLog,
@@ -42,14 +45,17 @@ export async function nameIndirect(
   meant: readonly Kind[],
   widened: readonly number[],
   left: Leftovers,
-): Promise<void> {
-  const add = async (why: Left["why"], id: number, where: string): Promise<void> => {
+): Promise<Table[]> {
+  const add = async (why: Left["why"], id: number, where: string): Promise<boolean> => {
     const sql = `select count(*) from events as e where table_id = $1::int and notice is null and ${HAS_CONTENT} and ${where}`;
     const events = (await slowQuery<{ count: number }>(sql, id))[0]?.count ?? 0;
     if (events > 0) left.add(why, id, undefined, events);
+    return events > 0;
   };
   const unjudged = new Map(meant.flatMap((kind) => unjudgedTables(kinds, kind)).map((each) => [each.id, each]));
-  for (const { id, why, end } of unjudged.values()) await add(why, id, `id < ${end}`);
+  const open = new Set<number>();
+  for (const { id, why, end } of unjudged.values())
+    if ((await add(why, id, `id < ${end}`)) && why === "indirect") open.add(id);
   for (const table of widened.flatMap((id) => kinds.tables.get(id) ?? [])) {
     const person = table.columns.find(({ role, kind }) => role === "person" && meant.includes(kind));
     if (person === undefined || !refersTo(kinds, table, person.kind)) continue;
@@ -59,41 +65,7 @@ export async function nameIndirect(
       and later.to_tag = coalesce(e.to_tag, e.from_tag))`;
     await add("unreadable", table.id, `${width("e")} < ${person.slot} and not ${isShown}`);
   }
-}
-
-/**
- * Names the events that other tables have under the key of one of this person's rows.
- * @returns The chosen events that must stay, because only they lead the next call to those.
- */
-export async function nameOtherKinds<Own extends Facts>(
-  { query }: OpenLog,
-  kinds: Kinds,
-  target: Kind,
-  chosen: readonly Own[],
-  last: number,
-  left: Leftovers,
-): Promise<Own[]> {
-  const tables = new Set(unjudgedTables(kinds, target).flatMap(({ id, why }) => (why === "other-key" ? id : [])));
-  const all = chosen.flatMap((link) =>
-    keysOfRow(kinds, link).keys.flatMap((key) => (key.kind === target ? [] : { ...key, link })),
-  );
-  const keys = [...new Map(all.map((key) => [`${key.kind.id} ${key.value}`, key])).values()];
-  if (tables.size === 0 || keys.length === 0) return [];
-  const sql = { columns: factsSql(kinds), where: `e.table_id in (${[...tables]}) and ${mayLinkSql(kinds)}` };
-  const values = keys.map(({ value }) => value);
-  const links = new Set<Own>();
-  for await (const found of search<Facts>(query, last, sql, values, oldColumnsOf(kinds))) {
-    for (const event of found) {
-      const key = keys.find(({ value, kind }) =>
-        claimsOn(kinds, event, value).some((claim) => claim.type === "own" && claim.kind === kind),
-      );
-      if (key === undefined) continue;
-      left.add("other-key", event.tableId, `${key.value} of ${kinds.nameOf(key.kind)}`);
-      links.add(key.link);
-    }
-  }
-  for (const { tableId } of links) left.add("link", tableId);
-  return [...links];
+  return [...kinds.tables.values()].filter(({ id }) => open.has(id));
 }
 
 function refersTo(kinds: Kinds, { reaches }: Table, target: Kind): boolean {

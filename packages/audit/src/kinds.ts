@@ -40,12 +40,17 @@ interface TableFacts {
   readonly family: string;
   readonly isWatched: boolean;
   readonly isNobodys: boolean;
-  /** The slots of its primary key. */
+  /** The slots of its primary key, and those of the columns that events leave out. */
   readonly key: readonly number[];
+  readonly omitted: readonly number[];
   /** The id of its first event. */
   readonly floor: number;
   /** The tables to which its foreign keys have led while it had no person. */
   readonly reaches: readonly string[];
+  /** The tables that its foreign keys name now. */
+  readonly parents: readonly string[];
+  /** The tables to which foreign keys lead from the root of its person. */
+  readonly rootReaches: readonly string[];
   readonly columns: readonly ColumnFacts[];
 }
 
@@ -76,8 +81,13 @@ export async function readKinds(query: Query): Promise<Kinds> {
          ended is null as "isWatched", settings @> '{"isNobodys": true}' as "isNobodys", key_in(settings) as key, floor,
          array(select jsonb_array_elements_text(settings->'reached') union
            select reached_from(relation_of(t))::regclass::text where ended is null and settings->'person' = '[]') as reaches,
-         naming_columns(t) as columns
-       from tables as t order by id`,
+         array(select slot from columns_in(settings) where omit) as omitted,
+         array(select confrelid::regclass::text from parts_of(relation_of(t))
+           join pg_constraint on conrelid = part and contype = 'f' where ended is null) as parents,
+         array(select reached_from((root->>'oid')::oid)::regclass::text
+           from unnest(columns) as own, jsonb_array_elements(own->'roots') as root where own->>'role' = 'person') as "rootReaches",
+         columns
+       from tables as t, naming_columns(t) as columns order by id`,
     ),
   );
 }

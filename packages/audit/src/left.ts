@@ -14,7 +14,11 @@ const REASONS = {
   "unknown-kind": [true, "their column is no longer the person of a watched table, and nothing proves its kind"],
   "same-key": [true, "they refer to the same key under another kind. Erase the person with that kind too"],
   "other-key": [true, "the table names its persons by another key. Erase the person with that value too"],
-  link: [true, "they lead to the events under the other key. When those are erased, erase this value again"],
+  "shared-key": [
+    true,
+    "their key has been this person's and another's. Erasing that value would take the events of both",
+  ],
+  link: [true, "they lead to the other events that are left. Deal with those, and then repeat this erasure"],
   "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],
   "new-key": [
     true,

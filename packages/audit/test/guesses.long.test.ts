@@ -90,9 +90,11 @@ describe.concurrent("without a guess", () => {
     const result = await erased(audit, "1");
     expect([result.code, result.erased, reasonsOf(result)]).toEqual([
       "incomplete",
-      3,
-      ["public.lines indirect 1", "public.notes unreadable 1", "public.orders disputed 1"],
+      2,
+      ["public.lines indirect 1", "public.notes unreadable 1", "public.orders disputed 1", "public.orders link 1"],
     ]);
+    await shop.open({ tables: { lines: { person: null } } });
+    expect(await erased(audit, "1")).toMatchObject({ code: "incomplete", erased: 1 });
     expect((await contentOf(shop)).match(/early \w+|set otherwise/g)).toEqual(["early two", "set otherwise"]);
     expect(await checked(audit)).toMatchObject({ erased: 1, expired: 2, problems: 0 });
     expect((await exported(audit)).isWhole).toBe(true);
@@ -310,6 +312,63 @@ describe.concurrent("without a guess", () => {
     expect(await erased(audit, "1")).toMatchObject({ isComplete: true });
     await audit.expire({ before: new Date((await exported(audit)).facts.until) });
     expect(new Set((await contentOf(shop)).match(/\w+ order/g))).toEqual(new Set(["held order"]));
+  });
+
+  const ITEMS = `create table users (id int primary key, mail text unique);
+    create table orders (id int primary key, buyer int references users on delete set null, name text);
+    create table items (part_of int references orders, name text); create table news (mail text references users (mail), name text);
+    insert into users values (1, 'own mail'), (2, 'other mail'); insert into news select mail, mail from users;
+    insert into orders values (10, 1, 'own order'), (20, 2, 'other order'); insert into items select id, name from orders`;
+  const BUYERS = { users: { person: "id" }, orders: { person: "buyer" } };
+
+  test.for([
+    ["a guest's order", "insert into orders values (11, null, 'own guest'); update orders set buyer = 1 where id = 11"],
+    [
+      "an order that got its key without a person",
+      `insert into orders values (12, 1, 'own first'); update orders set buyer = null where id = 12;
+       update orders set id = 11 where id = 12; update orders set name = 'own late' where id = 11`,
+    ],
+  ])("who follows each advice of erase leaves nothing of %s, and gets no earlier success", async ([, changes]) => {
+    const shop = await newDatabase(ITEMS);
+    const audit = await shop.open({ tables: { ...BUYERS, items: {} } });
+    await audit.baseline();
+    await shop.app.query(`${changes}; insert into items values (11, 'own item')`);
+    const options = { kind: "users", withoutPerson: "erase" };
+    const reasons = async () => (await erased(audit, "1", options)).left.map(({ why }) => why);
+    for (const _ of [1, 2]) expect(await reasons()).toEqual(["indirect", "link"]);
+    await shop.open({ tables: { items: { person: "part_of" } } });
+    for (const _ of [1, 2]) expect(await reasons()).toEqual(["other-key", "other-key", "link"]);
+    const { left } = await erased(audit, "10", { kind: "orders" });
+    expect(left).toMatchObject([{ why: "other-key", advice: expect.stringContaining('("1 of users")') }]);
+    await erased(audit, "11", { kind: "orders" });
+    expect(await reasons()).toEqual([]);
+    expect(new Set((await contentOf(shop)).match(/(own|other) \w+/g))).toEqual(new Set(["other mail", "other order"]));
+  });
+
+  test.for([
+    ["is omitted", { users: { person: "id", omit: ["mail"] }, news: { person: "mail" } }],
+    ["is in a table that is not watched", { users: { person: "id" }, items: { person: "part_of" } }],
+  ])("erase names a table whose key %s, until a user states its kind", async ([, tables]) => {
+    const shop = await newDatabase(ITEMS);
+    const audit = await shop.open({ tables });
+    await audit.baseline();
+    const table = Object.keys(tables)[1];
+    expect((await erased(audit, "1")).left).toMatchObject([{ why: "other-key", table: `public.${table}` }]);
+    await shop.open({ tables: { [table]: { kind: "things" } } });
+    expect(await erased(audit, "2", { kind: "users" })).toMatchObject({ isComplete: true });
+  });
+
+  test("erase does not advise to erase a key that has also been another person's", async () => {
+    const shop = await newDatabase(ITEMS);
+    const audit = await shop.open({ tables: { users: { person: "id" }, news: { person: "mail" } } });
+    await audit.baseline();
+    await shop.app.query(`delete from news; delete from users where id = 1;
+      insert into users values (3, 'own mail'); insert into news values ('own mail', 'of the next')`);
+    expect(await erased(audit, "1")).toMatchObject({
+      code: "incomplete",
+      erased: 2,
+      left: [{ why: "shared-key", events: 3 }],
+    });
   });
 
   test.for([
