@@ -13,7 +13,7 @@ const REASONS = {
   ],
   "unknown-kind": [true, "their column is no longer the person of a watched table, and nothing proves its kind"],
   "same-key": [true, "they refer to the same key under another kind. Erase the person with that kind too"],
-  "other-key": [true, "the table names its persons by another key. Erase the person with that value too"],
+  "other-key": [true, "the table names its persons by another key. If that is this person's, erase that value too"],
   "shared-key": [
     true,
     "their key has been this person's and another's. Erasing that value would take the events of both",
