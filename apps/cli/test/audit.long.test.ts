@@ -158,6 +158,11 @@ describe("sealane audit", () => {
     expect(await exported(1, [])).toMatch(/a table was not watched: .* expired/);
     await psql("-c", "insert into customers values (20); update customers set id = 21 where id = 20");
     expect(await audit(1, "erase", "21")).toMatch(/^not complete: erased 0 events\n[\s\S]*another key.*"20"/);
+    expect(await audit(1, "erase", "21")).toContain("To leave them, say --keep other-value");
+    expect(await audit(2, "erase", "21", "--keep", "indirect")).toContain("Expected one of disputed");
+    expect(await audit(0, "erase", "21", "--keep", "other-value", "--dry-run")).toMatch(
+      /^would erase 1 event .* leave 1/,
+    );
     expect(await audit(0, "erase", "20")).toMatch(/^erased 2 events/);
     await psql("-c", "insert into customers values (30); insert into invoices values (3, null, 1)");
     await psql("-c", "update invoices set customer = 30 where id = 3; delete from invoices where id = 3");

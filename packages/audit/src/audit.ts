@@ -9,6 +9,7 @@ import { AuditError, misuse } from "./errors.js";
 import { type ExportOptions, exportFile, requireExportOptions } from "./export.js";
 import { type ExpireOptions, type Expiry, expire } from "./forget.js";
 import { type Hold, hold, type ReleaseOptions, release } from "./holding.js";
+import { KEEPABLE } from "./left.js";
 import { ROW_BYTES_MAX } from "./limits.js";
 import { explainRefusal, type Log, type Note, type OpenLog } from "./log.js";
 import type { AuditOptions, EmbeddedAuditOptions } from "./options.js";
@@ -164,6 +165,9 @@ export class Audit {
     for (const name of ["withoutKind", "withoutPerson"] as const)
       if (![undefined, "erase", "keep"].includes(options[name]))
         throw misuse(new TypeError(`"${name}" must be "erase" or "keep"`));
+    const { keep = [] } = options;
+    if (!Array.isArray(keep) || !keep.every((why) => KEEPABLE.includes(why)))
+      throw misuse(new TypeError(`"keep" must be a list of the reasons ${KEEPABLE.join(", ")}`));
     isDryRun(options);
     return this.#deciding(async () => {
       await requireDecided(this.#log);

@@ -1,42 +1,95 @@
-/**
- * Finds what is left of a person under the earlier and later keys that the log has proven
- * (docs/spec/audit-log.md §5).
- */
-import type { Claim, Facts } from "./claims.js";
+/** Finds what is left of a person under earlier and later keys (docs/spec/audit-log.md §5). */
+import { type Claim, type Facts, hasPassed } from "./claims.js";
 import type { Leftovers } from "./left.js";
-import { KEYS_MAX } from "./other-keys.js";
+import { KEYS_MAX, type LinksOf } from "./other-keys.js";
 import type { Found } from "./stored.js";
 
 type Event = Found & Facts;
 
-/** Finds the events that may belong to a key. For a change of that key, it gives the other one. */
-export type EventsUnder = (value: string) => Promise<[event: Event, otherValue: string | undefined][]>;
+/** An event under another key. If it is a change of that key, it comes with the other one. */
+type Rest = [event: Event, otherValue: string | undefined];
+
+export interface Changed<Own> {
+  readonly person: string;
+  /** The events that the erasure of `person` takes. */
+  readonly chosen: ReadonlyMap<Own, Claim>;
+  /** Finds the events that may belong to a key. */
+  readonly eventsUnder: (value: string) => Promise<Rest[]>;
+}
 
 /**
- * Names each other key under which events are left.
- * @param chosen - The events that the erasure of `person` takes.
- * @returns Those of them that must stay, because only they lead the next call to the other events.
+ * Names the events under each key that the log has proven to be this person's too.
+ * @returns The chosen events that lead the next call to them.
  */
-export async function nameChangedKeys<Own extends Event>(
-  person: string,
-  chosen: ReadonlyMap<Own, Claim>,
-  eventsUnder: EventsUnder,
-  left: Leftovers,
-): Promise<Own[]> {
-  const changes = [...chosen].flatMap(([event, { otherValue }]) => (otherValue ? { event, otherValue } : []));
-  const taken = new Set([...chosen.keys()].map(({ id }) => id));
-  // For each key, a table that shows it. The loop also visits the keys that it adds.
-  const keys = new Map(changes.map(({ event, otherValue }) => [otherValue, event.tableId]));
-  let [searches, areNeeded] = [0, false];
-  for (const [value, tableId] of keys) {
-    const isSearched = ++searches <= KEYS_MAX;
-    const rest = isSearched ? (await eventsUnder(value)).filter(([{ id }]) => !taken.has(id)) : [];
-    if (rest.length > 0 || !isSearched) left.add("other-value", tableId, value);
-    for (const [event, otherValue] of rest) {
-      // If a change were a reason to keep another one, a circle of keys could never be erased.
-      if (otherValue === undefined) areNeeded = true;
-      else if (otherValue !== person) keys.set(otherValue, event.tableId);
+export async function nameChangedKeys<Own extends Event>(changed: Changed<Own>, left: Leftovers): Promise<Own[]> {
+  const changes = [...changed.chosen].flatMap(([event, { otherValue }]) => (otherValue ? { event, otherValue } : []));
+  const nameRest = restNamer(changed, "other-value", left);
+  const visited = new Set([changed.person]);
+  const leads = new Set<Own>();
+  let areAllNeeded = false;
+  for (const { event, otherValue } of changes) {
+    // The loop also visits the keys that it adds.
+    const keys = [otherValue];
+    for (const value of keys) {
+      if (visited.has(value)) continue;
+      visited.add(value);
+      const rest = await nameRest(value, event);
+      if (rest === undefined || rest.some(([, next]) => next === undefined)) areAllNeeded = true;
+      else if (rest.length > 0) leads.add(event);
+      keys.push(...(rest ?? []).flatMap(([, next]) => next ?? []));
     }
   }
-  return areNeeded ? changes.map(({ event }) => event) : [];
+  if (left.keeps("other-value")) return [];
+  // If only changes are left, one way to each is enough. Otherwise a circle could never be erased.
+  return areAllNeeded ? changes.map(({ event }) => event) : [...leads];
+}
+
+/**
+ * Names the events under each value from which or to which the key may have changed, unproven.
+ * @returns The chosen events that lead the next call to them.
+ */
+export async function nameNewKeys<Own extends Event>(
+  changed: Changed<Own>,
+  linksOf: LinksOf,
+  left: Leftovers,
+): Promise<Own[]> {
+  const { person, chosen } = changed;
+  const doubts = new Map<string | undefined, Own>();
+  for (const [event, { kind }] of chosen) {
+    for (const { keys, by, isOpen } of await linksOf(event)) {
+      const others = keys.filter(({ value }) => value !== person);
+      const isOwn = by === "rewrite" || keys.some((key) => key.kind === kind && key.value === person);
+      // One of several values would only tempt the user to erase another person.
+      if (by !== "root" && isOwn && (isOpen || others.length > 0))
+        doubts.set(others.length === 1 ? others[0]?.value : undefined, event);
+    }
+  }
+  const nameRest = restNamer(changed, "new-key", left);
+  const leads: Own[] = [];
+  for (const [value, event] of doubts) if ((await nameRest(value, event))?.length !== 0) leads.push(event);
+  return left.keeps("new-key") ? [] : leads;
+}
+
+/**
+ * @returns A function that names what the erasure leaves under a value. If it cannot search for
+ * that, it names the table of the lead, and returns undefined.
+ */
+function restNamer({ chosen, eventsUnder }: Changed<Event>, why: "other-value" | "new-key", left: Leftovers) {
+  const claims = new Map([...chosen].map(([{ id }, claim]) => [id, claim]));
+  const stays = (claim: Claim | undefined, value: string): boolean =>
+    claim === undefined || (hasPassed(claim) && claim.heir === value);
+  const named = new Set<number>();
+  let searches = 0;
+  return async (value: string | undefined, lead: Event): Promise<Rest[] | undefined> => {
+    if (value === undefined || ++searches > KEYS_MAX) {
+      left.add(why, lead.tableId, value, 0);
+      return undefined;
+    }
+    const rest = (await eventsUnder(value)).filter(([{ id }]) => stays(claims.get(id), value));
+    for (const [{ id, tableId }] of rest) {
+      if (!named.has(id)) left.add(why, tableId, value);
+      named.add(id);
+    }
+    return rest;
+  };
 }

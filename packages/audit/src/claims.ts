@@ -61,6 +61,11 @@ export interface Claim {
   readonly isFormer?: boolean;
 }
 
+/** A row that has passed to somebody else is now that one's data. A new key is nobody else. */
+export function hasPassed({ heir, otherValue }: Claim): boolean {
+  return heir !== undefined && otherValue === undefined;
+}
+
 /** The columns of a search for `Facts`. `$4` must be `oldColumnsOf(kinds)`. */
 export function factsSql(kinds: Kinds): string {
   const oldCells = `array(select (old_rows(e)->side->name)::text

@@ -1,14 +1,14 @@
 /** Takes the content out of the events of one person, and names all that it leaves. */
 import { setTimeout as delay } from "node:timers/promises";
 import { safeText } from "@sealane/wire";
-import { type EventsUnder, nameChangedKeys } from "./changed-keys.js";
-import { chooseKind } from "./choose.js";
+import { type Changed, nameChangedKeys, nameNewKeys } from "./changed-keys.js";
+import { chooseKind, refusal } from "./choose.js";
 import {
   type Claim,
   claimsOn,
   type Facts,
   factsSql,
-  HAS_CONTENT,
+  hasPassed,
   mayClaimSql,
   oldColumnsOf,
   ownersIn,
@@ -17,16 +17,18 @@ import { AuditError } from "./errors.js";
 import type { Stored } from "./event.js";
 import { strip } from "./forget.js";
 import { heldError, readCover, readHolds } from "./holds.js";
-import { nameIndirect } from "./indirect.js";
+import { nameIndirect, readUnjudged } from "./indirect.js";
 import { type Kind, type Kinds, readKinds } from "./kinds.js";
-import { type Left, Leftovers } from "./left.js";
-import type { Note, OpenLog } from "./log.js";
+import { type KEEPABLE, type Left, Leftovers } from "./left.js";
+import { listed, type Note, type OpenLog } from "./log.js";
+import { namesakesOf } from "./namesakes.js";
 import { readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
 import { nameReferring } from "./referring.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
 import { type Found, numberedIn, search } from "./stored.js";
+import { nameUnreadable } from "./unreadable.js";
 import { isSerious, judgeFor, verdictOn } from "./verdicts.js";
 
 /** `erase` waits this long for the transactions that have made events before it began. */
@@ -34,12 +36,14 @@ const OPEN_WAIT_MS = 3_000;
 const OPEN_POLL_MS = 50;
 
 export interface EraseOptions extends Note, DryRun {
-  /** What the person is, such as "customers". You need it if the same value names several. */
+  /** What the person is, such as "customers". You need it if the value could name several. */
   readonly kind?: string;
   /** What to do with events that name the person, but no known kind. Needed only in doubt. */
   readonly withoutKind?: "erase" | "keep";
   /** What to do with the events of this person's rows from a time in which those had no person. */
   readonly withoutPerson?: "erase" | "keep";
+  /** Leaves the events that `left` names for these reasons, and calls them `kept`. */
+  readonly keep?: readonly (typeof KEEPABLE)[number][];
   /** Gets the result for each table, also if the call then throws `incomplete`. */
   readonly onReport?: (erasure: Erasure) => void;
 }
@@ -51,7 +55,7 @@ export interface Erasure {
   readonly tables: readonly TableCount[];
   /** The events that still have this value, and those that the log cannot judge. */
   readonly left: readonly Left[];
-  /** Whether no event is left that may be this person's. */
+  /** Whether no event is left that may be this person's, apart from those that the caller keeps. */
   readonly isComplete: boolean;
 }
 
@@ -59,16 +63,15 @@ type Match = Found & Facts & { readonly at: string | null; readonly claims: read
 
 /** @throws {AuditError} `ambiguous`, `held`, `incomplete`. */
 export async function erase(log: OpenLog, person: string, options: EraseOptions): Promise<number> {
-  const { query } = log;
+  const { query, slowQuery } = log;
   const isQuiet = await awaitWriters(log);
   await flush(log, log.signal);
   const [kinds, holds, last] = [await readKinds(query), await readHolds(query), await numberedIn(query)];
   const { matches, unreadable } = await findMatches(log, kinds, person, last);
-  const found = matches.flatMap(({ claims }) => claims.flatMap(({ type, kind }) => (isOwning(type) && kind) || []));
-  const target = chooseKind(kinds, [...new Set(found)], options);
+  const target = await findTarget(log, kinds, person, matches, options);
   const judge = judgeFor(kinds, target, options);
 
-  const left = new Leftovers(kinds);
+  const left = new Leftovers(kinds, options.keep ?? []);
   const chosen = new Map<Match, Claim>();
   for (const match of matches) {
     const verdict = verdictOn(match, judge);
@@ -77,35 +80,39 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   }
   // Only the erasure of that other key has to decide about its events without a kind.
   const judgeOther = judgeFor(kinds, target, { kind: options.kind, withoutKind: options.withoutKind ?? "erase" });
-  const eventsUnder: EventsUnder = async (value) =>
+  const eventsUnder: Changed<Match>["eventsUnder"] = async (value) =>
     (await findMatches(log, kinds, value, last)).matches.flatMap((match) => {
       const verdict = verdictOn(match, judgeOther);
       if (verdict === undefined || !isSerious(verdict)) return [];
       return [[match, verdict.why === "erase" ? verdict.claim.otherValue : undefined]];
     });
-  const changes = await nameChangedKeys(person, chosen, eventsUnder, left);
-  await nameNewKeys(log, kinds, person, chosen, left);
+  const leads = [
+    ...(await nameChangedKeys({ person, chosen, eventsUnder }, left)),
+    ...(await nameNewKeys({ person, chosen, eventsUnder }, await readLinks(slowQuery, kinds), left)),
+  ];
   const mayBeTarget = (kind: Kind | undefined) => target === undefined || kind === target || kind?.by === "guess";
   for (const [tableId, { kind, count }] of unreadable)
     if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
-  const linked = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
-  for (const { tableId } of await unreadableOfRows(log, kinds, linked, person, last)) left.add("unreadable", tableId);
+  const own = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
+  const leadsOfRows = await nameUnreadable(query, kinds, { person, own, last }, left);
   const ownerless = await decideOwnerless(log, kinds, last, chosen, left, options);
   const widened = [...unreadable].flatMap(([id, { isLinked }]) => (isLinked && id !== null ? id : []));
   // Once the person's own events are gone, nothing shows the kind that a repeated call means.
   const meant = target ? [target] : options.kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
-  const unset = await nameIndirect(log, kinds, meant, widened, left);
-  const links = target
-    ? await nameReferring(query, kinds, { person, target, chosen, ownerless, unset, last }, left)
+  const unjudged = await readUnjudged(slowQuery, kinds, meant);
+  const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
+  const referred = target
+    ? await nameReferring(query, kinds, { person, target, chosen, unjudged, unset, last }, left)
     : [];
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 
   const covers = await readCover(log, kinds, chosen.size > 0 ? holds : []);
   const hold = holds.find((each) => [...chosen.keys()].some((match) => covers(each, match)));
   if (hold !== undefined) throw heldError(hold);
-  for (const kept of [...changes, ...links]) chosen.delete(kept);
-  // A row that has passed to somebody else is now that one's data. A new key is nobody else.
-  const hasPassed = ({ heir, otherValue }: Claim): boolean => heir !== undefined && otherValue === undefined;
+  // An event without a claim is found only through the other events of its row.
+  const neighbours = referred.some(({ claims }) => claims.length === 0) ? ownerless : [];
+  for (const lead of [...leads, ...leadsOfRows, ...referred, ...neighbours])
+    if (chosen.delete(lead)) left.add("lead", lead.tableId);
   const passed = new Set([...chosen].flatMap(([{ id }, claim]) => (hasPassed(claim) ? `${id}` : [])));
   const keepsRow = ({ id, after }: Stored) => after !== null && passed.has(id ?? "");
   if (options.dryRun !== true) {
@@ -143,22 +150,16 @@ export async function tablesWith({ query, slowQuery }: OpenLog, person: string, 
   return tables;
 }
 
-function isOwning(type: Claim["type"]): boolean {
-  return type === "own" || type === "disputed";
-}
-
-/** Names each value from which or to which the key of the person may have changed. */
-async function nameNewKeys(log: OpenLog, kinds: Kinds, person: string, chosen: Map<Match, Claim>, left: Leftovers) {
-  const linksOf = await readLinks(log.slowQuery, kinds);
-  for (const [event, { kind }] of chosen) {
-    for (const { keys, by, isOpen } of await linksOf(event)) {
-      const others = keys.filter(({ value }) => value !== person);
-      const isOwn = by === "rewrite" || keys.some((key) => key.kind === kind && key.value === person);
-      // One of several values would only tempt the user to erase another person.
-      if (by !== "root" && isOwn && (isOpen || others.length > 0))
-        left.add("new-key", event.tableId, others.length === 1 ? others[0]?.value : undefined);
-    }
-  }
+/** Finds the kind that the caller means. @throws {AuditError} `ambiguous`. */
+async function findTarget(log: OpenLog, kinds: Kinds, person: string, matches: Match[], options: EraseOptions) {
+  const claims = matches.flatMap((match) => match.claims);
+  const found = claims.flatMap(({ type, kind }) => ((type === "own" || type === "disputed") && kind) || []);
+  const target = chooseKind(kinds, [...new Set(found)], options);
+  if (target === undefined || options.kind !== undefined) return target;
+  const others = await namesakesOf(log.slowQuery, kinds, { person, target, claims });
+  if (others.length === 0) return target;
+  const what = `this value names a person of the kind ${listed([kinds.nameOf(target)])}`;
+  throw refusal(`${what}, and may also stand for one of ${listed(others)}. Say which kind you mean`);
 }
 
 /**
@@ -216,26 +217,6 @@ async function findMatches({ query }: OpenLog, kinds: Kinds, person: string, las
     }
   }
   return { matches, unreadable };
-}
-
-/** Finds the events of the same rows from a time in which the table lacked the column. */
-async function unreadableOfRows(log: OpenLog, kinds: Kinds, own: readonly Facts[], person: string, last: number) {
-  const events = new Map<number, Facts>();
-  const tags = new Set(own.flatMap((event) => event.tags));
-  const where = `${HAS_CONTENT} and e.is_erasable is not true
-    and array[encode(e.from_tag, 'hex'), encode(e.to_tag, 'hex')] && array(select json_array_elements_text($3::json))`;
-  const sql = { columns: factsSql(kinds), where };
-  // A row gets another tag when its key changes.
-  for (let known = 0; known < tags.size; ) {
-    known = tags.size;
-    for await (const found of search<Facts>(log.query, last, sql, [...tags], oldColumnsOf(kinds))) {
-      for (const event of found.filter((each) => claimsOn(kinds, each, person).some(({ isLinked }) => isLinked))) {
-        events.set(event.id, event);
-        for (const tag of event.tags) if (tag !== null) tags.add(tag);
-      }
-    }
-  }
-  return events.values();
 }
 
 /** @returns Whether each transaction has ended that had made events before this call. */

@@ -3,7 +3,7 @@ import { safeText } from "@sealane/wire";
 import { claimsOn, type Facts, factsSql, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
-import { unjudgedTables } from "./indirect.js";
+import { ALL_IDS, type Ids, readUnjudged } from "./indirect.js";
 import type { Column, Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
@@ -28,8 +28,8 @@ export type Covers = (hold: StoredHold, event: Found & Facts) => boolean;
 interface Reach {
   /** Each key that the person may have had, with the name of its kind. */
   readonly keys: { readonly value: string; readonly kind: string | null }[];
-  /** For each table, the id below which the log cannot tell this person's events from others. */
-  readonly tables: Map<number | null, number>;
+  /** For each table, the events in which the log cannot tell this person from others. */
+  readonly tables: Map<number | null, readonly Ids[]>;
   /** The events of the person's rows from a time in which those had no person. */
   readonly ownerless: Set<number>;
 }
@@ -41,7 +41,7 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
     if (hold.person === null) continue;
     const keys = [{ value: hold.person, kind: hold.kind }];
     const meant = kinds.ofPersons.filter((kind) => mayBe(kinds, kind, hold.kind));
-    const tables = new Map(meant.flatMap((kind) => unjudgedTables(kinds, kind)).map(({ id, end }) => [id, end]));
+    const tables = new Map((await readUnjudged(log.slowQuery, kinds, meant)).map(({ id, ids }) => [id, ids]));
     reaches.set(hold, { keys, tables, ownerless: new Set() });
   }
   const claims = ({ keys }: Reach, event: Facts): boolean =>
@@ -60,7 +60,8 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   return (hold, event) => {
     const reach = reaches.get(hold);
     if (reach === undefined) return coversTable(kinds, hold.table_name, event);
-    return event.id < (reach.tables.get(event.tableId) ?? 0) || reach.ownerless.has(event.id) || claims(reach, event);
+    const isUnjudged = reach.tables.get(event.tableId)?.some(({ first, end }) => first <= event.id && event.id < end);
+    return isUnjudged === true || reach.ownerless.has(event.id) || claims(reach, event);
   };
 }
 
@@ -93,10 +94,9 @@ function follow(kinds: Kinds, reach: Reach, { keys, isOpen }: Link): void {
     reach.keys.push(...others);
     return;
   }
-  reach.tables.set(null, Number.POSITIVE_INFINITY); // Programs record their events without a table.
+  reach.tables.set(null, ALL_IDS); // Programs record their events without a table.
   const isOfKind = ({ role, kind }: Column) => role !== "other" && keys.some((key) => mayBe(kinds, kind, key.kind.id));
-  for (const { id, columns } of kinds.tables.values())
-    if (columns.some(isOfKind)) reach.tables.set(id, Number.POSITIVE_INFINITY);
+  for (const { id, columns } of kinds.tables.values()) if (columns.some(isOfKind)) reach.tables.set(id, ALL_IDS);
 }
 
 function coversTable(kinds: Kinds, name: string | null, event: Facts): boolean {

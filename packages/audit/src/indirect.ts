@@ -1,37 +1,46 @@
 /** Finds the events that can have a person's data, although none of their columns has the value. */
-import { HAS_CONTENT } from "./claims.js";
-import type { Kind, Kinds, Table } from "./kinds.js";
-import type { Left, Leftovers } from "./left.js";
+import { HAS_CONTENT, isOwnKey } from "./claims.js";
+import type { Query } from "./database.js";
+import type { Column, Kind, Kinds, Table } from "./kinds.js";
+import type { Leftovers } from "./left.js";
 import type { OpenLog } from "./log.js";
 
-/** Nothing says whose the events of this table are, as far as their ids are below `end`. */
-export interface Unjudged {
-  readonly id: number;
-  readonly why: Left["why"];
+/** The ids of events from `first` on, and below `end`. */
+export interface Ids {
+  readonly first: number;
   readonly end: number;
 }
 
-export function unjudgedTables(kinds: Kinds, target: Kind): Unjudged[] {
-  const tables = [...kinds.tables.values()];
-  return tables.flatMap((table): Unjudged[] => {
+export const ALL_IDS: readonly Ids[] = [{ first: 0, end: Number.MAX_SAFE_INTEGER }];
+
+/** This table refers to rows of a kind of persons. Nothing says whose its events with these ids are. */
+export interface Unjudged {
+  readonly id: number;
+  readonly why: "indirect" | "unreadable" | "hidden-key";
+  readonly ids: readonly Ids[];
+}
+
+export async function readUnjudged(slowQuery: Query, kinds: Kinds, meant: readonly Kind[]): Promise<Unjudged[]> {
+  const homes = new Map(meant.map((kind) => [kind, homesOf(kinds, kind)]));
+  const unjudged: Unjudged[] = [];
+  for (const table of kinds.tables.values()) {
     const { id, columns, isNobodys, isWatched } = table;
     const person = columns.find(({ role }) => role === "person");
-    // The table of the key itself has the value in its rows.
-    if (columns.some(({ kind }) => kind === target)) return [];
     if (person === undefined) {
-      const why = isWatched ? "indirect" : "unreadable";
-      return !isNobodys && refersTo(kinds, table, target) ? [{ id, why, end: Number.MAX_SAFE_INTEGER }] : [];
+      if (!isNobodys && [...homes].some(([kind, own]) => refersIndirectly(table, kind, own)))
+        unjudged.push({ id, why: isWatched ? "indirect" : "unreadable", ids: ALL_IDS });
+      continue;
     }
     const { root } = person;
-    if (root === undefined || person.isStated || kinds.sharesRoot(person.kind, target)) return [];
-    const [homes, home] = [homesOf(kinds, target), tables.find((each) => each.isWatched && each.table === root.table)];
-    if (![root.table, ...(home === undefined ? table.rootReaches : [])].some((each) => homes.has(each))) return [];
-    // From its first event on, the table of that key says whose each value is, if it shows the key.
-    const isShown = home?.columns.some(
-      ({ name, isPlain, slot }) => name === root.column && isPlain && !home.omitted.includes(slot),
+    if (root === undefined) continue;
+    const home = [...kinds.tables.values()].find((each) => each.isWatched && each.table === root.table);
+    const reached = [root.table, ...(home === undefined ? table.rootReaches : [])];
+    const refers = [...homes].some(
+      ([kind, own]) => !hasKeyOf(kinds, table, kind) && reached.some((each) => own.has(each)),
     );
-    return [{ id, why: "other-key", end: home !== undefined && isShown ? home.floor : Number.MAX_SAFE_INTEGER }];
-  });
+    if (refers) unjudged.push({ id, why: "hidden-key", ids: await hiddenIds(slowQuery, home, root.column) });
+  }
+  return unjudged;
 }
 
 /**
@@ -42,23 +51,26 @@ export function unjudgedTables(kinds: Kinds, target: Kind): Unjudged[] {
 export async function nameIndirect(
   { slowQuery }: OpenLog,
   kinds: Kinds,
-  meant: readonly Kind[],
+  { meant, unjudged }: { readonly meant: readonly Kind[]; readonly unjudged: readonly Unjudged[] },
   widened: readonly number[],
   left: Leftovers,
 ): Promise<Table[]> {
-  const add = async (why: Left["why"], id: number, where: string): Promise<boolean> => {
+  const add = async (why: Unjudged["why"], id: number, where: string): Promise<boolean> => {
     const sql = `select count(*) from events as e where table_id = $1::int and notice is null and ${HAS_CONTENT} and ${where}`;
     const events = (await slowQuery<{ count: number }>(sql, id))[0]?.count ?? 0;
     if (events > 0) left.add(why, id, undefined, events);
     return events > 0;
   };
-  const unjudged = new Map(meant.flatMap((kind) => unjudgedTables(kinds, kind)).map((each) => [each.id, each]));
   const open = new Set<number>();
-  for (const { id, why, end } of unjudged.values())
-    if ((await add(why, id, `id < ${end}`)) && why === "indirect") open.add(id);
+  for (const { id, why, ids } of unjudged) {
+    const where = ids.map(({ first, end }) => `id >= ${first} and id < ${end}`).join(" or ");
+    if ((await add(why, id, `(${where})`)) && why === "indirect") open.add(id);
+  }
   for (const table of widened.flatMap((id) => kinds.tables.get(id) ?? [])) {
     const person = table.columns.find(({ role, kind }) => role === "person" && meant.includes(kind));
-    if (person === undefined || !refersTo(kinds, table, person.kind)) continue;
+    if (person === undefined) continue;
+    const homes = homesOf(kinds, person.kind);
+    if (!table.reaches.some((each) => homes.has(each))) continue;
     // A row that was deleted before it got that column has never shown its person.
     const width = (event: string): string => `cardinality(coalesce(${event}.after, ${event}.before))`;
     const isShown = `exists (select from events as later where later.table_id = e.table_id and ${width("later")} >= ${person.slot}
@@ -68,9 +80,43 @@ export async function nameIndirect(
   return [...kinds.tables.values()].filter(({ id }) => open.has(id));
 }
 
-function refersTo(kinds: Kinds, { reaches }: Table, target: Kind): boolean {
-  const homes = homesOf(kinds, target);
-  return reaches.some((table) => homes.has(table));
+/** The foreign keys of a table in which no column has the value of such a person. */
+export function indirectKeys({ columns, foreignKeys }: Table, target: Kind): Table["foreignKeys"] {
+  const direct = columns.flatMap(({ kind, name }) => (kind === target ? name : []));
+  return foreignKeys.filter((key) => !key.columns.some((name) => direct.includes(name)));
+}
+
+function refersIndirectly(table: Table, target: Kind, homes: ReadonlySet<string>): boolean {
+  const reached = table.columns.some(({ kind }) => kind === target)
+    ? indirectKeys(table, target).flatMap((key) => [key.table, ...key.reaches])
+    : table.reaches;
+  return reached.some((each) => homes.has(each));
+}
+
+/** Whether each row of a table shows which of these persons it stands for, or belongs to. */
+function hasKeyOf(kinds: Kinds, { columns }: Table, target: Kind): boolean {
+  const isKey = (column: Column): boolean => column.role === "person" || column.isUnique || isOwnKey(column);
+  return columns.some((column) => isKey(column) && (column.kind === target || kinds.sharesRoot(column.kind, target)));
+}
+
+/** The table of a key says whose each value is, but only while its events show that key. */
+async function hiddenIds(slowQuery: Query, home: Table | undefined, name: string): Promise<readonly Ids[]> {
+  const column = home?.columns.find((each) => each.name === name);
+  if (home === undefined || column?.isPlain !== true || home.omitted.includes(column.slot)) return ALL_IDS;
+  return slowQuery<Ids>(
+    `with notices as (
+       select id, what, notice, layout from events where table_id = $1::int and notice is not null and what in ('watch', 'alter', 'gap')
+     ), layouts as (
+       select id, layout::jsonb->'columns' @> jsonb_build_array(jsonb_build_object('slot', $2::int)) as is_shown from notices where what <> 'gap'
+     )
+     select 0 as first, greatest($3::bigint, min(id)) as "end" from layouts where id > all (select id from layouts where not is_shown)
+     union all
+     select coalesce((select max(id) + 1 from events where id < gap.id and at < (gap.notice::json->>'since')::timestamptz), 0), id
+     from notices as gap where what = 'gap'`,
+    home.id,
+    column.slot,
+    home.floor,
+  );
 }
 
 /** The tables whose rows are those of such persons, under each name that they have had. */

@@ -32,6 +32,13 @@ interface ColumnFacts {
   readonly roots: readonly (Root | null)[];
 }
 
+interface ForeignKey {
+  readonly columns: readonly string[];
+  /** The table that it names, and those to which foreign keys lead from there. */
+  readonly table: string;
+  readonly reaches: readonly string[];
+}
+
 interface TableFacts {
   readonly id: number;
   readonly table: string;
@@ -47,8 +54,7 @@ interface TableFacts {
   readonly floor: number;
   /** The tables to which its foreign keys have led while it had no person. */
   readonly reaches: readonly string[];
-  /** The tables that its foreign keys name now. */
-  readonly parents: readonly string[];
+  readonly foreignKeys: readonly ForeignKey[];
   /** The tables to which foreign keys lead from the root of its person. */
   readonly rootReaches: readonly string[];
   readonly columns: readonly ColumnFacts[];
@@ -82,8 +88,12 @@ export async function readKinds(query: Query): Promise<Kinds> {
          array(select jsonb_array_elements_text(settings->'reached') union
            select reached_from(relation_of(t))::regclass::text where ended is null and settings->'person' = '[]') as reaches,
          array(select slot from columns_in(settings) where omit) as omitted,
-         array(select confrelid::regclass::text from parts_of(relation_of(t))
-           join pg_constraint on conrelid = part and contype = 'f' where ended is null) as parents,
+         array(select jsonb_build_object('columns', own, 'table', confrelid::regclass::text,
+             'reaches', array(select reached_from(confrelid)::regclass::text))
+           from (select distinct confrelid, array(select attname::text from pg_attribute
+               where attrelid = conrelid and attnum = any(conkey) order by 1) as own
+             from parts_of(relation_of(t)) join pg_constraint on conrelid = part and contype = 'f' and conparentid = 0
+             where ended is null) as each_key) as "foreignKeys",
          array(select reached_from((root->>'oid')::oid)::regclass::text
            from unnest(columns) as own, jsonb_array_elements(own->'roots') as root where own->>'role' = 'person') as "rootReaches",
          columns

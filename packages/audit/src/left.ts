@@ -14,11 +14,15 @@ const REASONS = {
   "unknown-kind": [true, "their column is no longer the person of a watched table, and nothing proves its kind"],
   "same-key": [true, "they refer to the same key under another kind. Erase the person with that kind too"],
   "other-key": [true, "the table names its persons by another key. If that is this person's, erase that value too"],
+  "hidden-key": [
+    true,
+    "the table names its persons by another key, and the log cannot show whose that is. Erase this person's values there, if it has any",
+  ],
   "shared-key": [
     true,
     "their key has been this person's and another's. Erasing that value would take the events of both",
   ],
-  link: [true, "they lead to the other events that are left. Deal with those, and then repeat this erasure"],
+  lead: [true, "they lead to the other events that are left. Deal with those, and then repeat this erasure"],
   "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],
   "new-key": [
     true,
@@ -31,6 +35,17 @@ const REASONS = {
   uncommitted: [true, "a transaction that has made events is still open. Erase again when it has ended"],
 } as const;
 
+/** No setting ends these doubts, so the caller can decide to keep such events. */
+export const KEEPABLE = [
+  "disputed",
+  "unreadable",
+  "other-key",
+  "hidden-key",
+  "shared-key",
+  "other-value",
+  "new-key",
+] as const satisfies readonly Left["why"][];
+
 export interface Left extends TableCount {
   readonly why: keyof typeof REASONS;
   /** Whether they are, or may be, events of this person. The erasure is then not complete. */
@@ -41,15 +56,24 @@ export interface Left extends TableCount {
 
 export class Leftovers {
   readonly #kinds: Kinds;
+  readonly #keep: readonly Left["why"][];
   readonly #tallies = new Map<string, { why: Left["why"]; advice: string; tally: Tally }>();
 
-  constructor(kinds: Kinds) {
+  constructor(kinds: Kinds, keep: readonly Left["why"][]) {
     this.#kinds = kinds;
+    this.#keep = keep;
+  }
+
+  /** Whether the caller has decided to keep such events. The next call then needs no lead to them. */
+  keeps(why: Left["why"]): boolean {
+    return this.#keep.includes(why);
   }
 
   /** @param detail - The kind or the value that the reason speaks of. */
-  add(why: Left["why"], tableId: number | null, detail?: string, events = 1): void {
-    const advice = `${REASONS[why][1]}${detail === undefined ? "" : ` (${JSON.stringify(detail)})`}`;
+  add(reason: Left["why"], tableId: number | null, detail?: string, events = 1): void {
+    const why = this.keeps(reason) ? "kept" : reason;
+    const text = why === reason ? REASONS[why][1] : `they may be this person's, and you chose to keep "${reason}"`;
+    const advice = `${text}${detail === undefined ? "" : ` (${JSON.stringify(detail)})`}`;
     const own = this.#tallies.get(advice) ?? { why, advice, tally: new Tally(this.#kinds) };
     this.#tallies.set(advice, own);
     own.tally.add(tableId, events);

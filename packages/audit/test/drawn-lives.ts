@@ -1,34 +1,13 @@
 /**
  * The property test of `erase`, `expire`, holds and restores. Its oracle reads the marks of
- * `drawn-schemas.ts` in the events before and after each call. SEALANE_SEED chooses other lives.
+ * `drawn-schemas.ts` in the events before and after each call.
  */
-import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { isProven, lives, markOf, PEOPLES, schemaOf } from "./drawn-schemas.js";
-
-/** A life waits for the ledger's clock most of the time, so several run side by side. */
-const LIVES_AT_ONCE = 4;
+import { testLives } from "./lives.js";
 
 export function testDrawnLives(server, count: number): void {
-  const seed = Number(process.env.SEALANE_SEED ?? 1);
-  const all = fc.sample(lives, { seed, numRuns: count, unbiased: true });
-  async function live(drawn) {
-    const life = new Life(server, drawn);
-    await life.begin();
-    for (const [index, step] of drawn.steps.entries()) {
-      await life[step.action](step).catch((error) => {
-        error.message += `\nseed ${seed}, last step of ${JSON.stringify({ ...drawn, steps: drawn.steps.slice(0, index + 1) })}`;
-        throw error;
-      });
-    }
-    await life.end();
-  }
-  const firsts = [...all.keys()].filter((index) => index % LIVES_AT_ONCE === 0);
-  test.for(firsts)("drawn lives from %i on lose nothing of others, and hide nothing that is left", async (first) => {
-    const ends = await Promise.allSettled(all.slice(first, first + LIVES_AT_ONCE).map(live));
-    const errors = ends.flatMap(({ reason }) => reason ?? []);
-    if (errors.length > 0) throw errors[0];
-  });
+  testLives("drawn lives from %i on", lives, count, (drawn) => new Life(server, drawn));
 }
 
 class Life {
@@ -149,8 +128,9 @@ class Life {
       ).toContain(result.code);
       return expect(removed).toEqual([]);
     }
-    // Without the full name of a kind, the caller can mean any one people that fits.
-    const meant = PEOPLES.filter((each) => (naming === "full" ? each === people : each.endsWith(kind ?? "")));
+    // If the log may never have known the person, a shorter name can mean any one people that fits.
+    const isClear = naming === "full" || this.drawn.watchesPeoples;
+    const meant = PEOPLES.filter((each) => (isClear ? each === people : each.endsWith(kind ?? "")));
     const { left } = result.report;
     const hasOtherKey = left.some(({ why }) => why === "other-value");
     const faults = meant.map((victim) => {

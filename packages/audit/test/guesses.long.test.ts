@@ -1,23 +1,10 @@
 /** No guess decides what is destroyed, and no restore ends a decision in silence. */
 import { describe, expect, test, vi } from "vitest";
+import { contentOf, erased } from "./reports.js";
 import { useServer } from "./server.js";
 
 const SHOP = `create table customers (id int primary key, name text);
   create table orders (id int primary key, buyer int references customers, seller int references customers, name text)`;
-
-/** Returns the report, and the code of the error if there is one. */
-async function erased(audit, person: string, options = {}) {
-  const result = {};
-  await audit
-    .erase(person, { ...options, onReport: (report) => Object.assign(result, report) })
-    .catch(({ code, message }) => Object.assign(result, { code, message }));
-  return result;
-}
-
-async function contentOf({ owner }): Promise<string> {
-  return (await owner.query("select string_agg(concat(before, after), ' ') as text from sealane_audit.events")).rows[0]
-    .text;
-}
 
 describe.concurrent("without a guess", () => {
   const { newDatabase, restored, dumpOf, exported, checked } = useServer(true);
@@ -90,11 +77,25 @@ describe.concurrent("without a guess", () => {
     const result = await erased(audit, "1");
     expect([result.code, result.erased, reasonsOf(result)]).toEqual([
       "incomplete",
-      2,
-      ["public.lines indirect 1", "public.notes unreadable 1", "public.orders disputed 1", "public.orders link 1"],
+      1,
+      [
+        "public.lines indirect 1",
+        "public.notes lead 1",
+        "public.notes unreadable 1",
+        "public.orders disputed 1",
+        "public.orders lead 1",
+      ],
     ]);
     await shop.open({ tables: { lines: { person: null } } });
-    expect(await erased(audit, "1")).toMatchObject({ code: "incomplete", erased: 1 });
+    expect(await erased(audit, "1", { keep: ["disputed"] })).toMatchObject({
+      code: "incomplete",
+      erased: 1,
+      left: [{ why: "unreadable" }, { why: "lead" }, { why: "kept" }],
+    });
+    expect(await erased(audit, "1", { keep: ["disputed", "unreadable"] })).toMatchObject({
+      isComplete: true,
+      erased: 1,
+    });
     expect((await contentOf(shop)).match(/early \w+|set otherwise/g)).toEqual(["early two", "set otherwise"]);
     expect(await checked(audit)).toMatchObject({ erased: 1, expired: 2, problems: 0 });
     expect((await exported(audit)).isWhole).toBe(true);
@@ -116,11 +117,12 @@ describe.concurrent("without a guess", () => {
       erased: 1,
       left: [{ why: "unknown-kind" }],
     });
-    expect(await audit.erase("4")).toBe(1);
+    expect((await erased(audit, "4")).code).toBe("ambiguous");
+    expect(await audit.erase("4", { kind: "id" })).toBe(1);
     await shop.app.query("begin; delete from customers where id = 20");
-    expect(await erased(audit, "20")).toMatchObject({
+    expect(await erased(audit, "20", { kind: "customers" })).toMatchObject({
       code: "incomplete",
-      left: [{ why: "other-value" }, { why: "uncommitted" }],
+      left: [{ why: "other-value" }, { why: "uncommitted" }, { why: "lead" }],
     });
     await shop.app.query("commit");
     await expect(audit.erase("3", { dryrun: true })).rejects.toThrow("dryRun: true");
@@ -134,15 +136,13 @@ describe.concurrent("without a guess", () => {
     await shop.app.query(
       [...change(1, 10), ...change(2, 20, 200, 2), ...change(3, 30), "delete from customers where id <> 30"].join(";"),
     );
-    const named = async (person) => (await erased(audit, person)).left.map(({ advice }) => /"(\d+)"/.exec(advice)[1]);
+    const named = async (person) =>
+      (await erased(audit, person)).left.flatMap(({ advice }) => /"(\d+)"/.exec(advice)?.[1] ?? []);
     expect([await named("1"), await named("1"), await named("10"), await named("1")]).toEqual([["10"], ["10"], [], []]);
     // Under the key 30, the log has nothing but the change.
     expect(await named("3")).toEqual([]);
-    expect([await named("20"), await named("20")]).toEqual([
-      ["2", "200"],
-      ["2", "200"],
-    ]);
-    expect([await named("2"), await named("200")]).toEqual([["20", "200"], []]);
+    expect([await named("20"), await named("20")]).toEqual([["2"], ["2"]]);
+    expect([await named("2"), await named("2"), await named("20")]).toEqual([["20"], ["20"], []]);
     const whole = "select from sealane_audit.events where before is not null or after is not null";
     expect((await shop.owner.query(whole)).rowCount).toBe(0);
   });
@@ -195,11 +195,14 @@ describe.concurrent("without a guess", () => {
     await shop.app.query(`insert into notes values (1, 'old@example.org', 'own note');
       update users set mail = 'new@example.org'; delete from notes;
       insert into shifts values (1, 1); update shifts set worker = 2`);
-    expect(await erased(audit, "new@example.org")).toMatchObject({
-      code: "incomplete",
-      left: [{ why: "new-key", advice: expect.stringContaining('("old@example.org")') }],
-    });
-    expect(await erased(audit, "old@example.org")).toMatchObject({ isComplete: true, erased: 1 });
+    for (const _ of [1, 2])
+      expect(await erased(audit, "new@example.org")).toMatchObject({
+        code: "incomplete",
+        left: [{ why: "new-key", advice: expect.stringContaining('("old@example.org")') }, { why: "lead" }],
+      });
+    // The change has a row under the new value, which only the erasure of that value takes.
+    expect(await erased(audit, "old@example.org")).toMatchObject({ code: "incomplete", erased: 1 });
+    expect(await erased(audit, "new@example.org")).toMatchObject({ isComplete: true, erased: 1 });
     expect(await contentOf(shop)).not.toContain("own note");
     // Without a cascade, a row has only changed hands.
     expect(await erased(audit, "1")).toMatchObject({ isComplete: true, erased: 2 });
@@ -249,10 +252,13 @@ describe.concurrent("without a guess", () => {
     await shop.app.query("delete from customers");
     const named = (ending) => ({
       code: "incomplete",
-      left: [{ why: "new-key", advice: expect.stringMatching(ending) }],
+      left: [{ why: "new-key", advice: expect.stringMatching(ending) }, { why: "lead" }],
     });
-    expect(await erased(audit, "C-1")).toMatchObject(named(/ \("1"\)$/));
-    expect(await erased(audit, "1")).toMatchObject({ isComplete: true, erased: 2 });
+    for (const _ of [1, 2]) expect(await erased(audit, "C-1")).toMatchObject(named(/ \("1"\)$/));
+    // Each of the two erasures waits for the other, until the caller ends one.
+    expect(await erased(audit, "1")).toMatchObject(named(/ \("C-1"\)$/));
+    expect(await erased(audit, "1", { keep: ["new-key"] })).toMatchObject({ isComplete: true, erased: 1 });
+    expect(await erased(audit, "C-1")).toMatchObject({ isComplete: true, erased: 1, left: [] });
     expect(await erased(audit, "C-2", { dryRun: true })).toMatchObject(named(/too$/));
     await audit.hold("case", { person: "3" });
     expect((await erased(audit, "C-200")).code).toBe("held");
@@ -288,87 +294,6 @@ describe.concurrent("without a guess", () => {
     expect(new Set((await contentOf(shop)).match(/(held|free) \w+/g))).toEqual(
       new Set(["held early", "held late", "held item", "held letter"]),
     );
-  });
-
-  test.for(["user_id", "id"])("a user's orders are those of the customer whose person is %s", async (person) => {
-    const shop = await newDatabase(`create table users (id int primary key);
-      create table customers (id int primary key, user_id int unique references users);
-      create table orders (id int primary key, buyer int references customers, name text);
-      insert into users values (1), (2), (3); insert into customers select id + 10, id from users;
-      insert into orders values (1, 11, 'gone order'), (2, 12, 'held order'), (3, 13, 'free order')`);
-    const audit = await shop.open({
-      tables: { orders: { person: "buyer" }, users: { person: "id" }, customers: { person } },
-    });
-    await audit.baseline();
-    await audit.hold("case", { person: "2", kind: "users" });
-    await shop.app.query("delete from orders; delete from customers; delete from users");
-    expect((await erased(audit, "12")).code).toBe("held");
-    const advice = expect.stringContaining(person === "id" ? "another key" : '("11 of customers")');
-    const left = [{ why: "other-key", events: 2, advice }, ...(person === "id" ? [] : [{ why: "link", events: 1 }])];
-    // A program that tries again must not get a success.
-    for (const options of [{ dryRun: true }, {}, {}])
-      expect(await erased(audit, "1", options)).toMatchObject({ code: "incomplete", left });
-    await erased(audit, "11");
-    expect(await erased(audit, "1")).toMatchObject({ isComplete: true });
-    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
-    expect(new Set((await contentOf(shop)).match(/\w+ order/g))).toEqual(new Set(["held order"]));
-  });
-
-  const ITEMS = `create table users (id int primary key, mail text unique);
-    create table orders (id int primary key, buyer int references users on delete set null, name text);
-    create table items (part_of int references orders, name text); create table news (mail text references users (mail), name text);
-    insert into users values (1, 'own mail'), (2, 'other mail'); insert into news select mail, mail from users;
-    insert into orders values (10, 1, 'own order'), (20, 2, 'other order'); insert into items select id, name from orders`;
-  const BUYERS = { users: { person: "id" }, orders: { person: "buyer" } };
-
-  test.for([
-    ["a guest's order", "insert into orders values (11, null, 'own guest'); update orders set buyer = 1 where id = 11"],
-    [
-      "an order that got its key without a person",
-      `insert into orders values (12, 1, 'own first'); update orders set buyer = null where id = 12;
-       update orders set id = 11 where id = 12; update orders set name = 'own late' where id = 11`,
-    ],
-  ])("who follows each advice of erase leaves nothing of %s, and gets no earlier success", async ([, changes]) => {
-    const shop = await newDatabase(ITEMS);
-    const audit = await shop.open({ tables: { ...BUYERS, items: {} } });
-    await audit.baseline();
-    await shop.app.query(`${changes}; insert into items values (11, 'own item')`);
-    const options = { kind: "users", withoutPerson: "erase" };
-    const reasons = async () => (await erased(audit, "1", options)).left.map(({ why }) => why);
-    for (const _ of [1, 2]) expect(await reasons()).toEqual(["indirect", "link"]);
-    await shop.open({ tables: { items: { person: "part_of" } } });
-    for (const _ of [1, 2]) expect(await reasons()).toEqual(["other-key", "other-key", "link"]);
-    const { left } = await erased(audit, "10", { kind: "orders" });
-    expect(left).toMatchObject([{ why: "other-key", advice: expect.stringContaining('("1 of users")') }]);
-    await erased(audit, "11", { kind: "orders" });
-    expect(await reasons()).toEqual([]);
-    expect(new Set((await contentOf(shop)).match(/(own|other) \w+/g))).toEqual(new Set(["other mail", "other order"]));
-  });
-
-  test.for([
-    ["is omitted", { users: { person: "id", omit: ["mail"] }, news: { person: "mail" } }],
-    ["is in a table that is not watched", { users: { person: "id" }, items: { person: "part_of" } }],
-  ])("erase names a table whose key %s, until a user states its kind", async ([, tables]) => {
-    const shop = await newDatabase(ITEMS);
-    const audit = await shop.open({ tables });
-    await audit.baseline();
-    const table = Object.keys(tables)[1];
-    expect((await erased(audit, "1")).left).toMatchObject([{ why: "other-key", table: `public.${table}` }]);
-    await shop.open({ tables: { [table]: { kind: "things" } } });
-    expect(await erased(audit, "2", { kind: "users" })).toMatchObject({ isComplete: true });
-  });
-
-  test("erase does not advise to erase a key that has also been another person's", async () => {
-    const shop = await newDatabase(ITEMS);
-    const audit = await shop.open({ tables: { users: { person: "id" }, news: { person: "mail" } } });
-    await audit.baseline();
-    await shop.app.query(`delete from news; delete from users where id = 1;
-      insert into users values (3, 'own mail'); insert into news values ('own mail', 'of the next')`);
-    expect(await erased(audit, "1")).toMatchObject({
-      code: "incomplete",
-      erased: 2,
-      left: [{ why: "shared-key", events: 3 }],
-    });
   });
 
   test.for([

@@ -1,11 +1,12 @@
 /** `sealane audit erase` and `expire`. */
-import type { Audit, EraseOptions, Erasure, ExpiryReport, TableCount } from "@sealane/audit";
+import type { Audit, EraseOptions, Erasure, ExpiryReport, Left, TableCount } from "@sealane/audit";
 import { counted, visibleText } from "@sealane/verify/parts";
 import { errorCode } from "@sealane/wire";
 import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { type Age, timeAgo } from "./age.js";
+import { KEEPABLE } from "./keepable.js";
 import { type AuditFlags, countLines, noteOf, requireTyped, withAudit } from "./open.js";
 
 /** No month is shorter, so an age in months never needs a confirmation. */
@@ -17,16 +18,17 @@ const ANSWER_CHARS_MAX = 100;
 export async function erasePerson(
   io: Io,
   person: string,
-  flags: AuditFlags & Pick<EraseOptions, "kind" | "withoutKind" | "withoutPerson">,
+  flags: AuditFlags & Pick<EraseOptions, "kind" | "withoutKind" | "withoutPerson" | "keep">,
   command: Command,
 ): Promise<void> {
-  requireTyped(command, "kind", "withoutKind", "withoutPerson");
-  const { kind, withoutKind, withoutPerson, dryRun = false } = flags;
+  requireTyped(command, "kind", "withoutKind", "withoutPerson", "keep");
+  const { kind, withoutKind, withoutPerson, keep, dryRun = false } = flags;
   const options = {
     ...noteOf(flags),
     ...(kind !== undefined && { kind }),
     ...(withoutKind && { withoutKind }),
     ...(withoutPerson && { withoutPerson }),
+    ...(keep && { keep }),
     dryRun,
   };
   const { erasure, stillIn } = await withAudit(io, flags, async (audit) => {
@@ -50,23 +52,28 @@ export async function erasePerson(
   if (!isComplete)
     throw new CliError(`the erasure ${dryRun ? "would not be" : "is not"} complete: other events may be this person's`);
   // A mistyped person must not look like an erasure.
-  if (erased === 0)
-    throw new CliError("no event names this person, so nothing was erased. Check the value and its kind");
+  if (erased === 0) {
+    const how = "Check the value and its kind, unless an earlier call has erased this person";
+    throw new CliError(`no event names this person, so nothing was erased. ${how}`);
+  }
 }
 
 function erasureLines({ kind, erased, tables, left, isComplete }: Erasure, dryRun: boolean): string[] {
   const ofKind = dryRun && kind !== null ? ` of the kind ${JSON.stringify(kind)}` : "";
   const done = `${dryRun ? "would erase" : "erased"} ${counted(erased, "event")}${ofKind}`;
   const others = left.reduce((sum, { events }) => sum + events, 0);
-  const rest =
-    others === 0 ? "" : `, and ${dryRun ? "leave" : "left"} ${counted(others, "other event")} with this value`;
+  const rest = others === 0 ? "" : `, and ${dryRun ? "leave" : "left"} ${counted(others, "other event")}`;
   const leftLines = left.flatMap((each) => {
-    const [what] = each.events === 0 ? ["  the log"] : countLines([each]);
-    const hint = each.why === "ownerless" ? ". See --without-person" : "";
-    return [`${what} ${each.mayBeOwn ? "NOT ERASED" : "left"}`, `    ${each.advice}${hint}`];
+    const [what] = each.events === 0 ? [`  ${each.table ?? "the log"}`] : countLines([each]);
+    return [`${what} ${each.mayBeOwn ? "NOT ERASED" : "left"}`, `    ${each.advice}${hintFor(each.why)}`];
   });
   const headline = isComplete ? `${done}${rest}` : `not complete: ${done}`;
   return [headline, ...(dryRun || left.length > 0 ? countLines(tables) : []), ...leftLines].map(visibleText);
+}
+
+function hintFor(why: Left["why"]): string {
+  if (why === "ownerless") return ". See --without-person";
+  return KEEPABLE.includes(why) ? `. To leave them, say --keep ${why}` : "";
 }
 
 export async function expireEvents(

@@ -1,6 +1,7 @@
 /** `sealane audit`: an audit log for PostgreSQL, without a program of your own. */
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { age } from "../audit/age.js";
+import { keepable } from "../audit/keepable.js";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import { CHECKPOINTS } from "../proof/record-options.js";
@@ -124,7 +125,7 @@ export function addAudit(program: Command, io: Io): void {
     ),
   )
     .argument("<person>", "the value in the column of the person")
-    .option("--kind <kind>", "what the person is; you need it if the value names several")
+    .option("--kind <kind>", "what the person is; you need it if the value could name several")
     .addOption(
       new Option("--without-kind <what>", "what to do with events that name the person, but no kind").choices([
         "erase",
@@ -137,6 +138,7 @@ export function addAudit(program: Command, io: Io): void {
         "what to do with events of the person's rows while those had no person",
       ).choices(["erase", "keep"]),
     )
+    .option("--keep <reason>", "leave the events that it names for this reason; may be repeated", collect(keepable))
     .option("--dry-run", "show what it would erase and leave in each table, and erase nothing")
     .action(onDemand(io, async () => (await remove()).erasePerson));
 

@@ -1,0 +1,40 @@
+/** Finds the events of a person's rows from a time in which their table lacked the person's column. */
+import { claimsOn, type Facts, factsSql, HAS_CONTENT, oldColumnsOf } from "./claims.js";
+import type { Query } from "./database.js";
+import type { Kinds } from "./kinds.js";
+import type { Leftovers } from "./left.js";
+import { search } from "./stored.js";
+
+/**
+ * Names those events.
+ * @param own - The chosen events of such tables.
+ * @returns One of them for each row, which leads the next call to its earlier events.
+ */
+export async function nameUnreadable<Own extends Facts>(
+  query: Query,
+  kinds: Kinds,
+  { person, own, last }: { readonly person: string; readonly own: readonly Own[]; readonly last: number },
+  left: Leftovers,
+): Promise<Own[]> {
+  const events = new Map<number, Facts>();
+  const tags = new Set(own.flatMap((event) => event.tags));
+  const where = `${HAS_CONTENT} and e.is_erasable is not true
+    and array[encode(e.from_tag, 'hex'), encode(e.to_tag, 'hex')] && array(select json_array_elements_text($3::json))`;
+  const sql = { columns: factsSql(kinds), where };
+  // A row gets another tag when its key changes.
+  for (let known = 0; known < tags.size; ) {
+    known = tags.size;
+    for await (const found of search<Facts>(query, last, sql, [...tags], oldColumnsOf(kinds))) {
+      for (const event of found.filter((each) => claimsOn(kinds, each, person).some(({ isLinked }) => isLinked))) {
+        events.set(event.id, event);
+        for (const tag of event.tags) if (tag !== null) tags.add(tag);
+      }
+    }
+  }
+  for (const { tableId } of events.values()) left.add("unreadable", tableId);
+  if (left.keeps("unreadable")) return [];
+  const reached = new Set([...events.values()].flatMap((event) => event.tags.filter((tag) => tag !== null)));
+  const leads = new Map<string, Own>();
+  for (const event of own) for (const tag of event.tags) if (tag !== null && reached.has(tag)) leads.set(tag, event);
+  return [...leads.values()];
+}

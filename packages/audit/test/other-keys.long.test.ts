@@ -1,0 +1,170 @@
+/** `erase` beside tables that name their persons by another key, and beside equal keys of others. */
+import { describe, expect, test } from "vitest";
+import { contentOf, erased } from "./reports.js";
+import { useServer } from "./server.js";
+
+describe.concurrent("other keys", () => {
+  const { newDatabase, exported } = useServer(true);
+
+  test.for(["user_id", "id"])("a user's orders are those of the customer whose person is %s", async (person) => {
+    const shop = await newDatabase(`create table users (id int primary key);
+      create table customers (id int primary key, user_id int unique references users);
+      create table orders (id int primary key, buyer int references customers, name text);
+      insert into users values (1), (2), (3); insert into customers select id + 10, id from users;
+      insert into orders values (1, 11, 'gone order'), (2, 12, 'held order'), (3, 13, 'free order')`);
+    const audit = await shop.open({
+      tables: { orders: { person: "buyer" }, users: { person: "id" }, customers: { person } },
+    });
+    await audit.baseline();
+    await audit.hold("case", { person: "2", kind: "users" });
+    await shop.app.query("delete from orders; delete from customers; delete from users");
+    expect((await erased(audit, "12")).code).toBe("held");
+    const advice = expect.stringContaining(person === "id" ? "another key" : '("11 of customers")');
+    const left = [{ why: "other-key", events: 2, advice }, ...(person === "id" ? [] : [{ why: "lead", events: 1 }])];
+    // A program that tries again must not get a success.
+    for (const options of [{ dryRun: true }, {}, {}])
+      expect(await erased(audit, "1", options)).toMatchObject({ code: "incomplete", left });
+    await erased(audit, "11");
+    expect(await erased(audit, "1")).toMatchObject({ isComplete: true });
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    expect(new Set((await contentOf(shop)).match(/\w+ order/g))).toEqual(new Set(["held order"]));
+  });
+
+  const ITEMS = `create table users (id int primary key, mail text unique);
+    create table orders (id int primary key, buyer int references users on delete set null, name text);
+    create table items (part_of int references orders, name text); create table news (mail text references users (mail), name text);
+    insert into users values (1, 'own mail'), (2, 'other mail'); insert into news select mail, mail from users;
+    insert into orders values (10, 1, 'own order'), (20, 2, 'other order'); insert into items select id, name from orders`;
+  const BUYERS = { users: { person: "id" }, orders: { person: "buyer" } };
+
+  test.for([
+    ["a guest's order", "insert into orders values (11, null, 'own guest'); update orders set buyer = 1 where id = 11"],
+    [
+      "an order that got its key without a person",
+      `insert into orders values (12, 1, 'own first'); update orders set buyer = null where id = 12;
+       update orders set id = 11 where id = 12; update orders set name = 'own late' where id = 11`,
+    ],
+  ])("who follows each advice of erase leaves nothing of %s, and gets no earlier success", async ([, changes]) => {
+    const shop = await newDatabase(ITEMS);
+    const audit = await shop.open({ tables: { ...BUYERS, items: {} } });
+    await audit.baseline();
+    await shop.app.query(`${changes}; insert into items values (11, 'own item')`);
+    const options = { kind: "users", withoutPerson: "erase" };
+    const reasons = async () => (await erased(audit, "1", options)).left.map(({ why }) => why);
+    for (const _ of [1, 2]) expect(await reasons()).toEqual(["indirect", "lead"]);
+    await shop.open({ tables: { items: { person: "part_of" } } });
+    for (const _ of [1, 2]) expect(await reasons()).toEqual(["other-key", "other-key", "lead"]);
+    const { left } = await erased(audit, "10", { kind: "orders" });
+    expect(left).toMatchObject([{ why: "other-key", advice: expect.stringContaining('("1 of users")') }]);
+    await erased(audit, "11", { kind: "orders" });
+    expect(await reasons()).toEqual([]);
+    expect(new Set((await contentOf(shop)).match(/(own|other) \w+/g))).toEqual(new Set(["other mail", "other order"]));
+  });
+
+  test.for([
+    ["is omitted", { users: { person: "id", omit: ["mail"] }, news: { person: "mail" } }],
+    ["is in a table that is not watched", { users: { person: "id" }, items: { person: "part_of" } }],
+  ])("erase names a table whose key %s until the caller decides, and a hold keeps it", async ([, tables]) => {
+    const shop = await newDatabase(ITEMS);
+    const audit = await shop.open({ tables });
+    await audit.baseline();
+    const table = Object.keys(tables)[1];
+    const left = [{ why: "hidden-key", table: `public.${table}`, events: 2 }];
+    expect(await erased(audit, "1")).toMatchObject({ code: "incomplete", left });
+    await shop.open({ tables: { [table]: { kind: "things" } } });
+    expect(await erased(audit, "1", { kind: "users" })).toMatchObject({ code: "incomplete", left });
+    const decided = await erased(audit, "2", { kind: "users", keep: ["hidden-key"], dryRun: true });
+    expect(decided).toMatchObject({ isComplete: true, left: [{ why: "kept", events: 2 }] });
+    for (const keep of ["hidden-key", ["indirect"]])
+      await expect(audit.erase("2", { keep })).rejects.toThrow('"keep" must be a list');
+    await audit.hold("case", { person: "2", kind: "users" });
+    const value = table === "news" ? "own mail" : "10";
+    expect((await erased(audit, value, { kind: "things" })).code).toBe("held");
+  });
+
+  test.for([
+    ["was omitted", { omit: ["mail"] }, "", ""],
+    ["had no trigger", {}, "alter table users disable trigger user", "alter table users enable trigger user"],
+  ])("erase names the events from a time in which the key %s, and no later ones", async ([, more, stop, resume]) => {
+    const shop = await newDatabase(ITEMS.replace(/insert into news [^;]*;/, ""));
+    const tables = { users: { person: "id", ...more }, news: { person: "mail" } };
+    const audit = await shop.open({ tables }, "app");
+    await audit.baseline();
+    await shop.app.query(`${stop}; update users set mail = 'old mail' where id = 1; insert into news values ('old mail');
+      delete from news; update users set mail = 'own mail' where id = 1; ${resume}`);
+    await shop.open({ tables: { users: { reveal: ["mail"] } } }, "app");
+    await audit.baseline();
+    await shop.app.query("insert into news values ('other mail')");
+    expect((await erased(audit, "1")).left).toMatchObject([{ why: "hidden-key", events: 2 }]);
+  });
+
+  test.for([{}, { person: "part_of" }])("a second foreign key to the persons hides no item: %j", async (items) => {
+    const shop = await newDatabase(`${ITEMS}; alter table items add packer int default 2 references users`);
+    const audit = await shop.open({ tables: { ...BUYERS, items } });
+    await audit.baseline();
+    const left = [{ why: items.person ? "other-key" : "indirect", table: "public.items" }, { why: "lead" }];
+    expect(await erased(audit, "1", { kind: "users" })).toMatchObject({ code: "incomplete", left });
+  });
+
+  test("erase names a key that has also been another person's, until the caller decides", async () => {
+    const shop = await newDatabase(ITEMS);
+    const audit = await shop.open({ tables: { users: { person: "id" }, news: { person: "mail" } } });
+    await audit.baseline();
+    await shop.app.query(`delete from news; delete from users where id = 1;
+      insert into users values (3, 'own mail'); insert into news values ('own mail', 'of the next')`);
+    const left = [{ why: "shared-key", events: 3 }, { why: "lead" }];
+    for (const count of [1, 0])
+      expect(await erased(audit, "1")).toMatchObject({ code: "incomplete", erased: count, left });
+    expect(await erased(audit, "1", { keep: ["shared-key"] })).toMatchObject({
+      isComplete: true,
+      erased: 1,
+      left: [{ why: "kept", events: 3 }],
+    });
+    expect(await contentOf(shop)).toContain("of the next");
+  });
+
+  const NAMESAKES = `create table customers (id int primary key); create table staff (id int primary key, name text);
+    create table orders (buyer int references customers); create table users (name text primary key);
+    insert into customers values (17), (19); insert into orders values (17), (19);
+    insert into staff values (17, 'of staff'), (18, ''); insert into users values ('kim')`;
+
+  test.for([
+    ["its own table", { customers: { person: "id" }, orders: { person: "buyer" } }, undefined],
+    ["a table that refers to it", { orders: { person: "buyer" } }, "ambiguous"],
+    ["a program", {}, "ambiguous"],
+  ])("without a kind, erase takes no namesake of an erased person whom %s has named", async ([by, tables, code]) => {
+    const shop = await newDatabase(NAMESAKES);
+    const audit = await shop.open({ tables: { ...tables, staff: { person: "id" }, users: { person: "name" } } });
+    await audit.baseline();
+    for (const person of by === "a program" ? ["17", "19"] : [])
+      await audit.record({ what: "login", person, kind: "customers" });
+    expect((await erased(audit, "18", { dryRun: true })).isComplete).toBe(true);
+    await audit.erase("17", { kind: "customers" });
+    expect(await erased(audit, "17")).toEqual({
+      code: "ambiguous",
+      message: expect.stringMatching(/kind "staff", and may also stand for one of "customers"/),
+    });
+    expect(await contentOf(shop)).toContain("of staff");
+    // Only the tags of the customers' own table show that no customer 18 was erased.
+    expect((await erased(audit, "18")).code).toBe(code);
+    expect([await audit.erase("kim"), await audit.erase("17", { kind: "staff" })]).toEqual([1, 1]);
+  });
+
+  test("without a kind, erase takes an address, but no name that an erased person may have had", async () => {
+    const shop = await newDatabase(`create table posts (author text); create table visits (guest text);
+      insert into posts values ('kim'), ('kim@example.org'); insert into visits values ('kim'), ('lee@example.org')`);
+    const tables = { posts: { person: "author", kind: "authors" }, visits: { person: "guest", kind: "guests" } };
+    const audit = await shop.open({ tables });
+    await audit.baseline();
+    await audit.erase("kim@example.org");
+    await audit.erase("kim", { kind: "authors" });
+    expect([(await erased(audit, "kim")).code, await audit.erase("lee@example.org")]).toEqual(["ambiguous", 1]);
+  });
+
+  test("without a kind, erase takes no user whose id is also that of an order", async () => {
+    const shop = await newDatabase(`${ITEMS}; insert into orders values (1, 2, 'without items')`);
+    const audit = await shop.open({ tables: { ...BUYERS, items: { person: "part_of" } } });
+    await audit.baseline();
+    expect((await erased(audit, "1")).code).toBe("ambiguous");
+  });
+});
