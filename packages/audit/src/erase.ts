@@ -16,7 +16,7 @@ import {
 import { AuditError } from "./errors.js";
 import type { Stored } from "./event.js";
 import { strip } from "./forget.js";
-import { heldError, readCover, readHolds } from "./holds.js";
+import { heldError, readCover, readHolds, type StoredHold } from "./holds.js";
 import { nameIndirect, readUnjudged } from "./indirect.js";
 import { type Kind, type Kinds, readKinds } from "./kinds.js";
 import { type KEEPABLE, type Left, Leftovers } from "./left.js";
@@ -24,6 +24,7 @@ import { listed, type Note, type OpenLog } from "./log.js";
 import { namesakesOf } from "./namesakes.js";
 import { readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
+import { nameReferred } from "./referred.js";
 import { nameReferring } from "./referring.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
@@ -87,43 +88,33 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
       return [[match, verdict.why === "erase" ? verdict.claim.otherValue : undefined]];
     });
   const leads = [
-    ...(await nameChangedKeys({ person, chosen, eventsUnder }, left)),
-    ...(await nameNewKeys({ person, chosen, eventsUnder }, await readLinks(slowQuery, kinds), left)),
+    await nameChangedKeys({ person, chosen, eventsUnder }, left),
+    await nameNewKeys({ person, chosen, eventsUnder }, await readLinks(slowQuery, kinds), left),
   ];
   const mayBeTarget = (kind: Kind | undefined) => target === undefined || kind === target || kind?.by === "guess";
   for (const [tableId, { kind, count }] of unreadable)
     if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
   const own = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
-  const leadsOfRows = await nameUnreadable(query, kinds, { person, own, last }, left);
+  leads.push(await nameUnreadable(query, kinds, { person, own, last }, left));
   const ownerless = await decideOwnerless(log, kinds, last, chosen, left, options);
   const widened = [...unreadable].flatMap(([id, { isLinked }]) => (isLinked && id !== null ? id : []));
   // Once the person's own events are gone, nothing shows the kind that a repeated call means.
   const meant = target ? [target] : options.kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
   const unjudged = await readUnjudged(slowQuery, kinds, meant);
   const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
-  const referred = target
-    ? await nameReferring(query, kinds, { person, target, chosen, unjudged, unset, last }, left)
-    : [];
+  if (target !== undefined) {
+    leads.push(await nameReferring(query, kinds, { person, target, chosen, unjudged, unset, last }, left));
+    leads.push(await nameReferred(slowQuery, kinds, { target, chosen: [...chosen.keys()] }, left));
+  }
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 
   const covers = await readCover(log, kinds, chosen.size > 0 ? holds : []);
   const hold = holds.find((each) => [...chosen.keys()].some((match) => covers(each, match)));
   if (hold !== undefined) throw heldError(hold);
   // An event without a claim is found only through the other events of its row.
-  const neighbours = referred.some(({ claims }) => claims.length === 0) ? ownerless : [];
-  for (const lead of [...leads, ...leadsOfRows, ...referred, ...neighbours])
-    if (chosen.delete(lead)) left.add("lead", lead.tableId);
-  const passed = new Set([...chosen].flatMap(([{ id }, claim]) => (hasPassed(claim) ? `${id}` : [])));
-  const keepsRow = ({ id, after }: Stored) => after !== null && passed.has(id ?? "");
-  if (options.dryRun !== true) {
-    const [erasable, early] = [true, false].map((is) => [...chosen.keys()].filter((each) => each.isErasable === is));
-    await strip(log, erasable ?? [], keepsRow, { what: "erase", facts: {}, note: options, holds });
-    // The proof of an event from before `person` was set allows only an expiry.
-    const newest = (early ?? []).reduce((most, { at }) => Math.max(most, Date.parse(at ?? "") || 0), 0);
-    const facts = { before: new Date(newest + 1).toISOString(), isErasure: true };
-    await strip(log, early ?? [], keepsRow, { what: "expire", facts, note: options, holds });
-    await flush(log, log.signal);
-  }
+  if (leads.flat().some(({ claims }) => claims.length === 0)) leads.push(ownerless);
+  for (const lead of leads.flat()) if (chosen.delete(lead)) left.add("lead", lead.tableId);
+  if (options.dryRun !== true) await take(log, chosen, options, holds);
 
   const tally = new Tally(kinds);
   for (const { tableId } of chosen.keys()) tally.add(tableId);
@@ -148,6 +139,27 @@ export async function tablesWith({ query, slowQuery }: OpenLog, person: string, 
     for (const { table } of await slowQuery<{ table: string }>("select tables_with($1, $2) as table", person, label))
       if (columns.some((column) => column.table === table)) tables.push(table);
   return tables;
+}
+
+/**
+ * An interrupted call must leave a way to the rest. So the events without a claim go first, and
+ * those among them first that are farthest from the person's own.
+ */
+async function take(log: OpenLog, chosen: ReadonlyMap<Match, Claim>, note: Note, holds: readonly StoredHold[]) {
+  const passed = new Set([...chosen].flatMap(([{ id }, claim]) => (hasPassed(claim) ? `${id}` : [])));
+  const keepsRow = ({ id, after }: Stored) => after !== null && passed.has(id ?? "");
+  const all = [...chosen.keys()];
+  const claimed = all.filter(({ claims }) => claims.length > 0);
+  for (const events of [all.filter(({ claims }) => claims.length === 0).reverse(), claimed]) {
+    const erasable = events.filter(({ isErasable }) => isErasable);
+    await strip(log, erasable, keepsRow, { what: "erase", facts: {}, note, holds });
+    // The proof of an event without a recorded person allows only an expiry.
+    const early = events.filter(({ isErasable }) => !isErasable);
+    const newest = early.reduce((most, { at }) => Math.max(most, Date.parse(at ?? "") || 0), 0);
+    const facts = { before: new Date(newest + 1).toISOString(), isErasure: true };
+    await strip(log, early, keepsRow, { what: "expire", facts, note, holds });
+  }
+  await flush(log, log.signal);
 }
 
 /** Finds the kind that the caller means. @throws {AuditError} `ambiguous`. */

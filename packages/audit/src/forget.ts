@@ -104,10 +104,12 @@ export async function strip(
   const sql = `select strip($1::json, $2, $3::jsonb, $4, $5) ${notice === undefined ? "" : "from require_holds($6::jsonb)"}`;
   for await (const events of storedAt(query, found)) {
     signal.throwIfAborted();
-    const stripped = events.map((event) => {
-      const depth = keepsRow(event) ? DEPTH.row : DEPTH.head;
-      return { id: event.id, number: event.number, depth, seed: seal(event)?.seeds[depth] ?? null };
-    });
+    const stripped = events
+      .toSorted((a, b) => a.number - b.number)
+      .map((event) => {
+        const depth = keepsRow(event) ? DEPTH.row : DEPTH.head;
+        return { id: event.id, number: event.number, depth, seed: seal(event)?.seeds[depth] ?? null };
+      });
     const numbers = (depth: number) =>
       spansOf(stripped.filter((each) => each.depth >= depth).map(({ number }) => number));
     const facts = { ...notice?.facts, events: numbers(DEPTH.head), kept: numbers(DEPTH.row) };

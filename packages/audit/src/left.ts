@@ -22,6 +22,10 @@ const REASONS = {
     true,
     "their key has been this person's and another's. Erasing that value would take the events of both",
   ],
+  referred: [
+    true,
+    'only rows of this person have referred to these deleted rows. If they are the data of this person, such as an address, make their key the "person" of their table, and erase that value too',
+  ],
   lead: [true, "they lead to the other events that are left. Deal with those, and then repeat this erasure"],
   "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],
   "new-key": [
@@ -44,6 +48,7 @@ export const KEEPABLE = [
   "shared-key",
   "other-value",
   "new-key",
+  "referred",
 ] as const satisfies readonly Left["why"][];
 
 export interface Left extends TableCount {

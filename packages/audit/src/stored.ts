@@ -24,22 +24,22 @@ export async function* storedFrom(query: Query, first: number, last: number): As
   }
 }
 
-/** An event without a number can take any, as long as they ascend. */
+/** An event without a number can take any. */
 export interface Found {
   readonly number: number;
   readonly id: number;
 }
 
-/** Yields these events in groups, each of which is small enough for one statement. */
+/** Yields these events in their order, and in groups that are small enough for one statement. */
 export async function* storedAt(query: Query, found: readonly Found[]): AsyncGenerator<readonly Stored[], void> {
   for (let at = 0; at < found.length; ) {
-    const chosen = found.slice(at, at + BATCH_EVENTS_MAX).map(({ number, id }) => ({ number, id }));
+    const chosen = found.slice(at, at + BATCH_EVENTS_MAX);
     const events = await read(
       query,
       "(select * from json_to_recordset($1::json) as given (number bigint, id bigint))",
-      chosen,
+      chosen.map(({ id }, index) => ({ number: index, id })),
     );
-    yield events;
+    yield events.map((event, index) => ({ ...event, number: chosen[index]?.number ?? 0 }));
     at += events.length;
   }
 }

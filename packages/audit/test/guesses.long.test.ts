@@ -354,6 +354,25 @@ describe.concurrent("without a guess", () => {
     expect((await exported(audit)).isWhole).toBe(true);
   });
 
+  test.for([1, 2])("an erasure that stops after %i of its steps takes the rest when it is repeated", async (steps) => {
+    // Two such events are more than one step takes.
+    const large = (name: string) => `'own ${name} ' || repeat('.', 5000000)`;
+    const shop = await newDatabase(`${SHOP}; insert into customers values (1)`);
+    const audit = await shop.open({ tables: { orders: { person: "buyer" } } });
+    await shop.app.query(`insert into orders values (1, 1, null, 'own first'); update orders set buyer = null;
+      update orders set name = ${large("second")}; update orders set name = 'own third'; delete from orders`);
+    await shop.owner.query(`create function stop() returns trigger language plpgsql as $$ begin
+        if (select count(*) from sealane_audit.events where what in ('erase', 'expire')) = ${steps} then raise 'stopped'; end if;
+        return new; end $$;
+      create trigger stop before insert on sealane_audit.events for each row execute function stop()`);
+    const options = { kind: "customers", withoutPerson: "erase" };
+    await expect(audit.erase("1", options)).rejects.toThrow("stopped");
+    await shop.owner.query("drop trigger stop on sealane_audit.events");
+    await audit.erase("1", options);
+    expect((await contentOf(shop)).match(/own \w+/g)).toBeNull();
+    expect((await checked(audit)).problems).toBe(0);
+  });
+
   test("after a restore nothing is destroyed until each lost hold and setting is decided again", async () => {
     const live = await newDatabase(`${SHOP}; insert into customers values (7, 'on hold'), (8, 'erased one')`);
     const audit = await live.open({ tables: { customers: { person: "id" }, orders: {} } });

@@ -10,6 +10,7 @@ export const KEEPABLE: readonly string[] = [
   "shared-key",
   "other-value",
   "new-key",
+  "referred",
 ] satisfies EraseOptions["keep"];
 
 export function keepable(text: string): string {
