@@ -8,6 +8,7 @@ import type { Column, Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
+import { referredRows } from "./referred.js";
 import { type Found, numberedIn, search } from "./stored.js";
 
 /** A row of the table `holds`. */
@@ -30,8 +31,10 @@ interface Reach {
   readonly keys: { readonly value: string; readonly kind: string | null }[];
   /** For each table, the events in which the log cannot tell this person from others. */
   readonly tables: Map<number | null, readonly Ids[]>;
-  /** The events of the person's rows from a time in which those had no person. */
-  readonly ownerless: Set<number>;
+  /** The table of each event that has one of those keys. */
+  readonly own: Map<number, number | null>;
+  /** The events of the person's rows while those had no person, and of rows to which they refer. */
+  readonly beside: Set<number>;
 }
 
 export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly StoredHold[]): Promise<Covers> {
@@ -42,31 +45,38 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
     const keys = [{ value: hold.person, kind: hold.kind }];
     const meant = kinds.ofPersons.filter((kind) => mayBe(kinds, kind, hold.kind));
     const tables = new Map((await readUnjudged(log.slowQuery, kinds, meant)).map(({ id, ids }) => [id, ids]));
-    reaches.set(hold, { keys, tables, ownerless: new Set() });
+    reaches.set(hold, { keys, tables, own: new Map(), beside: new Set() });
   }
-  const claims = ({ keys }: Reach, event: Facts): boolean =>
-    keys.some(({ value, kind }) =>
-      claimsOn(kinds, event, value).some(
-        (claim) => (claim.type !== "mention" || claim.isFormer) && mayBe(kinds, claim.kind, kind),
-      ),
-    );
   if (reaches.size > 0) {
     const last = await numberedIn(query);
     const borders = await followKeys(log, kinds, last, [...reaches.values()]);
     for (const [border, events] of await ownerlessBeside(query, kinds, last, borders))
       for (const reach of reaches.values())
-        if (claims(reach, border)) for (const { id } of events) reach.ownerless.add(id);
+        if (claims(kinds, reach, border)) for (const { id } of events) reach.beside.add(id);
+    for (const reach of reaches.values()) {
+      const own = [...reach.own].map(([id, tableId]) => ({ id, tableId }));
+      for (const { events } of await referredRows(log.slowQuery, kinds, own))
+        for (const id of events) reach.beside.add(id);
+    }
   }
   return (hold, event) => {
     const reach = reaches.get(hold);
     if (reach === undefined) return coversTable(kinds, hold.table_name, event);
     const isUnjudged = reach.tables.get(event.tableId)?.some(({ first, end }) => first <= event.id && event.id < end);
-    return isUnjudged === true || reach.ownerless.has(event.id) || claims(reach, event);
+    return isUnjudged === true || reach.beside.has(event.id) || claims(kinds, reach, event);
   };
 }
 
+function claims(kinds: Kinds, { keys }: Reach, event: Facts): boolean {
+  return keys.some(({ value, kind }) =>
+    claimsOn(kinds, event, value).some(
+      (claim) => (claim.type !== "mention" || claim.isFormer) && mayBe(kinds, claim.kind, kind),
+    ),
+  );
+}
+
 /**
- * Adds to each reach the keys that may name the same person as one of its own.
+ * Adds to each reach the keys that may name the same person as one of its own, and their events.
  * @returns The changes between a row with one of those values and a row without a person.
  */
 async function followKeys({ query, slowQuery }: OpenLog, kinds: Kinds, last: number, reaches: readonly Reach[]) {
@@ -80,6 +90,7 @@ async function followKeys({ query, slowQuery }: OpenLog, kinds: Kinds, last: num
       for (const event of found) {
         if (ownerlessSide(kinds, event) !== undefined) borders.set(event.id, event);
         for (const link of await linksOf(event)) for (const reach of reaches) follow(kinds, reach, link);
+        for (const reach of reaches) if (claims(kinds, reach, event)) reach.own.set(event.id, event.tableId);
       }
     }
   }

@@ -1,13 +1,16 @@
 /**
  * Finds the rows to which a person's rows refer, and that may be that person's data too. The catalog
  * cannot tell an address from a country. So a row counts only if no other person's row has referred
- * to it, and if somebody has deleted it.
+ * to it. A hold covers such a row. `erase` names it once somebody has deleted it.
  */
-import type { Facts } from "./claims.js";
 import type { Query } from "./database.js";
-import type { Kind, Kinds } from "./kinds.js";
+import type { Column, Kinds } from "./kinds.js";
 import type { Leftovers } from "./left.js";
-import type { Found } from "./stored.js";
+
+interface OwnEvent {
+  readonly id: number;
+  readonly tableId: number | null;
+}
 
 /** A foreign key of one column, between two tables of the log. */
 interface Reference {
@@ -17,32 +20,45 @@ interface Reference {
   readonly toSlot: number;
 }
 
-/**
- * Names the events of those rows.
- * @returns One chosen event for each of them, which leads the next call there.
- */
-export async function nameReferred<Own extends Found & Facts>(
+interface ReferredRow {
+  readonly tableId: number;
+  /** Its key, with the kind if a setting has made that a person. */
+  readonly name: string;
+  readonly events: readonly number[];
+  readonly isDeleted: boolean;
+  /** The last of the person's events that refers to it. */
+  readonly lead: number;
+}
+
+/** @returns One chosen event for each row that it names. That leads the next call there. */
+export async function nameReferred<Own extends OwnEvent>(
   slowQuery: Query,
   kinds: Kinds,
-  { target, chosen }: { readonly target: Kind; readonly chosen: readonly Own[] },
+  chosen: readonly Own[],
   left: Leftovers,
 ): Promise<Own[]> {
-  const leads = new Set<number>();
-  for (const reference of await readReferences(slowQuery, [...new Set(chosen.map(({ tableId }) => tableId))])) {
-    const key = kinds.tables.get(reference.toId)?.columns.find(({ slot }) => slot === reference.toSlot);
-    if (key !== undefined && (key.kind === target || kinds.sharesRoot(key.kind, target))) continue;
-    const own = chosen.flatMap(({ tableId, id }) => (tableId === reference.fromId ? id : []));
-    for (const { value, events, lead } of await deletedRows(slowQuery, reference, own)) {
-      left.add(
-        "referred",
-        reference.toId,
-        key?.role === "person" ? `${value} of ${kinds.nameOf(key.kind)}` : value,
-        events,
-      );
-      leads.add(lead);
-    }
+  const rows = (await referredRows(slowQuery, kinds, chosen)).filter(({ isDeleted }) => isDeleted);
+  for (const { tableId, name, events } of rows) left.add("referred", tableId, name, events.length);
+  const leads = new Set(left.keeps("referred") ? [] : rows.map(({ lead }) => lead));
+  return chosen.filter(({ id }) => leads.has(id));
+}
+
+/** @param own - All events of one person. */
+export async function referredRows(slowQuery: Query, kinds: Kinds, own: readonly OwnEvent[]): Promise<ReferredRow[]> {
+  const rows: ReferredRow[] = [];
+  for (const reference of await readReferences(slowQuery, [...new Set(own.map(({ tableId }) => tableId))])) {
+    const { fromId, toId, toSlot } = reference;
+    const key = kinds.tables.get(toId)?.columns.find(({ slot }) => slot === toSlot);
+    // Another person of the same kind is nobody's address.
+    const isPeer = ({ role, kind }: Column): boolean =>
+      role !== "other" && key !== undefined && (kind === key.kind || kinds.sharesRoot(kind, key.kind));
+    if (kinds.tables.get(fromId)?.columns.some(isPeer)) continue;
+    const ids = own.flatMap(({ tableId, id }) => (tableId === fromId ? id : []));
+    const kind = key?.role === "person" ? ` of ${kinds.nameOf(key.kind)}` : "";
+    for (const { value, ...row } of await readRows(slowQuery, reference, ids))
+      rows.push({ ...row, tableId: toId, name: `${value}${kind}` });
   }
-  return left.keeps("referred") ? [] : chosen.filter(({ id }) => leads.has(id));
+  return rows;
 }
 
 /** It leaves out the tables whose rows a setting gives to nobody, or to the person of another column. */
@@ -64,23 +80,20 @@ function readReferences(query: Query, tableIds: readonly (number | null)[]): Pro
 }
 
 /** Each step filters by an array, so no plan depends on statistics. */
-function deletedRows(slowQuery: Query, { fromId, fromSlot, toId, toSlot }: Reference, ids: readonly number[]) {
-  const key = `coalesce(after[${toSlot}], before[${toSlot}])`;
+function readRows(slowQuery: Query, { fromId, fromSlot, toId, toSlot }: Reference, ids: readonly number[]) {
   const own = "array(select json_array_elements_text($1::json)::bigint)";
   const references = `unnest(array[after[${fromSlot}], before[${fromSlot}]]) as value`;
-  return slowQuery<{ value: string; events: number; lead: number }>(
-    `with own as (
-       select distinct value from events, ${references} where id = any(${own})
-     ), deleted as (
-       select ${key} as value, count(*) as events from events
-       where table_id = ${toId} and ${key} = any(array(select value from own))
-       group by 1 having bool_or(what = 'delete' or (what = 'found' and copies < 0))
-     ), uses as (
+  const key = `coalesce(after[${toSlot}], before[${toSlot}])`;
+  return slowQuery<Omit<ReferredRow, "tableId" | "name"> & { readonly value: string }>(
+    `with alone as (
        select value, max(id) as lead from events, ${references}
-       where exists (table deleted) and table_id = ${fromId} and value = any(array(select value from deleted))
+       where table_id = ${fromId} and value = any(array(select distinct value from events, ${references} where id = any(${own})))
        group by 1 having bool_and(id = any(${own}))
+     ), theirs as (
+       select ${key} as value, array_agg(id) as events, bool_or(what = 'delete' or (what = 'found' and copies < 0)) as "isDeleted"
+       from events where exists (table alone) and table_id = ${toId} and ${key} = any(array(select value from alone)) group by 1
      )
-     select value::json #>> '{}' as value, events, lead from deleted join uses using (value) order by 1`,
+     select value::json #>> '{}' as value, events, "isDeleted", lead from theirs join alone using (value) order by 1`,
     ids,
   );
 }

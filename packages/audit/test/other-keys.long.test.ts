@@ -123,7 +123,7 @@ describe.concurrent("other keys", () => {
     expect(await contentOf(shop)).toContain("of the next");
   });
 
-  test("erase names a deleted row to which only the person's rows have referred", async () => {
+  test("erase names a deleted row to which only the person's rows have referred, and a hold keeps it", async () => {
     const shop = await newDatabase(`create table addresses (id text primary key, street text);
       create table shops (id int primary key); create table plans (id int primary key); create table lands (id int primary key);
       create table customers (id int primary key, home text references addresses, shop int references shops,
@@ -146,7 +146,9 @@ describe.concurrent("other keys", () => {
     expect(await named()).toEqual(["referred a of addresses", "referred b of addresses", "lead "]);
     for (const value of ["a", "b"]) expect(await audit.erase(value, { kind: "addresses" })).toBe(2);
     expect(await named()).toEqual([]);
-    expect(new Set((await contentOf(shop)).match(/(own|other) \w+/g))).toEqual(new Set(["other street"]));
+    await audit.hold("case", { person: "2", kind: "customers" });
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    expect((await contentOf(shop)).match(/(own|other) \w+/g)).toEqual(["other street", "other street"]);
   });
 
   const NAMESAKES = `create table customers (id int primary key); create table staff (id int primary key, name text);
