@@ -53,6 +53,15 @@ export function collect<T>(parse: (text: string) => T): (text: string, previous:
   return (text, previous) => [...(previous ?? []), parse(text)];
 }
 
+/** For a flag that chooses what is destroyed or protected. Its last value must not replace another. */
+export function once<T>(parse: (text: string) => T): (text: string, previous: T | undefined) => T {
+  return (text, previous) => {
+    const value = parse(text);
+    if (previous === undefined || JSON.stringify(previous) === JSON.stringify(value)) return value;
+    throw new InvalidArgumentError("This flag takes one value. Run the command once for each.");
+  };
+}
+
 /** Collects the files of a flag that may appear several times. */
 export const paths = collect((text) => text);
 

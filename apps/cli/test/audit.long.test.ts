@@ -121,6 +121,7 @@ describe("sealane audit", () => {
     await psql("-c", "delete from invoices where customer = 17; delete from customers where id = 17");
     expect(await audit(1, "erase", "71")).toContain("nothing was erased");
     expect(await audit(1, "hold", "case", "--person", "17", "--kind", "customer")).toContain('kind "customers"');
+    expect(await audit(2, "hold", "case", "--person", "17", "--person", "18")).toContain("takes one value");
     await audit(0, "hold", "case", "--person", "17");
     expect(await audit(1, "erase", "17")).toContain('the hold "case"');
     expect(await audit(0, "hold", "case", "--release", "--dry-run")).toContain("Only this hold keeps 5 events");

@@ -67,7 +67,10 @@ export async function nameNewKeys<Own extends Event>(
   const nameRest = restNamer(changed, "new-key", left);
   const leads: Own[] = [];
   for (const [value, event] of doubts) if ((await nameRest(value, event))?.length !== 0) leads.push(event);
-  return left.keeps("new-key") ? [] : leads;
+  // A comparison shows a new key by two events, and both can be this person's.
+  const compared = new Set(leads.flatMap(({ what, tableId }) => (what === "found" ? [tableId] : [])));
+  const partners = [...chosen.keys()].filter(({ what, tableId }) => what === "found" && compared.has(tableId));
+  return left.keeps("new-key") ? [] : [...leads, ...partners];
 }
 
 /**

@@ -29,7 +29,7 @@ import { nameReferring } from "./referring.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
 import { type Found, numberedIn, search } from "./stored.js";
-import { nameUnreadable } from "./unreadable.js";
+import { nameUnreadable, underFormerKeys } from "./unreadable.js";
 import { isSerious, judgeFor, verdictOn } from "./verdicts.js";
 
 /** `erase` waits this long for the transactions that have made events before it began. */
@@ -96,6 +96,9 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
     if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
   const own = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
   leads.push(await nameUnreadable(query, kinds, { person, own, last }, left));
+  const earlier = await underFormerKeys(query, kinds, [...chosen.keys()], last);
+  for (const [{ tableId }] of earlier) left.add("disputed", tableId);
+  if (!left.keeps("disputed")) leads.push(earlier.map(([, lead]) => lead));
   const ownerless = await decideOwnerless(log, kinds, last, chosen, left, options);
   const widened = [...unreadable].flatMap(([id, { isLinked }]) => (isLinked && id !== null ? id : []));
   // Once the person's own events are gone, nothing shows the kind that a repeated call means.
@@ -179,7 +182,7 @@ async function findTarget(log: OpenLog, kinds: Kinds, person: string, matches: M
  * @returns The events that go because of that decision, with the changes that lead to them.
  */
 async function decideOwnerless(
-  { query }: OpenLog,
+  log: OpenLog,
   kinds: Kinds,
   last: number,
   chosen: Map<Match, Claim>,
@@ -187,7 +190,7 @@ async function decideOwnerless(
   { withoutPerson }: EraseOptions,
 ): Promise<Match[]> {
   const seen = new Set([...chosen.keys()].map(({ id }) => id));
-  const beside = await ownerlessBeside(query, kinds, last, [...chosen.keys()]);
+  const beside = await ownerlessBeside(log, kinds, last, [...chosen.keys()]);
   for (const [border, events] of beside) {
     const hasRowLeft = ownerlessSide(kinds, border) === "later";
     const own = { type: "own", kind: chosen.get(border)?.kind } as const;

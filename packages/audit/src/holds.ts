@@ -7,9 +7,10 @@ import { ALL_IDS, type Ids, readUnjudged } from "./indirect.js";
 import type { Column, Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
-import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
+import { ownerlessBeside } from "./ownerless.js";
 import { referredRows } from "./referred.js";
 import { type Found, numberedIn, search } from "./stored.js";
+import { underFormerKeys } from "./unreadable.js";
 
 /** A row of the table `holds`. */
 export interface StoredHold {
@@ -31,9 +32,9 @@ interface Reach {
   readonly keys: { readonly value: string; readonly kind: string | null }[];
   /** For each table, the events in which the log cannot tell this person from others. */
   readonly tables: Map<number | null, readonly Ids[]>;
-  /** The table of each event that has one of those keys. */
-  readonly own: Map<number, number | null>;
-  /** The events of the person's rows while those had no person, and of rows to which they refer. */
+  /** The events that have one of those keys. */
+  readonly own: Map<number, Found & Facts>;
+  /** The other events of the same rows, and those of rows to which only they refer. */
   readonly beside: Set<number>;
 }
 
@@ -49,12 +50,12 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   }
   if (reaches.size > 0) {
     const last = await numberedIn(query);
-    const borders = await followKeys(log, kinds, last, [...reaches.values()]);
-    for (const [border, events] of await ownerlessBeside(query, kinds, last, borders))
-      for (const reach of reaches.values())
-        if (claims(kinds, reach, border)) for (const { id } of events) reach.beside.add(id);
+    await followKeys(log, kinds, last, [...reaches.values()]);
     for (const reach of reaches.values()) {
-      const own = [...reach.own].map(([id, tableId]) => ({ id, tableId }));
+      const own = [...reach.own.values()];
+      for (const events of (await ownerlessBeside(log, kinds, last, own)).values())
+        for (const { id } of events) reach.beside.add(id);
+      for (const [{ id }] of await underFormerKeys(query, kinds, own, last)) reach.beside.add(id);
       for (const { events } of await referredRows(log.slowQuery, kinds, own))
         for (const id of events) reach.beside.add(id);
     }
@@ -75,31 +76,25 @@ function claims(kinds: Kinds, { keys }: Reach, event: Facts): boolean {
   );
 }
 
-/**
- * Adds to each reach the keys that may name the same person as one of its own, and their events.
- * @returns The changes between a row with one of those values and a row without a person.
- */
+/** Adds to each reach the keys that may name the same person as one of its own, and their events. */
 async function followKeys({ query, slowQuery }: OpenLog, kinds: Kinds, last: number, reaches: readonly Reach[]) {
   const linksOf = await readLinks(slowQuery, kinds);
   const sql = { columns: factsSql(kinds), where: mayLinkSql(kinds) };
-  const borders = new Map<number, Found & Facts>();
   for (let known = 0; known < reaches.flatMap(({ keys }) => keys).length; ) {
     const all = reaches.flatMap(({ keys }) => keys.map(({ value }) => value));
     known = all.length;
     for await (const found of search<Facts>(query, last, sql, all, oldColumnsOf(kinds))) {
       for (const event of found) {
-        if (ownerlessSide(kinds, event) !== undefined) borders.set(event.id, event);
         for (const link of await linksOf(event)) for (const reach of reaches) follow(kinds, reach, link);
-        for (const reach of reaches) if (claims(kinds, reach, event)) reach.own.set(event.id, event.tableId);
+        for (const reach of reaches) if (claims(kinds, reach, event)) reach.own.set(event.id, event);
       }
     }
   }
-  return [...borders.values()];
 }
 
-function follow(kinds: Kinds, reach: Reach, { keys, isOpen }: Link): void {
+function follow(kinds: Kinds, reach: Reach, { keys, from = keys, isOpen }: Link): void {
   const has = ({ value, kind }: Key) => reach.keys.some((own) => own.value === value && mayBe(kinds, kind, own.kind));
-  if (!keys.some(has)) return;
+  if (!from.some(has)) return;
   const others = keys.filter((key) => !has(key)).map(({ value, kind }) => ({ value, kind: kind.id }));
   if (isOpen !== true && reach.keys.length + others.length <= KEYS_MAX) {
     reach.keys.push(...others);
@@ -127,5 +122,8 @@ export function heldError({ name }: StoredHold): AuditError {
 function mayBe(kinds: Kinds, kind: Kind | undefined, name: string | null): boolean {
   if (name === null || kind === undefined || kind.by === "guess" || kinds.wasCalled(kind, name)) return true;
   const meant = kinds.ofPersons.filter((each) => kinds.wasCalled(each, name));
-  return meant.length === 0 || meant.some((each) => each.by === "guess" || kinds.sharesRoot(each, kind));
+  return (
+    meant.length === 0 ||
+    meant.some((each) => each.by === "guess" || kinds.sharesRoot(each, kind) || kinds.areAlike(each, kind))
+  );
 }

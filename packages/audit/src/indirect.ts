@@ -20,25 +20,30 @@ export interface Unjudged {
   readonly ids: readonly Ids[];
 }
 
+/** It has each table once. */
 export async function readUnjudged(slowQuery: Query, kinds: Kinds, meant: readonly Kind[]): Promise<Unjudged[]> {
-  const homes = new Map(meant.map((kind) => [kind, homesOf(kinds, kind)]));
+  const homes = meant.map((kind) => ({ kind, own: homesOf(kinds, kind) }));
   const unjudged: Unjudged[] = [];
   for (const table of kinds.tables.values()) {
     const { id, columns, isNobodys, isWatched } = table;
-    const person = columns.find(({ role }) => role === "person");
-    if (person === undefined) {
-      if (!isNobodys && [...homes].some(([kind, own]) => refersIndirectly(table, kind, own)))
-        unjudged.push({ id, why: isWatched ? "indirect" : "unreadable", ids: ALL_IDS });
+    const isUnset = !isNobodys && !columns.some(({ role }) => role === "person");
+    if (isUnset && homes.some(({ kind, own }) => refersIndirectly(table, kind, own))) {
+      unjudged.push({ id, why: isWatched ? "indirect" : "unreadable", ids: ALL_IDS });
       continue;
     }
-    const { root } = person;
-    if (root === undefined) continue;
-    const home = [...kinds.tables.values()].find((each) => each.isWatched && each.table === root.table);
-    const reached = [root.table, ...(home === undefined ? table.rootReaches : [])];
-    const refers = [...homes].some(
-      ([kind, own]) => !hasKeyOf(kinds, table, kind) && reached.some((each) => own.has(each)),
-    );
-    if (refers) unjudged.push({ id, why: "hidden-key", ids: await hiddenIds(slowQuery, home, root.column) });
+    const hidden: (readonly Ids[])[] = [];
+    for (const column of columns.filter(({ role }) => role !== "other")) {
+      const root = column.root ?? kinds.rootsOf(column.kind)[0];
+      const home = [...kinds.tables.values()].find((each) => each.isWatched && each.table === root?.table);
+      if (root?.table === table.table && root.column === column.name) continue;
+      const refers = ({ kind, own }: (typeof homes)[number]): boolean => {
+        if (column.kind === kind || hasKeyOf(kinds, table, kind)) return false;
+        if (root === undefined) return mayLeadTo(kinds, table, column, kind).some((each) => own.has(each));
+        return [root.table, ...(home === undefined ? table.rootReaches : [])].some((each) => own.has(each));
+      };
+      if (homes.some(refers)) hidden.push(await hiddenIds(slowQuery, home, root?.column));
+    }
+    if (hidden.length > 0) unjudged.push({ id, why: "hidden-key", ids: hidden.flat() });
   }
   return unjudged;
 }
@@ -93,6 +98,20 @@ function refersIndirectly(table: Table, target: Kind, homes: ReadonlySet<string>
   return reached.some((each) => homes.has(each));
 }
 
+/**
+ * The tables to which a column without a root refers, or has referred. It leaves out that of the
+ * persons themselves, because the column then has their value.
+ */
+function mayLeadTo(kinds: Kinds, { foreignKeys, lastRoots }: Table, { name, slot }: Column, target: Kind): string[] {
+  const direct = kinds.rootsOf(target).map(({ table }) => table);
+  const keys = foreignKeys.filter(({ columns, table }) => columns.includes(name) && !direct.includes(table));
+  const last = lastRoots?.[slot];
+  return [
+    ...keys.flatMap((key) => [key.table, ...key.reaches]),
+    ...(last == null || direct.includes(last) ? [] : [last]),
+  ];
+}
+
 /** Whether each row of a table shows which of these persons it stands for, or belongs to. */
 function hasKeyOf(kinds: Kinds, { columns }: Table, target: Kind): boolean {
   const isKey = (column: Column): boolean => column.role === "person" || column.isUnique || isOwnKey(column);
@@ -100,7 +119,7 @@ function hasKeyOf(kinds: Kinds, { columns }: Table, target: Kind): boolean {
 }
 
 /** The table of a key says whose each value is, but only while its events show that key. */
-async function hiddenIds(slowQuery: Query, home: Table | undefined, name: string): Promise<readonly Ids[]> {
+async function hiddenIds(slowQuery: Query, home: Table | undefined, name: string | undefined): Promise<readonly Ids[]> {
   const column = home?.columns.find((each) => each.name === name);
   if (home === undefined || column?.isPlain !== true || home.omitted.includes(column.slot)) return ALL_IDS;
   return slowQuery<Ids>(
@@ -119,9 +138,9 @@ async function hiddenIds(slowQuery: Query, home: Table | undefined, name: string
   );
 }
 
-/** The tables whose rows are those of such persons, under each name that they have had. */
+/** The tables whose rows are or were those of such persons, under each name that they have had. */
 function homesOf(kinds: Kinds, target: Kind): Set<string> {
-  const own = kinds.columns.filter(({ kind, role }) => kind === target && role === "person");
+  const own = kinds.columns.filter(({ kind, role }) => kind === target && role !== "other");
   const homes = [...own, ...kinds.rootsOf(target)].map(({ table }) => table);
   const earlier = [...kinds.tables.values()].flatMap(({ table, names }) => (homes.includes(table) ? names : []));
   return new Set([...homes, ...earlier]);

@@ -55,7 +55,9 @@ interface TableFacts {
   /** The tables to which its foreign keys have led while it had no person. */
   readonly reaches: readonly string[];
   readonly foreignKeys: readonly ForeignKey[];
-  /** The tables to which foreign keys lead from the root of its person. */
+  /** For each slot that has been the person, the table of the last root that it has had. */
+  readonly lastRoots: Readonly<Record<number, string | null>> | null;
+  /** The tables to which foreign keys lead from the roots of its persons. */
   readonly rootReaches: readonly string[];
   readonly columns: readonly ColumnFacts[];
 }
@@ -83,7 +85,9 @@ export interface Table extends TableFacts {
 export async function readKinds(query: Query): Promise<Kinds> {
   return new Kinds(
     await query<TableFacts>(
-      `select id, settings->>'table' as table, names, encode(sha256(convert_to(settings->>'secret', 'UTF8')), 'hex') as family,
+      `select id, coalesce(case when ended is distinct from 'drop' then relation_of(t)::regclass::text end, settings->>'table') as table,
+         (select jsonb_object_agg(key, value->'root'->'table') from jsonb_each(settings->'persons')) as "lastRoots",
+         names, encode(sha256(convert_to(settings->>'secret', 'UTF8')), 'hex') as family,
          ended is null as "isWatched", settings @> '{"isNobodys": true}' as "isNobodys", key_in(settings) as key, floor,
          array(select jsonb_array_elements_text(settings->'reached') union
            select reached_from(relation_of(t))::regclass::text where ended is null and settings->'person' = '[]') as reaches,
@@ -95,7 +99,7 @@ export async function readKinds(query: Query): Promise<Kinds> {
              from parts_of(relation_of(t)) join pg_constraint on conrelid = part and contype = 'f' and conparentid = 0
              where ended is null) as each_key) as "foreignKeys",
          array(select reached_from((root->>'oid')::oid)::regclass::text
-           from unnest(columns) as own, jsonb_array_elements(own->'roots') as root where own->>'role' = 'person') as "rootReaches",
+           from unnest(columns) as own, jsonb_array_elements(own->'roots') as root where own->>'role' <> 'other') as "rootReaches",
          columns
        from tables as t, naming_columns(t) as columns order by id`,
     ),
@@ -176,6 +180,12 @@ export class Kinds {
     return this.rootsOf(other).some((root) => roots.includes(idOf(root)));
   }
 
+  /** Whether a user may have meant one kind by both names, such as "customer" and "customers". */
+  areAlike(one: Kind, other: Kind): boolean {
+    const [a = "", b = ""] = [one, other].map(({ id }) => id.replace(/^.*\./, "").toLowerCase()).sort();
+    return one !== other && [one.by, other.by].includes("settings") && [a, `${a}s`, `${a}es`].includes(b);
+  }
+
   rootsOf(kind: Kind): Root[] {
     return this.columns.flatMap((column) => (column.kind === kind ? (column.root ?? []) : []));
   }
@@ -207,7 +217,9 @@ export class Kinds {
       const isAmbiguous = !isClaimed && this.#rootsCalled(column.label).length > 1;
       return isAmbiguous ? guess(false) : this.#sure(this.#idOfStated(column.label));
     }
-    if (root === undefined) return guess(column.isMoved || column.roots.filter(Boolean).length > 1);
+    // A key that was unique may since have become a part of a wider one.
+    const hasLostRoot = column.isPresent && table.lastRoots?.[column.slot] != null;
+    if (root === undefined) return guess(column.isMoved || hasLostRoot || column.roots.filter(Boolean).length > 1);
     // A key is not unique across the tables that inherit from this one, or have replaced it.
     const hasHeir = this.#facts.some((later) => later.family === table.family && later.id > table.id);
     if (hasHeir && column.role !== "other" && column.isPresent && root.table === table.table) return guess(false);

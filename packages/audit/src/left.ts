@@ -11,7 +11,10 @@ const REASONS = {
     true,
     "their rows had no person directly before or after they were this person's. Say whether to erase or keep events without a person",
   ],
-  "unknown-kind": [true, "their column is no longer the person of a watched table, and nothing proves its kind"],
+  "unknown-kind": [
+    true,
+    "nothing proves that their kind is another one. If it is the same, erase the person with that kind too",
+  ],
   "same-key": [true, "they refer to the same key under another kind. Erase the person with that kind too"],
   "other-key": [true, "the table names its persons by another key. If that is this person's, erase that value too"],
   "hidden-key": [
@@ -24,7 +27,7 @@ const REASONS = {
   ],
   referred: [
     true,
-    'only rows of this person have referred to these deleted rows. If they are the data of this person, such as an address, make their key the "person" of their table, and erase that value too',
+    'this person refers to these deleted rows, and no other person in the log does. If they are the data of this person, such as an address, erase their key too. It must be the "person" of their table',
   ],
   lead: [true, "they lead to the other events that are left. Deal with those, and then repeat this erasure"],
   "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],

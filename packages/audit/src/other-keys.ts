@@ -24,6 +24,8 @@ export interface Link {
    * - `rewrite`: a migration has replaced the row that has the first key.
    */
   readonly by: "root" | "change" | "rewrite";
+  /** These lead to the keys too, but no key leads back to them. */
+  readonly from?: readonly Key[];
   /** The first key may have become any key of its kind. */
   readonly isOpen?: boolean;
 }
@@ -44,7 +46,9 @@ export async function readLinks(slowQuery: Query, kinds: Kinds): Promise<LinksOf
     });
     const replaced = rewritten.get(event.id) ?? (await rewrites(slowQuery, kinds, event));
     if (replaced.length > 0) rewritten.set(event.id, replaced);
-    return [...links, keysOfRow(kinds, event), ...replaced];
+    const isFormer = ({ role }: Column): boolean => role === "former";
+    const keys = keysIn(kinds, event, (column) => column.isUnique || isOwnKey(column));
+    return [...links, keysOfRow(kinds, event), { keys, from: keysIn(kinds, event, isFormer), by: "root" }, ...replaced];
   };
 }
 
@@ -65,13 +69,16 @@ async function readBlindCascades(query: Query, kinds: Kinds): Promise<Column[]> 
 export function keysOfRow(kinds: Kinds, event: Facts): Link {
   const isKey = (column: Column): boolean =>
     isOwnKey(column) || column.isUnique || column.role === "person" || (column.role === "former" && !column.isPresent);
-  const keys = cellsIn(kinds, event)
+  return { keys: keysIn(kinds, event, isKey), by: "root" };
+}
+
+function keysIn(kinds: Kinds, event: Facts, isKey: (column: Column) => boolean): Key[] {
+  return cellsIn(kinds, event)
     .filter(({ column }) => isKey(column))
     .flatMap(({ column: { kind }, values: [after = null, before = null] }) => {
       const value = after ?? before;
       return value === null ? [] : { kind, value };
     });
-  return { keys, by: "root" };
 }
 
 /**

@@ -1,9 +1,9 @@
 /** Finds the events of a person's rows from a time in which their table lacked the person's column. */
-import { claimsOn, type Facts, factsSql, HAS_CONTENT, oldColumnsOf } from "./claims.js";
+import { cellsIn, claimsOn, type Facts, factsSql, HAS_CONTENT, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
-import type { Kinds } from "./kinds.js";
+import type { Kind, Kinds } from "./kinds.js";
 import type { Leftovers } from "./left.js";
-import { search } from "./stored.js";
+import { type Found, search } from "./stored.js";
 
 /**
  * Names those events.
@@ -37,4 +37,44 @@ export async function nameUnreadable<Own extends Facts>(
   const leads = new Map<string, Own>();
   for (const event of own) for (const tag of event.tags) if (tag !== null && reached.has(tag)) leads.set(tag, event);
   return [...leads.values()];
+}
+
+/**
+ * Finds the events that an earlier `person` has given to a value, before the current column existed.
+ * They may be this person's if one of the person's rows has that value in such an earlier column.
+ * @returns Each of them, with one of the person's events that leads to it.
+ */
+export async function underFormerKeys<Own extends Found & Facts>(
+  query: Query,
+  kinds: Kinds,
+  own: readonly Own[],
+  last: number,
+): Promise<[earlier: Found & Facts, lead: Own][]> {
+  const leads = new Map<string, Own>();
+  const persons = new Set<Kind>();
+  for (const event of own) {
+    for (const { column, values } of cellsIn(kinds, event)) {
+      if (column.role === "person") persons.add(column.kind);
+      for (const value of column.role === "former" ? values : []) if (value !== null) leads.set(value, event);
+    }
+  }
+  const slots = new Map(
+    [...kinds.tables.values()].flatMap(({ id, columns }) =>
+      columns.flatMap(({ role, kind, slot }) => (role === "person" && persons.has(kind) ? [[id, slot] as const] : [])),
+    ),
+  );
+  if (leads.size === 0 || slots.size === 0) return [];
+  const ids = new Set(own.map(({ id }) => id));
+  const lacks = [...slots].map(
+    ([id, slot]) => `(e.table_id = ${id} and cardinality(coalesce(e.after, e.before)) < ${slot})`,
+  );
+  const sql = { columns: factsSql(kinds), where: `e.is_erasable and (${lacks.join(" or ")}) and ${mayLinkSql(kinds)}` };
+  const earlier: [Found & Facts, Own][] = [];
+  for await (const found of search<Facts>(query, last, sql, [...leads.keys()], oldColumnsOf(kinds))) {
+    for (const event of found.filter(({ id }) => !ids.has(id))) {
+      const [lead] = (event.persons ?? []).flatMap((value) => leads.get(value ?? "") ?? []);
+      if (lead !== undefined) earlier.push([event, lead]);
+    }
+  }
+  return earlier;
 }

@@ -25,7 +25,8 @@ export function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, 
     const [{ type, kind }, { label }] = [claim, event];
     const isTarget = kind !== undefined && kind === target;
     const isSame = isTarget || (kind !== undefined && target !== undefined && kinds.sharesRoot(kind, target));
-    const isOther = kind !== undefined && kind.by !== "guess" && !isSame;
+    const isAlike = kind !== undefined && target !== undefined && kinds.areAlike(kind, target);
+    const isOther = kind !== undefined && kind.by !== "guess" && !isSame && !isAlike;
     if (type === "mention") return isOther ? undefined : { why: "mention" };
     const mayBeMeant = (target ?? given) === undefined && kind !== undefined && kinds.ofPersons.includes(kind);
     if (type === "aliased")
@@ -45,6 +46,7 @@ export function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, 
     if (isSame && !isTarget) return { why: "same-key", detail: kinds.nameOf(kind) };
     if (kind === undefined && label !== null && label === given) return erased;
     if (withoutKind === "keep") return { why: "kept" };
+    if (isAlike) return { why: "unknown-kind", detail: kinds.nameOf(kind) };
     const couldFit = isTarget || label === null || (target === undefined ? !given : kinds.wasCalled(target, label));
     if (!couldFit) return { why: "unknown-kind", detail: kind === undefined ? label : kinds.nameOf(kind) };
     const isOnlyKind = kind === undefined && (!knowsOthers || (target === undefined && given === undefined));

@@ -151,6 +151,111 @@ describe.concurrent("other keys", () => {
     expect((await contentOf(shop)).match(/(own|other) \w+/g)).toEqual(["other street", "other street"]);
   });
 
+  test.for([
+    ["the orders have no person", "", { orders: { person: null } }],
+    ["the orders are persons of their own", "", { orders: { person: "id" } }],
+    ["the items have no person", "", { items: { person: null } }],
+    ["a foreign key is dropped", "alter table items drop constraint items_part_of_fkey", {}],
+    [
+      "a stated kind replaces it",
+      "alter table items drop constraint items_part_of_fkey",
+      { items: { kind: "orders" } },
+    ],
+    ["its column is dropped", "alter table items drop part_of", {}],
+    ["the orders are dropped", "drop table orders cascade", {}],
+  ])("erase still names a user's items, and a hold keeps them, after %s", async ([, migration, tables]) => {
+    const shop = await newDatabase(ITEMS);
+    const audit = await shop.open({ tables: { ...BUYERS, items: { person: "part_of" } } });
+    await audit.baseline();
+    await shop.app.query(`delete from items; ${migration}`);
+    await shop.open({ tables });
+    const { left } = await erased(audit, "1", { kind: "users", dryRun: true });
+    // An order that has two persons is named itself.
+    const table = tables.orders?.person === "id" ? "public.orders" : "public.items";
+    expect(left).toContainEqual(expect.objectContaining({ table, mayBeOwn: true }));
+    await audit.hold("case", { person: "1", kind: "users" });
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    expect(await contentOf(shop)).toContain('{10,"\\"own order');
+  });
+
+  test("erase names the items of an order that has a key of two columns", async () => {
+    const shop = await newDatabase(`create table users (id int primary key); insert into users values (1);
+      create table orders (id int, year int, buyer int references users, primary key (id, year));
+      create table items (part_of int, year int, foreign key (part_of, year) references orders);
+      insert into orders values (10, 2026, 1); insert into items values (10, 2026)`);
+    const audit = await shop.open({ tables: { ...BUYERS, items: { person: "part_of" } } });
+    await audit.baseline();
+    expect((await erased(audit, "1")).left).toMatchObject([{ table: "public.items", why: "hidden-key" }]);
+  });
+
+  test("a key that has become part of a wider one names several persons", async () => {
+    const shop = await newDatabase("create table customers (id int primary key, name text)");
+    const audit = await shop.open({ tables: { customers: { person: "id" } } });
+    await shop.app.query(`alter table customers add tenant int default 1, drop constraint customers_pkey, add primary key (tenant, id);
+      insert into customers values (17, 'own first', 1), (17, 'other tenant', 2), (18, 'free first', 1)`);
+    expect((await erased(audit, "17", { kind: "customers" })).code).toBe("ambiguous");
+
+    await shop.app.query(
+      "alter table customers add joined text generated always as (tenant::text || ':' || id::text) stored unique",
+    );
+    await shop.open({ tables: { customers: { person: "joined" } } });
+    await audit.baseline();
+    await shop.app.query("update customers set name = ''; delete from customers");
+    await audit.hold("case", { person: "1:17" });
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    const text = await contentOf(shop);
+    expect([/\{17,"\\"own first\\"",1\}/.test(text), text.includes("free first")]).toEqual([true, false]);
+    await audit.release("case");
+    for (const _ of [1, 2])
+      expect((await erased(audit, "1:17")).left).toMatchObject([{ why: "disputed" }, { why: "lead" }]);
+  });
+
+  test("a repeated erasure still names a key that one transaction has moved to a new column", async () => {
+    const shop = await newDatabase(
+      "create table users (id int primary key, name text); insert into users values (17, 'own')",
+    );
+    const audit = await shop.open({ tables: { users: { person: "id" } } });
+    await audit.baseline();
+    await shop.app.query(`alter table users add code text; update users set code = 'u' || id;
+      alter table users drop id; alter table users rename code to id; alter table users add primary key (id)`);
+    await audit.baseline();
+    await shop.app.query("delete from users");
+    for (const _ of [1, 2]) {
+      const { left } = await erased(audit, "u17", { keep: ["disputed"] });
+      expect(left).toContainEqual(expect.objectContaining({ why: "new-key" }));
+    }
+  });
+
+  test.for([
+    ["loses its person, and then moves", "1", "update orders set buyer = null; update orders set state = 'done'"],
+    ["loses its person as it moves", "1", "update orders set buyer = null, state = 'done'"],
+    ["gets its person as it moves", "null", "update orders set buyer = 1, state = 'done'"],
+    ["moves, and then gets its person", "null", "update orders set state = 'done'; update orders set buyer = 1"],
+  ])("erase follows a row to another partition if it %s", async ([, buyer, changes]) => {
+    const shop = await newDatabase(`create table users (id int primary key); insert into users values (1);
+      create table orders (id int, state text, buyer int references users, name text, primary key (id, state)) partition by list (state);
+      create table orders_open partition of orders for values in ('open'); create table orders_rest partition of orders default`);
+    const audit = await shop.open({ tables: BUYERS });
+    await shop.app.query(`insert into orders values (1, 'open', ${buyer}, 'own order'); ${changes};
+      delete from orders; insert into orders values (2, 'open', null, 'other guest')`);
+    expect((await erased(audit, "1")).left).toMatchObject([{ why: "ownerless" }]);
+    expect(await erased(audit, "1", { withoutPerson: "erase" })).toMatchObject({ isComplete: true });
+    expect((await contentOf(shop)).match(/(own|other) \w+/g)).toEqual(["other guest"]);
+  });
+
+  test("erase names the events of a kind whose name is almost the same, and tables by their current names", async () => {
+    const shop = await newDatabase("create schema north; create table north.users (id int primary key)");
+    const audit = await shop.open({ tables: { "north.users": { person: "id" } } });
+    await shop.app.query("insert into north.users values (1); alter schema north rename to old");
+    await audit.record({ what: "login", person: "1", kind: "User" });
+    expect(await erased(audit, "1", { kind: "users" })).toMatchObject({
+      code: "incomplete",
+      tables: [{ table: "old.users" }],
+      left: [{ why: "unknown-kind", advice: expect.stringContaining('("User")') }],
+    });
+    expect(await audit.erase("1", { kind: "User" })).toBe(1);
+  });
+
   const NAMESAKES = `create table customers (id int primary key); create table staff (id int primary key, name text);
     create table orders (buyer int references customers); create table users (name text primary key);
     insert into customers values (17), (19); insert into orders values (17), (19);

@@ -2,7 +2,6 @@
 import {
   type Audit,
   AuditError,
-  type AuditErrorCode,
   type AuditOptions,
   attach,
   type EmbeddedAuditOptions,
@@ -28,7 +27,6 @@ export interface AuditFlags extends ServiceOptions, DatabaseFlags {
   readonly dryRun?: boolean;
 }
 
-const HINTS: Partial<Record<AuditErrorCode, string>> = { ambiguous: ". See --kind and --without-kind" };
 const SERVICE_HINTS: Readonly<Record<string, string>> = {
   "not-found": "the service has no audit logs. Start its nodes with --app sealane/audit/app",
   unauthenticated:
@@ -99,7 +97,7 @@ export function failureText(error: unknown): string {
 
 /** Turns an error of the audit log or of its service into that of a command. */
 export function explained(cause: unknown): unknown {
-  if (cause instanceof AuditError) return new CliError(cause.message + (HINTS[cause.code] ?? ""), { cause });
+  if (cause instanceof AuditError) return new CliError(cause.message, { cause });
   // Any other TypeError or RangeError is a bug, and must show as one.
   if (errorCode(cause) === "misuse") return usageError(errorMessage(cause), { cause });
   const hint =

@@ -1,7 +1,7 @@
 /** `sealane audit erase` and `expire`. */
 import type { Audit, EraseOptions, Erasure, ExpiryReport, Left, TableCount } from "@sealane/audit";
 import { counted, visibleText } from "@sealane/verify/parts";
-import { errorCode } from "@sealane/wire";
+import { errorCode, errorMessage } from "@sealane/wire";
 import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
@@ -34,6 +34,8 @@ export async function erasePerson(
   const { erasure, stillIn } = await withAudit(io, flags, async (audit) => {
     const reports: Erasure[] = [];
     await audit.erase(person, { ...options, onReport: (report) => reports.push(report) }).catch((error: unknown) => {
+      if (errorCode(error) === "ambiguous")
+        throw new CliError(`${errorMessage(error)}. See --kind and --without-kind`, { cause: error });
       if (errorCode(error) !== "incomplete") throw error;
     });
     const [erasure] = reports;

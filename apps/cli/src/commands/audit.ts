@@ -6,7 +6,7 @@ import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import { CHECKPOINTS } from "../proof/record-options.js";
 import { instant, since, until } from "../times.js";
-import { collect, listenAddress } from "../values.js";
+import { collect, listenAddress, once } from "../values.js";
 import { addCommand, onDemand } from "./command.js";
 import { databaseOption } from "./database-options.js";
 import { addUserOptions } from "./service-options.js";
@@ -125,7 +125,7 @@ export function addAudit(program: Command, io: Io): void {
     ),
   )
     .argument("<person>", "the value in the column of the person")
-    .option("--kind <kind>", "what the person is; you need it if the value could name several")
+    .option("--kind <kind>", "what the person is; you need it if the value could name several", once(String))
     .addOption(
       new Option("--without-kind <what>", "what to do with events that name the person, but no kind").choices([
         "erase",
@@ -150,11 +150,11 @@ export function addAudit(program: Command, io: Io): void {
       "--older-than 7y ",
     ),
   )
-    .option("--before <time>", "events that reached the ledger before this day or time", since)
+    .option("--before <time>", "events that reached the ledger before this day or time", once(since))
     .option(
       "--older-than <duration>",
       "events that reached the ledger longer ago than this, such as 90d, 6mo or 7y",
-      age,
+      once(age),
     )
     .option("--dry-run", "show what would expire in each table, and delete nothing")
     .action(onDemand(io, async () => (await remove()).expireEvents));
@@ -168,9 +168,9 @@ export function addAudit(program: Command, io: Io): void {
     ),
   )
     .argument("<name>", "the name of the hold")
-    .option("--person <person>", "only the events of this person")
-    .option("--kind <kind>", "with --person: what the person is")
-    .option("--table <name>", "only the events of this table")
+    .option("--person <person>", "only the events of this person", once(String))
+    .option("--kind <kind>", "with --person: what the person is", once(String))
+    .option("--table <name>", "only the events of this table", once(String))
     .addOption(new Option("--release", "end the hold").conflicts(["person", "kind", "table"]))
     .option("--dry-run", "with --release: count the events that only this hold keeps, and keep the hold")
     .action(onDemand(io, async () => (await change()).holdEvents));
