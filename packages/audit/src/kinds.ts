@@ -235,8 +235,9 @@ export class Kinds {
 
   #rootsCalled(label: string): Root[] {
     return [...this.#roots].flatMap(([id, root]) => {
-      const stated = [...(this.#stated.get(id) ?? [])];
-      const isRenamed = stated.length === 1 && stated[0] !== label;
+      const [stated, ...others] = this.#stated.get(id) ?? [];
+      // The table's name with its schema is no new name, so the short one still fits.
+      const isRenamed = stated !== undefined && others.length === 0 && !this.#fits(stated, root);
       return this.#fits(label, root) && !isRenamed ? root : [];
     });
   }

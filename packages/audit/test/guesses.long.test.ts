@@ -38,7 +38,7 @@ describe.concurrent("without a guess", () => {
       insert into north.customers values (17, 'of north'), (18, ''); insert into south.customers values (17, 'of south'), (18, '');
       create table orders (buyer int constraint own references north.customers); insert into orders values (18)`);
     const tables = {
-      "north.customers": { person: "id" },
+      "north.customers": { person: "id", kind: "north.customers" },
       "south.customers": { person: "id" },
       orders: { person: "buyer" },
     };
