@@ -53,7 +53,7 @@ export function collect<T>(parse: (text: string) => T): (text: string, previous:
   return (text, previous) => [...(previous ?? []), parse(text)];
 }
 
-/** For a flag that chooses what is destroyed or protected. Its last value must not replace another. */
+/** Refuses a second value of a flag that chooses what is destroyed or protected. */
 export function once<T>(parse: (text: string) => T): (text: string, previous: T | undefined) => T {
   return (text, previous) => {
     const value = parse(text);

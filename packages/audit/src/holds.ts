@@ -76,7 +76,9 @@ function claims(kinds: Kinds, { keys }: Reach, event: Facts): boolean {
   );
 }
 
-/** Adds to each reach the keys that may name the same person as one of its own, and their events. */
+/**
+ * Adds to each reach the keys that may name the same person as one of its own, and their events.
+ */
 async function followKeys({ query, slowQuery }: OpenLog, kinds: Kinds, last: number, reaches: readonly Reach[]) {
   const linksOf = await readLinks(slowQuery, kinds);
   const sql = { columns: factsSql(kinds), where: mayLinkSql(kinds) };

@@ -13,7 +13,7 @@ export interface Ids {
 
 export const ALL_IDS: readonly Ids[] = [{ first: 0, end: Number.MAX_SAFE_INTEGER }];
 
-/** This table refers to rows of a kind of persons. Nothing says whose its events with these ids are. */
+/** A table that refers to rows of persons. Nothing says whose its events with these ids are. */
 export interface Unjudged {
   readonly id: number;
   readonly why: "indirect" | "unreadable" | "hidden-key";

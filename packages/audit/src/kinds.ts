@@ -217,9 +217,7 @@ export class Kinds {
       const isAmbiguous = !isClaimed && this.#rootsCalled(column.label).length > 1;
       return isAmbiguous ? guess(false) : this.#sure(this.#idOfStated(column.label));
     }
-    // A key that was unique may since have become a part of a wider one.
-    const hasLostRoot = column.isPresent && table.lastRoots?.[column.slot] != null;
-    if (root === undefined) return guess(column.isMoved || hasLostRoot || column.roots.filter(Boolean).length > 1);
+    if (root === undefined) return guess(mayBeMixed(table, column));
     // A key is not unique across the tables that inherit from this one, or have replaced it.
     const hasHeir = this.#facts.some((later) => later.family === table.family && later.id > table.id);
     if (hasHeir && column.role !== "other" && column.isPresent && root.table === table.table) return guess(false);
@@ -284,6 +282,12 @@ function withoutIdleKeys(tables: readonly TableFacts[]): TableFacts[] {
       return column.role !== "other" || (root !== undefined && isUsed(root));
     }),
   }));
+}
+
+/** Each tenant can have the same value in a part of a key, and a lost root may have become one. */
+function mayBeMixed({ key, lastRoots }: TableFacts, { slot, roots, isMoved, isPresent }: ColumnFacts): boolean {
+  const isPartOfKey = key.length > 1 && key.includes(slot);
+  return isMoved || isPartOfKey || (isPresent && lastRoots?.[slot] != null) || roots.filter(Boolean).length > 1;
 }
 
 function rootOf({ roots, isMoved }: ColumnFacts): Root | undefined {

@@ -72,7 +72,7 @@ export class Leftovers {
     this.#keep = keep;
   }
 
-  /** Whether the caller has decided to keep such events. The next call then needs no lead to them. */
+  /** Whether the caller has decided to keep such events. They then need no lead. */
   keeps(why: Left["why"]): boolean {
     return this.#keep.includes(why);
   }

@@ -1,6 +1,6 @@
 /**
- * Finds the rows that have moved to another partition. PostgreSQL reports such an update as a delete
- * and an insert. The row also gets another tag, because its key has the partition's column.
+ * Finds the rows that have moved to another partition. PostgreSQL reports such an update as a
+ * delete and an insert. The row also gets another tag, because its key has the partition's column.
  */
 import type { Query } from "./database.js";
 
@@ -14,7 +14,8 @@ export interface Half {
 
 /**
  * Two events are the halves of a move if they follow each other in a transaction, and differ in a
- * column that chooses the partition. The rest of their key must be equal, or else that of their row.
+ * column that chooses the partition. The rest of their key must be equal, or else that of their
+ * row.
  * @returns For each of these events that is such a half, the other one.
  */
 export async function otherHalves(slowQuery: Query, ids: readonly number[]): Promise<Map<number, Half>> {

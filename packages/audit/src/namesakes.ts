@@ -73,7 +73,10 @@ function isTagged({ key }: Table, { slot, isPlain, isPadded }: Column): boolean 
   return `${key}` === `${slot}` && isPlain && !isPadded;
 }
 
-/** It makes a tag as `tag_sql` does. A cast of the value could fail, and put it into the server's log. */
+/**
+ * It makes a tag as `tag_sql` does. A cast of the value could fail, and put it into the server's
+ * log.
+ */
 function readTraces(slowQuery: Query, person: string, form: string | undefined): Promise<readonly Traces[]> {
   return slowQuery<Traces>(
     `with known as materialized (

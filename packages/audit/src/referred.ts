@@ -1,7 +1,7 @@
 /**
- * Finds the rows to which a person's rows refer, and that may be that person's data too. The catalog
- * cannot tell an address from a country. So a row counts only if no other person's row has referred
- * to it. A hold covers such a row. `erase` names it once somebody has deleted it.
+ * Finds the rows to which a person's rows refer, and that may be that person's data too. The
+ * catalog cannot tell an address from a country. So a row counts only if no other person's row has
+ * referred to it. A hold covers such a row. `erase` names it once somebody has deleted it.
  */
 import type { Query } from "./database.js";
 import type { Column, Kinds } from "./kinds.js";
@@ -61,7 +61,10 @@ export async function referredRows(slowQuery: Query, kinds: Kinds, own: readonly
   return rows;
 }
 
-/** It leaves out the tables whose rows a setting gives to nobody, or to the person of another column. */
+/**
+ * It leaves out the tables whose rows a setting gives to nobody, or to the person of another
+ * column.
+ */
 function readReferences(query: Query, tableIds: readonly (number | null)[]): Promise<readonly Reference[]> {
   return query<Reference>(
     `select distinct source.id as "fromId", ours.slot as "fromSlot", goal.id as "toId", theirs.slot as "toSlot"

@@ -1,4 +1,4 @@
-/** Finds the events of a person's rows from a time in which their table lacked the person's column. */
+/** Finds the events of a person's rows from before their table had its `person` column. */
 import { cellsIn, claimsOn, type Facts, factsSql, HAS_CONTENT, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Kind, Kinds } from "./kinds.js";
@@ -40,8 +40,9 @@ export async function nameUnreadable<Own extends Facts>(
 }
 
 /**
- * Finds the events that an earlier `person` has given to a value, before the current column existed.
- * They may be this person's if one of the person's rows has that value in such an earlier column.
+ * Finds the events that an earlier `person` has given to a value, before the current column
+ * existed. They may be this person's if one of the person's rows has that value in such an earlier
+ * column.
  * @returns Each of them, with one of the person's events that leads to it.
  */
 export async function underFormerKeys<Own extends Found & Facts>(

@@ -1,4 +1,4 @@
-/** `erase` beside tables that name their persons by another key, and beside equal keys of others. */
+/** `erase` beside tables that name their persons by another key, and beside others' equal keys. */
 import { describe, expect, test } from "vitest";
 import { contentOf, erased } from "./reports.js";
 import { useServer } from "./server.js";
@@ -186,6 +186,16 @@ describe.concurrent("other keys", () => {
     const audit = await shop.open({ tables: { ...BUYERS, items: { person: "part_of" } } });
     await audit.baseline();
     expect((await erased(audit, "1")).left).toMatchObject([{ table: "public.items", why: "hidden-key" }]);
+  });
+
+  test("erase refuses a part of a primary key until its kind is stated", async () => {
+    const shop = await newDatabase(`create table members (club int, id int, primary key (club, id));
+      insert into members values (1, 17), (2, 17)`);
+    const audit = await shop.open({ tables: { members: { person: "id" } } });
+    await audit.baseline();
+    expect(await erased(audit, "17")).toEqual({ code: "ambiguous", message: expect.stringContaining('Set "kind"') });
+    await shop.open({ tables: { members: { kind: "people" } } });
+    expect(await audit.erase("17")).toBe(2);
   });
 
   test("a key that has become part of a wider one names several persons", async () => {
