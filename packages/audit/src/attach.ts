@@ -2,7 +2,7 @@
 import { type Client, connect } from "@sealane/client";
 import { errorCode, safeText } from "@sealane/wire";
 import { Audit, openLog, TIMEOUT_MS_DEFAULT } from "./audit.js";
-import { type Query, queryAlone, queryWithin } from "./database.js";
+import { literal, type Query, queryAlone, queryWithin } from "./database.js";
 import { AuditError, copyError, misuse } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
 import { explainRefusal, headOf } from "./log.js";
@@ -74,7 +74,7 @@ export async function attach(wanted: AuditOptions | EmbeddedAuditOptions): Promi
 function guessWarning(table: string, person: string): string {
   const what = `the catalog does not prove which persons the column ${JSON.stringify(person)} of ${table} names`;
   return safeText(
-    `${what}. Set "kind" for that table if one value always means one person. Otherwise \`erase\` refuses a value that other tables have too`,
+    `${what}. Set "kind" for that table if one value always means one person. Otherwise \`erase\` refuses a value that other tables have too, and each value of a part of a primary key`,
   );
 }
 
@@ -93,7 +93,6 @@ function connectTo({ apiKey, headers, ...options }: AuditOptions): Client {
  */
 export function attachSql(settings: AuditSettings): string {
   requireSettings(settings);
-  const literal = (text: string): string => `E'${text.replace(/['\\]/g, "$&$&")}'`;
   const { name, tables = {} } = settings;
   const calls = [
     `begin_log(${name === undefined ? "null" : literal(name)})`,

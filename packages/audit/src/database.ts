@@ -18,6 +18,11 @@ const RETRY_MS = 50;
 /** A character of UTF-8, or else one byte. */
 const CHARACTER = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/g;
 
+/** Writes a text as a constant of SQL, whatever `standard_conforming_strings` says. */
+export function literal(text: string): string {
+  return `E'${text.replace(/['\\]/g, "$&$&")}'`;
+}
+
 /** Runs a statement as it is, in the caller's transaction if there is one. */
 export function queryWithin(database: Database, timeoutMs: number): Query {
   return async <Row>(sql: string, ...values: unknown[]) =>

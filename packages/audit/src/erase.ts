@@ -107,7 +107,7 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
   if (target !== undefined) {
     leads.push(await nameReferring(query, kinds, { person, target, chosen, unjudged, unset, last }, left));
-    leads.push(await nameReferred(slowQuery, kinds, [...chosen.keys()], left));
+    leads.push(await nameReferred(slowQuery, kinds, { kind: target, own: [...chosen.keys()] }, left));
   }
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 

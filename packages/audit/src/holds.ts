@@ -1,6 +1,6 @@
 /** Says which events a hold covers. In doubt it covers an event, because that destroys nothing. */
 import { safeText } from "@sealane/wire";
-import { claimsOn, type Facts, factsSql, mayLinkSql, oldColumnsOf } from "./claims.js";
+import { type Claim, claimsOn, type Facts, factsSql, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
 import { ALL_IDS, type Ids, readUnjudged } from "./indirect.js";
@@ -8,7 +8,7 @@ import type { Column, Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
 import { ownerlessBeside } from "./ownerless.js";
-import { referredRows } from "./referred.js";
+import { referredEvents } from "./referred.js";
 import { type Found, numberedIn, search } from "./stored.js";
 import { underFormerKeys } from "./unreadable.js";
 
@@ -34,7 +34,7 @@ interface Reach {
   readonly tables: Map<number | null, readonly Ids[]>;
   /** The events that have one of those keys. */
   readonly own: Map<number, Found & Facts>;
-  /** The other events of the same rows, and those of rows to which only they refer. */
+  /** The other events of the same rows, and those of the rows to which they refer. */
   readonly beside: Set<number>;
 }
 
@@ -51,14 +51,7 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   if (reaches.size > 0) {
     const last = await numberedIn(query);
     await followKeys(log, kinds, last, [...reaches.values()]);
-    for (const reach of reaches.values()) {
-      const own = [...reach.own.values()];
-      for (const events of (await ownerlessBeside(log, kinds, last, own)).values())
-        for (const { id } of events) reach.beside.add(id);
-      for (const [{ id }] of await underFormerKeys(query, kinds, own, last)) reach.beside.add(id);
-      for (const { events } of await referredRows(log.slowQuery, kinds, own))
-        for (const id of events) reach.beside.add(id);
-    }
+    for (const reach of reaches.values()) await followRows(log, kinds, last, reach);
   }
   return (hold, event) => {
     const reach = reaches.get(hold);
@@ -68,12 +61,35 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   };
 }
 
-function claims(kinds: Kinds, { keys }: Reach, event: Facts): boolean {
-  return keys.some(({ value, kind }) =>
-    claimsOn(kinds, event, value).some(
+function claims(kinds: Kinds, reach: Reach, event: Facts): boolean {
+  return claimsOf(kinds, reach, event).length > 0;
+}
+
+function claimsOf(kinds: Kinds, { keys }: Reach, event: Facts): Claim[] {
+  return keys.flatMap(({ value, kind }) =>
+    claimsOn(kinds, event, value).filter(
       (claim) => (claim.type !== "mention" || claim.isFormer) && mayBe(kinds, claim.kind, kind),
     ),
   );
+}
+
+/** Finds the events that lie beside the person's own, and do not have one of the keys. */
+async function followRows(log: OpenLog, kinds: Kinds, last: number, reach: Reach): Promise<void> {
+  const own = [...reach.own.values()];
+  const ownerless = await ownerlessBeside(log, kinds, last, own);
+  const byKind = new Map<Kind, (Found & Facts)[]>();
+  for (const event of own) {
+    const events = [event, ...(ownerless.get(event) ?? [])];
+    for (const { id } of events) reach.beside.add(id);
+    for (const kind of new Set(claimsOf(kinds, reach, event).flatMap((claim) => claim.kind ?? []))) {
+      const all = byKind.get(kind) ?? [];
+      byKind.set(kind, all);
+      for (const each of events) all.push(each);
+    }
+  }
+  for (const [{ id }] of await underFormerKeys(log.query, kinds, own, last)) reach.beside.add(id);
+  for (const [kind, events] of byKind)
+    for (const id of await referredEvents(log.slowQuery, kinds, { kind, own: events })) reach.beside.add(id);
 }
 
 /**

@@ -6,6 +6,7 @@ import { type TableCount, Tally } from "./removal.js";
 const REASONS = {
   "other-kind": [false, "the value names a person of another kind there"],
   mention: [false, 'the value is only in "who" or in a foreign key, and the rows are not this person\'s'],
+  "in-use": [false, "this person refers to these rows, but so does another, or their table still has them unchanged"],
   kept: [false, "their kind or their person is not known, and you chose to keep such events"],
   ownerless: [
     true,
@@ -27,7 +28,7 @@ const REASONS = {
   ],
   referred: [
     true,
-    'this person refers to these deleted rows, and no other person in the log does. If they are the data of this person, such as an address, erase their key too. It must be the "person" of their table',
+    'only this person refers to these changed or deleted rows. If they are the data of this person, such as an address, erase their key too, which must be the "person" of their table. If no row there is anybody\'s, set "person" to null',
   ],
   lead: [true, "they lead to the other events that are left. Deal with those, and then repeat this erasure"],
   "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],

@@ -1,102 +1,192 @@
 /**
- * Finds the rows to which a person's rows refer, and that may be that person's data too. The
- * catalog cannot tell an address from a country. So a row counts only if no other person's row has
- * referred to it. A hold covers such a row. `erase` names it once somebody has deleted it.
+ * Finds the rows to which a person's rows refer, and that may be that person's data too
+ * (docs/spec/audit-log.md §5). The catalog cannot tell an address from a country. So `erase` only
+ * names such rows, and a hold covers them all.
  */
+import { isOwnKey, TABLE_ID } from "./claims.js";
 import type { Query } from "./database.js";
-import type { Column, Kinds } from "./kinds.js";
+import type { Column, Kind, Kinds, Table } from "./kinds.js";
 import type { Leftovers } from "./left.js";
+import { type End, keySql, readReferences } from "./references.js";
 
 interface OwnEvent {
   readonly id: number;
   readonly tableId: number | null;
 }
 
-/** A foreign key of one column, between two tables of the log. */
-interface Reference {
-  readonly fromId: number;
-  readonly fromSlot: number;
-  readonly toId: number;
-  readonly toSlot: number;
+/** Events of one person, who has this kind. */
+interface Referring<Own extends OwnEvent> {
+  readonly kind: Kind;
+  readonly own: readonly Own[];
 }
 
 interface ReferredRow {
+  readonly key: string;
   readonly tableId: number;
-  /** Its key, with the kind if a setting has made that a person. */
-  readonly name: string;
-  readonly events: readonly number[];
-  readonly isDeleted: boolean;
-  /** The last of the person's events that refers to it. */
-  readonly lead: number;
+  readonly events: number;
+  /** Its value in the column that stands for the row. */
+  readonly value: string | null;
+  /** Whether the log has anything of it that its table may no longer have. */
+  readonly hasPast: boolean;
 }
 
-/** @returns One chosen event for each row that it names. That leads the next call there. */
+/** @returns One event for each row that is still in doubt. That leads the next call there. */
 export async function nameReferred<Own extends OwnEvent>(
   slowQuery: Query,
   kinds: Kinds,
-  chosen: readonly Own[],
+  { kind, own }: Referring<Own>,
   left: Leftovers,
 ): Promise<Own[]> {
-  const rows = (await referredRows(slowQuery, kinds, chosen)).filter(({ isDeleted }) => isDeleted);
-  for (const { tableId, name, events } of rows) left.add("referred", tableId, name, events.length);
-  const leads = new Set(left.keeps("referred") ? [] : rows.map(({ lead }) => lead));
-  return chosen.filter(({ id }) => leads.has(id));
-}
-
-/** @param own - All events of one person. */
-export async function referredRows(slowQuery: Query, kinds: Kinds, own: readonly OwnEvent[]): Promise<ReferredRow[]> {
-  const rows: ReferredRow[] = [];
-  for (const reference of await readReferences(slowQuery, [...new Set(own.map(({ tableId }) => tableId))])) {
-    const { fromId, toId, toSlot } = reference;
-    const key = kinds.tables.get(toId)?.columns.find(({ slot }) => slot === toSlot);
-    // Another person of the same kind is nobody's address.
-    const isPeer = ({ role, kind }: Column): boolean =>
-      role !== "other" && key !== undefined && (kind === key.kind || kinds.sharesRoot(kind, key.kind));
-    if (kinds.tables.get(fromId)?.columns.some(isPeer)) continue;
-    const ids = own.flatMap(({ tableId, id }) => (tableId === fromId ? id : []));
-    const kind = key?.role === "person" ? ` of ${kinds.nameOf(key.kind)}` : "";
-    for (const { value, ...row } of await readRows(slowQuery, reference, ids))
-      rows.push({ ...row, tableId: toId, name: `${value}${kind}` });
+  const ids = lookupOf(own.map(({ id }) => id));
+  const leads = new Set<number | undefined>();
+  for (const [goal, sources] of await readReferences(slowQuery, kinds, own)) {
+    const persons = personsOf(goal);
+    if (goal.tables.at(-1)?.isNobodys === true && persons.length === 0) continue;
+    if (hasOwners(kinds, goal, kind)) continue;
+    const referrers = await readReferrers(slowQuery, kinds, goal, sources, { kind, own });
+    if (referrers.size === 0) continue;
+    const keys = lookupOf(referrers.keys());
+    const shared = await readShared(slowQuery, kinds, kind, sources, [keys, ids]);
+    const column = persons.find((each) => standsForRow(goal, each) && !isOfKind(kinds, each, kind));
+    for (const { key, tableId, events, value, hasPast } of await readRows(slowQuery, goal, column, [keys, ids])) {
+      const name = column === undefined || value === null ? key : `${value} of ${kinds.nameOf(column.kind)}`;
+      if (shared.has(key)) left.add("in-use", tableId, undefined, events);
+      else left.add(hasPast ? "referred" : "in-use", tableId, name, events);
+      if (hasPast && !shared.has(key) && !left.keeps("referred")) leads.add(referrers.get(key));
+    }
   }
-  return rows;
+  return own.filter(({ id }) => leads.has(id));
 }
 
 /**
- * It leaves out the tables whose rows a setting gives to nobody, or to the person of another
- * column.
+ * Returns the ids of the events of all rows to which a person's events refer. No later event or
+ * setting may end a hold, so it asks neither who else refers there, nor whether a table is
+ * nobody's.
  */
-function readReferences(query: Query, tableIds: readonly (number | null)[]): Promise<readonly Reference[]> {
-  return query<Reference>(
-    `select distinct source.id as "fromId", ours.slot as "fromSlot", goal.id as "toId", theirs.slot as "toSlot"
-     from tables as source cross join parts_of(relation_of(source))
-     join pg_constraint on conrelid = part and contype = 'f' and conparentid = 0 and cardinality(conkey) = 1
-     join tables as goal on goal.ended is distinct from 'drop' and relation_of(goal) = confrelid
-     join columns_in(source.settings) as ours
-       on ours.name = (select attname from pg_attribute where attrelid = conrelid and attnum = conkey[1])
-     join columns_in(goal.settings) as theirs
-       on theirs.name = (select attname from pg_attribute where attrelid = confrelid and attnum = confkey[1])
-     where $1::jsonb @> to_jsonb(source.id) and source.ended is distinct from 'drop' and ours.person is not true
-       and (theirs.person or (goal.settings->'person' = '[]' and not goal.settings @> '{"isNobodys": true}'))
-     order by 1, 2, 3, 4`,
-    tableIds,
+export async function referredEvents(
+  slowQuery: Query,
+  kinds: Kinds,
+  referring: Referring<OwnEvent>,
+): Promise<number[]> {
+  const ids: number[][] = [];
+  for (const [goal, sources] of await readReferences(slowQuery, kinds, referring.own)) {
+    const referrers = await readReferrers(slowQuery, kinds, goal, sources, referring);
+    if (referrers.size === 0) continue;
+    const isOpen = hasOwners(kinds, goal, referring.kind) ? "e.is_erasable is not true" : "true";
+    const [found] = await slowQuery<{ ids: number[] | null }>(
+      `select array_agg(distinct id) as ids from events as e, ${keysIn(goal)}
+       where ${isIn(goal.tables)} and ${isOpen} and $1::jsonb ? key`,
+      lookupOf(referrers.keys()),
+    );
+    ids.push(found?.ids ?? []);
+  }
+  return ids.flat();
+}
+
+/** @returns For each key of the goal to which these events refer, the id of the last that does. */
+async function readReferrers(
+  slowQuery: Query,
+  kinds: Kinds,
+  goal: End,
+  sources: ReadonlySet<End>,
+  { kind, own }: Referring<OwnEvent>,
+): Promise<Map<string, number>> {
+  const referrers = new Map<string, number>();
+  for (const source of sources) {
+    // Neither the person nor another one of the same kind is an address.
+    if (namesKind(kinds, source, kind) || namesKind(kinds, goal, kind)) continue;
+    const ids = own.flatMap(({ id, tableId }) => (source.tables.some((each) => each.id === tableId) ? id : []));
+    if (ids.length === 0) continue;
+    const rows = await slowQuery<{ key: string; id: number }>(
+      `select key, max(id) as id from events as e, ${keysIn(source)}
+       where id = any(array(select json_array_elements_text($1::json)::bigint)) and key is not null group by 1`,
+      ids,
+    );
+    for (const { key, id } of rows) referrers.set(key, Math.max(id, referrers.get(key) ?? 0));
+  }
+  return referrers;
+}
+
+type Lookups = [keys: Lookup, ownIds: Lookup];
+
+/** @returns Those of the keys to which an event of another person of that kind refers. */
+async function readShared(slowQuery: Query, kinds: Kinds, kind: Kind, sources: ReadonlySet<End>, lookups: Lookups) {
+  const shared = new Set<string>();
+  for (const source of sources) {
+    for (const table of source.tables) {
+      const person = table.columns.find((each) => each.role === "person" && isOfKind(kinds, each, kind));
+      if (person === undefined) continue;
+      const columns = [{ slot: person.slot, names: new Set([person.name]) }];
+      const rows = await slowQuery<{ key: string }>(
+        `select distinct key from events as e, ${keysIn(source)}
+         where ${isIn([table])} and $1::jsonb ? key and not $2::jsonb ? id::text
+           and coalesce(e.persons[1], e.persons[2], ${keySql(columns, "after")}, ${keySql(columns, "before")}) is not null`,
+        ...lookups,
+      );
+      for (const { key } of rows) shared.add(key);
+    }
+  }
+  return shared;
+}
+
+function readRows(slowQuery: Query, goal: End, column: Column | undefined, lookups: Lookups) {
+  const columns = column && [{ slot: column.slot, names: new Set([column.name]) }];
+  const value = columns
+    ? `case n when 1 then ${keySql(columns, "after")} else ${keySql(columns, "before")} end`
+    : "null::text";
+  const watched = goal.tables.filter(({ isWatched }) => isWatched);
+  return slowQuery<ReferredRow>(
+    `select key, max(${TABLE_ID}) as "tableId", count(distinct id) as events, max(${value}) as value,
+       (bool_or(n = 2 or copies < 0) or count(distinct md5(after::text)) > 1 or not bool_or(${isIn(watched)})
+         or min(id) < (select max(id) from events as e where what = 'truncate' and ${isIn(goal.tables)})) is true as "hasPast"
+     from events as e, ${keysIn(goal)}
+     where ${isIn(goal.tables)} and $1::jsonb ? key and not $2::jsonb ? id::text group by 1 order by 1`,
+    ...lookups,
   );
 }
 
-/** Each step filters by an array, so no plan depends on statistics. */
-function readRows(slowQuery: Query, { fromId, fromSlot, toId, toSlot }: Reference, ids: readonly number[]) {
-  const own = "array(select json_array_elements_text($1::json)::bigint)";
-  const references = `unnest(array[after[${fromSlot}], before[${fromSlot}]]) as value`;
-  const key = `coalesce(after[${toSlot}], before[${toSlot}])`;
-  return slowQuery<Omit<ReferredRow, "tableId" | "name"> & { readonly value: string }>(
-    `with alone as (
-       select value, max(id) as lead from events, ${references}
-       where table_id = ${fromId} and value = any(array(select distinct value from events, ${references} where id = any(${own})))
-       group by 1 having bool_and(id = any(${own}))
-     ), theirs as (
-       select ${key} as value, array_agg(id) as events, bool_or(what = 'delete' or (what = 'found' and copies < 0)) as "isDeleted"
-       from events where exists (table alone) and table_id = ${toId} and ${key} = any(array(select value from alone)) group by 1
-     )
-     select value::json #>> '{}' as value, events, "isDeleted", lead from theirs join alone using (value) order by 1`,
-    ids,
-  );
+/** Whether the settings give the rows to persons of this kind, or to those of another table. */
+function hasOwners(kinds: Kinds, goal: End, kind: Kind): boolean {
+  const isForeign = (column: Column): boolean =>
+    !standsForRow(goal, column) && kinds.rootsOf(column.kind).some(({ table }) => table !== column.table);
+  const persons = personsOf(goal);
+  return persons.length > 0 && persons.every((column) => isOfKind(kinds, column, kind) || isForeign(column));
+}
+
+/** The columns that have been the person. The current one is the first. */
+function personsOf({ tables }: End): Column[] {
+  const columns = tables.at(-1)?.columns ?? [];
+  return (["person", "former"] as const).flatMap((wanted) => columns.filter(({ role }) => role === wanted));
+}
+
+function standsForRow(end: End, column: Column): boolean {
+  return isWhole(end, column) || column.isUnique || isOwnKey(column);
+}
+
+function namesKind(kinds: Kinds, end: End, kind: Kind): boolean {
+  return end.tables.some(({ columns }) => columns.some((each) => isWhole(end, each) && isOfKind(kinds, each, kind)));
+}
+
+function isWhole({ columns }: End, { slot }: Column): boolean {
+  return columns.length === 1 && columns[0]?.slot === slot;
+}
+
+function isOfKind(kinds: Kinds, column: Column, kind: Kind): boolean {
+  return column.kind === kind || kinds.sharesRoot(column.kind, kind);
+}
+
+/** The key after the change has `n` = 1, and that before it has `n` = 2. */
+function keysIn({ columns }: End): string {
+  return `unnest(array[${keySql(columns, "after")}, ${keySql(columns, "before")}]) with ordinality as keys (key, n)`;
+}
+
+function isIn(tables: readonly Table[]): string {
+  return `${TABLE_ID} = any('{${tables.map(({ id }) => id)}}')`;
+}
+
+/** PostgreSQL finds a name in a JSON object quickly, and no plan then depends on statistics. */
+type Lookup = Record<string, 0>;
+
+function lookupOf(values: Iterable<string | number>): Lookup {
+  return Object.fromEntries([...values].map((value) => [value, 0]));
 }

@@ -6,6 +6,7 @@
  * is null.
  */
 import fc from "fast-check";
+import { some, step } from "./lives.js";
 
 export const PEOPLES = ["north.customers", "south.customers", "public.staff"];
 export const IDS = [1, 2];
@@ -18,7 +19,6 @@ const id = fc.constantFrom(...IDS);
 const table = fc.constantFrom(...TABLES);
 const column = fc.record({ people, link: fc.constantFrom(...LINKS) });
 const setting = fc.record({ person: fc.constantFrom("a", "a", "b", null), isStated: fc.boolean() });
-const step = (action: string, fields = {}) => fc.record({ action: fc.constant(action), ...fields });
 
 const write = step("write", { table, row: fc.nat(3), a: id, b: id, isDeleted: fc.boolean() });
 /** Each of these happens to all rows of a table, so that it seldom happens to none. */
@@ -46,7 +46,6 @@ const any = fc.oneof(
   { weight: 3, arbitrary: decision },
   { weight: 2, arbitrary: erase },
 );
-const some = (arbitrary, minLength, maxLength) => fc.array(arbitrary, { minLength, maxLength, size: "max" });
 const rarely = (action: string) => fc.constantFrom([], [], [{ action }]);
 
 export const lives = fc.record({

@@ -1,12 +1,13 @@
 /**
  * The property test of `erase` for events that belong to a person only through another table: the
- * items of a user's orders, and the letters to a user's address. Users and orders have the same
- * ids. Each row has a text such as `<user 2>`, which says whose it really is.
+ * items of a user's orders, the letters to a user's mail address, and a user's homes. Users and
+ * orders have the same ids. Each row has a text such as `<user 2>`, which says whose it really is.
+ * A home can be shared, so its text is `<home 101>`, and the test remembers who has lived there.
  */
 import fc from "fast-check";
 import { expect } from "vitest";
 import { KEEPABLE } from "../src/left.js";
-import { testLives } from "./lives.js";
+import { some, step, testLives } from "./lives.js";
 
 const USERS = [1, 2, 3];
 /** The packer of all items. Nobody erases this user. */
@@ -16,29 +17,33 @@ const ADVICE_DEPTH_MAX = 2;
 
 const user = fc.constantFrom(...USERS);
 const order = fc.constantFrom(1, 2, 3);
-const step = (action: string, fields = {}) => fc.record({ action: fc.constant(action), ...fields });
+/** What happens to a home in which nobody lives any more. */
+const fate = fc.constantFrom("deleted", "deleted", "overwritten", "unchanged");
 const trade = fc.oneof(
   { weight: 4, arbitrary: step("buy", { user, order }) },
   { weight: 2, arbitrary: step("send", { user }) },
   { weight: 2, arbitrary: step("cancel", { order }) },
   step("changeMail", { user, mail: fc.nat(4) }),
   step("rekey", { user }),
+  { weight: 2, arbitrary: step("moveHome", { user, to: fc.option(user, { freq: 2 }), old: fate }) },
 );
 const decision = fc.oneof(step("watchAll"), step("setItems"), step("hold", { user }));
-const erase = step("erase", { user, hasKind: fc.constantFrom(true, true, false), decides: fc.boolean() });
-const some = (arbitrary, minLength, maxLength) => fc.array(arbitrary, { minLength, maxLength, size: "max" });
+const migration = step("migrate", { change: fc.constantFrom("drop constraint if exists home", "drop if exists home") });
+const erase = step("erase", { user, hasKind: fc.constantFrom(true, true, false), decides: fc.boolean(), old: fate });
 
 const shops = fc.record({
   users: fc.constantFrom({ person: "id" }, { person: "id" }, { person: "id", omit: ["mail"] }, undefined),
   orders: fc.constantFrom({ person: "buyer" }, { person: "buyer" }, undefined),
   items: fc.constantFrom({}, { person: "part_of" }, { person: "part_of", kind: "things" }),
   news: fc.constantFrom({ person: "mail" }, { person: "mail", kind: "readers" }, undefined),
+  homes: fc.constantFrom({}, { person: "id" }, { person: "id" }),
   hasPacker: fc.boolean(),
   steps: fc
     .tuple(
       some(trade, 3, 8),
       some(decision, 0, 2),
       some(trade, 0, 4),
+      some(migration, 0, 1),
       some(erase, 1, 1),
       some(trade, 0, 2),
       some(erase, 1, 2),
@@ -58,20 +63,30 @@ class Shop {
   decided = new Set();
   /** The users whom a column of persons has ever named. */
   known = new Set();
+  /** For each home, the users who have lived there. */
+  residents = new Map(USERS.map((id) => [100 + id, new Set([id])]));
+  changedHomes = new Set();
+  /** The users for whom a report has named a home. */
+  told = new Set();
 
   constructor(server, drawn) {
     Object.assign(this, { server, drawn });
   }
 
   async begin() {
-    const { users, orders, items, news, hasPacker } = this.drawn;
+    const { users, orders, items, news, homes, hasPacker } = this.drawn;
     const cascade = "on update cascade on delete cascade";
-    this.database = await this.server.newDatabase(`create table users (id int primary key, mail text unique, mark text);
+    this.database = await this.server.newDatabase(`create table homes (id int primary key, mark text);
+      create table users (id int primary key, mail text unique, mark text, home int constraint home references homes);
       create table orders (id int primary key, buyer int references users ${cascade}, mark text);
       create table items (id serial primary key, part_of int references orders ${cascade}, mark text
         ${hasPacker ? `, packer int default ${PACKER} references users` : ""});
       create table news (mail text references users (mail) ${cascade}, mark text);
-      insert into users select n, 'mail ' || n, '<user ' || n || '>' from unnest(array[${[...USERS, PACKER]}]) as n`);
+      insert into users select n, 'mail ' || n, '<user ' || n || '>' from unnest(array[${[...USERS, PACKER]}]) as n;
+      insert into homes select id + 100, '<home ' || id + 100 || '>' from users where id <> ${PACKER};
+      update users set home = id + 100 where id <> ${PACKER}`);
+    // Only the events of a user's row lead to a home.
+    if (users !== undefined) await this.watch({ homes });
     // Without either table, nothing says that users are persons.
     await this.watch({ users, orders: orders ?? (users ? undefined : { person: "buyer" }), items, news });
   }
@@ -121,6 +136,39 @@ class Shop {
     for (const { id } of rows) this.keys.set(user, id);
   }
 
+  /** The user moves to a new home, or to that of another user. */
+  async moveHome({ user, to, old }) {
+    if (this.isMigrated) return;
+    const fresh = 101 + this.residents.size;
+    this.residents.set(fresh, new Set());
+    const { rows } = await this.sql(`with built as (insert into homes values (${fresh}, '<home ${fresh}>'))
+      update users set home = coalesce((select home from users where id % 10 = ${to}), ${fresh}) where id % 10 = ${user} returning home`);
+    for (const { home } of rows) this.residents.get(home).add(user);
+    await this.leave(user, old);
+  }
+
+  async leave(user, old) {
+    if (old === "unchanged") return;
+    const action = old === "deleted" ? "delete from homes" : "update homes set mark = mark || '.'";
+    const isEmpty = this.isMigrated || "id not in (select home from users where home is not null)";
+    const { rows } = await this.sql(`${action} where id in (${this.homesOf(user)}) and ${isEmpty} returning id`);
+    for (const { id } of rows) this.changedHomes.add(id);
+  }
+
+  migrate({ change }) {
+    this.isMigrated = true;
+    return this.sql(`alter table users ${change}`);
+  }
+
+  homesOf(user) {
+    return [...this.residents].flatMap(([home, users]) => (users.has(user) ? home : []));
+  }
+
+  /** The texts that only this user's data has, or that of the user's homes. */
+  marksOf(user) {
+    return [`<user ${user}>`, ...this.homesOf(user).map((home) => `<home ${home}>`)];
+  }
+
   async hold({ user }) {
     const error = await this.audit
       .hold(`case ${user}`, { person: `${this.keys.get(user)}`, kind: "users" })
@@ -129,8 +177,9 @@ class Shop {
     else expect(error.message).toMatch(/No hold was made|exists/);
   }
 
-  async erase({ user, hasKind, decides }) {
+  async erase({ user, hasKind, decides, old }) {
     await this.sql(`delete from users where id % 10 = ${user}`);
+    await this.leave(user, old);
     for (const { table, text } of await this.events())
       if (/users|orders/.test(table) && text.includes(`<user ${user}>`)) this.known.add(user);
     // If the log has never known the user, a value without a kind can only mean an order.
@@ -160,8 +209,11 @@ class Shop {
   async follow(user, { left }, done, depth) {
     const hidden = left.flatMap(({ why, table }) => (why === "hidden-key" ? table : []));
     for (const { why, table, advice } of left) {
-      if (!["other-key", "other-value", "new-key"].includes(why) || hidden.includes(table)) continue;
-      const [value, kind = "users"] = JSON.parse(/\((".*")\)$/.exec(advice)[1]).split(" of ");
+      if (!["other-key", "other-value", "new-key", "referred"].includes(why) || hidden.includes(table)) continue;
+      if (why === "referred") await this.watch({ homes: { person: "id" } });
+      const [value, kind = why === "referred" ? "homes" : "users"] = JSON.parse(/\((".*")\)$/.exec(advice)[1]).split(
+        " of ",
+      );
       // A row may only have changed hands, and the advice leaves that question to the caller.
       if (why === "new-key" && value % 10 !== user) continue;
       if (done.has(`${value} of ${kind}`)) continue;
@@ -175,7 +227,12 @@ class Shop {
 
   async expectHonest(user, { code }) {
     if (code !== undefined || this.decided.has(user)) return;
-    expect((await this.events()).filter(({ text }) => text.includes(`<user ${user}>`))).toEqual([]);
+    const events = await this.events();
+    expect(events.filter(({ text }) => text.includes(`<user ${user}>`))).toEqual([]);
+    for (const home of this.homesOf(user).filter((id) => events.some(({ text }) => text.includes(`<home ${id}>`)))) {
+      const mayStay = this.residents.get(home).size > 1 || !this.changedHomes.has(home);
+      expect({ home, mayStay, isNamed: this.told.has(user) }).toEqual({ home, mayStay: true, isNamed: true });
+    }
   }
 
   /** No call may take an event that is not this user's, unless its owner has been erased too. */
@@ -187,7 +244,8 @@ class Shop {
         .catch(({ code, message }) => Object.assign(result, { code: code ?? message })),
     );
     expect([undefined, "incomplete", "ambiguous", "held"]).toContain(result.code);
-    const owners = [user, ...this.decided].map((id) => `<user ${id}>`);
+    if (result.report?.left.some(({ table }) => table === "public.homes")) this.told.add(user);
+    const owners = [user, ...this.decided].flatMap((id) => this.marksOf(id));
     expect(removed.filter(({ text }) => !owners.some((mark) => text.includes(mark)))).toEqual([]);
     expect(removed.length).toBe(result.report?.erased ?? 0);
     return result;
@@ -204,7 +262,8 @@ class Shop {
     await work();
     const now = new Map((await this.events()).map(({ id, whole }) => [id, whole]));
     const removed = before.filter(({ id, whole }) => now.get(id) !== whole);
-    expect(removed.filter(({ text }) => [...this.held].some((id) => text.includes(`<user ${id}>`)))).toEqual([]);
+    const held = [...this.held].flatMap((id) => this.marksOf(id));
+    expect(removed.filter(({ text }) => held.some((mark) => text.includes(mark)))).toEqual([]);
     return removed;
   }
 

@@ -5,6 +5,9 @@ import { test } from "vitest";
 /** A life waits for the ledger's clock most of the time, so several run side by side. */
 const LIVES_AT_ONCE = 4;
 
+export const step = (action: string, fields = {}) => fc.record({ action: fc.constant(action), ...fields });
+export const some = (arbitrary, minLength, maxLength) => fc.array(arbitrary, { minLength, maxLength, size: "max" });
+
 /** @param lifeOf - Makes an object with `begin`, `end`, and a method for each action. */
 export function testLives(title: string, arbitrary, count: number, lifeOf): void {
   const seed = Number(process.env.SEALANE_SEED ?? 1);

@@ -113,6 +113,7 @@ export const MENDING = `
     s := resolve(rel, with_person(t.settings));
     changed := array(select key from jsonb_each(choices(wished(s, wishes))) where value <> choices(s)->key);
     s := with_roots(rel, completed(wished(s, wishes), (t.settings->>'top')::int));
+    s := s || jsonb_build_object('references', array(select jsonb_array_elements(s->'references') union select references_of(which, s)));
     is_altered := description(s) <> description(t.settings) or found_now->'shape' <> t.seen->'shape'
       or not (found_now->'files') @> (t.seen->'files')
       or exists (select from jsonb_object_keys(found_now->'files') as part

@@ -129,7 +129,7 @@ export const NOTING = `
         end;
         return null;
       end $source$,
-      which, s, s->>'oid', shape((s->>'oid')::oid),
+      which, s - 'references', s->>'oid', shape((s->>'oid')::oid),
       row_sql(s, 'old'), tag_sql(s, 'was'), row_sql(s, 'new'), tag_sql(s, 'becomes'),
       case when has_person then format('named := array[%s, %s];', person_sql(s, 'new'), person_sql(s, 'old')) end,
       s->>'table', layout_of(s), s->>'kind',

@@ -7,6 +7,8 @@
  *     isStated     whether a user has chosen its `kind`
  *     isNobodys    whether a user has said that its rows have no person
  *     reached      the tables to which its foreign keys have led while it had no person
+ *     references   each foreign key that has joined it and a table of the log, in either direction:
+ *                  { from: { id, slots, names }, to: { id, slots, names } }
  *     persons      for each slot that has been the person:
  *                  { name, type, kind, isStated, labels, root, isProven, isMoved }
  *
@@ -130,6 +132,29 @@ export const PERSONS = `
       select rel union
       select confrelid from reached, parts_of(own) join pg_constraint on conrelid = part and contype = 'f' and conparentid = 0
     ) select own from reached where own <> rel
+  $$;
+
+  -- The foreign keys between this table and those of the log. Ids and slots outlast a restore.
+  create function sealane_audit.references_of(which int, s jsonb) returns setof jsonb language sql stable as $$
+    with own as (
+      select part from tables as t, parts_of(relation_of(t)) where id = which
+    ), ends as (
+      select c.oid as key, side, part, attnums, above
+      from pg_constraint as c, lateral (values ('from', conrelid, conkey), ('to', confrelid, confkey)) as v (side, part, attnums),
+        lateral (select part union select pg_partition_ancestors(part)) as up (above)
+      where contype = 'f' and conparentid = 0 and array[conrelid, confrelid] && array(table own)
+    ), known as materialized (
+      select id, relation_of(t) as above from tables as t where ended is distinct from 'drop'
+    ), named as (
+      select key, side, jsonb_build_object('id', id, 'slots', slots, 'names', found.names) as one
+      from ends join known using (above) join tables as t using (id), lateral (
+        select array_agg(slot order by n) as slots, array_agg(name order by n) as names
+        from unnest(attnums) with ordinality as k (attnum, n) join pg_attribute as a on attrelid = part and a.attnum = k.attnum
+        join present_in(above, case id when which then s else t.settings end) on name = attname) as found
+      where cardinality(slots) = cardinality(attnums)
+    )
+    select jsonb_build_object('from', source.one, 'to', goal.one) from named as source join named as goal using (key)
+    where source.side = 'from' and goal.side = 'to'
   $$;
 
   -- The rows of an event of release 0.3.0. PostgreSQL cannot read JSON that has a zero character.
