@@ -180,8 +180,13 @@ export class Kinds {
     return this.rootsOf(other).some((root) => roots.includes(idOf(root)));
   }
 
-  /** Whether a user may have meant one kind by both names, such as "customer" and "customers". */
+  /**
+   * Whether a user may have meant one kind by both names, such as "customer" and "customers". A
+   * user who states "north.people" and "south.people" means two.
+   */
   areAlike(one: Kind, other: Kind): boolean {
+    const prefixes = [one, other].map(({ id, by }) => (by === "settings" ? /^.*\./.exec(id)?.[0] : undefined));
+    if (!prefixes.includes(undefined) && prefixes[0] !== prefixes[1]) return false;
     const [a = "", b = ""] = [one, other].map(({ id }) => id.replace(/^.*\./, "").toLowerCase()).sort();
     return one !== other && [one.by, other.by].includes("settings") && [a, `${a}s`, `${a}es`].includes(b);
   }

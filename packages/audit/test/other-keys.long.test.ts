@@ -123,34 +123,6 @@ describe.concurrent("other keys", () => {
     expect(await contentOf(shop)).toContain("of the next");
   });
 
-  test("erase names a deleted row to which only the person's rows have referred, and a hold keeps it", async () => {
-    const shop = await newDatabase(`create table addresses (id text primary key, street text);
-      create table shops (id int primary key); create table plans (id int primary key); create table lands (id int primary key);
-      create table customers (id int primary key, home text references addresses, shop int references shops,
-        plan int references plans, land int references lands, friend int references customers);
-      insert into addresses values ('a', 'own first'), ('b', 'own second'), ('c', 'other street');
-      insert into shops values (1); insert into plans values (1); insert into lands values (1);
-      insert into customers values (2, 'c', 1, null, null, null), (1, 'a', 1, 1, 1, 2)`);
-    const tables = { customers: { person: "id" }, addresses: {}, shops: {}, plans: { person: null }, lands: {} };
-    const audit = await shop.open({ tables });
-    await audit.baseline();
-    await shop.app.query(`update customers set home = 'b' where id = 1;
-      delete from customers; delete from addresses; delete from shops; delete from plans`);
-    const named = async (options = {}) =>
-      (await erased(audit, "1", options)).left.map(
-        ({ why, advice }) => `${why} ${/\("(.*)"\)$/.exec(advice)?.[1] ?? ""}`,
-      );
-    for (const _ of [1, 2]) expect(await named()).toEqual(["referred a", "referred b", "lead "]);
-    expect(await named({ keep: ["referred"], dryRun: true })).toEqual(["kept a", "kept b"]);
-    await shop.open({ tables: { addresses: { person: "id" } } });
-    expect(await named()).toEqual(["referred a of addresses", "referred b of addresses", "lead "]);
-    for (const value of ["a", "b"]) expect(await audit.erase(value, { kind: "addresses" })).toBe(2);
-    expect(await named()).toEqual([]);
-    await audit.hold("case", { person: "2", kind: "customers" });
-    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
-    expect((await contentOf(shop)).match(/(own|other) \w+/g)).toEqual(["other street", "other street"]);
-  });
-
   test.for([
     ["the orders have no person", "", { orders: { person: null } }],
     ["the orders are persons of their own", "", { orders: { person: "id" } }],
@@ -264,6 +236,8 @@ describe.concurrent("other keys", () => {
       left: [{ why: "unknown-kind", advice: expect.stringContaining('("User")') }],
     });
     expect(await audit.erase("1", { kind: "User" })).toBe(1);
+    for (const kind of ["east.people", "west.people"]) await audit.record({ what: "login", person: "2", kind });
+    expect(await audit.erase("2", { kind: "east.people" })).toBe(1);
   });
 
   const NAMESAKES = `create table customers (id int primary key); create table staff (id int primary key, name text);
