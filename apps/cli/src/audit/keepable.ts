@@ -2,16 +2,17 @@
 import type { EraseOptions } from "@sealane/audit";
 import { InvalidArgumentError } from "commander";
 
-export const KEEPABLE: readonly string[] = [
-  "disputed",
-  "unreadable",
-  "other-key",
-  "hidden-key",
-  "shared-key",
-  "other-value",
-  "new-key",
-  "referred",
-] satisfies EraseOptions["keep"];
+/** As the keys of a record, they fail to compile if one is wrong or missing. */
+export const KEEPABLE: readonly string[] = Object.keys({
+  disputed: true,
+  unreadable: true,
+  "other-key": true,
+  "hidden-key": true,
+  "shared-key": true,
+  "other-value": true,
+  "new-key": true,
+  referred: true,
+} satisfies Record<NonNullable<EraseOptions["keep"]>[number], true>);
 
 export function keepable(text: string): string {
   if (KEEPABLE.includes(text)) return text;
