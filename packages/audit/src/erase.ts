@@ -1,36 +1,22 @@
 /** Takes the content out of the events of one person, and names all that it leaves. */
 import { setTimeout as delay } from "node:timers/promises";
 import { safeText } from "@sealane/wire";
-import { type Changed, nameChangedKeys, nameNewKeys } from "./changed-keys.js";
 import { chooseKind, refusal } from "./choose.js";
-import {
-  type Claim,
-  claimsOn,
-  type Facts,
-  factsSql,
-  hasPassed,
-  mayClaimSql,
-  oldColumnsOf,
-  ownersIn,
-} from "./claims.js";
+import { type Claim, hasPassed } from "./claims.js";
+import { nameDoubts } from "./doubts.js";
 import { AuditError } from "./errors.js";
 import type { Stored } from "./event.js";
 import { strip } from "./forget.js";
 import { heldError, readCover, readHolds, type StoredHold } from "./holds.js";
-import { nameIndirect, readUnjudged } from "./indirect.js";
-import { type Kind, type Kinds, readKinds } from "./kinds.js";
+import { type Kinds, readKinds } from "./kinds.js";
 import { type KEEPABLE, type Left, Leftovers } from "./left.js";
 import { listed, type Note, type OpenLog } from "./log.js";
+import { findMatches, type Match } from "./matches.js";
 import { namesakesOf } from "./namesakes.js";
-import { readLinks } from "./other-keys.js";
-import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
-import { nameReferred } from "./referred.js";
-import { nameReferring } from "./referring.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
-import { type Found, numberedIn, search } from "./stored.js";
-import { nameUnreadable, underFormerKeys } from "./unreadable.js";
-import { isSerious, judgeFor, verdictOn } from "./verdicts.js";
+import { numberedIn } from "./stored.js";
+import { judgeFor, verdictOn } from "./verdicts.js";
 
 /** `erase` waits this long for the transactions that have made events before it began. */
 const OPEN_WAIT_MS = 3_000;
@@ -60,11 +46,9 @@ export interface Erasure {
   readonly isComplete: boolean;
 }
 
-type Match = Found & Facts & { readonly at: string | null; readonly claims: readonly Claim[] };
-
 /** @throws {AuditError} `ambiguous`, `held`, `incomplete`. */
 export async function erase(log: OpenLog, person: string, options: EraseOptions): Promise<number> {
-  const { query, slowQuery } = log;
+  const { query } = log;
   const isQuiet = await awaitWriters(log);
   await flush(log, log.signal);
   const [kinds, holds, last] = [await readKinds(query), await readHolds(query), await numberedIn(query)];
@@ -79,44 +63,13 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
     if (verdict?.why === "erase") chosen.set(match, verdict.claim);
     else if (verdict !== undefined) left.add(verdict.why, match.tableId, verdict.detail);
   }
-  // Only the erasure of that other key has to decide about its events without a kind.
-  const judgeOther = judgeFor(kinds, target, { kind: options.kind, withoutKind: options.withoutKind ?? "erase" });
-  const eventsUnder: Changed<Match>["eventsUnder"] = async (value) =>
-    (await findMatches(log, kinds, value, last)).matches.flatMap((match) => {
-      const verdict = verdictOn(match, judgeOther);
-      if (verdict === undefined || !isSerious(verdict)) return [];
-      return [[match, verdict.why === "erase" ? verdict.claim.otherValue : undefined]];
-    });
-  const leads = [
-    await nameChangedKeys({ person, chosen, eventsUnder }, left),
-    await nameNewKeys({ person, chosen, eventsUnder }, await readLinks(slowQuery, kinds), left),
-  ];
-  const mayBeTarget = (kind: Kind | undefined) => target === undefined || kind === target || kind?.by === "guess";
-  for (const [tableId, { kind, count }] of unreadable)
-    if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
-  const own = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
-  leads.push(await nameUnreadable(query, kinds, { person, own, last }, left));
-  const earlier = await underFormerKeys(query, kinds, [...chosen.keys()], last);
-  for (const [{ tableId }] of earlier) left.add("disputed", tableId);
-  if (!left.keeps("disputed")) leads.push(earlier.map(([, lead]) => lead));
-  const ownerless = await decideOwnerless(log, kinds, last, chosen, left, options);
-  const widened = [...unreadable].flatMap(([id, { isLinked }]) => (isLinked && id !== null ? id : []));
-  // Once the person's own events are gone, nothing shows the kind that a repeated call means.
-  const meant = target ? [target] : options.kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
-  const unjudged = await readUnjudged(slowQuery, kinds, meant);
-  const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
-  if (target !== undefined) {
-    leads.push(await nameReferring(query, kinds, { person, target, chosen, unjudged, unset, last }, left));
-    leads.push(await nameReferred(slowQuery, kinds, { kind: target, own: [...chosen.keys()] }, left));
-  }
+  const leads = await nameDoubts(log, kinds, { person, target, chosen, unreadable, last }, options, left);
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 
   const covers = await readCover(log, kinds, chosen.size > 0 ? holds : []);
   const hold = holds.find((each) => [...chosen.keys()].some((match) => covers(each, match)));
   if (hold !== undefined) throw heldError(hold);
-  // An event without a claim is found only through the other events of its row.
-  if (leads.flat().some(({ claims }) => claims.length === 0)) leads.push(ownerless);
-  for (const lead of leads.flat()) if (chosen.delete(lead)) left.add("lead", lead.tableId);
+  for (const lead of leads) if (chosen.delete(lead)) left.add("lead", lead.tableId);
   if (options.dryRun !== true) await take(log, chosen, options, holds);
 
   const tally = new Tally(kinds);
@@ -175,63 +128,6 @@ async function findTarget(log: OpenLog, kinds: Kinds, person: string, matches: M
   if (others.length === 0) return target;
   const what = `this value names a person of the kind ${listed([kinds.nameOf(target)])}`;
   throw refusal(`${what}, and may also stand for one of ${listed(others)}. Say which kind you mean`);
-}
-
-/**
- * Nothing proves whose a row was while its person was null, so only the caller can decide.
- * @returns The events that go because of that decision, with the changes that lead to them.
- */
-async function decideOwnerless(
-  log: OpenLog,
-  kinds: Kinds,
-  last: number,
-  chosen: Map<Match, Claim>,
-  left: Leftovers,
-  { withoutPerson }: EraseOptions,
-): Promise<Match[]> {
-  const seen = new Set([...chosen.keys()].map(({ id }) => id));
-  const beside = await ownerlessBeside(log, kinds, last, [...chosen.keys()]);
-  for (const [border, events] of beside) {
-    const hasRowLeft = ownerlessSide(kinds, border) === "later";
-    const own = { type: "own", kind: chosen.get(border)?.kind } as const;
-    if (withoutPerson === "erase") chosen.set(border, own);
-    else if (withoutPerson === "keep" && hasRowLeft) left.add("kept", border.tableId);
-    else if (withoutPerson === undefined && (hasRowLeft || events.length > 0)) {
-      // Only this event leads from the person to the others, so the next call needs it.
-      chosen.delete(border);
-      left.add("ownerless", border.tableId);
-    }
-    for (const event of events.filter(({ id }) => !seen.has(id))) {
-      seen.add(event.id);
-      const [heir] = ownersIn(kinds, event) ?? [];
-      if (withoutPerson === "erase") chosen.set({ ...event, claims: [] }, { ...own, ...(heir != null && { heir }) });
-      else left.add(withoutPerson === "keep" ? "kept" : "ownerless", event.tableId);
-    }
-  }
-  return [...chosen.keys()].filter((event) => beside.has(event) || event.claims.length === 0);
-}
-
-/** Any number of events can be unreadable, so those are only counted. */
-async function findMatches({ query }: OpenLog, kinds: Kinds, person: string, last: number) {
-  const matches: Match[] = [];
-  const unreadable = new Map<number | null, { kind: Kind | undefined; count: number; isLinked: boolean }>();
-  const sql = { columns: `${factsSql(kinds)}, iso(e.at) as at`, where: mayClaimSql(kinds) };
-  for await (const found of search<Facts & { at: string | null }>(query, last, sql, person, oldColumnsOf(kinds))) {
-    for (const event of found) {
-      const all = claimsOn(kinds, event, person);
-      const claims = all.filter(({ type }) => type !== "unreadable");
-      if (claims.length > 0) matches.push({ ...event, claims });
-      for (const { kind, isLinked = false } of all.filter(({ type }) => type === "unreadable")) {
-        const own = unreadable.get(event.tableId) ?? { kind, count: 0, isLinked };
-        unreadable.set(event.tableId, {
-          kind,
-          count: own.count + Number(!isLinked),
-          isLinked: own.isLinked || isLinked,
-        });
-      }
-    }
-  }
-  return { matches, unreadable };
 }
 
 /** @returns Whether each transaction has ended that had made events before this call. */

@@ -1,0 +1,138 @@
+/** Names the events that may be a person's, although they do not have the value that is erased. */
+import { type Changed, nameChangedKeys, nameNewKeys } from "./changed-keys.js";
+import type { Choice } from "./choose.js";
+import { type Claim, ownersIn } from "./claims.js";
+import { nameIndirect, readUnjudged } from "./indirect.js";
+import type { Kind, Kinds } from "./kinds.js";
+import type { Leftovers } from "./left.js";
+import type { OpenLog } from "./log.js";
+import { findMatches, type Match, type Unreadable } from "./matches.js";
+import { readLinks } from "./other-keys.js";
+import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
+import { nameReferred } from "./referred.js";
+import { nameReferring } from "./referring.js";
+import { nameUnreadable, underFormerKeys } from "./unreadable.js";
+import { isSerious, judgeFor, verdictOn } from "./verdicts.js";
+
+/** What an erasure has found among the events up to the number `last`. */
+interface Findings {
+  readonly person: string;
+  readonly target: Kind | undefined;
+  /** The caller's answer about events without a person adds to these, or takes some away. */
+  readonly chosen: Map<Match, Claim>;
+  readonly unreadable: ReadonlyMap<number | null, Unreadable>;
+  readonly last: number;
+}
+
+interface Answers extends Choice {
+  readonly withoutPerson?: "erase" | "keep";
+}
+
+/** @returns The chosen events that must stay, because they lead the next call to the named ones. */
+export async function nameDoubts(
+  log: OpenLog,
+  kinds: Kinds,
+  findings: Findings,
+  answers: Answers,
+  left: Leftovers,
+): Promise<Match[]> {
+  const underOtherValues = await nameOtherValues(log, kinds, findings, answers, left);
+  const earlier = await nameEarlierEvents(log, kinds, findings, left);
+  const ownerless = await decideOwnerless(log, kinds, findings, answers, left);
+  const leads = [...underOtherValues, ...earlier, ...(await nameOtherTables(log, kinds, findings, answers, left))];
+  // An event without a claim is found only through the other events of its row.
+  return leads.some(({ claims }) => claims.length === 0) ? [...leads, ...ownerless] : leads;
+}
+
+/** The person may have had another key. */
+async function nameOtherValues(
+  log: OpenLog,
+  kinds: Kinds,
+  { person, target, chosen, last }: Findings,
+  { kind, withoutKind = "erase" }: Answers,
+  left: Leftovers,
+): Promise<Match[]> {
+  // Only the erasure of that other key has to decide about its events without a kind.
+  const judge = judgeFor(kinds, target, { kind, withoutKind });
+  const eventsUnder: Changed<Match>["eventsUnder"] = async (value) =>
+    (await findMatches(log, kinds, value, last)).matches.flatMap((match) => {
+      const verdict = verdictOn(match, judge);
+      if (verdict === undefined || !isSerious(verdict)) return [];
+      return [[match, verdict.why === "erase" ? verdict.claim.otherValue : undefined]];
+    });
+  return [
+    ...(await nameChangedKeys({ person, chosen, eventsUnder }, left)),
+    ...(await nameNewKeys({ person, chosen, eventsUnder }, await readLinks(log.slowQuery, kinds), left)),
+  ];
+}
+
+/** A table may have events from a time in which it did not show its `person` column. */
+async function nameEarlierEvents(
+  { query }: OpenLog,
+  kinds: Kinds,
+  { person, target, chosen, unreadable, last }: Findings,
+  left: Leftovers,
+): Promise<Match[]> {
+  const mayBeTarget = (kind: Kind | undefined) => target === undefined || kind === target || kind?.by === "guess";
+  for (const [tableId, { kind, count }] of unreadable)
+    if (mayBeTarget(kind) && count > 0) left.add("unreadable", tableId, undefined, count);
+  const own = [...chosen.keys()].filter(({ tableId }) => unreadable.get(tableId)?.isLinked);
+  const leads = await nameUnreadable(query, kinds, { person, own, last }, left);
+  const earlier = await underFormerKeys(query, kinds, [...chosen.keys()], last);
+  for (const [{ tableId }] of earlier) left.add("disputed", tableId);
+  return left.keeps("disputed") ? leads : [...leads, ...earlier.map(([, lead]) => lead)];
+}
+
+/**
+ * Nothing proves whose a row was while its person was null, so only the caller can decide.
+ * @returns The events that go because of that decision, with the changes that lead to them.
+ */
+async function decideOwnerless(
+  log: OpenLog,
+  kinds: Kinds,
+  { chosen, last }: Findings,
+  { withoutPerson }: Answers,
+  left: Leftovers,
+): Promise<Match[]> {
+  const seen = new Set([...chosen.keys()].map(({ id }) => id));
+  const beside = await ownerlessBeside(log, kinds, last, [...chosen.keys()]);
+  for (const [border, events] of beside) {
+    const hasRowLeft = ownerlessSide(kinds, border) === "later";
+    const own = { type: "own", kind: chosen.get(border)?.kind } as const;
+    if (withoutPerson === "erase") chosen.set(border, own);
+    else if (withoutPerson === "keep" && hasRowLeft) left.add("kept", border.tableId);
+    else if (withoutPerson === undefined && (hasRowLeft || events.length > 0)) {
+      // Only this event leads from the person to the others, so the next call needs it.
+      chosen.delete(border);
+      left.add("ownerless", border.tableId);
+    }
+    for (const event of events.filter(({ id }) => !seen.has(id))) {
+      seen.add(event.id);
+      const [heir] = ownersIn(kinds, event) ?? [];
+      if (withoutPerson === "erase") chosen.set({ ...event, claims: [] }, { ...own, ...(heir != null && { heir }) });
+      else left.add(withoutPerson === "keep" ? "kept" : "ownerless", event.tableId);
+    }
+  }
+  return [...chosen.keys()].filter((event) => beside.has(event) || event.claims.length === 0);
+}
+
+/** Other tables may refer to the person's rows, and those rows may refer to other tables. */
+async function nameOtherTables(
+  log: OpenLog,
+  kinds: Kinds,
+  { person, target, chosen, unreadable, last }: Findings,
+  { kind }: Answers,
+  left: Leftovers,
+): Promise<Match[]> {
+  const { query, slowQuery } = log;
+  const widened = [...unreadable].flatMap(([id, { isLinked }]) => (isLinked && id !== null ? id : []));
+  // Once the person's own events are gone, nothing shows the kind that a repeated call means.
+  const meant = target ? [target] : kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
+  const unjudged = await readUnjudged(slowQuery, kinds, meant);
+  const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
+  if (target === undefined) return [];
+  return [
+    ...(await nameReferring(query, kinds, { person, target, chosen, unjudged, unset, last }, left)),
+    ...(await nameReferred(slowQuery, kinds, { kind: target, own: [...chosen.keys()] }, left)),
+  ];
+}

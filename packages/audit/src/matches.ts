@@ -1,0 +1,38 @@
+/** Searches the log for the events that have a claim on a value. */
+import { type Claim, claimsOn, type Facts, factsSql, mayClaimSql, oldColumnsOf } from "./claims.js";
+import type { Kind, Kinds } from "./kinds.js";
+import type { OpenLog } from "./log.js";
+import { type Found, search } from "./stored.js";
+
+export type Match = Found & Facts & { readonly at: string | null; readonly claims: readonly Claim[] };
+
+/** The events of one table that have no person, and lack the column that would show it. */
+export interface Unreadable {
+  readonly kind: Kind | undefined;
+  readonly count: number;
+  /** Whether the table has more, of which other events of the same row can show the person. */
+  readonly isLinked: boolean;
+}
+
+/** Any number of events can be unreadable, so those are only counted. */
+export async function findMatches({ query }: OpenLog, kinds: Kinds, person: string, last: number) {
+  const matches: Match[] = [];
+  const unreadable = new Map<number | null, Unreadable>();
+  const sql = { columns: `${factsSql(kinds)}, iso(e.at) as at`, where: mayClaimSql(kinds) };
+  for await (const found of search<Facts & { at: string | null }>(query, last, sql, person, oldColumnsOf(kinds))) {
+    for (const event of found) {
+      const all = claimsOn(kinds, event, person);
+      const claims = all.filter(({ type }) => type !== "unreadable");
+      if (claims.length > 0) matches.push({ ...event, claims });
+      for (const { kind, isLinked = false } of all.filter(({ type }) => type === "unreadable")) {
+        const own = unreadable.get(event.tableId) ?? { kind, count: 0, isLinked };
+        unreadable.set(event.tableId, {
+          kind,
+          count: own.count + Number(!isLinked),
+          isLinked: own.isLinked || isLinked,
+        });
+      }
+    }
+  }
+  return { matches, unreadable };
+}
