@@ -28,7 +28,7 @@ const REASONS = {
   ],
   referred: [
     true,
-    'only this person refers to these changed or deleted rows. If they are the data of this person, such as an address, erase their key too, which must be the "person" of their table. If no row there is anybody\'s, set "person" to null',
+    'only this person refers to these changed or deleted rows. If their table has no "person", set it to their key, or to null if it has no personal data. If the rows are the data of this person, such as an address, erase their key too',
   ],
   lead: [true, "they lead to the other events that are left. Deal with those, and then repeat this erasure"],
   "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],

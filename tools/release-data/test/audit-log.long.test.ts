@@ -156,3 +156,31 @@ test("a running log of 0.4.0 is migrated without a gap, and its guesses decide n
   const report = { erased: 2, expired: 1, problems: 0 };
   expect(await Promise.all([audit.check(), old.check()])).toMatchObject([report, report]);
 });
+
+test.each(["0.3.0", "0.4.0"])("erase and holds find an address among the events of %s", async (release) => {
+  const { library } = await programsOf(release);
+  const apiKey = "the key of the relay";
+  const cluster = await startCluster({ app: auditApp, nodes: 1, users: { relay: { apiKey, roles: ["recorder"] } } });
+  const database = new PGlite();
+  onTestFinished(async () => void (await Promise.all([cluster.stop(), database.close()])));
+  await database.exec(`create table addresses (id int primary key, street text);
+    create table customers (id int primary key, "user's home" int constraint home references addresses)`);
+  const { urls, serviceCertificate } = cluster;
+  const tables = { customers: { person: "id" }, addresses: { person: "id" } };
+  const options = { database, urls, serviceCertificate, apiKey, relay: false, tables };
+  const old = await library.audit.attach(options);
+  await database.exec(`insert into addresses values (5, 'one'), (6, 'two'); insert into customers values (1, 5), (2, 6);
+    delete from customers; delete from addresses`);
+  await old.flush();
+  await old.close();
+
+  const audit = await attach(options);
+  onTestFinished(() => audit.close());
+  await database.exec("alter table customers drop constraint home");
+  await audit.hold("case", { person: "2", kind: "customers" });
+  await expect(audit.erase("6", { kind: "addresses" })).rejects.toMatchObject({ code: "held" });
+  await expect(audit.erase("1", { kind: "customers" })).rejects.toThrow('"5 of addresses"');
+  expect([await audit.erase("5", { kind: "addresses" }), await audit.erase("1", { kind: "customers" })]).toEqual([
+    2, 1,
+  ]);
+});
