@@ -9,8 +9,10 @@ import type { OpenLog } from "./log.js";
 import { findMatches, type Match, type Unreadable } from "./matches.js";
 import { readLinks } from "./other-keys.js";
 import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
+import { readReferences } from "./references.js";
 import { nameReferred } from "./referred.js";
 import { nameReferring } from "./referring.js";
+import { nameUnlinked } from "./unlinked.js";
 import { nameUnreadable, underFormerKeys } from "./unreadable.js";
 import { isSerious, judgeFor, verdictOn } from "./verdicts.js";
 
@@ -130,9 +132,11 @@ async function nameOtherTables(
   const meant = target ? [target] : kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
   const unjudged = await readUnjudged(slowQuery, kinds, meant);
   const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
+  const all = await readReferences(slowQuery, kinds);
+  await nameUnlinked(slowQuery, kinds, { meant, all }, left);
   if (target === undefined) return [];
   return [
     ...(await nameReferring(query, kinds, { person, target, chosen, unjudged, unset, last }, left)),
-    ...(await nameReferred(slowQuery, kinds, { kind: target, own: [...chosen.keys()] }, left)),
+    ...(await nameReferred(slowQuery, kinds, { kind: target, own: [...chosen.keys()], all }, left)),
   ];
 }

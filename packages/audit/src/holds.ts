@@ -3,12 +3,13 @@ import { safeText } from "@sealane/wire";
 import { type Claim, claimsOn, type Facts, factsSql, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
+import { heldRows } from "./held-rows.js";
 import { ALL_IDS, type Ids, readUnjudged } from "./indirect.js";
 import type { Column, Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
 import { ownerlessBeside } from "./ownerless.js";
-import { referredEvents } from "./referred.js";
+import { type Reference, readReferences } from "./references.js";
 import { type Found, numberedIn, search } from "./stored.js";
 import { underFormerKeys } from "./unreadable.js";
 
@@ -26,10 +27,16 @@ export function readHolds(query: Query): Promise<readonly StoredHold[]> {
 
 export type Covers = (hold: StoredHold, event: Found & Facts) => boolean;
 
+interface HeldKey {
+  readonly value: string;
+  /** The name of its kind. */
+  readonly kind: string | null;
+}
+
 /** What the hold of a person reaches. */
 interface Reach {
-  /** Each key that the person may have had, with the name of its kind. */
-  readonly keys: { readonly value: string; readonly kind: string | null }[];
+  /** Each key that the person may have had. The hold itself names the first. */
+  readonly keys: [HeldKey, ...HeldKey[]];
   /** For each table, the events in which the log cannot tell this person from others. */
   readonly tables: Map<number | null, readonly Ids[]>;
   /** The events that have one of those keys. */
@@ -43,7 +50,7 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   const reaches = new Map<StoredHold, Reach>();
   for (const hold of holds) {
     if (hold.person === null) continue;
-    const keys = [{ value: hold.person, kind: hold.kind }];
+    const keys: Reach["keys"] = [{ value: hold.person, kind: hold.kind }];
     const meant = kinds.ofPersons.filter((kind) => mayBe(kinds, kind, hold.kind));
     const tables = new Map((await readUnjudged(log.slowQuery, kinds, meant)).map(({ id, ids }) => [id, ids]));
     reaches.set(hold, { keys, tables, own: new Map(), beside: new Set() });
@@ -51,7 +58,8 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   if (reaches.size > 0) {
     const last = await numberedIn(query);
     await followKeys(log, kinds, last, [...reaches.values()]);
-    for (const reach of reaches.values()) await followRows(log, kinds, last, reach);
+    const references = await readReferences(log.slowQuery, kinds);
+    for (const reach of reaches.values()) await followRows(log, kinds, last, references, reach);
   }
   return (hold, event) => {
     const reach = reaches.get(hold);
@@ -61,35 +69,36 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   };
 }
 
-function claims(kinds: Kinds, reach: Reach, event: Facts): boolean {
-  return claimsOf(kinds, reach, event).length > 0;
+function claims(kinds: Kinds, { keys }: Reach, event: Facts): boolean {
+  return keys.some((key) => claimsOf(kinds, key, event).length > 0);
 }
 
-function claimsOf(kinds: Kinds, { keys }: Reach, event: Facts): Claim[] {
-  return keys.flatMap(({ value, kind }) =>
-    claimsOn(kinds, event, value).filter(
-      (claim) => (claim.type !== "mention" || claim.isFormer) && mayBe(kinds, claim.kind, kind),
-    ),
+function claimsOf(kinds: Kinds, { value, kind }: HeldKey, event: Facts): Claim[] {
+  return claimsOn(kinds, event, value).filter(
+    (claim) => (claim.type !== "mention" || claim.isFormer) && mayBe(kinds, claim.kind, kind),
   );
 }
 
 /** Finds the events that lie beside the person's own, and do not have one of the keys. */
-async function followRows(log: OpenLog, kinds: Kinds, last: number, reach: Reach): Promise<void> {
+async function followRows(log: OpenLog, kinds: Kinds, last: number, references: readonly Reference[], reach: Reach) {
   const own = [...reach.own.values()];
   const ownerless = await ownerlessBeside(log, kinds, last, own);
-  const byKind = new Map<Kind, (Found & Facts)[]>();
-  for (const event of own) {
-    const events = [event, ...(ownerless.get(event) ?? [])];
-    for (const { id } of events) reach.beside.add(id);
-    for (const kind of new Set(claimsOf(kinds, reach, event).flatMap((claim) => claim.kind ?? []))) {
-      const all = byKind.get(kind) ?? [];
-      byKind.set(kind, all);
-      for (const each of events) all.push(each);
-    }
-  }
+  for (const events of ownerless.values()) for (const { id } of events) reach.beside.add(id);
   for (const [{ id }] of await underFormerKeys(log.query, kinds, own, last)) reach.beside.add(id);
-  for (const [kind, events] of byKind)
-    for (const id of await referredEvents(log.slowQuery, kinds, { kind, own: events })) reach.beside.add(id);
+  // A hold without a kind can mean several persons, and one of them may be the address of another.
+  const kindsOf = (event: Facts) => claimsOf(kinds, reach.keys[0], event).flatMap(({ kind }) => kind ?? []);
+  const found = [...new Set(own.flatMap(kindsOf))];
+  const sure = found.filter(({ by }) => by !== "guess");
+  const meant = sure.length > 0 ? sure : found;
+  const unjudged = [...reach.tables.keys()].flatMap((id) => id ?? []);
+  for (const kind of meant) {
+    const events = own
+      .filter((event) => kindsOf(event).includes(kind) || !kindsOf(event).some((each) => meant.includes(each)))
+      .flatMap((event) => [event, ...(ownerless.get(event) ?? [])]);
+    const { ids, tables } = await heldRows(log.slowQuery, kinds, references, { kind, events, unjudged });
+    for (const id of ids) reach.beside.add(id);
+    for (const id of tables) reach.tables.set(id, ALL_IDS);
+  }
 }
 
 /**

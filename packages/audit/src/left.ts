@@ -6,7 +6,15 @@ import { type TableCount, Tally } from "./removal.js";
 const REASONS = {
   "other-kind": [false, "the value names a person of another kind there"],
   mention: [false, 'the value is only in "who" or in a foreign key, and the rows are not this person\'s'],
-  "in-use": [false, "this person refers to these rows, but so does another, or their table still has them unchanged"],
+  "shared-row": [false, "this person refers to these rows, but so does another"],
+  "live-row": [
+    false,
+    "this person refers to these rows, and their table still has them unchanged. If they are the data of this person, delete them and erase their key",
+  ],
+  unlinked: [
+    false,
+    "such persons can refer to this table, but no event refers to these changed or deleted rows. If you know one as this person's, erase its key",
+  ],
   kept: [false, "their kind or their person is not known, and you chose to keep such events"],
   ownerless: [
     true,
@@ -28,7 +36,7 @@ const REASONS = {
   ],
   referred: [
     true,
-    'only this person refers to these changed or deleted rows. If their table has no "person", set it to their key, or to null if it has no personal data. If the rows are the data of this person, such as an address, erase their key too',
+    'this person refers to these changed or deleted rows, and no other of that kind does. If their table has no "person", set it to their key, or to null if it has no personal data. Look at the rows, and erase their key too if they are the data of this person, such as an address',
   ],
   lead: [true, "they lead to the other events that are left. Deal with those, and then repeat this erasure"],
   "other-value": [true, "the person may also have another key or spelling. If so, erase that value too"],
@@ -79,10 +87,10 @@ export class Leftovers {
   }
 
   /** @param detail - The kind or the value that the reason speaks of. */
-  add(reason: Left["why"], tableId: number | null, detail?: string, events = 1): void {
+  add(reason: Left["why"], tableId: number | null, detail?: string, events = 1, remark?: string): void {
     const why = this.keeps(reason) ? "kept" : reason;
     const text = why === reason ? REASONS[why][1] : `they may be this person's, and you chose to keep "${reason}"`;
-    const advice = `${text}${detail === undefined ? "" : ` (${JSON.stringify(detail)})`}`;
+    const advice = `${text}${remark === undefined ? "" : `. ${remark}`}${detail === undefined ? "" : ` (${JSON.stringify(detail)})`}`;
     const own = this.#tallies.get(advice) ?? { why, advice, tally: new Tally(this.#kinds) };
     this.#tallies.set(advice, own);
     own.tally.add(tableId, events);

@@ -1,192 +1,141 @@
 /**
- * Finds the rows to which a person's rows refer, and that may be that person's data too
- * (docs/spec/audit-log.md §5). The catalog cannot tell an address from a country. So `erase` only
- * names such rows, and a hold covers them all.
+ * Names the rows to which a person's rows refer, and that may be that person's data too
+ * (docs/spec/audit-log.md §5). The catalog cannot tell an address from a country, so `erase` takes
+ * none of them.
  */
-import { isOwnKey, TABLE_ID } from "./claims.js";
+import { TABLE_ID } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
 import type { Leftovers } from "./left.js";
-import { type End, keySql, readReferences } from "./references.js";
+import {
+  cellsSql,
+  inTablesSql,
+  isOfKind,
+  keysSql,
+  lookupOf,
+  mayBePersonal,
+  personsOf,
+  type Reference,
+  type RowEvent,
+  readReferrers,
+  STEPS_MAX,
+  standsForRow,
+} from "./references.js";
 
-interface OwnEvent {
-  readonly id: number;
-  readonly tableId: number | null;
-}
-
-/** Events of one person, who has this kind. */
-interface Referring<Own extends OwnEvent> {
+/** The events that count as the person's so far. */
+interface Walk {
+  readonly slowQuery: Query;
+  readonly kinds: Kinds;
   readonly kind: Kind;
-  readonly own: readonly Own[];
+  /** Each has the id of the person's own event that leads to it. */
+  readonly reached: Map<number, RowEvent & { readonly lead: number }>;
 }
 
 interface ReferredRow {
   readonly key: string;
-  readonly tableId: number;
-  readonly events: number;
-  /** Its value in the column that stands for the row. */
-  readonly value: string | null;
+  /** What the user must erase to take it. */
+  readonly name: string;
+  readonly events: readonly RowEvent[];
   /** Whether the log has anything of it that its table may no longer have. */
   readonly hasPast: boolean;
 }
 
 /** @returns One event for each row that is still in doubt. That leads the next call there. */
-export async function nameReferred<Own extends OwnEvent>(
+export async function nameReferred<Own extends RowEvent>(
   slowQuery: Query,
   kinds: Kinds,
-  { kind, own }: Referring<Own>,
+  { kind, own, all }: { readonly kind: Kind; readonly own: readonly Own[]; readonly all: readonly Reference[] },
   left: Leftovers,
 ): Promise<Own[]> {
-  const ids = lookupOf(own.map(({ id }) => id));
-  const leads = new Set<number | undefined>();
-  for (const [goal, sources] of await readReferences(slowQuery, kinds, own)) {
-    const persons = personsOf(goal);
-    if (goal.tables.at(-1)?.isNobodys === true && persons.length === 0) continue;
-    if (hasOwners(kinds, goal, kind)) continue;
-    const referrers = await readReferrers(slowQuery, kinds, goal, sources, { kind, own });
-    if (referrers.size === 0) continue;
-    const keys = lookupOf(referrers.keys());
-    const shared = await readShared(slowQuery, kinds, kind, sources, [keys, ids]);
-    const column = persons.find((each) => standsForRow(goal, each) && !isOfKind(kinds, each, kind));
-    for (const { key, tableId, events, value, hasPast } of await readRows(slowQuery, goal, column, [keys, ids])) {
-      const name = column === undefined || value === null ? key : `${value} of ${kinds.nameOf(column.kind)}`;
-      if (shared.has(key)) left.add("in-use", tableId, undefined, events);
-      else left.add(hasPast ? "referred" : "in-use", tableId, name, events);
-      if (hasPast && !shared.has(key) && !left.keeps("referred")) leads.add(referrers.get(key));
+  const reached = new Map(own.map(({ id, tableId }) => [id, { id, tableId, lead: id }]));
+  const walk: Walk = { slowQuery, kinds, kind, reached };
+  const references = mayBePersonal(kinds, all, kind);
+  const [leads, shared] = [new Set<number>(), new Set<number>()];
+  for (let step = 1, known = 0; step <= STEPS_MAX && known < reached.size; step++) {
+    const open = [...reached.values()].slice(known);
+    known = reached.size;
+    for (const reference of references) {
+      const referrers = await readReferrers(slowQuery, reference, open);
+      if (referrers.size === 0) continue;
+      const others = await readOthers(walk, reference, [...referrers.keys()]);
+      for (const { key, name, events, hasPast } of await readRows(walk, reference, [...referrers.keys()])) {
+        const { isShared = false, tables = [] } = others.get(key) ?? {};
+        const tableId = events.at(-1)?.tableId ?? null;
+        if (isShared) {
+          const fresh = events.filter(({ id }) => !shared.has(id));
+          for (const { id } of fresh) shared.add(id);
+          if (fresh.length > 0) left.add("shared-row", tableId, undefined, fresh.length);
+          continue;
+        }
+        const lead = reached.get(referrers.get(key) ?? 0)?.lead ?? 0;
+        for (const event of events) reached.set(event.id, { ...event, lead });
+        // More rows may follow the last step. The erasure of this row then names them.
+        const why = hasPast || step === STEPS_MAX ? "referred" : "live-row";
+        const remark = tables.length > 0 ? `Rows of ${tables.join(", ")} refer there too` : undefined;
+        left.add(why, tableId, name, events.length, remark);
+        if (why === "referred" && !left.keeps(why)) leads.add(lead);
+      }
     }
   }
   return own.filter(({ id }) => leads.has(id));
 }
 
 /**
- * Returns the ids of the events of all rows to which a person's events refer. No later event or
- * setting may end a hold, so it asks neither who else refers there, nor whether a table is
- * nobody's.
+ * Finds who else refers to these keys. Only another person of this kind makes a row shared, or
+ * another row of a table that lies on the way. The rows of any other table may be this person's.
  */
-export async function referredEvents(
-  slowQuery: Query,
-  kinds: Kinds,
-  referring: Referring<OwnEvent>,
-): Promise<number[]> {
-  const ids: number[][] = [];
-  for (const [goal, sources] of await readReferences(slowQuery, kinds, referring.own)) {
-    const referrers = await readReferrers(slowQuery, kinds, goal, sources, referring);
-    if (referrers.size === 0) continue;
-    const isOpen = hasOwners(kinds, goal, referring.kind) ? "e.is_erasable is not true" : "true";
-    const [found] = await slowQuery<{ ids: number[] | null }>(
-      `select array_agg(distinct id) as ids from events as e, ${keysIn(goal)}
-       where ${isIn(goal.tables)} and ${isOpen} and $1::jsonb ? key`,
-      lookupOf(referrers.keys()),
-    );
-    ids.push(found?.ids ?? []);
-  }
-  return ids.flat();
-}
-
-/** @returns For each key of the goal to which these events refer, the id of the last that does. */
-async function readReferrers(
-  slowQuery: Query,
-  kinds: Kinds,
-  goal: End,
-  sources: ReadonlySet<End>,
-  { kind, own }: Referring<OwnEvent>,
-): Promise<Map<string, number>> {
-  const referrers = new Map<string, number>();
-  for (const source of sources) {
-    // Neither the person nor another one of the same kind is an address.
-    if (namesKind(kinds, source, kind) || namesKind(kinds, goal, kind)) continue;
-    const ids = own.flatMap(({ id, tableId }) => (source.tables.some((each) => each.id === tableId) ? id : []));
-    if (ids.length === 0) continue;
-    const rows = await slowQuery<{ key: string; id: number }>(
-      `select key, max(id) as id from events as e, ${keysIn(source)}
-       where id = any(array(select json_array_elements_text($1::json)::bigint)) and key is not null group by 1`,
-      ids,
-    );
-    for (const { key, id } of rows) referrers.set(key, Math.max(id, referrers.get(key) ?? 0));
-  }
-  return referrers;
-}
-
-type Lookups = [keys: Lookup, ownIds: Lookup];
-
-/** @returns Those of the keys to which an event of another person of that kind refers. */
-async function readShared(slowQuery: Query, kinds: Kinds, kind: Kind, sources: ReadonlySet<End>, lookups: Lookups) {
-  const shared = new Set<string>();
-  for (const source of sources) {
+async function readOthers(walk: Walk, reference: Reference, keys: readonly string[]) {
+  const { slowQuery, reached } = walk;
+  const others = new Map<string, { isShared: boolean; tables: string[] }>();
+  const passed = new Set([...reached.values()].flatMap(({ id, lead, tableId }) => (id === lead ? [] : tableId)));
+  for (const source of reference.sources) {
     for (const table of source.tables) {
-      const person = table.columns.find((each) => each.role === "person" && isOfKind(kinds, each, kind));
-      if (person === undefined) continue;
-      const columns = [{ slot: person.slot, names: new Set([person.name]) }];
-      const rows = await slowQuery<{ key: string }>(
-        `select distinct key from events as e, ${keysIn(source)}
-         where ${isIn([table])} and $1::jsonb ? key and not $2::jsonb ? id::text
-           and coalesce(e.persons[1], e.persons[2], ${keySql(columns, "after")}, ${keySql(columns, "before")}) is not null`,
-        ...lookups,
+      const person = personIn(walk, table);
+      const isShared = person
+        ? `coalesce(e.persons[1], e.persons[2], ${columnSql(person)}) is not null`
+        : passed.has(table.id);
+      const rows = await slowQuery<{ key: string; isShared: boolean }>(
+        `select key, bool_or(${isShared}) as "isShared" from ${keysSql(reference, { ...source, tables: [table] })}
+           and $1::jsonb ? key and not $2::jsonb ? id::text group by 1`,
+        lookupOf(keys),
+        lookupOf(reached.keys()),
       );
-      for (const { key } of rows) shared.add(key);
+      for (const { key, isShared } of rows) {
+        const known = others.get(key);
+        const tables = [...new Set([...(known?.tables ?? []), table.table])];
+        others.set(key, { isShared: isShared || known?.isShared === true, tables });
+      }
     }
   }
-  return shared;
+  return others;
 }
 
-function readRows(slowQuery: Query, goal: End, column: Column | undefined, lookups: Lookups) {
-  const columns = column && [{ slot: column.slot, names: new Set([column.name]) }];
-  const value = columns
-    ? `case n when 1 then ${keySql(columns, "after")} else ${keySql(columns, "before")} end`
-    : "null::text";
+async function readRows(walk: Walk, reference: Reference, keys: readonly string[]): Promise<ReferredRow[]> {
+  const { slowQuery, kinds, kind, reached } = walk;
+  const { goal } = reference;
+  const column = personsOf(goal).find((each) => standsForRow(goal, each) && !isOfKind(kinds, each, kind));
+  // An event that has a person of this kind is judged by that.
+  const owner = personIn(walk, goal.tables.at(-1));
+  const isFresh = `not $2::jsonb ? id::text and ${owner ? `coalesce(${columnSql(owner)}) is null` : "true"}`;
   const watched = goal.tables.filter(({ isWatched }) => isWatched);
-  return slowQuery<ReferredRow>(
-    `select key, max(${TABLE_ID}) as "tableId", count(distinct id) as events, max(${value}) as value,
-       (bool_or(n = 2 or copies < 0) or count(distinct md5(after::text)) > 1 or not bool_or(${isIn(watched)})
-         or min(id) < (select max(id) from events as e where what = 'truncate' and ${isIn(goal.tables)})) is true as "hasPast"
-     from events as e, ${keysIn(goal)}
-     where ${isIn(goal.tables)} and $1::jsonb ? key and not $2::jsonb ? id::text group by 1 order by 1`,
-    ...lookups,
+  const rows = await slowQuery<ReferredRow & { value: string | null }>(
+    `select key, min(spelling) as name, min(${column ? `(array[${columnSql(column)}])[n]` : "null"}) as value,
+       jsonb_agg(distinct jsonb_build_object('id', id, 'tableId', ${TABLE_ID})) filter (where ${isFresh}) as events,
+       (bool_or(n = 2 or copies < 0) or count(distinct md5(after::text)) > 1 or not bool_or(${inTablesSql(watched)})
+         or min(id) < (select max(id) from events as e where what = 'truncate' and ${inTablesSql(goal.tables)})) is true as "hasPast"
+     from ${keysSql(reference, goal)} and $1::jsonb ? key group by 1 having bool_or(${isFresh}) order by 1`,
+    lookupOf(keys),
+    lookupOf(reached.keys()),
+  );
+  return rows.map(({ value, ...row }) =>
+    column === undefined || value === null ? row : { ...row, name: `${value} of ${kinds.nameOf(column.kind)}` },
   );
 }
 
-/** Whether the settings give the rows to persons of this kind, or to those of another table. */
-function hasOwners(kinds: Kinds, goal: End, kind: Kind): boolean {
-  const isForeign = (column: Column): boolean =>
-    !standsForRow(goal, column) && kinds.rootsOf(column.kind).some(({ table }) => table !== column.table);
-  const persons = personsOf(goal);
-  return persons.length > 0 && persons.every((column) => isOfKind(kinds, column, kind) || isForeign(column));
+function personIn({ kinds, kind }: Walk, table: Table | undefined): Column | undefined {
+  return table?.columns.find((column) => column.role === "person" && isOfKind(kinds, column, kind));
 }
 
-/** The columns that have been the person. The current one is the first. */
-function personsOf({ tables }: End): Column[] {
-  const columns = tables.at(-1)?.columns ?? [];
-  return (["person", "former"] as const).flatMap((wanted) => columns.filter(({ role }) => role === wanted));
-}
-
-function standsForRow(end: End, column: Column): boolean {
-  return isWhole(end, column) || column.isUnique || isOwnKey(column);
-}
-
-function namesKind(kinds: Kinds, end: End, kind: Kind): boolean {
-  return end.tables.some(({ columns }) => columns.some((each) => isWhole(end, each) && isOfKind(kinds, each, kind)));
-}
-
-function isWhole({ columns }: End, { slot }: Column): boolean {
-  return columns.length === 1 && columns[0]?.slot === slot;
-}
-
-function isOfKind(kinds: Kinds, column: Column, kind: Kind): boolean {
-  return column.kind === kind || kinds.sharesRoot(column.kind, kind);
-}
-
-/** The key after the change has `n` = 1, and that before it has `n` = 2. */
-function keysIn({ columns }: End): string {
-  return `unnest(array[${keySql(columns, "after")}, ${keySql(columns, "before")}]) with ordinality as keys (key, n)`;
-}
-
-function isIn(tables: readonly Table[]): string {
-  return `${TABLE_ID} = any('{${tables.map(({ id }) => id)}}')`;
-}
-
-/** PostgreSQL finds a name in a JSON object quickly, and no plan then depends on statistics. */
-type Lookup = Record<string, 0>;
-
-function lookupOf(values: Iterable<string | number>): Lookup {
-  return Object.fromEntries([...values].map((value) => [value, 0]));
+function columnSql({ slot, name }: Column): string {
+  return cellsSql([{ slot, names: [name] }]);
 }

@@ -244,7 +244,8 @@ class Shop {
         .catch(({ code, message }) => Object.assign(result, { code: code ?? message })),
     );
     expect([undefined, "incomplete", "ambiguous", "held"]).toContain(result.code);
-    if (result.report?.left.some(({ table }) => table === "public.homes")) this.told.add(user);
+    if (result.report?.left.some(({ table, why }) => table === "public.homes" && why !== "unlinked"))
+      this.told.add(user);
     const owners = [user, ...this.decided].flatMap((id) => this.marksOf(id));
     expect(removed.filter(({ text }) => !owners.some((mark) => text.includes(mark)))).toEqual([]);
     expect(removed.length).toBe(result.report?.erased ?? 0);

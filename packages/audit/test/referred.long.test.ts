@@ -47,10 +47,10 @@ describe.concurrent("referred rows", () => {
       "public.addresses referred 2",
       "public.addresses referred 2",
       "public.customers lead 1",
-      "public.lands in-use 1",
-      "public.shops in-use 2",
+      "public.lands live-row 1",
+      "public.shops shared-row 2",
     ]);
-    const open = async (options) => (await named(audit, options)).filter((each) => !each.startsWith("in-use"));
+    const open = async (options) => (await named(audit, options)).filter((each) => !/^(live|shared)-row/.test(each));
     for (const _ of [1, 2]) expect(await open()).toEqual(["referred a", "referred b", "lead"]);
     expect(await open({ keep: ["referred"], dryRun: true })).toEqual(["kept a", "kept b"]);
     await shop.open({ tables: { addresses: { person: "id" } } });
@@ -111,7 +111,7 @@ describe.concurrent("referred rows", () => {
     await shop.app.query(`update customers set home = 5; ${GONE}`);
     await audit.hold("case", { person: "2", kind: "customers" });
     expect((await erased(audit, "5", { kind: "addresses" })).code).toBe("held");
-    expect(await named(audit)).toEqual(["in-use"]);
+    expect(await named(audit)).toEqual(["shared-row"]);
     await audit.release("case");
     expect(await named(audit, {}, "2")).toEqual(["referred 5 of addresses", "referred 6 of addresses", "lead"]);
   });
@@ -143,6 +143,106 @@ describe.concurrent("referred rows", () => {
     expect(await streetsAfterExpiry(shop, audit)).toEqual(["own street"]);
   });
 
+  test.for([
+    ["its foreign key", { ...BOTH, customers: { person: "id", omit: ["home"] } }],
+    ["its own key", { ...BOTH, addresses: { omit: ["id"] } }],
+  ])("an address is hidden if %s is omitted, and a hold keeps each one", async ([, tables]) => {
+    const { shop, audit } = await begin(HOMES, tables);
+    await shop.app.query(GONE);
+    expect(await erased(audit, "2", { kind: "customers" })).toMatchObject({
+      code: "incomplete",
+      left: [{ table: "public.addresses", why: "hidden-key", events: 4 }],
+    });
+    expect((await erased(audit, "2")).code).toBe("incomplete");
+    await audit.hold("case", { person: "1", kind: "customers" });
+    await shop.open({ tables: { customers: { reveal: ["home"] }, addresses: { reveal: ["id"] } } });
+    expect(await streetsAfterExpiry(shop, audit)).toEqual(["own street", "other street"]);
+  });
+
+  test("erase names the table of a deleted address to which no event leads any more", async () => {
+    const { shop, audit } = await begin(HOMES, BOTH);
+    await shop.app.query("delete from customers where id = 1");
+    expect(await named(audit)).toEqual(["live-row 5 of addresses"]);
+    await shop.app.query("delete from addresses where id = 5");
+    expect((await erased(audit, "1")).left).toMatchObject([{ table: "public.addresses", why: "unlinked", events: 2 }]);
+  });
+
+  test.for([
+    ["the link is not watched", BOTH, 1],
+    ["the link is nobody's", { ...BOTH, lives: { person: null } }, 2],
+    ["the customers are not watched", { orders: { person: "buyer" }, addresses: BOTH.addresses }, 1],
+  ])("erase names the table of a deleted address if %s", async ([, tables, events]) => {
+    const { shop, audit } = await begin(
+      `create table addresses (id int primary key); create table customers (id int primary key);
+       create table lives (who int references customers, at int references addresses); create table orders (buyer int references customers);
+       insert into addresses values (5); insert into customers values (1); insert into lives values (1, 5); insert into orders values (1)`,
+      tables,
+    );
+    await shop.app.query(`delete from lives; delete from orders; ${GONE}`);
+    const unlinked = { table: "public.addresses", why: "unlinked", events };
+    expect((await erased(audit, "1", { kind: "customers" })).left).toContainEqual(expect.objectContaining(unlinked));
+  });
+
+  test.for([
+    ["numeric(9, 2)", "int", ["10", "10", "1"], ["referred 10.00 of addresses", "lead"]],
+    ["citext", "citext", ["Ab", "aB", "c"], ["referred Ab of addresses", "lead"]],
+    ["text", "text", ["Ab", "Ab", "aB"], ["referred Ab of addresses", "lead"]],
+  ])("a key of the type %s is equal where PostgreSQL says so", async ([type, ours, [key, own, other], reasons]) => {
+    const { shop, audit } = await begin(
+      `create extension citext; create table addresses (id ${type} primary key, street text);
+       create table customers (id int primary key, home ${ours} references addresses);
+       insert into addresses values ('${key}', 'own street'), ('${other}', 'other street');
+       insert into customers values (7, '${own}'), (8, '${other}')`,
+      BOTH,
+    );
+    await shop.app.query(GONE);
+    expect(await named(audit, { dryRun: true }, "7")).toEqual(reasons);
+    await audit.hold("case", { person: "7", kind: "customers" });
+    expect(await streetsAfterExpiry(shop, audit)).toEqual(["own street"]);
+  });
+
+  test("erase and holds go on from a card to its address, and a hold keeps the notes on that", async () => {
+    const { shop, audit } = await begin(
+      `create table addresses (id int primary key, street text); create table notes (about int references addresses, text text);
+       create table cards (id int primary key, bills int references addresses);
+       create table customers (id int primary key, card int references cards); create table staff (id int primary key, home int references addresses);
+       insert into addresses values (5, 'own street'), (6, 'other street'); insert into notes values (5, 'noted street'), (6, 'far street');
+       insert into cards values (3, 5), (4, 6); insert into customers values (1, 3), (2, 4); insert into staff values (9, 5)`,
+      { ...BOTH, cards: { person: "id" }, notes: { person: "about" }, staff: { person: "id" } },
+    );
+    await shop.app.query("delete from customers; delete from notes; update addresses set street = null");
+    expect(await named(audit, { dryRun: true })).toEqual(["referred 5 of addresses", "lead", "live-row 3 of cards"]);
+    expect((await erased(audit, "1")).left[0].advice).toContain("Rows of public.notes, public.staff refer there too");
+    await audit.hold("case", { person: "1", kind: "customers" });
+    expect(await streetsAfterExpiry(shop, audit)).toEqual(["own street", "noted street"]);
+  });
+
+  test("a chain of rows is in doubt beyond its eighth, and a hold keeps all of it", async () => {
+    const { shop, audit } = await begin(
+      `create table addresses (id int primary key, street text, former int references addresses);
+       create table customers (id int primary key, home int references addresses);
+       insert into addresses select n, 'no' || n || ' street', nullif(n + 1, 23) from generate_series(11, 22) as n;
+       insert into customers values (1, 11)`,
+      BOTH,
+    );
+    expect(await named(audit, { dryRun: true })).toContain("referred 18 of addresses");
+    await audit.hold("case", { person: "1", kind: "customers" });
+    await shop.app.query(GONE);
+    expect(await streetsAfterExpiry(shop, audit)).toHaveLength(12);
+  });
+
+  test("a hold keeps the rows to which a table without a person can refer", async () => {
+    const { shop, audit } = await begin(
+      `create table customers (id int primary key); create table orders (id int primary key, buyer int references customers);
+       create table addresses (id int primary key, street text); create table parcels (part_of int references orders, goes_to int references addresses);
+       insert into customers values (1); insert into orders values (3, 1); insert into addresses values (5, 'own street'); insert into parcels values (3, 5)`,
+      { ...BOTH, orders: { person: "buyer" }, parcels: {} },
+    );
+    await audit.hold("case", { person: "1", kind: "customers" });
+    await shop.app.query("delete from parcels; delete from addresses");
+    expect(await streetsAfterExpiry(shop, audit)).toEqual(["own street"]);
+  });
+
   test("the rows that a setting gives to a seller are not the buyer's", async () => {
     const { shop, audit } = await begin(
       `create table sellers (id int primary key); create table goods (id int primary key, seller int references sellers);
@@ -151,7 +251,7 @@ describe.concurrent("referred rows", () => {
       { customers: { person: "id" }, goods: { person: "seller" } },
     );
     await shop.app.query("delete from customers; delete from goods");
-    expect(await named(audit, { dryRun: true })).not.toContainEqual(expect.stringMatching(/referred|in-use/));
+    expect(await named(audit, { dryRun: true })).not.toContainEqual(expect.stringMatching(/referred|-row/));
     await audit.hold("case", { person: "1", kind: "customers" });
     expect(await erased(audit, "7", { kind: "sellers" })).toMatchObject({ erased: 2 });
   });

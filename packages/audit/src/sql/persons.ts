@@ -8,7 +8,7 @@
  *     isNobodys    whether a user has said that its rows have no person
  *     reached      the tables to which its foreign keys have led while it had no person
  *     references   each foreign key that has joined it and a table of the log, in either direction:
- *                  { from: { id, slots, names }, to: { id, slots, names } }
+ *                  { from, to }, each with { id, slots, names, isLoose }
  *     persons      for each slot that has been the person:
  *                  { name, type, kind, isStated, labels, root, isProven, isMoved }
  *
@@ -146,9 +146,11 @@ export const PERSONS = `
     ), known as materialized (
       select id, relation_of(t) as above from tables as t where ended is distinct from 'drop'
     ), named as (
-      select key, side, jsonb_build_object('id', id, 'slots', slots, 'names', found.names) as one
+      select key, side, jsonb_build_object('id', id, 'slots', slots, 'names', found.names, 'isLoose', is_loose) as one
       from ends join known using (above) join tables as t using (id), lateral (
-        select array_agg(slot order by n) as slots, array_agg(name order by n) as names
+        select array_agg(slot order by n) as slots, array_agg(name order by n) as names,
+          bool_or(coalesce(builtin(type), 'numeric'::regtype) = 'numeric'::regtype
+            or exists (select from pg_collation where oid = attcollation and not collisdeterministic)) as is_loose
         from unnest(attnums) with ordinality as k (attnum, n) join pg_attribute as a on attrelid = part and a.attnum = k.attnum
         join present_in(above, case id when which then s else t.settings end) on name = attname) as found
       where cardinality(slots) = cardinality(attnums)

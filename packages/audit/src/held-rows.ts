@@ -1,0 +1,88 @@
+/**
+ * Finds the rows to which a held person's rows refer, also through other rows. No later event or
+ * setting may end a hold. So this asks neither who else refers there, nor whether a table is
+ * nobody's.
+ */
+import { TABLE_ID } from "./claims.js";
+import type { Query } from "./database.js";
+import type { Kind, Kinds } from "./kinds.js";
+import {
+  type End,
+  hasOwners,
+  isAmong,
+  isChild,
+  keysSql,
+  leadingAway,
+  lookupOf,
+  type Reference,
+  type RowEvent,
+  readReferrers,
+  STEPS_MAX,
+} from "./references.js";
+
+interface Held {
+  readonly kind: Kind;
+  readonly events: readonly RowEvent[];
+  /** The tables that have more events of this person, which the log cannot tell from others. */
+  readonly unjudged: readonly number[];
+}
+
+/** @returns The ids of their events, and the tables in which any row could be such a one. */
+export async function heldRows(
+  slowQuery: Query,
+  kinds: Kinds,
+  all: readonly Reference[],
+  { kind, events, unjudged }: Held,
+): Promise<{ ids: Set<number>; tables: Set<number> }> {
+  const references = leadingAway(kinds, all, kind);
+  const ids = new Set<number>();
+  const followed = new Map(events.map((event) => [event.id, event]));
+  let open = events;
+  for (let step = 0; step < STEPS_MAX && open.length > 0; step++) {
+    const known = followed.size;
+    for (const reference of references) {
+      const { goal, sources } = reference;
+      const keys = [...(await readReferrers(slowQuery, reference, open)).keys()];
+      if (keys.length === 0) continue;
+      const read = (end: End, where = "true") =>
+        slowQuery<RowEvent>(
+          `select distinct id, ${TABLE_ID} as "tableId" from ${keysSql(reference, end)} and ${where} and $1::jsonb ? key`,
+          lookupOf(keys),
+        );
+      if (hasOwners(kinds, goal, kind)) {
+        for (const { id } of await read(goal, "e.is_erasable is not true")) ids.add(id);
+        continue;
+      }
+      for (const event of await read(goal)) followed.set(event.id, event);
+      for (const child of sources.filter(isChild)) for (const { id } of await read(child)) ids.add(id);
+    }
+    open = [...followed.values()].slice(known);
+  }
+  for (const id of followed.keys()) ids.add(id);
+  const tablesOf = (some: Iterable<RowEvent>) => new Set([...some].flatMap(({ tableId }) => tableId ?? []));
+  const free = references.filter(({ goal }) => !hasOwners(kinds, goal, kind));
+  return { ids, tables: wholeTables(free, tablesOf(followed.values()), new Set([...unjudged, ...tablesOf(open)])) };
+}
+
+/**
+ * @param visited - The tables whose held events are known. Only an omitted key hides their rows.
+ * @param unknown - The tables whose held events may refer to any row.
+ */
+function wholeTables(
+  references: readonly Reference[],
+  visited: ReadonlySet<number>,
+  unknown: Set<number>,
+): Set<number> {
+  const whole = new Set<number>();
+  for (let known = -1; known < unknown.size; ) {
+    known = unknown.size;
+    for (const { goal, sources } of references) {
+      const isHidden = (source: End): boolean =>
+        isAmong(source, unknown) || (isAmong(source, visited) && (source.wasOmitted || goal.wasOmitted));
+      if (!sources.some(isHidden)) continue;
+      for (const { id } of goal.tables) unknown.add(id);
+      for (const { tables } of [goal, ...sources.filter(isChild)]) for (const { id } of tables) whole.add(id);
+    }
+  }
+  return whole;
+}

@@ -1,0 +1,82 @@
+/** Finds the rows that may be a person's address, although no event refers to them. */
+import type { Query } from "./database.js";
+import type { Kind, Kinds, Table } from "./kinds.js";
+import type { Leftovers } from "./left.js";
+import {
+  cellsSql,
+  type End,
+  inTablesSql,
+  isAmong,
+  isChild,
+  keysSql,
+  mayBePersonal,
+  type Reference,
+} from "./references.js";
+
+export async function nameUnlinked(
+  slowQuery: Query,
+  kinds: Kinds,
+  { meant, all }: { readonly meant: readonly Kind[]; readonly all: readonly Reference[] },
+  left: Leftovers,
+): Promise<void> {
+  // For each table to which such persons can refer, it says whether the key has been omitted.
+  const goals = new Map<Table | undefined, boolean>();
+  for (const kind of meant) {
+    const isOwn = ({ columns }: Table) => columns.some((each) => each.role !== "other" && each.kind === kind);
+    const own = [...kinds.tables.values()].filter(isOwn);
+    for (const table of await behindUnseenLinks(slowQuery, kinds, kind, own))
+      goals.set(table, goals.get(table) ?? false);
+    const references = mayBePersonal(kinds, all, kind);
+    const reached = new Set(own.map(({ id }) => id));
+    for (let known = 0; known < reached.size; ) {
+      known = reached.size;
+      for (const { goal, sources } of references) {
+        const leading = sources.filter((source) => isAmong(source, reached));
+        if (leading.length === 0) continue;
+        for (const { id } of goal.tables) reached.add(id);
+        const table = goal.tables.at(-1);
+        goals.set(table, goals.get(table) === true || [goal, ...leading].some(({ wasOmitted }) => wasOmitted));
+      }
+    }
+  }
+  for (const table of kinds.tables.values()) {
+    const isHidden = goals.get(table);
+    if (isHidden === undefined) continue;
+    // A table can have several keys, and any of them links a row.
+    const byKey = all.flatMap((each) => (each.goal.tables.at(-1) === table ? unlinkedSql(each, isHidden) : []));
+    const ids =
+      byKey.join(" intersect ") || `select from events as e where ${inTablesSql([table])} and before is not null`;
+    const events = (await slowQuery<{ count: number }>(`select count(*) from (${ids}) as own`))[0]?.count ?? 0;
+    if (events > 0) left.add(isHidden ? "hidden-key" : "unlinked", table.id, undefined, events);
+  }
+}
+
+/** Finds the tables to which the catalog leads through one that is not watched, or is nobody's. */
+async function behindUnseenLinks(query: Query, kinds: Kinds, kind: Kind, own: readonly Table[]): Promise<Table[]> {
+  const watched = [...kinds.tables.values()].filter(({ isWatched }) => isWatched);
+  const found = await query<{ name: string }>(
+    `with homes as (select table_named(name) as home from json_array_elements_text($1::json) as name), links as (
+       table homes union select coalesce(pg_partition_root(conrelid), conrelid) from homes join pg_constraint on confrelid = home
+     ) select distinct reached_from(home)::regclass::text as name from links where not $2::jsonb ? home::regclass::text`,
+    [...own, ...kinds.rootsOf(kind)].map(({ table }) => table),
+    watched.flatMap(({ table, isNobodys }) => (isNobodys ? [] : table)),
+  );
+  const references = watched
+    .filter(({ table }) => found.some(({ name }) => name === table))
+    .map((table) => ({ goal: { tables: [table], columns: [], wasOmitted: false }, sources: [], isLoose: false }));
+  return mayBePersonal(kinds, references, kind).flatMap(({ goal }) => goal.tables);
+}
+
+/** A row that has never changed is still in its table, so it counts only under a hidden key. */
+function unlinkedSql(reference: Reference, isHidden: boolean): string {
+  const { goal, sources } = reference;
+  const lacksKey = `coalesce(e.after, e.before) is not null and coalesce(${cellsSql(goal.columns)}) is null`;
+  const rows = `select key, id, n from ${keysSql(reference, goal)} and e.notice is null
+    and (key is not null or ${goal.wasOmitted ? lacksKey : "false"})`;
+  const isLink = (source: End): boolean => !isChild(source) && source.tables.at(-1)?.isNobodys !== true;
+  const links = sources
+    .filter(isLink)
+    .map((source) => `select key, null, null from ${keysSql(reference, source)} and key is not null`);
+  return `(select distinct unnest(array_agg(id)) from (${[rows, ...links].join(" union all ")}) as found
+    group by key having bool_and(id is not null) and (${isHidden} or bool_or(n = 2)))`;
+}
