@@ -91,12 +91,10 @@ export function leadingAway(kinds: Kinds, references: readonly Reference[], kind
   );
 }
 
-/** Also leaves out the tables that a setting gives to nobody, or to other persons. */
+/** Also leaves out the tables that have always been nobody's. */
 export function mayBePersonal(kinds: Kinds, references: readonly Reference[], kind: Kind): Reference[] {
-  return leadingAway(kinds, references, kind).filter(
-    ({ goal }) =>
-      !hasOwners(kinds, goal, kind) && (goal.tables.at(-1)?.isNobodys !== true || personsOf(goal).length > 0),
-  );
+  const isNobodys = (goal: End): boolean => goal.tables.at(-1)?.isNobodys === true && personsOf(goal).length === 0;
+  return leadingAway(kinds, references, kind).filter(({ goal }) => !isNobodys(goal));
 }
 
 /** Whether the settings give the rows to persons of this kind, or to those of another table. */

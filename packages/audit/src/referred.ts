@@ -9,6 +9,7 @@ import type { Column, Kind, Kinds, Table } from "./kinds.js";
 import type { Leftovers } from "./left.js";
 import {
   cellsSql,
+  hasOwners,
   inTablesSql,
   isOfKind,
   keysSql,
@@ -56,9 +57,10 @@ export async function nameReferred<Own extends RowEvent>(
     known = reached.size;
     for (const reference of references) {
       const referrers = await readReferrers(slowQuery, reference, open);
-      if (referrers.size === 0) continue;
+      const rows = referrers.size === 0 ? [] : await readRows(walk, reference, [...referrers.keys()]);
+      if (rows.length === 0) continue;
       const others = await readOthers(walk, reference, [...referrers.keys()]);
-      for (const { key, name, events, hasPast } of await readRows(walk, reference, [...referrers.keys()])) {
+      for (const { key, name, events, hasPast } of rows) {
         const { isShared = false, tables = [] } = others.get(key) ?? {};
         const tableId = events.at(-1)?.tableId ?? null;
         if (isShared) {
@@ -117,13 +119,15 @@ async function readRows(walk: Walk, reference: Reference, keys: readonly string[
   // An event that has a person of this kind is judged by that.
   const owner = personIn(walk, goal.tables.at(-1));
   const isFresh = `not $2::jsonb ? id::text and ${owner ? `coalesce(${columnSql(owner)}) is null` : "true"}`;
+  const persons = ["e.persons[1]", "e.persons[2]", ...personsOf(goal).map(columnSql)];
+  const isFree = hasOwners(kinds, goal, kind) ? `bool_and(coalesce(${persons.join(", ")}) is null)` : "true";
   const watched = goal.tables.filter(({ isWatched }) => isWatched);
   const rows = await slowQuery<ReferredRow & { value: string | null }>(
     `select key, min(spelling) as name, min(${column ? `(array[${columnSql(column)}])[n]` : "null"}) as value,
        jsonb_agg(distinct jsonb_build_object('id', id, 'tableId', ${TABLE_ID})) filter (where ${isFresh}) as events,
        (bool_or(n = 2 or copies < 0) or count(distinct md5(after::text)) > 1 or not bool_or(${inTablesSql(watched)})
          or min(id) < (select max(id) from events as e where what = 'truncate' and ${inTablesSql(goal.tables)})) is true as "hasPast"
-     from ${keysSql(reference, goal)} and $1::jsonb ? key group by 1 having bool_or(${isFresh}) order by 1`,
+     from ${keysSql(reference, goal)} and $1::jsonb ? key group by 1 having bool_or(${isFresh}) and ${isFree} order by 1`,
     lookupOf(keys),
     lookupOf(reached.keys()),
   );

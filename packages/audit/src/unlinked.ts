@@ -5,6 +5,7 @@ import type { Leftovers } from "./left.js";
 import {
   cellsSql,
   type End,
+  hasOwners,
   inTablesSql,
   isAmong,
   isChild,
@@ -26,7 +27,7 @@ export async function nameUnlinked(
     const own = [...kinds.tables.values()].filter(isOwn);
     for (const table of await behindUnseenLinks(slowQuery, kinds, kind, own))
       goals.set(table, goals.get(table) ?? false);
-    const references = mayBePersonal(kinds, all, kind);
+    const references = withoutOwners(kinds, all, kind);
     const reached = new Set(own.map(({ id }) => id));
     for (let known = 0; known < reached.size; ) {
       known = reached.size;
@@ -51,6 +52,10 @@ export async function nameUnlinked(
   }
 }
 
+function withoutOwners(kinds: Kinds, references: readonly Reference[], kind: Kind): Reference[] {
+  return mayBePersonal(kinds, references, kind).filter(({ goal }) => !hasOwners(kinds, goal, kind));
+}
+
 /** Finds the tables to which the catalog leads through one that is not watched, or is nobody's. */
 async function behindUnseenLinks(query: Query, kinds: Kinds, kind: Kind, own: readonly Table[]): Promise<Table[]> {
   const watched = [...kinds.tables.values()].filter(({ isWatched }) => isWatched);
@@ -64,7 +69,7 @@ async function behindUnseenLinks(query: Query, kinds: Kinds, kind: Kind, own: re
   const references = watched
     .filter(({ table }) => found.some(({ name }) => name === table))
     .map((table) => ({ goal: { tables: [table], columns: [], wasOmitted: false }, sources: [], isLoose: false }));
-  return mayBePersonal(kinds, references, kind).flatMap(({ goal }) => goal.tables);
+  return withoutOwners(kinds, references, kind).flatMap(({ goal }) => goal.tables);
 }
 
 /** A row that has never changed is still in its table, so it counts only under a hidden key. */

@@ -243,6 +243,17 @@ describe.concurrent("referred rows", () => {
     expect(await streetsAfterExpiry(shop, audit)).toEqual(["own street"]);
   });
 
+  test("in a table of addresses that have a customer, erase names one that has had none", async () => {
+    const { shop, audit } = await begin(
+      `create table customers (id int primary key); create table addresses (id int primary key, of int references customers);
+       create table orders (buyer int references customers, goes_to int references addresses); insert into customers values (1), (2);
+       insert into addresses values (4, 1), (5, null), (6, 2); insert into orders values (1, 4), (1, 5), (1, 6)`,
+      { orders: { person: "buyer" }, addresses: { person: "of" } },
+    );
+    await shop.app.query("delete from orders; delete from addresses");
+    expect(await named(audit)).toEqual(["referred 5", "lead"]);
+  });
+
   test("the rows that a setting gives to a seller are not the buyer's", async () => {
     const { shop, audit } = await begin(
       `create table sellers (id int primary key); create table goods (id int primary key, seller int references sellers);
