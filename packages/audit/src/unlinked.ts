@@ -45,8 +45,7 @@ export async function nameUnlinked(
     if (isHidden === undefined) continue;
     // A table can have several keys, and any of them links a row.
     const byKey = all.flatMap((each) => (each.goal.tables.at(-1) === table ? unlinkedSql(each, isHidden) : []));
-    const ids =
-      byKey.join(" intersect ") || `select from events as e where ${inTablesSql([table])} and before is not null`;
+    const ids = byKey.length > 0 ? byKey.join(" intersect ") : changedSql(table);
     const events = (await slowQuery<{ count: number }>(`select count(*) from (${ids}) as own`))[0]?.count ?? 0;
     if (events > 0) left.add(isHidden ? "hidden-key" : "unlinked", table.id, undefined, events);
   }
@@ -84,4 +83,10 @@ function unlinkedSql(reference: Reference, isHidden: boolean): string {
     .map((source) => `select key, null, null from ${keysSql(reference, source)} and key is not null`);
   return `(select distinct unnest(array_agg(id)) from (${[rows, ...links].join(" union all ")}) as found
     group by key having bool_and(id is not null) and (${isHidden} or bool_or(n = 2)))`;
+}
+
+/** No table of the log refers to this one, so only the tags join the events of a row. */
+function changedSql(table: Table): string {
+  return `select unnest(array_agg(id)) from events as e where ${inTablesSql([table])} and coalesce(after, before) is not null
+    group by coalesce(from_tag, to_tag) having bool_or(before is not null)`;
 }

@@ -168,10 +168,10 @@ describe.concurrent("referred rows", () => {
   });
 
   test.for([
-    ["the link is not watched", BOTH, 1],
-    ["the link is nobody's", { ...BOTH, lives: { person: null } }, 2],
-    ["the customers are not watched", { orders: { person: "buyer" }, addresses: BOTH.addresses }, 1],
-  ])("erase names the table of a deleted address if %s", async ([, tables, events]) => {
+    ["the link is not watched", BOTH],
+    ["the link is nobody's", { ...BOTH, lives: { person: null } }],
+    ["the customers are not watched", { orders: { person: "buyer" }, addresses: BOTH.addresses }],
+  ])("erase names the table of a deleted address if %s", async ([, tables]) => {
     const { shop, audit } = await begin(
       `create table addresses (id int primary key); create table customers (id int primary key);
        create table lives (who int references customers, at int references addresses); create table orders (buyer int references customers);
@@ -179,7 +179,7 @@ describe.concurrent("referred rows", () => {
       tables,
     );
     await shop.app.query(`delete from lives; delete from orders; ${GONE}`);
-    const unlinked = { table: "public.addresses", why: "unlinked", events };
+    const unlinked = { table: "public.addresses", why: "unlinked", events: 2 };
     expect((await erased(audit, "1", { kind: "customers" })).left).toContainEqual(expect.objectContaining(unlinked));
   });
 
