@@ -68,6 +68,8 @@ class Shop {
   changedHomes = new Set();
   /** The users for whom a report has named a home. */
   told = new Set();
+  /** The homes that a report has named by their key, while the table still had them unchanged. */
+  liveHomes = new Set();
 
   constructor(server, drawn) {
     Object.assign(this, { server, drawn });
@@ -225,12 +227,14 @@ class Shop {
     }
   }
 
-  async expectHonest(user, { code }) {
+  async expectHonest(user, { code, report }) {
     if (code !== undefined || this.decided.has(user)) return;
     const events = await this.events();
     expect(events.filter(({ text }) => text.includes(`<user ${user}>`))).toEqual([]);
     for (const home of this.homesOf(user).filter((id) => events.some(({ text }) => text.includes(`<home ${id}>`)))) {
-      const mayStay = this.residents.get(home).size > 1 || !this.changedHomes.has(home);
+      // That report has taken the link, so a later one can name only the table.
+      const isUnlinked = this.liveHomes.has(home) && report.left.some(({ why }) => why === "unlinked");
+      const mayStay = this.residents.get(home).size > 1 || !this.changedHomes.has(home) || isUnlinked;
       expect({ home, mayStay, isNamed: this.told.has(user) }).toEqual({ home, mayStay: true, isNamed: true });
     }
   }
@@ -246,6 +250,8 @@ class Shop {
     expect([undefined, "incomplete", "ambiguous", "held"]).toContain(result.code);
     if (result.report?.left.some(({ table, why }) => table === "public.homes" && why !== "unlinked"))
       this.told.add(user);
+    for (const { why, advice } of result.report?.left ?? [])
+      if (why === "live-row") this.liveHomes.add(Number(/\("(\d+)/.exec(advice)?.[1]));
     const owners = [user, ...this.decided].flatMap((id) => this.marksOf(id));
     expect(removed.filter(({ text }) => !owners.some((mark) => text.includes(mark)))).toEqual([]);
     expect(removed.length).toBe(result.report?.erased ?? 0);
