@@ -7,18 +7,25 @@ import { TABLE_ID } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Kind, Kinds } from "./kinds.js";
 import {
+  cellsSql,
   type End,
   hasOwners,
+  inTablesSql,
   isAmong,
   isChild,
+  isOfKind,
   keysSql,
   leadingAway,
   lookupOf,
+  personsOf,
   type Reference,
   type RowEvent,
   readReferrers,
   STEPS_MAX,
 } from "./references.js";
+
+/** The trigger has recorded no person, and no later setting changes that. */
+const HAS_NO_OWNER = "e.is_erasable is not true";
 
 interface Held {
   readonly kind: Kind;
@@ -50,7 +57,7 @@ export async function heldRows(
           lookupOf(keys),
         );
       if (hasOwners(kinds, goal, kind)) {
-        for (const { id } of await read(goal, "e.is_erasable is not true")) ids.add(id);
+        for (const { id } of await read(goal, HAS_NO_OWNER)) ids.add(id);
         continue;
       }
       for (const event of await read(goal)) followed.set(event.id, event);
@@ -60,29 +67,39 @@ export async function heldRows(
   }
   for (const id of followed.keys()) ids.add(id);
   const tablesOf = (some: Iterable<RowEvent>) => new Set([...some].flatMap(({ tableId }) => tableId ?? []));
-  const free = references.filter(({ goal }) => !hasOwners(kinds, goal, kind));
-  return { ids, tables: wholeTables(free, tablesOf(followed.values()), new Set([...unjudged, ...tablesOf(open)])) };
+  const [visited, unknown] = [tablesOf(followed.values()), new Set([...unjudged, ...tablesOf(open)])];
+  const tables = new Set<number>();
+  for (const { goal, sources } of hiddenAmong(kinds, kind, references, visited, unknown)) {
+    if (hasOwners(kinds, goal, kind)) {
+      // A row that shows a person of this kind is judged by that.
+      const peers = personsOf(goal).filter((column) => column.role === "person" && isOfKind(kinds, column, kind));
+      const cells = peers.map(({ slot, name }) => cellsSql([{ slot, names: [name] }]));
+      const sql = `select id from events as e where ${inTablesSql(goal.tables)} and notice is null and ${HAS_NO_OWNER}
+        and coalesce(${[...cells, "null"].join(", ")}) is null`;
+      for (const { id } of await slowQuery<{ id: number }>(sql)) ids.add(id);
+    } else for (const end of [goal, ...sources.filter(isChild)]) for (const { id } of end.tables) tables.add(id);
+  }
+  return { ids, tables };
 }
 
 /**
+ * Finds the keys of which the held events may refer to any value.
  * @param visited - The tables whose held events are known. Only an omitted key hides their rows.
- * @param unknown - The tables whose held events may refer to any row.
+ * @param unknown - The tables whose held events are not known. It adds those to which they lead.
  */
-function wholeTables(
+function hiddenAmong(
+  kinds: Kinds,
+  kind: Kind,
   references: readonly Reference[],
   visited: ReadonlySet<number>,
   unknown: Set<number>,
-): Set<number> {
-  const whole = new Set<number>();
+): Reference[] {
+  const isHidden = ({ goal, sources }: Reference): boolean =>
+    sources.some((each) => isAmong(each, unknown) || (isAmong(each, visited) && (each.wasOmitted || goal.wasOmitted)));
   for (let known = -1; known < unknown.size; ) {
     known = unknown.size;
-    for (const { goal, sources } of references) {
-      const isHidden = (source: End): boolean =>
-        isAmong(source, unknown) || (isAmong(source, visited) && (source.wasOmitted || goal.wasOmitted));
-      if (!sources.some(isHidden)) continue;
-      for (const { id } of goal.tables) unknown.add(id);
-      for (const { tables } of [goal, ...sources.filter(isChild)]) for (const { id } of tables) whole.add(id);
-    }
+    for (const { goal } of references.filter(isHidden))
+      if (!hasOwners(kinds, goal, kind)) for (const { id } of goal.tables) unknown.add(id);
   }
-  return whole;
+  return references.filter(isHidden);
 }

@@ -159,6 +159,17 @@ describe.concurrent("referred rows", () => {
     expect(await streetsAfterExpiry(shop, audit)).toEqual(["own street", "other street"]);
   });
 
+  test("a hold still keeps a hidden address after a setting gives its table owners", async () => {
+    const { shop, audit } = await begin(
+      `${HOMES}; create table staff (id int primary key); alter table addresses add owner int references staff`,
+      { customers: { person: "id", omit: ["home"] }, addresses: {} },
+    );
+    await audit.hold("case", { person: "1", kind: "customers" });
+    await shop.app.query(GONE);
+    await shop.open({ tables: { addresses: { person: "owner" } } });
+    expect(await streetsAfterExpiry(shop, audit)).toContain("own street");
+  });
+
   test("erase names the table of a deleted address to which no event leads any more", async () => {
     const { shop, audit } = await begin(HOMES, BOTH);
     await shop.app.query("delete from customers where id = 1");
