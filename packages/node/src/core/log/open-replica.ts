@@ -1,5 +1,5 @@
 /** Creates the consensus replica of a node that founds a service, joins one, or restarts. */
-import { Replica, type RestoredState, reachOf } from "@sealane/consensus";
+import { RECOMMENDED_OPTIONS, Replica, type RestoredState, reachOf } from "@sealane/consensus";
 import type { CryptoSuite } from "@sealane/crypto";
 import { type NodeId, seqno, type View, view } from "@sealane/wire";
 import { Reader } from "@sealane/wire/codec";
@@ -7,14 +7,6 @@ import { FaultError } from "../../base/errors.js";
 import { type LogConfig, patienceOf } from "../state/config.js";
 import type { LogEntry } from "../state/log-state.js";
 import type { Replay } from "../state/replay.js";
-
-/** The most bytes of entries in one message. At this size the header costs almost nothing. */
-const MESSAGE_BYTES_MAX = 256 * 1024;
-/**
- * The most bytes of entries on their way to one peer, so that a slow peer cannot fill the primary's
- * memory. The send buffer of a link has room for twice as many.
- */
-const IN_FLIGHT_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Enough for 256 random numbers. */
 const RANDOM_BYTES = 1_024;
@@ -39,21 +31,16 @@ export function openReplica(
 ): Replica<LogEntry> {
   const { start, timing, id } = config;
   const replica = new Replica<LogEntry>({
+    ...RECOMMENDED_OPTIONS,
     id,
     electionTimeoutMs: timing.electionTimeoutMs,
     heartbeatMs: timing.heartbeatMs,
     patienceMs: patienceOf(timing),
-    skipsStalls: true,
-    durability: "durable",
-    preVote: config.preVote ?? true,
-    leaderStickiness: config.leaderStickiness ?? true,
+    preVote: config.preVote ?? RECOMMENDED_OPTIONS.preVote,
+    leaderStickiness: config.leaderStickiness ?? RECOMMENDED_OPTIONS.leaderStickiness,
     ...(config.readLease === undefined
       ? {}
       : { readLease: { ...config.readLease, clockStepMs: CLOCK_STEP_MS, needsPromises: true } }),
-    tellRetired: true,
-    eagerSend: true,
-    messageBytesMax: MESSAGE_BYTES_MAX,
-    inFlightBytesMax: IN_FLIGHT_BYTES_MAX,
     random: uniform(config.suite),
     nowMs,
     take,
