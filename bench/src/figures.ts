@@ -8,7 +8,7 @@ import { dirname } from "node:path";
 import { type Section, type Verdict, verdictTable } from "./measure/report.js";
 import type { Life } from "./million/index.js";
 import { drawLife, lifeTable } from "./million/report.js";
-import { comparisonTable, type TableFigures } from "./table/report.js";
+import { comparisonTable, type Row, type TableFigures } from "./table/report.js";
 
 const ROOT = new URL("../../", import.meta.url);
 const PAGE = "docs/performance.md";
@@ -49,6 +49,24 @@ export async function writeFigures(
   await writeFile(file, `${JSON.stringify(figures, round, 1)}\n`);
 }
 
+/**
+ * Reads the file of an earlier run of the table.
+ * @returns a function that puts new rows into that file. They keep their own conditions.
+ * @throws {Error} if the file has no such run, or one with another major version of Node.js.
+ */
+export async function openTable(file: string): Promise<(run: TableFigures & Conditions) => Promise<void>> {
+  const earlier: TableFigures & Conditions = JSON.parse(await readFile(file, "utf8"));
+  if (!Array.isArray(earlier.rows)) throw new Error("it has no rows");
+  if (Number.parseInt(earlier.node, 10) !== Number.parseInt(process.versions.node, 10)) {
+    throw new Error(`its figures are those of Node.js ${earlier.node}`);
+  }
+  return ({ rows, conditions }) => {
+    const byName = new Map(earlier.rows.map((row) => [row.name, row]));
+    for (const row of rows) byName.set(row.name, { ...row, conditions });
+    return writeFigures(file, { ...earlier, rows: [...byName.values()] });
+  };
+}
+
 /** Brings all tables and charts up to date. */
 export async function publish(): Promise<void> {
   for (const [path, text] of await documents()) await writeFile(new URL(path, ROOT), text);
@@ -64,7 +82,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const embedded = await read<Report>("embedded");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
-    ["etcd", [conditionsOf(etcd), ...comparisonTable(etcd)]],
+    ["etcd", [[conditionsOf(etcd), ...laterConditions(etcd)].join(" "), ...comparisonTable(etcd)]],
     ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
     ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
     ["embedded", [embedded.conditions, ...verdictTable(verdictsOf(embedded))]],
@@ -79,6 +97,22 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
 function conditionsOf(runs: readonly Conditions[]): string {
   const text = runs.map(({ conditions }) => conditions).join(" ");
   return text.replace(/^(Measured on .+? with )(.+\d)\. \1/, "$1$2, and with ");
+}
+
+/** Names the rows that come from another run than the rest of their file. */
+function laterConditions(runs: readonly TableFigures[]): string[] {
+  const rows = runs.flatMap((run) => run.rows);
+  return [...new Set(rows.flatMap(({ conditions }) => conditions ?? []))].map((conditions) => {
+    const own = rows.filter((row) => row.conditions === conditions);
+    // Rows that share the beginning of their names need only that, unless another row has it too.
+    const nameOf = ({ name }: Row): string => {
+      const [head = name] = name.split(",");
+      const namesakes = rows.filter((row) => row.name.startsWith(head));
+      return namesakes.every((row) => own.some((each) => each.name === row.name)) ? head : name;
+    };
+    const names = [...new Set(own.map(nameOf))].map((name) => `"${name}"`).join(", ");
+    return conditions.replace("Measured", `The lines ${names} were measured`);
+  });
 }
 
 function ratiosOf(report: Report): Verdict[] {

@@ -2,9 +2,10 @@
 /** The command line of the benchmarks. `pnpm bench --help` explains it. */
 import { Command, InvalidArgumentError } from "commander";
 import { benchAudit } from "./audit/index.js";
+import { benchCatchUp } from "./catch-up/index.js";
 import { benchChannel } from "./channel/index.js";
 import { benchEmbedded } from "./embedded/index.js";
-import { conditionsNow, publish, writeFigures } from "./figures.js";
+import { conditionsNow, openTable, publish, writeFigures } from "./figures.js";
 import { benchLedger } from "./ledger/index.js";
 import { buildEtcdGenerator } from "./load/etcd-generator.js";
 import { formatSection, type Section } from "./measure/report.js";
@@ -12,10 +13,12 @@ import { type MillionOptions, runMillion } from "./million/index.js";
 import { benchReleases } from "./releases/index.js";
 import { etcdVersion } from "./servers/etcd.js";
 import { benchTable, type TableOptions } from "./table/index.js";
-import { GROUPS } from "./table/lines.js";
+import { BACKLOGS, GROUPS } from "./table/lines.js";
 import { comparisonTable, progressLine } from "./table/report.js";
 
 const MILLION_FILE = "docs/performance/million.json";
+const MISSED_MIB = { full: 500, quick: 50 };
+const DELAYS_MS = [0, 40];
 const INSTALL = "On Debian, install etcd-server, golang-etcd-server-dev and golang-go.";
 
 interface Options {
@@ -31,18 +34,34 @@ bench("etcd", "Sealane beside etcd (default)", { isDefault: true })
   .option("--only <text...>", "measure only the lines whose name contains one of these texts")
   .option("--etcd <program>", "measure this etcd instead of the one on the PATH")
   .option("--profile <dir>", "also write CPU profiles of all Sealane nodes, and their most expensive functions")
-  .action(async (options: Options & TableOptions) => {
+  .option("--into <file>", "also put the measured lines into this file of an earlier run, and keep its other lines")
+  .action(async (options: Options & TableOptions & { readonly into?: string }) => {
+    const { into } = options;
+    const refuse = (error: unknown) =>
+      program.error(`--into needs a file that --json has written with this Node.js.\n${into}: ${error}`);
+    const add = into === undefined ? undefined : await openTable(into).catch(refuse);
     const figures = await compare(options);
+    await add?.(figures);
     say([figures.conditions, "", ...comparisonTable([figures])].join("\n"));
     if (options.json !== undefined) await writeFigures(options.json, figures);
   });
+bench("catch-up", "a backup that returns while writes continue; fails if it stays behind or slows them")
+  .option(
+    "--mib <n>",
+    `how many MiB it has missed (default: ${MISSED_MIB.full}, or ${MISSED_MIB.quick} with --quick)`,
+    count,
+  )
+  .option("--delay <ms>", `the delay between nodes in each direction (default: ${DELAYS_MS.join(", then ")})`, delay)
+  .action(async (options: Options & { readonly mib?: number; readonly delay?: number }) => {
+    const mib = options.mib ?? MISSED_MIB[options.quick ? "quick" : "full"];
+    const delaysMs = options.delay === undefined ? DELAYS_MS : [options.delay];
+    await print(failOnRemarks(benchCatchUp(mib, delaysMs, (text) => process.stderr.write(`${text}\n`))), options);
+  });
 bench("releases", "the processor time of a write beside that of an earlier release; fails if it has grown")
   .requiredOption("--release <dir>", "a built checkout of the earlier release")
-  .action(async (options: Options & { readonly release: string }) => {
-    const section = benchReleases(options.quick, options.release);
-    await print(one(section), options);
-    if ((await section).remarks.length > 0) process.exitCode = 1;
-  });
+  .action((options: Options & { readonly release: string }) =>
+    print(failOnRemarks(one(benchReleases(options.quick, options.release))), options),
+  );
 bench("channel", "connect() and listen() beside TCP and TLS")
   .option("--stream", "measure only the streams of 1 MiB messages", false)
   .action((options: Options & { readonly stream: boolean }) =>
@@ -92,6 +111,13 @@ async function* one(section: Promise<Section>): AsyncGenerator<Section> {
   yield await section;
 }
 
+async function* failOnRemarks(sections: AsyncIterable<Section>): AsyncGenerator<Section> {
+  for await (const section of sections) {
+    if (section.remarks.length > 0) process.exitCode = 1;
+    yield section;
+  }
+}
+
 function bench(name: string, description: string, options: { readonly isDefault?: true } = {}): Command {
   return program
     .command(name, options)
@@ -112,10 +138,7 @@ async function print(sections: AsyncIterable<Section>, { quick, json }: Options)
 
 /** Measures the table. Progress goes to stderr. */
 async function compare(options: TableOptions) {
-  refuseUnknownLines(
-    options.only,
-    GROUPS.flatMap(({ lines }) => lines),
-  );
+  refuseUnknownLines(options.only, [...GROUPS.flatMap(({ lines }) => lines), ...BACKLOGS]);
   const etcd = options.etcd ?? "etcd";
   const version = await etcdVersion(etcd);
   const conditions = conditionsNow(options.quick, version);
@@ -142,6 +165,11 @@ function refuseUnknownLines(only: readonly string[] | undefined, lines: readonly
 
 function say(text: string): void {
   process.stdout.write(`${text}\n`);
+}
+
+function delay(text: string): number {
+  if (!/^\d{1,3}$/.test(text)) throw new InvalidArgumentError("It must be a whole number from 0 to 999.");
+  return Number(text);
 }
 
 function count(text: string): number {

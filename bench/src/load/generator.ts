@@ -28,7 +28,15 @@ export interface Generator {
   stop(): Promise<void>;
 }
 
-export async function startGenerator(target: Target): Promise<Generator> {
+/** Only Sealane's generator takes calls during a run. */
+export interface SealaneGenerator extends Generator {
+  /** @returns how many operations have ended in all runs so far. */
+  answered(): Promise<number>;
+  /** Lets the current run end before its time. */
+  end(): Promise<void>;
+}
+
+export async function startGenerator(target: Target): Promise<SealaneGenerator> {
   const worker = new Worker<LoadFunctions>(new URL("load-process.js", import.meta.url));
   await worker.call("connect", target);
   return {
@@ -36,6 +44,8 @@ export async function startGenerator(target: Target): Promise<Generator> {
     connect: (other) => worker.call("connect", other),
     fill: (first, end) => worker.call("fill", first, end),
     run: (load) => worker.call("run", load),
+    answered: () => worker.call("answered"),
+    end: () => worker.call("end"),
     stop: () => worker.stop(),
   };
 }

@@ -16,7 +16,8 @@ const RETRY_MS_MAX = 120_000;
 
 let client: Client | undefined;
 let gathering: Client | undefined;
-let [written, failures] = [0, 0];
+let [written, failures, answered] = [0, 0, 0];
+let isEnding = false;
 
 const functions = {
   connect({ urls, ca }: Target): void {
@@ -41,25 +42,34 @@ const functions = {
 
   async run({ operation, inFlight, ms, keys, valueBytes, perSecond, operations = 0, gather }: Load): Promise<Timings> {
     const each = operation === "batch" ? BATCH_KEYS : 1;
-    failures = 0;
+    [failures, isEnding] = [0, false];
     let begun = 0;
     const latencies: number[] = [];
     const firstMs = performance.now();
     await together(inFlight, async (plain) => {
       const service = (gather === true && gathering) || plain;
-      while (++begun * each <= operations || performance.now() - firstMs < ms) {
+      while (!isEnding && (++begun * each <= operations || performance.now() - firstMs < ms)) {
         const startMs = perSecond === undefined ? performance.now() : await due(firstMs + (1000 * begun) / perSecond);
         const key = keyOf(Math.floor(Math.random() * keys));
         const isWrite = operation === "put" || (operation === "mixed" && Math.random() < 0.5);
         if (operation === "batch") await retried(() => service.putMany(batchOf(keys, valueBytes)));
         else await retried(() => (isWrite ? service.put(key, newValue(valueBytes)) : service.get(key)));
         latencies.push(performance.now() - startMs);
+        answered += each;
       }
     });
     const tookMs = performance.now() - firstMs;
     const sorted = Float64Array.from(latencies).sort();
     const at = (share: number): number => sorted[Math.ceil(share * sorted.length) - 1] ?? 0;
     return { operations: each * sorted.length, ms: tookMs, failures, p50Ms: at(0.5), p99Ms: at(0.99), worstMs: at(1) };
+  },
+
+  /** @returns how many operations have ended in all runs so far. */
+  answered: (): number => answered,
+
+  /** Lets the current run end before its time. */
+  end(): void {
+    isEnding = true;
   },
 };
 export type LoadFunctions = typeof functions;

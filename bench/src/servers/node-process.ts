@@ -7,7 +7,6 @@ import { pathToFileURL } from "node:url";
 import { setFlagsFromString } from "node:v8";
 import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
 import { NODE_V8_FLAG } from "@sealane/node/defaults";
-import { freePorts } from "@sealane/node/testing";
 import { type Pauses, watchPauses } from "../measure/pauses.js";
 import { serve } from "../measure/worker.js";
 import { type Cost, costsOf } from "./costs.js";
@@ -17,19 +16,16 @@ let endPauses: (() => Pauses) | undefined;
 const inspector = new Session();
 
 const functions = {
-  async start(options: Pick<NodeOptions, "dataDir" | "service">, release?: string) {
-    // A node that is killed needs its ports again. With port 0 it takes those that it had.
-    const [nodePort = 0, apiPort = 0] = options.service.type === "resume" ? [] : await freePorts(2);
-    const listen = { node: { host: "127.0.0.1", port: nodePort }, api: { host: "127.0.0.1", port: apiPort } };
+  async start(options: NodeOptions, release?: string) {
     const entry =
       typeof release === "string" ? pathToFileURL(resolve(release, "packages/node/dist/index.js")).href : undefined;
     // The command sets this flag, from release 0.4.0 on.
     const flag = entry === undefined ? NODE_V8_FLAG : await flagOf(entry);
     if (flag !== undefined) setFlagsFromString(flag);
     const start: typeof startNode = entry === undefined ? startNode : (await import(entry)).startNode;
-    node = await start({ ...options, ...listen });
-    const { nodeId, apiUrl, serviceCertificate = "" } = node;
-    return { nodeId, apiUrl, serviceCertificate };
+    node = await start(options);
+    const { nodeId, serviceCertificate = "" } = node;
+    return { nodeId, serviceCertificate };
   },
   /** Resolves when the node takes part in its service. */
   ready: () => node?.ready,
@@ -37,6 +33,8 @@ const functions = {
     const { role = "none", view = 0, lastSeqno = 0, committed, snapshots } = node?.state() ?? {};
     return { role, view, lastSeqno, committed: committed ?? "", lastSnapshot: snapshots?.last ?? 0 };
   },
+  /** Whether the node has the ledger from its first entry on. */
+  isWhole: () => node?.vitals?.past?.nodes.find(({ id }) => id === node?.nodeId)?.holds?.first === 1,
   watchPauses(): void {
     endPauses = watchPauses();
   },

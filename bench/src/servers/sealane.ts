@@ -5,17 +5,24 @@ import { ClientError, connect } from "@sealane/client";
 import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { NodeOptions } from "@sealane/node";
+import { freePorts } from "@sealane/node/testing";
 import { base64, NodeId } from "@sealane/wire";
 import { type Ballot, ballotBytes, type GovernanceAction } from "@sealane/wire/api";
+import { Agent, request } from "undici";
 import { Worker } from "../measure/worker.js";
+import type { Relays } from "../relays/relays.js";
 import type { NodeFunctions } from "./node-process.js";
-import { NODES, poll, type Servers } from "./servers.js";
+import { ASK_MS_MAX, HOST, MARK_KEY, NODES, poll, type Servers } from "./servers.js";
 
 export type Curve = "P-384" | "P-256";
 
+type Ports = Readonly<Record<"node" | "api", NonNullable<NodeOptions["node"]>>>;
+
 interface Node {
   readonly dataDir: string;
-  url: string;
+  /** It leads through no relay. */
+  readonly url: string;
+  readonly ports: Ports;
   readonly worker: Worker<NodeFunctions>;
 }
 
@@ -32,26 +39,36 @@ export interface SealaneOptions {
   readonly curve?: Curve | undefined;
   /** A built checkout of the release that the nodes run. Default: this one. */
   readonly release?: string | undefined;
+  /** The nodes reach both ports of each other through these. */
+  readonly relays?: Relays;
+  readonly timing?: Pick<NodeOptions, "electionTimeoutMs" | "heartbeatMs">;
 }
 
 export async function startSealane(dir: string, options: SealaneOptions = {}): Promise<SealaneServers> {
-  const { curve, release } = options;
+  const { curve, release, relays, timing } = options;
   const nodes: Node[] = [];
+  const away = new Set<number>();
   const start = async (index: number, service: NodeOptions["service"]) => {
+    const ports = nodes[index]?.ports ?? (await newPorts(index, relays));
     const worker = new Worker<NodeFunctions>(new URL("node-process.js", import.meta.url));
-    const node: Node = { dataDir: join(dir, `node${index}`), worker, url: "" };
+    const node: Node = { dataDir: join(dir, `node${index}`), worker, ports, url: `https://${HOST}:${ports.api.port}` };
     nodes[index] = node;
-    const started = await worker.call("start", { dataDir: node.dataDir, service }, release);
-    node.url = started.apiUrl;
+    await relays?.assign(index, worker.pid);
+    const started = await worker.call("start", { dataDir: node.dataDir, service, ...ports, ...timing }, release);
+    away.delete(index);
     return { node, ...started };
   };
+  let dispatcher: Agent | undefined;
   const stop = async (): Promise<void> => {
+    await dispatcher?.destroy();
     await Promise.all(nodes.map(({ worker }) => worker.stop()));
   };
   const primary = (): Promise<number> =>
     poll("a primary", async () => {
-      const states = await Promise.all(nodes.map(({ worker }) => worker.call("progress")));
-      const index = states.findIndex(({ role }) => role === "primary");
+      const states = await Promise.all(
+        nodes.map(({ worker }, at) => (away.has(at) ? undefined : worker.call("progress"))),
+      );
+      const index = states.findIndex((state) => state?.role === "primary");
       return index < 0 ? undefined : index;
     });
   /** Waits until a node has what the primary has now. */
@@ -63,7 +80,18 @@ export async function startSealane(dir: string, options: SealaneOptions = {}): P
   const resume = async (index: number): Promise<void> => untilComplete((await start(index, { type: "resume" })).node);
   try {
     const first = await start(0, curve === undefined ? { type: "new" } : { type: "new", curve });
-    const { apiUrl: url, serviceCertificate: ca } = first;
+    const [{ url }, ca] = [first.node, first.serviceCertificate];
+    const agent = new Agent({ connect: { ca } });
+    dispatcher = agent;
+    const askMark = async (index: number, query: string, value?: string): Promise<string> => {
+      const put = {
+        method: "PUT",
+        headers: { "content-type": "application/json" },
+        body: JSON.stringify({ value }),
+      } as const;
+      const how = { ...(value !== undefined && put), dispatcher: agent, signal: AbortSignal.timeout(ASK_MS_MAX) };
+      return (await request(`${nodes[index]?.url}/records/${MARK_KEY}${query}`, how)).body.text();
+    };
     const member = await readFile(join(first.node.dataDir, "member0.private.pem"), "utf8");
     const joinService = async (): Promise<void> => {
       const { node, nodeId } = await start(nodes.length, { type: "join", url, serviceCertificate: ca });
@@ -88,6 +116,23 @@ export async function startSealane(dir: string, options: SealaneOptions = {}): P
         await nodes[index]?.worker.stop();
         await resume(index);
       },
+      async leave(index) {
+        away.add(index);
+        await nodes[index]?.worker.stop();
+      },
+      async comeBack(index) {
+        await start(index, { type: "resume" });
+      },
+      peerPort: (index) => nodes[index]?.ports.node.port ?? 0,
+      async mark(value) {
+        const answer = await askMark(await primary(), "", value);
+        if (!answer.includes('"created"')) throw new Error(`Sealane has not written the mark: ${answer}`);
+      },
+      hasMark: async (index, value) =>
+        (await askMark(index, "?consistency=serializable").catch(() => "")).includes(`"${value}"`),
+      async untilWhole(index) {
+        await poll("the old entries", async () => (await nodes[index]?.worker.call("isWhole")) || undefined);
+      },
       join: joinService,
       stop,
     };
@@ -95,6 +140,17 @@ export async function startSealane(dir: string, options: SealaneOptions = {}): P
     await stop();
     throw error;
   }
+}
+
+/** A node keeps its ports, because it needs them again after it was killed. */
+async function newPorts(index: number, relays: Relays | undefined): Promise<Ports> {
+  const [node = 0, api = 0] = await freePorts(2);
+  const listen = async (port: number): Promise<Ports["node"]> => ({
+    host: HOST,
+    port,
+    ...(relays && { published: `${HOST}:${await relays.before(index, port)}` }),
+  });
+  return { node: await listen(node), api: await listen(api) };
 }
 
 /** Votes for a node that has asked to join. */
@@ -114,7 +170,7 @@ async function trust(url: string, ca: string, memberKey: string, nodeId: NodeId)
 function trustBallot(memberKey: string, serviceCertificate: string, nodeId: NodeId): Ballot {
   const { privateKey, publicKey } = suite.importPrivateKey(pemDecode("PRIVATE KEY", memberKey));
   const service = parseCertificate(suite, pemDecode("CERTIFICATE", serviceCertificate));
-  const action: GovernanceAction = { type: "trust-node", nodeId, host: "127.0.0.1" };
+  const action: GovernanceAction = { type: "trust-node", nodeId, host: HOST };
   const vote = { action, signedAtMs: Date.now() };
   const signature = suite.sign(privateKey, ballotBytes(spkiHash(suite, service.publicKey.spki), vote));
   return { ...vote, memberId: spkiHash(suite, publicKey.spki), signature: base64(signature) };

@@ -4,6 +4,10 @@ import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 
 export const NODES = 3;
+export const HOST = "127.0.0.1";
+export const MARK_KEY = "mark";
+/** A server that runs answers a question about itself much sooner. */
+export const ASK_MS_MAX = 5_000;
 
 /** A server keeps its index for good, also when it starts again. */
 export interface Servers {
@@ -14,6 +18,18 @@ export interface Servers {
   primary(): Promise<number>;
   /** Kills a server if it still exists, starts it again, and waits until it has everything. */
   revive(index: number): Promise<void>;
+  /** Stops a server in order. */
+  leave(index: number): Promise<void>;
+  /** Starts the process of a server that has left. It need not have caught up afterwards. */
+  comeBack(index: number): Promise<void>;
+  /** @returns the port on which a server listens for the others. */
+  peerPort(index: number): number;
+  /** Writes a value to a key that no load uses. */
+  mark(value: string): Promise<void>;
+  /** Asks a server for its own value of that key. It is false while the server does not answer. */
+  hasMark(index: number, value: string): Promise<boolean>;
+  /** Waits until a server has also fetched the old entries that it wants. */
+  untilWhole(index: number): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -27,7 +43,7 @@ export interface Target {
   readonly client?: { readonly cert: string; readonly key: string };
 }
 
-/** How often `poll` asks. */
+/** How often `poll` asks by default. */
 const PAUSE_MS = 50;
 const POLL_MS_MAX = 300_000;
 /** A server is idle if it uses less than this share of a processor for so long. */
@@ -40,11 +56,11 @@ const BYTES_PER_KB = 1024;
 const BYTES_PER_BLOCK = 512;
 
 /** Asks until there is an answer. @throws {Error} after five minutes. */
-export async function poll<T>(what: string, ask: () => Promise<T | undefined>): Promise<T> {
+export async function poll<T>(what: string, ask: () => Promise<T | undefined>, pauseMs = PAUSE_MS): Promise<T> {
   for (const endMs = performance.now() + POLL_MS_MAX; performance.now() < endMs; ) {
     const answer = await ask();
     if (answer !== undefined) return answer;
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
   throw new Error(`gave up waiting for ${what}`);
 }

@@ -2,13 +2,17 @@
 import type { LoadResult } from "../load/generator.js";
 import { Rounds } from "../measure/rounds.js";
 import { profile } from "../servers/profile.js";
+import { measureCatchUp } from "./catch-up.js";
 import { type ContestantName, Field } from "./field.js";
-import { GROUPS, type Line, SMALL } from "./lines.js";
+import { BACKLOGS, GROUPS, type Line, SMALL } from "./lines.js";
 import type { Row } from "./report.js";
 
-/** `warmUp` is a number of writes. They let V8 compile the code of the nodes and of the client. */
-const FULL = { rounds: 5, ms: 2_000, warmUp: 20_000 };
-const QUICK = { rounds: 2, ms: 300, warmUp: 2_000 };
+/**
+ * `warmUp` is a number of writes. They let V8 compile the code of the nodes and of the client.
+ * `returns` is the number of rounds in which a backup catches up.
+ */
+const FULL = { rounds: 5, ms: 2_000, warmUp: 20_000, returns: 3 };
+const QUICK = { rounds: 2, ms: 300, warmUp: 2_000, returns: 1 };
 const LUKEWARM_WRITES = 200;
 /** At least so many, so that a profile shows more than the start. */
 const PROFILED_OPERATIONS = 5_000;
@@ -28,8 +32,9 @@ export interface TableOptions {
 export async function benchTable(options: TableOptions, tell: (row: Row) => void): Promise<readonly Row[]> {
   const { only = [""], etcd, quick } = options;
   const rows: Row[] = [];
+  const isChosen = ({ name }: { readonly name: string }): boolean => only.some((text) => name.includes(text));
   for (const { curve, lines } of GROUPS) {
-    const chosen = lines.filter(({ name }) => only.some((text) => name.includes(text)));
+    const chosen = lines.filter(isChosen);
     if (chosen.length === 0) continue;
     await Field.with({ etcd, curve }, async (field) => {
       await field.fill(SMALL.keys);
@@ -41,6 +46,12 @@ export async function benchTable(options: TableOptions, tell: (row: Row) => void
         tell(row);
       }
     });
+  }
+  for (const backlog of BACKLOGS.filter(isChosen)) {
+    for (const row of await measureCatchUp(backlog, (quick ? QUICK : FULL).returns, etcd)) {
+      rows.push(row);
+      tell(row);
+    }
   }
   return rows;
 }

@@ -50,6 +50,20 @@ export const GROUPS: readonly Group[] = [
   { lines: [pause("pause, primary killed", "SIGKILL"), pause("pause, primary silent", "SIGSTOP")] },
 ];
 
+/** What a backup misses. Each write is a transaction of its own. */
+export interface Backlog {
+  /** The names of its lines begin with this. */
+  readonly name: string;
+  readonly writes: number;
+  readonly valueBytes: number;
+}
+
+/** Each is about 50 MiB of Sealane's ledger. */
+export const BACKLOGS: readonly Backlog[] = [
+  { name: "catch up, small values", writes: 100_000, valueBytes: SMALL.valueBytes },
+  { name: "catch up, 10 KiB values", writes: 5_120, valueBytes: 10 * 1024 },
+];
+
 function latency(name: string): Line {
   return { name, metric: "p50Ms", unit: "ms", load: { ...SMALL, inFlight: 1 } };
 }

@@ -5,7 +5,7 @@ import type { Spread } from "../measure/statistics.js";
 
 interface Figures extends Spread {
   /** The medians of what else was measured in the same rounds. */
-  readonly details: Partial<LoadResult>;
+  readonly details: Partial<LoadResult> & { readonly missedMib?: number; readonly receivedMib?: number };
 }
 
 export interface Row {
@@ -15,6 +15,8 @@ export interface Row {
   readonly etcd?: Figures;
   /** Sealane's figure divided by etcd's, round by round. */
   readonly ratio?: Spread;
+  /** When and where the row was measured, if that was not in the run of its file. */
+  readonly conditions?: string;
 }
 
 /** One run of `pnpm bench`. */
@@ -36,8 +38,10 @@ export function comparisonTable(runs: readonly TableFigures[]): string[] {
 
 /** Says the result of a row in one line, with the CPU time that an operation costs. */
 export function progressLine({ name, unit, sealane, etcd }: Row): string {
-  const part = (who: string, { median, details: { serverUs, clientUs } }: Figures): string => {
+  const part = (who: string, { median, details }: Figures): string => {
+    const { serverUs, clientUs, missedMib } = details;
     const text = `${who} ${digits(median)}`;
+    if (missedMib !== undefined) return `${text} (${digits(missedMib)} MiB missed)`;
     if (serverUs === undefined || clientUs === undefined) return text;
     return `${text} (CPU: servers ${digits(serverUs)} µs, client ${digits(clientUs)} µs)`;
   };
