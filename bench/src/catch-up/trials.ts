@@ -15,7 +15,7 @@ const ROUND_MS = 3_000;
 /** The backup is level when it has applied what the primary had committed one look before. */
 const LOOK_MS = 250;
 const TELL_MS = 2_000;
-/** The trial ends if the lag has reached no new low for so long, and at the latest after `TRIAL_MS_MAX`. */
+/** The trial ends if the lag has reached no new low for so long. */
 const NO_GAIN_MS_MAX = 30_000;
 const TRIAL_MS_MAX = 600_000;
 
