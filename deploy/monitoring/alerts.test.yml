@@ -20,6 +20,18 @@ tests:
         exp_samples:
           - { labels: '{alertname="SealaneNodeDown", instance="c"}', value: 1 }
           - { labels: '{alertname="SealaneNodeMissing", instance="a"}', value: 1 }
+  - name: a node answers, but stays late
+    interval: 1m
+    input_series:
+      - { series: 'sealane_can_commit{job="sealane", instance="a"}', values: 1x10 }
+      - { series: 'sealane_nodes_missing{job="sealane", instance="a"}', values: 0x10 }
+      - { series: 'sealane_nodes_late{job="sealane", instance="a"}', values: 1x10 }
+      - { series: 'sealane_role{job="sealane", instance="a", role="primary"}', values: 1x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 4m, exp_samples: [] }
+      - expr: *firing
+        eval_time: 6m
+        exp_samples: [{ labels: '{alertname="SealaneNodeLate", instance="a"}', value: 1 }]
   - name: a spare has taken the place of a node
     interval: 1m
     input_series:

@@ -74,6 +74,18 @@ groups:
           action: >-
             The log of the primary says whether the node is silent or slow. A silent one must be started
             again. For a slow one, look at its disk, its processor and its network.
+      - alert: SealaneNodeLate
+        # A missing node is usually late too, and has its own alert.
+        expr: >-
+          sealane_nodes_late > sealane_nodes_missing
+          and on (job, namespace, service, instance) sealane_role{role="primary"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A node answers the primary {{ $labels.instance }}, but does not keep up.
+          action: >-
+            `sealane status` names it, and says whether it gains. If it does not, look at its disk, its
+            processor and its network.
       - alert: SealaneManyElections
         expr: sum by (job, namespace, service, instance) (increase(sealane_role_changes_total{role="candidate"}[10m])) > 5
         labels: { severity: warning }

@@ -25,3 +25,10 @@ test("says once that a node lags, with the distance and the cause, and once that
   expect(look(3, stateOf(6_000))).toEqual([{ event: "lags", node: B, behind: 3, silent: true }]);
   expect(look(0, stateOf(10, "backup"))).toEqual([]);
 });
+
+test("believes a primary that knows who is late, whatever the number of entries", () => {
+  const state = stateOf(10);
+  const look = (behind, late) => new Laggards(1).look(state, standingOf(state), new Map([[B, behind]]), late);
+  expect(look(9_000, [])).toEqual([]);
+  expect(look(50, [{ id: B, entries: 40, gainPerSecond: -3 }])[0].message).toContain("lacks 40 entries, and loses 3 a");
+});

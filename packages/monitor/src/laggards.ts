@@ -4,6 +4,7 @@
  */
 import type { Vitals } from "@sealane/node";
 import { missingText, type NodeState, type Standing } from "@sealane/wire/api";
+import { type LateNode, lagText } from "@sealane/wire/internal";
 import { info, type LogLine } from "./log-lines.js";
 
 /** A busy primary is always some entries ahead of what the others have confirmed. */
@@ -28,9 +29,15 @@ export class Laggards {
   /**
    * Call this regularly.
    * @param lacks - How many entries each node has not confirmed.
+   * @param late - If the primary knows who is late, that decides, and no number of entries.
    * @returns what an operator should know now.
    */
-  look({ role, nodes }: NodeState, { missing }: Standing, lacks: Vitals["behind"]): readonly LogLine[] {
+  look(
+    { role, nodes }: NodeState,
+    { missing }: Standing,
+    lacks: Vitals["behind"],
+    late?: readonly LateNode[],
+  ): readonly LogLine[] {
     const before = this.#nodes;
     if (role !== "primary") {
       this.#nodes = new Map(); // The new primary says it.
@@ -43,7 +50,9 @@ export class Laggards {
       const behind = lacks.get(id) ?? 0;
       const { looks, isTold } = before.get(id) ?? { looks: 0, isTold: false };
       const where = `Node ${id} at ${nodeAddress}`;
-      if (status !== "trusted" || (silent === undefined && behind < BEHIND_MIN)) {
+      const lag = late?.find((node) => node.id === id);
+      const isLate = late === undefined ? behind >= BEHIND_MIN : lag !== undefined;
+      if (status !== "trusted" || (silent === undefined && !isLate)) {
         if (isTold && status === "trusted")
           lines.push(info(`${where} keeps up again.`, { event: "keeps-up", node: id }));
         continue;
@@ -53,7 +62,7 @@ export class Laggards {
       if (!isDue) continue;
       const message =
         silent === undefined
-          ? `${where} answers, but lacks ${behind} entries. Look at its disk, its processor and its network.`
+          ? `${where} answers, but ${lag === undefined ? `lacks ${behind} entries` : lagText(lag)}. Look at its disk, its processor and its network.`
           : `The primary hears nothing from ${missingText(silent)}. It lacks at least ${behind} entries. Start it again, or look at its network.`;
       lines.push({ level: "warn", message, fields: { event: "lags", node: id, behind, silent: silent !== undefined } });
     }

@@ -20,6 +20,7 @@ const READING = {
   vitals: {
     ...{ queues: [{ name: "writes", length: 1, limit: 2 }], behind: new Map([["b", 1]]), clockAheadMs: 0 },
     past: {
+      late: [{ id: "b", entries: 1, gainPerSecond: 0 }],
       nodes: [
         { id: "a", holds: { first: 40, firstOnDisk: 90 }, answers: true },
         { id: "b", holds: { first: 20, firstOnDisk: 20 }, answers: true },

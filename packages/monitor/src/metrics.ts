@@ -3,14 +3,8 @@
  * other values are read when somebody asks.
  */
 import type { CertificateName, DiskSpace, NodeEvent, Vitals } from "@sealane/node";
-import {
-  countsForMajorities,
-  firstHeld,
-  type NodeState,
-  type PastState,
-  standingOf,
-  type UpgradeState,
-} from "@sealane/wire/api";
+import { countsForMajorities, firstHeld, type NodeState, type PastState, type UpgradeState } from "@sealane/wire/api";
+import { soundnessOf } from "@sealane/wire/internal";
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import type { AnsweredRequest } from "./requests.js";
 
@@ -167,7 +161,7 @@ function gaugesOf(reading: Reading): readonly GaugeValue[] {
     ...(vitals?.past === undefined ? [] : pastGauges(vitals.past, state?.nodeId)),
     ...(disk === undefined ? [] : diskGauges(disk)),
     ...(backedUp === undefined ? [] : [backupGauge(backedUp)]),
-    ...(state === undefined ? [] : stateGauges(state)),
+    ...(state === undefined ? [] : stateGauges(state, vitals?.past?.late)),
     ...(upgrade === undefined ? [] : upgradeGauges(upgrade)),
     ...(vitals === undefined ? [] : vitalGauges(vitals)),
     ...Array.from(certificateEnds, ([certificate, endMs]): GaugeValue => {
@@ -235,14 +229,15 @@ function diskGauges({ freeBytes, sizeBytes }: DiskSpace): readonly GaugeValue[] 
   ];
 }
 
-function stateGauges(state: NodeState): readonly GaugeValue[] {
+function stateGauges(state: NodeState, late: PastState["late"]): readonly GaugeValue[] {
   const { role, view, lastSeqno, committed, snapshots, nodes, channels, disk = "ok" } = state;
-  const { canCommit, missing } = standingOf(state);
+  const { canCommit, missing } = soundnessOf(state, late);
   return [
     ["can_commit", "1 if the service can commit writes, as far as this node knows.", Number(canCommit)],
     ["nodes", "Nodes that count for majorities.", nodes.filter(countsForMajorities).length],
     ["spares", "Nodes that wait to take the place of another one.", nodes.filter(({ spare }) => spare).length],
     ["nodes_missing", "Trusted nodes from which this node should hear but does not.", missing.length],
+    ...gaugeIf("nodes_late", "Nodes that lack entries which were committed two seconds ago.", late?.length),
     ["view", "The current view. It grows with each election.", view],
     ["last_seqno", "The newest entry of this node's log.", lastSeqno],
     ["committed_seqno", "The newest committed entry that this node knows of.", Number(committed.split(".")[1])],

@@ -12,7 +12,8 @@ import {
   type RunningNode,
 } from "@sealane/node";
 import { formatAddress } from "@sealane/wire";
-import { ledgerTimeText, missingText, type NodeState, type Standing, standingOf } from "@sealane/wire/api";
+import { ledgerTimeText, missingText, type NodeState, type Standing } from "@sealane/wire/api";
+import { soundnessOf } from "@sealane/wire/internal";
 import { Failures } from "./failures.js";
 import { Issuers } from "./issuers.js";
 import { Laggards } from "./laggards.js";
@@ -176,7 +177,7 @@ class NodeMonitor implements Monitor {
 
   get #standing(): Standing {
     if (this.#node === undefined) return { canCommit: false, reason: "this node is starting", missing: [] };
-    return standingOf(this.#node.state());
+    return soundnessOf(this.#node.state(), this.#node.vitals?.past?.late);
   }
 
   async #look(): Promise<void> {
@@ -188,11 +189,11 @@ class NodeMonitor implements Monitor {
     if (state.phase !== this.#phase) this.#log(phaseLine(state));
     this.#phase = state.phase;
     if (state.phase !== "active" && state.phase !== "spare") return;
-    const standing = standingOf(state);
-    for (const line of this.#laggards.look(state, standing, this.#node?.vitals?.behind ?? new Map())) this.#log(line);
+    const { behind = new Map(), past } = this.#node?.vitals ?? {};
+    const standing = soundnessOf(state, past?.late);
+    for (const line of this.#laggards.look(state, standing, behind, past?.late)) this.#log(line);
     // Without a majority nothing is stamped, and the log says that instead.
     if (standing.canCommit) this.#log(this.#ledgerTime.look(this.#node?.vitals?.ledgerAheadMs ?? 0));
-    const past = this.#node?.vitals?.past;
     if (past !== undefined) for (const line of this.#past.look(past, state.nodeId)) this.#log(line);
     this.#looksWithout = standing.canCommit ? 0 : this.#looksWithout + 1;
     if (standing.canCommit === this.#canCommit || (!standing.canCommit && this.#looksWithout < LOOKS_MIN)) return;

@@ -10,8 +10,11 @@ import {
   standingOf,
   type UpgradeState,
 } from "@sealane/wire/api";
+import { lagText, type Soundness, soundnessOf } from "@sealane/wire/internal";
 import type { Command } from "commander";
+import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
+import type { Lateness } from "../late-nodes.js";
 import { askLedgerTime, warnOfLedgerTime } from "../ledger-time.js";
 import { askPast, holdingText, pastText } from "../past.js";
 import { addCommand } from "./command.js";
@@ -25,27 +28,26 @@ export function addStatus(program: Command, io: Io): void {
     summary: "show whether the service works, and its nodes",
     description:
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
-      "nodes that ask to join.",
+      "nodes that ask to join. The exit code is 1 if the service cannot commit, or if missing or late nodes leave it none to spare.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
   }).option(
     "--json",
-    'print {"node": …, "network": …, "upgrade": …, "past": …, "time": …, "fingerprint": …} as one JSON line',
+    'print {"ok": …, "node": …, "network": …, "upgrade": …, "past": …, "late": …, "time": …, "fingerprint": …} as one JSON line. Then "ok" takes the place of the exit code',
   );
   addServiceOptions(command).action(async (options: ServiceOptions) => {
     const { networkWithJoiners } = await import("../joining-nodes.js");
-    const { node, network, upgrade, past, time, pem } = await withService(options, async (client, service) => {
-      const { pem } = service;
-      const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
-      const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
-      return {
-        node,
-        network,
-        upgrade,
-        past: await askPast(client, service, node),
-        time: await askLedgerTime(client),
-        pem,
-      };
-    });
+    const { askLateness } = await import("../late-nodes.js");
+    const { node, network, upgrade, past, lateness, time, pem } = await withService(
+      options,
+      async (client, service) => {
+        const { pem } = service;
+        const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
+        const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
+        const past = await askPast(client, service, node);
+        const lateness = await askLateness(client, service, node, past);
+        return { node, network, upgrade, past, lateness, time: await askLedgerTime(client), pem };
+      },
+    );
     const { endingCertificate, isCurrentService, NEW_SERVICE_KEY, serviceIdOf } = await import(
       "@sealane/console/wording"
     );
@@ -55,9 +57,22 @@ export function addStatus(program: Command, io: Io): void {
       io.warnLine("sealane: this ledger is embedded, so nothing listens at its addresses.");
     warnOfLedgerTime(io, time?.aheadMs);
     const fingerprint = serviceIdOf(network.serviceCertificate);
-    if (options.json === true) await io.printLine(JSON.stringify({ node, network, upgrade, past, time, fingerprint }));
-    else for (const line of statusLines(node, network, upgrade, past, fingerprint)) await io.printLine(line);
+    const ok = verdictOf(lateness, upgrade).isHealthy;
+    const { late } = lateness;
+    // Programs poll the JSON while nodes are away, and take another exit code for no answer.
+    if (options.json === true) {
+      await io.printLine(JSON.stringify({ ok, node, network, upgrade, past, late, time, fingerprint }));
+      return;
+    }
+    for (const line of statusLines(node, network, upgrade, past, fingerprint, lateness)) await io.printLine(line);
+    if (!ok) throw new CliError("the service is not healthy. The first lines of its status say why");
   });
+}
+
+function verdictOf({ best, late }: Lateness, upgrade: UpgradeState | undefined): Soundness {
+  const soundness = soundnessOf(best, late);
+  if (!upgrade?.application?.failure) return soundness;
+  return { ...soundness, isHealthy: false, reason: "refuses calls, because a migration has failed" };
 }
 
 /** @returns undefined when the primary does not answer, or runs release 0.1.0. */
@@ -81,11 +96,13 @@ export function statusLines(
   upgrade: UpgradeState | undefined,
   past?: PastState,
   fingerprint?: string,
+  lateness: Lateness = { best: node, late: past?.late },
 ): string[] {
-  const { reason, missing } = standingOf(node);
+  const { reason, missing } = verdictOf(lateness, upgrade);
   const rows: [label: string, text: string | undefined][] = [
-    ["service", upgrade?.application?.failure ? "refuses calls, because a migration has failed" : reason],
+    ["service", reason],
     ...missing.map((node) => ["missing", missingText(node)] satisfies [string, string]),
+    ...lateTexts(lateness).map((text) => ["late", text] satisfies [string, string]),
     ["node", node.nodeId],
     ["phase", node.phase],
     ["role", `${node.role} in view ${node.view}`],
@@ -110,7 +127,7 @@ export function statusLines(
     const more = [release && `release ${release}`, holds && holdingText(holds)].filter((part) => part !== undefined);
     return `  ${node.id}  ${statusText(node).padEnd(8)} ${[where, ...more].join("  ")}`;
   });
-  const silent = new Set(missing.map(({ id }) => id));
+  const silent = new Set(standingOf(node).missing.map(({ id }) => id));
   const channels = node.channels.map((channel) => `  ${channel.peer}  ${channelText(channel, silent)}`);
   return [
     ...rows.filter(([, text]) => text !== undefined).map(([label, text]) => `${`${label}:`.padEnd(13)}${text}`),
@@ -119,6 +136,15 @@ export function statusLines(
     "channels:",
     ...(channels.length > 0 ? channels : ["  none"]),
   ];
+}
+
+function lateTexts({ best, late }: Lateness): string[] {
+  if (late === undefined)
+    return standingOf(best).canCommit ? ["unknown, because not all nodes answer at their addresses"] : [];
+  return late.map((lag) => {
+    const { nodeAddress = "an unknown address", spare } = best.nodes.find(({ id }) => id === lag.id) ?? {};
+    return `${lag.id} at ${nodeAddress}${spare ? ", a spare," : ""} ${lagText(lag)}`;
+  });
 }
 
 const DISK_TEXTS = {

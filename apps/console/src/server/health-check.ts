@@ -2,6 +2,7 @@
 import type { Client } from "@sealane/client";
 import { fieldsOf, parseTxId } from "@sealane/wire";
 import { ledgerTimeText, type NodeState, parseLedgerTime, parsePastState, parseUpgradeState } from "@sealane/wire/api";
+import { LagWatch } from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import { endingCertificate, isCurrentService, NEW_SERVICE_KEY } from "../wording.js";
 import { bestOf, healthOf } from "./health.js";
@@ -13,6 +14,8 @@ const SOON = { timeoutMs: 2_000 };
 
 export class HealthCheck {
   readonly #link: Link;
+  /** A primary of an earlier release does not say who is late. */
+  readonly #lags = new LagWatch();
   /** All pages that ask meanwhile get this answer. */
   #running: Promise<views.Health> | undefined;
   #nodes: readonly views.Node[] = [];
@@ -41,6 +44,9 @@ export class HealthCheck {
     if (first === undefined) return this.#unknown(results.map((result) => fieldsOf(result).reason));
     const states = [first, ...others] as const;
     const best = bestOf(states);
+    const held = new Map(states.map(({ nodeId, lastSeqno }) => [nodeId, lastSeqno]));
+    const seenLate = this.#lags.look(performance.now(), parseTxId(best.committed).seqno, held);
+    const trusted = new Set<string>(best.nodes.filter(({ status }) => status === "trusted").map(({ id }) => id));
     const client = answers.find(({ state }) => state === best)?.client ?? link.client;
     const [committed, upgrade, network, past, time] = await Promise.all([
       lastCommitted(client, SOON),
@@ -64,6 +70,7 @@ export class HealthCheck {
       isConfirmed: committed !== undefined,
       upgrade,
       past,
+      late: past?.late ?? seenLate?.filter(({ id }) => trusted.has(id)),
       stalledMs: this.#stalledMs(best),
     });
     this.#nodes = health.nodes;

@@ -63,3 +63,14 @@ test.each([
   expect(health.nodes.map(({ firstSeqno }) => firstSeqno)).toEqual(firsts);
   expect(health.warnings).toEqual(warnings.map((warning) => expect.stringMatching(warning)));
 });
+
+test.each([
+  [[a, b, c], "warn", "3 of 3 nodes are up, but 1 is late. If one more fails, writes wait."],
+  [[b], "warn", "3 of 3 nodes are up, but 1 is late. If one more fails, writes wait."],
+  [[state("a", {}, "b"), c], "bad", "Writes wait for a late node: 1 of 3 nodes keeps up. Writes need 2."],
+])("a late node is no node to spare: %#", (states, expected, detail) => {
+  const late = [{ id: "c", entries: 70, gainPerSecond: 5 }];
+  const health = healthOf({ states, isConfirmed: true, stalledMs: 0, upgrade: undefined, late });
+  expect(health).toMatchObject({ state: expected, detail });
+  expect(health.nodes[2]).toMatchObject({ state: "warn", note: expect.stringContaining("70 entries, and gains 5") });
+});

@@ -9,9 +9,9 @@ import {
   type NodeState,
   type PastState,
   SILENT_MS_MAX,
-  standingOf,
   type UpgradeState,
 } from "@sealane/wire/api";
+import { type LateNode, lagText, soundnessOf } from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import { asSentence } from "./problems.js";
 
@@ -28,6 +28,7 @@ export interface Seen {
   readonly upgrade: UpgradeState | undefined;
   /** Nodes of 0.3.0 do not say which entries they hold. */
   readonly past?: PastState | undefined;
+  readonly late?: readonly LateNode[] | undefined;
 }
 
 /** The node that knows most: the primary of the latest view, if it answers. */
@@ -80,13 +81,13 @@ function pastWarnings(past: PastState | undefined, nodes: readonly views.Node[])
 function verdictOf(
   best: NodeState,
   voters: readonly views.Node[],
-  { isConfirmed, stalledMs, upgrade }: Seen,
+  { isConfirmed, stalledMs, upgrade, late = [] }: Seen,
 ): Pick<views.Health, "state" | "text" | "detail"> {
   const stopped = (detail: string) => ({ state: "bad", text: "Writes do not commit", detail }) as const;
   const needed = moreThanHalf(voters.length);
   const count = (...states: readonly views.State[]) => voters.filter(({ state }) => states.includes(state)).length;
   const up = count("good", "warn");
-  const { canCommit, reason } = standingOf(best);
+  const { canCommit, reason } = soundnessOf(best, late);
   if (!isConfirmed && up < needed) {
     return stopped(`Only ${up} of ${voters.length} nodes are up, and writes need ${needed}. Start the others.`);
   }
@@ -98,25 +99,32 @@ function verdictOf(
     return stopped(`Entries have waited for ${Math.floor(stalledMs / 1_000)} s. Check the disks of the nodes.`);
   }
   if (upgrade?.application?.failure) return stopped("A migration has failed. Correct it, and restart the nodes.");
-  if (count("unknown") > 0) {
+  const lateCount = voters.filter(({ id, state }) => state !== "bad" && late.some((node) => node.id === id)).length;
+  if (count("unknown") > 0 && lateCount === 0) {
     return { state: "good", text: "Writes commit", detail: "A majority is up. The console cannot reach all nodes." };
   }
-  const spare = up - needed;
+  const running = up + count("unknown");
+  const spare = Math.max(0, running - lateCount - needed);
+  const but = lateCount === 0 ? "" : `, but ${lateCount} ${lateCount === 1 ? "is" : "are"} late`;
   const margin =
     spare === 0 ? "If one more fails, writes wait." : `${spare === 1 ? "One" : spare} may fail, and writes continue.`;
   const detail =
     voters.length === 1
       ? "The service has one node, so it survives no failure."
-      : `${up} of ${voters.length} nodes are up. ${margin}`;
+      : `${running} of ${voters.length} nodes are up${but}. ${margin}`;
   return { state: count("good") < voters.length ? "warn" : "good", text: "Writes commit", detail };
 }
 
-function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past }: Seen): views.Node {
+function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past, late }: Seen): views.Node {
   const own = states.find(({ nodeId }) => nodeId === node.id);
+  const lag = late?.find(({ id }) => id === node.id);
+  const condition = conditionOf(node, own, best);
+  const note = lag && [`It ${lagText(lag)}.`, ...(condition.note === null ? [] : [condition.note])].join(" ");
   return {
     id: node.id,
     address: node.apiAddress,
-    ...conditionOf(node, own, best),
+    ...condition,
+    ...(note !== undefined && { note, state: condition.state === "bad" ? "bad" : "warn" }),
     committed: own?.committed ?? null,
     firstSeqno: past?.nodes.find(({ id }) => id === node.id)?.holds?.first ?? null,
     uptimeMs: own?.uptimeMs ?? null,

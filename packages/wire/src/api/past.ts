@@ -4,7 +4,7 @@
  */
 import { documentParser, NodeIdText, type Parser } from "./document.js";
 import { NODES_MAX } from "./join.js";
-import { boolean, integer, list, nullable, openObject, type TypeOf } from "./shape.js";
+import { boolean, integer, list, nullable, openObject, optional, type TypeOf } from "./shape.js";
 
 const Holding = openObject({
   /** The node has every entry from this one on, on its disk or in its archives. */
@@ -25,6 +25,22 @@ const PastState = openObject({
       answers: boolean,
     }),
     NODES_MAX,
+  ),
+  /**
+   * The nodes that lack entries which were committed two seconds ago. It is absent if the primary
+   * does not say it, as with releases before 0.5.0 and just after an election.
+   */
+  late: optional(
+    list(
+      openObject({
+        id: NodeIdText,
+        /** How many committed entries it lacks. */
+        entries: integer(1),
+        /** How much that number has lately shrunk in a second. It is negative if it has grown. */
+        gainPerSecond: integer(Number.MIN_SAFE_INTEGER),
+      }),
+      NODES_MAX,
+    ),
   ),
 });
 export type PastState = TypeOf<typeof PastState>;

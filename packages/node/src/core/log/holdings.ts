@@ -30,6 +30,8 @@ export class Holdings {
   readonly reportEveryMs: number;
   /** Undefined with a host that does not say it. Such a node reads only its own files. */
   own: Held | undefined;
+  /** What the primary says of late nodes, if it says it. */
+  late: PastState["late"];
   readonly #id: NodeId;
   readonly #nodes: () => readonly NetworkNode[];
   readonly #known = new Map<string, Known>();
@@ -78,7 +80,7 @@ export class Holdings {
   }
 
   state(nowMs: number): PastState {
-    return { nodes: this.#trusted.map(({ id }) => this.#stateOf(id, nowMs)) };
+    return { nodes: this.#trusted.map(({ id }) => this.#stateOf(id, nowMs)), ...(this.late && { late: this.late }) };
   }
 
   #stateOf(id: NodeId, nowMs: number): PastState["nodes"][number] {

@@ -1,15 +1,17 @@
 /** Tells the other nodes which entries this one holds, and fetches those that it lacks. */
 import { WireError } from "@sealane/wire";
-import { parseExactJson, parseHolding, parseJson, parsePastState } from "@sealane/wire/api";
+import { type PastState, parseExactJson, parseHolding, parseJson, parsePastState } from "@sealane/wire/api";
 import { RequestError, unlessThrown } from "../../../base/errors.js";
 import type { Feature } from "../../feature.js";
 import type { Holdings } from "../../log/holdings.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { Backfill, type FetchPastOutput } from "./backfill.js";
+import { LateNodes } from "./late-nodes.js";
 
 export function holdings(parts: NodeParts<FetchPastOutput>, known: Holdings): Feature {
   const { config, log, forwarder } = parts;
   const backfill = new Backfill(parts, known);
+  const late = new LateNodes(config.id, log, known);
   /** The view whose primary has this node's last report. */
   let reportedIn: number | undefined;
   let reportedMs = Number.NEGATIVE_INFINITY;
@@ -36,9 +38,14 @@ export function holdings(parts: NodeParts<FetchPastOutput>, known: Holdings): Fe
     forwarder.ask("PUT /node/past", { first, firstOnDisk }, nowMs, ({ status, body }) => {
       isAsking = false;
       // A primary of an earlier release does not know the route.
-      if (status === 200) unlessThrown(WireError, () => known.handleList(parsePastState(parseJson(body)), nowMs));
+      if (status === 200) unlessThrown(WireError, () => handleList(parsePastState(parseJson(body)), nowMs));
       else isUrgent ||= status === 503;
     });
+  }
+
+  function handleList(list: PastState, nowMs: number): void {
+    known.handleList(list, nowMs);
+    late.handleList(list);
   }
 
   return {
@@ -74,6 +81,7 @@ export function holdings(parts: NodeParts<FetchPastOutput>, known: Holdings): Fe
       flush(_, nowMs) {
         if (nowMs >= dueMs()) report(nowMs);
         backfill.handleTurn(nowMs);
+        late.handleTurn(nowMs);
       },
     },
   };
