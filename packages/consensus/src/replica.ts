@@ -51,7 +51,7 @@ export interface PeerState extends Readonly<PeerProgress> {
  * order. No message from a peer makes `handle` throw. It throws when the owner makes a mistake,
  * such as acknowledging a token that was never given out.
  * @example
- * const replica = new Replica({ id, random: (max) => randomInt(max + 1), durability: "durable" });
+ * const replica = new Replica({ ...RECOMMENDED_OPTIONS, id, random: (max) => randomInt(max + 1) });
  * replica.handle({ type: "tick" }, performance.now());
  * for (let output = replica.pollOutput(); output !== undefined; output = replica.pollOutput()) carryOut(output);
  */
