@@ -788,6 +788,34 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
 
+  examples/pair:
+    dependencies:
+      '@sealane/channel':
+        specifier: workspace:*
+        version: link:../../packages/channel
+      '@sealane/consensus':
+        specifier: workspace:*
+        version: link:../../packages/consensus
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../../packages/crypto
+      '@sealane/transport':
+        specifier: workspace:*
+        version: link:../../packages/transport
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../../packages/wire
+    devDependencies:
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../../tools/tidy
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
   examples/register:
     dependencies:
       '@sealane/client':

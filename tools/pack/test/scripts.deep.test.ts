@@ -25,6 +25,7 @@ const SPECIAL: Record<string, readonly [string, RegExp]> = {
   "--filter @sealane/example-browser-channel start": ["0", /in a browser/],
   "--filter @sealane/example-browser-channel... build": ["", /browser-channel build: Done/],
   "--filter @sealane/example-greetings start": ["", /The service runs|greetings: .*8443/],
+  "--filter @sealane/example-pair... build": ["", /pair build: Done/],
 };
 
 const scripts = new Set(["install"]);
