@@ -83,8 +83,12 @@ export type CertificateErrorCode =
 export class CertificateError extends Error {
   override readonly name = "CertificateError";
   readonly code: CertificateErrorCode;
-  constructor(code: CertificateErrorCode, options?: ErrorOptions) {
-    super(`certificate refused: ${code}`, options);
+  /** Names the field and the rule that it breaks, if the code alone does not. */
+  declare readonly rule?: string;
+  constructor(code: CertificateErrorCode, options?: ErrorOptions & { readonly rule?: string }) {
+    const rule = options?.rule;
+    super(`certificate refused: ${code}${rule === undefined ? "" : ` (${rule})`}`, options);
     this.code = code;
+    if (rule !== undefined) this.rule = rule;
   }
 }

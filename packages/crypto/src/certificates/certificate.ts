@@ -7,12 +7,8 @@ import { CertificateError, type CertificateErrorCode, CryptoError } from "../err
 import type { CryptoSuite, PublicKey } from "../suite.js";
 import { type CertificateFields, readCertificate } from "./read-certificate.js";
 
-export {
-  type AuthorityReference,
-  CERTIFICATE_BYTES_MAX,
-  type CertificateExtension,
-  type KeyUsageName,
-} from "./read-certificate.js";
+export { CERTIFICATE_BYTES_MAX, type KeyUsageName } from "./fields.js";
+export type { AuthorityReference, CertificateExtension } from "./read-certificate.js";
 
 /** The contents of a certificate. They prove nothing: no signature has been checked. */
 export interface Certificate extends Omit<CertificateFields, "spki"> {
@@ -35,7 +31,10 @@ export function parseCertificate(suite: CryptoSuite, der: Uint8Array): Certifica
   try {
     return { der: copy, publicKey: suite.importPublicKey(spki), ...fields };
   } catch (cause) {
-    throw new CertificateError(keyRefusal(cause), { cause });
+    throw new CertificateError(keyRefusal(cause), {
+      cause,
+      rule: "its key must be an uncompressed point of P-256 or P-384",
+    });
   }
 }
 

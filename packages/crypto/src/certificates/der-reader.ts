@@ -39,6 +39,11 @@ export class DerReader {
     return this.#bytes[this.#offset] === tag;
   }
 
+  /** The tag of the next element. */
+  get tag(): number {
+    return this.#byte(0);
+  }
+
   /** Reads the next element with its tag and length. */
   element(tag: number): Uint8Array {
     const start = this.#offset;

@@ -69,8 +69,10 @@ export function verifyEndorsement(
 
 function checkSignedBy(suite: CryptoSuite, leaf: Certificate, service: Certificate): void {
   for (const { extensions } of [leaf, service]) {
-    if (extensions.some(({ critical, known }) => critical && !known)) {
-      throw new CertificateError("unknown-critical-extension");
+    const unknown = extensions.find(({ critical, known }) => critical && !known);
+    if (unknown !== undefined) {
+      const rule = `the extension ${unknown.oid} must not be critical`;
+      throw new CertificateError("unknown-critical-extension", { rule });
     }
   }
   if (!service.isCa || service.keyUsage?.includes("keyCertSign") === false) throw new CertificateError("anchor-not-ca");

@@ -2,13 +2,12 @@
  * Reads X.509 v3 certificates (RFC 5280) strictly. It accepts only canonical DER, ECDSA with
  * SHA-256 or SHA-384, no extension twice, and one attribute in each relative distinguished name
  * (RDN). It has no dependencies and does not check the public key, so that a receipt verifier in a
- * web page can use it too.
+ * web page can use it too. `read-issued.ts` reads the certificates of other authorities.
  */
 import { CertificateError } from "../errors.js";
 import { BIT_STRING, DerReader, INTEGER, OCTET_STRING, SEQUENCE, SET } from "./der-reader.js";
+import { addressText, checkSize, field, hex, type KeyUsageName, keyUsagesOf } from "./fields.js";
 
-/** The largest certificate. Ours have less than 800 bytes, and public ones rarely reach 2,000. */
-export const CERTIFICATE_BYTES_MAX = 8_192;
 /** RFC 5280 §4.1.2.2. */
 const SERIAL_BYTES_MAX = 20;
 /** Dates until 2049 are UTCTime, later ones GeneralizedTime (RFC 5280 §4.1.2.5). */
@@ -36,20 +35,6 @@ const ENCODINGS: Readonly<Record<number, string>> = {
   22: "utf-8", // IA5String
   30: "utf-16be", // BMPString
 };
-
-/** The bits of a key usage, in their order. */
-const KEY_USAGES = [
-  "digitalSignature",
-  "nonRepudiation",
-  "keyEncipherment",
-  "dataEncipherment",
-  "keyAgreement",
-  "keyCertSign",
-  "cRLSign",
-  "encipherOnly",
-  "decipherOnly",
-] as const;
-export type KeyUsageName = (typeof KEY_USAGES)[number];
 
 export interface CertificateExtension {
   /** The object identifier in dotted form. */
@@ -81,7 +66,7 @@ export interface CertificateFields {
   readonly serialNumber: Uint8Array;
   /** SubjectPublicKeyInfo in DER. Its algorithm and its point are not checked. */
   readonly spki: Uint8Array;
-  /** The common name, for people. Without one, the whole name as hex. */
+  /** A label for people, and no identity: the first common name, or else the whole name as hex. */
   readonly subject: string;
   readonly issuer: string;
   /** The whole name in DER, for comparing. */
@@ -109,25 +94,40 @@ export interface CertificateFields {
  * `unsupported-algorithm`, `bad-validity`, `duplicate-extension`, `bad-extension`.
  */
 export function readCertificate(der: Uint8Array): CertificateFields {
-  if (der.length > CERTIFICATE_BYTES_MAX) throw new CertificateError("too-large");
+  checkSize(der);
+  return field("it must be one DER sequence with the fields of RFC 5280 §4.1", () => readFields(der));
+}
+
+function readFields(der: Uint8Array): CertificateFields {
   const outer = new DerReader(der);
   const certificate = outer.enter(SEQUENCE);
   const tbs = certificate.element(SEQUENCE);
   const outerAlgorithm = certificate.contents(SEQUENCE);
-  const signature = certificate.bits();
+  const signature = field("its signature must be a string of whole bytes", () => certificate.bits());
   certificate.end();
 
   const fields = new DerReader(tbs).enter(SEQUENCE);
-  readVersion(fields);
-  const serialNumber = readSerial(fields.contents(INTEGER));
-  const signatureHash = readHash(fields.contents(SEQUENCE));
-  // RFC 5280 §4.1.1.2: the signed part repeats the algorithm, so that nobody can replace it.
-  if (readHash(outerAlgorithm) !== signatureHash) throw new CertificateError("malformed");
-  const [issuer, issuerDer] = readName(fields.element(SEQUENCE));
-  const validity = readValidity(fields.enter(SEQUENCE));
-  const [subject, subjectDer] = readName(fields.element(SEQUENCE));
-  const spki = readSpki(fields.element(SEQUENCE));
-  const extensions = readExtensions(fields.has(EXTENSIONS) ? fields.enter(EXTENSIONS) : undefined);
+  field("its version must be 3", () => readVersion(fields));
+  const serialNumber = field("its serial number must be positive, in its shortest form of at most 20 bytes", () =>
+    readSerial(fields.contents(INTEGER)),
+  );
+  const signatureHash = field("both signature algorithms must be ECDSA with SHA-256, or both with SHA-384", () => {
+    const hash = readHash(fields.contents(SEQUENCE));
+    // RFC 5280 §4.1.1.2: the signed part repeats the algorithm, so that nobody can replace it.
+    if (readHash(outerAlgorithm) !== hash) throw new CertificateError("malformed");
+    return hash;
+  });
+  const name = (whose: string) =>
+    field(`each part of its ${whose} must be one string`, () => readName(fields.element(SEQUENCE)));
+  const [issuer, issuerDer] = name("issuer");
+  const validity = field("its validity must be two times in order, as RFC 5280 §4.1.2.5 writes them", () =>
+    readValidity(fields.enter(SEQUENCE)),
+  );
+  const [subject, subjectDer] = name("subject");
+  const spki = field("its key must be an algorithm and whole bytes", () => readSpki(fields.element(SEQUENCE)));
+  const extensions = field("its extensions must be a list in DER that is not empty", () =>
+    readExtensions(fields.has(EXTENSIONS) ? fields.enter(EXTENSIONS) : undefined),
+  );
   fields.end();
   outer.end();
   const names = { subject, issuer, subjectDer, issuerDer };
@@ -246,7 +246,8 @@ function readExtensions(explicit: DerReader | undefined): ExtensionFields {
     const critical = extension.flag();
     const value = extension.contents(OCTET_STRING);
     extension.end();
-    if (values.has(oid)) throw new CertificateError("duplicate-extension");
+    if (values.has(oid))
+      throw new CertificateError("duplicate-extension", { rule: `its extension ${oid} may appear only once` });
     values.set(oid, value);
     extensions.push({ oid, critical, known: Object.hasOwn(READERS, oid) });
   }
@@ -258,7 +259,7 @@ function readExtensions(explicit: DerReader | undefined): ExtensionFields {
       read(reader, found);
       reader.end();
     } catch (cause) {
-      throw new CertificateError("bad-extension", { cause });
+      throw new CertificateError("bad-extension", { cause, rule: `its extension ${oid} must follow RFC 5280 §4.2.1` });
     }
   }
   return found;
@@ -280,7 +281,7 @@ const READERS: Readonly<Record<string, (value: DerReader, found: Found) => void>
     // X.690 §11.2.2: the list ends with the last bit that is set.
     if (bytes.length > 2 || last === 0 || last % 2 ** (unused + 1) !== 2 ** unused)
       throw new CertificateError("bad-extension");
-    found.keyUsage = KEY_USAGES.filter((_, index) => ((bytes[index >> 3] ?? 0) & (0x80 >> (index & 7))) !== 0);
+    found.keyUsage = keyUsagesOf(bytes);
   },
   // Extended key usage
   "2.5.29.37": (value, found) => {
@@ -348,19 +349,4 @@ function readGeneralNames(list: DerReader): GeneralName[] {
     }
   }
   return names;
-}
-
-/** Formats an IP address. In IPv6, "::" replaces the longest run of zeros (RFC 5952 §4.2). */
-function addressText(bytes: Uint8Array): string {
-  if (bytes.length === 4) return bytes.join(".");
-  if (bytes.length !== 16) throw new CertificateError("bad-extension");
-  const words = new DataView(bytes.buffer, bytes.byteOffset);
-  const text = Array.from({ length: 8 }, (_, index) => words.getUint16(2 * index).toString(16)).join(":");
-  const zeros = text.match(/\b0(?::0)+\b/g) ?? [];
-  const longest = zeros.reduce((best, run) => (run.length > best.length ? run : best), "");
-  return longest === "" ? text : text.replace(longest, ":").replace(/^:$|:::/, "::");
-}
-
-function hex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
