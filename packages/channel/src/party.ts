@@ -1,5 +1,5 @@
 /** Who talks to whom, and whom this node trusts. Every handshake message depends on it. */
-import type { CryptoSuite, Curve, EndorsementCache, KeyPair } from "@sealane/crypto";
+import type { CryptoSuite, Curve, EndorsementCache, KeyPair, PublicKey } from "@sealane/crypto";
 import type { NodeId } from "@sealane/wire";
 
 /** This node. */
@@ -51,4 +51,10 @@ export interface Party {
   readonly peer: NodeId;
   readonly trust: ChannelTrust;
   readonly cache: EndorsementCache;
+  /**
+   * Replaces the check against the service certificate, for an owner with other authorities.
+   * @returns The key in the peer's certificate.
+   * @throws {CertificateError}
+   */
+  readonly keyOf?: (certificate: Uint8Array) => PublicKey;
 }

@@ -238,12 +238,13 @@ function isFromOtherIssuer(error: unknown): boolean {
  * @throws {HandshakeError} with a code `certificate-…`.
  */
 export function endorsedKey(
-  { suite, trust, cache }: Party,
+  { suite, trust, cache, keyOf }: Party,
   certificate: Uint8Array,
   curves?: readonly Curve[],
 ): PublicKey {
   const allowed = trust.curves ?? curves;
   try {
+    if (keyOf !== undefined) return keyOf(certificate);
     return verifyEndorsement(suite, certificate, trust.serviceCertificate, {
       cache,
       ...(allowed && { curves: allowed }),

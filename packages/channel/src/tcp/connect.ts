@@ -4,15 +4,16 @@ import { type Address, type BackoffRange, backoffMs, formatAddress } from "@seal
 import type { Connection } from "./connection.js";
 import { ConnectionError, interrupted } from "./errors.js";
 import { CONNECTION_ID_BYTES, type Frame } from "./frames.js";
-import { codeOf, Link, refusalOf } from "./link.js";
-import { type Peer, quoted } from "./peer.js";
+import { Link } from "./link.js";
+import { codeOf, refusalOf } from "./link-errors.js";
+import { quoted, type Trusted } from "./peer.js";
 import { Session, withReason } from "./session.js";
 import { type ConnectionOptions, readSettings, type Settings, wholeNumber } from "./settings.js";
 
 const BACKOFF: BackoffRange = { minMs: 10, maxMs: 1000 };
 
 export interface ConnectOptions extends ConnectionOptions {
-  /** The name that the listener must prove: the common name or a host in its certificate. */
+  /** The name that the listener must prove: a common name, a host or a URI in its certificate. */
   readonly peer: string | readonly string[];
   /** How long `connect` tries while nothing listens or answers. Default 10 s. */
   readonly connectTimeoutMs?: number | undefined;
@@ -64,42 +65,47 @@ class Dialler {
   }
 
   dial(): void {
-    const link: Link = new Link(this.#settings, this.#address, {
+    const link: Link = new Link(this.#settings, this.#address, this.#session?.fallback.identity, {
       handleOpen: () => {
         const progress = this.#session?.progress ?? { received: 0, taken: 0 };
         const isResumed = this.#session !== undefined;
         link.send({ kind: "hello", ...progress, tickMs: link.tickMs, isResumed, id: this.#id });
       },
-      handleFrame: (frame, _, peer) => this.#handleWelcome(link, frame, peer),
-      handleDown: (error) => this.#handleFailure(error),
+      handleFrame: (frame, _, other) => this.#handleWelcome(link, frame, other),
+      handleDown: (error) => this.#handleFailure(link, error),
     });
     this.#attempt = link;
   }
 
-  #handleWelcome(link: Link, frame: Frame, peer: Peer): void {
+  #handleWelcome(link: Link, frame: Frame, other: Trusted): void {
     if (frame.kind !== "welcome") throw interrupted("the listener has sent no welcome");
     if (frame.status === "busy") throw refusalOf("busy");
     const known = this.#session;
-    if (known !== undefined && (frame.status === "unknown" || peer.fingerprint !== known.peer.fingerprint)) {
-      const what = `${quoted(peer.name)} has restarted, or has given up this connection.`;
+    if (known !== undefined && (frame.status === "unknown" || !known.isWith(other))) {
+      // A listener of release 0.4.0 finds a connection only by the key that has made it.
+      if (known.isWith(other) && known.fallback.hasOtherKey(link.own)) {
+        throw new ConnectionError("refused", "The other program does not accept a new key. Update it.");
+      }
+      const what = `${quoted(known.peer.name)} has restarted, or has given up this connection.`;
       known.fail("peer-restarted", `${what} Call \`connect\` again.`);
       return;
     }
     const owner = { handleInterrupted: () => this.#dialLater(), handleEnded: () => this.#stop() };
-    const session = known ?? new Session(this.#settings, peer, owner);
+    const session = known ?? new Session(this.#settings, other.peer, owner);
     if (frame.status !== "accepted" || !session.canResume(frame)) throw interrupted("the listener's welcome is wrong");
     clearTimeout(this.#deadline);
     this.#session = session;
     this.#attempt = undefined;
     this.#failures = 0;
-    session.attach(link, frame);
+    session.attach(link, other, frame);
     this.#caller.resolve(session);
   }
 
   /** A refusal is not authentic. So it ends a first attempt, but never a connection that exists. */
-  #handleFailure(error: ConnectionError): void {
+  #handleFailure(link: Link, error: ConnectionError): void {
     this.#lastFault = error;
     this.#session?.noteFault(error);
+    if (error.code === "refused") this.#session?.noteRefusal(link, error);
     const isFirst = this.#session === undefined;
     if (isFirst && error.code !== "interrupted" && error.code !== "busy") {
       this.#stop();
@@ -124,6 +130,7 @@ class Dialler {
   #stop(): void {
     clearTimeout(this.#deadline);
     clearTimeout(this.#pause);
+    this.#settings.keeper.stop();
     this.#attempt?.destroy();
   }
 }

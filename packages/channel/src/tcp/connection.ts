@@ -11,6 +11,7 @@ import type { Peer } from "./peer.js";
  * `for await (const message of connection)` calls `receive` until the peer closes.
  */
 export interface Connection extends AsyncIterable<Message> {
+  /** Its `name` stays. The other fields follow the peer's renewed certificates. */
   readonly peer: Peer;
   /**
    * Sends an encrypted message. It resolves when there is room for the message, which has not
@@ -45,8 +46,17 @@ export interface Connection extends AsyncIterable<Message> {
  * - `rekeyed`: new keys are in use.
  * - `failed`: the connection has ended with an error.
  * - `turned-away`: a listener has ended a TCP connection that had not become part of a connection.
+ * - `renewed`: this program has taken new credentials. Here `peer` describes this program.
+ * - `not-renewed`: new credentials cannot be used, or do not work with `peer`.
+ * - `expiring`: the certificate of `peer`, or an authority, ends soon.
+ *
+ * In the last two, `peer` may be this program. They repeat daily, and are warnings of the process too.
  */
 export type ConnectionEvent =
-  | { readonly type: "reconnected" | "rekeyed"; readonly peer: Peer }
-  | { readonly type: "interrupted" | "failed"; readonly peer: Peer; readonly error: ConnectionError }
+  | { readonly type: "reconnected" | "rekeyed" | "renewed"; readonly peer: Peer }
+  | {
+      readonly type: "interrupted" | "failed" | "not-renewed" | "expiring";
+      readonly peer: Peer;
+      readonly error: ConnectionError;
+    }
   | { readonly type: "turned-away"; readonly address: string; readonly error: ConnectionError };

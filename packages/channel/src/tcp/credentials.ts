@@ -1,23 +1,11 @@
-/** Makes credentials for a first try, and reads those that people supply. */
-import {
-  type Certificate,
-  CertificateError,
-  createServiceIdentity,
-  endorse,
-  parseCertificate,
-  pemEncode,
-  spkiHash,
-} from "@sealane/crypto";
-import { readInputFile, readPrivateKey, shownPath } from "@sealane/crypto/files";
-import { InputError, readCertificates } from "@sealane/crypto/input";
+/** The forms in which a program gives its credentials, and a way to make some. */
+import { createServiceIdentity, endorse, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { equalBytes, hex, NodeId } from "@sealane/wire";
-import type { ChannelSelf } from "../party.js";
-import { ConnectionError } from "./errors.js";
-import { explain } from "./peer.js";
+import { hex } from "@sealane/wire";
 
 const DAY_MS = 86_400_000;
-const VALID_DAYS = 365;
+/** RFC 5280 §4.1.2.5: this time says that a certificate has no end. */
+const NO_END = "9999-12-31T23:59:59Z";
 
 /** PEM text, the bytes of a file in PEM or DER, or the path of such a file. */
 export type Pem = string | Uint8Array;
@@ -25,7 +13,7 @@ export type Pem = string | Uint8Array;
 export interface CredentialParts {
   /** This program's private key, on P-256 or P-384. */
   readonly key: Pem;
-  /** The certificate of that key. Its common name is this program's name. */
+  /** The certificate of that key. Its common name, or else its first host, is this program's name. */
   readonly certificate: Pem;
   /** The authorities that this program trusts. One must have issued the peer's certificate. */
   readonly authority: Pem;
@@ -36,15 +24,9 @@ export interface CredentialParts {
 /** The three parts, or one PEM that holds all of them. */
 export type Credentials = Pem | CredentialParts;
 
-/** Credentials that were read and checked. */
-export interface Identity {
-  readonly self: ChannelSelf;
-  readonly authorities: readonly Certificate[];
-}
-
 /**
- * Makes an authority, and an identity for each name. They are valid for a year. The key of the
- * authority is thrown away, so nobody can add an identity later.
+ * Makes an authority, and an identity for each name. The key of the authority is thrown away, so
+ * nobody can add an identity later. Nobody could renew them either, so they do not expire.
  * @param names - Each has 1 to 64 characters.
  * @returns For each name, PEM text with its key, its certificate and the authority. It is a secret.
  * @example
@@ -55,7 +37,7 @@ export function createCredentials<const Name extends string>(...names: readonly 
     throw new TypeError('Give one name for each program, as in createCredentials("server", "client").');
   }
   // They begin a day early, because the clock of another machine may be late.
-  const times = { notBefore: new Date(Date.now() - DAY_MS), notAfter: new Date(Date.now() + VALID_DAYS * DAY_MS) };
+  const times = { notBefore: new Date(Date.now() - DAY_MS), notAfter: new Date(NO_END) };
   const authority = createServiceIdentity(suite, { name: `Authority ${hex(suite.randomBytes(4))}`, ...times });
   const entries = names.map((name) => {
     const { publicKey, privateKey } = suite.generateKeyPair("P-256");
@@ -68,60 +50,4 @@ export function createCredentials<const Name extends string>(...names: readonly 
   });
   suite.wipe(authority.keyPair.privateKey);
   return Object.fromEntries(entries);
-}
-
-/** @throws {ConnectionError} `bad-credentials`. */
-export async function readCredentials(credentials: Credentials): Promise<Identity> {
-  const parts = await partsOf(credentials);
-  const keyPair = await readPart("key", parts.key, (input) =>
-    suite.importPrivateKey(readPrivateKey(input, "signing", parts.passphrase)),
-  );
-  const own = await readPart("certificate", parts.certificate, (input) =>
-    certificatesIn(input).find(({ publicKey }) => equalBytes(publicKey.spki, keyPair.publicKey.spki)),
-  );
-  if (own === undefined) throw unusable("certificate", "it belongs to another key. Give a key and its own certificate");
-  if (own.isCa) throw unusable("certificate", explain("not-end-entity"));
-  const authorities = await readPart("authority", parts.authority, (input) =>
-    certificatesIn(input).filter(({ isCa }) => isCa),
-  );
-  if (authorities.length === 0) {
-    throw unusable("authority", "it has no certificate with CA:TRUE. Give the one that issued the peer's certificate");
-  }
-  if (Date.now() < own.notBefore.getTime()) throw unusable("certificate", explain("not-yet-valid"));
-  if (Date.now() > own.notAfter.getTime()) throw unusable("certificate", explain("expired"));
-  const id = NodeId.parse(spkiHash(suite, keyPair.publicKey.spki));
-  return { self: { id, keyPair, certificate: own.der }, authorities };
-}
-
-async function partsOf(credentials: Credentials): Promise<CredentialParts> {
-  if (!isPem(credentials)) return { ...credentials };
-  // The file is read once, because it may be a pipe.
-  const all = await readPart("credentials", credentials, (input) => input);
-  return { key: all, certificate: all, authority: all };
-}
-
-async function readPart<T>(part: string, pem: Pem, read: (input: Pem) => T): Promise<T> {
-  if (!isPem(pem)) throw unusable(part, "it is missing. Give PEM text or the path of a file in `credentials`");
-  const isPath = typeof pem === "string" && !pem.includes("-----BEGIN");
-  const what = isPath ? `${part} ${shownPath(pem)}` : part;
-  try {
-    return read(isPath ? await readInputFile(pem) : pem);
-  } catch (error) {
-    if (error instanceof CertificateError) throw unusable(what, explain(error.code));
-    if (!(error instanceof InputError)) throw error;
-    const advice = error.code === "encrypted" ? ". Give `passphrase` beside `key`" : "";
-    throw unusable(what, error.message.replace("a member signs with", "a connection needs") + advice);
-  }
-}
-
-function certificatesIn(input: Pem): Certificate[] {
-  return readCertificates(input).map((der) => parseCertificate(suite, der));
-}
-
-function isPem(value: unknown): value is Pem {
-  return typeof value === "string" || value instanceof Uint8Array;
-}
-
-function unusable(what: string, why: string): ConnectionError {
-  return new ConnectionError("bad-credentials", `Cannot use the ${what}: ${why}.`);
 }

@@ -2,6 +2,7 @@
 
 /**
  * - `bad-credentials`: this program's own key, certificate or authority cannot be used.
+ * - `expiring`: a certificate ends soon, or has ended. This code appears only in warnings.
  * - `cannot-listen`: the address is in use, is not allowed, or does not belong to this machine.
  * - `unreachable`: `connect` got no connection in time.
  * - `untrusted`: this program refuses the certificate of the other one.
@@ -20,6 +21,7 @@
  */
 export type ConnectionErrorCode =
   | "bad-credentials"
+  | "expiring"
   | "cannot-listen"
   | "unreachable"
   | "untrusted"

@@ -4,13 +4,11 @@
  * without a gap. Anything else ends the link, and the owner may make a new one.
  */
 import type { Socket } from "node:net";
-import { nativeSuite as suite } from "@sealane/crypto/native";
 import { type ConnectionOwner, Connection as FrameSocket } from "@sealane/transport/sockets";
-import { type Address, errorCode, type NodeId, utf8, WireError } from "@sealane/wire";
+import { type Address, type NodeId, utf8, WireError } from "@sealane/wire";
 import { Reader, Writer } from "@sealane/wire/codec";
 import { FRAME_CHANNEL, FRAME_FORWARDED, type FrameHead } from "@sealane/wire/messages";
-import { Channel } from "../channel.js";
-import type { ChannelLimits } from "../limits.js";
+import type { Channel } from "../channel.js";
 import { verifyBulk } from "./bulk.js";
 import { ConnectionError, interrupted } from "./errors.js";
 import {
@@ -24,8 +22,11 @@ import {
   VERSION,
   WINDOW_BYTES,
 } from "./frames.js";
-import { CURVES, checkPeer, type Distrust, explain, type Peer, type Trusted } from "./peer.js";
+import type { Identity } from "./identity.js";
+import { changedBytes, codeOf, otherProtocol, refusalOf } from "./link-errors.js";
+import { checkPeer, type Distrust, explain, type Trusted } from "./peer.js";
 import type { Settings } from "./settings.js";
+import { Standing } from "./standing.js";
 
 /** The clear header of a record: its number, and the length of its bulk. */
 const HEADER_BYTES = 8;
@@ -41,22 +42,13 @@ const TICK_MS_MAX = 1000;
 const CLOSE_TIMEOUT_MS = 5000;
 const EMPTY = new Uint8Array(0);
 
-const LIMITS: Partial<ChannelLimits> = {
-  // With full pieces, one key encrypts 2^38 bytes. RFC 8446 §5.5 allows 2^38.5.
-  rekeyAtRecords: 2 ** 18,
-  // On a slow network, an exchange and the records under the old keys wait behind a whole window.
-  handshakeTimeoutMs: 600_000,
-  oldReceiveKeyMs: 600_000,
-  // Only a proven peer gets more than one exchange.
-  attemptsPerSecond: 1000,
-};
-
 export interface LinkOwner {
   /** Both ends are authenticated, and this one can send. */
-  handleOpen?(peer: Peer): void;
+  handleOpen?(): void;
   /** @throws {ConnectionError} to end the link. */
-  handleFrame(frame: Frame, bulk: Uint8Array, peer: Peer): void;
+  handleFrame(frame: Frame, bulk: Uint8Array, other: Trusted): void;
   handleTick?(): void;
+  handleRekeyed?(): void;
   /** Called once and in a later microtask, unless the owner has ended the link. */
   handleDown(error: ConnectionError): void;
 }
@@ -69,10 +61,13 @@ export interface Accepted {
 
 export class Link {
   owner: LinkOwner | undefined;
+  /** The credentials with which this end greets. */
+  readonly own: Identity;
+  readonly #isFallback: boolean;
   readonly #settings: Settings;
   readonly #socket: FrameSocket;
   readonly #mayGreet: (() => boolean) | undefined;
-  #secured: { readonly channel: Channel; readonly peer: Peer } | undefined;
+  #secured: { readonly channel: Channel; readonly standing: Standing } | undefined;
   #hasBytes = false;
   #exchangeFrames = 0;
   #sent = 0;
@@ -86,8 +81,11 @@ export class Link {
   #receivedAtTick = 0;
   #isFlushDue = false;
 
-  constructor(settings: Settings, to: Address | Accepted, owner: LinkOwner) {
+  /** @param fallback - Older credentials, for a peer that has refused the current ones. */
+  constructor(settings: Settings, to: Address | Accepted, fallback: Identity | undefined, owner: LinkOwner) {
     this.owner = owner;
+    this.own = fallback ?? settings.keeper.identity;
+    this.#isFallback = fallback !== undefined;
     this.#settings = settings;
     this.#tickMs = Math.round(Math.max(TICK_MS_MIN, Math.min(TICK_MS_MAX, settings.timeoutMs / 30)));
     this.#mayGreet = "socket" in to ? to.mayGreet : undefined;
@@ -104,6 +102,11 @@ export class Link {
   /** The id that the other end claims. */
   get peer(): NodeId | undefined {
     return this.#socket.peer;
+  }
+
+  /** The certificate with which the other end has greeted. Only a frame from it proves that. */
+  get claimed(): Trusted | undefined {
+    return this.#secured?.standing.other;
   }
 
   get tickMs(): number {
@@ -150,7 +153,7 @@ export class Link {
   #socketOwner(): ConnectionOwner {
     return {
       settings: {
-        self: this.#settings.self.id,
+        self: this.own.self.id,
         frameBytesMax: FRAME_BYTES_MAX,
         unprovenFrameBytesMax: UNPROVEN_FRAME_BYTES_MAX,
         dialTimeoutMs: this.#settings.timeoutMs,
@@ -200,6 +203,8 @@ export class Link {
     this.#secured?.channel.handleTick(performance.now());
     this.#drain();
     this.owner?.handleTick?.();
+    if (this.owner === undefined || this.#received === 0) return;
+    if (this.#secured?.standing.check()) throw interrupted("this program changes to its renewed certificate");
   }
 
   #hasSignOfLife(): boolean {
@@ -220,7 +225,12 @@ export class Link {
     this.#hasBytes = true;
     const isProven = this.#socket.authentic;
     const opening = type === FRAME_CHANNEL && this.#received === 0 ? decodeOpening(payload) : undefined;
-    if (opening?.kind === "refusal") throw refusalOf(new TextDecoder().decode(opening.body));
+    if (opening?.kind === "refusal") {
+      const { keeper } = this.#settings;
+      const reason = new TextDecoder().decode(opening.body);
+      keeper.hurry();
+      throw refusalOf(reason, reason === "expired" ? keeper.advice : "");
+    }
     if (this.#secured === undefined) {
       if (opening === undefined) throw otherProtocol();
       this.#handleGreeting(opening.version, opening.body.slice(), sender);
@@ -230,28 +240,23 @@ export class Link {
       this.#secured.channel.handleFrame(payload, performance.now());
       this.#drain();
     } else if (type === FRAME_FORWARDED && isProven) {
-      this.#handleRecord(this.#secured.channel, this.#secured.peer, payload);
+      this.#handleRecord(this.#secured.channel, this.#secured.standing.other, payload);
     } else {
       throw changedBytes();
     }
   }
 
   #handleGreeting(version: number, certificate: Uint8Array, sender: NodeId): void {
-    const { self, trust, rekeyAfterMs } = this.#settings;
+    const { keeper, rekeyAfterMs } = this.#settings;
     const checked = this.#judge(version, certificate, sender);
     if ("error" in checked) {
+      keeper.hurry();
       this.#refuse(checked);
       return;
     }
-    const channel = new Channel({
-      suite,
-      self,
-      peer: sender,
-      trust: { serviceCertificate: checked.authority, trusted: () => true, nowMs: Date.now, curves: CURVES },
-      limits: { ...LIMITS, rekeyAtAgeMs: rekeyAfterMs },
-      cache: trust.cache,
-    });
-    this.#secured = { channel, peer: checked.peer };
+    const standing = new Standing(keeper, this.own, checked, this.#isFallback);
+    const channel = standing.createChannel(rekeyAfterMs);
+    this.#secured = { channel, standing };
     if (this.#socket.dialled) channel.initiate(performance.now());
     this.#drain();
   }
@@ -261,16 +266,16 @@ export class Link {
     // The listener greets even if it refuses, so each program can say what is wrong at its end.
     if (!this.#socket.dialled) this.#greet();
     if (version !== VERSION) return { reason: "version", error: refusalOf("version") };
-    const checked = checkPeer(certificate, this.#settings.trust);
+    const checked = checkPeer(certificate, this.#settings.keeper.identity.authorities, this.#settings.names);
     if ("error" in checked) return checked;
     // The channel proves that the other end has the key of this id, and so of this certificate.
     if (checked.peer.fingerprint !== sender) throw changedBytes();
-    if (sender !== this.#settings.self.id) return checked;
+    if (sender !== this.own.self.id) return checked;
     const message = "Both programs have the same key. Give each one credentials of its own.";
     return { reason: "same-key", error: new ConnectionError("untrusted", message) };
   }
 
-  #handleRecord(channel: Channel, peer: Peer, payload: Uint8Array): void {
+  #handleRecord(channel: Channel, other: Trusted, payload: Uint8Array): void {
     const header = new Reader(payload);
     const number = header.u32();
     const bulkAt = payload.length - header.u32();
@@ -282,21 +287,25 @@ export class Link {
     const frame = decodeFrame(record.plaintext, bulk.length > 0);
     if (frame.kind === "piece" && bulk.length > 0 && !verifyBulk(frame.proof, bulk)) throw changedBytes();
     this.#received += 1;
+    // A short connection has no tick, but should warn too.
+    if (this.#received === 1) this.#secured?.standing.check();
     this.#drain();
-    this.owner?.handleFrame(frame, bulk, peer);
+    this.owner?.handleFrame(frame, bulk, other);
   }
 
   #drain(): void {
     if (this.#secured === undefined) return;
-    const { channel, peer } = this.#secured;
+    const { channel } = this.#secured;
     for (let output = channel.pollOutput(); output.type !== "wait" && output.type !== "idle"; ) {
       if (output.type === "transmit") {
         for (const part of output.parts) this.#socket.send(FRAME_CHANNEL, [part], part.length);
       } else if (output.type === "established" && output.rekeyed) {
-        this.#settings.notify({ type: "rekeyed", peer });
+        this.owner?.handleRekeyed?.();
       } else if (output.type === "established") {
         this.#socket.setAuthentic();
-        this.owner?.handleOpen?.(peer);
+        this.owner?.handleOpen?.();
+      } else if (output.type === "rejected" && output.code === "certificate-expired") {
+        throw new ConnectionError("untrusted", `Cannot trust the other program's certificate: ${explain("expired")}.`);
       } else if (output.type === "rejected" && output.code !== "collision" && output.code !== "replayed-init") {
         // These two are normal when both ends ask for new keys at once.
         throw interrupted(`the key exchange has failed (${output.code})`);
@@ -306,7 +315,7 @@ export class Link {
   }
 
   #greet(): void {
-    const greeting = encodeOpening("greeting", this.#settings.self.certificate);
+    const greeting = encodeOpening("greeting", this.own.self.certificate);
     this.#socket.send(FRAME_CHANNEL, [greeting], greeting.length);
   }
 
@@ -327,25 +336,4 @@ export class Link {
       this.#socket.destroy("failed", error instanceof WireError ? changedBytes() : error);
     }
   }
-}
-
-export function refusalOf(reason: string): ConnectionError {
-  if (reason === "busy") return new ConnectionError("busy", "The listener has too many connections. Try again later.");
-  if (reason === "version") {
-    return new ConnectionError("incompatible", "The two programs speak different versions. Update the older one.");
-  }
-  return new ConnectionError("refused", `The other program refuses this one's certificate: ${explain(reason)}.`);
-}
-
-function changedBytes(): ConnectionError {
-  return interrupted("bytes were changed on the way");
-}
-
-function otherProtocol(): ConnectionError {
-  return new ConnectionError("incompatible", "The other end speaks another protocol. Check the host and the port.");
-}
-
-/** A name with several addresses has an error for each. */
-export function codeOf(cause: unknown): string {
-  return String(errorCode(cause instanceof AggregateError ? cause.errors[0] : cause));
 }

@@ -7,8 +7,9 @@ import { Strangers } from "../exchange/strangers.js";
 import type { Connection } from "./connection.js";
 import { ConnectionError, interrupted } from "./errors.js";
 import type { Frame } from "./frames.js";
-import { Link, refusalOf } from "./link.js";
-import type { Peer } from "./peer.js";
+import { Link } from "./link.js";
+import { refusalOf } from "./link-errors.js";
+import type { Trusted } from "./peer.js";
 import { Session } from "./session.js";
 import { type ConnectionOptions, readSettings, type Settings, wholeNumber } from "./settings.js";
 
@@ -71,6 +72,7 @@ export async function listen(options: ListenOptions, handler: Handler): Promise<
     server.on("error", warn);
     return { ...address, close: () => acceptor.close() };
   } catch (cause) {
+    settings.keeper.stop();
     if (!(cause instanceof TransportError)) throw cause;
     throw new ConnectionError("cannot-listen", `${cause.message}. Check \`host\` and \`port\`.`, { cause });
   }
@@ -85,8 +87,10 @@ class Acceptor {
   readonly #settings: Settings;
   readonly #connectionsMax: number;
   readonly #handler: Handler;
-  /** By the peer's key and the id that it chose. So no peer can resume another's connection. */
+  /** By the id that the peer chose. Only a peer with the same name can resume a connection. */
   readonly #sessions = new Map<string, Session>();
+  /** Connections whose peer has refused a certificate, with the address from which it did. */
+  readonly #refused = new Map<Session, string | undefined>();
   readonly #visitors = new Set<Link>();
   readonly #lobby = new Lobby<Link>(LOBBY, () => false);
   readonly #strangers = new Strangers(EXCHANGES.perSecond, EXCHANGES.burst, EXCHANGES_PER_ADDRESS);
@@ -109,6 +113,7 @@ class Acceptor {
     // The port stays open until then, because a broken connection needs it to come back.
     const results = await Promise.allSettled([...this.#sessions.values()].map((session) => session.close()));
     for (const link of this.#visitors) link.destroy();
+    this.#settings.keeper.stop();
     await new Promise((resolve) => this.#server.close(resolve));
     for (const result of results) {
       if (result.status === "fulfilled") continue;
@@ -119,24 +124,37 @@ class Acceptor {
 
   #accept(socket: Socket): void {
     const mayGreet = (): boolean => this.#strangers.take(link.remoteNetwork, performance.now());
-    const link: Link = new Link(
-      this.#settings,
-      { socket, mayGreet },
-      {
-        handleFrame: (frame, _, peer) => this.#handleHello(link, frame, peer),
-        handleDown: (error) => this.#turnAway(link, error),
+    // A link needs its own id before its first frame, when only the address is known.
+    const address = socket.remoteAddress;
+    const [waiting] = [...this.#refused].find(([{ fallback }, from]) => from === address && fallback.identity) ?? [];
+    const link: Link = new Link(this.#settings, { socket, mayGreet }, waiting?.fallback.identity, {
+      handleFrame: (frame, _, other) => this.#handleHello(link, frame, other),
+      handleDown: (error) => {
+        if (error.code === "refused") this.#handleRefusal(link, address, error);
+        this.#turnAway(link, error);
       },
-    );
+    });
     this.#visitors.add(link);
     const surplus = this.#lobby.admit(link);
     surplus?.destroy();
     if (surplus !== undefined) this.#turnAway(surplus, refusalOf("busy"));
   }
 
-  #handleHello(link: Link, hello: Frame, peer: Peer): void {
+  #handleRefusal(link: Link, address: string | undefined, error: ConnectionError): void {
+    const { claimed } = link;
+    for (const session of this.#sessions.values()) {
+      if (claimed === undefined || !session.isWith(claimed)) continue;
+      session.noteRefusal(link, error);
+      if (session.fallback.identity !== undefined) this.#refused.set(session, address);
+    }
+  }
+
+  #handleHello(link: Link, hello: Frame, other: Trusted): void {
     if (hello.kind !== "hello") throw interrupted("the other program has sent no hello");
-    const key = `${peer.fingerprint} ${hex(hello.id)}`;
-    const known = this.#sessions.get(key);
+    const key = hex(hello.id);
+    const found = this.#sessions.get(key);
+    const known = found?.isWith(other) ? found : undefined;
+    if (found !== known && !hello.isResumed) throw interrupted("it has chosen the id of another connection");
     const isFull = this.#sessions.size >= this.#connectionsMax || this.#closing !== undefined;
     if (known === undefined && (hello.isResumed || isFull)) {
       const status = hello.isResumed ? "unknown" : "busy";
@@ -148,14 +166,19 @@ class Acceptor {
       );
       return;
     }
-    const owner = { handleInterrupted: () => undefined, handleEnded: () => this.#sessions.delete(key) };
-    const session = known ?? new Session(this.#settings, peer, owner);
+    const handleEnded = (): void => {
+      this.#sessions.delete(key);
+      this.#refused.delete(session);
+    };
+    const owner = { handleInterrupted: () => undefined, handleEnded };
+    const session: Session = known ?? new Session(this.#settings, other.peer, owner);
     if (!session.canResume(hello)) throw interrupted("its hello is out of date");
     this.#leave(link);
     this.#strangers.giveBack(link.remoteNetwork);
     this.#sessions.set(key, session);
     link.send({ kind: "welcome", status: "accepted", ...session.progress, tickMs: link.tickMs });
-    session.attach(link, hello);
+    this.#refused.delete(session);
+    session.attach(link, other, hello);
     if (known === undefined) queueMicrotask(() => this.#handler(session));
   }
 

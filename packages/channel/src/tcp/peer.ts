@@ -1,38 +1,36 @@
 /** Decides whether to trust the other program's certificate, and says why not. */
-import {
-  type Certificate,
-  CertificateError,
-  type CertificateErrorCode,
-  type EndorsementCache,
-  parseCertificate,
-  spkiHash,
-  verifyEndorsement,
-} from "@sealane/crypto";
+import { CertificateError, type PublicKey, spkiHash } from "@sealane/crypto";
+import { type Issued, readIssued } from "@sealane/crypto/internal";
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { equalBytes, safeText } from "@sealane/wire";
+import { safeText } from "@sealane/wire";
+import { issuerOf, publicKeyOf } from "./authorities.js";
 import { ConnectionError } from "./errors.js";
-
-export const CURVES = ["P-256", "P-384"] as const;
 
 /** The program at the other end. */
 export interface Peer {
-  /** The common name in its certificate. */
+  /**
+   * A name that it has proven: the common name in its certificate, or else the first host, or else
+   * the first URI or mail address. Several common names are joined with "/". Without any name, it
+   * is "sha256:" and the fingerprint. It never changes while a connection exists.
+   */
   readonly name: string;
-  /** SHA-256 of its public key (SubjectPublicKeyInfo), in hex. */
+  /** The DNS names and IP addresses in its certificate. */
+  readonly hosts: readonly string[];
+  /** SHA-256 of its public key (SubjectPublicKeyInfo), in hex. A renewal may change it. */
   readonly fingerprint: string;
 }
 
-export interface Trust {
-  readonly authorities: readonly Certificate[];
-  /** Undefined allows every name. */
-  readonly names: readonly string[] | undefined;
-  readonly cache: EndorsementCache;
+/** Whom a certificate names. */
+export interface Holder {
+  readonly certificate: Issued;
+  readonly publicKey: PublicKey;
+  readonly peer: Peer;
+  /** Every name that the certificate proves. */
+  readonly names: readonly string[];
 }
 
-export interface Trusted {
-  readonly peer: Peer;
-  /** The certificate of its issuer, DER. */
-  readonly authority: Uint8Array;
+export interface Trusted extends Holder {
+  readonly authority: Issued;
 }
 
 /** A refused certificate. The other program learns only the `reason`. */
@@ -41,54 +39,59 @@ export interface Distrust {
   readonly error: ConnectionError;
 }
 
+/** @throws {CertificateError} `unsupported-curve`. */
+export function holderOf(certificate: Issued): Holder {
+  const { commonNames, hosts, otherNames } = certificate;
+  const publicKey = publicKeyOf(certificate);
+  const fingerprint = spkiHash(suite, publicKey.spki);
+  // One of several common names may be that of a group, as in "CN=Users, CN=alice".
+  const name = commonNames.join("/") || (hosts[0] ?? otherNames[0] ?? `sha256:${fingerprint}`);
+  const names = [name, ...commonNames, ...hosts, ...otherNames];
+  return { certificate, publicKey, peer: { name, hosts: [...hosts], fingerprint }, names };
+}
+
 /**
  * Checks a certificate. That proves nothing yet, because anyone can show a copy. The key exchange
  * proves that the other end has the key.
+ * @param allowed - Undefined allows every name.
  */
-export function checkPeer(der: Uint8Array, { authorities, names, cache }: Trust): Trusted | Distrust {
+export function checkPeer(
+  der: Uint8Array,
+  authorities: readonly Issued[],
+  allowed: readonly string[] | undefined,
+): Trusted | Distrust {
   let whose = "the other program";
-  const distrust = (reason: string, more = ""): Distrust => ({
+  const distrust = (reason: string, why: string): Distrust => ({
     reason,
-    error: new ConnectionError("untrusted", `Cannot trust the certificate of ${whose}: ${explain(reason)}${more}.`),
+    error: new ConnectionError("untrusted", `Cannot trust the certificate of ${whose}: ${why}.`),
   });
   try {
-    const certificate = parseCertificate(suite, der);
-    const { subject: name, hosts, publicKey } = certificate;
-    whose = quoted(name);
-    const issuers = authorities.filter((authority) => mayHaveIssued(authority, certificate));
-    let refusal: CertificateErrorCode = "issuer-mismatch";
-    // An authority that was renewed may be there twice under one name.
-    const issuer = issuers.find((authority) => {
-      try {
-        return verifyEndorsement(suite, der, authority.der, { cache, curves: CURVES, nowMs: Date.now() });
-      } catch (error) {
-        if (!(error instanceof CertificateError)) throw error;
-        refusal = error.code;
-        return false;
-      }
-    });
-    if (issuer === undefined) return distrust(refusal);
-    if (names !== undefined && !names.some((each) => each === name || hosts.includes(each))) {
-      return distrust("wrong-name", `, which allows ${names.map(quoted).join(", ")}`);
+    const holder = holderOf(readIssued(der));
+    whose = quoted(holder.peer.name);
+    const authority = issuerOf(holder.certificate, authorities, Date.now());
+    if (allowed !== undefined && !allowed.some((name) => holder.names.includes(name))) {
+      return distrust("wrong-name", `${explain("wrong-name")}, which allows ${allowed.map(quoted).join(", ")}`);
     }
-    return { peer: { name, fingerprint: spkiHash(suite, publicKey.spki) }, authority: issuer.der };
+    return { ...holder, authority };
   } catch (error) {
     if (!(error instanceof CertificateError)) throw error;
-    return distrust(error.code);
+    const more =
+      error.code === "expired" ? ". If you have renewed it, read the warnings of the program that has it" : "";
+    return distrust(error.code, explain(error.code, error.rule) + more);
   }
-}
-
-function mayHaveIssued({ subjectDer }: Certificate, { issuerDer }: Certificate): boolean {
-  return equalBytes(subjectDer, issuerDer);
 }
 
 /** A name for a message. It may come from a stranger. */
 export function quoted(name: string): string {
-  return `"${safeText(name.slice(0, 64))}"`;
+  return `"${safeText(name.slice(0, 128))}"`;
 }
 
-/** Says what is wrong with a certificate, and what to do. The reason may come from a stranger. */
-export function explain(reason: string): string {
+/**
+ * Says what is wrong with a certificate, and what to do.
+ * @param reason - It may come from a stranger.
+ * @param rule - The field and the rule. Only the program that has made the check knows them.
+ */
+export function explain(reason: string, rule?: string): string {
   switch (reason) {
     case "issuer-mismatch":
     case "authority-key-mismatch":
@@ -97,20 +100,17 @@ export function explain(reason: string): string {
     case "wrong-name":
       return "its name is not allowed. Check the address, and the option `peer`";
     case "expired":
-      return "it or its authority has expired. Renew it, or correct the clock";
+      return `${rule ?? "it or its authority has expired"}. Renew it, or correct the clock`;
     case "not-yet-valid":
-      return "it or its authority is not valid yet. Correct the clock";
-    case "unsupported-version":
+      return `${rule ?? "it or its authority is not valid yet"}. Correct the clock`;
     case "not-end-entity":
-      return "it must be X.509 version 3, and no authority. Issue it with the extension basicConstraints=CA:FALSE";
-    case "unsupported-algorithm":
-    case "unsupported-curve":
-      return "it must use ECDSA on P-256 or P-384, with SHA-256 or SHA-384. Issue it and its authority with such keys";
+      return "it must not be an authority. Issue it with basicConstraints=CA:FALSE, and without the usage keyCertSign";
     case "wrong-usage":
       return "its key may not sign. Issue it with the usage digitalSignature, and with serverAuth or clientAuth";
     case "anchor-not-ca":
       return "its authority may not sign certificates. Give the authority the usage keyCertSign";
     default:
-      return `it is not well-formed (${quoted(reason)}). Issue it again`;
+      if (rule !== undefined) return `${rule}. Issue a certificate that follows this rule`;
+      return `it cannot use its form (${quoted(reason)}). Read that program's error, or update it`;
   }
 }

@@ -5,11 +5,12 @@
 import { utf8 } from "@sealane/wire";
 import type { Connection } from "./connection.js";
 import { ConnectionError, type ConnectionErrorCode, interrupted } from "./errors.js";
+import { Fallback } from "./fallback.js";
 import { type Frame, MESSAGE_BYTES_MAX, type Progress, WINDOW_BYTES } from "./frames.js";
 import { Inbox, type Message } from "./inbox.js";
 import type { Link } from "./link.js";
 import { Outbox, type Part } from "./outbox.js";
-import { type Peer, quoted } from "./peer.js";
+import { type Holder, type Peer, quoted } from "./peer.js";
 import type { Settings } from "./settings.js";
 
 /** A receiver reports this much room without waiting for its tick. */
@@ -23,7 +24,8 @@ export interface SessionOwner {
 }
 
 export class Session implements Connection {
-  readonly peer: Peer;
+  peer: Peer;
+  readonly fallback = new Fallback();
   readonly #settings: Settings;
   readonly #owner: SessionOwner;
   readonly #outbox = new Outbox((parts) => this.#transmit(parts));
@@ -105,23 +107,34 @@ export class Session implements Connection {
     this.fail("aborted", `This program has aborted the connection to ${quoted(this.peer.name)}.`);
   }
 
+  /** Whether a certificate is that of this connection's peer. Its key may be a new one. */
+  isWith({ names }: Holder): boolean {
+    return names.includes(this.peer.name);
+  }
+
   /** Whether a link with this claim can continue the connection. A late one cannot. */
   canResume(progress: Progress): boolean {
     return this.#outbox.isPossible(progress);
   }
 
   /** Continues on a new link, after what the peer says it has. `canResume` must allow that. */
-  attach(link: Link, progress: Progress & { readonly tickMs: number }): void {
+  attach(link: Link, { peer }: Holder, progress: Progress & { readonly tickMs: number }): void {
     this.#link?.destroy();
     this.#link = undefined;
     clearTimeout(this.#outage);
     this.#inbox.dropPartial();
     if (this.#outbox.handleProgress(progress)) this.#stall?.refresh();
     this.#link = link;
+    if (peer.fingerprint !== this.peer.fingerprint || peer.hosts.join() !== this.peer.hosts.join()) {
+      this.peer = { ...peer, name: this.peer.name };
+    }
+    const warning = this.fallback.handleAttached(link.own, this.peer);
+    if (warning !== undefined) this.#settings.keeper.warn("not-renewed", this.peer, warning);
     link.agreeOnTicks(progress.tickMs);
     link.owner = {
       handleFrame: (frame, bulk) => this.#handleFrame(frame, bulk),
       handleTick: () => this.#acknowledge(),
+      handleRekeyed: () => this.#settings.notify({ type: "rekeyed", peer: this.peer }),
       handleDown: (error) => this.#handleDown(error),
     };
     const parts = this.#outbox.unconfirmedParts();
@@ -139,6 +152,13 @@ export class Session implements Connection {
   /** Remembers why an attempt to reconnect has failed, for the case that all of them do. */
   noteFault(error: ConnectionError): void {
     this.#lastFault = error;
+  }
+
+  /** The peer has refused the credentials of a new link. */
+  noteRefusal({ own }: Link, error: ConnectionError): void {
+    if (this.#link !== undefined) return;
+    this.#lastFault = error;
+    this.fallback.handleRefusal(own, error);
   }
 
   fail(code: ConnectionErrorCode, message: string, cause?: ConnectionError): void {

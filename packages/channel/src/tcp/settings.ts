@@ -1,9 +1,8 @@
 /** The options that `connect` and `listen` share, with their defaults. */
-import { EndorsementCache } from "@sealane/crypto";
-import type { ChannelSelf } from "../party.js";
 import type { ConnectionEvent } from "./connection.js";
-import { type Credentials, readCredentials } from "./credentials.js";
-import type { Trust } from "./peer.js";
+import type { Credentials } from "./credentials.js";
+import { Keeper } from "./keeper.js";
+import { Source } from "./source.js";
 
 /** A timer of Node.js cannot wait longer. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
@@ -12,7 +11,11 @@ export interface ConnectionOptions {
   /** Default "127.0.0.1", so that a listener is reachable from other machines only on purpose. */
   readonly host?: string | undefined;
   readonly port: number;
-  readonly credentials: Credentials;
+  /**
+   * They are read again every 5 s, and renewed ones replace them without the loss of a connection.
+   * To renew credentials that are not in files, give a function that returns the current ones.
+   */
+  readonly credentials: Credentials | (() => Credentials);
   /**
    * How long a broken connection may take to come back. A TCP connection counts as broken after a
    * third of this time in which nothing arrives. Default 30 s.
@@ -28,8 +31,10 @@ export interface ConnectionOptions {
 
 export interface Settings {
   readonly host: string;
-  readonly self: ChannelSelf;
-  readonly trust: Trust;
+  /** Its owner must stop it. */
+  readonly keeper: Keeper;
+  /** The names that a peer may have. Undefined allows every name. */
+  readonly names: readonly string[] | undefined;
   readonly timeoutMs: number;
   readonly stallTimeoutMs: number;
   readonly rekeyAfterMs: number;
@@ -52,10 +57,11 @@ export async function readSettings(
     stallTimeoutMs: wholeNumber("stallTimeoutMs", options.stallTimeoutMs ?? 600_000),
     rekeyAfterMs: wholeNumber("rekeyAfterMs", options.rekeyAfterMs ?? 3_600_000),
   };
-  const { self, authorities } = await readCredentials(options.credentials);
+  const source = new Source(options.credentials);
+  const fetched = await source.fetch();
   // The program's code runs later, so it never sees or disturbs a half-made change.
   const notify = (event: ConnectionEvent): void => onEvent && queueMicrotask(() => onEvent(event));
-  return { host, self, trust: { authorities, names, cache: new EndorsementCache() }, ...times, notify };
+  return { host, keeper: new Keeper(source, fetched, notify), names, ...times, notify };
 }
 
 export function wholeNumber(option: string, value: number, min = 1, max = TIMER_MS_MAX): number {

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { need } from "@sealane/tidy/programs";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { connect, createCredentials } from "../../src/tcp.js";
+import { catchWarnings, createAuthority } from "./authority.js";
 import { dial, errorOf, is, Log, PEMS, startListener } from "./pair.js";
 import { portOf, startRelay } from "./relay.js";
 
@@ -73,13 +74,15 @@ test("a copy of another program's certificate does not give its name", async () 
 });
 
 test("a certificate that has expired is refused, by its holder too", async () => {
-  const { port } = await startListener();
+  catchWarnings();
+  const { issue } = createAuthority();
+  const old = issue("client");
+  const { port } = await startListener({ credentials: issue("server") });
   vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 400 * 86_400_000 });
   onTestFinished(() => void vi.useRealTimers());
   const expired = { message: expect.stringContaining("Renew it") };
-  expect(await errorOf(dial(port))).toMatchObject({ code: "bad-credentials", ...expired });
-  const { client } = createCredentials("client");
-  const credentials = { key: client, certificate: client, authority: PEMS.client };
+  expect(await errorOf(dial(port, { credentials: old }))).toMatchObject({ code: "bad-credentials", ...expired });
+  const credentials = issue("client");
   expect(await errorOf(dial(port, { credentials }))).toMatchObject({ code: "untrusted", ...expired });
 });
 

@@ -162,7 +162,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/transport",
         "@sealane/transport/sockets",
       ],
-      node: ["node:crypto", "node:net"],
+      node: ["node:crypto", "node:fs/promises", "node:net", "node:path"],
     }),
   ],
   "packages/attestation": [
