@@ -50,7 +50,8 @@ export interface Connection extends AsyncIterable<Message> {
  * - `not-renewed`: new credentials cannot be used, or do not work with `peer`.
  * - `expiring`: the certificate of `peer`, or an authority, ends soon.
  *
- * In the last two, `peer` may be this program. They repeat daily, and are warnings of the process too.
+ * The last two repeat daily, and are also warnings of the process. Their `peer` may be this
+ * program.
  */
 export type ConnectionEvent =
   | { readonly type: "reconnected" | "rekeyed" | "renewed"; readonly peer: Peer }

@@ -13,7 +13,7 @@ export type Pem = string | Uint8Array;
 export interface CredentialParts {
   /** This program's private key, on P-256 or P-384. */
   readonly key: Pem;
-  /** The certificate of that key. Its common name, or else its first host, is this program's name. */
+  /** The certificate of that key. Its common name, or else its host, is this program's name. */
   readonly certificate: Pem;
   /** The authorities that this program trusts. One must have issued the peer's certificate. */
   readonly authority: Pem;

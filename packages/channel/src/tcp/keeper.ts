@@ -18,7 +18,7 @@ import { type Fetched, type Source, unusable } from "./source.js";
 const DAY_MS = 86_400_000;
 const ROUND_MS_MIN = 100;
 const ROUND_MS_MAX = 5000;
-/** Tools renew when a third of a certificate's life is left, so a warning means that they failed. */
+/** Tools renew when a third of a certificate's life is left, so a warning means a failure. */
 const WARNING_SHARE = 1 / 5;
 const WARNING_MS_MAX = 30 * DAY_MS;
 /** A tool may write the key and the certificate one after the other. That is not yet a fault. */

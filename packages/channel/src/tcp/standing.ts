@@ -54,7 +54,7 @@ export class Standing {
     this.#replaceAtMs = performance.now() + pauseMs;
   }
 
-  /** Makes the link's channel. It asks this object about certificates, and not the strict reader. */
+  /** Makes the link's channel. This object judges its certificates, not the strict reader. */
   createChannel(rekeyAfterMs: number): Channel {
     const keyOf = (der: Uint8Array): PublicKey => this.#keyOf(der);
     const options = {
@@ -103,7 +103,7 @@ export class Standing {
       this.#authority = issuerOf(this.other.certificate, renewed, Date.now());
     } catch (cause) {
       if (!(cause instanceof CertificateError)) throw cause;
-      // A new link could not replace this one. If the peer's certificate has expired, `check` says so.
+      // No new link could replace this one. `check` reports a certificate that has expired.
       if (Date.now() >= this.other.certificate.endMs) return;
       this.#replaceAtMs = Infinity;
       const what = `The renewed credentials lack the authority of ${quoted(this.other.peer.name)}.`;
