@@ -151,7 +151,9 @@ test("both ends move to another authority in three steps", async () => {
   };
   await step(0, current, authority + next.authority);
   await step(1, made, authority + next.authority);
-  await events.client.find(is("reconnected"));
+  const hasKeyOf = (name: keyof typeof made) => (event: ConnectionEvent) =>
+    event.type === "reconnected" && event.peer.fingerprint === made[name].fingerprint;
+  await Promise.all([events.client.find(hasKeyOf("server")), events.server.find(hasKeyOf("client"))]);
   await step(2, made, next.authority);
   await talk();
   expect([ends.client.peer.fingerprint, ends.server.peer.fingerprint]).toEqual([
