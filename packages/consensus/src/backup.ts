@@ -13,6 +13,8 @@ import type { ReplicaState } from "./replica-state.js";
 export class Backup<E extends Entry> {
   readonly #state: ReplicaState<E>;
   readonly #membership: Membership<E>;
+  /** Whether a primary has continued the log with which this replica started. */
+  #hasAppended = false;
 
   constructor(state: ReplicaState<E>, membership: Membership<E>) {
     this.#state = state;
@@ -49,9 +51,12 @@ export class Backup<E extends Entry> {
     state.follow(from);
     if (message.round !== undefined) state.lease?.handleRound(message.view, message.round);
     if (message.prevSeqno < log.commitSeqno) {
-      // A learner may have fetched a newer snapshot, because the primary lacks the next entries.
-      // The primary has everything that is committed here.
-      if (!log.configurations.includes(state.id)) this.#ack(from, log.commitSeqno, message.round);
+      // This node may have fetched a snapshot, or the primary may probe after an old NACK. The
+      // primary has everything that is committed here.
+      if (state.sender.bounded || !log.configurations.includes(state.id))
+        this.#ack(from, log.commitSeqno, message.round);
+      // A primary of a release before 0.5.0 skips the entries of a voter's snapshot only on a NACK.
+      if (state.sender.bounded && !this.#hasAppended && message.seqno > message.prevSeqno) this.#nack(from);
       return;
     }
     if (message.prevSeqno > log.lastSeqno) return;
@@ -79,6 +84,7 @@ export class Backup<E extends Entry> {
         return;
       }
       this.#membership.append(entry);
+      this.#hasAppended = true;
       state.outputs.append(entry);
       if (isSignature(entry)) this.#commitIfPossible(message);
     }
@@ -112,8 +118,7 @@ export class Backup<E extends Entry> {
 
   /** Says where this log ends. */
   #nack(to: NodeId): void {
-    const { log, view } = this.#state;
-    this.#state.send(to, { type: "append-entries-response", view, lastSeqno: log.lastSeqno, success: false });
+    this.#refuse(to, this.#state.view, this.#state.log.lastSeqno);
   }
 
   /**
@@ -123,7 +128,16 @@ export class Backup<E extends Entry> {
   #nackEstimate(to: NodeId, prevView: View, prevSeqno: Seqno): void {
     const { log } = this.#state;
     const lastSeqno = log.highestPossibleMatch(prevView, prevSeqno);
-    const view = log.viewOf(lastSeqno);
-    this.#state.send(to, { type: "append-entries-response", view, lastSeqno, success: false });
+    this.#refuse(to, log.viewOf(lastSeqno), lastSeqno);
+  }
+
+  /**
+   * With windows, a NACK waits behind the ACKs that wait for the disk. Otherwise the primary would
+   * take one of those for the answer to its probe (docs/spec/consensus.md §7.7).
+   */
+  #refuse(to: NodeId, view: View, lastSeqno: Seqno): void {
+    const { gate, log, sender } = this.#state;
+    const after = sender.bounded ? log.lastSeqno : seqno(0);
+    gate.send(to, { type: "append-entries-response", view, lastSeqno, success: false }, after);
   }
 }

@@ -112,6 +112,7 @@ export class Elections<E extends Entry> {
       peer.matchSeqno = seqno(0);
       peer.round = undefined;
       peer.sentSeqno = log.lastSeqno;
+      state.sender.forget(peer);
       state.sendAppendEntries(node, peer);
     }
     // The previous primary may have failed after a removal, before it wrote the second entry.

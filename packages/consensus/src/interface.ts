@@ -170,8 +170,20 @@ export interface ReplicaOptions<E extends Entry = Entry> {
   readonly uncommittedMax?: number;
   /** The most bytes of entries in one message. A larger entry travels alone. Default 1 MiB. */
   readonly messageBytesMax?: number;
-  /** The most bytes of entries sent to a peer but not acknowledged. Default: no limit. */
+  /**
+   * The most bytes of entries sent to a peer but not acknowledged. With it, a primary also probes
+   * after a refusal, so that it repeats no entry needlessly. Default: no limit.
+   */
   readonly inFlightBytesMax?: number;
+  /**
+   * Whether the owner can attach this entry, and all later ones, to a message at once. The owner
+   * must first carry out all outputs so far. For other entries the replica outputs `load`, and also
+   * for old entries whose sizes it has forgotten. It needs `inFlightBytesMax`.
+   *
+   * Without it, a peer that is more than 64 MiB behind gets one message for all entries before
+   * that. The owner must cut it to a size that fits, by lowering its `seqno`.
+   */
+  readonly isInMemory?: (seqno: Seqno) => boolean;
   /**
    * Answers reads without a message to the peers, while no other node can become primary. Default
    * off. A node with this option refuses votes for half an election timeout after it has heard from
@@ -229,6 +241,12 @@ export type Input<E extends Entry = Entry> =
   | { readonly type: "flush" }
   /** Everything up to the `persist` output with this token is durable. */
   | { readonly type: "persisted"; readonly token: number }
+  /**
+   * The answer to the `load` output with this token: the size of each entry that was read, from
+   * `from` on. It is empty if reading has failed. Keep the entries until the outputs of this input
+   * are carried out, because its `send` outputs name them.
+   */
+  | { readonly type: "loaded"; readonly token: number; readonly from: Seqno; readonly entryBytes: readonly number[] }
   /**
    * Become the primary of a new or recovered service. This is allowed only if `mayStart` is true
    * and there is certainly no other primary.
@@ -291,10 +309,22 @@ export type Output<E extends Entry = Entry> =
   /** All nodes that this one exchanges messages with, in ascending order. */
   | { readonly type: "peers"; readonly nodes: readonly NodeId[] }
   /**
-   * Send a message. Attach the entries from `prevSeqno + 1` to `seqno` to append-entries. If one of
-   * them is no longer in the ledger, drop the message.
+   * Send a message. Attach the entries from `prevSeqno + 1` to `seqno` to append-entries. Drop it
+   * only if one of them was rolled back, or the link is down: the replica counts it as sent.
    */
   | { readonly type: "send"; readonly to: NodeId; readonly message: ConsensusMessage }
+  /**
+   * Only with `isInMemory`. Read entries for the peer `to`, from `from` to at most `through`: as
+   * many as fit into `bytesMax` or fewer, but at least one. Always answer with the input `loaded`.
+   */
+  | {
+      readonly type: "load";
+      readonly token: number;
+      readonly to: NodeId;
+      readonly from: Seqno;
+      readonly through: Seqno;
+      readonly bytesMax: number;
+    }
   /** Answer the read from a committed state that includes `seqno`. */
   | { readonly type: "read-ready"; readonly token: number; readonly seqno: Seqno }
   | { readonly type: "read-refused"; readonly token: number; readonly reason: ReadRefusal }

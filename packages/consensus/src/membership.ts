@@ -67,7 +67,10 @@ export class Membership<E extends Entry> {
     this.#reportPeers();
     if (role !== "primary") return;
     // The new node refuses this heartbeat and says where its log ends. Then it gets what it lacks.
-    for (const [node, peer] of records) this.#state.sendAppendEntries(node, peer, seqno(lastSeqno + 1));
+    for (const [node, peer] of records) {
+      this.#state.sender.windowOf(peer)?.probe(lastSeqno, lastSeqno);
+      this.#state.sendAppendEntries(node, peer, seqno(lastSeqno + 1));
+    }
   }
 
   /** Asks the owner for the second entry of each removal (docs/spec/consensus.md §11.3). */

@@ -4,7 +4,7 @@
  */
 import { type NodeId, type Seqno, seqno, type View } from "@sealane/wire";
 import type { AppendEntriesResponse } from "@sealane/wire/messages";
-import type { Entry } from "./interface.js";
+import type { Entry, Input } from "./interface.js";
 import type { Membership } from "./membership.js";
 import type { ReplicaState } from "./replica-state.js";
 import type { PeerProgress } from "./sending/peers.js";
@@ -43,8 +43,16 @@ export class Primary<E extends Entry> {
   }
 
   heartbeat(): void {
-    this.#state.timer.zero(this.#state.nowMs);
-    this.#state.sender.batch.update();
+    const { timer, sender, peers, nowMs, options } = this.#state;
+    timer.zero(nowMs);
+    sender.batch.update();
+    for (const [, peer] of peers) {
+      const window = sender.windowOf(peer);
+      if (window?.load === "failed") window.load = undefined;
+      // A backup without windows ignores a probe below its commit seqno, but answers this one.
+      if (window?.interruptedAt !== undefined && nowMs - peer.lastAckMs >= options.patienceMs)
+        peer.sentSeqno = window.interruptedAt;
+    }
     this.sendToAll();
   }
 
@@ -60,8 +68,23 @@ export class Primary<E extends Entry> {
   }
 
   #sendBacklog(node: NodeId, peer: PeerProgress): void {
-    const { log, sender } = this.#state;
-    if (peer.sentSeqno < log.lastSeqno && sender.mayFill(peer)) this.#state.sendAppendEntries(node, peer);
+    if (this.#state.sender.hasNext(peer)) this.#state.sendAppendEntries(node, peer);
+    else this.#state.loadFor(node, peer);
+  }
+
+  /** Sends the entries that the owner has read for a peer (docs/spec/consensus.md §7.7). */
+  receiveLoaded({ token, from, entryBytes }: Extract<Input, { type: "loaded" }>): void {
+    const { sender, peers, gate, role, view, round } = this.#state;
+    if (role !== "primary") return;
+    for (const [node, peer] of peers) {
+      const window = sender.windowOf(peer);
+      if (window?.load !== token) continue;
+      // The owner keeps the entries only for this input, so no message may wait for the disk.
+      window.load = entryBytes.length > 0 && gate.hardStateDurable ? undefined : "failed";
+      if (window.load === "failed") return;
+      for (const message of sender.loaded(peer, from, entryBytes, view, round)) this.#state.send(node, message);
+      this.#sendBacklog(node, peer);
+    }
   }
 
   /** Learns from a response how far a peer's log agrees (docs/spec/consensus.md §8.8). */
@@ -75,21 +98,46 @@ export class Primary<E extends Entry> {
       return;
     }
     if (!message.success) {
+      const { sentSeqno } = peer;
       this.#goBack(peer, message);
+      if (sender.windowOf(peer)?.probe(peer.sentSeqno, sentSeqno)) this.#state.sendAppendEntries(from, peer);
       return;
     }
     if (message.view !== view) return;
     // No peer can hold an entry that does not exist yet. Such a claim must not count later either.
     if (message.lastSeqno > log.lastSeqno) return;
     if (round !== undefined && message.round === round.number) peer.round = round;
-    if (message.lastSeqno < peer.matchSeqno) return;
-    // A learner can have entries from a snapshot that were never sent to it.
-    if (!log.configurations.includes(from)) peer.sentSeqno = seqno(Math.max(peer.sentSeqno, message.lastSeqno));
-    peer.matchSeqno = message.lastSeqno;
-    // The owner may have cut a message with entries of unknown size. No other one is on its way.
-    if (sender.bounded && !log.sizes.isKnownAfter(peer.matchSeqno)) peer.sentSeqno = peer.matchSeqno;
-    this.updateCommit();
+    this.#moveWindow(peer, message.lastSeqno);
+    if (message.lastSeqno >= peer.matchSeqno) {
+      // A node can have entries from a snapshot that were never sent to it.
+      if (sender.bounded || !log.configurations.includes(from))
+        peer.sentSeqno = seqno(Math.max(peer.sentSeqno, message.lastSeqno));
+      peer.matchSeqno = message.lastSeqno;
+      this.updateCommit();
+    }
     if (this.#state.role === "primary" && sender.bounded) this.#sendBacklog(from, peer);
+  }
+
+  /** Makes room in a peer's window after an ACK, and ends a probe (docs/spec/consensus.md §7.7). */
+  #moveWindow(peer: PeerProgress, acknowledged: Seqno): void {
+    const { sender, log, options } = this.#state;
+    const window = sender.windowOf(peer);
+    if (window === undefined) return;
+    window.handleAcknowledged(acknowledged);
+    const { interruptedAt } = window;
+    if (interruptedAt === undefined) {
+      // The owner may have cut a message with entries of unknown size. No other one is on its way.
+      const mayBeCut = options.isInMemory === undefined && !log.sizes.isKnownAfter(acknowledged);
+      if (!mayBeCut || acknowledged <= peer.matchSeqno) return;
+      peer.sentSeqno = acknowledged;
+      window.restart();
+    } else if (acknowledged === peer.sentSeqno) {
+      window.restart();
+    } else if (acknowledged > peer.sentSeqno) {
+      // The peer still takes the messages that were on their way, so its NACK was an old one.
+      peer.sentSeqno = interruptedAt;
+      window.resume();
+    }
   }
 
   /**

@@ -79,6 +79,7 @@ export class ReplicaState<E extends Entry> {
     this.options = { ...DEFAULTS, ...options, patienceMs };
     assert(0 < heartbeatMs && heartbeatMs < electionTimeoutMs, "heartbeats come faster than elections");
     assert(heartbeatMs < patienceMs, "a primary waits for longer than a heartbeat");
+    assert(!options.isInMemory || Number.isFinite(this.options.inFlightBytesMax), "isInMemory needs inFlightBytesMax");
     this.log = new Log(id, restored);
     this.sender = new AppendSender(this.log, this.options);
     this.gate = new DurabilityGate(options.durability, this.log.lastSeqno);
@@ -321,5 +322,12 @@ export class ReplicaState<E extends Entry> {
   /** Sends the entries from `start` on, or a heartbeat if there are none. */
   sendAppendEntries(node: NodeId, peer: PeerProgress, start: Seqno = seqno(peer.sentSeqno + 1)): void {
     for (const message of this.sender.burst(peer, start, this.view, this.#round)) this.send(node, message);
+    this.loadFor(node, peer);
+  }
+
+  /** Asks the owner for the peer's next entries, if they are not in memory. */
+  loadFor(node: NodeId, peer: PeerProgress): void {
+    const load = this.sender.beginLoad(peer);
+    if (load !== undefined) this.outputs.push({ type: "load", to: node, ...load });
   }
 }

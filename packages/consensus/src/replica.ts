@@ -223,6 +223,9 @@ export class Replica<E extends Entry = Entry> {
       case "persisted":
         this.#persisted(input.token);
         break;
+      case "loaded":
+        this.#primary.receiveLoaded(input);
+        break;
       case "start":
         this.#start();
         break;

@@ -5,15 +5,11 @@
  * message.
  *
  * Sizes are forgotten when entries are committed and far behind, so they take no more memory in a
- * longer log. Entries of unknown size travel in one message at a time. Its owner cuts the message
- * to a size that fits.
+ * longer log. The owner then tells them again when it loads those entries.
  */
 import { type Seqno, seqno } from "@sealane/wire";
 
-/**
- * The sizes of this many bytes of committed entries stay known. A node keeps half as many bytes in
- * memory. So the entries of a message with unknown sizes are read from files, and cut there.
- */
+/** The sizes of this many bytes of committed entries stay known. */
 export const SIZED_BYTES_MIN = 64 * 1024 * 1024;
 
 export class EntrySizes {

@@ -59,12 +59,12 @@ describe("AppendSender", () => {
       [0, 1, 2],
       [1, 2, 2],
     ]);
-    expect([peer.sentSeqno, bounded.mayFill(peer)]).toEqual([2, false]);
+    expect([peer.sentSeqno, bounded.hasNext(peer)]).toEqual([2, false]);
     const [heartbeat, ...more] = bounded.burst(peer, seqno(3), view(9));
     expect(heartbeat).toMatchObject({ prevSeqno: 2, seqno: 2 });
     expect(more).toEqual([]);
-    peer.matchSeqno = seqno(1);
-    expect(bounded.mayFill(peer)).toBe(true);
+    bounded.windowOf(peer)?.handleAcknowledged(seqno(1));
+    expect(bounded.hasNext(peer)).toBe(true);
   });
 
   test("bounded is true only with a limit", () => {

@@ -76,7 +76,7 @@ export class DurabilityGate {
     this.#durableSeqno = snapshot;
   }
 
-  /** @param acknowledged - For an ACK: the last entry that it acknowledges. */
+  /** @param acknowledged - The last entry that must be durable before the message leaves. */
   send(to: NodeId, message: ConsensusMessage, acknowledged: Seqno = seqno(0)): void {
     this.#held.push({ to, message, needs: Math.max(this.#hardStateToken, this.#tokenCovering(acknowledged)) });
   }

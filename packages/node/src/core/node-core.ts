@@ -84,7 +84,7 @@ export class NodeCore {
     const entryReads = new EntryReads(outputs, { holdings: held, isCommitted });
     const peers = new Peers(config, log, outputs, (...sealed) => sender.sendSealed(...sealed));
     const payloads = payloadsOf(config.suite, log.state.ledger);
-    const sender: MessageSender = messageSender({ replica: log.replica, payloads, peers, entryReads, outputs });
+    const sender: MessageSender = messageSender({ log, payloads, peers, entryReads, outputs });
     const forwarder = new Forwarder(config, { log, peers }, outputs.observeTraffic);
     const issuers = new Issuers({ config, outputs, log, forwarder });
     const execution = new Execution({ config, outputs, machine, log, forwarder, issuers });
@@ -278,6 +278,7 @@ function groundwork({ machine, log, entryReads, peers, forwarder }: NodeParts, s
       "snapshot-stored": ({ seqno: at, failure }) => log.snapshots.handleStored(at, failure),
       entries: ({ id, entries, firstHeld, problem }, nowMs) =>
         entryReads.handleEntries(id, entries, nowMs, firstHeld, problem),
+      load: (wanted) => sender.load(wanted),
       send({ to, message }, nowMs) {
         // This message begins a new view, so the answers of this view go first.
         if (message.type === "propose-request-vote") forwarder.sendReplies(nowMs);

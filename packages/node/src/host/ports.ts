@@ -1,5 +1,6 @@
 /** The ports of a node: one for other nodes, one for clients, and perhaps one for web pages. */
 import { X509Certificate } from "node:crypto";
+import { ENTRY_BYTES_MAX } from "@sealane/ledger/append";
 import { type Frame, type FrameVerdict, TransportError } from "@sealane/transport";
 import { BUFFER_BYTES_MAX, type TcpTransport, tcp } from "@sealane/transport/tcp";
 import { errorMessage, formatAddress, type NodeId, parseAddress } from "@sealane/wire";
@@ -21,6 +22,8 @@ import { readWebCertificate, watchWebCertificate } from "./web-certificate.js";
 
 /** Requests that are not finished when a node stops have this many ms left. */
 const STOP_GRACE_MS = 1_000;
+/** A primary's window may end with the largest entry, and the link must not drop that one. */
+const PEER_BYTES_MAX = BUFFER_BYTES_MAX + ENTRY_BYTES_MAX;
 
 export interface PortHandlers extends ApiHandlers {
   readonly handleFrame: (frame: Frame) => FrameVerdict;
@@ -80,11 +83,13 @@ export class Ports {
     const webIdentity = web && (await readWebCertificate(web, hostDirOf(setup)));
     const pages = new WebPages(web?.origins ?? [], app.headers);
     const links = { onFrame: handlers.handleFrame, onPeerDown: handlers.handlePeerDown, onLink: linkWatch(problems) };
-    const transport = await tcp({ self: keys.id, listen: listen.node, ...links }).catch((cause: unknown) => {
-      if (!(cause instanceof TransportError)) throw cause;
-      const code = cause.code === "address-in-use" ? "address-in-use" : "bad-address";
-      throw new NodeError(code, cause.message, { cause });
-    });
+    const transport = await tcp({ self: keys.id, listen: listen.node, bufferBytesMax: PEER_BYTES_MAX, ...links }).catch(
+      (cause: unknown) => {
+        if (!(cause instanceof TransportError)) throw cause;
+        const code = cause.code === "address-in-use" ? "address-in-use" : "bad-address";
+        throw new NodeError(code, cause.message, { cause });
+      },
+    );
     let api: ApiServer | undefined;
     try {
       const waiting = () => (oldClients || at.awaitsShares ? joinerIdentity(suite, keys, at.api.host) : undefined);
@@ -138,7 +143,7 @@ export class Ports {
     return [
       ...this.#api.queues,
       ...(this.#web?.queues ?? []).map((queue) => ({ ...queue, name: `web_${queue.name}` })),
-      { name: "peer_bytes", length: Math.max(0, ...toPeers), limit: BUFFER_BYTES_MAX },
+      { name: "peer_bytes", length: Math.max(0, ...toPeers), limit: PEER_BYTES_MAX },
     ];
   }
 

@@ -69,4 +69,4 @@ export type LogEvent =
   | { readonly type: "membership" }
   /** The evidence of the snapshot at `seqno` is committed. Its receipt will complete the file. */
   | { readonly type: "snapshot-proven"; readonly seqno: Seqno; readonly evidence: TxId }
-  | Extract<ReplicaOutput, { type: "read-ready" | "read-refused" | "cleanup-retired" }>;
+  | Extract<ReplicaOutput, { type: "load" | "read-ready" | "read-refused" | "cleanup-retired" }>;

@@ -1,7 +1,7 @@
 /** Creates the consensus replica of a node that founds a service, joins one, or restarts. */
-import { RECOMMENDED_OPTIONS, Replica, type RestoredState, reachOf } from "@sealane/consensus";
+import { RECOMMENDED_OPTIONS, Replica, type ReplicaOptions, type RestoredState, reachOf } from "@sealane/consensus";
 import type { CryptoSuite } from "@sealane/crypto";
-import { type NodeId, seqno, type View, view } from "@sealane/wire";
+import { seqno, type View, view } from "@sealane/wire";
 import { Reader } from "@sealane/wire/codec";
 import { FaultError } from "../../base/errors.js";
 import { type LogConfig, patienceOf } from "../state/config.js";
@@ -20,14 +20,13 @@ const CLOCK_STEP_MS = 1;
 const JOIN_VIEW = view(1);
 
 /**
- * @param take - Called before the replica appends an entry from another node. Returns whether the
- * entry continues the ledger.
+ * @param owner - What the replica asks the node's ledger.
  * @throws FaultError `views-used-up` when no view number is left for a recovered service.
  */
 export function openReplica(
   config: LogConfig,
   nowMs: number,
-  take: (entry: LogEntry, from: NodeId) => boolean,
+  owner: Required<Pick<ReplicaOptions<LogEntry>, "take" | "isInMemory">>,
 ): Replica<LogEntry> {
   const { start, timing, id } = config;
   const replica = new Replica<LogEntry>({
@@ -43,7 +42,7 @@ export function openReplica(
       : { readLease: { ...config.readLease, clockStepMs: CLOCK_STEP_MS, needsPromises: true } }),
     random: uniform(config.suite),
     nowMs,
-    take,
+    ...owner,
     ...(start.type === "resume" ? { restored: start.replay.restoredState } : {}),
     ...(start.type === "recover" ? { restored: recoveredState(start.replay) } : {}),
   });

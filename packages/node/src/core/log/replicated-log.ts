@@ -51,8 +51,8 @@ export class ReplicatedLog {
   /** Nodes that take part, but are not in the configuration. */
   #learners: readonly NodeId[] = [];
   #waitUntilMs = Number.POSITIVE_INFINITY;
-  /** When the message arrived that the replica is handling. */
-  #messageMs = 0;
+  /** The time of the input that the replica is handling. */
+  #inputMs = 0;
 
   constructor(config: LogConfig, parts: LogListeners & { readonly machine: Machine }, nowMs: number) {
     const { start, id, suite } = config;
@@ -66,7 +66,10 @@ export class ReplicatedLog {
     const begunFrom = "replay" in start ? start.replay.startedAt : undefined;
     this.snapshots = new Snapshots(suite, this.state, parts, config.snapshotEvery, begunFrom);
     this.#changes = new LogChanges(this.state, this.snapshots, this.#pending, parts);
-    this.replica = openReplica(config, nowMs, (entry, from) => this.#take(entry, from));
+    this.replica = openReplica(config, nowMs, {
+      take: (entry, from) => this.#take(entry, from),
+      isInMemory: (at) => this.#isInMemory(at),
+    });
     this.standing = new OwnStanding(id, this.replica, () =>
       this.state.nodes.some((node) => node.spare && node.id === id),
     );
@@ -174,7 +177,6 @@ export class ReplicatedLog {
     // This node would only hand the role on.
     if (message.type === "propose-request-vote" && this.#avoidsLeading) return;
     const entries = decoded.map((entry) => logEntry(entry, entry.writeSet, entry));
-    this.#messageMs = nowMs;
     this.#give({ type: "message", from, message, entries }, nowMs);
   }
 
@@ -196,6 +198,10 @@ export class ReplicatedLog {
 
   handlePersisted(token: number, nowMs: number): void {
     this.#give({ type: "persisted", token }, nowMs);
+  }
+
+  handleLoaded(token: number, from: Seqno, entryBytes: readonly number[], nowMs: number): void {
+    if (!this.standing.wasRemoved) this.#give({ type: "loaded", token, from, entryBytes }, nowMs);
   }
 
   /** Makes another node the primary, if that is possible now. */
@@ -333,11 +339,18 @@ export class ReplicatedLog {
    * @returns whether the entry continues the ledger.
    */
   #take({ decoded }: LogEntry, from: NodeId): boolean {
-    this.#drain(this.#messageMs); // the ledger must first follow the replica's earlier decisions
+    this.#drain(this.#inputMs); // the ledger must first follow the replica's earlier decisions
     return decoded !== undefined && this.#changes.handleReplicated(decoded, from);
   }
 
+  #isInMemory(at: Seqno): boolean {
+    if (at > this.replica.commitSeqno) return true;
+    this.#drain(this.#inputMs); // a commit frees memory
+    return at >= this.state.ledger.firstSeqno;
+  }
+
   #give(input: ReplicaInput<LogEntry>, nowMs: number): void {
+    this.#inputMs = nowMs;
     this.replica.handle(input, nowMs);
     this.#drain(nowMs);
   }
@@ -384,6 +397,7 @@ export class ReplicatedLog {
         this.#waitUntilMs = output.untilMs;
         break;
       case "send":
+      case "load":
       case "read-ready":
       case "read-refused":
       case "cleanup-retired":

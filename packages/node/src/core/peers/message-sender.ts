@@ -2,7 +2,7 @@
  * Sends consensus messages. Each message begins with a header that is sealed for one peer. The
  * entries follow, exactly as they are in the ledger.
  */
-import { equalBytes, type NodeId, seqno } from "@sealane/wire";
+import { equalBytes, type NodeId, type Seqno } from "@sealane/wire";
 import {
   type AppendEntries,
   type ConsensusMessage,
@@ -13,15 +13,18 @@ import {
 import { headerEvent } from "../../base/events.js";
 import type { Outputs } from "../../base/outputs.js";
 import type { EntryReads } from "../log/entry-reads.js";
+import type { LogEvent } from "../log/log-output.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Payload, Payloads } from "./payloads.js";
 import type { Peers, TransmitOutput } from "./peers.js";
 
-/** One read for a peer returns at most this many bytes, so that they fit into one message. */
+/** One read for a peer returns at most this many bytes. Hashing more would hold up a turn. */
 const READ_BYTES_MAX = 4 * 1024 * 1024;
 
+type LoadEvent = Extract<LogEvent, { type: "load" }>;
+
 export interface SenderParts {
-  readonly replica: Pick<ReplicatedLog["replica"], "role" | "view">;
+  readonly log: Pick<ReplicatedLog, "handleLoaded">;
   readonly payloads: Payloads;
   readonly peers: Pick<Peers, "seal">;
   readonly entryReads: Pick<EntryReads, "read">;
@@ -30,18 +33,17 @@ export interface SenderParts {
 
 export type MessageSender = ReturnType<typeof messageSender>;
 
-export function messageSender({ replica, payloads, peers, entryReads, outputs }: SenderParts) {
-  /** The peers for which the host reads entries now. */
-  const reading = new Set<NodeId>();
+export function messageSender({ log, payloads, peers, entryReads, outputs }: SenderParts) {
+  /** What the host has read for a peer. It stays until the end of that input. */
+  const loaded = new Map<NodeId, { readonly from: Seqno; readonly entries: readonly Uint8Array[] }>();
 
   function send(to: NodeId, message: ConsensusMessage, nowMs: number): void {
     if (message.type !== "append-entries") {
       transmit(to, message, undefined, nowMs);
       return;
     }
-    const payload = payloads.of(message);
+    const payload = payloads.of(message) ?? loadedFor(to, message);
     if (payload !== undefined) transmit(to, message, payload, nowMs);
-    else if (payloads.isBeforeMemory(message)) readFor(to, message);
     // Otherwise the entries were rolled back. The peer learns that from the next message
     // (docs/spec/consensus.md §7.5).
   }
@@ -59,23 +61,28 @@ export function messageSender({ replica, payloads, peers, entryReads, outputs }:
   }
 
   /**
-   * Asks the host to read entries that are no longer in memory. There is one read at a time for
-   * each peer. Further messages are dropped, as if the network had lost them.
+   * Asks the host for entries that are no longer in memory. The replica counts them as sent only
+   * when they are here, and then cuts them into messages.
    */
-  function readFor(to: NodeId, message: AppendEntries): void {
-    if (reading.has(to)) return;
-    reading.add(to);
-    const range = { from: seqno(message.prevSeqno + 1), through: message.seqno, bytesMax: READ_BYTES_MAX };
-    const sendRead = (entries: readonly Uint8Array[], nowMs: number): void => {
-      reading.delete(to);
-      if (replica.role !== "primary" || replica.view !== message.view) return;
-      // A node that started from a snapshot does not know the sizes of earlier entries, so it may
-      // ask for more than fits into one message.
-      const last = seqno(message.prevSeqno + entries.length);
-      if (entries.length === 0 || last > message.seqno) return;
-      transmit(to, { ...message, seqno: last }, payloads.from(entries), nowMs);
+  function load({ token, to, from, through, bytesMax }: LoadEvent): void {
+    const handleRead = (read: readonly Uint8Array[], nowMs: number): void => {
+      const entries = read.slice(0, through - from + 1);
+      loaded.set(to, { from, entries });
+      log.handleLoaded(
+        token,
+        from,
+        entries.map(({ length }) => length),
+        nowMs,
+      );
+      outputs.later(() => loaded.delete(to));
     };
-    entryReads.read(range, sendRead, "elsewhere");
+    entryReads.read({ from, through, bytesMax: Math.min(bytesMax, READ_BYTES_MAX) }, handleRead, "elsewhere");
+  }
+
+  function loadedFor(to: NodeId, { prevSeqno, seqno }: AppendEntries): Payload | undefined {
+    const { from = 0, entries = [] } = loaded.get(to) ?? {};
+    const [start, end] = [prevSeqno + 1 - from, seqno + 1 - from];
+    return start >= 0 && end <= entries.length ? payloads.from(entries.slice(start, end)) : undefined;
   }
 
   function transmit(to: NodeId, message: ConsensusMessage, payload: Payload | undefined, nowMs: number): void {
@@ -96,5 +103,5 @@ export function messageSender({ replica, payloads, peers, entryReads, outputs }:
     outputs.push({ type: "transmit", to, frameType: FRAME_CONSENSUS, parts });
   }
 
-  return { send, sendSealed };
+  return { send, sendSealed, load };
 }

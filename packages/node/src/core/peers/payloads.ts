@@ -15,7 +15,7 @@ export interface Payload {
 
 export type Payloads = ReturnType<typeof payloadsOf>;
 
-export function payloadsOf(suite: CryptoSuite, ledger: Pick<Ledger, "range" | "digests" | "firstSeqno">) {
+export function payloadsOf(suite: CryptoSuite, ledger: Pick<Ledger, "range" | "digests">) {
   const nothing = from([]);
 
   /** @returns the entries that a message covers; undefined when they are not in memory. */
@@ -35,10 +35,5 @@ export function payloadsOf(suite: CryptoSuite, ledger: Pick<Ledger, "range" | "d
     return { entries, digest: entriesDigest(suite, digests) };
   }
 
-  /** Whether a message begins with an old committed entry that is no longer in memory. */
-  function isBeforeMemory({ prevSeqno }: AppendEntries): boolean {
-    return prevSeqno + 1 < ledger.firstSeqno;
-  }
-
-  return { of, from, isBeforeMemory };
+  return { of, from };
 }

@@ -95,7 +95,9 @@ export class HeldFiles {
 
   /** @returns no entries if the ledger lacks the first one. @throws the error of the disk. */
   readOwn(from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
-    return this.#ledger.read(seqno(from), seqno(through), bytesMax).catch((cause: unknown) => {
+    // Other nodes can commit what this one has not stored yet.
+    const last = seqno(Math.min(through, this.#ledger.lastSeqno));
+    return this.#ledger.read(seqno(from), last, bytesMax).catch((cause: unknown) => {
       if (errorCode(cause) === "not-found") return []; // They were rolled back or archived.
       throw cause;
     });
@@ -109,7 +111,7 @@ export class HeldFiles {
 
   /** Reads from the first place that has the entry. */
   async read(from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
-    const own = await this.readOwn(from, Math.min(through, this.#ledger.lastSeqno), bytesMax);
+    const own = await this.readOwn(from, through, bytesMax);
     if (own.length > 0 || from >= this.#ledger.firstSeqno) return own;
     await this.follow();
     return (await this.#firstGood(from, through, bytesMax))?.entries ?? [];
