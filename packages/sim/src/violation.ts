@@ -26,6 +26,8 @@ export type ViolationCode =
   | "undecided"
   /** After the faults, there is no primary, a request has no answer, or nodes do not agree. */
   | "no-progress"
+  /** A primary has sent a peer the same entries again without a reason. */
+  | "waste"
   /** The thief of one node's key acted as another node. */
   | "impersonated"
   /** A node cannot restart, although its disk is intact. */

@@ -23,6 +23,7 @@ import { ClusterChecks, type StateInvariant } from "./cluster-checks.js";
 import { checkProgress, checkUpgrade, newest, type Phase, type RunningClient } from "./progress.js";
 import { StampCheck } from "./stamp-check.js";
 import { type StatusProbe, startStatusProbe } from "./status-probe.js";
+import { WasteCheck } from "./waste-check.js";
 
 /** The application to test, with its clients and checks. */
 export interface Subject<Input, Output> {
@@ -179,7 +180,12 @@ export class Simulation<Input, Output> implements WatchedRun {
     this.#checks = new ClusterChecks(subject.invariant);
     // The checks come last, because they end the run when something is wrong.
     const stamps = new StampCheck(() => ({ cluster: this.cluster, committedOf: (id) => this.#checks.committedOf(id) }));
-    const observer = observeAll([...(watch === undefined ? [] : [watch(this)]), this.#checks, stamps]);
+    const observer = observeAll([
+      ...(watch === undefined ? [] : [watch(this)]),
+      this.#checks,
+      stamps,
+      new WasteCheck(),
+    ]);
     this.cluster = new Cluster({
       ...options,
       ...(options.before?.app && { before: { ...options.before, app: this.#checks.through(options.before.app) } }),
