@@ -85,6 +85,11 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       const message = `This node starts without the snapshot ${name}: ${why}.`;
       return { level: "warn", message, fields: { event: type, name } };
     }
+    case "skipped-ahead": {
+      const { type, from, to } = event;
+      const what = "This node was far behind, and continues from a snapshot";
+      return info(`${what}. It fetches the entries ${from} to ${to} afterwards.`, { event: type, from, to });
+    }
     case "problem":
       return problemLine(event.what, event.why);
     case "clock":

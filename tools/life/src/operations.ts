@@ -8,7 +8,7 @@ import { fieldsOf, parseTxId } from "@sealane/wire";
 import { migrationCaller, parseUpgradeState } from "@sealane/wire/api";
 import { migrationName } from "./app.js";
 import { KEYS, type Service } from "./service.js";
-import type { NodeNumber, World } from "./world.js";
+import { type NodeNumber, SNAPSHOT_EVERY, type World } from "./world.js";
 
 /** The life around an operation. */
 export interface Scene {
@@ -92,6 +92,17 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await service.world.stop(node, "killed");
       await removeNode(service, node);
       await addNode(service);
+    },
+  },
+  "late node": {
+    needs: "startOnBadLine",
+    async run({ service }) {
+      const late = service.anyNode();
+      await service.catchUp(late);
+      await service.world.stop(late, "in order");
+      for (let left = 2 * SNAPSHOT_EVERY; left > 0; left--) await service.write(service.anyNode(late));
+      service.world.startOnBadLine?.(late);
+      await service.untilActive(late);
     },
   },
   "wrong clock": { needs: "setClock", run: leadWithWrongClock },

@@ -86,6 +86,11 @@ export interface World {
    * @returns the bodies of their answers, in the same order.
    */
   burst?(puts: readonly Put[]): unknown[];
+  /**
+   * Starts a node that is far behind on a line so bad that it takes a snapshot, and then mends the
+   * line. Only the simulator can do that.
+   */
+  startOnBadLine?(node: NodeNumber): void;
   /** The node gets other ports at its next start. Only real processes have addresses. */
   move?(node: NodeNumber): void;
 

@@ -79,7 +79,9 @@ export type Input =
    */
   | ({ readonly type: "held" } & Held)
   /** The host has carried out a `fetch-past` output. */
-  | { readonly type: "past-fetched"; readonly hasWorked: boolean };
+  | { readonly type: "past-fetched"; readonly hasWorked: boolean }
+  /** The host has found no snapshot for a `skip-ahead` output, so this core continues. */
+  | { readonly type: "snapshot-missed" };
 
 /** The host chooses the number of a session, and never uses it again. */
 export type SessionInput =

@@ -4,6 +4,7 @@ import type { EventOutput } from "../base/events.js";
 import type { RespondOutput } from "../base/request.js";
 import type { FetchKeysOutput } from "./features/application/issuer-keys.js";
 import type { FetchPastOutput } from "./features/holdings/backfill.js";
+import type { SkipAheadOutput } from "./features/holdings/skip-ahead.js";
 import type { InquireOutput } from "./features/membership/inquiry.js";
 import type { SnapshotCommittedOutput } from "./features/proofs/proofs.js";
 import type { BindOutput } from "./features/upgrades/releases.js";
@@ -18,6 +19,7 @@ export type Output =
   | CertificateOutput
   | ReadOutput
   | FetchPastOutput
+  | SkipAheadOutput
   /** The host stores snapshots in this order too, but they need not wait for storage. */
   | SnapshotOutput
   | SnapshotCommittedOutput

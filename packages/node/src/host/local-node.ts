@@ -8,6 +8,7 @@ import { type NodeId, seqno, view } from "@sealane/wire";
 import { countsForMajorities, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
 import { FaultError } from "../base/errors.js";
 import type { Vitals } from "../base/vitals.js";
+import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
 import { patienceOf } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import { apiHandlers } from "./api/host-routes.js";
@@ -25,6 +26,7 @@ import { asNodeError, NodeError, retiredError } from "./shared/errors.js";
 import type { NodeKeys } from "./shared/keyring.js";
 import type { Beginning, Site, Starter } from "./start/beginning.js";
 import { askAgain, becomeTrusted } from "./start/join.js";
+import { fetchAhead, resumeAhead } from "./start/skip-ahead.js";
 
 /**
  * A trusted node that does not take part after this many `patienceMs` asks whether the service
@@ -169,6 +171,7 @@ export class LocalNode implements RunningNode {
     }
     const host = new NodeHost(this.#site, this.#ports, beginning, this.#fail);
     this.#host = host;
+    host.onFarBehind = (wanted) => void this.#keepDirectory(this.#skipAhead(host, beginning, wanted)).catch(this.#fail);
     void host.ready.promise.then(this.#ready.resolve);
     void host.retired.promise.then(() => this.#noteRetired(host));
     watchForFirstRelease(host, settings.observer).catch(this.#fail);
@@ -192,6 +195,7 @@ export class LocalNode implements RunningNode {
     const settled = new AbortController();
     const end = (): void => settled.abort();
     this.ready.then(end, end);
+    host.asker.signal.addEventListener("abort", end);
     const url = await askAgain(this.#site, {
       serviceCertificate,
       nodes: keyring.nodes,
@@ -199,11 +203,27 @@ export class LocalNode implements RunningNode {
       patienceMs: JOINING_PATIENCES * patienceOf(this.#site.settings.timing),
       signal: settled.signal,
     });
-    if (url === undefined || this.#site.signal.aborted) return;
+    if (url === undefined || this.#site.signal.aborted || this.#host !== host) return;
     const target = { url, serviceCertificate, since: seqno(host.state.lastSeqno + 1) };
     this.#host = undefined;
     this.#asked = host.serviceCertificate;
     await this.#keepDirectory(this.#enter((site) => host.stop().then(() => becomeTrusted(site, target))));
+  }
+
+  /** Continues from a snapshot of another node, if there is one that helps. */
+  async #skipAhead(host: NodeHost, { snapshots }: Beginning, wanted: SkipAheadOutput): Promise<void> {
+    const fetched = await fetchAhead(this.#site, host, snapshots, wanted);
+    const isRunning = this.#host === host && !this.#site.signal.aborted;
+    if (fetched === undefined || !isRunning || fetched.name.seqno <= host.core.replication.lastSeqno) {
+      await this.#site.problems.watch("remove a snapshot", Promise.resolve(fetched?.file.discard()));
+      host.handle({ type: "snapshot-missed" });
+      return;
+    }
+    this.#host = undefined;
+    this.#asked = host.serviceCertificate;
+    // On a slow line, a new key exchange would wait behind the entries that are on their way.
+    for (const { peer } of host.state.channels) this.#ports.setPeer(peer, undefined);
+    await this.#enter((site) => resumeAhead(site, host, snapshots, fetched));
   }
 
   #keepDirectory(start: Promise<void>): Promise<void> {

@@ -11,6 +11,7 @@ import type { NodeState } from "@sealane/wire/api";
 import { SESSION_END } from "@sealane/wire/session";
 import { stopping } from "../base/errors.js";
 import { type Answer, type ClientConnection, type ClientRequest, refusal } from "../base/request.js";
+import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
 import type { Input } from "../core/input.js";
 import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
@@ -44,6 +45,8 @@ export class NodeHost {
   readonly ready = new Deferred<void>();
   /** Resolves when the service has removed the node and no longer needs it. */
   readonly retired = new Deferred<void>();
+  /** Called when the node is so far behind that it wants a snapshot. */
+  onFarBehind: (wanted: SkipAheadOutput) => void = () => {};
   readonly #site: Site;
   readonly #ports: NodePorts;
   readonly #snapshotFiles: Beginning["snapshots"];
@@ -349,8 +352,11 @@ export class NodeHost {
         this.#storage.handle(output);
         break;
       }
-      case "truncate":
       case "secrets":
+        this.#keyring = { ...this.#keyring, ledgerSecrets: output.secrets };
+        this.#storage.handle(output);
+        break;
+      case "truncate":
       case "persist":
       case "commit":
       case "bind":
@@ -379,6 +385,9 @@ export class NodeHost {
         break;
       case "fetch-past":
         this.#past.fetch(output);
+        break;
+      case "skip-ahead":
+        this.onFarBehind(output);
         break;
       case "inquire":
         for (const address of output.addresses) void this.#inquire(address);

@@ -1,8 +1,9 @@
 /** Reads a simulated node's disk when the node restarts. The core decides how it continues. */
 import { LedgerError } from "@sealane/ledger";
 import { type CoreConfig, FaultError, Replay, Restart } from "@sealane/node/core";
+import { seqno, view } from "@sealane/wire";
 import type { SimulatedDisk } from "./simulated-disk.js";
-import { openSnapshot, type SimulatedSnapshots } from "./simulated-snapshots.js";
+import { openSnapshot, type SimulatedSnapshots, type SnapshotFile } from "./simulated-snapshots.js";
 
 type ReadBackKeys = Pick<CoreConfig, "suite" | "app" | "id" | "ledgerSecrets" | "encryption" | "release">;
 
@@ -16,6 +17,18 @@ export type ReadBack =
       readonly lostSynced: boolean;
     }
   | { readonly type: "unreadable" | "damaged" };
+
+/** Whether a node with these keys could start from the snapshot. */
+export function canStartFrom(keys: ReadBackKeys, file: SnapshotFile): boolean {
+  const content = openSnapshot(file, keys);
+  const hardState = { view: view(0), votedFor: undefined, commitSeqno: seqno(0) };
+  try {
+    return content !== undefined && new Replay(keys, hardState, content).startedAt === file.seqno;
+  } catch (error) {
+    if (error instanceof LedgerError || error instanceof FaultError) return false;
+    throw error;
+  }
+}
 
 export function readBack(
   config: ReadBackKeys,

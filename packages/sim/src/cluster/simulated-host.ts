@@ -15,11 +15,12 @@ const TURNS_MAX = 1_000;
 const CLOCK_STEP_MS = 1_000;
 /** How long other nodes need to tell their time of day. */
 const COMPARISON_MS = 20;
-/** How long one chunk of the past is on its way. */
+/** How long a snapshot, or one chunk of the past, is on its way. */
 const FETCH_MS = 20;
 
 export type ReadOutput = Extract<Output, { type: "read" }>;
 export type FetchOutput = Extract<Output, { type: "fetch-past" }>;
+export type SkipOutput = Extract<Output, { type: "skip-ahead" }>;
 
 export interface ReadEntries {
   readonly entries: readonly Uint8Array[];
@@ -31,6 +32,8 @@ export interface HostFiles {
   read(output: ReadOutput): ReadEntries;
   /** Takes a chunk from another node. @returns whether that has worked. */
   fetch(output: FetchOutput, nowMs: number): boolean;
+  /** Starts the node again from a snapshot of another one. @returns false if none helps. */
+  skipAhead(output: SkipOutput, nowMs: number): boolean;
 }
 
 export class SimulatedHost {
@@ -59,6 +62,8 @@ export class SimulatedHost {
   #isPaused = false;
   /** The chunk that is on its way from another node, and when it arrives. */
   #fetching: (FetchOutput & { readonly dueMs: number }) | undefined;
+  /** The snapshot that is on its way from another node, and when it arrives. */
+  #skipping: (SkipOutput & { readonly dueMs: number }) | undefined;
   #committed = seqno(0);
   #commits = 0;
 
@@ -95,7 +100,7 @@ export class SimulatedHost {
     if (this.#core === undefined || this.#isPaused) return Number.POSITIVE_INFINITY;
     if (this.#turnEndsMs !== undefined) return this.#turnEndsMs;
     if (this.#turnIsDue) return 0;
-    const fetchedMs = this.#fetching?.dueMs ?? Number.POSITIVE_INFINITY;
+    const fetchedMs = Math.min(this.#fetching?.dueMs ?? Infinity, this.#skipping?.dueMs ?? Infinity);
     return Math.min(this.#node.clock.timeOf(this.#untilMs), this.#node.disk.dueMs, this.#compareMs, fetchedMs);
   }
 
@@ -133,6 +138,7 @@ export class SimulatedHost {
     this.#transport = undefined;
     this.#turnEndsMs = undefined;
     this.#fetching = undefined;
+    this.#skipping = undefined;
     this.#answers.clear();
     for (const client of this.#sessions.values()) client.handleEnd();
     this.#sessions.clear();
@@ -195,6 +201,7 @@ export class SimulatedHost {
   /** Runs the host's loop until there is nothing left to do at this time. */
   run(nowMs: number): void {
     for (let turns = 0; turns < TURNS_MAX && this.wakeMs <= nowMs; turns++) {
+      if (this.#turnEndsMs === undefined) this.#takeSnapshot(nowMs);
       const endsMs = this.#turnEndsMs ?? this.#turn(nowMs);
       this.#turnEndsMs = endsMs > nowMs ? endsMs : undefined;
       if (endsMs > nowMs) return;
@@ -255,6 +262,13 @@ export class SimulatedHost {
     this.handle({ type: "past-fetched", hasWorked }, nowMs);
   }
 
+  #takeSnapshot(nowMs: number): void {
+    const skipping = this.#skipping;
+    if (skipping === undefined || skipping.dueMs > nowMs) return;
+    this.#skipping = undefined;
+    if (!this.#files.skipAhead(skipping, nowMs)) this.handle({ type: "snapshot-missed" }, nowMs);
+  }
+
   #carryOut(nowMs: number, localMs: number): void {
     const core = this.#core;
     if (core === undefined) return;
@@ -293,6 +307,9 @@ export class SimulatedHost {
           break;
         case "fetch-past":
           this.#fetching = { ...output, dueMs: nowMs + FETCH_MS };
+          break;
+        case "skip-ahead":
+          this.#skipping = { ...output, dueMs: nowMs + FETCH_MS };
           break;
         case "inquire":
           for (const address of output.addresses) {

@@ -17,9 +17,15 @@ import type { SeededRandom } from "../random.js";
 import type { Chunk } from "./chunk-files.js";
 import type { Answer, HostWorld, SessionClient, SimulatedConfig, SimulatedRequest } from "./host-world.js";
 import { NodeClock } from "./node-clock.js";
-import { type ReadBack, readBack } from "./read-back.js";
+import { canStartFrom, type ReadBack, readBack } from "./read-back.js";
 import { SimulatedDisk } from "./simulated-disk.js";
-import { type FetchOutput, type ReadEntries, type ReadOutput, SimulatedHost } from "./simulated-host.js";
+import {
+  type FetchOutput,
+  type ReadEntries,
+  type ReadOutput,
+  SimulatedHost,
+  type SkipOutput,
+} from "./simulated-host.js";
 import { SimulatedPast } from "./simulated-past.js";
 import { SimulatedSnapshots, type SnapshotFile } from "./simulated-snapshots.js";
 import type { PowerLoss } from "./stored-ledger.js";
@@ -78,6 +84,7 @@ export class SimulatedNode {
     this.#host = new SimulatedHost(this, world, {
       read: (output) => this.#read(output),
       fetch: (output, nowMs) => this.#fetch(output, nowMs),
+      skipAhead: (output, nowMs) => this.#skipAhead(output, nowMs),
     });
   }
 
@@ -321,10 +328,33 @@ export class SimulatedNode {
   }
 
   #fetch({ apiAddress, last }: FetchOutput, nowMs: number): boolean {
-    const chunk = this.#world.nodeAt?.(apiAddress)?.chunks.find((each) => each.isCommitted && each.last === last);
+    const other = this.#world.nodeAt?.(apiAddress);
+    const chunks = other === undefined ? [] : [...other.#past.aside, ...other.chunks];
+    const chunk = chunks.find((each) => each.isCommitted && each.last === last);
     const hasWorked = chunk !== undefined && this.#past.prepend(this.config.suite, chunk);
     this.#tellHeld(nowMs);
     return hasWorked;
+  }
+
+  #skipAhead({ apiAddresses, since, bytesMax }: SkipOutput, nowMs: number): boolean {
+    const { disk } = this;
+    const keys = { ...this.config, ledgerSecrets: disk.secrets ?? this.config.ledgerSecrets };
+    const helps = (file: SnapshotFile): boolean =>
+      file.seqno >= since && file.seqno > disk.ledger.lastSeqno && file.bytes.length <= bytesMax;
+    const file = apiAddresses
+      .flatMap((address) => this.#world.nodeAt?.(address)?.snapshots ?? [])
+      .flatMap((files) => (files.newest === undefined || files.isDamaged(files.newest) ? [] : files.newest))
+      .find((each) => helps(each) && canStartFrom(keys, each));
+    if (file === undefined || disk.failsToRead || disk.failsToWrite) return false;
+    const { committed } = this;
+    this.kill();
+    this.snapshots.keep(file);
+    this.#past.setAside(committed);
+    disk.ledger.startOver(file.seqno);
+    const found = readBack(this.config, disk, this.snapshots);
+    if (found.type !== "read") throw new Error(`a valid snapshot cannot be used: ${found.type}`);
+    this.#begin(found, nowMs);
+    return true;
   }
 
   #read(output: ReadOutput): ReadEntries {

@@ -17,6 +17,8 @@ export class SimulatedPast {
   readonly #ledger: StoredLedger;
   /** Oldest first. The ledger on the disk continues them without a gap. */
   readonly #archived: Chunk[] = [];
+  /** What the node had before it skipped ahead to a snapshot, oldest first. A gap follows. */
+  #aside: readonly Chunk[] = [];
 
   constructor(ledger: StoredLedger) {
     this.#ledger = ledger;
@@ -25,8 +27,18 @@ export class SimulatedPast {
   get held(): Extract<Input, { type: "held" }> {
     const firstOnDisk = this.#ledger.firstSeqno;
     const first = this.#archived[0]?.first ?? firstOnDisk;
-    const archives = this.#archived.length === 0 ? [] : [ARCHIVE];
-    return { type: "held", first, firstOnDisk, archives, wants: first > 1 ? first - 1 : undefined };
+    const archives = this.#archived.length + this.#aside.length === 0 ? [] : [ARCHIVE];
+    return { type: "held", first, firstOnDisk, archives, wants: first > 1 ? first - 1 : undefined, skipsAhead: true };
+  }
+
+  get aside(): readonly Chunk[] {
+    return this.#aside;
+  }
+
+  /** Keeps the committed chunks until the entries after them are fetched. Empty the ledger next. */
+  setAside(committed: number): void {
+    this.#aside = [...this.#aside, ...this.chunks(committed).filter(({ isCommitted }) => isCommitted)];
+    this.#archived.length = 0;
   }
 
   /** All chunks in the archive and on the disk, oldest first. */
@@ -42,13 +54,14 @@ export class SimulatedPast {
 
   /** @param entries - From entry 1 on. The archive gets only those that the disk lacks. */
   replaceArchive(entries: readonly Uint8Array[]): void {
+    this.#aside = [];
     const lacking = entries.slice(0, this.#ledger.firstSeqno - 1);
     this.#archived.splice(0, this.#archived.length, ...chunksOf(1, lacking, lacking.length));
   }
 
   /** @returns entries of one archived chunk, or none. */
   read(range: WantedRange): readonly Uint8Array[] {
-    const chunk = this.#archived.findLast(({ first }) => first <= range.from);
+    const chunk = [...this.#aside, ...this.#archived].findLast(({ first }) => first <= range.from);
     return chunk === undefined ? [] : entriesIn(chunk.first, chunk.entries, range);
   }
 
@@ -67,6 +80,11 @@ export class SimulatedPast {
     }
     if (oldest === undefined) this.#ledger.prepend(chunk.entries);
     else this.#archived.unshift(chunk);
+    this.#aside = this.#aside.filter(({ first }) => first < chunk.first);
+    for (let own = this.#aside.at(-1); own?.last === this.#ledger.firstSeqno - 1; own = this.#aside.at(-1)) {
+      this.#ledger.prepend(own.entries);
+      this.#aside = this.#aside.slice(0, -1);
+    }
     return true;
   }
 }

@@ -36,6 +36,8 @@ const STEP_MS = 183 * 86_400_000;
 const CLOCKS_COMPARED_MS = 150;
 /** What a write costs the primary during a burst. At all other times, work takes no time. */
 const SLOW_WRITE_MS = 60;
+/** A bad line loses larger frames. Heartbeats and key exchanges pass. */
+const BAD_LINE_BYTES = 4_000;
 
 export class SimulatedWorld implements World {
   readonly suite: CryptoSuite = simulatedSuite((length) => this.#cluster.random.bytes(length));
@@ -150,6 +152,18 @@ export class SimulatedWorld implements World {
     this.#cluster.until(() => bodies.size === puts.length);
     this.#costs.writeMs = 0;
     return puts.map((put) => bodies.get(put));
+  }
+
+  startOnBadLine(node: NodeNumber): void {
+    const late = this.#node(node);
+    const cluster = this.#cluster;
+    if (late.restart(cluster.nowMs) !== "up") throw new Error(`node ${node} does not start`);
+    const before = late.startsFromSnapshot;
+    cluster.network.setAdversary(({ to, payload }) =>
+      to === late.id && payload.length > BAD_LINE_BYTES ? [] : undefined,
+    );
+    cluster.until(() => late.startsFromSnapshot > before);
+    cluster.network.setAdversary(undefined);
   }
 
   async join(via: NodeNumber, as: "voter" | "spare"): Promise<NodeNumber> {

@@ -16,6 +16,8 @@ export interface Held extends Holding {
   readonly archives: readonly string[];
   /** The last entry of the chunk that the host would take from another node, if there is one. */
   readonly wants?: number | undefined;
+  /** Whether the host carries out the output `skip-ahead`. */
+  readonly skipsAhead?: boolean | undefined;
 }
 
 type Other = Pick<NetworkNode, "id" | "apiAddress">;

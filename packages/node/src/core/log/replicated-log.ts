@@ -13,7 +13,7 @@ import { equalBytes, type NodeId, type Seqno, seqno, type TxId, type WriteSet } 
 import type { ConsensusMessage } from "@sealane/wire/messages";
 import { overloaded } from "../../base/errors.js";
 import type { QueueState } from "../../base/vitals.js";
-import type { LogConfig } from "../state/config.js";
+import { type LogConfig, patienceOf } from "../state/config.js";
 import { type CurrentService, KnownServices } from "../state/known-services.js";
 import { type LogEntry, LogState, logEntry } from "../state/log-state.js";
 import type { Machine } from "../state/machine.js";
@@ -51,6 +51,8 @@ export class ReplicatedLog {
   /** Nodes that take part, but are not in the configuration. */
   #learners: readonly NodeId[] = [];
   #waitUntilMs = Number.POSITIVE_INFINITY;
+  /** The commit seqno in the last message from a primary, and when that arrived. */
+  #heard = { commitSeqno: 0, atMs: 0 };
   /** The time of the input that the replica is handling. */
   #inputMs = 0;
 
@@ -178,6 +180,14 @@ export class ReplicatedLog {
     if (message.type === "propose-request-vote" && this.#avoidsLeading) return;
     const entries = decoded.map((entry) => logEntry(entry, entry.writeSet, entry));
     this.#give({ type: "message", from, message, entries }, nowMs);
+    if (message.type === "append-entries" && message.view === this.replica.view)
+      this.#heard = { commitSeqno: message.commitSeqno, atMs: nowMs };
+  }
+
+  /** How far a primary has said that the log is committed; 0 if none has spoken lately. */
+  primaryCommit(nowMs: number): number {
+    const { commitSeqno, atMs } = this.#heard;
+    return nowMs - atMs < patienceOf(this.#config.timing) ? commitSeqno : 0;
   }
 
   /**

@@ -15,7 +15,7 @@
  *     member0.pem, member0.private.pem, member0.encryption.pem, member0.encryption.private.pem
  *                         the keys of the first member, if the service was founded without members
  *     backed-up           shows by its time when `sealane backup` last succeeded
- *     *.ignored           files that a node found and did not use, see `setAside`
+ *     *.ignored           files that a node does not use, see `setAside` and aside-chunks.ts
  *     occupant, lock.*    exist while a node runs here, see occupancy.ts
  *
  * The host of an attested node writes this directory too (docs/threat-model.md). So such a node

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
-import { LedgerError, LedgerSecrets, verifyLedger } from "@sealane/ledger";
+import { LedgerError, type LedgerFile, LedgerSecrets, verifyLedger } from "@sealane/ledger";
 import {
   type FoundLedger,
   inspectLedger,
@@ -18,13 +18,14 @@ import { type SnapshotName, verifySnapshotFile } from "@sealane/ledger/snapshot"
 import { errorMessage, hex, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { FaultError } from "../../base/errors.js";
-import { type HardState, Replay } from "../../core/state/replay.js";
+import { type HardState, Replay, type ReplayKeys } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
 import { nowMs } from "../shared/clock.js";
 import { asNodeError, NodeError } from "../shared/errors.js";
 import type { NodeKeys, ReadingKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
+import { finishSettingAside } from "./aside-chunks.js";
 import type { DataDir } from "./data-dir.js";
 import { PieceDigests } from "./piece-digests.js";
 import { diskWith } from "./room.js";
@@ -52,9 +53,8 @@ export interface Owner {
  * @throws NodeError `fault` if the files cannot be opened, do not verify, or do not fit together.
  */
 export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
-  const { suite, app, keys: own, keyring } = owner;
-  const { id, encryption } = own;
-  const keys = { suite, app, release: RELEASE, id, encryption, ledgerSecrets: keyring.ledgerSecrets };
+  const { suite } = owner;
+  const keys = replayKeysOf(owner);
   const stored = (await dataDir.findHardState()) ?? (await hintFor(dataDir, purpose));
   // The host can swap the files of an attested node. So only the primary says what is committed.
   const isNew = dataDir.attestation !== undefined && purpose === "resume";
@@ -62,6 +62,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
   const skip = ({ name }: SnapshotName, why: string): void =>
     dataDir.observer?.({ type: "snapshot-skipped", name, why, atMs: nowMs() });
   try {
+    await finishSettingAside(dataDir);
     const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath, dataDir.disk);
     const files = (await directory.list()).filter(({ committed }) => committed);
     const found = await findLedger(dataDir, suite, new Replay(keys, hardState ?? NOTHING_YET), files);
@@ -102,6 +103,21 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     const message = `The ledger of this node cannot be opened: ${errorMessage(cause)}. Check its files.`;
     throw new NodeError("fault", message, { cause });
   }
+}
+
+/** @throws LedgerError or FaultError unless the owner could start from this snapshot. */
+export async function checkStartsFrom(
+  { name, file }: { readonly name: SnapshotName; readonly file: Pick<LedgerFile, "size" | "read"> },
+  owner: Owner,
+): Promise<void> {
+  const named: LedgerFile = { name: name.name, size: file.size, read: (...range) => file.read(...range) };
+  const content = await contentOf({ file: () => Promise.resolve(named) }, { name, digests: new PieceDigests() }, owner);
+  if (content instanceof LedgerError) throw content;
+  new Replay(replayKeysOf(owner), NOTHING_YET, content);
+}
+
+function replayKeysOf({ suite, app, keys: { id, encryption }, keyring }: Owner): ReplayKeys {
+  return { suite, app, release: RELEASE, id, encryption, ledgerSecrets: keyring.ledgerSecrets };
 }
 
 /**

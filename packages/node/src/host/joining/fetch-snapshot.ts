@@ -55,6 +55,8 @@ export interface FetchOptions extends Asker {
   readonly since: Seqno;
   /** Where to store the file. */
   readonly snapshots: Pick<SnapshotStore, "receive">;
+  /** Whether a snapshot of this size is worth fetching. Default: every one is. */
+  readonly isWanted?: (bytes: number) => Promise<boolean>;
   readonly limits?: Partial<FetchLimits>;
 }
 
@@ -149,12 +151,20 @@ function download(options: FetchOptions, client: NodeClient) {
       const isUsable = name?.committed === true && name.seqno >= since;
       if (!isUsable && statusCode !== 404) throw new Error(`its answer ${statusCode} names no usable snapshot`);
       problems?.worked(what);
-      return isUsable ? name : "none";
+      return isUsable && (await hasWantedSize(url, name)) ? name : "none";
     } catch (cause) {
       handleFailure(url, cause);
       problems?.missed(what, cause);
       return "unreachable";
     }
+  }
+
+  async function hasWantedSize(url: string, { name }: SnapshotName): Promise<boolean> {
+    if (options.isWanted === undefined) return true;
+    const { statusCode, headers, body } = await ask("HEAD", `${url}${PATH}/${name}`, {});
+    body.resume();
+    if (statusCode !== 200) throw new Error(`its answer ${statusCode} does not say how large its snapshot is`);
+    return options.isWanted(Number(headers["content-length"]));
   }
 
   /**

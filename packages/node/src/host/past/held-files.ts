@@ -9,6 +9,7 @@ import { type FinishedChunk, finishedChunk, type Leaf, leafBefore } from "@seala
 import { type ArchiveNote, directoryStore, type FileLedger, ledgerFile, readArchiveNote } from "@sealane/ledger/files";
 import { errorCode, seqno } from "@sealane/wire";
 import type { Held } from "../../core/log/holdings.js";
+import { AsideChunks } from "../directory/aside-chunks.js";
 import type { DataDir } from "../directory/data-dir.js";
 import { nowMs } from "../shared/clock.js";
 import type { Problems } from "../shared/problems.js";
@@ -32,6 +33,9 @@ export class HeldFiles {
   readonly #open: (store: string | ArchiveStore) => Archive;
   readonly #given: readonly Archive[];
   #noted: readonly Archive[] = [];
+  readonly aside: AsideChunks;
+  /** Reads the chunks that are aside. They do not count as held, because a gap follows them. */
+  readonly #asideArchive: Archive;
   /** Undefined while it cannot be read. The node then fetches nothing. */
   #note: ArchiveNote | undefined;
   /** When this last noticed that chunks were moved into an archive. */
@@ -49,6 +53,8 @@ export class HeldFiles {
       return new Archive(typeof given === "string" ? directoryStore(given, disk) : given, disk, problems, isCommitted);
     };
     this.#given = (settings.archives ?? []).map(this.#open);
+    this.aside = new AsideChunks(dataDir);
+    this.#asideArchive = new Archive(this.aside, dataDir.disk, problems, isCommitted);
     this.#firstOnDisk = ledger.firstSeqno;
   }
 
@@ -56,7 +62,7 @@ export class HeldFiles {
     const firstOnDisk = this.#ledger.firstSeqno;
     const first = Math.min(firstOnDisk, this.#reach?.first ?? firstOnDisk);
     const archives = this.#archives.map(({ name }) => name);
-    return { first, firstOnDisk, archives, wants: this.#reach && this.#wanted(first)?.last };
+    return { first, firstOnDisk, archives, wants: this.#reach && this.#wanted(first)?.last, skipsAhead: true };
   }
 
   /** The chunk that the node would take next, and the folder for it. */
@@ -69,6 +75,7 @@ export class HeldFiles {
     const { ledgerPath, disk } = this.#dataDir;
     const note = await this.#problems.watch("find its archives", readArchiveNote(ledgerPath, disk));
     this.#note = note;
+    await this.#problems.watch("find the chunks that it has set aside", this.aside.find());
     // The host of an attested node must not choose which folders of the machine it uses.
     const folders = this.#dataDir.attestation === undefined ? (note?.folders ?? []) : [];
     const known = [...this.#given, ...this.#noted];
@@ -85,7 +92,7 @@ export class HeldFiles {
   /** Finds out how far back the archives reach. */
   async look(): Promise<void> {
     const firstOnDisk = this.#ledger.firstSeqno;
-    const archives = firstOnDisk === 1 ? [] : this.#archives;
+    const archives = firstOnDisk === 1 ? [] : this.#archives.filter((archive) => archive !== this.#asideArchive);
     await Promise.all(archives.map((archive) => archive.look(this.#movedMs)));
     const basis = [firstOnDisk, ...archives.map(({ sound }) => sound)];
     const before = this.#reach?.basis;
@@ -136,7 +143,7 @@ export class HeldFiles {
   }
 
   get #archives(): readonly Archive[] {
-    return [...new Set([...this.#given, ...this.#noted])];
+    return [...new Set([...(this.aside.isEmpty ? [] : [this.#asideArchive]), ...this.#given, ...this.#noted])];
   }
 
   /** What was archived from the disk never returns to it. A gap there is filled in the archive. */

@@ -1,5 +1,6 @@
 /** Carries out the core's outputs `read` and `fetch-past`, and tells it what the node holds. */
 import { join } from "node:path";
+import { readChunk } from "@sealane/ledger/backup";
 import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";
 import type { FetchPastOutput } from "../../core/features/holdings/backfill.js";
@@ -14,6 +15,7 @@ import { PastClient } from "./past-client.js";
 /** How often the node looks whether chunks were archived, in ms. */
 const LOOK_MS = 1_000;
 const FETCH = "fetch the entries before its first one";
+const RESTORE = "take back the chunks that it has set aside";
 
 interface Host {
   readonly asker: Asker;
@@ -32,6 +34,10 @@ export class PastHost {
   #looking: Promise<void> | undefined;
   /** Ends when no fetch writes to the directory. */
   #fetching: Promise<unknown> = Promise.resolve();
+  /** Ends when no chunk that was aside is being renamed. */
+  #restoring: Promise<unknown> = Promise.resolve();
+  /** A fetch and a chunk that comes back must not want the same name. */
+  #isFetching = false;
   #isStopped = false;
 
   constructor(site: PastSite, ledger: FileLedger, host: Host) {
@@ -50,11 +56,14 @@ export class PastHost {
     clearInterval(this.#timer);
     this.client.close();
     await this.#fetching;
+    await this.#restoring;
   }
 
   look(): Promise<void> {
     this.#looking ??= (async () => {
       await this.files.follow();
+      if (!this.#isFetching) this.#restoring = this.#site.problems.watch(RESTORE, this.#restoreAside());
+      await this.#restoring;
       await this.files.look();
       this.#looking = undefined;
       this.#tell();
@@ -85,17 +94,21 @@ export class PastHost {
 
   fetch(output: FetchPastOutput): void {
     const { problems } = this.#site;
-    this.#fetching = this.#fetch(output).then(
-      () => {
-        problems.worked(FETCH);
-        return true;
-      },
-      (cause: unknown) => {
-        if (!this.#isStopped) problems.missed(FETCH, cause);
-        return false;
-      },
-    );
+    this.#isFetching = true;
+    this.#fetching = this.#restoring
+      .then(() => this.#fetch(output))
+      .then(
+        () => {
+          problems.worked(FETCH);
+          return true;
+        },
+        (cause: unknown) => {
+          if (!this.#isStopped) problems.missed(FETCH, cause);
+          return false;
+        },
+      );
     void this.#fetching.then(async (hasWorked) => {
+      this.#isFetching = false;
       await this.#looking;
       if (!this.#isStopped) await this.look();
       this.#host.handle({ type: "past-fetched", hasWorked: hasWorked === true });
@@ -107,10 +120,7 @@ export class PastHost {
     const { files } = this;
     const folder = files.wanted?.last === last ? files.wanted.folder : undefined;
     if (folder === undefined) return;
-    const isStillWanted = async (): Promise<boolean> => {
-      await files.follow();
-      return files.wanted?.last === last && files.wanted.folder === folder;
-    };
+    const isStillWanted = (): Promise<boolean> => this.#isWanted(last, folder);
     const leaf = await files.leafBefore(last + 1);
     const draft = await this.client.chunk(apiAddress, last, (download) =>
       draftChunk(dataDir.disk, folder, keys.id, download, leaf),
@@ -123,6 +133,33 @@ export class PastHost {
     // or its note is here by now. Otherwise the chunk could stay behind, and leave a gap.
     if (await isStillWanted()) this.#ledger.prepend(draft.chunk);
     else await dataDir.disk.remove(join(folder, draft.chunk.name)).catch(unlessMissing);
+  }
+
+  /** The node's own chunks from before a snapshot come back once the entries after them are here. */
+  async #restoreAside(): Promise<void> {
+    const { aside } = this.files;
+    const { dataDir } = this.#site;
+    while (!this.#isStopped) {
+      await aside.removeFrom(this.#ledger.firstSeqno);
+      const chunk = aside.endingWith(this.#ledger.firstSeqno - 1);
+      if (chunk === undefined || !(await this.#isWanted(chunk.last, dataDir.ledgerPath))) return;
+      const [last] = await readChunk(chunk, chunk.last, chunk.last, 1).catch(() => []);
+      if (last === undefined || !this.#host.core.isCommittedEntry(last, chunk.last)) {
+        aside.forget(chunk);
+        throw new Error(`its copy of ${chunk.name} is damaged or gone, so it fetches that from another node`);
+      }
+      await dataDir.checkLately();
+      await aside.restore(chunk);
+      // As in `#fetch`, `ledger archive` may have begun meanwhile.
+      if (await this.#isWanted(chunk.last, dataDir.ledgerPath)) this.#ledger.prepend(chunk);
+      else await aside.setAside(chunk);
+    }
+  }
+
+  async #isWanted(last: number, folder: string): Promise<boolean> {
+    await this.files.follow();
+    const { wanted } = this.files;
+    return wanted?.last === last && wanted.folder === folder;
   }
 
   /** How far the archives reach is known only after the next look. */

@@ -7,11 +7,13 @@ import type { Holdings } from "../../log/holdings.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { Backfill, type FetchPastOutput } from "./backfill.js";
 import { LateNodes } from "./late-nodes.js";
+import { SkipAhead, type SkipAheadOutput } from "./skip-ahead.js";
 
-export function holdings(parts: NodeParts<FetchPastOutput>, known: Holdings): Feature {
+export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, known: Holdings): Feature {
   const { config, log, forwarder } = parts;
   const backfill = new Backfill(parts, known);
   const late = new LateNodes(config.id, log, known);
+  const skipAhead = new SkipAhead(parts, known);
   /** The view whose primary has this node's last report. */
   let reportedIn: number | undefined;
   let reportedMs = Number.NEGATIVE_INFINITY;
@@ -69,11 +71,12 @@ export function holdings(parts: NodeParts<FetchPastOutput>, known: Holdings): Fe
       },
     },
     on: {
-      held({ first, firstOnDisk, archives, wants }) {
+      held({ first, firstOnDisk, archives, wants, skipsAhead }) {
         isUrgent ||= first !== known.own?.first || firstOnDisk !== known.own.firstOnDisk;
-        known.own = { first, firstOnDisk, archives, wants };
+        known.own = { first, firstOnDisk, archives, wants, skipsAhead };
       },
       "past-fetched": ({ hasWorked }, nowMs) => backfill.handleFetched(hasWorked, nowMs),
+      "snapshot-missed": (_, nowMs) => skipAhead.handleMissed(nowMs),
       commit: (_, nowMs) => backfill.handleCommit(nowMs),
       membership: () => {
         isUrgent = true;
@@ -82,6 +85,7 @@ export function holdings(parts: NodeParts<FetchPastOutput>, known: Holdings): Fe
         if (nowMs >= dueMs()) report(nowMs);
         backfill.handleTurn(nowMs);
         late.handleTurn(nowMs);
+        skipAhead.handleTurn(nowMs);
       },
     },
   };
