@@ -5,6 +5,9 @@ import { expect, it } from "vitest";
 import { archive, chunksIn, expectProven, grow, holdingOf, OPTIONS, until, withPast, write } from "./past-world.js";
 import { copyOf, found, get, joined, joining, put, resume, resumeAll, verifyDirectory } from "./support.js";
 
+/** A node takes a snapshot when it has got nothing for three times as long. */
+const QUICK = { ...OPTIONS, electionTimeoutMs: 400 };
+
 it("a node that lacks more than the primary has in memory gets each entry once", async () => {
   const first = await found();
   for (let index = 0; index < 20; index++) await put(first, "wide", `${index}`.padEnd(1_000_000, "x"));
@@ -33,10 +36,10 @@ it("a voter skips ahead to a snapshot, also through a crash, and gets its own ch
   await Promise.all([first.node.stop(), second.node.stop()]);
   const archives = [await archive(first), await archive(second)];
   for (const folder of archives) await rename(folder, `${folder}.away`);
-  const { primary } = await resumeAll([first.dir, second.dir], OPTIONS);
+  const { primary, nodes } = await resumeAll([first.dir, second.dir], QUICK);
   await write(primary);
 
-  const late = await resume(third.dir, { ...OPTIONS, electionTimeoutMs: 200 });
+  const late = await resume(third.dir, QUICK);
   await late.until(() => late.events.some(({ type }) => type === "skipped-ahead"));
   const { to } = late.events.find(({ type }) => type === "skipped-ahead");
   await until(() => late.node.state().committed === primary.node.state().committed);
@@ -53,11 +56,14 @@ it("a voter skips ahead to a snapshot, also through a crash, and gets its own ch
   expect((await readdir(ledger)).filter((name) => name.endsWith(".ignored"))).toEqual([]);
   expect(await verifyDirectory(third.dir)).toMatchObject({ ok: true, firstSeqno: 1 });
 
-  // The same node, if its power had failed after it had set one chunk aside.
+  // The same node, if its power had failed after it had set one chunk aside. The primary
+  // knows that this node was further, so the others start anew too.
+  await Promise.all(nodes.map(({ node }) => node.stop()));
   await writeFile(join(before, "ledger", `aside_${to}.ignored`), "");
   await rename(join(before, "ledger", oldest), join(before, "ledger", `${oldest}.aside.ignored`));
   const crashed = await resume(before, OPTIONS);
   expect(crashed.node.state().lastSeqno).toBeGreaterThanOrEqual(to);
+  await resumeAll([first.dir, second.dir], QUICK);
   await until(() => holdingOf(crashed)?.firstOnDisk === 1);
   await crashed.node.stop();
   expect(await verifyDirectory(before)).toMatchObject({ ok: true, firstSeqno: 1 });
