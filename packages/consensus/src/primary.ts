@@ -134,8 +134,8 @@ export class Primary<E extends Entry> {
     } else if (acknowledged === peer.sentSeqno) {
       window.restart();
     } else if (acknowledged > peer.sentSeqno) {
-      // The peer still takes the messages that were on their way, so its NACK was an old one.
-      peer.sentSeqno = interruptedAt;
+      // The peer is further than its NACK said. So it may still take what is on its way.
+      if (window.bytes > 0) peer.sentSeqno = interruptedAt;
       window.resume();
     }
   }

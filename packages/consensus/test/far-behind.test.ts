@@ -90,6 +90,9 @@ describe("after a refusal", () => {
     nack(2);
     ack(2);
     expect(ack(10)).toBe("10-11 11-12");
+    const probing = primary();
+    probing.nack(2);
+    expect(probing.ack(10)).toBe("10-11 11-12");
   });
 });
 

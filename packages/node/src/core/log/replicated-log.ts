@@ -32,6 +32,8 @@ export class ReplicatedLog {
   readonly standing: OwnStanding;
   readonly state: LogState;
   readonly snapshots: Snapshots;
+  /** Until then this node's ACKs are lost, so that the primary sends it no more entries. */
+  acknowledgesFromMs = 0;
   readonly #config: LogConfig;
   readonly #machine: Machine;
   readonly #outputs: LogListeners["outputs"];
@@ -407,6 +409,8 @@ export class ReplicatedLog {
         this.#waitUntilMs = output.untilMs;
         break;
       case "send":
+        if (nowMs >= this.acknowledgesFromMs || !isAck(output.message)) this.#tell(output);
+        break;
       case "load":
       case "read-ready":
       case "read-refused":
@@ -462,6 +466,10 @@ export class ReplicatedLog {
       ...(introduction === undefined ? {} : { introduction }),
     });
   }
+}
+
+function isAck(message: ConsensusMessage): boolean {
+  return message.type === "append-entries-response" && message.success;
 }
 
 function changesIn(writeSet: WriteSet): number {

@@ -14,6 +14,8 @@ const PACE_HEARTBEATS = 10;
 const LEVEL_PATIENCES = 2;
 /** Applying this many entries takes longer than a restart, so such a node measures nothing. */
 const FAR_ENTRIES = 50_000;
+/** Such a node asks for no entries for this many `patienceMs`. A primary waits for one. */
+const QUIET_PATIENCES = 1 / 2;
 /** Hardly any entry is smaller. */
 const ENTRY_BYTES_MIN = 300;
 /** A node that gets no entry for this many `patienceMs` takes a snapshot of any size. */
@@ -77,7 +79,11 @@ export class SkipAhead {
     const now = { atMs: nowMs, lastSeqno, bytes: log.state.ledger.totalBytes, behind };
     if (behind >= FAR_ENTRIES && this.#attempts === 0) {
       this.#begin(this.#helpful(now, ENTRY_BYTES_MIN));
-      if (this.#isFetching) return;
+      if (this.#isFetching) {
+        // The entries would compete with the snapshot, and then be set aside.
+        log.acknowledgesFromMs = nowMs + QUIET_PATIENCES * patienceOf(config.timing);
+        return;
+      }
     }
     const before = this.#mark ?? now;
     const isStalled = lastSeqno <= before.lastSeqno;
@@ -91,6 +97,7 @@ export class SkipAhead {
   }
 
   handleMissed(nowMs: number): void {
+    this.#parts.log.acknowledgesFromMs = 0;
     this.#isFetching = false;
     this.#restsUntilMs = nowMs + Math.min(PAUSE_PACES_MAX, 2 ** this.#attempts) * this.#paceMs;
     this.#attempts += 1;
