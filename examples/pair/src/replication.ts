@@ -14,6 +14,7 @@ import { print, warn } from "./print.js";
 
 /** So many characters fit into one message in any language. */
 const TEXT_LENGTH_MAX = 65_536;
+const LOAD_COUNT = 10_000;
 
 export class Replication {
   /** The founder has none until the other node has joined. */
@@ -37,6 +38,7 @@ export class Replication {
       electionTimeoutMs: 1_000,
       patienceMs: 600_000, // The backup cannot lead alone, so the primary may wait long for it.
       restored: replayLog({ id: self.id, hardState, commitSeqno: seqno(0), entries }),
+      isInMemory: () => true,
       take: (entry) => {
         this.#drain(); // The ledger must first follow the earlier outputs.
         return ledger.accepts(entry);
@@ -122,6 +124,12 @@ export class Replication {
       case "send":
         this.#send(output.message);
         break;
+      case "load": {
+        // The replica has forgotten the sizes of these old entries. It sends as many as fit.
+        const entries = this.#ledger.entries.slice(output.from - 1, Math.min(output.through, output.from + LOAD_COUNT));
+        setImmediate(() => this.handle({ ...output, type: "loaded", entryBytes: entries.map(({ bytes }) => bytes) }));
+        break;
+      }
       case "commit":
         for (const entry of this.#ledger.entries.slice(this.#appliedCount, output.seqno)) {
           if ("text" in entry) print(`consensus: committed ${formatTxId(entry)}: ${safeText(entry.text)}`);
