@@ -24,7 +24,7 @@ export class SendWindow {
   #interruptedAt: Seqno | undefined;
   /** Where the last probe began. */
   #probedAt: Seqno | undefined;
-  /** The token of the open `load` output. After a failure it is "failed" until the next heartbeat. */
+  /** The token of the open `load` output. A failed load waits for the next heartbeat. */
   load: number | "failed" | undefined;
 
   get bytes(): number {

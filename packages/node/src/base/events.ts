@@ -66,7 +66,7 @@ export type Happening =
     }
   /** The node has started without one of its snapshots. */
   | { readonly type: "snapshot-skipped"; readonly name: string; readonly why: string }
-  /** The node was very far behind. It continues from a snapshot, and fetches these entries later. */
+  /** The node was far behind. It continues from a snapshot, and fetches these entries later. */
   | { readonly type: "skipped-ahead"; readonly from: number; readonly to: number }
   /**
    * Work in the background fails, and the node keeps trying. `what` completes the sentence "This

@@ -135,7 +135,7 @@ export class PastHost {
     else await dataDir.disk.remove(join(folder, draft.chunk.name)).catch(unlessMissing);
   }
 
-  /** The node's own chunks from before a snapshot come back once the entries after them are here. */
+  /** The node's chunks from before a snapshot come back once the entries after them are here. */
   async #restoreAside(): Promise<void> {
     const { aside } = this.files;
     const { dataDir } = this.#site;
