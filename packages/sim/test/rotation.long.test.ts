@@ -92,6 +92,22 @@ describe.each(["rotate-ledger-secret", "rotate-service-key"] as const)("%s: a ne
   });
 });
 
+it("a node that has missed a new service key follows a primary that it has never known", () => {
+  const { cluster, nodes } = startCluster(1);
+  const [first, second, late] = nodes;
+  late.kill();
+  const fourth = cluster.join(first);
+  cluster.remove(second, first);
+  second.kill();
+  cluster.rotate(first, "rotate-service-key");
+  write(cluster, "missed");
+  first.kill();
+  expect(late.restart(cluster.nowMs)).toBe("up");
+  cluster.until(() => cluster.primary === fourth, 60_000);
+  write(cluster, "after");
+  expect(readFrom(cluster, late, "missed")).toBe(1);
+});
+
 it.each(seeds(6))("a new secret loses no acknowledged write, with faults: seed %i", (seed) => {
   const { cluster, nodes } = startCluster(99 + seed);
   const { random } = cluster;

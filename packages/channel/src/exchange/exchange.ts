@@ -298,8 +298,13 @@ export class Exchange {
     this.failures += 1;
   }
 
+  /**
+   * A peer that has missed a change of the service key refuses the new certificate. If it does not
+   * know this node's address, it never begins itself. So every second attempt shows the old one.
+   */
   protected createAttempt(): Attempt {
-    return startInit(this.party);
+    const previous = this.failures % 2 === 1 ? this.party.trust.previous : undefined;
+    return startInit(this.party, previous?.certificate);
   }
 
   protected send(payload: Uint8Array, step: ExchangeStep): void {

@@ -72,7 +72,7 @@ export interface PeerKeys {
 }
 
 /** Makes a signed init. Each one has a new ephemeral key and a new nonce. */
-export function startInit(party: Party): Attempt {
+export function startInit(party: Party, certificate: Uint8Array = party.self.certificate): Attempt {
   const { suite, self, peer } = party;
   const ephemeral = suite.generateKeyPair(SHARE_CURVE);
   const unsigned = encodeInitUnsigned({
@@ -80,7 +80,7 @@ export function startInit(party: Party): Attempt {
     responder: peer,
     nonce: suite.randomBytes(HANDSHAKE_NONCE_BYTES),
     share: ephemeral.publicKey.point,
-    certificate: self.certificate,
+    certificate,
   });
   // H1 = SHA-384(init without its signature)
   const init = withSignature(party, "init", unsigned, suite.sha384(unsigned));

@@ -26,7 +26,7 @@ function newNode(): { readonly id: NodeId; readonly keyPair: KeyPair; certificat
 /** This node, after the service got a new key. */
 const own = newNode();
 let outputs = new OutputQueue<Output>();
-function peersAfterRotation(): Peers {
+function peersAfterRotation(nodes): Peers {
   const certificate = own.certificateFrom(service);
   const addresses = { nodeAddress: "127.0.0.1:1", apiAddress: "127.0.0.1:2" };
   const timing = { electionTimeoutMs: 5_000, heartbeatMs: 100, commitTimeoutMs: 3_000 };
@@ -37,6 +37,7 @@ function peersAfterRotation(): Peers {
   const previous = {
     serviceCertificate: old.certificate,
     certificate: own.certificateFrom(old),
+    nodes,
   };
   outputs = new OutputQueue();
   return new Peers(config, { certificate, service: { ...service, previous } }, outputs, () => {});
@@ -66,9 +67,9 @@ function canTalk(peers: Peers, { id, keyPair, certificateFrom }: ReturnType<type
 }
 
 it("after a change of the service key, nodes on record may still show the old one, and strangers may not", () => {
-  const peers = peersAfterRotation();
   const behind = newNode();
   const thief = newNode();
+  const peers = peersAfterRotation([behind.id, thief.id]);
   const addresses = { nodeAddress: "127.0.0.1:3", apiAddress: "127.0.0.1:4" };
   peers.update([{ id: behind.id, status: "trusted", ...addresses }], 0);
   expect(canTalk(peers, behind)).toBe(true);

@@ -285,7 +285,8 @@ export class Peers {
         },
         // Anyone who has the previous service key can make a certificate for a stranger.
         get previous() {
-          return isRecorded() ? identities.service.previous : undefined;
+          const { previous } = identities.service;
+          return isRecorded() && previous?.nodes.includes(peer) === true ? previous : undefined;
         },
         trusted: (node) => this.#peers.has(node),
         curves: nodeCurves(identities.service.keyPair.publicKey.curve),

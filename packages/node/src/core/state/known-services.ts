@@ -22,6 +22,8 @@ export interface PreviousService {
   readonly serviceCertificate: Uint8Array;
   /** This node's certificate from that identity, DER. */
   readonly certificate: Uint8Array;
+  /** The nodes that were trusted at the change. The others never knew that identity. */
+  readonly nodes: readonly string[];
 }
 
 export interface CurrentService extends ServiceKeys {
@@ -68,6 +70,7 @@ export class KnownServices {
       own && {
         serviceCertificate: pemDecode("CERTIFICATE", rotation.previous),
         certificate: pemDecode("CERTIFICATE", own),
+        nodes: Object.keys(rotation.certificates),
       };
     const introduction = rotation && pemDecode("CERTIFICATE", rotation.introduction);
     const shown = { certificate, previous: previous || undefined, introduction };
