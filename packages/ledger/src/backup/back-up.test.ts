@@ -3,13 +3,14 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { startNode } from "../../test/backup-node.js";
 import { createNode, createService, servicePem, suite } from "../../test/fixture.js";
-import { proveSnapshot } from "../../test/state.js";
+import { proveSnapshot, takeSnapshot } from "../../test/state.js";
 import { backupDirectory } from "../files/directory-store.js";
 import { ledgerDirectory } from "../files/ledger-directory.js";
 import { MemoryDisk } from "../testing/memory-disk.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { backUp } from "./back-up.js";
 import { type BackupPlace, backupContents } from "./place.js";
+import { planRestore } from "./restore-plan.js";
 
 const options = { suite, serviceCertificate: servicePem };
 
@@ -183,4 +184,25 @@ test("copies snapshots with their proof, and keeps as many as asked", async () =
   const names = (await place.files()).map(({ name }) => name);
   expect(names.filter((name) => name.startsWith("snapshots/"))).toEqual(snapshots.slice(1));
   await check(place);
+});
+
+test("a node that has just begun from a snapshot gives no backup that cannot be restored", async () => {
+  const source = await startNode();
+  const place = backupDirectory("place", new MemoryDisk());
+  await source.write(30);
+  const at = source.log.lastSeqno;
+  const snapshot = takeSnapshot(source.log);
+  await source.write(1);
+  const { evidence, signature, file } = proveSnapshot(source.log, snapshot);
+  source.disk.put(`snapshots/snapshot_${at}_${evidence.seqno}.committed`, file);
+  const after = async () => (await source.ledger.files()).filter(({ name }) => !name.startsWith("ledger_1-"));
+  const run = (files) => backUp({ ...source, ledger: { files } }, place, options);
+  for (const files of [async () => [], after])
+    await expect(run(files)).rejects.toThrow(`nothing was backed up: the node begins with a snapshot of entry ${at}`);
+  expect(await place.files()).toEqual([]);
+
+  source.append(evidence, signature);
+  await source.write(1);
+  expect(await run(after)).toMatchObject({ startsAt: at + 1 });
+  expect(await planRestore(place)).toMatchObject({ startsAt: at + 1 });
 });

@@ -74,7 +74,7 @@ export interface BackedUp {
 /**
  * Brings a backup up to date. The first run copies everything, and later ones what is new.
  * @throws {LedgerError} `other-service` if the place belongs to another service, `gap` if the node
- * no longer has all entries that the place lacks, and the errors of `verifyLedger`, with a message
+ * does not have all entries that the place lacks, and the errors of `verifyLedger`, with a message
  * that names the bad file. What was in the place before stays usable. If only a snapshot or an
  * earlier chunk is bad, the run first copies all the rest.
  * @example
@@ -192,8 +192,10 @@ async function prepare(source: BackupSource, held: LedgerSource, place: BackupPl
   let snapshots = await committedSnapshots(held);
   if (ownLast === undefined) {
     // A node that began with a snapshot may have no entries yet.
-    checkReaches(snapshots.at(-1)?.seqno ?? 0, due, lastFile);
-    return undefined;
+    const base = snapshots.at(-1)?.seqno;
+    checkReaches(base ?? 0, due, lastFile);
+    if (base === undefined) return undefined;
+    throw tooEarly(base);
   }
   const files = await place.files();
   const before = await newestCheckpoint(files);
@@ -230,6 +232,9 @@ async function prepare(source: BackupSource, held: LedgerSource, place: BackupPl
   const lostByNode = holesIn(parts)[0] ?? (ownLast < due ? { first: ownLast + 1, last: due } : undefined);
 
   const plan = planBackup({ chunks, tail, snapshots }, names);
+  const ownFirst = parts[0]?.first ?? 1;
+  if (ownFirst > 1 && placeLast === 0 && plan.snapshots.length + names.snapshots.length === 0)
+    throw tooEarly(ownFirst - 1);
   const newFiles = [
     ...plan.chunks.map((chunk) => renamed(chunk.file, `${LEDGER_FOLDER}${chunk.name}`)),
     ...(plan.tail === undefined ? [] : [renamed(plan.tail.file, tailName(plan.tail))]),
@@ -237,6 +242,13 @@ async function prepare(source: BackupSource, held: LedgerSource, place: BackupPl
   ];
   const earlier = planEarlier(chunks, names);
   return { files, names, before, after, newFiles, earlier, failures, lostByNode, last: found.lastSigned };
+}
+
+/** A snapshot can be restored only with the later entry that records it. */
+function tooEarly(snapshot: number): LedgerError {
+  const what = `the node begins with a snapshot of entry ${snapshot}, and has too few committed entries after it`;
+  const advice = "Back up again when the node has caught up, or back up another node";
+  return new LedgerError("gap", `nothing was backed up: ${what}. ${advice}`);
 }
 
 async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnings: string[]): Promise<Copied> {
