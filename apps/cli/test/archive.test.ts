@@ -121,11 +121,11 @@ test("after archiving, the other commands work and say where the ledger starts",
     expect(part).toMatchObject({ code: 0, err: [] });
     expect(part.out.slice(0, 3)).toEqual([
       "ledger ok: 2 entries, 1 signature, 1 snapshot",
-      "starts with entry 5: earlier entries were archived and not checked",
+      "starts with entry 5: earlier entries are archived or not fetched yet, and were not checked",
       "their result is in snapshot_4_5.committed, which the service signed",
     ]);
     const shown = await command("ledger", "show", path);
-    expect(shown.err).toEqual(["this ledger starts with entry 5. Earlier entries were archived"]);
+    expect(shown.err).toEqual(["this ledger starts with entry 5. Earlier ones are archived or not fetched yet"]);
     expect(shown.out[0]).toMatch(/^2\.5 /);
   }
   const again = await command("ledger", "archive", data, target);

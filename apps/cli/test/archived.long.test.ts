@@ -64,6 +64,7 @@ test("archived entries are checked, backed up and restored, and those that are g
   // An archive that is kept elsewhere is taken out of the note.
   await rm(join(dataDir, "archives.json"));
   expect(await verified()).toMatchObject({ code: 0 });
+  expect((await command("recover", "--dry-run", "--data-dir", dataDir)).out).toContain("missing: the entries 1 to");
 
   // What is left of a ledger that has lost its end is valid in itself.
   const names = (await readdir(join(dataDir, "ledger"))).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));

@@ -41,10 +41,11 @@ async function recoverNode(io: Io, flags: RecoverFlags): Promise<void> {
       return { type: "recover" };
     });
   }
-  const { kept, dropped } = await plan();
+  const { kept, missing, dropped } = await plan();
   await (await import("../ledger/recovery-plan.js")).checkRecoverable(dataDir, attestation !== undefined);
   const lines = [
     kept,
+    ...(missing === undefined ? [] : [missing]),
     ...dropped,
     "lost: everything that only the other nodes have",
     "replaced: the key of the service. The other nodes can never take part again",

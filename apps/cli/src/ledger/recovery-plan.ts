@@ -1,17 +1,20 @@
 /** Says what `sealane recover` keeps and drops. It only reads the directory. */
 
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError, type LedgerSource, verifyLedger } from "@sealane/ledger";
 import { lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
 import { holding } from "@sealane/ledger/internal";
+import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { nodeFiles, notedByNode } from "@sealane/operate/internal";
 import { formatTxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 
 export interface RecoveryPlan {
   readonly kept: string;
+  /** The line about the first entries, if the node's disk lacks them. */
+  readonly missing?: string;
   /** The lines about what the directory has now, and will no longer have. */
   readonly dropped: readonly string[];
 }
@@ -20,11 +23,14 @@ export interface RecoveryPlan {
 export async function planRecovery(dataDir: string, isAttested: boolean): Promise<RecoveryPlan> {
   const disk = isAttested ? confinedDisk(dataDir) : nodeDisk;
   try {
-    const { last, damage } = await planRestore(filesOf(dataDir, isAttested));
+    const { last, damage, startsAt } = await planRestore(filesOf(dataDir, isAttested));
     const written = await lastWritten(ledgerDirectory(join(dataDir, "ledger"), disk));
     const unsigned = written === last.seqno + 1 ? `entry ${written}` : `the entries ${last.seqno + 1} to ${written}`;
     return {
       kept: `the service will have everything up to ${formatTxId(last)}`,
+      ...(startsAt !== undefined && {
+        missing: `missing: the entries 1 to ${startsAt - 1}. Their values stay, but their history and proofs need an archive or a backup`,
+      }),
       dropped: [
         ...(written > last.seqno ? [`lost: ${unsigned}, which no signature covers`] : []),
         ...(damage === undefined ? [] : [`lost: what cannot be read after that (${damage})`]),
@@ -32,9 +38,18 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
     };
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;
-    const why = cause.code === "not-found" ? "it has no signed entries" : cause.message;
+    const why = await reasonOf(cause, filesOf(dataDir, isAttested));
     throw new CliError(`the ledger in "${dataDir}" does not show what a recovery would keep: ${why}`, { cause });
   }
+}
+
+/** A node that has just begun from a snapshot can recover, although no restore could. */
+async function reasonOf({ code, message }: LedgerError, files: LedgerSource): Promise<string> {
+  const snapshots = (await files.files().catch(() => [])).map(({ name }) => parseSnapshotName(basename(name)));
+  const newest = Math.max(0, ...snapshots.map((name) => (name?.committed === true ? name.seqno : 0)));
+  if (newest > 0 && (code === "not-found" || code === "no-snapshot"))
+    return `it has too few entries beside its snapshot of entry ${newest}. If the node has just taken that snapshot, a recovery continues from it`;
+  return code === "not-found" ? "it has no signed entries" : message;
 }
 
 /**

@@ -31,7 +31,7 @@ export async function show(
   const { ledger: source } = await openLedgerFiles(directory);
   const keys = await readLedgerSecrets(secrets);
   const first = Math.min(...(await source.files()).flatMap(({ name }) => firstSeqnoOf(name)));
-  if (from < first) io.warnLine(`this ledger starts with entry ${first}. Earlier entries were archived`);
+  if (from < first) io.warnLine(`this ledger starts with entry ${first}. Earlier ones are archived or not fetched yet`);
   // The last entry may be incomplete, after a crash or while a node writes it. `entriesFrom` stops
   // before it.
   for await (const stored of entriesFrom(source, from)) {

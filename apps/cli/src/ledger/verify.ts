@@ -94,11 +94,11 @@ function resultLines(result: LedgerVerified): string[] {
   ];
 }
 
-/** If the first entries were archived, says where the ledger starts. */
+/** If the first entries are elsewhere, says where the ledger starts. */
 function startLines({ firstSeqno, base }: LedgerVerified): string[] {
   if (base === undefined) return [];
   return [
-    `starts with entry ${firstSeqno}: earlier entries were archived and not checked`,
+    `starts with entry ${firstSeqno}: earlier entries are archived or not fetched yet, and were not checked`,
     `their result is in ${base.file}, which the service signed`,
   ];
 }

@@ -87,6 +87,12 @@ test("refuses other claims than those of the transaction", async () => {
   expect(await codeFor(5, { claims: CLAIMS })).toBe("claims-mismatch");
 });
 
+test("does not deny a transaction that is older than the ledger's first entry", async () => {
+  const file = concatBytes(new Uint8Array(8), ...entries.slice(5));
+  const later = buildReceipt(memorySource(new Map([["ledger_6", file]])), { view: V2, seqno: seqno(2) }, options);
+  await expect(later).rejects.toMatchObject({ code: "not-found", message: expect.stringContaining("but later ones") });
+});
+
 test("has a code for each reason why there is no receipt", async () => {
   expect(await codeFor(10)).toBe("not-found");
   expect(await codeFor(2, {}, openChunk([]))).toBe("not-found");

@@ -84,6 +84,10 @@ export async function buildReceipt(
   const committed = options.committed ?? (await lastCommitted(source));
   let entry: DecodedEntry | undefined;
   for await (const { seqno, bytes } of entriesFrom(source, txId.seqno)) {
+    if (entry === undefined && seqno > txId.seqno) {
+      const what = `this ledger has no entry ${txId.seqno}, but later ones, so it cannot show ${formatTxId(txId)}`;
+      throw new LedgerError("not-found", `${what}. Use a node, an archive or a backup that has that entry`);
+    }
     // Only this one entry is decrypted, not those between it and the signature.
     const decoded = decodeEntry(suite, seqno === txId.seqno ? secrets : undefined, bytes.slice());
     if (decoded.seqno !== seqno)
