@@ -141,9 +141,11 @@ export function statusLines(
 function lateTexts({ best, late }: Lateness): string[] {
   if (late === undefined)
     return standingOf(best).canCommit ? ["unknown, because not all nodes answer at their addresses"] : [];
+  const { missing } = standingOf(best);
   return late.map((lag) => {
+    const isSilent = missing.some(({ id }) => id === lag.id);
     const { nodeAddress = "an unknown address", spare } = best.nodes.find(({ id }) => id === lag.id) ?? {};
-    return `${lag.id} at ${nodeAddress}${spare ? ", a spare," : ""} ${lagText(lag)}`;
+    return `${lag.id} at ${nodeAddress}${spare ? ", a spare," : ""} ${lagText(lag, isSilent)}`;
   });
 }
 

@@ -119,7 +119,9 @@ function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past, lat
   const own = states.find(({ nodeId }) => nodeId === node.id);
   const lag = late?.find(({ id }) => id === node.id);
   const condition = conditionOf(node, own, best);
-  const note = lag && [`It ${lagText(lag)}.`, ...(condition.note === null ? [] : [condition.note])].join(" ");
+  const note =
+    lag &&
+    [`It ${lagText(lag, condition.state === "bad")}.`, ...(condition.note === null ? [] : [condition.note])].join(" ");
   return {
     id: node.id,
     address: node.apiAddress,

@@ -6,7 +6,7 @@ import { soundnessOf } from "./soundness.js";
 function watch(seconds, committed, held) {
   const lags = new LagWatch();
   return Array.from({ length: 4 * seconds + 1 }, (_, at) =>
-    lags.look(250 * at, committed(at / 4), new Map([["b", held(at / 4)]]))?.map(lagText),
+    lags.look(250 * at, committed(at / 4), new Map([["b", held(at / 4)]]))?.map((lag) => lagText(lag)),
   );
 }
 
@@ -66,4 +66,8 @@ test.each([
   const lateNodes = [...late].map((id) => ({ id, entries: 9, gainPerSecond: 0 }));
   const canCommit = reason.startsWith("can commit");
   expect(soundnessOf(state, lateNodes)).toMatchObject({ canCommit, isHealthy, reason });
+});
+
+test("the figure for a silent node is only a lower bound, and has no pace", () => {
+  expect(lagText({ id: "b", entries: 1, gainPerSecond: -1 }, true)).toBe("lacks at least 1 entry");
 });

@@ -46,9 +46,13 @@ export class LagWatch {
   }
 }
 
-/** Says how far a node is, and whether it gains. The text follows the name of the node. */
-export function lagText({ entries, gainPerSecond }: LateNode): string {
-  const lacks = `lacks ${entries} ${entries === 1 ? "entry" : "entries"}`;
+/**
+ * Says how far a node is, and whether it gains. The text follows the name of the node.
+ * @param isSilent - A primary that has never heard from a node counts only its own entries.
+ */
+export function lagText({ entries, gainPerSecond }: LateNode, isSilent = false): string {
+  const lacks = `lacks ${isSilent ? "at least " : ""}${entries} ${entries === 1 ? "entry" : "entries"}`;
+  if (isSilent) return lacks;
   if (gainPerSecond === 0) return `${lacks}, and does not gain`;
   return `${lacks}, and ${gainPerSecond > 0 ? "gains" : "loses"} ${Math.abs(gainPerSecond)} a second`;
 }
