@@ -57,7 +57,8 @@ const VIEWS_MS = 600_000;
 export function* checkProgress<Input, Output>(options: ProgressOptions<Input, Output>): Phase {
   const { cluster, random, clients, history } = options;
   const viewsMs = cluster.reached.has("stolen-key-views") ? VIEWS_MS : 0;
-  yield* within(cluster, RETURN_MS + viewsMs, "all nodes are back", () => cluster.changing === 0 && isSettled(cluster));
+  const isBack = (): boolean => cluster.changing === 0 && isSettled(cluster) && !mayReplace(cluster);
+  yield* within(cluster, RETURN_MS + viewsMs, "all nodes are back", isBack);
   const core = majority(cluster, random);
   options.turnClientsTo(core);
   const apart = cluster.places.flatMap((node, place) => (core.includes(node) ? [] : [place]));
@@ -132,6 +133,19 @@ function isSettled(cluster: Cluster): boolean {
     const [known, pending] = replication?.configurations ?? [];
     return known?.seqno === current.seqno && pending === undefined;
   });
+}
+
+/**
+ * Whether the primary may be about to put a spare in the place of a voter that it has not heard
+ * yet. That voter would then no longer help the majority that was chosen for the check.
+ */
+function mayReplace({ primary, nowMs, electionTimeoutMs }: Cluster): boolean {
+  const state = primary?.state(nowMs);
+  if (state?.nodes.some(({ spare }) => spare) !== true) return false;
+  const { peers = [], configurations = [] } = primary?.replication ?? {};
+  const ownMs = primary?.clock.read(nowMs) ?? nowMs;
+  const voters = peers.filter(({ node }) => configurations[0]?.nodes.includes(node));
+  return voters.some(({ lastAckMs }) => ownMs - lastAckMs >= electionTimeoutMs);
 }
 
 /** Random nodes that are up and are a majority of every active configuration. */
