@@ -57,6 +57,7 @@ test("each command that the page shows works in a terminal", { timeout: 1_200_00
 
   const kill = commands.killCommands(target, second.pid);
   expect(JSON.parse(await shell(kill.curl))).toMatchObject({ nodeId: first.id });
-  await expect.poll(() => shell(commands.effectCommands(target).sealane)).toContain(`missing:     ${second.id}`);
+  const effect = () => shell(commands.effectCommands(target).sealane).catch((failed) => failed);
+  await expect.poll(effect).toMatchObject({ code: 1, stdout: expect.stringContaining(`missing:     ${second.id}`) });
   expect(commands.killCommands(target, first.pid).sealane).toBe(`kill -9 ${first.pid}`);
 });

@@ -100,7 +100,13 @@ it.each([
   await third.node.stop();
   await put(primary, "k"); // The third node is behind now, so it cannot lead.
   await Promise.all([primary.node.stop(), backup.node.stop()]);
-  const elsewhere = async () => ({ ...timing, ...(await free(LISTEN.host)), ...(!movesApi && { api: undefined }) });
+  // A node is refused at an address that another one has on record.
+  const old = [primary, backup, third].flatMap(({ node }) => [node.nodeAddress, node.apiAddress]);
+  const elsewhere = async () => {
+    const { node, api } = await free(LISTEN.host);
+    if ([node, api].some(({ host, port }) => old.includes(`${host}:${port}`))) return elsewhere();
+    return { ...timing, node, api: movesApi ? api : undefined };
+  };
   const hub = await resume(third.dir, await elsewhere());
   const nodes = [hub];
   for (const { dir } of [primary, backup]) {
