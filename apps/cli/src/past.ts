@@ -38,7 +38,10 @@ async function pastAt(client: Client): Promise<PastState | undefined> {
 export function pastText(past: PastState | undefined): string {
   const first = past && firstHeld(past);
   if (past === undefined || first === undefined) return "unknown";
-  const whole = past.nodes.filter(({ holds, answers }) => answers && holds?.first === 1).length;
+  const isLate = (id: string): boolean => past.late?.some((node) => node.id === id) === true;
+  const whole = past.nodes.filter(({ id, holds, answers }) => answers && holds?.first === 1 && !isLate(id)).length;
+  if (first === 1 && whole === 0)
+    return "UNCLEAR: only a late node has the first entries, and it may lack the next ones";
   if (first === 1) return `whole on ${whole} of ${past.nodes.length} ${past.nodes.length === 1 ? "node" : "nodes"}`;
   const lacking = `the entries 1 to ${first - 1}`;
   if (past.nodes.some(({ holds }) => holds === null))

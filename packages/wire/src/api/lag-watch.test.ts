@@ -71,3 +71,12 @@ test.each([
 test("the figure for a silent node is only a lower bound, and has no pace", () => {
   expect(lagText({ id: "b", entries: 1, gainPerSecond: -1 }, true)).toBe("lacks at least 1 entry");
 });
+
+test("a node gains, although a new primary has first taken it to be level", () => {
+  const looks = watch(
+    4,
+    () => 9_000,
+    (second) => (second < 1 ? 9_000 : 1_000 * second),
+  );
+  expect(looks.at(-1)).toEqual(["lacks 5000 entries, and gains 1000 a second"]);
+});

@@ -36,7 +36,8 @@ export class LagWatch {
     if (due === undefined && lacking.length > 0) return undefined;
     return lacking.map(([id, seqno]) => {
       const entries = committed - seqno;
-      const first = this.#looks.find((look) => look.held.has(id) && look.atMs < nowMs);
+      // A higher number was the guess of a new primary, which had not heard from the node yet.
+      const first = this.#looks.find((look) => (look.held.get(id) ?? Infinity) <= seqno && look.atMs < nowMs);
       if (first === undefined) return { id, entries, gainPerSecond: 0 };
       const gained = Math.max(0, first.committed - (first.held.get(id) ?? 0)) - entries;
       // A slow gain or loss is rounded away from 0, which means that nothing changes.

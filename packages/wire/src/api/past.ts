@@ -49,12 +49,16 @@ export const parseHolding: Parser<Holding> = documentParser("holding of a node",
 export const parsePastState: Parser<PastState> = documentParser("state of the past", PastState);
 
 /**
- * @param without - A node that does not count, because it will leave.
+ * @param without - A node that does not count, because it will leave. Then late nodes do not count
+ * either, because their ledgers may end before those of the others begin.
  * @returns the first entry that a node which answers has. 1 means that the past is whole. Undefined
  * if no such node has said what it holds.
  */
-export function firstHeld({ nodes }: PastState, without?: string): number | undefined {
-  const firsts = nodes.flatMap(({ id, holds, answers }) => (answers && id !== without ? (holds?.first ?? []) : []));
+export function firstHeld({ nodes, late = [] }: PastState, without?: string): number | undefined {
+  const absent = without === undefined ? [] : [without, ...late.map(({ id }) => id)];
+  const firsts = nodes.flatMap(({ id, holds, answers }) =>
+    answers && !absent.includes(id) ? (holds?.first ?? []) : [],
+  );
   return firsts.length === 0 ? undefined : Math.min(...firsts);
 }
 

@@ -17,18 +17,21 @@ export function assertNotLastHolder(
   nowMs: number,
 ): void {
   const past = holdings.state(nowMs);
-  if (livenessOf(id) === "silent" || holdings.own === undefined || firstHeld(past, id) === 1) return;
+  if (livenessOf(id) === "silent" || holdings.own === undefined) return;
+  // Just after an election, the primary cannot say yet whether the other holders are late.
+  const mayHaveGap = past.late === undefined && past.nodes.some(({ holds }) => (holds?.first ?? 1) > 1);
+  if (firstHeld(past, id) === 1 && !mayHaveGap) return;
   const answering = past.nodes.filter((node) => livenessOf(node.id) !== "silent");
   const unknown = answering.filter(({ holds }) => holds === null);
   const awaited = unknown.filter((node) => holdings.isAwaited(node.id, nowMs));
   // A node of an earlier release says nothing, and nobody can fetch from it.
   if (unknown.length > awaited.length) return;
   const only = heldOnlyBy(past, id);
-  const isUnclear = firstHeld(past, id) === undefined && answering.length > 1;
+  const isUnclear = (mayHaveGap || firstHeld(past, id) === undefined) && answering.length > 1;
   if (only === undefined && !isUnclear) return;
   const what =
     only === undefined
-      ? "The other nodes have not said yet which entries they hold"
+      ? "The other nodes are late, or have not said yet which entries they hold"
       : `Only this node holds the entries ${only.first} to ${only.last}, which the other nodes are still fetching`;
   const advice = 'Vote again when "sealane status" shows that another node has them';
   throw new RequestError("overloaded", `${what}. ${advice}. To remove it all the same, stop it first.`);
