@@ -1,5 +1,5 @@
 /** What commands make of the files that were archived from the directory of a node. */
-import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
@@ -65,6 +65,20 @@ test("archived entries are checked, backed up and restored, and those that are g
   await rm(join(dataDir, "archives.json"));
   expect(await verified()).toMatchObject({ code: 0 });
   expect((await command("recover", "--dry-run", "--data-dir", dataDir)).out).toContain("missing: the entries 1 to");
+
+  // A node that has heard of later commits gives no complete backup. A recovery outdates its note.
+  const { view } = node.state();
+  const backUpWith = async (note) => {
+    await writeFile(join(dataDir, "behind.json"), JSON.stringify({ version: 1, ...note }));
+    return command("backup", join(dir, "part"), "--data-dir", dataDir);
+  };
+  expect(await backUpWith({ view, seqno: 9_000 })).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/^incomplete/),
+    err: expect.stringContaining("the node is behind: its service has committed the entries up to 9000"),
+  });
+  expect(await backUpWith({ view: view - 1, seqno: 9_000 })).toMatchObject({ code: 0 });
+  expect(await backUpWith({ view, seqno: 50 })).toMatchObject({ code: 0 });
 
   // What is left of a ledger that has lost its end is valid in itself.
   const names = (await readdir(join(dataDir, "ledger"))).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));

@@ -45,7 +45,14 @@ export interface Outcome {
 export function namesOf(way: Way, { stopped }: World): string[] {
   const held = readdirSync(stopped, { recursive: true }).map(String);
   const small = ["node.private.json", "lease.json", "archives.json", "occupant", "node.pid", "backed-up"];
-  const written = ["node.json.tmp", "state.json.tmp", "service.pem.tmp", "ledger/ledger_1", PLANTED_SNAPSHOT];
+  const written = [
+    "node.json.tmp",
+    "state.json.tmp",
+    "service.pem.tmp",
+    "behind.json",
+    "ledger/ledger_1",
+    PLANTED_SNAPSHOT,
+  ];
   const backup = way === "restore" ? ["", ...held, "archives.json"].map((name) => join("backup", name)) : [];
   return [...new Set([...held, ...small, ...written, ...backup])].sort();
 }

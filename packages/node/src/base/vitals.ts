@@ -12,6 +12,8 @@ export interface Vitals {
    * answered it, only the entries since the election count. Empty elsewhere.
    */
   readonly behind: ReadonlyMap<NodeId, number>;
+  /** On a backup: the last seqno that its primary has lately called committed, or 0. */
+  readonly primaryCommit?: number;
   /**
    * How far this machine's clock is ahead of the median of all nodes' clocks, give or take a
    * second. Undefined while the node compares them.

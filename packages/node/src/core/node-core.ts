@@ -254,7 +254,8 @@ export class NodeCore {
     const { clockAheadMs } = this.#parts.machine;
     const past = this.#holdings.state(this.#nowMs);
     const ledgerAheadMs = this.#parts.machine.ledgerAheadMs(this.#nowMs);
-    return { queues: this.#features.queues, behind: this.#log.behind, clockAheadMs, ledgerAheadMs, past };
+    const [behind, primaryCommit] = [this.#log.behind, this.#log.primaryCommit(this.#nowMs)];
+    return { queues: this.#features.queues, behind, primaryCommit, clockAheadMs, ledgerAheadMs, past };
   }
 
   state(nowMs: number): NodeState {

@@ -11,6 +11,7 @@ import { type CertificateSource, certificateOfNode, withCertificate } from "../c
 import { OperateError, requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
+import { knownCommit } from "./known-commit.js";
 import { lastSignature, lastSignedAlone } from "./unnoted.js";
 
 export interface BackUpNodeOptions {
@@ -70,6 +71,7 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   };
   const place = { ...backupPlace(store), ...stoppable(backupPlace(store), signal) };
   const settings = { suite: nativeSuite, dryRun, ...(snapshotsKept !== undefined && { snapshotsKept }) };
+  const lackedBy = await knownCommit(dataDir, source.snapshots);
   const done = await withCertificate(serviceCertificate, (pem) =>
     backUp(source, place, { ...settings, serviceCertificate: pem }),
   );
@@ -82,6 +84,11 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   }
   const found: Omit<NodeBackedUp, "ok" | "problems"> = { ...done, leftOut, ...(lacksState && { lacksState }) };
   const problems = await problemsOf(dataDir, found);
+  const committed = lackedBy(done.last);
+  if (committed !== undefined && committed > (leftOut?.last ?? 0)) {
+    const what = `the node is behind: its service has committed the entries up to ${committed} at least`;
+    problems.push(`${what}. Back up again when the node has caught up, or back up another node`);
+  }
   const warnings = [...(done.warnings ?? [])];
   // Without a new note, the alerts of the node go off.
   if (problems.length === 0 && !dryRun)

@@ -19,7 +19,7 @@ import { fieldsOf, fromUtf8, type WriteSet } from "@sealane/wire";
 
 const NODES_TABLE = "public:ccf.gov.nodes.info";
 /** The name of a snapshot that has its receipt (docs/spec/ledger.md §10.1). */
-const SNAPSHOT_NAME = /^snapshot_(\d+)_\d+\.committed$/;
+export const SNAPSHOT_NAME = /^snapshot_(\d+)_\d+\.committed$/;
 
 /**
  * Only an entry that a signature follows can be committed.
@@ -91,7 +91,7 @@ async function nodeIdIn(dataDir: string): Promise<string | undefined> {
   return typeof nodeId === "string" ? nodeId : undefined;
 }
 
-function jsonIn(text: string): unknown {
+export function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

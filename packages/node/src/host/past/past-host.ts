@@ -8,6 +8,7 @@ import type { Input } from "../../core/input.js";
 import type { ReadOutput } from "../../core/log/entry-reads.js";
 import type { NodeCore } from "../../core/node-core.js";
 import type { Asker } from "../joining/node-client.js";
+import { BehindNote } from "./behind-note.js";
 import { HeldFiles, type PastSite } from "./held-files.js";
 import { draftChunk } from "./keep-chunk.js";
 import { PastClient } from "./past-client.js";
@@ -19,7 +20,7 @@ const RESTORE = "take back the chunks that it has set aside";
 
 interface Host {
   readonly asker: Asker;
-  readonly core: Pick<NodeCore, "isCommittedEntry">;
+  readonly core: Pick<NodeCore, "isCommittedEntry" | "replication" | "vitals">;
   handle(input: Input): void;
 }
 
@@ -30,6 +31,7 @@ export class PastHost {
   readonly #ledger: FileLedger;
   readonly #host: Host;
   readonly #timer: NodeJS.Timeout;
+  readonly #behind: BehindNote;
   #told = "";
   #looking: Promise<void> | undefined;
   /** Ends when no fetch writes to the directory. */
@@ -46,7 +48,11 @@ export class PastHost {
     this.#host = host;
     this.files = new HeldFiles(ledger, site, (bytes, at) => host.core.isCommittedEntry(bytes, at));
     this.client = new PastClient(() => host.asker);
-    this.#timer = setInterval(() => void this.look(), LOOK_MS).unref();
+    this.#behind = new BehindNote(site);
+    this.#timer = setInterval(() => {
+      this.#behind.look(host.core);
+      void this.look();
+    }, LOOK_MS).unref();
     this.#tell();
     void this.look();
   }
@@ -57,6 +63,7 @@ export class PastHost {
     this.client.close();
     await this.#fetching;
     await this.#restoring;
+    await this.#behind.settled();
   }
 
   look(): Promise<void> {

@@ -1,0 +1,23 @@
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { DataDir } from "../directory/data-dir.js";
+import { Problems } from "../shared/problems.js";
+import { BehindNote } from "./behind-note.js";
+
+it("the note stays until the node has what its primary had committed", async () => {
+  const dir = await mkdtemp(join(tmpdir(), "sealane-behind-"));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const note = new BehindNote({ dataDir: new DataDir(dir), problems: new Problems() });
+  const look = async (lastSeqno, primaryCommit) => {
+    note.look({ replication: { view: 3, lastSeqno }, vitals: { primaryCommit } });
+    await note.settled();
+    return readFile(join(dir, "behind.json"), "utf8").then(JSON.parse, () => "none");
+  };
+  expect(await look(10, 10)).toBe("none");
+  expect(await look(10, 50)).toEqual({ version: 1, view: 3, seqno: 50 });
+  expect(await look(20, 0)).toMatchObject({ seqno: 50 }); // The primary is gone.
+  expect(await look(60, 70)).toMatchObject({ seqno: 70 });
+  expect(await look(75, 72)).toBe("none");
+});
