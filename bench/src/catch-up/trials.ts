@@ -97,8 +97,15 @@ async function miss({ servers, relays, generator, tell }: Setup, mib: number, { 
 async function underLoad<T>({ generator }: Setup, best: Best, work: () => Promise<T>): Promise<T> {
   const load = { ...LARGE, inFlight: IN_FLIGHT_MAX, perSecond: best.perSecond / 2, ms: 2 * TRIAL_MS_MAX };
   // The first answers need a round trip, so the rate is steady only after a moment.
-  const working = sleep(ROUND_MS / 3).then(work);
-  const [result] = await Promise.all([working.finally(() => generator.end()), generator.run(load)]);
+  const working = async () => {
+    try {
+      await sleep(ROUND_MS / 3);
+      return await work();
+    } finally {
+      await generator.end();
+    }
+  };
+  const [result] = await Promise.all([working(), generator.run(load)]);
   return result;
 }
 
