@@ -84,7 +84,7 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   }
   const found: Omit<NodeBackedUp, "ok" | "problems"> = { ...done, leftOut, ...(lacksState && { lacksState }) };
   const problems = await problemsOf(dataDir, found);
-  const committed = lackedBy(done.last);
+  const committed = await lackedBy(done.last);
   if (committed !== undefined && committed > (leftOut?.last ?? 0)) {
     const what = `the node is behind: its service has committed the entries up to ${committed} at least`;
     problems.push(`${what}. Back up again when the node has caught up, or back up another node`);
