@@ -15,6 +15,6 @@ test.each(seeds(60))("a late node catches up on the line of seed %i", (seed) => 
     delayMs: random.pick([1, 10, 40]),
     load: random.pick([0, 0.2, 0.5]),
     mishaps: random.pick([0, 0, 1, 3]),
-    snapshotEvery: random.pick([undefined, 50]),
+    snapshotEvery: random.pick([0, 50]) || undefined,
   });
 });
