@@ -109,7 +109,7 @@ async function underLoad<T>({ generator }: Setup, best: Best, work: () => Promis
   return result;
 }
 
-/** Starts the late backup, and tells its lag until it is level or gains no more. */
+/** Starts the late backup, and reports its lag until it is level or no longer gains. */
 async function follow({ servers, generator, tell }: Setup, absence: Absence): Promise<Chase> {
   const committed = async (index: number): Promise<number> =>
     Number((await servers.nodes[index]?.worker.call("progress"))?.committed.split(".")[1] ?? 0);

@@ -10,8 +10,8 @@ it("the note stays until the node has what its primary had committed", async () 
   const dir = await mkdtemp(join(tmpdir(), "sealane-behind-"));
   onTestFinished(() => rm(dir, { recursive: true }));
   const note = new BehindNote({ dataDir: new DataDir(dir), problems: new Problems() });
-  const look = async (lastSeqno, primaryCommit) => {
-    note.look({ replication: { view: 3, lastSeqno }, vitals: { primaryCommit } });
+  const look = async (lastSeqno, primaryCommit, view = 3) => {
+    note.look({ replication: { view, lastSeqno }, vitals: { primaryCommit } });
     await note.settled();
     return readFile(join(dir, "behind.json"), "utf8").then(JSON.parse, () => "none");
   };
@@ -20,4 +20,8 @@ it("the note stays until the node has what its primary had committed", async () 
   expect(await look(20, 0)).toMatchObject({ seqno: 50 }); // The primary is gone.
   expect(await look(60, 70)).toMatchObject({ seqno: 70 });
   expect(await look(75, 72)).toBe("none");
+
+  // A false claim in one view does not hide the lag in the next one.
+  await look(75, 1e15);
+  expect(await look(75, 90, 4)).toMatchObject({ view: 4, seqno: 90 });
 });

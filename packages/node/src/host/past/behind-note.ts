@@ -9,8 +9,8 @@ const NOTE = "note for its backups that it is behind";
 
 export class BehindNote {
   readonly #site: Pick<PastSite, "dataDir" | "problems">;
-  /** The seqno in the file, or 0 if this process has not written one. */
-  #noted = 0;
+  /** What this process has written to the file. */
+  #noted: { readonly view: number; readonly seqno: number } | undefined;
   #writing: Promise<unknown> | undefined;
 
   constructor(site: Pick<PastSite, "dataDir" | "problems">) {
@@ -21,11 +21,14 @@ export class BehindNote {
   look(core: Pick<NodeCore, "replication" | "vitals">): void {
     const { view, lastSeqno } = core.replication;
     const { primaryCommit: seqno = 0 } = core.vitals;
-    const isBehind = seqno > Math.max(lastSeqno, this.#noted);
-    const isLevel = this.#noted > 0 && lastSeqno >= Math.max(seqno, this.#noted);
+    const noted = this.#noted;
+    // The thief of a node's key can claim any seqno. That must not hide those of later views.
+    const isBehind = seqno > Math.max(lastSeqno, noted?.view === view ? noted.seqno : 0);
+    const isLevel = noted !== undefined && lastSeqno >= Math.max(seqno, noted.seqno);
     if (this.#writing !== undefined || !(isBehind || isLevel)) return;
-    const written = this.#site.dataDir.noteBehind(isBehind ? { view, seqno } : undefined).then(() => {
-      this.#noted = isBehind ? seqno : 0;
+    const next = isBehind ? { view, seqno } : undefined;
+    const written = this.#site.dataDir.noteBehind(next).then(() => {
+      this.#noted = next;
     });
     this.#writing = this.#site.problems.watch(NOTE, written).finally(() => {
       this.#writing = undefined;

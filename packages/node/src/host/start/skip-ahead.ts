@@ -29,7 +29,7 @@ export interface LateHost {
 
 /**
  * Fetches a snapshot while the node keeps running, and makes sure that it can start from it.
- * @returns undefined if there is none. The observer hears of a failure.
+ * @returns undefined if no node has a usable snapshot. It reports a failure to the observer.
  */
 export async function fetchAhead(
   site: Site,
