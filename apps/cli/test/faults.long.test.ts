@@ -19,7 +19,7 @@ need("unshare", "prlimit");
 
 /** Runs a program with a small disk of its own. This needs no rights. */
 const SMALL_DISK = ["unshare", "--user", "--map-root-user", "--mount", "sh", "-c"];
-const MOUNT = 'mount -t tmpfs -o size=32m tmpfs "$0" && exec "$@"';
+const MOUNT = 'mount -t tmpfs -o size=32m,nr_inodes=500 tmpfs "$0" && exec "$@"';
 const FLAGS = [
   ...[...LISTEN, "--monitor", "127.0.0.1:0", "--json"],
   ...["--election-timeout", "3000", "--replace-after", "30000", "--log-level", "info", "--log-json"],
@@ -232,16 +232,34 @@ test("a node with a full disk hands over, waits, and continues", async () => {
   await logs(first, { event: "room", state: "low", level: "warn" });
   await shows(first, "/metrics", 'sealane_role{role="backup"} 1');
   await shows(first, "/metrics", 'sealane_disk_state{state="low"} 1');
+  const backUp = (...flags) => command(["backup", join(root, "backup"), "--data-dir", first.dir, ...flags]);
+  await eventually(async () => expect(await backUp()).toMatchObject({ code: 0 }));
 
   await writeUntilFull(filler);
   await append("x".repeat(10_000)); // the others have room
   await logs(first, { event: "room", state: "full", level: "error" });
   await shows(first, "/ready", "503 not ready: the disk of this node is full");
   await shows(first, "/metrics", 'sealane_disk_state{state="full"} 1');
+  // The node has no room to note that it lacks the last write.
+  const incomplete = { code: 1, err: expect.stringContaining("the node's disk is full") };
+  expect(await backUp("--dry-run")).toMatchObject(incomplete);
+  expect(await backUp()).toMatchObject({ ...incomplete, out: [expect.stringMatching(/^incomplete/)] });
 
   await filler.truncate(0);
   await filler.close();
   await logs(first, { event: "room", state: "ok" });
+  await shows(first, "/ready", "200 ready");
+  await eventually(async () => expect(await backUp()).toMatchObject({ code: 0 }));
+
+  // A disk without a free inode is full too, although it has free blocks.
+  const inodes = join(first.dir, "..", "inodes");
+  await mkdir(inodes);
+  const fill = async () => {
+    for (let count = 0; ; count++) await writeFile(join(inodes, `${count}`), "");
+  };
+  await expect(fill()).rejects.toMatchObject({ code: "ENOSPC" });
+  expect(await backUp()).toMatchObject(incomplete);
+  await rm(inodes, { recursive: true });
   await shows(first, "/ready", "200 ready");
 });
 

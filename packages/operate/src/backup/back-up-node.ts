@@ -11,6 +11,7 @@ import { type CertificateSource, certificateOfNode, withCertificate } from "../c
 import { OperateError, requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
+import { isDiskFull } from "./full-disk.js";
 import { knownCommit } from "./known-commit.js";
 import { lastSignature, lastSignedAlone } from "./unnoted.js";
 
@@ -72,6 +73,7 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   const place = { ...backupPlace(store), ...stoppable(backupPlace(store), signal) };
   const settings = { suite: nativeSuite, dryRun, ...(snapshotsKept !== undefined && { snapshotsKept }) };
   const lackedBy = await knownCommit(dataDir, source.snapshots);
+  const wasFull = await isDiskFull(dataDir, !dryRun);
   const done = await withCertificate(serviceCertificate, (pem) =>
     backUp(source, place, { ...settings, serviceCertificate: pem }),
   );
@@ -88,6 +90,11 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   if (committed !== undefined && committed > (leftOut?.last ?? 0)) {
     const what = `the node is behind: its service has committed the entries up to ${committed} at least`;
     problems.push(`${what}. Back up again when the node has caught up, or back up another node`);
+  }
+  // The only node of a service confirms nothing that its own disk lacks.
+  if (wasFull && (reached === undefined || (await lastSignedAlone(dataDir, source, reached)) < reached)) {
+    const what = "the node's disk is full, so the other nodes may have committed entries that it could not store";
+    problems.push(`${what}. Make room and back up again, or back up another node`);
   }
   const warnings = [...(done.warnings ?? [])];
   // Without a new note, the alerts of the node go off.

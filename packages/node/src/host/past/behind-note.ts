@@ -19,7 +19,9 @@ export class BehindNote {
 
   /** A file that stays after a crash does no harm, because the ledger grows beyond its seqno. */
   look(core: Pick<NodeCore, "replication" | "vitals">): void {
-    const { view, lastSeqno } = core.replication;
+    const { view } = core.replication;
+    // While a write waits for room, the log is longer than the files. The note may still fit.
+    const lastSeqno = this.#site.dataDir.room.state === "full" ? 0 : core.replication.lastSeqno;
     const { primaryCommit: seqno = 0 } = core.vitals;
     const noted = this.#noted;
     // The thief of a node's key can claim any seqno. That must not hide those of later views.

@@ -1,0 +1,34 @@
+/** Finds out whether a node can still store anything. One that cannot leaves no sign of its lag. */
+import { randomUUID } from "node:crypto";
+import { open, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { diskMeter } from "@sealane/node";
+import { errorCode } from "@sealane/wire";
+
+const NO_ROOM = ["ENOSPC", "EDQUOT"];
+
+/** @param mayWrite - Tries a file too, because free blocks say nothing of a quota or of inodes. */
+export async function isDiskFull(dataDir: string, mayWrite: boolean): Promise<boolean> {
+  const space = await diskMeter(dataDir)().catch(() => undefined);
+  // Some network file systems give no sizes.
+  if (space !== undefined && space.sizeBytes > 0 && space.freeBytes === 0) return true;
+  if (!mayWrite) return false;
+  try {
+    await tryFile(join(dataDir, `room.${randomUUID()}.tmp`));
+    return false;
+  } catch (error) {
+    // A backup needs no right to write there.
+    return NO_ROOM.includes(errorCode(error) ?? "");
+  }
+}
+
+async function tryFile(path: string): Promise<void> {
+  const file = await open(path, "wx");
+  try {
+    // An open file needs no name, so a run that is killed now leaves nothing.
+    await rm(path);
+    await file.writeFile("\n");
+  } finally {
+    await file.close();
+  }
+}
