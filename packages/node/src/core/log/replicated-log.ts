@@ -4,12 +4,11 @@
  * core. It knows no feature. The only entries of its own are signatures and evidence of snapshots.
  */
 import type { LeasePromise, Replica, Input as ReplicaInput, Output as ReplicaOutput } from "@sealane/consensus";
-import { pemDecode, pemEncode } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import type { DecodedEntry, LedgerSecret } from "@sealane/ledger";
 import type { LedgerEntry } from "@sealane/ledger/append";
 import { snapshotEvidence } from "@sealane/ledger/snapshot";
-import { equalBytes, type NodeId, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
+import { type NodeId, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
 import { overloaded } from "../../base/errors.js";
 import type { QueueState } from "../../base/vitals.js";
@@ -17,11 +16,12 @@ import { type LogConfig, patienceOf } from "../state/config.js";
 import { type CurrentService, KnownServices } from "../state/known-services.js";
 import { type LogEntry, LogState, logEntry } from "../state/log-state.js";
 import type { Machine } from "../state/machine.js";
-import { configurationIn, endorsedCertificates, serviceInfo, singleIn, succession } from "../state/tables.js";
+import { configurationIn, serviceInfo, singleIn, succession } from "../state/tables.js";
 import { HandOver } from "./hand-over.js";
 import { LogChanges } from "./log-changes.js";
 import type { LogListeners } from "./log-output.js";
 import { openReplica } from "./open-replica.js";
+import { OwnCertificate } from "./own-certificate.js";
 import { PendingAppends } from "./pending-appends.js";
 import { SigningPolicy } from "./signing-policy.js";
 import { Snapshots } from "./snapshots.js";
@@ -42,13 +42,7 @@ export class ReplicatedLog {
   readonly #pending = new PendingAppends();
   readonly #changes: LogChanges;
   readonly #services: KnownServices;
-  #certificate: { readonly der: Uint8Array; readonly pem: string };
-  /** The service certificate that the host knows, DER. */
-  #shownService: Uint8Array;
-  /** Whether the host has got an introduction from this core. */
-  #showsIntroduction = false;
-  /** Differs after each committed change of the certificates. */
-  #followedChanges: number | undefined;
+  readonly #certificate: OwnCertificate;
   readonly #handOver = new HandOver();
   /** Nodes that take part, but are not in the configuration. */
   #learners: readonly NodeId[] = [];
@@ -63,10 +57,9 @@ export class ReplicatedLog {
     this.#config = config;
     ({ machine: this.#machine, outputs: this.#outputs, tell: this.#tell } = parts);
     this.state = "replay" in start ? start.replay.state : new LogState(config);
-    this.#certificate = { der: config.certificate, pem: pemEncode("CERTIFICATE", config.certificate) };
     this.#signing = new SigningPolicy(config.signing);
     this.#services = new KnownServices(config);
-    this.#shownService = config.service.certificate;
+    this.#certificate = new OwnCertificate(config, this.#services, this.#outputs);
     const begunFrom = "replay" in start ? start.replay.startedAt : undefined;
     this.snapshots = new Snapshots(suite, this.state, parts, config.snapshotEvery, begunFrom);
     this.#changes = new LogChanges(this.state, this.snapshots, this.#pending, parts);
@@ -80,7 +73,7 @@ export class ReplicatedLog {
     if ("replay" in start) {
       this.state.compact(this.replica.commitSeqno);
       // The records of a service that is being recovered hold the previous identity's certificate.
-      if (start.type === "resume") this.#followCertificate();
+      if (start.type === "resume") this.#certificate.follow(this.store);
       if (start.replay.secretsAreStale) this.#changes.keepSecrets();
     }
     this.#drain(nowMs);
@@ -94,7 +87,7 @@ export class ReplicatedLog {
 
   /** This node's certificate, DER. At first it is the one in `config`, later the committed one. */
   get certificate(): Uint8Array {
-    return this.#certificate.der;
+    return this.#certificate.current.der;
   }
 
   get store(): Store {
@@ -330,7 +323,7 @@ export class ReplicatedLog {
       nodeId: id,
       keyPair,
       // Receipts need a certificate from the identity that signs with the node.
-      certificatePem: this.state.certificateOf(id) ?? this.#certificate.pem,
+      certificatePem: this.state.certificateOf(id) ?? this.#certificate.current.pem,
       endsChunk: this.snapshots.isDue(seqno(this.replica.lastSeqno + 1)),
     });
     this.#signing.handleSignature(entry.seqno, nowMs);
@@ -396,7 +389,7 @@ export class ReplicatedLog {
       case "commit":
         this.#signing.handleCommit(this.replica.commitSeqno, nowMs);
         this.#changes.handleCommit(output.seqno, this.#reconfigures(output.seqno));
-        this.#followCertificate();
+        this.#certificate.follow(this.store);
         this.#outputs.observeTraffic?.({ type: "commit", txId: this.#txIdAt(output.seqno) });
         break;
       case "role":
@@ -442,29 +435,6 @@ export class ReplicatedLog {
     const isCommittedNow = (changedAt = 0): boolean => changedAt > this.store.committedSeqno && changedAt <= at;
     const serviceChangedAt = this.store.read("latest").changedAt(serviceInfo.name);
     return isCommittedNow(this.replica.configurations[0]?.seqno) || isCommittedNow(serviceChangedAt);
-  }
-
-  #followCertificate(): void {
-    const committed = this.store.read("committed");
-    const changes = committed.changedAt(endorsedCertificates.name) + committed.changedAt(serviceInfo.name);
-    if (changes === this.#followedChanges) return;
-    this.#followedChanges = changes;
-    const { certificate, introduction } = this.#services.in(committed);
-    const isSameService = equalBytes(certificate, this.#shownService);
-    // A joiner can have the introduction before its own record.
-    const given = isSameService ? this.#certificate.pem : undefined;
-    const pem = committed.map(endorsedCertificates).get(this.#config.id) ?? given;
-    const lacksIntroduction = introduction !== undefined && !this.#showsIntroduction;
-    if (pem === undefined || (pem === given && !lacksIntroduction)) return;
-    this.#showsIntroduction = introduction !== undefined;
-    this.#certificate = { der: pemDecode("CERTIFICATE", pem), pem };
-    this.#shownService = certificate;
-    this.#outputs.push({
-      type: "certificate",
-      certificate: this.certificate,
-      serviceCertificate: certificate,
-      ...(introduction === undefined ? {} : { introduction }),
-    });
   }
 }
 
