@@ -77,7 +77,7 @@ function Card(props: Omit<Safeguard, "facts"> & { readonly title: string; readon
 }
 
 function NodeRow({ node }: { readonly node: Node }) {
-  const { id, address, state, role, note, committed, firstSeqno, release, uptimeMs } = node;
+  const { id, address, state, role, note, committed, release, uptimeMs } = node;
   return (
     <tr data-state={state}>
       <td>
@@ -98,16 +98,17 @@ function NodeRow({ node }: { readonly node: Node }) {
       <td class="mono" data-head="Committed">
         {committed ?? "–"}
       </td>
-      <td data-head="Holds">{holdsText(firstSeqno)}</td>
+      <td data-head="Holds">{holdsText(node)}</td>
       <td data-head="Release">{release ?? "–"}</td>
       <td data-head="Up for">{uptimeMs === null ? "–" : span(uptimeMs)}</td>
     </tr>
   );
 }
 
-function holdsText(firstSeqno: number | null): string {
+/** A node in trouble may lack the newest entries. */
+function holdsText({ firstSeqno, state }: Node): string {
   if (firstSeqno === null) return "–";
-  return firstSeqno === 1 ? "all entries" : `from entry ${firstSeqno}`;
+  return firstSeqno === 1 && state === "good" ? "all entries" : `from entry ${firstSeqno}`;
 }
 
 function span(ms: number): string {
