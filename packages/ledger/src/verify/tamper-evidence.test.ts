@@ -1,6 +1,6 @@
 /**
  * The verifier finds whatever is done to a small ledger and names the first bad entry. These tests
- * sample the single-bit flips; `tamper-evidence.long.test.ts` tries every byte. They also remove,
+ * sample the single-bit flips; `ledger-flips.deep.test.ts` tries every bit. They also remove,
  * swap, repeat and cut every entry and chunk, with names and positions tables that fit.
  */
 import { describe, expect, test } from "vitest";
