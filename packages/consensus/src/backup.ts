@@ -51,6 +51,11 @@ export class Backup<E extends Entry> {
     state.follow(from);
     if (message.round !== undefined) state.lease?.handleRound(message.view, message.round);
     if (message.prevSeqno < log.commitSeqno) {
+      if (this.#continuesCommitted(message, entries)) {
+        const rest = { ...message, prevSeqno: log.commitSeqno, prevView: message.viewOfSeqno };
+        this.receiveAppendEntries(from, rest, entries.slice(log.commitSeqno - message.prevSeqno));
+        return;
+      }
       // This node may have fetched a snapshot, or the primary may probe after an old NACK. The
       // primary has everything that is committed here.
       if (state.sender.bounded || !log.configurations.includes(state.id))
@@ -90,6 +95,16 @@ export class Backup<E extends Entry> {
     }
     this.#commitIfPossible(message);
     this.#ack(from, message.seqno, message.round);
+  }
+
+  /**
+   * Whether a message has the last committed entry, and more after it. A primary with windows
+   * counts those as sent. Without them, this node would refuse the whole window behind the message.
+   */
+  #continuesCommitted({ prevSeqno, seqno: last, viewOfSeqno }: AppendEntries, entries: readonly E[]): boolean {
+    const { log, sender } = this.#state;
+    const isWhole = entries.length === last - prevSeqno;
+    return sender.bounded && isWhole && last > log.commitSeqno && log.viewOf(log.commitSeqno) === viewOfSeqno;
   }
 
   /**

@@ -170,6 +170,15 @@ describe("a backup with windows", () => {
     expect(answers(node.persistAll())).toEqual(["ACK 3", "NACK 3"]);
   });
 
+  test("takes the new entries of a repeated message that begins below its commit", () => {
+    const node = Bench.restored(b, ENTRIES.slice(0, 5), { ...LIMITS, commit: 4 });
+    expect(answers(node.receive(a, ...appendEntries(2, ENTRIES, 2, 8)))).toEqual(["ACK 8"]);
+    expect(answers(node.receive(a, ...appendEntries(2, ENTRIES, 8, 9)))).toEqual(["ACK 9"]);
+    // This message has other entries in the place of committed ones.
+    const other = [...ENTRIES.slice(0, 2), ...log("3 3 3 3 3 3 3 3 3 3s").slice(2)];
+    expect(answers(node.receive(a, ...appendEntries(3, other, 2, 10)))).toEqual(["ACK 4"]);
+  });
+
   test("says how far it is when a message begins below its commit", () => {
     const node = Bench.restored(b, ENTRIES.slice(0, 10), { ...LIMITS, commit: 10 });
     expect(answers(node.receive(a, ...appendEntries(2, ENTRIES, 2, 2)))).toEqual(["ACK 10"]);
