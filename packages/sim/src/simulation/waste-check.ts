@@ -27,7 +27,9 @@ type Header = Extract<NodeEvent, { type: "header" }>;
 /** One direction between two nodes. */
 interface Link {
   /** The messages that were sent and have not arrived, oldest first. */
-  underWay: string[];
+  underWay: { readonly name: string; readonly answersLate: boolean }[];
+  /** Whether the next message is the answer to one that came out of its order. */
+  answersLate: boolean;
   /** How often the sender may still go back. */
   excuses: number;
   /** What the sender has sent as the primary of this view. */
@@ -61,7 +63,9 @@ export class WasteCheck implements NodeObserver {
   #handleSent(from: NodeId, header: Header): void {
     const { peer, view, prevSeqno = 0, seqno = 0, entries, bytes } = header;
     const link = this.#link(from, peer);
-    if (link.underWay.push(nameOf(header)) > UNDER_WAY_MAX) link.underWay = [];
+    const { answersLate } = link;
+    link.answersLate = false;
+    if (link.underWay.push({ name: nameOf(header), answersLate }) > UNDER_WAY_MAX) link.underWay = [];
     if (entries === 0) return;
     if (view !== link.view) Object.assign(link, { view, runs: [], repeatedBytes: 0, excuses: EXCUSES_MAX });
     const fail = (why: string): never => {
@@ -84,9 +88,12 @@ export class WasteCheck implements NodeObserver {
 
   #handleReceived(to: NodeId, header: Header): void {
     const { underWay } = this.#link(header.peer, to);
-    const index = underWay.indexOf(nameOf(header));
-    underWay.splice(0, index + 1);
-    if (index !== 0) this.#excuse(to, header.peer);
+    const name = nameOf(header);
+    const index = underWay.findIndex((message) => message.name === name);
+    const message = underWay.splice(0, index + 1).at(-1);
+    // A late message misleads the primary only when its answer arrives, which may take long.
+    if (message === undefined) this.#link(to, header.peer).answersLate = true;
+    if (index !== 0 || message?.answersLate) this.#excuse(to, header.peer);
   }
 
   #excuse(a: NodeId, b: NodeId): void {
@@ -96,7 +103,7 @@ export class WasteCheck implements NodeObserver {
   #link(from: NodeId, to: NodeId): Link {
     const links = this.#links.get(from) ?? new Map<NodeId, Link>();
     this.#links.set(from, links);
-    const link = links.get(to) ?? { underWay: [], excuses: 0, view: 0, runs: [], repeatedBytes: 0 };
+    const link = links.get(to) ?? { underWay: [], answersLate: false, excuses: 0, view: 0, runs: [], repeatedBytes: 0 };
     links.set(to, link);
     return link;
   }
