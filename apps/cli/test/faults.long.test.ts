@@ -259,6 +259,7 @@ test("a node with a full disk hands over, waits, and continues", async () => {
   };
   await expect(fill()).rejects.toMatchObject({ code: "ENOSPC" });
   expect(await backUp()).toMatchObject(incomplete);
+  expect(await backUp("--dry-run")).toMatchObject(incomplete);
   await rm(inodes, { recursive: true });
   await shows(first, "/ready", "200 ready");
 });

@@ -1,25 +1,33 @@
 /** Finds out whether a node can still store anything. One that cannot leaves no sign of its lag. */
 import { randomUUID } from "node:crypto";
-import { open, rm } from "node:fs/promises";
+import { open, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { diskMeter } from "@sealane/node";
 import { errorCode } from "@sealane/wire";
 
 const NO_ROOM = ["ENOSPC", "EDQUOT"];
 
-/** @param mayWrite - Tries a file too, because free blocks say nothing of a quota or of inodes. */
+/** @param mayWrite - Tries a file too, because only a write shows a quota. */
 export async function isDiskFull(dataDir: string, mayWrite: boolean): Promise<boolean> {
   const space = await diskMeter(dataDir)().catch(() => undefined);
   // Some network file systems give no sizes.
   if (space !== undefined && space.sizeBytes > 0 && space.freeBytes === 0) return true;
-  if (!mayWrite) return false;
+  if (!mayWrite) return lacksInodes(dataDir);
   try {
     await tryFile(join(dataDir, `room.${randomUUID()}.tmp`));
     return false;
   } catch (error) {
     // A backup needs no right to write there.
-    return NO_ROOM.includes(errorCode(error) ?? "");
+    return NO_ROOM.includes(errorCode(error) ?? "") || lacksInodes(dataDir);
   }
+}
+
+/** A file system without a fixed number of inodes counts none. */
+function lacksInodes(path: string): Promise<boolean> {
+  return statfs(path).then(
+    ({ files, ffree }) => files > 0 && ffree === 0,
+    () => false,
+  );
 }
 
 async function tryFile(path: string): Promise<void> {
