@@ -79,6 +79,7 @@ test("archived entries are checked, backed up and restored, and those that are g
   });
   expect(await backUpWith({ view: view - 1, seqno: 9_000 })).toMatchObject({ code: 0 });
   expect(await backUpWith({ view, seqno: 50 })).toMatchObject({ code: 0 });
+  expect(await backUpWith({}), "the only node needs no note").toMatchObject({ code: 0 });
 
   // What is left of a ledger that has lost its end is valid in itself.
   const names = (await readdir(join(dataDir, "ledger"))).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));

@@ -4,6 +4,7 @@
  */
 
 import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { type FileHandle, mkdir, mkdtemp, open, rm, statfs, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -40,6 +41,20 @@ const HOUR_AHEAD = changedBy(`
   const { now } = Date;
   Date.now = () => now() + 3_600_000;
   process.once("SIGUSR2", () => { Date.now = now; });
+`);
+/** After a signal the process can make no file, until the next signal. */
+const QUOTA = changedBy(`
+  import fs from "node:fs";
+  import { syncBuiltinESMExports } from "node:module";
+  let isUsedUp = false;
+  process.on("SIGUSR2", () => { isUsedUp = !isUsedUp; });
+  const { open } = fs.promises;
+  fs.promises.open = async (path, flags, mode) => {
+    const creates = typeof flags === "number" ? flags & fs.constants.O_CREAT : /[wa]/.test(flags ?? "r");
+    if (isUsedUp && creates) throw Object.assign(new Error("EDQUOT: quota exceeded"), { code: "EDQUOT" });
+    return open(path, flags, mode);
+  };
+  syncBuiltinESMExports();
 `);
 const DAY_MS = 86_400_000;
 /** In two or three days. */
@@ -151,12 +166,14 @@ async function writeWebCertificate(endMs: number): Promise<void> {
 interface Admission {
   readonly joining?: readonly string[];
   readonly trusting?: readonly string[];
+  /** For Node.js. */
+  readonly options?: string;
 }
 
 /** Starts a node that joins, and lets it in. */
-async function admit(name: string, { joining = [], trusting = [] }: Admission = {}): Promise<Watched> {
+async function admit(name: string, { joining = [], trusting = [], options }: Admission = {}): Promise<Watched> {
   await mkdir(join(root, name));
-  const node = await start(["join", ...through(first), ...joining], name);
+  const node = await start(["join", ...through(first), ...joining], name, [], options);
   await eventually(() => vote("trust", node.nodeId, ...trusting));
   await shows(node, "/ready", "200 ready");
   return node;
@@ -182,7 +199,7 @@ beforeAll(async () => {
   second = await admit("second");
   await writeWebCertificate(END_MS);
   const web = ["--web", "127.0.0.1:0", "--web-cert", webFile("cert"), "--web-key", webFile("key")];
-  third = await admit("third", { joining: [...web, "--web-origin", "https://app.example.com"] });
+  third = await admit("third", { joining: [...web, "--web-origin", "https://app.example.com"], options: QUOTA });
 });
 
 afterAll(async () => {
@@ -262,6 +279,37 @@ test("a node with a full disk hands over, waits, and continues", async () => {
   expect(await backUp("--dry-run")).toMatchObject(incomplete);
   await rm(inodes, { recursive: true });
   await shows(first, "/ready", "200 ready");
+});
+
+test("a backup fails while its node has used up a quota or its file descriptors", async () => {
+  await lead(first);
+  const backUp = (...flags) => command(["backup", join(root, "of-third"), "--data-dir", third.dir, ...flags]);
+  // The signal begins and ends the quota. The descriptors run out in earnest.
+  const quota = () => third.process.kill("SIGUSR2");
+  const pid = ["--pid", String(third.process.pid)];
+  const usual = String(spawnSync("prlimit", [...pid, "--nofile", "--noheadings", "--output=SOFT"]).stdout).trim();
+  const limit = (files) => () => spawnSync("prlimit", [...pid, `--nofile=${files}:`]);
+  for (const [begin, end] of [
+    [quota, quota],
+    [limit(3), limit(usual)],
+  ]) {
+    await eventually(async () => expect(await backUp()).toMatchObject({ code: 0 }));
+    begin();
+    // The node can store what fits into its open chunk, until its next small file has to wait.
+    await eventually(async () => {
+      await append("the others can write");
+      expect(existsSync(join(third.dir, "behind.lost"))).toBe(true);
+    });
+    const unknown = { code: 1, err: expect.stringContaining("the node may be behind") };
+    expect(await backUp("--dry-run")).toMatchObject(unknown);
+    expect(await backUp()).toMatchObject({ ...unknown, out: [expect.stringMatching(/^incomplete/)] });
+    end();
+  }
+  await eventually(async () => expect(await backUp()).toMatchObject({ code: 0 }));
+
+  await writeFile(join(third.dir, "behind.json"), "{");
+  expect(await backUp()).toMatchObject({ code: 1, err: expect.stringContaining("the node may be behind") });
+  await writeFile(join(third.dir, "behind.json"), JSON.stringify({ version: 1, view: 0, seqno: 0 }));
 });
 
 test("a node whose disk fails stops, and comes back, even with a wrong clock", async () => {

@@ -50,6 +50,7 @@ export function namesOf(way: Way, { stopped }: World): string[] {
     "state.json.tmp",
     "service.pem.tmp",
     "behind.json",
+    "behind.lost",
     "ledger/ledger_1",
     PLANTED_SNAPSHOT,
   ];

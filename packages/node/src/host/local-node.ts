@@ -164,10 +164,13 @@ export class LocalNode implements RunningNode {
   }
 
   async #takePart(beginning: Beginning): Promise<void> {
-    const { settings, record, signal } = this.#site;
-    if (signal.aborted) {
+    const { settings, dataDir, record, signal } = this.#site;
+    try {
+      if (!settings.isEmbedded && !signal.aborted) await dataDir.behind.open();
+      if (signal.aborted) throw new NodeError("aborted", "The node was stopped while it started.");
+    } catch (cause) {
       await beginning.ledger.close();
-      throw new NodeError("aborted", "The node was stopped while it started.");
+      throw cause;
     }
     const host = new NodeHost(this.#site, this.#ports, beginning, this.#fail);
     this.#host = host;

@@ -15,6 +15,13 @@ import { isDiskFull } from "./full-disk.js";
 import { knownCommit } from "./known-commit.js";
 import { lastSignature, lastSignedAlone } from "./unnoted.js";
 
+const FULL =
+  "the node's disk is full, so the other nodes may have committed entries that it could not store. " +
+  "Make room and back up again, or back up another node";
+const UNKNOWN =
+  "the node may be behind, because it could not write behind.json or that file cannot be read. " +
+  "Its log says why. Back up again when the node runs and can write, or back up another node";
+
 export interface BackUpNodeOptions {
   /** The directory of the node, which may run meanwhile. */
   readonly dataDir: string;
@@ -86,16 +93,15 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   }
   const found: Omit<NodeBackedUp, "ok" | "problems"> = { ...done, leftOut, ...(lacksState && { lacksState }) };
   const problems = await problemsOf(dataDir, found);
-  const committed = await lackedBy(done.last);
+  const { committed, isUnknown } = await lackedBy(done.last);
   if (committed !== undefined && committed > (leftOut?.last ?? 0)) {
     const what = `the node is behind: its service has committed the entries up to ${committed} at least`;
     problems.push(`${what}. Back up again when the node has caught up, or back up another node`);
   }
   // The only node of a service confirms nothing that its own disk lacks.
-  if (wasFull && (reached === undefined || (await lastSignedAlone(dataDir, source, reached)) < reached)) {
-    const what = "the node's disk is full, so the other nodes may have committed entries that it could not store";
-    problems.push(`${what}. Make room and back up again, or back up another node`);
-  }
+  const mayLack = wasFull || isUnknown;
+  if (mayLack && (reached === undefined || (await lastSignedAlone(dataDir, source, reached)) < reached))
+    problems.push(wasFull ? FULL : UNKNOWN);
   const warnings = [...(done.warnings ?? [])];
   // Without a new note, the alerts of the node go off.
   if (problems.length === 0 && !dryRun)

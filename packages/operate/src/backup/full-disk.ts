@@ -1,4 +1,4 @@
-/** Finds out whether a node can still store anything. One that cannot leaves no sign of its lag. */
+/** Finds out whether a node can still store anything. It may not have noticed that yet. */
 import { randomUUID } from "node:crypto";
 import { open, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";

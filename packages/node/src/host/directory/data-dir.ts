@@ -15,7 +15,7 @@
  *     member0.pem, member0.private.pem, member0.encryption.pem, member0.encryption.private.pem
  *                         the keys of the first member, if the service was founded without members
  *     backed-up           shows by its time when `sealane backup` last succeeded
- *     behind.json         tells backups that the node lacks committed entries
+ *     behind.*            tells backups whether the node lacks committed entries
  *     *.ignored           files that a node does not use, see `setAside` and aside-chunks.ts
  *     occupant, lock.*    exist while a node runs here, see occupancy.ts
  *
@@ -25,14 +25,7 @@
 import { join, resolve } from "node:path";
 import type { QuoteFormat } from "@sealane/attestation/policy";
 import type { BackupPlace } from "@sealane/ledger/backup";
-import {
-  backupDirectory,
-  confinedDisk,
-  type LocalDisk,
-  nodeDisk,
-  unlessMissing,
-  writeAtomically,
-} from "@sealane/ledger/files";
+import { backupDirectory, confinedDisk, type LocalDisk, nodeDisk, unlessMissing } from "@sealane/ledger/files";
 import type { View } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import { assertKnown } from "../../core/state/formats.js";
@@ -41,6 +34,7 @@ import { NOTHING_YET } from "../../core/state/restart.js";
 import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
+import { BehindFile } from "./behind-file.js";
 import { KeyFiles, PRIVATE_FILE } from "./key-files.js";
 import { EmbeddedFile, LeaseFile, NodeFile, StateFile, StateNeeds } from "./node-files.js";
 import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
@@ -56,6 +50,7 @@ export class DataDir {
   /** Undefined if the node is attested. */
   readonly keyFiles: KeyFiles | undefined;
   readonly room: Room;
+  readonly behind: BehindFile;
   /** Hears what goes wrong here while no caller waits. */
   readonly observer: ((event: NodeEvent) => void) | undefined;
   /** Set if the node that runs here is attested. */
@@ -81,6 +76,7 @@ export class DataDir {
         await write();
       }),
     );
+    this.behind = new BehindFile(path, this.disk, this.#files, () => this.checkLately());
     this.keyFiles = attestation === undefined ? new KeyFiles(this.#files) : undefined;
   }
 
@@ -212,17 +208,6 @@ export class DataDir {
   async noteView(current: View): Promise<void> {
     const before = (await this.findHardState()) ?? NOTHING_YET;
     if (current > before.view) await this.writeHardState({ ...before, view: current, votedFor: undefined });
-  }
-
-  /**
-   * Unlike the node's other files, this one does not wait for room on a full disk.
-   * @param committed - What the primary of this view has committed. Undefined removes the note.
-   */
-  async noteBehind(committed: { readonly view: number; readonly seqno: number } | undefined): Promise<void> {
-    const path = join(this.path, "behind.json");
-    await this.checkLately();
-    if (committed === undefined) await this.disk.remove(path).catch(unlessMissing);
-    else await writeAtomically(path, `${JSON.stringify({ version: 1, ...committed })}\n`, { disk: this.disk });
   }
 
   /**

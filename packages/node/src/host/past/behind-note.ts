@@ -3,34 +3,34 @@
  * reads only the node's files, and could not tell that otherwise.
  */
 import type { NodeCore } from "../../core/node-core.js";
+import { type Committed, NOT_BEHIND } from "../directory/behind-file.js";
 import type { PastSite } from "./held-files.js";
 
-const NOTE = "note for its backups that it is behind";
+const NOTE = "note for its backups how far it is behind";
+
+type Watched = Pick<NodeCore, "replication" | "vitals">;
 
 export class BehindNote {
   readonly #site: Pick<PastSite, "dataDir" | "problems">;
-  /** What this process has written to the file. */
-  #noted: { readonly view: number; readonly seqno: number } | undefined;
+  /** What the file should say. Undefined leaves what an earlier process has noted. */
+  #wanted: Committed | undefined;
+  #written: Committed | undefined;
   #writing: Promise<unknown> | undefined;
 
   constructor(site: Pick<PastSite, "dataDir" | "problems">) {
     this.#site = site;
   }
 
-  /** A file that stays after a crash does no harm, because the ledger grows beyond its seqno. */
-  look(core: Pick<NodeCore, "replication" | "vitals">): void {
-    const { view } = core.replication;
-    // While a write waits for room, the log is longer than the files. The note may still fit.
-    const lastSeqno = this.#site.dataDir.room.state === "full" ? 0 : core.replication.lastSeqno;
-    const { primaryCommit: seqno = 0 } = core.vitals;
-    const noted = this.#noted;
-    // The thief of a node's key can claim any seqno. That must not hide those of later views.
-    const isBehind = seqno > Math.max(lastSeqno, noted?.view === view ? noted.seqno : 0);
-    const isLevel = noted !== undefined && lastSeqno >= Math.max(seqno, noted.seqno);
-    if (this.#writing !== undefined || !(isBehind || isLevel)) return;
-    const next = isBehind ? { view, seqno } : undefined;
-    const written = this.#site.dataDir.noteBehind(next).then(() => {
-      this.#noted = next;
+  /** A note that stays after a crash does no harm, because the ledger grows beyond its seqno. */
+  look(core: Watched): void {
+    const { behind } = this.#site.dataDir;
+    if (behind.state === "unused") return;
+    const wanted = this.#next(core);
+    this.#wanted = wanted;
+    if (wanted === undefined || this.#writing !== undefined) return;
+    if (wanted === this.#written && behind.state === "written") return;
+    const written = behind.write(wanted).then(() => {
+      this.#written = wanted;
     });
     this.#writing = this.#site.problems.watch(NOTE, written).finally(() => {
       this.#writing = undefined;
@@ -40,5 +40,21 @@ export class BehindNote {
   /** Ends when no write is under way. */
   async settled(): Promise<void> {
     await this.#writing;
+  }
+
+  #next({ replication, vitals }: Watched): Committed | undefined {
+    const { room, behind } = this.#site.dataDir;
+    const { view, role, commitSeqno } = replication;
+    const { primaryCommit = 0 } = vitals;
+    // While a write waits for room, the log is longer than the files. The others commit meanwhile,
+    // also if this node is their primary.
+    const held = room.state === "full" ? replication.durableSeqno : replication.lastSeqno;
+    const seqno = Math.max(primaryCommit, commitSeqno);
+    const wanted = this.#wanted;
+    // The thief of a node's key can claim any seqno. That must not hide those of later views.
+    if (seqno > Math.max(held, wanted?.view === view ? wanted.seqno : 0)) return { view, seqno };
+    if (wanted !== undefined) return held >= Math.max(seqno, wanted.seqno) ? NOT_BEHIND : wanted;
+    // Only a primary knows what a note that was lost should have said.
+    return behind.state === "lost" && (role === "primary" || primaryCommit > 0) ? NOT_BEHIND : undefined;
   }
 }
