@@ -298,7 +298,7 @@ test("a backup fails while its node has used up a quota or its file descriptors"
     // The node can store what fits into its open chunk, until its next small file has to wait.
     await eventually(async () => {
       await append("the others can write");
-      expect(existsSync(join(third.dir, "behind.lost"))).toBe(true);
+      expect(existsSync(join(third.dir, "behind.valid"))).toBe(false);
     });
     const unknown = { code: 1, err: expect.stringContaining("the node may be behind") };
     expect(await backUp("--dry-run")).toMatchObject(unknown);

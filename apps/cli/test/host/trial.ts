@@ -50,7 +50,7 @@ export function namesOf(way: Way, { stopped }: World): string[] {
     "state.json.tmp",
     "service.pem.tmp",
     "behind.json",
-    "behind.lost",
+    "behind.valid",
     "ledger/ledger_1",
     PLANTED_SNAPSHOT,
   ];

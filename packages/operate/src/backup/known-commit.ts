@@ -43,15 +43,15 @@ export async function knownCommit(
 }
 
 async function noteIn(dataDir: string): Promise<Note | "unknown"> {
-  // The node renames its note if it cannot write it. It may do that, or undo it, at any moment.
-  const isLost = (): boolean => existsSync(join(dataDir, "behind.lost"));
-  if (isLost()) return "unknown";
+  // A node removes this file while it cannot write its note. That may begin or end at any moment.
+  const isValid = (): boolean => existsSync(join(dataDir, "behind.valid"));
+  const wasValid = isValid();
   const text = await readFile(join(dataDir, "behind.json"), "utf8")
     .catch(unlessMissing)
     .catch(() => "");
-  if (isLost()) return "unknown";
   // An embedded ledger has no note, and neither has a node of an earlier release.
   if (text === undefined) return { view: 0, seqno: 0 };
+  if (!wasValid || !isValid()) return "unknown";
   const { view, seqno } = fieldsOf(jsonIn(text));
   return typeof view === "number" && typeof seqno === "number" ? { view, seqno } : "unknown";
 }

@@ -1,9 +1,10 @@
 /**
  * The file `behind.json`, which tells a backup that the node lacks committed entries.
  *
- * A node often falls behind because it cannot write, and then it cannot write this file either. So
- * the file is always there, and the node renames it to `behind.lost` when a write fails. That needs
- * no block, inode or file descriptor. A backup could not see a quota or a limit of another process.
+ * A node often falls behind because it cannot write, and then it cannot write this file either. A
+ * backup does not see a quota or a limit of another process. So the note counts only beside the
+ * empty file `behind.valid`, which the node removes when a write fails. A removal needs no room and
+ * no file descriptor. Renaming or emptying the note would not do: Btrfs refuses both over a quota.
  */
 import { join } from "node:path";
 import { type Disk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
@@ -12,7 +13,7 @@ import { NodeError } from "../shared/errors.js";
 import { cannotUse, type SmallFiles } from "./small-files.js";
 
 const NOTE = "behind.json";
-const LOST = "behind.lost";
+const VALID = "behind.valid";
 
 const Committed = z.object({ view: z.number(), seqno: z.number() });
 /** What the primary of a view has committed. */
@@ -36,38 +37,45 @@ export class BehindFile {
   }
 
   /**
-   * Makes the file if it is missing. What an earlier process has noted stays.
+   * Makes the files if the note is missing. What an earlier process has noted stays.
    * @throws NodeError `data-dir-damaged`.
    */
   async open(): Promise<void> {
     const names = await this.#files.names();
-    if (names.includes(LOST)) this.state = "lost";
-    else if (names.includes(NOTE)) {
+    if (names.includes(NOTE)) {
       const note = await this.#files.readJson(NOTE, Committed).catch(() => undefined);
-      this.state = note === undefined ? "lost" : "written";
-    } else {
-      await this.#replace(NOT_BEHIND).catch((cause: unknown) => {
-        throw cannotUse(join(this.#directory, NOTE), "written", cause);
-      });
-      this.state = "written";
+      this.state = note !== undefined && names.includes(VALID) ? "written" : "lost";
+      return;
     }
+    try {
+      // In this order, a first start that is interrupted leaves no note that seems lost.
+      await this.#markValid();
+      await this.#replace(NOT_BEHIND);
+    } catch (cause) {
+      throw cannotUse(join(this.#directory, NOTE), "written", cause);
+    }
+    this.state = "written";
   }
 
   /** Unlike the node's other files, this one does not wait for room on a full disk. */
   async write(committed: Committed): Promise<void> {
-    const lost = join(this.#directory, LOST);
     try {
       await this.#checkOwner();
       await this.#replace(committed);
+      await this.#markValid();
+      this.state = "written";
     } catch (cause) {
-      // In a directory that another node has taken, the name belongs to that node.
+      // In a directory that another node has taken, the files belong to that node.
       if (cause instanceof NodeError) throw cause;
       this.state = "lost";
-      await this.#disk.rename(join(this.#directory, NOTE), lost).catch(unlessMissing);
+      await this.#disk.remove(join(this.#directory, VALID)).catch(unlessMissing);
       throw cause;
     }
-    if (this.state === "lost") await this.#disk.remove(lost).catch(unlessMissing);
-    this.state = "written";
+  }
+
+  async #markValid(): Promise<void> {
+    if ((await this.#disk.list(this.#directory)).includes(VALID)) return;
+    await (await this.#disk.open(join(this.#directory, VALID), "create")).close();
   }
 
   #replace(committed: Committed): Promise<void> {

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -23,10 +24,9 @@ async function startIn(dir) {
     const replication = { view: 3, role: "backup", lastSeqno, durableSeqno: 0, commitSeqno: 0, ...more };
     note.look({ replication, vitals: { primaryCommit } });
     await note.settled();
-    return readFile(join(dir, "behind.lost")).then(
-      () => "lost",
-      async () => JSON.parse(await readFile(join(dir, "behind.json"), "utf8")),
-    );
+    return existsSync(join(dir, "behind.valid"))
+      ? JSON.parse(await readFile(join(dir, "behind.json"), "utf8"))
+      : "lost";
   };
   return { dataDir, look };
 }
