@@ -69,6 +69,7 @@ test.each<[unknown, string]>([
     new LedgerError("storage-failed", "the disk refused.", { cause: systemError("ENOSPC") }),
     "the disk refused: the disk is full.",
   ],
+  [systemError("Unknown system error -122"), "the disk quota is used up."],
   [new CryptoError("malformed", "PEM text"), "PEM text refused: malformed."],
   [new Error("boom\n    at somewhere\u001b[31m"), "unexpected failure: boom     at somewhere\\u001b[31m."],
   ["text", "unexpected failure: text."],

@@ -112,7 +112,9 @@ function withReason(message: string, reason: string | undefined): string {
 }
 
 /** Errors of the operating system. */
-function describeSystem({ code, syscall, path, address, port, message }: Facts): string | undefined {
+function describeSystem(error: Facts): string | undefined {
+  const { syscall, path, address, port, message } = error;
+  const code = errorCode(error);
   if (code === undefined) return undefined;
   if (code === "EPERM" && syscall === undefined && path === undefined) return message; // A confined disk says why it refuses.
   const where = port === undefined ? "the address" : `port ${port} on ${address ?? "this host"}`;

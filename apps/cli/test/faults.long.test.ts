@@ -49,9 +49,10 @@ const QUOTA = changedBy(`
   let isUsedUp = false;
   process.on("SIGUSR2", () => { isUsedUp = !isUsedUp; });
   const { open } = fs.promises;
+  const code = "Unknown system error -122"; // Node.js has no name for EDQUOT.
   fs.promises.open = async (path, flags, mode) => {
     const creates = typeof flags === "number" ? flags & fs.constants.O_CREAT : /[wa]/.test(flags ?? "r");
-    if (isUsedUp && creates) throw Object.assign(new Error("EDQUOT: quota exceeded"), { code: "EDQUOT" });
+    if (isUsedUp && creates) throw Object.assign(new Error(code + ": " + code + ", open"), { errno: -122, code });
     return open(path, flags, mode);
   };
   syncBuiltinESMExports();

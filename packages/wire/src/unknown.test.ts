@@ -15,3 +15,12 @@ test("a code counts only if it is text", () => {
 test("whatever was thrown has a message", () => {
   expect([new Error("gone"), "text", undefined].map(errorMessage)).toEqual(["gone", "text", "undefined"]);
 });
+
+test("a quota that is used up gets its name", () => {
+  // Node.js 20 and 24 throw this error over a quota of Btrfs.
+  const code = "Unknown system error -122";
+  const error = Object.assign(new Error(`${code}: ${code}, open 'a'`), { errno: -122, code, syscall: "open" });
+  expect(errorCode(error)).toBe("EDQUOT");
+  expect(errorMessage(error)).toBe("EDQUOT: disk quota exceeded, open 'a'");
+  expect(errorCode({ code: "Unknown system error -116" })).toBe("Unknown system error -116");
+});

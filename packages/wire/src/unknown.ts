@@ -11,13 +11,18 @@ export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   return hasFields ? (value as Record<string, unknown>) : {}; // any field of an object can be read
 }
 
-/** The `code` that Node.js and Sealane put on their errors, such as `ENOENT`. */
+/** Node.js has no name for a quota that is used up. Its number is 122 on Linux, and 69 on macOS. */
+const QUOTA_CODE = /^Unknown system error -(122|69)$/;
+const QUOTA_MESSAGE = /^Unknown system error -(122|69): Unknown system error -\1\b/;
+
+/** The `code` that Node.js and Sealane put on their errors, such as `ENOENT` or `EDQUOT`. */
 export function errorCode(error: unknown): string | undefined {
   const { code } = fieldsOf(error);
-  return typeof code === "string" ? code : undefined;
+  return typeof code === "string" ? code.replace(QUOTA_CODE, "EDQUOT") : undefined;
 }
 
 /** The message of an error. Whatever else was thrown is turned into text. */
 export function errorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  const message = error instanceof Error ? error.message : String(error);
+  return errorCode(error) === "EDQUOT" ? message.replace(QUOTA_MESSAGE, "EDQUOT: disk quota exceeded") : message;
 }

@@ -6,7 +6,7 @@ import type { NodeCore } from "../../core/node-core.js";
 import { type Committed, NOT_BEHIND } from "../directory/behind-file.js";
 import type { PastSite } from "./held-files.js";
 
-const NOTE = "note for its backups how far it is behind";
+const NOTE = "write behind.json";
 
 type Watched = Pick<NodeCore, "replication" | "vitals">;
 
