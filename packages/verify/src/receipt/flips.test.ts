@@ -1,6 +1,6 @@
 /**
- * The verifier refuses receipts with a flipped bit. This samples the bits; `flips.long.test.ts`
- * tries all.
+ * The verifier refuses receipts with a flipped bit. This samples the bits, and
+ * `receipt-flips.deep.test.ts` tries all.
  */
 import { test } from "vitest";
 import { checkFlips, RECEIPTS } from "../../../ledger/test/receipt-flips.js";
