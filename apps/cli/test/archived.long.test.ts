@@ -77,9 +77,18 @@ test("archived entries are checked, backed up and restored, and those that are g
     out: expect.stringMatching(/^incomplete/),
     err: expect.stringContaining("the node is behind: its service has committed the entries up to 9000"),
   });
+  const loss = "lost: committed entries up to 9000 at least";
+  expect((await command("recover", "--dry-run", "--data-dir", dataDir)).out).toContain(loss);
+  expect((await preview("node")).out).toContain(loss);
   expect(await backUpWith({ view: view - 1, seqno: 9_000 })).toMatchObject({ code: 0 });
   expect(await backUpWith({ view, seqno: 50 })).toMatchObject({ code: 0 });
   expect(await backUpWith({}), "the only node needs no note").toMatchObject({ code: 0 });
+
+  const ofAnother = ["--service-cert", join(dir, "restored", "service.pem")];
+  expect(await command("backup", join(dir, "other"), "--data-dir", dataDir, ...ofAnother)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining("does not fit the service certificate"),
+  });
 
   // What is left of a ledger that has lost its end is valid in itself.
   const names = (await readdir(join(dataDir, "ledger"))).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));

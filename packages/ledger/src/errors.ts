@@ -72,8 +72,8 @@ export type ChainErrorCode =
  * - `bad-positions`: a positions table, or its offset, does not match the entries.
  * - `bad-chunk-end`: a chunk ends without a signature, continues after "chunk ends after me", or
  *   has "chunk ends before me" inside.
- * - `unfinished`: a crash left a torn entry or no positions table in the last file. Start the node
- *   to repair it.
+ * - `unfinished`: a crash left a torn entry in the last file, or had not finished that file. Start
+ *   the node to repair it.
  */
 export type DirectoryErrorCode = "bad-file-name" | "gap" | "bad-positions" | "bad-chunk-end" | "unfinished";
 

@@ -75,7 +75,10 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const ledgerSecrets = (await readLedgerSecrets(secrets))?.list() ?? [];
   const service = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
   if (dryRun === true || preview === true) await verifyBackup(service, flags.dataDir);
-  for (const line of lines(service.plan, to)) {
+  // The place may be the directory of a node.
+  const { knownLoss } = await import("../ledger/recovery-plan.js");
+  const lost = flags.attestation === undefined ? await knownLoss(place, service.plan.backedUp) : [];
+  for (const line of [...lines(service.plan, to), ...lost]) {
     // With --json, stdout has only the line that describes the node.
     if (json === true) io.warnLine(`sealane: ${line}`);
     else await io.printLine(line);

@@ -7,8 +7,8 @@ import { lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup"
 import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
 import { holding } from "@sealane/ledger/internal";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
-import { nodeFiles, notedByNode } from "@sealane/operate/internal";
-import { formatTxId } from "@sealane/wire";
+import { knownCommit, nodeFiles, notedByNode } from "@sealane/operate/internal";
+import { formatTxId, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 
 export interface RecoveryPlan {
@@ -34,6 +34,8 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
       dropped: [
         ...(written > last.seqno ? [`lost: ${unsigned}, which no signature covers`] : []),
         ...(damage === undefined ? [] : [`lost: what cannot be read after that (${damage})`]),
+        // The host of an attested node could write anything into that note.
+        ...(isAttested ? [] : await knownLoss(dataDir, last)),
       ],
     };
   } catch (cause) {
@@ -41,6 +43,13 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
     const why = await reasonOf(cause, filesOf(dataDir, isAttested));
     throw new CliError(`the ledger in "${dataDir}" does not show what a recovery would keep: ${why}`, { cause });
   }
+}
+
+/** @returns a line about the committed entries after `last`, if the node has heard of any. */
+export async function knownLoss(dataDir: string, last: TxId): Promise<string[]> {
+  const { committed } = await (await knownCommit(dataDir, { files: async () => [] }))(last);
+  if (committed === undefined) return [];
+  return [`lost: committed entries up to ${committed} at least, because this node was behind`];
 }
 
 /** A node that has just begun from a snapshot can recover, although no restore could. */

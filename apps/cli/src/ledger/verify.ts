@@ -134,7 +134,8 @@ function quoteLines({ format, checked, undated, archived, weaknesses }: QuoteFin
 export function refusal({ at, code, message }: LedgerRefused): string {
   if (at.file.startsWith("snapshot_")) return `${at.file} is bad: ${code}: ${message}`;
   const where = at.file === "" ? "the directory" : `entry ${at.seqno} (${at.file}, offset ${at.offset})`;
-  return `${where} is bad: ${code}: ${message}`;
+  const crash = ". A crash can leave such an end. For a node, `sealane recover --dry-run` checks the entries before it";
+  return `${where} is bad: ${code}: ${message}${code === "unfinished" ? crash : ""}`;
 }
 
 /** The id of the service that signed last. Users compare it with the id that they expect. */

@@ -32,6 +32,7 @@ import { checkIsBackup, checkReaches, checkSameHistory, checkSharesNothing, diff
 /** A run begins again if another run to the same place has removed a file that it was using. */
 const ATTEMPTS = 5;
 const NODE_IS_BAD = "the ledger of this node is not valid";
+const OTHER_CERTIFICATE = "this node does not fit the service certificate, which may be an old one";
 
 /** The files of a node that a backup reads. It needs none of the node's keys. */
 export interface BackupSource {
@@ -220,10 +221,10 @@ async function prepare(source: BackupSource, held: LedgerSource, place: BackupPl
   }
   if (!result.ok && after !== undefined) {
     // Without the backup's checkpoint, only damage can fail the check.
-    accepted(await verify(filesOf(parts), filesOf(snapshots), undefined, options), NODE_IS_BAD);
+    acceptedOfNode(await verify(filesOf(parts), filesOf(snapshots), undefined, options));
     accepted(result, "this place has the backup of another ledger, or of another history. Choose a new place");
   }
-  const found = accepted(result, NODE_IS_BAD);
+  const found = acceptedOfNode(result);
   if (before !== undefined) checkOwner(before, found.serviceCertificates, options.suite);
   for (const there of names.tails) await checkSameHistory(there, files, parts);
   // A run on another node may have copied what this node has lost.
@@ -310,4 +311,8 @@ function verify(
 
 function filesOf(parts: readonly { readonly file: LedgerFile }[]): LedgerSource {
   return { files: async () => parts.map(({ file }) => file) };
+}
+
+function acceptedOfNode(result: VerifyResult): ReturnType<typeof accepted> {
+  return accepted(result, !result.ok && result.code === "other-service" ? OTHER_CERTIFICATE : NODE_IS_BAD);
 }

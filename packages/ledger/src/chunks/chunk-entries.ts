@@ -88,6 +88,7 @@ export class ChunkEntries {
    * @throws {LedgerError} `bad-chunk-end`, `bad-positions`, and the errors of `parseEntryHeader`.
    */
   peek(): Uint8Array | undefined {
+    if (this.#mayBeTable) return undefined;
     this.#checkNotEnded();
     if (this.#finished) {
       const position = this.#positions.indexOf(this.#positionOffset, POSITION_BYTES);
@@ -104,6 +105,7 @@ export class ChunkEntries {
    * Reads the next entry. @throws {LedgerError} the errors of `peek`, `truncated`, `unfinished`.
    */
   async read(): Promise<Uint8Array> {
+    if (this.#mayBeTable) await this.#refuseTable();
     if (this.#finished) this.#checkPosition(await this.#readPosition(), 0);
     const left = this.#end - this.#offset;
     if (left < ENTRY_HEADER_BYTES) throw this.#cutShort();
@@ -150,6 +152,19 @@ export class ChunkEntries {
 
   get #positionOffset(): number {
     return this.#end + this.#index * POSITION_BYTES;
+  }
+
+  /** A node that finishes a chunk writes the table first, and its offset afterwards. */
+  get #mayBeTable(): boolean {
+    const hasEnded = ((this.#previous?.flags ?? 0) & FLAG_CHUNK_ENDS_AFTER) !== 0;
+    return hasEnded && !this.#finished && this.#end - this.#offset <= this.#index * POSITION_BYTES;
+  }
+
+  async #refuseTable(): Promise<void> {
+    // A table begins with the lowest byte of the first entry's offset. No entry begins like that.
+    const [first] = await this.#entries.take(this.#offset, 1);
+    if (first !== CHUNK_HEADER_BYTES) this.#checkNotEnded();
+    throw new LedgerError("unfinished", `${this.#chunk.name} has a positions table, but does not name its offset`);
   }
 
   #checkNotEnded(): void {

@@ -138,6 +138,15 @@ describe("error codes", () => {
     expect(await code(openChunk(at(bytes, 0).subarray(0, -1)))).toBe("unfinished");
     expect(await code(openChunk())).toBe("unfinished");
     expect(await code(openChunk(...bytes.slice(0, 5)))).toBe("bad-chunk-end");
+    // A crash came between the table and its offset, or within the table.
+    const table = files.get("ledger_1-4.committed").slice(-16);
+    for (const [rest, expected] of [
+      [table, "unfinished"],
+      [table.subarray(0, 1), "unfinished"],
+      [table.subarray(1), "bad-chunk-end"],
+      [concatBytes(table, table), "bad-chunk-end"],
+    ])
+      expect(await code(openChunk(...bytes.slice(0, 4), rest))).toBe(expected);
     expect(await code(openChunk(at(bytes, 0), encode(2, put("k", "v"), { flags: FLAG_CHUNK_ENDS_BEFORE })))).toBe(
       "bad-chunk-end",
     );

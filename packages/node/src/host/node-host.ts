@@ -431,7 +431,7 @@ export class NodeHost {
     const isRefused = output.type === "snapshot-piece" && this.#site.dataDir.room.state !== "ok";
     const problem = await this.#snapshotFiles.handle(isRefused ? { type: "snapshot-dropped", seqno } : output);
     if (output.type === "snapshot-dropped") return;
-    const failure = isRefused ? "the disk is nearly full" : problem;
+    const failure = isRefused ? "the disk is nearly full, or a write has to wait" : problem;
     this.handle({ type: "snapshot-stored", seqno, ...(failure === undefined ? {} : { failure }) });
   }
 

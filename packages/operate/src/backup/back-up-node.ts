@@ -13,14 +13,14 @@ import { stoppable } from "../stoppable.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
 import { isDiskFull } from "./full-disk.js";
 import { knownCommit } from "./known-commit.js";
-import { lastSignature, lastSignedAlone } from "./unnoted.js";
+import { lastSignature, lastSignedAlone, nodeFileIn } from "./unnoted.js";
 
 const FULL =
   "the node's disk is full, so the other nodes may have committed entries that it could not store. " +
   "Make room and back up again, or back up another node";
 const UNKNOWN =
-  "the node may be behind, because it could not write behind.json or that file cannot be read. " +
-  "Its log says why. Back up again when the node runs and can write, or back up another node";
+  "the node may be behind, because it has failed to write behind.json, or that file is damaged. Back up another " +
+  "node, or repeat when this one can write and has a primary. If it has both already, restart it";
 
 export interface BackUpNodeOptions {
   /** The directory of the node, which may run meanwhile. */
@@ -132,6 +132,8 @@ async function problemsOf(dataDir: string, found: Omit<NodeBackedUp, "ok" | "pro
     const what = `the node has lost ${entries(lostByNode)}`;
     problems.push(`${what}. Keep this backup, and put the files of the node back or replace the node`);
   }
+  if ((await nodeFileIn(dataDir)).retired === true)
+    problems.push("the node was removed from its service, and gets no new entries. Back up another node from now on");
   const missing = await missingFromArchives(join(dataDir, "ledger"), startsAt);
   if (missing !== undefined) {
     const what = `the node's archives (${missing.folders.join(", ")}) lack ${entries({ first: missing.from, last: startsAt - 1 })}`;

@@ -11,6 +11,8 @@ import { jsonIn, SNAPSHOT_NAME } from "./unnoted.js";
 interface Note {
   readonly view: number;
   readonly seqno: number;
+  /** If not, the primary may have committed more. */
+  readonly isCurrent: boolean;
 }
 
 export interface Lag {
@@ -36,13 +38,14 @@ export async function knownCommit(
     // A node that has just started writes its note during the run. It may also clear one then.
     const notes = [before, await noteIn(dataDir)];
     // A later view may be that of a recovery, which has given those entries up.
-    const current = notes.filter((note) => note !== "unknown").filter(({ view }) => (last?.view ?? 0) <= view);
+    const current = notes.filter(({ view }) => (last?.view ?? 0) <= view);
     const known = Math.max(snapshot, ...current.map(({ seqno }) => seqno));
-    return { committed: known > (last?.seqno ?? 0) ? known : undefined, isUnknown: notes.includes("unknown") };
+    const isUnknown = notes.some(({ isCurrent }) => !isCurrent);
+    return { committed: known > (last?.seqno ?? 0) ? known : undefined, isUnknown };
   };
 }
 
-async function noteIn(dataDir: string): Promise<Note | "unknown"> {
+async function noteIn(dataDir: string): Promise<Note> {
   // A node removes this file while it cannot write its note. That may begin or end at any moment.
   const isValid = (): boolean => existsSync(join(dataDir, "behind.valid"));
   const wasValid = isValid();
@@ -50,8 +53,8 @@ async function noteIn(dataDir: string): Promise<Note | "unknown"> {
     .catch(unlessMissing)
     .catch(() => "");
   // An embedded ledger has no note, and neither has a node of an earlier release.
-  if (text === undefined) return { view: 0, seqno: 0 };
-  if (!wasValid || !isValid()) return "unknown";
+  if (text === undefined) return { view: 0, seqno: 0, isCurrent: true };
   const { view, seqno } = fieldsOf(jsonIn(text));
-  return typeof view === "number" && typeof seqno === "number" ? { view, seqno } : "unknown";
+  if (typeof view !== "number" || typeof seqno !== "number") return { view: 0, seqno: 0, isCurrent: false };
+  return { view, seqno, isCurrent: wasValid && isValid() };
 }

@@ -50,8 +50,8 @@ export async function lastSignature(ledger: LedgerSource, first: number, last: n
  * @returns the last valid signature up to `last` that this node has made alone, or 0.
  */
 export async function lastSignedAlone(dataDir: string, source: BackupSource, last: number): Promise<number> {
-  const own = await nodeIdIn(dataDir);
-  if (own === undefined) return 0;
+  const { nodeId: own } = await nodeFileIn(dataDir);
+  if (typeof own !== "string") return 0;
   // The newest snapshot spares the walk through the whole ledger.
   const seqnoOf = ({ name }: LedgerFile): number => {
     const at = Number(SNAPSHOT_NAME.exec(name)?.[1] ?? 0);
@@ -85,10 +85,9 @@ export async function lastSignedAlone(dataDir: string, source: BackupSource, las
   return signed;
 }
 
-/** @returns undefined if `node.json` does not say it. Then no further entry counts as committed. */
-async function nodeIdIn(dataDir: string): Promise<string | undefined> {
-  const { nodeId } = fieldsOf(jsonIn(await readFile(join(dataDir, "node.json"), "utf8").catch(() => "")));
-  return typeof nodeId === "string" ? nodeId : undefined;
+/** @returns the fields of `node.json`, or none if it cannot be read. */
+export async function nodeFileIn(dataDir: string): Promise<Readonly<Record<string, unknown>>> {
+  return fieldsOf(jsonIn(await readFile(join(dataDir, "node.json"), "utf8").catch(() => "")));
 }
 
 export function jsonIn(text: string): unknown {

@@ -28,7 +28,7 @@ async function startIn(dir) {
       ? JSON.parse(await readFile(join(dir, "behind.json"), "utf8"))
       : "lost";
   };
-  return { dataDir, look };
+  return { dataDir, note, look };
 }
 
 it("the note stays until the node has what its primary had committed", async () => {
@@ -52,6 +52,14 @@ it("the note stays until the node has what its primary had committed", async () 
   // A false claim in one view does not hide the lag in the next one.
   await look(75, 1e15);
   expect(await look(75, 90, { view: 4 })).toMatchObject({ view: 4, seqno: 90 });
+});
+
+it("a node that stops notes what its disk has not taken", async () => {
+  const dir = await directory();
+  const { note } = await startIn(dir);
+  const replication = { view: 3, role: "backup", lastSeqno: 50, durableSeqno: 10, commitSeqno: 50 };
+  await note.stop({ replication, vitals: { primaryCommit: 50 } });
+  expect(await (await startIn(dir)).look(10, 0)).toMatchObject({ seqno: 50 });
 });
 
 it("a note that cannot be written is lost, until the node knows what it should say", async () => {

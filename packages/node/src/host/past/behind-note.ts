@@ -23,9 +23,28 @@ export class BehindNote {
 
   /** A note that stays after a crash does no harm, because the ledger grows beyond its seqno. */
   look(core: Watched): void {
+    // While a write waits for room, the log is longer than the files.
+    const { lastSeqno, durableSeqno } = core.replication;
+    this.#note(core, this.#site.dataDir.room.state === "full" ? durableSeqno : lastSeqno);
+  }
+
+  /** Notes what the node knows as it stops. Its disk may have failed since the last look. */
+  async stop(core: Watched): Promise<void> {
+    await this.settled();
+    this.#note(core, core.replication.durableSeqno);
+    await this.settled();
+  }
+
+  /** Ends when no write is under way. */
+  async settled(): Promise<void> {
+    await this.#writing;
+  }
+
+  /** @param held - The last entry that the node's files have, or will have in a moment. */
+  #note(core: Watched, held: number): void {
     const { behind } = this.#site.dataDir;
     if (behind.state === "unused") return;
-    const wanted = this.#next(core);
+    const wanted = this.#next(core, held);
     this.#wanted = wanted;
     if (wanted === undefined || this.#writing !== undefined) return;
     if (wanted === this.#written && behind.state === "written") return;
@@ -37,18 +56,11 @@ export class BehindNote {
     });
   }
 
-  /** Ends when no write is under way. */
-  async settled(): Promise<void> {
-    await this.#writing;
-  }
-
-  #next({ replication, vitals }: Watched): Committed | undefined {
-    const { room, behind } = this.#site.dataDir;
+  #next({ replication, vitals }: Watched, held: number): Committed | undefined {
+    const { behind } = this.#site.dataDir;
     const { view, role, commitSeqno } = replication;
     const { primaryCommit = 0 } = vitals;
-    // While a write waits for room, the log is longer than the files. The others commit meanwhile,
-    // also if this node is their primary.
-    const held = room.state === "full" ? replication.durableSeqno : replication.lastSeqno;
+    // The others can commit what this node has not stored, also if it is their primary.
     const seqno = Math.max(primaryCommit, commitSeqno);
     const wanted = this.#wanted;
     // The thief of a node's key can claim any seqno. That must not hide those of later views.

@@ -63,7 +63,7 @@ export class PastHost {
     this.client.close();
     await this.#fetching;
     await this.#restoring;
-    await this.#behind.settled();
+    await this.#behind.stop(this.#host.core);
   }
 
   look(): Promise<void> {
