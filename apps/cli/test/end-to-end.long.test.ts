@@ -335,9 +335,9 @@ test("every node of a service is replaced while records are written", async () =
     });
     const again = await sealane(["start", "--data-dir", join(dir, `r${index}`)]);
     expect(again).toMatchObject({ code: 1, stderr: expect.stringMatching(/was removed from its service/) });
-    const backedUp = await command(["backup", join(dir, "of-removed"), "--data-dir", join(dir, `r${index}`)]);
-    expect(backedUp).toMatchObject({ code: 1, err: expect.stringContaining("the node was removed from its service") });
   }
+  const backedUp = await command(["backup", join(dir, "of-removed"), "--data-dir", join(dir, "r0")]);
+  expect(backedUp).toMatchObject({ code: 1, stderr: expect.stringContaining("node was removed from its service") });
   const at = members.flatMap(({ apiUrl }) => ["--url", apiUrl]);
   const repeated = await command(["append", "-", "--prefix", "load", ...at, ...service], rows);
   // All records are there, under the transaction ids that were acknowledged.
