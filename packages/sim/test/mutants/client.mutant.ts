@@ -3,7 +3,7 @@
  * Without a fault, none may fail.
  */
 import { expect, test } from "vitest";
-import { simulateClients, simulateCutOffPrimary } from "../real-client/simulate-clients.js";
+import { simulateClients, simulateCutOffPrimary, simulateRollBacks } from "../real-client/simulate-clients.js";
 import { simulateGathering } from "../real-client/simulate-gathering.js";
 import { simulateOrder } from "../real-client/simulate-order.js";
 
@@ -26,10 +26,13 @@ test("the fault is found", async ({ task }) => {
       if (violation !== undefined) found.push(`${violation.code ?? violation.name} (seed ${seed} with ${calls})`);
     }
   }
-  if (/^none$|refusal at once/.test(process.env.FAULT ?? "")) {
-    for (let seed = 1; seed <= seeds && found.length === 0; seed++) {
-      const { violation } = await simulateCutOffPrimary(seed);
-      if (violation !== undefined) found.push(`${violation.code} (seed ${seed} with a primary that is cut off)`);
+  for (const [faults, simulate, what] of [
+    [/^none$|refusal at once/, simulateCutOffPrimary, "a primary that is cut off"],
+    [/^none$|after a roll-back/, simulateRollBacks, "many roll-backs"],
+  ]) {
+    for (let seed = 1; seed <= seeds && found.length === 0 && faults.test(process.env.FAULT ?? ""); seed++) {
+      const { violation } = await simulate(seed);
+      if (violation !== undefined) found.push(`${violation.code} (seed ${seed} with ${what})`);
     }
   }
   for (let seed = 1; seed <= seeds && found.length === 0; seed++) {

@@ -64,6 +64,18 @@ export function simulateCutOffPrimary(seed: number): Promise<ClientsReport> {
   });
 }
 
+/** A run in which each node in turn is cut off, so that many writes are rolled back. */
+export function simulateRollBacks(seed: number): Promise<ClientsReport> {
+  return simulateClients(seed, DURATION_MS, {
+    nodes: 3,
+    plan: Array.from({ length: 9 }, (_, turn) => ({
+      atMs: 1_000 + 2_000 * turn,
+      fault: { kind: "partition", side: [turn % 3], forMs: 1_800 },
+    })),
+    settingsOf: () => ({ tokens, electionTimeoutMs: 800 }),
+  });
+}
+
 /** @param fixed - Options that the seed does not choose. */
 export async function simulateClients(
   seed: number,
