@@ -207,9 +207,6 @@ importers:
       '@opentelemetry/api':
         specifier: 1.10.0
         version: 1.10.0
-      '@peculiar/asn1-ecc':
-        specifier: 2.11.1
-        version: 2.11.1
       '@peculiar/asn1-schema':
         specifier: 2.11.1
         version: 2.11.1
@@ -1025,6 +1022,7 @@ importers:
       '@noble/hashes':
         specifier: 'catalog:'
         version: 2.4.0
+    devDependencies:
       '@peculiar/asn1-ecc':
         specifier: 'catalog:'
         version: 2.11.1
@@ -1034,7 +1032,6 @@ importers:
       '@peculiar/asn1-x509':
         specifier: 'catalog:'
         version: 2.11.1
-    devDependencies:
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../../tools/tidy

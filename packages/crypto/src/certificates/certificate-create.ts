@@ -4,48 +4,19 @@
  * OpenSSL and Node's TLS accept them.
  */
 
-import { id_ecdsaWithSHA256, id_ecdsaWithSHA384 } from "@peculiar/asn1-ecc";
-import { AsnConvert, OctetString } from "@peculiar/asn1-schema";
-import {
-  AlgorithmIdentifier,
-  Certificate as AsnCertificate,
-  AttributeTypeAndValue,
-  AttributeValue,
-  AuthorityKeyIdentifier,
-  BasicConstraints,
-  ExtendedKeyUsage,
-  Extension,
-  Extensions,
-  GeneralName,
-  id_ce_authorityKeyIdentifier,
-  id_ce_basicConstraints,
-  id_ce_extKeyUsage,
-  id_ce_keyUsage,
-  id_ce_subjectAltName,
-  id_ce_subjectKeyIdentifier,
-  id_kp_clientAuth,
-  id_kp_serverAuth,
-  id_kp_timeStamping,
-  KeyIdentifier,
-  KeyUsage,
-  KeyUsageFlags,
-  Name,
-  RelativeDistinguishedName,
-  SubjectAlternativeName,
-  SubjectKeyIdentifier,
-  SubjectPublicKeyInfo,
-  TBSCertificate,
-  Validity,
-  Version,
-} from "@peculiar/asn1-x509";
 import { samePublicBytes } from "../bytes.js";
 import { curveFacts } from "../encoding/curves.js";
-import { encodeDer, toArrayBuffer } from "../encoding/der.js";
+import { bits, element, integer, objectId, sequence } from "../encoding/der.js";
 import { signatureToDer } from "../encoding/signature-encoding.js";
 import { CertificateError } from "../errors.js";
 import type { CryptoSuite, Curve, KeyPair, PublicKey } from "../suite.js";
 import { parseCertificate } from "./certificate.js";
-import { parseHost } from "./host.js";
+import { BIT_STRING, BOOLEAN, INTEGER, OCTET_STRING, SET } from "./der-reader.js";
+import { PURPOSE } from "./fields.js";
+import { addressBytes, parseHost } from "./host.js";
+
+// It exists in Node and in every browser, but the es2023 library types do not know it.
+declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
 /** The limit `ub-common-name` of RFC 5280, Appendix A.1. A node id has exactly 64 characters. */
 const NAME_CHARACTERS_MAX = 64;
@@ -55,6 +26,33 @@ const SERIAL_BYTES = 16;
 const KEY_ID_BYTES = 20;
 /** With 16 of the longest names a certificate stays below CERTIFICATE_BYTES_MAX. */
 const HOSTS_MAX = 16;
+
+/** RFC 5280 §4.2.1. */
+const EXTENSION = {
+  subjectKeyId: "2.5.29.14",
+  keyUsage: "2.5.29.15",
+  subjectAltName: "2.5.29.17",
+  basicConstraints: "2.5.29.19",
+  authorityKeyId: "2.5.29.35",
+  extendedKeyUsage: "2.5.29.37",
+} as const;
+/** RFC 5758 §3.2. */
+const ECDSA_WITH = { "SHA-256": "1.2.840.10045.4.3.2", "SHA-384": "1.2.840.10045.4.3.3" } as const;
+const COMMON_NAME = "2.5.4.3";
+/** The tags of RFC 5280, Appendix A, that only this file writes. */
+const TAG = {
+  utf8String: 0x0c,
+  utcTime: 0x17,
+  generalizedTime: 0x18,
+  keyId: 0x80,
+  dnsName: 0x82,
+  ipAddress: 0x87,
+  version: 0xa0,
+  extensions: 0xa3,
+} as const;
+/** The contents of a key usage: the number of unused bits, and the bits (RFC 5280 §4.2.1.3). */
+const SIGNS = [7, 0x80];
+const SIGNS_ALSO_CERTIFICATES = [2, 0x84];
 
 /** A service: its key pair, and the certificate that every node and client trusts. */
 export interface ServiceIdentity {
@@ -134,14 +132,14 @@ export function endorseService(
   const { publicKey, subjectDer, isCa, subjectKeyId } = parseCertificate(suite, former);
   if (!issuer.isCa || !isCa) throw new CertificateError("anchor-not-ca");
   return signCertificate(suite, service.keyPair, {
-    subject: AsnConvert.parse(subjectDer, Name),
-    issuer: AsnConvert.parse(issuer.subjectDer, Name),
+    subject: subjectDer,
+    issuer: issuer.subjectDer,
     publicKey,
     times: options,
     extensions: [
       ...authorityExtensions(options.pathLength),
       // TLS clients ask for serverAuth in the whole chain. Receipts are about the time of a write.
-      ...(options.notForTls ? [extension(id_ce_extKeyUsage, false, new ExtendedKeyUsage([id_kp_timeStamping]))] : []),
+      ...(options.notForTls ? [purposes(PURPOSE.timeStamping)] : []),
       ...keyIdentifiers(subjectKeyId ?? keyId(suite, publicKey), issuer.subjectKeyId),
     ],
   });
@@ -166,7 +164,7 @@ export function endorse(suite: CryptoSuite, service: ServiceIdentity, options: E
   return signCertificate(suite, service.keyPair, {
     subject: commonName(options.name),
     // These bytes must be the same as in the service certificate.
-    issuer: AsnConvert.parse(issuer.subjectDer, Name),
+    issuer: issuer.subjectDer,
     publicKey: options.publicKey,
     times: options,
     extensions: endEntityExtensions(suite, options.publicKey, issuer.subjectKeyId, options.hosts),
@@ -191,48 +189,39 @@ export function createSelfSigned(suite: CryptoSuite, keyPair: KeyPair, options: 
   });
 }
 
+/** Names and extensions are DER. */
 interface Content {
-  readonly subject: Name;
-  readonly issuer: Name;
+  readonly subject: Uint8Array;
+  readonly issuer: Uint8Array;
   readonly publicKey: PublicKey;
   readonly times: CertificateTimes;
-  readonly extensions: readonly Extension[];
+  readonly extensions: readonly Uint8Array[];
 }
 
+/** RFC 5280 §4.1. */
 function signCertificate(suite: CryptoSuite, issuer: KeyPair, content: Content): Uint8Array {
-  const { curve } = issuer.publicKey;
-  const algorithm = new AlgorithmIdentifier({
-    algorithm: curveFacts(curve).defaultHash === "SHA-384" ? id_ecdsaWithSHA384 : id_ecdsaWithSHA256,
-  });
-  const tbs = new TBSCertificate({
-    version: Version.v3,
-    serialNumber: serialNumber(suite),
-    signature: algorithm,
-    issuer: content.issuer,
-    validity: validity(content.times),
-    subject: content.subject,
+  const algorithm = sequence(objectId(ECDSA_WITH[curveFacts(issuer.publicKey.curve).defaultHash]));
+  const tbs = sequence(
+    element(TAG.version, integer(2)), // 2 means version 3
+    serialNumber(suite),
+    algorithm,
+    content.issuer,
+    validity(content.times),
+    content.subject,
     // Importing the point again checks that it is on its curve.
-    subjectPublicKeyInfo: AsnConvert.parse(
-      suite.importPoint(content.publicKey.curve, content.publicKey.point).spki,
-      SubjectPublicKeyInfo,
-    ),
-    extensions: new Extensions([...content.extensions]),
-  });
-  const signature = signatureToDer(suite.sign(issuer.privateKey, encodeDer(tbs)));
-  return encodeDer(
-    new AsnCertificate({
-      tbsCertificate: tbs,
-      signatureAlgorithm: algorithm,
-      signatureValue: toArrayBuffer(signature),
-    }),
+    suite.importPoint(content.publicKey.curve, content.publicKey.point).spki,
+    element(TAG.extensions, sequence(...content.extensions)),
   );
+  return sequence(tbs, algorithm, bits(signatureToDer(suite.sign(issuer.privateKey, tbs))));
 }
 
-function authorityExtensions(pathLenConstraint: number): Extension[] {
+function authorityExtensions(pathLength: number): Uint8Array[] {
+  if (!Number.isSafeInteger(pathLength) || pathLength < 0)
+    throw new RangeError("pathLength must be a whole number, and not negative");
   return [
-    extension(id_ce_basicConstraints, true, new BasicConstraints({ cA: true, pathLenConstraint })),
+    extension(EXTENSION.basicConstraints, true, sequence(isTrue(), integer(pathLength))),
     // The service key also signs the ledger, hence digitalSignature.
-    extension(id_ce_keyUsage, true, new KeyUsage(KeyUsageFlags.keyCertSign | KeyUsageFlags.digitalSignature)),
+    extension(EXTENSION.keyUsage, true, element(BIT_STRING, Uint8Array.from(SIGNS_ALSO_CERTIFICATES))),
   ];
 }
 
@@ -241,58 +230,71 @@ function endEntityExtensions(
   publicKey: PublicKey,
   authorityKeyId: Uint8Array | undefined,
   hosts: readonly string[],
-): Extension[] {
+): Uint8Array[] {
   if (hosts.length > HOSTS_MAX) throw new RangeError(`a certificate can name at most ${HOSTS_MAX} hosts`);
   const names = hosts.map((host) => {
-    const parsed = parseHost(host);
-    return new GeneralName(parsed.type === "ip" ? { iPAddress: parsed.text } : { dNSName: parsed.text });
+    const { type, text } = parseHost(host);
+    return type === "ip" ? element(TAG.ipAddress, addressBytes(text)) : element(TAG.dnsName, utf8(text));
   });
   return [
-    extension(id_ce_basicConstraints, true, new BasicConstraints({ cA: false })),
-    extension(id_ce_keyUsage, true, new KeyUsage(KeyUsageFlags.digitalSignature)),
-    extension(id_ce_extKeyUsage, false, new ExtendedKeyUsage([id_kp_serverAuth, id_kp_clientAuth])),
-    ...(names.length === 0 ? [] : [extension(id_ce_subjectAltName, false, new SubjectAlternativeName(names))]),
+    extension(EXTENSION.basicConstraints, true, sequence()),
+    extension(EXTENSION.keyUsage, true, element(BIT_STRING, Uint8Array.from(SIGNS))),
+    purposes(PURPOSE.serverAuth, PURPOSE.clientAuth),
+    ...(names.length === 0 ? [] : [extension(EXTENSION.subjectAltName, false, sequence(...names))]),
     ...keyIdentifiers(keyId(suite, publicKey), authorityKeyId),
   ];
 }
 
-function keyIdentifiers(own: Uint8Array, authority: Uint8Array | undefined): Extension[] {
-  const subject = extension(id_ce_subjectKeyIdentifier, false, new SubjectKeyIdentifier(toArrayBuffer(own)));
+function purposes(...oids: readonly string[]): Uint8Array {
+  return extension(EXTENSION.extendedKeyUsage, false, sequence(...oids.map(objectId)));
+}
+
+function keyIdentifiers(own: Uint8Array, authority: Uint8Array | undefined): Uint8Array[] {
+  const subject = extension(EXTENSION.subjectKeyId, false, element(OCTET_STRING, own));
   if (authority === undefined) return [subject];
-  const keyIdentifier = new KeyIdentifier(toArrayBuffer(authority));
-  return [subject, extension(id_ce_authorityKeyIdentifier, false, new AuthorityKeyIdentifier({ keyIdentifier }))];
+  return [subject, extension(EXTENSION.authorityKeyId, false, sequence(element(TAG.keyId, authority)))];
 }
 
 function keyId(suite: CryptoSuite, publicKey: PublicKey): Uint8Array {
   return suite.sha256(publicKey.point).slice(0, KEY_ID_BYTES);
 }
 
-function extension(extnID: string, critical: boolean, value: object): Extension {
-  return new Extension({ extnID, critical, extnValue: new OctetString(toArrayBuffer(encodeDer(value))) });
+function extension(oid: string, isCritical: boolean, value: Uint8Array): Uint8Array {
+  return sequence(objectId(oid), ...(isCritical ? [isTrue()] : []), element(OCTET_STRING, value));
 }
 
-function commonName(text: string): Name {
+function isTrue(): Uint8Array {
+  return element(BOOLEAN, Uint8Array.of(0xff));
+}
+
+function commonName(text: string): Uint8Array {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what must be refused
   if (text.length < 1 || text.length > NAME_CHARACTERS_MAX || /[\u0000-\u001f\u007f]/.test(text)) {
     throw new RangeError(`a name must have 1 to ${NAME_CHARACTERS_MAX} characters and no control characters`);
   }
   if (/\p{Surrogate}/u.test(text)) throw new RangeError("a name must be well-formed Unicode");
-  const value = new AttributeValue({ utf8String: text });
-  return new Name([new RelativeDistinguishedName([new AttributeTypeAndValue({ type: "2.5.4.3", value })])]);
+  return sequence(element(SET, sequence(objectId(COMMON_NAME), element(TAG.utf8String, utf8(text)))));
 }
 
-function validity({ notBefore, notAfter }: CertificateTimes): Validity {
-  for (const time of [notBefore, notAfter]) {
+function validity({ notBefore, notAfter }: CertificateTimes): Uint8Array {
+  const times = [notBefore, notAfter].map((time) => {
     const year = time.getUTCFullYear();
     if (!(year >= 1950 && year <= 9999)) throw new RangeError("notBefore and notAfter must be from 1950 to 9999");
-  }
+    const text = time.toISOString().replace(/[-T:]|\.\d+/g, "");
+    // RFC 5280 §4.1.2.5: a year before 2050 has two digits.
+    return year < 2050 ? element(TAG.utcTime, utf8(text.slice(2))) : element(TAG.generalizedTime, utf8(text));
+  });
   if (notBefore > notAfter) throw new RangeError("notAfter must not be earlier than notBefore");
-  return new Validity({ notBefore, notAfter });
+  return sequence(...times);
 }
 
 /** Returns a positive number of exactly 16 bytes: its top bit is 0 and the next one is 1. */
-function serialNumber(suite: CryptoSuite): ArrayBuffer {
+function serialNumber(suite: CryptoSuite): Uint8Array {
   const bytes = suite.randomBytes(SERIAL_BYTES);
   bytes[0] = ((bytes[0] ?? 0) & 0x7f) | 0x40;
-  return toArrayBuffer(bytes);
+  return element(INTEGER, bytes);
+}
+
+function utf8(text: string): Uint8Array {
+  return new TextEncoder().encode(text);
 }

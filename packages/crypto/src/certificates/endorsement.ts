@@ -9,13 +9,13 @@
  * certificate that may issue others. This check refuses that certificate itself.
  */
 
-import { anyExtendedKeyUsage, id_kp_clientAuth, id_kp_serverAuth } from "@peculiar/asn1-x509";
 import { samePublicBytes } from "../bytes.js";
 import { signatureFromDer } from "../encoding/signature-encoding.js";
 import { CertificateError } from "../errors.js";
 import type { CryptoSuite, Curve } from "../suite.js";
 import { type Certificate, parseCertificate } from "./certificate.js";
 import type { EndorsementCache } from "./endorsement-cache.js";
+import { PURPOSE } from "./fields.js";
 
 export interface EndorsementOptions {
   /**
@@ -29,7 +29,7 @@ export interface EndorsementOptions {
   readonly cache?: EndorsementCache;
 }
 
-const ACCEPTED_USAGES: readonly string[] = [id_kp_serverAuth, id_kp_clientAuth, anyExtendedKeyUsage];
+const ACCEPTED_USAGES: readonly string[] = [PURPOSE.serverAuth, PURPOSE.clientAuth, PURPOSE.any];
 
 /**
  * Verifies a node's certificate.

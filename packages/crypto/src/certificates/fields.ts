@@ -53,3 +53,11 @@ export function addressText(bytes: Uint8Array): string {
 export function hex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
+
+/** What a key may be used for, in the extension for extended key usage (RFC 5280 §4.2.1.12). */
+export const PURPOSE = {
+  any: "2.5.29.37.0",
+  serverAuth: "1.3.6.1.5.5.7.3.1",
+  clientAuth: "1.3.6.1.5.5.7.3.2",
+  timeStamping: "1.3.6.1.5.5.7.3.8",
+} as const;

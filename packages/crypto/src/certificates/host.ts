@@ -25,6 +25,14 @@ export function parseHost(text: string): Host {
   throw new RangeError("a host is an IPv4 address, an IPv6 address or a DNS name");
 }
 
+/** @param text - An address that `parseHost` has accepted. @returns 4 or 16 bytes. */
+export function addressBytes(text: string): Uint8Array {
+  if (isIpv4(text)) return Uint8Array.from(text.split("."), Number);
+  const [front = [], back = []] = text.split("::").map((half) => (half === "" ? [] : half.split(":")));
+  const groups = [...front, ...Array.from({ length: 8 - front.length - back.length }, () => "0"), ...back];
+  return Uint8Array.from(groups.map((group) => Number.parseInt(group, 16)).flatMap((word) => [word >> 8, word & 0xff]));
+}
+
 function isIpv4(text: string): boolean {
   const parts = text.split(".");
   return parts.length === 4 && parts.every((part) => IPV4_PART.test(part) && Number(part) <= 255);

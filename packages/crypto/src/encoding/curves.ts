@@ -1,6 +1,5 @@
 /** The facts about both curves. Their object identifiers are in RFC 5480 §2.1.1.1. */
 
-import { p256, p384 } from "@noble/curves/nist.js";
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { concat, samePublicBytes } from "../bytes.js";
 import type { Curve, HashName, PublicKey } from "../suite.js";
@@ -15,7 +14,8 @@ export interface CurveFacts {
   /** A SubjectPublicKeyInfo (RFC 5480 §2) consists of these bytes and the point. */
   readonly spkiPrefix: Uint8Array;
   readonly defaultHash: HashName;
-  readonly noble: typeof p384;
+  /** The order n of the group, as long as a coordinate (SEC 2 §2.4.2 and §2.5.1). */
+  readonly order: Uint8Array;
 }
 
 const FACTS: Readonly<Record<Curve, CurveFacts>> = {
@@ -26,7 +26,9 @@ const FACTS: Readonly<Record<Curve, CurveFacts>> = {
     oid: "1.3.132.0.34",
     spkiPrefix: hexToBytes("3076301006072a8648ce3d020106052b81040022036200"),
     defaultHash: "SHA-384",
-    noble: p384,
+    order: hexToBytes(
+      "ffffffffffffffffffffffffffffffffffffffffffffffffc7634d81f4372ddf581a0db248b0a77aecec196accc52973",
+    ),
   },
   "P-256": {
     curve: "P-256",
@@ -35,7 +37,7 @@ const FACTS: Readonly<Record<Curve, CurveFacts>> = {
     oid: "1.2.840.10045.3.1.7",
     spkiPrefix: hexToBytes("3059301306072a8648ce3d020106082a8648ce3d030107034200"),
     defaultHash: "SHA-256",
-    noble: p256,
+    order: hexToBytes("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551"),
   },
 };
 

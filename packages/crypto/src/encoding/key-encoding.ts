@@ -5,14 +5,18 @@
  * the private one.
  */
 
-import { ECParameters, ECPrivateKey, id_ecPublicKey } from "@peculiar/asn1-ecc";
-import { AsnProp, AsnPropTypes, OctetString } from "@peculiar/asn1-schema";
-import { AlgorithmIdentifier, SubjectPublicKeyInfo } from "@peculiar/asn1-x509";
 import { samePublicBytes } from "../bytes.js";
-import { CryptoError } from "../errors.js";
+import { DerReader, INTEGER, OCTET_STRING, SEQUENCE } from "../certificates/der-reader.js";
+import { CertificateError, CryptoError } from "../errors.js";
 import type { Curve } from "../suite.js";
 import { CURVES, type CurveFacts, curveFacts, hasPointShape, spkiPoint } from "./curves.js";
-import { decodeDer, encodeDer, toArrayBuffer } from "./der.js";
+import { bits, element, integer, objectId, sequence } from "./der.js";
+
+/** RFC 5480 §2.1.1. */
+const EC_PUBLIC_KEY = "1.2.840.10045.2.1";
+/** The tags of the optional fields of an ECPrivateKey (RFC 5915 §3). */
+const PARAMETERS = 0xa0;
+const PUBLIC_KEY = 0xa1;
 
 /**
  * Reads a public key. Does not check that the point is on the curve.
@@ -22,9 +26,12 @@ export function decodeSpki(spki: Uint8Array): { curve: Curve; point: Uint8Array 
   const known = spkiPoint(spki);
   if (known !== undefined) return known;
   // The encoding is wrong. Find out why.
-  const decoded = decodeDer(SubjectPublicKeyInfo, spki);
-  if (!decoded.ok) throw new CryptoError(decoded.code, "public key");
-  curveOf(decoded.value.algorithm, "public key");
+  const algorithm = readWhole(spki, "public key", (fields) => {
+    const found = readAlgorithm(fields);
+    fields.bits();
+    return found;
+  });
+  curveOf(algorithm, "public key");
   throw new CryptoError("bad-point", "public key"); // compressed or of the wrong length
 }
 
@@ -34,15 +41,10 @@ export function decodeSpki(spki: Uint8Array): { curve: Curve; point: Uint8Array 
  * @param point - The public key, if it should be inside (RFC 5915 §3).
  */
 export function encodePkcs8(curve: Curve, scalar: Uint8Array, point?: Uint8Array): Uint8Array {
-  const inner = new ECPrivateKey({
-    version: 1,
-    privateKey: new OctetString(toArrayBuffer(scalar)),
-    ...(point === undefined ? {} : { publicKey: toArrayBuffer(point) }),
-  });
-  const info = new PrivateKeyInfo();
-  info.privateKeyAlgorithm = ecAlgorithm(curveFacts(curve));
-  info.privateKey = new OctetString(toArrayBuffer(encodeDer(inner)));
-  return encodeDer(info);
+  const publicKey = point === undefined ? [] : [element(PUBLIC_KEY, bits(point))];
+  const inner = sequence(integer(1), element(OCTET_STRING, scalar), ...publicKey);
+  const algorithm = sequence(objectId(EC_PUBLIC_KEY), objectId(curveFacts(curve).oid));
+  return sequence(integer(0), algorithm, element(OCTET_STRING, inner));
 }
 
 /**
@@ -50,48 +52,77 @@ export function encodePkcs8(curve: Curve, scalar: Uint8Array, point?: Uint8Array
  * @throws {CryptoError} with the codes of `CryptoSuite.importPrivateKey`.
  */
 export function decodePkcs8(pkcs8: Uint8Array): { curve: Curve; scalar: Uint8Array; point: Uint8Array | undefined } {
-  const outer = decodeDer(PrivateKeyInfo, pkcs8);
-  if (!outer.ok) throw new CryptoError(outer.code, "private key");
-  if (outer.value.version !== 0) throw new CryptoError("malformed", "private key");
-  const facts = curveOf(outer.value.privateKeyAlgorithm, "private key");
-  const inner = decodeDer(ECPrivateKey, new Uint8Array(outer.value.privateKey.buffer));
-  if (!inner.ok) throw new CryptoError(inner.code, "private key");
-  const { version, privateKey, parameters, publicKey } = inner.value;
-  if (version !== 1) throw new CryptoError("malformed", "private key");
-  if (parameters !== undefined && parameters.namedCurve !== facts.oid) {
+  const outer = readWhole(pkcs8, "private key", (fields) => ({
+    version: fields.element(INTEGER),
+    algorithm: readAlgorithm(fields),
+    key: fields.contents(OCTET_STRING),
+  }));
+  if (!samePublicBytes(outer.version, integer(0))) throw new CryptoError("malformed", "private key");
+  const facts = curveOf(outer.algorithm, "private key");
+  const { version, scalar, parameters, point } = readWhole(outer.key, "private key", (fields) => ({
+    version: fields.element(INTEGER),
+    scalar: new Uint8Array(fields.contents(OCTET_STRING)),
+    parameters: fields.has(PARAMETERS) ? fields.contents(PARAMETERS) : undefined,
+    point: fields.has(PUBLIC_KEY) ? readPoint(fields.enter(PUBLIC_KEY)) : undefined,
+  }));
+  if (!samePublicBytes(version, integer(1))) throw new CryptoError("malformed", "private key");
+  if (parameters !== undefined && !samePublicBytes(parameters, objectId(facts.oid))) {
     throw new CryptoError("unsupported-curve", "private key");
   }
-  const scalar = new Uint8Array(privateKey.buffer);
-  // This checks 0 < scalar < n, and the exact length (RFC 5915 §3).
-  if (!facts.noble.utils.isValidSecretKey(scalar)) throw new CryptoError("bad-scalar", "private key");
-  const point = publicKey === undefined ? undefined : new Uint8Array(publicKey);
+  if (!isSecretScalar(scalar, facts)) throw new CryptoError("bad-scalar", "private key");
   if (point !== undefined && !hasPointShape(facts, point)) throw new CryptoError("bad-point", "private key");
   return { curve: facts.curve, scalar, point };
 }
 
-function ecAlgorithm(facts: CurveFacts): AlgorithmIdentifier {
-  const parameters = toArrayBuffer(encodeDer(new ECParameters({ namedCurve: facts.oid })));
-  return new AlgorithmIdentifier({ algorithm: id_ecPublicKey, parameters });
+/** Reads a SEQUENCE that fills the bytes. `read` must take all its fields. */
+function readWhole<T>(bytes: Uint8Array, what: string, read: (fields: DerReader) => T): T {
+  try {
+    const whole = new DerReader(bytes);
+    const fields = whole.enter(SEQUENCE);
+    const result = read(fields);
+    fields.end();
+    whole.end();
+    return result;
+  } catch (error) {
+    if (!(error instanceof CertificateError)) throw error;
+    throw new CryptoError(error.code === "not-canonical" ? "not-canonical" : "malformed", what);
+  }
 }
 
-function curveOf(algorithm: AlgorithmIdentifier, what: string): CurveFacts {
-  if (algorithm.algorithm !== id_ecPublicKey) throw new CryptoError("unsupported-algorithm", what);
-  const parameters = new Uint8Array(algorithm.parameters ?? new ArrayBuffer(0));
-  const facts = CURVES.find(({ oid }) => samePublicBytes(parameters, encodeDer(new ECParameters({ namedCurve: oid }))));
+interface Algorithm {
+  readonly oid: string;
+  readonly parameters: Uint8Array;
+}
+
+function readAlgorithm(outer: DerReader): Algorithm {
+  const fields = outer.enter(SEQUENCE);
+  const oid = fields.objectId();
+  const parameters = fields.isAtEnd ? new Uint8Array() : fields.element(fields.tag);
+  fields.end();
+  return { oid, parameters };
+}
+
+function readPoint(field: DerReader): Uint8Array {
+  const point = new Uint8Array(field.bits());
+  field.end();
+  return point;
+}
+
+function curveOf({ oid, parameters }: Algorithm, what: string): CurveFacts {
+  if (oid !== EC_PUBLIC_KEY) throw new CryptoError("unsupported-algorithm", what);
+  const facts = CURVES.find((each) => samePublicBytes(parameters, objectId(each.oid)));
   if (facts === undefined) throw new CryptoError("unsupported-curve", what);
   return facts;
 }
 
-/**
- * PrivateKeyInfo ::= SEQUENCE { version INTEGER, privateKeyAlgorithm AlgorithmIdentifier,
- * privateKey OCTET STRING }
- */
-class PrivateKeyInfo {
-  version = 0;
-  privateKeyAlgorithm = new AlgorithmIdentifier();
-  privateKey = new OctetString();
+/** Checks the exact length, and 0 < scalar < n (RFC 5915 §3). No branch depends on the secret. */
+function isSecretScalar(scalar: Uint8Array, { order }: CurveFacts): boolean {
+  if (scalar.length !== order.length) return false;
+  let [borrow, anyBit] = [0, 0];
+  for (let index = order.length - 1; index >= 0; index--) {
+    const byte = scalar[index] ?? 0;
+    borrow = (byte - (order[index] ?? 0) - borrow) >>> 31;
+    anyBit |= byte;
+  }
+  return (borrow & (-anyBit >>> 31)) === 1;
 }
-// These calls are decorators. They declare the fields in order.
-AsnProp({ type: AsnPropTypes.Integer })(PrivateKeyInfo.prototype, "version");
-AsnProp({ type: AlgorithmIdentifier })(PrivateKeyInfo.prototype, "privateKeyAlgorithm");
-AsnProp({ type: OctetString })(PrivateKeyInfo.prototype, "privateKey");

@@ -4,14 +4,12 @@
  * tenth as long as the verification. A test compares the two.
  */
 
-import { numberToBytesBE } from "@noble/curves/utils.js";
 import { CryptoError } from "../errors.js";
 import type { Curve } from "../suite.js";
 import { CURVES, type CurveFacts, curveFacts } from "./curves.js";
 
 const SEQUENCE = 0x30;
 const INTEGER = 0x02;
-const orders: Partial<Record<Curve, Uint8Array>> = {};
 
 /**
  * Converts a raw signature to DER.
@@ -66,15 +64,9 @@ export function signatureFromDer(der: Uint8Array, curve: Curve): Uint8Array {
 
 /** Whether the number at this place is from 1 to n − 1. Signatures are public, so time may vary. */
 function isScalar(raw: Uint8Array, at: number, facts: CurveFacts): boolean {
-  const { fieldBytes } = facts;
-  const order = orderOf(facts);
+  const { fieldBytes, order } = facts;
   let [zeros, equal] = [0, 0];
   while (zeros < fieldBytes && raw[at + zeros] === 0) zeros++;
   while (equal < fieldBytes && raw[at + equal] === order[equal]) equal++;
   return zeros < fieldBytes && equal < fieldBytes && (raw[at + equal] ?? 0) < (order[equal] ?? 0);
-}
-
-function orderOf({ curve, fieldBytes, noble }: CurveFacts): Uint8Array {
-  orders[curve] ??= numberToBytesBE(noble.Point.Fn.ORDER, fieldBytes);
-  return orders[curve];
 }

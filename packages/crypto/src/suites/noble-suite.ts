@@ -12,7 +12,7 @@ import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { randomBytes } from "@noble/hashes/utils.js";
 import { concat } from "../bytes.js";
-import { curveFacts, publicKey } from "../encoding/curves.js";
+import { publicKey } from "../encoding/curves.js";
 import { decodePkcs8, decodeSpki, encodePkcs8 } from "../encoding/key-encoding.js";
 import {
   AEAD_TAG_BYTES,
@@ -25,6 +25,7 @@ import {
   type KeyPair,
   type SealedBytes,
 } from "../suite.js";
+import { nobleCurve } from "./noble-curves.js";
 import { NobleGcmStream } from "./noble-gcm-stream.js";
 import { importPoint, NOBLE_HASHES, nobleHash, nobleVerifier } from "./noble-verifier.js";
 import {
@@ -58,7 +59,7 @@ export const nobleSuite: CryptoSuite = {
     return expand(NOBLE_HASHES[name], pseudorandomKey, info, length);
   },
   generateKeyPair: (curve) => {
-    const { noble } = curveFacts(curve);
+    const { noble } = nobleCurve(curve);
     return keyPairFromScalar(curve, noble.utils.randomSecretKey());
   },
   importPrivateKey: (pkcs8) => {
@@ -68,7 +69,7 @@ export const nobleSuite: CryptoSuite = {
     return keyPair;
   },
   exportPrivateKey: (key) => {
-    const { noble } = curveFacts(key.curve);
+    const { noble } = nobleCurve(key.curve);
     const scalar = privateKeys.get(key);
     return encodePkcs8(key.curve, scalar, noble.getPublicKey(scalar, false));
   },
@@ -78,12 +79,12 @@ export const nobleSuite: CryptoSuite = {
   },
   importPoint,
   sign: (key, message, name) => {
-    const { noble, defaultHash } = curveFacts(key.curve);
+    const { noble, defaultHash } = nobleCurve(key.curve);
     const digest = nobleHash(name ?? defaultHash, [message]);
     return noble.sign(digest, privateKeys.get(key), { prehash: false, lowS: false });
   },
   agree: (own, peer) => {
-    const { noble, fieldBytes } = curveFacts(own.curve);
+    const { noble, fieldBytes } = nobleCurve(own.curve);
     checkSameCurve(own, peer);
     // This checks the peer's point again. The result cannot be the point at infinity, because both
     // curves have a prime order.
@@ -120,7 +121,7 @@ export const nobleSuite: CryptoSuite = {
 
 /** @param scalar - A valid private value. The key owns it from now on. */
 function keyPairFromScalar(curve: Curve, scalar: Uint8Array): KeyPair {
-  const point = curveFacts(curve).noble.getPublicKey(scalar, false);
+  const point = nobleCurve(curve).noble.getPublicKey(scalar, false);
   return { privateKey: privateKeys.add(curve, scalar), publicKey: publicKey(curve, point) };
 }
 

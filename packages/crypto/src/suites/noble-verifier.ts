@@ -3,9 +3,10 @@
  * so a web page can load it to check receipts with `@sealane/ledger/receipt`.
  */
 import { sha256, sha384 } from "@noble/hashes/sha2.js";
-import { curveFacts, hasPointShape, publicKey, spkiPoint } from "../encoding/curves.js";
+import { hasPointShape, publicKey, spkiPoint } from "../encoding/curves.js";
 import { CryptoError } from "../errors.js";
 import type { CryptoSuite, Curve, HashName, PublicKey } from "../suite.js";
+import { nobleCurve } from "./noble-curves.js";
 
 /** The part of a suite that verifies signatures. */
 export type Verifier = Pick<CryptoSuite, "sha256" | "importPublicKey" | "verify">;
@@ -21,7 +22,7 @@ export const nobleVerifier: Verifier = {
     return importPoint(known.curve, known.point);
   },
   verify: (key, message, signature, name) => {
-    const { noble, fieldBytes, defaultHash } = curveFacts(key.curve);
+    const { noble, fieldBytes, defaultHash } = nobleCurve(key.curve);
     if (signature.length !== 2 * fieldBytes) return false;
     const digest = nobleHash(name ?? defaultHash, [message]);
     return noble.verify(signature, digest, key.point, { prehash: false, lowS: false });
@@ -38,7 +39,7 @@ export function nobleHash(name: HashName, parts: readonly Uint8Array[]): Uint8Ar
 
 /** @throws {CryptoError} "bad-point" */
 export function importPoint(curve: Curve, point: Uint8Array): PublicKey {
-  const facts = curveFacts(curve);
+  const facts = nobleCurve(curve);
   if (!hasPointShape(facts, point) || !facts.noble.utils.isValidPublicKey(point, false)) {
     throw new CryptoError("bad-point", "public key");
   }

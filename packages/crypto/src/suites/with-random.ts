@@ -4,9 +4,9 @@
  */
 
 import { mapHashToField } from "@noble/curves/abstract/modular.js";
-import { curveFacts } from "../encoding/curves.js";
 import { encodePkcs8 } from "../encoding/key-encoding.js";
 import { type CryptoSuite, checkRandomLength } from "../suite.js";
+import { nobleCurve } from "./noble-curves.js";
 
 /**
  * A key pair needs this many random bytes for each byte of its private value. With so many,
@@ -31,7 +31,7 @@ export function withRandom(suite: CryptoSuite, randomBytes: (length: number) => 
     name: `${suite.name} with given randomness`,
     randomBytes: draw,
     generateKeyPair: (curve) => {
-      const { noble, fieldBytes } = curveFacts(curve);
+      const { noble, fieldBytes } = nobleCurve(curve);
       const scalar = mapHashToField(draw(fieldBytes * SEED_FACTOR), noble.Point.Fn.ORDER);
       const pkcs8 = encodePkcs8(curve, scalar);
       const keyPair = suite.importPrivateKey(pkcs8);

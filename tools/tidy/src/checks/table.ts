@@ -69,14 +69,7 @@ const APP_WORKSPACE = [
   ...VERIFY,
   ...WIRE,
 ];
-const CRYPTO_NPM = [
-  "@noble/ciphers",
-  "@noble/curves",
-  "@noble/hashes",
-  "@peculiar/asn1-ecc",
-  "@peculiar/asn1-schema",
-  "@peculiar/asn1-x509",
-];
+const CRYPTO_NPM = ["@noble/ciphers", "@noble/curves", "@noble/hashes"];
 
 function pure(workspace: readonly string[], npm: readonly string[] = []): Part {
   return { entry: "src/index.ts", workspace, npm, node: [], pure: true };
