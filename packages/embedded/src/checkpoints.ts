@@ -103,7 +103,7 @@ export class Checkpoints {
     const { addWitnesses, lastSeqnoOf, parseCheckpoint, readNote, timestampsFor } = await import(
       "@sealane/verify/parts"
     );
-    const log = await (await import("@sealane/operate/store")).openLogSource(join(this.#folder, "log"));
+    const log = (await import("@sealane/operate/in-folder/internal")).localLog(join(this.#folder, "log"));
     const last = await lastSeqnoOf(proof);
     const look = async () => {
       const note = await readNote(log);
@@ -158,13 +158,13 @@ export class Checkpoints {
   }
 
   async #openPublisher(): Promise<Publisher> {
-    const { openPublisher } = await import("@sealane/operate");
+    const { openLocalPublisher } = await import("@sealane/operate/in-folder/internal");
     const [ledger, stateDir] = [this.#folder, join(this.#folder, "publisher")];
     for (const untilMs = performance.now() + IN_USE_MS_MAX; ; await delay(IN_USE_PAUSE_MS)) {
       const isNew = !existsSync(join(stateDir, "log.private.key"));
       const { origin = isNew ? `sealane/${randomBytes(8).toString("hex")}` : undefined } = this.#options;
       try {
-        return await openPublisher({ ledger, stateDir, to: join(ledger, "log"), origin });
+        return await openLocalPublisher({ ledger, stateDir, to: join(ledger, "log"), origin });
       } catch (error) {
         const hasLostRace = isNew && existsSync(join(stateDir, "log.private.key"));
         if (!(errorCode(error) === "in-use" || hasLostRace) || performance.now() > untilMs) throw error;

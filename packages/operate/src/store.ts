@@ -5,5 +5,4 @@
 export type { FileStore } from "@sealane/ledger/backup";
 export { OperateError } from "./errors.js";
 export { type LedgerFiles, openLedgerFiles } from "./store/ledger-files.js";
-export { openLogSource } from "./store/log-place.js";
-export { openStore, type StoreLocation } from "./store/open-store.js";
+export { openLogSource, openStore, type StoreLocation } from "./store/open-store.js";

@@ -8,7 +8,7 @@ import type { RestoreService } from "@sealane/node";
 import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
 import { OperateError, requireOptions } from "../errors.js";
 import { notedByNode } from "../ledger/committed-ledger.js";
-import { backupIn } from "../store/ledger-files.js";
+import { backupIn } from "../store/backup-in.js";
 import { nodeFiles } from "../store/node-files.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
 

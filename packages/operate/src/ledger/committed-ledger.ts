@@ -5,7 +5,8 @@ import type { LedgerSource } from "@sealane/ledger";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import { OperateError } from "../errors.js";
 import { stoppable } from "../stoppable.js";
-import { backupIn, openLedgerFiles, wholeOf } from "../store/ledger-files.js";
+import { backupIn } from "../store/backup-in.js";
+import { openLedgerFiles, wholeOf } from "../store/ledger-files.js";
 import { openOwnStore } from "../store/open-store.js";
 
 /** @returns `committed` is a seqno. Committed chunks count too, even if they end later. */

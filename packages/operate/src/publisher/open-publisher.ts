@@ -1,118 +1,14 @@
-/** Opens the publisher of a transparency log: its ledger, its key, and where the log goes. */
-import type { FileStore } from "@sealane/ledger/backup";
-import { directoryStore } from "@sealane/ledger/files";
-import { formatKey, type LogProgress, parsePolicy, type WitnessPolicy } from "@sealane/ledger/witness";
-import { backupSource, holdsNode } from "@sealane/node";
-import { seqno } from "@sealane/wire";
-import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
-import { OperateError, requireOptions } from "../errors.js";
-import { StateDirectory } from "../state-directory.js";
-import { stoppable } from "../stoppable.js";
-import { backupIn } from "../store/ledger-files.js";
+/** Opens a publisher whose ledger and log may be in any kind of store. */
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
-import { requireAuthorities } from "./ask-authority.js";
-import { publishRound, type Round } from "./round.js";
+import { openPublisherWith, type Publisher, type PublisherOptionsWith } from "./publisher.js";
 
-export interface PublisherOptions {
-  /** The directory of a node, or a backup. */
-  readonly ledger: StoreLocation;
-  /** Where the log goes: a directory or `s3://BUCKET/PREFIX`. You serve it to the world. */
-  readonly to: StoreLocation;
-  /** Where the publisher keeps the log's private key and what it has signed. */
-  readonly stateDir: string;
-  /** The log's name for ever, such as `example.com/deeds`. It is needed only the first time. */
-  readonly origin?: string | undefined;
-  /** Default: `service.pem` of the node. A backup has no default. */
-  readonly serviceCertificate?: CertificateSource | undefined;
-}
-
-export interface Publisher {
-  /** The log's public key, for witnesses and for policies. */
-  readonly key: string;
-  /**
-   * Adds the new entries to the log, signs its checkpoint, and asks the witnesses of the policy.
-   * It also asks each time-stamp authority of `timestamp`, if the log has grown since its last
-   * answer. The signal stops it before its next read of the ledger.
-   * @returns undefined while nothing is committed. A witness or an authority that fails is a part
-   * of the result.
-   * @throws {WitnessError} `fork` or `cut-off` if the ledger contradicts the log, and `bad-tile`.
-   */
-  publish(options?: {
-    policy?: WitnessPolicy | string;
-    timestamp?: readonly string[];
-    signal?: AbortSignal;
-  }): Promise<Round | undefined>;
-  /** Waits for a running round, and frees the state directory. */
-  close(): Promise<void>;
-}
+export interface PublisherOptions extends PublisherOptionsWith<StoreLocation> {}
 
 /**
  * @throws {OperateError}. A wrong option makes no key.
  * @example
  * const publisher = await openPublisher({ ledger: "node0", to: "log", stateDir: "publisher", origin });
  */
-export async function openPublisher(options: PublisherOptions): Promise<Publisher> {
-  requireOptions(options, ["ledger", "to", "stateDir"], ["origin", "serviceCertificate"]);
-  const from = await openOwnStore(options.ledger);
-  const { ledger, committedSeqno, certificate } = await openSource(from, options.serviceCertificate);
-  if (typeof certificate !== "string") await certificate(); // before a key is made
-  const store = await openOwnStore(options.to);
-  await checkIsPublic(store, { stateDir: directoryStore(options.stateDir), ledger: from });
-  const directory = await StateDirectory.open<LogProgress>(options.stateDir, "log", options.origin);
-  const sizes = new Map<string, number>();
-  let running: Promise<Round | undefined> | undefined;
-  let closing: Promise<void> | undefined;
-  return {
-    key: formatKey(directory.signer.key),
-    async publish(round = {}) {
-      requireOptions(round, [], ["policy", "timestamp", "signal"]);
-      const { policy: given = "quorum none", timestamp: authorities = [], signal } = round;
-      requireAuthorities(authorities);
-      // Two rounds at once could sign checkpoints that the state directory does not remember.
-      if (running ?? closing) throw new OperateError("in-use", "the publisher is closed, or its last round still runs");
-      const policy = typeof given === "string" ? parsePolicy(given) : given;
-      const parts = {
-        source: { ledger: stoppable(ledger, signal), committedSeqno },
-        store,
-        directory,
-        policy,
-        authorities,
-        sizes,
-      };
-      running = withCertificate(certificate, (pem) => publishRound(parts, pem));
-      return running.finally(() => {
-        running = undefined;
-      });
-    },
-    close: () => (closing ??= Promise.allSettled([running]).then(() => directory.close())),
-  };
-}
-
-/** Only a node and a backup know which entries are committed. */
-async function openSource(store: FileStore, certificate: CertificateSource | undefined) {
-  const { location } = store;
-  if (await holdsNode(location))
-    return { ...backupSource(location), certificate: certificate ?? certificateOfNode(location) };
-  const backup = await backupIn(store);
-  if (backup === undefined) {
-    const message = `"${location}" is neither the directory of a node nor a backup`;
-    throw new OperateError("no-ledger", message, { option: "ledger" });
-  }
-  if (certificate === undefined)
-    throw new OperateError("bad-option", "a backup needs the service certificate", { option: "serviceCertificate" });
-  // A backup has only committed entries.
-  return { ...backup, committedSeqno: async () => seqno(Number.MAX_SAFE_INTEGER), certificate };
-}
-
-/** People serve the log to the world, so no private key and no ledger may be in its store. */
-async function checkIsPublic(log: FileStore, secrets: Readonly<Record<string, FileStore>>): Promise<void> {
-  const [root = ""] = await log.locate();
-  for (const [option, store] of Object.entries(secrets)) {
-    if (!(await store.locate()).includes(root)) continue;
-    const what = `"${store.location}" is inside "${log.location}", which is meant to be public`;
-    throw new OperateError("unsafe-location", `${what}. Choose another place`, { option });
-  }
-  const held = (await holdsNode(log.location)) ? "a node" : (await backupIn(log)) && "a backup";
-  if (held)
-    throw new OperateError("unsafe-location", `"${log.location}" holds ${held}. Choose another place for the log`);
+export function openPublisher(options: PublisherOptions): Promise<Publisher> {
+  return openPublisherWith(openOwnStore, options);
 }

@@ -2,9 +2,9 @@
 import { readdir } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import type { LedgerSource } from "@sealane/ledger";
-import { type BackupContents, backupContents, backupPlace, type FileStore } from "@sealane/ledger/backup";
 import { isDirectory, ledgerDirectory, ledgerWithArchives, snapshotDirectory } from "@sealane/ledger/files";
 import { OperateError } from "../errors.js";
+import { backupIn } from "./backup-in.js";
 import { openOwnStore } from "./open-store.js";
 
 /** The names of chunks (docs/spec/ledger.md §1.1). */
@@ -39,13 +39,6 @@ export async function openLedgerFiles(given: string): Promise<LedgerFiles> {
     ...(snapshots && { snapshots: snapshotDirectory(snapshots) }),
     directories,
   };
-}
-
-/** @returns undefined if the store holds no backup. */
-export async function backupIn(store: FileStore): Promise<BackupContents | undefined> {
-  return (await store.list(["checkpoint_", "ledger/tail_"])).length > 0
-    ? backupContents(backupPlace(store))
-    : undefined;
 }
 
 /** As a mere directory of chunks, the folder `ledger` of a backup would lack its tail. */

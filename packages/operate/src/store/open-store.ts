@@ -1,9 +1,11 @@
 /** Chooses the store for a location, and loads the S3 client only for a bucket. */
 import type { FileStore } from "@sealane/ledger/backup";
 import { directoryStore } from "@sealane/ledger/files";
+import type { LogSource } from "@sealane/ledger/witness";
 import { errorCode } from "@sealane/wire";
 import { OperateError } from "../errors.js";
 import { httpStore, NOT_OWN } from "./http-store.js";
+import { logPlace } from "./log-place.js";
 
 /**
  * The versions that the tests use. The date also holds back the packages that they depend on, whose
@@ -24,6 +26,11 @@ export async function openStore(location: StoreLocation): Promise<FileStore> {
   return typeof location === "string" && /^https?:/.test(location) ? httpStore(location) : openOwnStore(location);
 }
 
+/** Opens a published log for readers such as `buildWitnessProof`. */
+export async function openLogSource(location: StoreLocation): Promise<LogSource> {
+  return logPlace(await openStore(location));
+}
+
 /** Opens a store that can also list and write. */
 export async function openOwnStore(location: StoreLocation): Promise<FileStore> {
   if (typeof location !== "string") return location;
@@ -32,7 +39,7 @@ export async function openOwnStore(location: StoreLocation): Promise<FileStore> 
     return directoryStore(location);
   }
   const { s3Store } = await import("./s3-store.js").catch((cause: unknown) => {
-    if (errorCode(cause) !== "ERR_MODULE_NOT_FOUND") throw cause;
+    if (!/^(ERR_)?MODULE_NOT_FOUND$/.test(errorCode(cause) ?? "")) throw cause;
     const advice = `Run "npm install ${S3_PACKAGES}" where you installed Sealane, with -g if you did so then`;
     throw new OperateError("s3-not-installed", `${location} needs the S3 client, which is optional. ${advice}`, {
       cause,

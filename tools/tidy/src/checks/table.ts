@@ -238,9 +238,10 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     },
   ],
   "packages/operate": [
-    {
+    ...["src/index.ts", "src/publisher/in-folder.ts"].map((entry) => ({
       ...store,
-      entry: "src/index.ts",
+      entry,
+      ...(entry !== "src/index.ts" && { npm: [] }),
       workspace: [
         ...store.workspace,
         "@sealane/attestation",
@@ -257,7 +258,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/verify/timestamps",
         ...VERIFY,
       ],
-    },
+    })),
     store,
   ],
   "packages/embedded": [
@@ -271,7 +272,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/node/embedded",
         "@sealane/node/lock",
         "@sealane/operate",
-        "@sealane/operate/store",
+        "@sealane/operate/in-folder",
         ...VERIFY,
         ...WIRE,
       ],

@@ -1,7 +1,5 @@
 /** Measures the disk of a directory. */
-import { execFile } from "node:child_process";
 import { statfs } from "node:fs/promises";
-import { promisify } from "node:util";
 
 export interface DiskSpace {
   readonly freeBytes: number;
@@ -43,7 +41,8 @@ export function meterWith(count: (path: string) => Promise<Blocks>, path: string
 }
 
 /** @param bsize - The result on a machine without `stat`. Most file systems have one size. */
-function askForUnit(path: string, bsize: number): Promise<number> {
+async function askForUnit(path: string, bsize: number): Promise<number> {
+  const [{ execFile }, { promisify }] = await Promise.all([import("node:child_process"), import("node:util")]);
   return promisify(execFile)("stat", ["-f", "-c", "%S", "--", path], { timeout: STAT_MS_MAX }).then(
     ({ stdout }) => Number(stdout) || bsize,
     () => bsize,

@@ -1,0 +1,16 @@
+/**
+ * Entry point `@sealane/operate/in-folder/internal`: the log of an embedded ledger. It is always in
+ * a directory, so no import leads from here to the S3 client, which a bundler could not find.
+ */
+import { directoryStore } from "@sealane/ledger/files";
+import type { LogSource } from "@sealane/ledger/witness";
+import { logPlace } from "../store/log-place.js";
+import { openPublisherWith, type Publisher, type PublisherOptionsWith } from "./publisher.js";
+
+export function openLocalPublisher(options: PublisherOptionsWith<string>): Promise<Publisher> {
+  return openPublisherWith((path) => directoryStore(path), options);
+}
+
+export function localLog(path: string): LogSource {
+  return logPlace(directoryStore(path));
+}
